@@ -1,4 +1,5 @@
-//! How fast it is, printed and never asserted: `cargo bench -p demos-wasm`. What the numbers say: `README.md`.
+//! Benchmarks, which print timings and assert nothing. Run them with `cargo bench -p demos-wasm`, and see `README.md`
+//! for how to read the results.
 
 use demos::check::linearizability::{History as Seen, check};
 use demos::demos::{find, find_run};
@@ -20,7 +21,7 @@ use random::Shape;
 )]
 mod random;
 
-/// Says how much memory is taken at most, too.
+/// Also reports peak memory use.
 #[global_allocator]
 static ALLOCATOR: AllocProfiler = AllocProfiler::system();
 
@@ -41,7 +42,7 @@ fn open(options: &[(&str, i64)]) -> DemoRun {
     raft().open(&settings(7, options)).expect("these options are in range")
 }
 
-/// Events that a page plays: with a sentence for each, and all that a picture needs.
+/// Measures events as a page plays them, with narration and all the data needed for rendering.
 #[divan::bench]
 fn events_of_five_nodes_with_words(bencher: Bencher<'_, '_>) {
     const EVENTS: usize = 10_000;
@@ -52,7 +53,7 @@ fn events_of_five_nodes_with_words(bencher: Bencher<'_, '_>) {
     });
 }
 
-/// Events that a search plays: crashes, cuts and the rest, and no words.
+/// Measures events as a search plays them, with crashes, partitions and other faults, but without narration.
 #[divan::bench]
 fn events_of_five_nodes_with_faults(bencher: Bencher<'_, '_>) {
     const EVENTS: usize = 20_000;
@@ -63,7 +64,7 @@ fn events_of_five_nodes_with_faults(bencher: Bencher<'_, '_>) {
     });
 }
 
-/// A run as long as a run can be.
+/// A run of the maximum length.
 fn long_run() -> DemoRun {
     let mut run = open(&[]);
     run.seek(100_000);
@@ -91,11 +92,11 @@ fn seek_anywhere_in_a_hundred_thousand_events(bencher: Bencher<'_, '_>) {
     });
 }
 
-/// Seven nodes, and a leader whose messages take much longer than the time between two of them.
+/// Seven nodes, with a message latency that is much longer than the leader's heartbeat interval.
 const CROWDED: &[(&str, i64)] =
     &[("nodes", 7), ("heartbeat", 20), ("latency", 150), ("jitter", 0), ("timeout", 1_000)];
 
-/// A shell at the first moment with 50 messages under way.
+/// A player positioned at the first step with 50 messages in flight.
 fn crowded() -> Player {
     let mut run = open(CROWDED);
     while run.cluster().flights().len() < 50 && run.forward() {}
@@ -105,7 +106,7 @@ fn crowded() -> Player {
     shell
 }
 
-/// Draws the regions, or those that change with every frame, as a page does before it patches.
+/// Renders all regions, or only those that change every frame, as a page does before it patches the DOM.
 fn draw(shell: &Player, everything: bool) {
     for region in REGIONS.iter().filter(|region| everything || region.moves) {
         let mut html = Html::new();
@@ -126,7 +127,7 @@ fn draw_what_moves_of_seven_nodes_and_fifty_messages(bencher: Bencher<'_, '_>) {
     bencher.bench_local(|| draw(&shell, false));
 }
 
-/// A log as the page hands it over, cut up by its expression: a token that goes round among ten hosts.
+/// A log of a token circulating among ten hosts, already split by its regular expression, as the page supplies it.
 fn rounds(events: usize) -> String {
     let (mut found, mut clock) = (Vec::with_capacity(events), [0_u32; 10]);
     for number in 0..events {
@@ -153,7 +154,7 @@ fn draw_a_log_of_two_thousand_events(bencher: Bencher<'_, '_>) {
     });
 }
 
-/// What a tap costs before the page patches it: the relation of each event to the one tapped, and what can be seen.
+/// Measures a tap, excluding DOM patching: relating every event to the tapped one, and rendering the visible parts.
 #[divan::bench(args = [400, 2_000])]
 fn tap_an_event_of_a_log(bencher: Bencher<'_, '_>, events: usize) {
     let mut sheet = clocks();
@@ -182,7 +183,7 @@ fn states_of_the_explorer(bencher: Bencher<'_, '_>) {
     });
 }
 
-/// What clients that are never idle saw of one register.
+/// A history of one register, with clients that are never idle.
 fn seen(clients: u64, operations: u64, values: u64, unknown: u8) -> Seen {
     random::history(&mut Rng::new(0), Shape { clients, operations, keys: 1, values, unknown, made_up: 0 })
 }
@@ -194,7 +195,7 @@ fn linearizability_of_operations_of_eight_clients(bencher: Bencher<'_, '_>, oper
     bencher.counter(ItemsCount::new(operations)).bench_local(|| check(&history));
 }
 
-/// Of twenty clients, a tenth of the outcomes unknown and one read impossible; for so many different values.
+/// Uses twenty clients, 10% unknown outcomes and one impossible read. The argument is the number of distinct values.
 #[divan::bench(args = [5, 20, 1_000_000], sample_count = 5, sample_size = 1)]
 fn linearizability_of_5_000_operations_that_are_wrong(bencher: Bencher<'_, '_>, values: u64) {
     let history = random::spoilt(&seen(20, 5_000, values, 10));

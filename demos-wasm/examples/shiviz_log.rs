@@ -1,8 +1,8 @@
-//! Writes the logs that `tests/shiviz` reads: real threads, real channels, real vector clocks.
+//! Generates the logs that `tests/shiviz` reads, using real threads, channels and vector clocks.
 //!
-//! `cargo run -p demos-wasm --example shiviz_log -- gossip` prints one; without a name the ten of them are written to
-//! `demos-wasm/tests/shiviz/`. They differ from run to run in the order of lines and in who was faster, never in whether they
-//! are valid.
+//! `cargo run -p demos-wasm --example shiviz_log -- gossip` prints one log. Without a name, all ten are written to
+//! `demos-wasm/tests/shiviz/`. The order of lines and the outcome of races vary between runs, but a log's validity
+//! doesn't.
 
 #![expect(clippy::unwrap_used, reason = "a small program that can't go on should stop")]
 

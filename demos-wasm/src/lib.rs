@@ -21,7 +21,7 @@ pub mod figure {
     pub use crate::deprecated::figure::*;
 }
 
-/// Simulations spend much of their time in the system's allocator.
+/// Simulations would otherwise spend much of their time in the system allocator.
 #[cfg(test)]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

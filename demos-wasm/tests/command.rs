@@ -1,4 +1,4 @@
-//! The command `demo`, as a process.
+//! Tests that run the `demo` command as a process.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
@@ -20,7 +20,7 @@ fn demo_reading(arguments: &[&str], input: impl AsRef<[u8]>) -> Output {
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
-    // A command that refuses its arguments reads nothing.
+    // A command that rejects its arguments doesn't read its input, so this write may fail.
     let _ = child.stdin.take().unwrap().write_all(input.as_ref());
     child.wait_with_output().unwrap()
 }

@@ -1,7 +1,8 @@
-//! What each rule is for: with the rule off an invariant breaks, and the shrunk run in which it does is kept.
+//! Shows why each rule is needed: disabling it violates an invariant, and the shrunk counterexample is saved as a
+//! golden file.
 //!
-//! `UPDATE_GOLDEN=1 cargo test -p demos-wasm counterexamples::` writes `counterexamples/DEMO/RULE.txt` anew; review them like
-//! code, they are what a reader gets to see.
+//! `UPDATE_GOLDEN=1 cargo test -p demos-wasm counterexamples::` regenerates `counterexamples/DEMO/RULE.txt`. Review
+//! these files like code, because readers see them.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
@@ -20,10 +21,10 @@ fn kept() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/counterexamples")
 }
 
-/// The demos whose rules are for taking away.
+/// The demos whose rules are meant to be disabled.
 const DEMOS: [&str; 3] = ["raft-election", "raft-log", "raft-membership"];
 
-/// Every rule that can be switched off, demo by demo.
+/// Every rule that can be disabled, with its demo.
 fn rules() -> impl Iterator<Item = (&'static dyn Figure, &'static str)> {
     let rules_of = |figure: &'static dyn Figure| {
         figure.options().iter().filter(|option| option.is_rule()).map(move |option| (figure, option.name))
@@ -112,11 +113,12 @@ fn whoever_sees_what_a_rule_prevents_can_bring_it_about_without_the_rule() {
     assert_eq!(without, BTreeSet::new(), "no demo has a mission without these");
 }
 
-/// Seeds far from each other, and the schedules that are enough from each of them.
+/// Widely spaced seeds, and the number of schedules that is sufficient for each.
 const SEEDS: [u64; 3] = [1, 1_000_000, 2_000_000];
 const SCHEDULES_MAX: u64 = 5_000;
 
-/// As many schedules as are wanted, where the demo hints for `rule`; in slices, as a page does it.
+/// Searches up to `schedules` schedules using the demo's hints for `rule`. The search runs in slices, as it does in a
+/// page.
 fn hunt(
     figure: &'static dyn Figure,
     rule: &str,
@@ -179,7 +181,7 @@ fn hints_are_for_rules_and_say_what_can_be_set() {
     }
 }
 
-/// Leases are a matter of time, so what goes wrong must be told with its times.
+/// Leases depend on time, so the counterexample must preserve the timing of its events.
 #[test]
 fn what_a_missing_bound_on_clocks_breaks_is_done_by_a_reader_who_hurries_no_timer() {
     let quest = {

@@ -36,7 +36,7 @@ fn another_seed_gives_another_trace() {
         let first = trace(figure, &settings, 500).unwrap();
         let other = Settings { seed: 8, ..settings.clone() };
         assert_ne!(first, trace(figure, &other, 500).unwrap(), "{:?}", settings.scenario);
-        // Some come to rest; the others go on for ever.
+        // Some runs go idle, and the others continue forever.
         let is_at_rest = figure.open(&settings).is_ok_and(|mut run| {
             run.seek(500);
             run.next_at().is_none()
@@ -56,7 +56,7 @@ fn a_still_says_something_to_those_who_see_it_and_to_those_who_do_not() {
     }
 }
 
-/// Compares what is shown, and says no more than where it differs.
+/// Compares two outputs and reports only where they differ.
 #[track_caller]
 fn assert_same(left: &str, right: &str, what: &str) {
     if let Some(difference) = difference(right, left) {
@@ -79,7 +79,7 @@ fn a_link_for_another_figure_or_a_broken_one_changes_nothing() {
         "section",
     ] {
         assert!(!shell.restore(link), "{link}");
-        // What was wrong with it is said until something else is done.
+        // The link's error is shown until the reader does something else.
         shell.handle("deselect", "");
         assert_eq!(seen(&shell), before, "{link}");
     }
@@ -469,7 +469,8 @@ fn a_search_without_a_rule_finds_a_run_that_breaks_something_and_plays_it() {
 fn a_frozen_node_hears_its_overdue_timers_before_the_messages_that_have_waited() {
     let (figure, settings) = runs().next().unwrap();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
-    // S1 freezes while it leads or follows; long after its timers are due, and messages have come, it goes on.
+    // S1 is paused as either a leader or a follower. It resumes long after its timers are due and messages have
+    // arrived.
     for _ in 0..40 {
         shell.handle("next", "");
     }
@@ -486,7 +487,7 @@ fn a_frozen_node_hears_its_overdue_timers_before_the_messages_that_have_waited()
     );
 }
 
-/// Two messages under way to the same node, the next to arrive first.
+/// Two in-flight messages to the same node, in order of arrival.
 fn two_under_way(run: &DemoRun) -> Option<(MessageId, MessageId)> {
     let mut rows = run.roster().ids().map(|id| run.scheduler().arrivals(id));
     rows.find_map(|row| Some((*row.first()?, *row.get(1)?)))
@@ -538,7 +539,7 @@ fn messages_change_places_and_wait_for_a_hand_while_they_are_held() {
     );
 }
 
-/// What a link or a node is drawn with.
+/// The markup that draws the nodes and links.
 fn picture(shell: &Player) -> String {
     shell.region("picture").into_string()
 }

@@ -19,7 +19,7 @@ fn sheets() -> impl Iterator<Item = (&'static dyn Editor, Settings)> {
     })
 }
 
-/// With everything open that can be.
+/// Opens an editor with all of its panels expanded.
 fn opened(sheet: &'static dyn Editor, settings: &Settings) -> Box<dyn Widget> {
     let mut piece = open(DemoEntry::Editor(sheet), "here", settings.clone(), None).unwrap();
     piece.handle("lab", "");
@@ -54,7 +54,7 @@ fn an_answer_is_judged_when_it_is_given_and_one_of_them_is_right() {
         let count = match question.choices {
             Choices::Answers(answers) | Choices::Line(answers) => answers.len(),
             Choices::Percent => 101,
-            // Judged after a change that only the demo's own tests know how to make.
+            // These answers are judged after a change that only the demo's own tests can make.
             Choices::Marks(_) => continue,
             Choices::Server { .. } => panic!("a drawing has no servers"),
         };
@@ -73,7 +73,7 @@ fn an_answer_is_judged_when_it_is_given_and_one_of_them_is_right() {
             assert!(is_mark || told.contains(sign), "the answer itself looks so: {told}");
             right += usize::from(is_right);
         }
-        // A mark is right near the number, too.
+        // A mark close to the correct number is also correct.
         let most = if is_mark { 11 } else { 1 };
         assert!((1..=most).contains(&right), "{}: {right}", opening.info.id);
         piece.handle("choose", "");
@@ -114,7 +114,7 @@ fn show_me_does_what_the_mission_asks_for_and_nothing_else_does() {
             piece.handle(command, value);
         }
         assert_eq!(piece.solved(), mission.id);
-        // Whoever does something themselves has seen enough.
+        // Any action by the reader stops the demonstration.
         piece.handle("show", "");
         piece.handle("undo", "");
         assert!(!piece.is_busy());
@@ -212,7 +212,7 @@ fn a_link_asks_anew_and_only_about_the_drawing_that_the_question_is_about() {
         piece.handle("import", &opening);
         assert!(is_asked(&*piece) && !written(&*piece, "story").contains("class=\"verdict"));
 
-        // The opening, changed, is still what is asked about; another drawing in its place isn't.
+        // The question still applies to an edited opening, but not to a different drawing.
         other.handle("grow:0", "");
         piece.handle("import", &link(&*other));
         assert!(is_asked(&*piece));
@@ -235,7 +235,7 @@ fn all_that_a_mission_takes_is_at_hand_without_the_lab() {
         let mut piece = open(DemoEntry::Editor(sheet), "here", settings, None).unwrap();
         for step in steps.split(';') {
             let (command, value) = step.split_once(' ').unwrap_or((step, ""));
-            // A cut is drawn by its handles, too.
+            // A cut can also be drawn by dragging its handles.
             let offered = [attributes(&*piece, "data-do"), attributes(&*piece, "data-pull")].concat();
             let pulled = command.strip_prefix("cut-to:").map(|line| format!("c{line}"));
             let wanted = pulled.as_deref().unwrap_or(command);

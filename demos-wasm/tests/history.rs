@@ -1,4 +1,4 @@
-//! A run goes anywhere at little cost, forgets nothing that was left, and comes back from what was done in it.
+//! Tests that a run seeks cheaply, retains abandoned branches, and can be restored from its interventions.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
@@ -15,7 +15,7 @@ use demos::sim::{
 };
 use demos::view::Html;
 
-/// Steps between two checkpoints in the longest run there is.
+/// The number of steps between checkpoints in the longest possible run.
 const REPLAYED_MAX: u64 = 256;
 const CHECKPOINTS_MAX: usize = 400;
 
@@ -28,7 +28,7 @@ fn draw(generator: &mut Rng, until: usize) -> usize {
     usize::try_from(generator.within(&(0..=until as u64))).unwrap()
 }
 
-/// Everything that decides how a run goes on from here.
+/// All of the state that determines how a run continues.
 fn state(run: &DemoRun) -> (usize, u64, String) {
     (run.position(), run.cluster().fingerprint(), format!("{:?}", run.scheduler()))
 }
@@ -110,7 +110,7 @@ fn of_many_lines_left_the_oldest_is_forgotten_first() {
         run.seek(80);
         run.seek(40);
         assert!(run.intervene(run.now(), Intervention::Skew(NodeId(0), skew)));
-        // Only what comes after the deed makes it a line worth keeping.
+        // A branch is worth keeping only if it has steps after the intervention.
         run.seek(60);
     }
     assert_eq!(run.branches().len(), 8);
@@ -119,7 +119,7 @@ fn of_many_lines_left_the_oldest_is_forgotten_first() {
     assert_eq!(skews.collect::<Vec<_>>(), expected);
 }
 
-/// Something a reader could do, of any kind there is; often impossible.
+/// A random intervention of any kind, which is often impossible.
 fn anything(generator: &mut Rng, run: &DemoRun) -> Intervention {
     let roster: Roster = run.roster();
     let mut pick = |until: usize| draw(generator, until);
@@ -159,7 +159,7 @@ fn interventions_of_every_kind_replay_to_the_same_state() {
         let mut generator = Rng::new(seed);
         for _ in 0..150 {
             let what = anything(&mut generator, &run);
-            // Also a little later than the last step, as a reader would.
+            // Sometimes intervene slightly after the last step, as a reader would.
             let at = run.next_at().map_or(run.now(), |next| next.min(demos::sim::Tick(run.now().0 + 1)));
             if run.intervene(at, what) && !kinds.contains(&discriminant(&what)) {
                 kinds.push(discriminant(&what));
@@ -173,7 +173,7 @@ fn interventions_of_every_kind_replay_to_the_same_state() {
         assert_eq!(again.records(), run.records(), "seed {seed}");
         assert_eq!(again.flights(), run.flights(), "seed {seed}");
     }
-    // Raft waits until what it writes is durable, so there is never anything to flush.
+    // Raft waits until its writes are durable, so there is never anything to flush.
     assert_eq!(kinds.len(), 18, "of the 19 kinds there are");
 }
 
@@ -188,7 +188,7 @@ fn every_step_is_counted_once_and_standing_still_costs_nothing() {
     let (position, effort) = (run.position(), run.effort());
     run.seek(position);
     assert_eq!((run.position(), run.effort()), (position, effort));
-    // Back to the checkpoint before it, and on from there.
+    // Seeking back restores the previous checkpoint and replays from there.
     run.seek(position - 1);
     assert_eq!(run.effort() - effort, u64::try_from((position - 1) % 64).unwrap());
 }
@@ -216,12 +216,12 @@ fn what_is_announced_is_what_happens() {
             );
         }
     }
-    // The step before at the same node, of each.
+    // Each record links to the previous step at the same node.
     for (place, record) in run.records().iter().enumerate() {
         let before = run.records()[..place].iter().rposition(|it| it.node == record.node);
         assert_eq!(record.previous, before.filter(|_| record.node.is_some()), "step {place}");
     }
-    // Nothing is announced where something was done to it.
+    // No next action is announced where the next step is an intervention.
     run.seek(200);
     assert!(run.intervene(run.now(), Intervention::Skew(NodeId(0), 5)));
     run.seek(200);
@@ -274,7 +274,7 @@ fn what_is_done_in_the_past_replaces_what_was_done_there_and_what_came_after() {
         assert!(flight.ended_by.is_none_or(|step| step < run.position()), "message {number}");
         assert!(!flight.lost || flight.ended_by.is_some());
     }
-    // What had ended before has still ended.
+    // Messages whose flights had ended earlier are still marked as ended.
     assert!(run.flights().iter().filter(|flight| flight.ended_by.is_some()).count() > 20);
     let under_way = run.flights().iter().filter(|flight| flight.ended_by.is_none()).count();
     assert_eq!(under_way, run.cluster().flights().len());
@@ -292,19 +292,19 @@ fn the_deeds_of_another_run_replace_ones_own_as_far_as_they_are_possible() {
     let mut expected = open(4);
     expected.replay(vec![late]);
     assert_eq!(expected.interventions(), [late]);
-    // One's own earlier deed is no part of it.
+    // The run's own earlier intervention is discarded.
     let mut run = open(4);
     run.replay(vec![early]);
     run.seek(240);
     run.replay(vec![late]);
     assert_eq!(run.interventions(), [late]);
     assert_eq!(state(&run), state(&expected));
-    // A server that has crashed can't crash: from there on nothing is taken over.
+    // A crashed server can't crash again, so no intervention from that point on is replayed.
     let twice = TimedIntervention { step: run.position(), ..late };
     let mut run = open(4);
     run.replay(vec![late, twice, TimedIntervention { step: 300, ..early }]);
     assert_eq!(run.interventions(), [late]);
-    // A common beginning is kept, and goes on.
+    // A common prefix is retained, and the run continues from it.
     run.replay(vec![late, TimedIntervention { step: 190, at: run.now(), what: skew }]);
     assert_eq!(run.interventions().len(), 2);
 }
@@ -324,7 +324,7 @@ fn what_two_runs_have_in_common_is_not_played_again_and_deeds_out_of_order_are_n
         assert_eq!((scout.effort() - before, scout.position()), (10, run.position()));
     }
     assert_eq!(state(&scout), state(&run));
-    // Back and forth between the ends of a long run.
+    // Alternate between the two ends of a long run.
     let (first, last) = (run.interventions()[0], run.interventions()[299]);
     let mut other = open(4);
     let before = other.effort();
@@ -333,7 +333,7 @@ fn what_two_runs_have_in_common_is_not_played_again_and_deeds_out_of_order_are_n
     assert!(other.effort() - before <= last.step as u64 + 1);
 }
 
-/// A step of a run, and something to look at in it: messages under way by when they arrive, timers by when they ring.
+/// Advances a run until at least `least` messages are in flight.
 fn to_where_messages_are_under_way(run: &mut DemoRun, least: usize) {
     while run.cluster().flights().len() < least {
         assert!(run.forward());
@@ -404,7 +404,7 @@ fn what_is_asked_of_a_run_is_what_its_cluster_says() {
         assert!(run.forward());
     }
     assert_eq!(run.message(id), None);
-    // Frozen, going on, down: of one node and no other.
+    // Pausing, resuming, and crashing affect only the target node.
     let (one, other) = (NodeId(1), NodeId(2));
     let looks = |run: &DemoRun| (run.is_up(one), run.is_paused(one), run.is_up(other), run.is_paused(other));
     assert_eq!(looks(&run), (true, false, true, false));
@@ -417,7 +417,7 @@ fn what_is_asked_of_a_run_is_what_its_cluster_says() {
         assert!(run.intervene(run.now(), what), "{what}");
         assert_eq!(looks(&run), expected, "{what}");
     }
-    // Of a frozen node nobody can ask anything, and nothing reaches it.
+    // A paused node accepts no requests and receives no messages.
     let mut run = open(3);
     run.seek(400);
     let node = run.roster().ids().find(|node| !run.requests(*node).is_empty()).unwrap();
@@ -591,7 +591,7 @@ fn a_timer_that_is_due_at_this_very_moment_is_not_overdue_yet() {
         if run.is_paused(node) {
             assert!(run.intervene(Tick(rings.0 + 1), Intervention::Resume(node)));
         }
-        // What is due elsewhere goes by its own time; here the first thing counts.
+        // Other nodes' events follow their own schedules. Only the first event at this node matters.
         while run.records().last().unwrap().node != Some(node)
             || run.records().last().unwrap().action.is_none()
         {

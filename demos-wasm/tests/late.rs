@@ -1,4 +1,5 @@
-//! What comes late breaks no promise: runs in which readers once broke one by hand, and a search for more of their kind.
+//! Tests that late events violate no invariant: regression runs in which readers once caused a violation, and a search
+//! for similar ones.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
@@ -10,7 +11,7 @@ use demos::player::{Player, safe_settings};
 
 use crate::selected;
 
-/// A run from a link, as far as what it does can still be done, with its lab open.
+/// Restores a run from a link, as far as its interventions are still possible, with the lab open.
 fn played(id: &str, state: &str) -> Player {
     let figure = find_run(id).unwrap();
     let mut shell = Player::new(figure, id, Settings::default(), None).unwrap();

@@ -1,10 +1,11 @@
-//! Modules know only those below them: the simulation knows no page, and nothing goes round in circles.
+//! Checks that modules depend only on lower layers, so that the simulation is independent of the page and there are no
+//! cycles.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
 use std::path::{Path, PathBuf};
 
-/// From the lowest on. What isn't listed stands above them all.
+/// The layers, lowest first. Unlisted modules are above all of them.
 const LAYERS: [&str; 14] = [
     "order",
     "sim",
@@ -56,7 +57,7 @@ fn no_module_uses_one_above_it() {
             for path in line.split("crate::").skip(1) {
                 let used =
                     path.split(|letter: char| !letter.is_alphanumeric() && letter != '_').next().unwrap();
-                // Macros are called by the same path.
+                // Macros are invoked through the same kind of path.
                 let is_module = modules.iter().any(|known| known == used);
                 let is_below = LAYERS[..=layer].contains(&used);
                 assert!(

@@ -1,5 +1,5 @@
-//! All files here are one program: what they share is compiled once, and no core waits for the last test of a file.
-//! `cargo test NAME::` runs one of them.
+//! All files here form one test binary, so that shared code is compiled once and no core sits idle waiting for a file's
+//! last test. `cargo test NAME::` runs the tests in one file.
 
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 
@@ -25,7 +25,7 @@ mod side_by_side;
 mod stateright;
 mod versions;
 
-/// Simulations spend much of their time in the system's allocator.
+/// Simulations would otherwise spend much of their time in the system allocator.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

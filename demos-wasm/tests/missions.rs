@@ -70,7 +70,7 @@ fn what_nobody_can_do_happens_in_no_state_of_a_small_model() {
         let model = figure.model().bounds;
         let is_raft = figure.info().id.starts_with("raft");
         let mut progress = visit(figure, model, if is_raft { depth(20_000, 1_000_000) } else { 1_000_000 });
-        // Raft’s model has many millions of states. Elections don’t need what clients ask.
+        // Raft's model has many millions of states. Elections can be checked without client requests.
         if progress.phase == Phase::Stopped {
             progress = visit(figure, Bounds { timeouts: [2, 0, 0, 0], ..model.with_requests(0) }, 1_000_000);
         }

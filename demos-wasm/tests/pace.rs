@@ -1,4 +1,5 @@
-//! How guided runs are shown at 1×: long enough to be seen, and never long for nothing.
+//! Tests the pacing of guided runs at 1× speed: events last long enough to be seen, and there are no long idle
+//! stretches.
 
 use demos::figure::{Figure, Settings};
 use demos::player::pace::{self, CALM, FLIGHT, GAP, HOLD, Show, is_stop, stretches};
@@ -6,10 +7,11 @@ use demos::run::DemoRun;
 
 use crate::selected;
 
-/// Real microseconds in which something new must be seen, said or left out: no longer than this passes without.
+/// The maximum real time without something new being shown, narrated, or skipped, in microseconds.
 const DULL_MAX: u64 = 6_000_000;
 
-/// Real microseconds after which what the question is about has begun: whoever has bet wants to see it.
+/// The maximum real time before the subject of the question begins, in microseconds. A reader who has made a prediction
+/// wants to see the result.
 const FIRST_MAX: u64 = 6_000_000;
 
 /// Every guided run, played to its answer.
@@ -68,7 +70,7 @@ fn a_message_that_is_seen_flies_long_enough_to_be_followed() {
                 lasts += beat.lasts;
                 is_seen &= beat.show == Show::Flow;
             }
-            // What began before the opening, or is left out, isn't followed.
+            // Ignore messages that were sent before the opening or that are skipped.
             if is_seen && ends > sent && covered == ends - sent {
                 assert!(lasts + 1_000 >= FLIGHT, "{name}: {lasts} µs from {} to {}", flight.from, flight.to);
                 followed += 1;

@@ -20,17 +20,18 @@ fn the_engine_has_the_themes_current_rules_for_pictures() {
     );
 }
 
-/// The rules for pictures, with the light scheme's colours in place of their names: few viewers but browsers know
-/// `light-dark`, `var` and `color-mix`. What a node is becomes its `color`, a mixture with the paper an opacity.
+/// The style rules for drawings, with variables replaced by the light scheme's colors, because few viewers other than
+/// browsers support `light-dark`, `var`, and `color-mix`. A node's kind becomes its `color`, and a mix with the
+/// background becomes an opacity.
 fn style() -> String {
     let mut depth = 0;
     let is_of_still = |rule: &&str| {
-        // Within `@media` are other rules for the same things.
+        // `@media` blocks contain alternative rules for the same selectors.
         let is_nested = depth > 0;
         depth = (depth + rule.matches('{').count()).saturating_sub(rule.matches('}').count());
         !is_nested
             && [".demo-scene ", ".demo-ring ", ".demo-drawing ", ".c-"].iter().any(|start| rule.starts_with(start))
-            // How large it is in the page.
+            // These rules set the drawing's size in the page.
             && ![".demo-ring {", ".demo-scene {", ".demo-drawing {"].iter().any(|root| rule.starts_with(root))
             && ![":hover", ":focus", "[data-do]"].iter().any(|live| rule.contains(live))
     };
@@ -62,7 +63,7 @@ fn declaration(text: &str) -> String {
     }
 }
 
-/// The colour that is mixed with the paper, and how much of it.
+/// The color that is mixed with the background, and its proportion.
 fn mixture(value: &str) -> Option<(&str, &str)> {
     value.strip_prefix("color-mix(in oklab, ")?.strip_suffix(", var(--paper-raised))")?.split_once(' ')
 }
@@ -82,7 +83,7 @@ fn colours(value: &str) -> String {
     text
 }
 
-/// A token's value in the light scheme; `inherit` for one that isn't a colour.
+/// A token's value in the light scheme, or `inherit` if the token isn't a color.
 fn token(name: &str) -> &'static str {
     let definition =
         TOKENS.lines().find_map(|line| line.trim().strip_prefix(name)?.strip_prefix(": light-dark("));

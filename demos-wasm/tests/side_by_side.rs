@@ -1,4 +1,4 @@
-//! Two runs beside each other: every option of every demo, against another value of it.
+//! Tests side-by-side runs, comparing every option of every demo with another of its values.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
@@ -11,15 +11,15 @@ use demos::view::Html;
 
 use crate::selected;
 
-/// What happens so much earlier or later in the other run, in milliseconds, happens there, too.
+/// The tolerance within which events in the two runs count as the same, in milliseconds.
 const NEAR: u64 = 100;
-/// So many steps are looked at.
+/// The number of steps to examine.
 const STEPS: usize = 2_000;
 
-/// Each guided run of this demo is about the members that it begins with.
+/// An option that cannot be compared, because each guided run of this demo depends on its initial members.
 const FIXED: (&str, &str) = ("raft-membership", "members");
 
-/// A run with another beside it, in which an option has another value.
+/// A run and a comparison run in which one option has a different value.
 struct Pair {
     figure: &'static dyn Figure,
     option: &'static OptionSpec,
@@ -28,7 +28,7 @@ struct Pair {
 }
 
 impl Pair {
-    /// None where the guided run can't be played with another value.
+    /// Opens a pair. Returns `None` if the guided run can't be played with another value.
     fn open(figure: &'static dyn Figure, option: &'static OptionSpec, scenario: &str) -> Option<Self> {
         let settings = Settings { seed: 7, scenario: Some(scenario.to_owned()), options: Vec::new() };
         let mut player = Player::new(figure, "f", settings.clone(), None).unwrap();
@@ -36,7 +36,7 @@ impl Pair {
         beside(&player).is_some().then_some(Self { figure, option, settings, player })
     }
 
-    /// One for every option of every demo, in its guided runs by turns.
+    /// One pair for every option of every demo, rotating through the demo's guided runs.
     fn all() -> impl Iterator<Item = Self> {
         selected().filter_map(|entry| entry.run()).flat_map(|figure| {
             let scenarios = figure.scenarios();
@@ -50,7 +50,7 @@ impl Pair {
         })
     }
 
-    /// The run beside it, opened by itself.
+    /// Opens the comparison run on its own.
     fn other(&self) -> DemoRun {
         let option = beside(&self.player).unwrap().replace(':', "=");
         let settings = Settings { options: parse_settings(&option).options, ..self.settings.clone() };
@@ -66,7 +66,7 @@ impl Pair {
     }
 }
 
-/// What a link says of the run beside the one that is shown.
+/// The comparison setting in the player's link.
 fn beside(player: &Player) -> Option<String> {
     player.fragment().split(';').find_map(|field| Some(field.strip_prefix("beside=")?.to_owned()))
 }
@@ -99,7 +99,7 @@ fn beside_a_run_stands_what_the_engine_plays_with_the_same_seed_and_the_other_va
             if !is_same {
                 there.seek(0);
             }
-            // Of what happens at this very moment, no more than in the first run, as long as nothing differs.
+            // While the runs match, exclude events at this exact time that the first run hasn't reached.
             let has_happened = |at: Tick| at.0 * 1_000 < cursor || !is_same && at.0 * 1_000 == cursor;
             while there.next_at().is_some_and(has_happened) && there.forward() {}
             let mut picture = Html::new();
@@ -111,12 +111,12 @@ fn beside_a_run_stands_what_the_engine_plays_with_the_same_seed_and_the_other_va
     }
 }
 
-/// Before this time, in milliseconds, all events of a run are known.
+/// The time before which all events of a run are known, in milliseconds.
 fn known_before(run: &DemoRun) -> u64 {
     run.next_at().map_or(u64::MAX, |next| next.0)
 }
 
-/// The first event of a run after `since` that matters and that the other one hasn't.
+/// The first significant event after `since` that has no counterpart in the other run.
 fn first_without_like<'run>(ours: &'run [Record], theirs: &[Record], since: Tick) -> Option<&'run Record> {
     let is_like = |our: &Record, their: &Record| {
         our.at.0.abs_diff(their.at.0) <= NEAR
@@ -136,7 +136,7 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
         let (opening, since) = (here.opening(), here.now());
         here.seek(STEPS);
         let end = known_before(&here);
-        // Where the first run comes to rest, the other one may go on for ever.
+        // If the first run goes idle, the other may continue forever.
         while there.next_at().is_some_and(|next| next.0 < end)
             && (end < u64::MAX || there.position() < STEPS)
             && there.forward()
@@ -160,7 +160,7 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
         let before = here.records().iter().filter(|record| record.at < at).count();
         assert_eq!(pair.player.position(), before, "{}: {at}, {}", pair.name(), pair.told());
         assert!(pair.told().contains(&format!("They diverge at {at}.")), "{}: {}", pair.name(), pair.told());
-        // Until it has happened, or nothing more happens here.
+        // Step until the divergence, or until this run has no more events.
         while pair.player.cursor() < at.0 * 1_000 {
             let position = pair.player.position();
             pair.player.handle("next", "");
@@ -201,7 +201,7 @@ fn an_option_goes_beside_any_value_of_its_own_and_undo_takes_it_away() {
     let mut player = raft(Settings { seed: 7, ..Settings::default() });
     let before = player.fragment();
     player.handle("beside", "nodes");
-    // A press of an arrow key in its field is a step, and no value is in the way: not even the one that this run has.
+    // An arrow key steps the field by one, so every value must be accepted, including the main run's own.
     for nodes in ["3", "4", "5", "6", "7"] {
         player.handle("beside:nodes", nodes);
         assert_eq!(beside(&player), Some(format!("nodes:{nodes}")), "{}", notice(&player));
@@ -225,7 +225,7 @@ fn undo_takes_back_what_was_done_to_both_runs_first() {
     let mut player = raft(Settings { seed: 7, ..Settings::default() });
     player.handle("crash:1", "");
     let before = player.fragment();
-    // Nothing is written, so nothing differs, and the reader stays where they are.
+    // Without writes, the runs don't diverge, so the position doesn't change.
     player.handle("beside", "commit-rule");
     player.handle("crash:2", "");
     assert!(player.fragment().contains("c2"), "{}", player.fragment());
@@ -275,12 +275,12 @@ fn a_link_puts_beside_its_run_what_it_says_or_tells_why_not_and_changes_nothing(
         assert!(!player.region("story").as_str().contains("<b>"), "{link}");
         assert_eq!((player.fragment(), player.region("compare")), before, "{link}");
     }
-    // The first of two counts, and a run has an end, however far the link wants to go.
+    // The first of two `beside` fields wins, and the position is clamped to the end of the run.
     let mut player = raft(Settings::default());
     let link = format!("demo:f:seed=1;beside=nodes:3;beside=nodes:99;v={version};at=9999;do=5.9.c9,x,7.9.c1");
     assert!(player.restore(&link), "{}", notice(&player));
     assert_eq!(beside(&player).as_deref(), Some("nodes:3"));
-    // A link without one takes away what was there.
+    // A link without a comparison removes the existing one.
     assert!(player.restore("demo:f:seed=1"));
     assert_eq!(beside(&player), None);
 }

@@ -1,4 +1,5 @@
-//! The explorer against Stateright: the same bounded model, another search, another hash of states, and the same number.
+//! Compares the explorer with Stateright. The same bounded model must have the same number of states under a different
+//! search and state hash.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
@@ -17,7 +18,7 @@ use demos::figure::{Demo, Value, Values};
 use demos::sim::{Action, Cluster, StepContext};
 use stateright::{Checker, Model, Property};
 
-/// A demo within bounds, as Stateright wants it.
+/// A bounded demo as a Stateright model.
 struct Bounded<D> {
     off: &'static [&'static str],
     bounds: Bounds,
@@ -30,16 +31,16 @@ impl<D: Demo> Bounded<D> {
     }
 }
 
-/// A state of a demo. Stateright's may go from thread to thread, ours share what they have in common and may not. So a state is
-/// the number of a place in a table that each thread has of its own; of the root, which all threads know, it is none. With one
-/// thread that searches, every other state stays where it was made.
+/// A state of a demo. Stateright's states must be able to move between threads, but ours share data and cannot. A state
+/// is therefore an index into a thread-local table, or `None` for the root, which every thread can build. With a single
+/// search thread, all other states stay on the thread that created them.
 struct State<D: Demo> {
     place: Option<usize>,
     off: &'static [&'static str],
     demo: PhantomData<fn() -> D>,
 }
 
-/// What a state is.
+/// The content of a state.
 struct Held {
     /// A `DemoCluster<D>`.
     stage: Box<dyn Any>,
@@ -47,7 +48,7 @@ struct Held {
 }
 
 thread_local! {
-    /// Free places are none.
+    /// The states by index. Free slots are `None`.
     static TABLE: RefCell<Vec<Option<Rc<Held>>>> = const { RefCell::new(Vec::new()) };
     static FREE: RefCell<Vec<usize>> = const { RefCell::new(Vec::new()) };
 }
@@ -117,7 +118,7 @@ impl<D: Demo> fmt::Debug for State<D> {
     }
 }
 
-/// Nothing of our own fingerprints in it: messages under way are sorted by what the standard library makes of them.
+/// Avoids our own fingerprints: in-flight messages are sorted by their standard library hashes.
 impl<D: Demo> Hash for State<D> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         let held = self.held();
@@ -170,7 +171,7 @@ impl<D: Demo> Model for Bounded<D> {
 
 const HOLDS: &str = "every invariant holds";
 
-/// All nodes up, and nothing has happened yet.
+/// A cluster in which all nodes have started and nothing else has happened.
 fn started<D: Demo>(off: &[&str]) -> DemoCluster<D> {
     let off: Vec<_> = off.iter().map(|rule| ((*rule).to_owned(), Value::Flag(false))).collect();
     let values = Values::resolve(D::OPTIONS, D::MODEL.options, &off).unwrap();
@@ -189,7 +190,7 @@ fn ours<D: Demo>(off: &[&str], bounds: Bounds) -> Exhaustive {
     search
 }
 
-/// Both searches to their end; gives the number of states when nothing breaks.
+/// Runs both searches to completion, asserts that neither finds a violation, and returns the number of states.
 fn both_visit_as_many<D: Demo>(bounds: Bounds) -> usize {
     let ours = ours::<D>(&[], bounds);
     assert_eq!(ours.found(), None);
@@ -200,7 +201,7 @@ fn both_visit_as_many<D: Demo>(bounds: Bounds) -> usize {
     ours.states()
 }
 
-/// Both searches until something breaks; gives how many actions that takes.
+/// Runs both searches until they find a violation, and returns the number of actions that lead to it.
 fn both_find_the_same_length<D: Demo>(off: &'static [&'static str], bounds: Bounds) -> usize {
     let ours = ours::<D>(off, bounds);
     let (actions, _) = ours.found().unwrap();

@@ -1,9 +1,12 @@
-//! The page's side: finds an element, opens a player, carries input to it and regions from it. Only for wasm32.
+//! The browser entry point, for wasm32 only. It opens a player for an element, passes input to it, and displays its
+//! regions.
 //!
-//! `patch.js` beside this file is its other half: it turns a region's HTML into the fewest changes of the document, and
-//! an event into a command, `sheet.js` what drawings need. `site-gen` puts them into the same file as the glue.
+//! Its JavaScript counterpart is `patch.js`, next to this file, which applies a region's HTML as a minimal set of DOM
+//! changes and converts events to commands. `sheet.js` adds support for editors. `site-gen` bundles both with the glue
+//! code.
 //!
-//! It is compiled once for each family of demos, with the feature of that name: a page fetches what it shows.
+//! The crate is compiled once per demo family, with the feature of that name, so that a page fetches only the demos
+//! that it shows.
 
 #![cfg(target_arch = "wasm32")]
 
@@ -30,23 +33,23 @@ use demos::demos::members::replicas as family;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
-/// Smaller than the standard library's, and every module carries one.
+/// Every module includes an allocator, and this one is smaller than the standard library's.
 #[global_allocator]
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 
-/// Brings a `figure[data-demo]` to life in the place of its still.
+/// Replaces the static preview in a `figure[data-demo]` with the interactive demo.
 ///
 /// # Errors
-/// A message when the element isn't a demo figure of this bundle; the still stays as it is.
+/// If the element isn't a figure for a demo in this bundle. The static preview is left unchanged.
 #[wasm_bindgen]
 pub fn mount(figure: Element) -> Result<(), JsValue> {
     live::mount(figure)
 }
 
-/// The first `events` steps of a run, as [`demos::player::trace`] gives them natively.
+/// The first `events` steps of a run, identical to the native output of [`demos::player::trace`].
 ///
 /// # Errors
-/// A message when there is no such demo or the settings are not valid.
+/// If there is no such demo or the settings are invalid.
 #[cfg(feature = "runs")]
 #[wasm_bindgen]
 pub fn trace(id: &str, settings: &str, events: u32) -> Result<String, JsValue> {

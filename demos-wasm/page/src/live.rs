@@ -13,7 +13,8 @@ use demos::page::{FigureFacts, Host, LiveDemo};
 struct Dom {
     figure: Element,
     root: Element,
-    /// What the browser calls with an event, the time of a frame in milliseconds, or the result of copying a link.
+    /// The callback that the browser invokes with an event, a frame time in milliseconds, or the result of copying a
+    /// link.
     callback: JsValue,
 }
 

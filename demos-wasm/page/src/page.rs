@@ -1,46 +1,47 @@
-//! What `patch.js` does for this side.
+//! Bindings to the functions in `patch.js`.
 
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, Event};
 
 #[wasm_bindgen]
 extern "C" {
-    /// Makes a region show this, and touches only what differs.
+    /// Updates a region to this HTML, changing only the parts that differ.
     #[wasm_bindgen(js_name = demoShow)]
     pub(super) fn show(root: &Element, region: &str, html: &str);
 
-    /// A command, and after a blank its value; empty when the event is none of the demo's business.
+    /// Converts an event to a command and its value, separated by a space. Empty if the demo doesn't handle the event.
     #[wasm_bindgen(js_name = demoWish)]
     pub(super) fn wish(event: &Event) -> String;
 
-    /// What a figure says of itself, a line each: its demo, its settings, its id, the whole address of the page that shows its
-    /// demo alone, the question to ask, and missions done; and then, however many lines it has, what the
-    /// author asks.
+    /// Returns a figure's data, one item per line: the demo, its settings, the element ID, the absolute URL of the
+    /// demo's standalone page, the question to ask, and the completed missions. The author's question comes last and
+    /// may span several lines.
     #[wasm_bindgen(js_name = demoFacts)]
     pub(super) fn facts(figure: &Element) -> String;
 
-    /// Calls back with every event that can mean something.
+    /// Registers a callback for all relevant events.
     #[wasm_bindgen(js_name = demoListen)]
     pub(super) fn listen(root: &Element, call: &JsValue);
 
-    /// Calls back with the time of the next frame.
+    /// Requests a callback with the time of the next frame.
     #[wasm_bindgen(js_name = requestAnimationFrame)]
     pub(super) fn ask_for_frame(call: &JsValue);
 
-    /// Makes this the fragment of the page's address, in a moment and without a new entry in its history.
+    /// Sets the fragment of the page's URL after a short delay, without adding a history entry.
     #[wasm_bindgen(js_name = demoNote)]
     pub(super) fn note(fragment: &str);
 
-    /// The fragment of the page's address, with its `#`.
+    /// The fragment of the page's URL, including the `#`.
     #[wasm_bindgen(js_name = demoHash)]
     pub(super) fn hash() -> String;
 
-    /// Puts the page's address with this fragment on the clipboard, and calls back with an empty text; with the address where
-    /// that can't be done.
+    /// Copies the page's URL with this fragment to the clipboard. The callback receives an empty string on success, or
+    /// the URL on failure.
     #[wasm_bindgen(js_name = demoCopy)]
     pub(super) fn copy(fragment: &str, call: &JsValue);
 
-    /// Selects the address at the end of what the demo says, for the reader to copy. True when it is on the clipboard now.
+    /// Selects the URL at the end of the demo's notice so that the reader can copy it. Returns true if the URL is now
+    /// on the clipboard.
     #[wasm_bindgen(js_name = demoPick)]
     pub(super) fn pick(root: &Element) -> bool;
 
@@ -48,19 +49,19 @@ extern "C" {
     #[wasm_bindgen(js_name = demoReveal)]
     pub(super) fn reveal(figure: &Element);
 
-    /// Tells the page which missions are done.
+    /// Reports the completed missions to the page.
     #[wasm_bindgen(js_name = demoSolved)]
     pub(super) fn solved(figure: &Element, missions: &str);
 
-    /// Brings the demo's picture into the window.
+    /// Scrolls the demo's picture into view.
     #[wasm_bindgen(js_name = demoLook)]
     pub(super) fn look(root: &Element);
 
-    /// Gives the reader a text as a file of that name.
+    /// Downloads text as a file with this name.
     #[wasm_bindgen(js_name = demoDownload)]
     pub(super) fn download(name: &str, text: &str);
 
-    /// Whether the reader wants nothing to move.
+    /// Whether the reader prefers reduced motion.
     #[wasm_bindgen(js_name = demoIsCalm)]
     pub(super) fn is_calm() -> bool;
 
@@ -68,7 +69,7 @@ extern "C" {
     #[wasm_bindgen(js_name = demoArrangement)]
     pub(super) fn arrangement(root: &Element) -> String;
 
-    /// Whether any of it is in the window.
+    /// Whether any part of the element is in the viewport.
     #[wasm_bindgen(js_name = demoIsSeen)]
     pub(super) fn is_seen(root: &Element) -> bool;
 }

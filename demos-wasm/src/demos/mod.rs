@@ -1,4 +1,4 @@
-//! The registry: one line a demo.
+//! The demo registry, with one line for each family.
 
 #[doc(hidden)]
 pub mod cap;
@@ -55,16 +55,17 @@ use crate::figure::{Entry, Figure};
 /// Demos that are compiled into one WASM module. Every module contains the engine, so a chapter loads at most two, packs included.
 #[derive(Clone, Copy)]
 pub struct Family {
-    /// Names the module, the feature of `demos-page` it is compiled with, and the figures that need it.
+    /// The name of the module. It also names the `demos-page` feature that compiles the module, and figures use it to
+    /// request the module.
     pub name: &'static str,
-    /// Its demos; all are played, or all are drawn.
+    /// The family's demos, which are either all simulations or all editors.
     pub entries: &'static [DemoEntry],
 }
 
-/// A family a line. What names one list of [`members`] only brings only that into a module of the page.
+/// Declares the families, one per line. A page module that refers to a single list in [`members`] links only that list.
 macro_rules! registry {
     (runs { $($family:ident: [$($run:expr),* $(,)?])* } sheets { $($drawn:ident: [$($sheet:expr),* $(,)?])* }) => {
-        /// What each family has, by itself.
+        /// The demos of each family, in separate modules.
         pub mod members {
             #[allow(deprecated, reason = "the families of earlier releases")]
             pub use crate::deprecated::families::*;
@@ -72,7 +73,7 @@ macro_rules! registry {
                 #[doc = concat!("The demos of the family `", stringify!($family), "`.")]
                 pub mod $family {
                     use crate::demos::*;
-                    /// What is played.
+                    /// The family's simulations.
                     pub static DEMOS: &[&dyn Figure] = &[$(&$run,)*];
                 }
             )*
@@ -80,17 +81,17 @@ macro_rules! registry {
                 #[doc = concat!("The demos of the family `", stringify!($drawn), "`.")]
                 pub mod $drawn {
                     use crate::demos::*;
-                    /// What is drawn.
+                    /// The family's editors.
                     pub static DEMOS: &[&dyn Editor] = &[$(&$sheet,)*];
                 }
             )*
         }
-        /// Every family there is.
+        /// All families.
         pub static FAMILIES: &[Family] = &[
             $(Family { name: stringify!($family), entries: &[$(DemoEntry::Run(&$run),)*] },)*
             $(Family { name: stringify!($drawn), entries: &[$(DemoEntry::Editor(&$sheet),)*] },)*
         ];
-        /// Every demo there is.
+        /// All demos.
         pub static REGISTRY: &[DemoEntry] = &[$($(DemoEntry::Run(&$run),)*)* $($(DemoEntry::Editor(&$sheet),)*)*];
     };
 }
@@ -132,23 +133,23 @@ registry! {
     }
 }
 
-/// The demo with this id.
+/// Finds the demo with this ID.
 pub fn find(id: &str) -> Option<DemoEntry> {
     REGISTRY.iter().copied().find(|entry| entry.info().id == id)
 }
 
-/// The demo with this id, when it is a run.
+/// Finds the demo with this ID, if it is a simulation.
 pub fn find_run(id: &str) -> Option<&'static dyn Figure> {
     find(id).and_then(DemoEntry::run)
 }
 
-/// The family of the demo with this id.
+/// Finds the family of the demo with this ID.
 pub fn family(id: &str) -> Option<&'static Family> {
     FAMILIES.iter().find(|family| family.entries.iter().any(|entry| entry.info().id == id))
 }
 
 impl Family {
-    /// Whether its demos are drawn, and not played.
+    /// Whether the family's demos are editors rather than simulations.
     pub fn is_drawn(&self) -> bool {
         self.entries.iter().any(|entry| entry.sheet().is_some())
     }

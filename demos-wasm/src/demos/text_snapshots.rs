@@ -1,6 +1,7 @@
-//! Everything that demos say and show, once of each kind, for people to read: `tests/transcripts/what_….txt`.
+//! Snapshots of the text that demos display, with one example of each kind, for review in
+//! `tests/transcripts/what_….txt`.
 //!
-//! After a change on purpose: `UPDATE_TRANSCRIPTS=1 cargo test -p demos-wasm --lib reviewed`, and review what changed.
+//! After an intentional change, run `UPDATE_TRANSCRIPTS=1 cargo test -p demos-wasm --lib reviewed` and review the diff.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -10,24 +11,24 @@ use crate::run::DemoRun;
 use crate::sim::{Intervention, LinkFault, MessageId, NodeId, Rng};
 use crate::view::Html;
 
-/// Options that bring other parts of a protocol into play; a demo plays those that it knows.
+/// Sets of options that exercise other parts of a protocol. Each demo runs with those that it supports.
 pub(super) type Variants = &'static [&'static [(&'static str, i64)]];
 
 const SEEDS: u64 = 3;
 const STEPS: usize = 300;
 
-/// What readers put into a demo: of texts that differ in that alone, one is enough. Also left out of kinds are numbers, and what
-/// stands in braces, brackets or quotation marks.
+/// The reader input to ignore when grouping a demo's texts into kinds. Numbers and any text in braces, brackets, or
+/// quotation marks are always ignored.
 #[derive(Clone, Copy)]
 pub(super) struct Folds {
-    /// Words.
+    /// The words to ignore.
     pub(super) words: &'static [&'static str],
-    /// Where nothing but that is said.
+    /// The places that display nothing but reader input.
     pub(super) verbatim: &'static [&'static str],
 }
 
 impl Folds {
-    /// Of a demo into which nothing is put.
+    /// The value for a demo that takes no reader input.
     pub(super) const NONE: Self = Self { words: &[], verbatim: &[] };
 
     fn kind(self, what: &str, text: &str) -> String {
@@ -80,11 +81,11 @@ impl Said {
         self.heard.entry(self.folds.kind(what, text)).or_insert_with(|| format!("{what}: {text}"));
     }
 
-    /// What a region says: its attributes for people and machines, and its texts.
+    /// Records a region's text and its class and accessibility attributes.
     pub(super) fn look(&mut self, what: &str, html: &str) {
         for tag in html.split('<').skip(1) {
             let (tag, text) = tag.split_once('>').unwrap();
-            // What a whole picture is called is heard by itself.
+            // The label of a whole SVG image is recorded separately.
             for attribute in
                 ["class", "aria-label"].into_iter().take(if tag.starts_with("svg") { 1 } else { 2 })
             {
@@ -101,7 +102,7 @@ impl Said {
         }
     }
 
-    /// Compares what was said with what was reviewed.
+    /// Compares the recorded text with the reviewed snapshot.
     pub(super) fn compare(&self, name: &str) {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/transcripts/{name}.txt"));
         let text: String = self.heard.values().map(|line| format!("{line}\n")).collect();
@@ -122,7 +123,7 @@ pub(super) fn below(rng: &mut Rng, count: usize) -> usize {
     usize::try_from(rng.within(&(0..=count as u64 - 1))).unwrap()
 }
 
-/// Something that a reader might do now.
+/// Picks a random intervention that a reader could make now.
 fn whim(run: &DemoRun, rng: &mut Rng) -> Intervention {
     let ids: Vec<NodeId> = run.roster().ids().collect();
     let (one, other) = (ids[below(rng, ids.len())], ids[below(rng, ids.len())]);
@@ -205,7 +206,8 @@ fn walk(said: &mut Said, figure: &dyn Figure, settings: &Settings) {
     }
 }
 
-/// Settings in which one option differs: every choice, every flag, every number at its ends. First those in which none does.
+/// The default settings, followed by settings that each change one option: every choice, every flag, and the extremes
+/// of every number.
 pub(super) fn one_by_one(figure: &dyn Figure) -> Vec<Vec<(String, Value)>> {
     let mut all = vec![Vec::new()];
     for option in figure.options() {
@@ -219,8 +221,8 @@ pub(super) fn one_by_one(figure: &dyn Figure) -> Vec<Vec<(String, Value)>> {
     all
 }
 
-/// Plays every scenario of a demo to its last cue, with all these options and a few seeds, but for what it says that it can't be
-/// played with; and compares what it tells with what was reviewed.
+/// Plays every scenario of a demo to its last cue with each variant and a few seeds, skipping settings that the demo
+/// rejects. Compares the narration with the reviewed snapshot.
 pub(super) fn compare_notes(name: &str, demo: &str, folds: &Folds, variants: &[Vec<(String, Value)>]) {
     let mut said = Said::new(*folds);
     let figure = find_run(demo).unwrap();
@@ -252,7 +254,8 @@ pub(super) fn compare_notes(name: &str, demo: &str, folds: &Folds, variants: &[V
     said.compare(name);
 }
 
-/// Plays every scenario of these demos with all variants and whims, and compares what was said with what was reviewed.
+/// Plays every scenario of these demos with all variants and with random interventions. Compares the text with the
+/// reviewed snapshot.
 pub(super) fn compare(name: &str, demos: &[&str], folds: &Folds, variants: Variants) {
     let mut said = Said::new(*folds);
     for id in demos {

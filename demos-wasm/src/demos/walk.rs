@@ -1,4 +1,4 @@
-//! Random runs under every fault that a disk survives, for tests of what a protocol promises with certain options.
+//! Random runs with every fault that leaves disks intact, for testing a protocol's guarantees under specific options.
 
 use super::find_run;
 use crate::figure::Settings;
@@ -6,10 +6,10 @@ use crate::player::parse_settings;
 use crate::run::DemoRun;
 use crate::sim::{Groups, Intervention, NodeId, Rng};
 
-/// Steps of a run.
+/// The number of steps in a run.
 const STEPS: usize = 500;
 
-/// A run with these settings, written as in a link, in which much is done at random.
+/// Plays a run with many random interventions. `settings` uses the same format as a link.
 pub(super) fn walk(demo: &str, settings: &str, seed: u64) -> DemoRun {
     let settings = Settings { seed, ..parse_settings(settings) };
     let mut run = find_run(demo).unwrap().open(&settings).unwrap();
@@ -24,7 +24,7 @@ pub(super) fn walk(demo: &str, settings: &str, seed: u64) -> DemoRun {
     run
 }
 
-/// The invariants that broke in it.
+/// The invariants that the run violated.
 pub(super) fn broken(run: &DemoRun) -> Vec<&'static str> {
     run.verdicts().iter().filter(|verdict| verdict.broken.is_some()).map(|verdict| verdict.name).collect()
 }

@@ -35,7 +35,7 @@ use self::operations::{Builder, has_independent_keys};
 use self::syntax::{NIL, Scanner};
 use crate::check::linearizability::{History, Key, Value};
 
-/// How to interpret a history.
+/// The options for interpreting a history.
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct Options {
@@ -71,7 +71,7 @@ pub struct Error {
     pub line: usize,
     /// The column in bytes, counted from 1.
     pub column: usize,
-    /// What is wrong, and how to fix it.
+    /// A description of the problem and how to fix it.
     pub message: String,
 }
 
@@ -139,7 +139,7 @@ impl<'a> Log<'a> {
         self.has_independent_keys
     }
 
-    /// What was assumed or skipped, as lowercase phrases to show with the verdict.
+    /// Notes on assumptions and skipped input, as lowercase phrases to show with the verdict.
     pub fn notes(&self) -> &[String] {
         &self.notes
     }
@@ -148,7 +148,8 @@ impl<'a> Log<'a> {
 /// Reads a history in any of the [supported formats](self).
 ///
 /// # Errors
-/// The first event that is malformed, unsupported or inconsistent with its invocation, or a history without operations.
+/// Returns an error for the first event that is malformed, unsupported, or inconsistent with its invocation, or if the
+/// history has no operations.
 pub fn read<'a>(input: &'a str, options: &Options) -> Result<Log<'a>, Error> {
     parse(input, options).map_err(|Problem { offset, message }| {
         let line_start = input[..offset].rfind(['\n', '\r']).map_or(0, |end| end + 1);

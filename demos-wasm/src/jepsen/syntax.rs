@@ -5,7 +5,7 @@
 
 use super::Problem;
 
-/// How deeply values may be nested.
+/// The maximum nesting depth of values.
 const DEPTH_MAX: usize = 128;
 
 /// The canonical spelling of EDN's `nil` and JSON's `null`.

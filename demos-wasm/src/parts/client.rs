@@ -1,14 +1,15 @@
-//! The bookkeeping of a client that retries: one request at a time, under a serial number that all its tries share (Ongaro's
+//! The state of a client that retries. It sends one request at a time, and all attempts share a serial number (Ongaro's
 //! dissertation, §6.3).
 //!
-//! The number tells a server that it has seen a request before, and the client that an answer is to an older one. It has to be on
-//! the client's disk before the request leaves: one that began again at 1 after a crash would take old answers for new ones.
+//! The number lets a server detect a duplicate request and lets the client detect a response to an older one. It must
+//! be on the client's disk before the request is sent. A client that restarted from 1 after a crash would mistake old
+//! responses for new ones.
 
-/// A client's requests, of the type `R`.
+/// Tracks a client's requests of type `R`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Requests<R> {
     serial: u32,
-    /// The request without an answer, and how often it was sent.
+    /// The pending request and the number of times that it has been sent.
     pending: Option<(R, u8)>,
 }
 
@@ -19,46 +20,47 @@ impl<R> Default for Requests<R> {
 }
 
 impl<R: Copy> Requests<R> {
-    /// Those of a client that has restarted, and found this number on its disk.
+    /// Restores the state of a restarted client from the serial number on its disk.
     pub fn after(serial: u32) -> Self {
         Self { serial, pending: None }
     }
 
-    /// The number of the latest request; 0 before the first.
+    /// The serial number of the latest request, or 0 before the first.
     pub fn serial(&self) -> u32 {
         self.serial
     }
 
-    /// The request that has no answer yet.
+    /// The request that is waiting for a response, if any.
     pub fn pending(&self) -> Option<R> {
         self.pending.map(|(request, _)| request)
     }
 
-    /// Begins a request in the place of any other, and returns its number.
+    /// Begins a request, replacing any pending one, and returns its serial number.
     #[must_use = "the number has to be persisted"]
     pub fn begin(&mut self, request: R) -> u32 {
         *self = Self { serial: self.serial + 1, pending: Some((request, 0)) };
         self.serial
     }
 
-    /// Counts a try, and returns the number and the request to send; none when nothing is pending.
+    /// Counts an attempt and returns the serial number and request to send. Returns `None` if no request is pending.
     pub fn next_try(&mut self) -> Option<(u32, R)> {
         let (request, tries) = self.pending.as_mut()?;
         *tries = tries.saturating_add(1);
         Some((self.serial, *request))
     }
 
-    /// Whether a request is pending that was sent less often than this.
+    /// Whether a request is pending and has been sent fewer than `tries_max` times.
     pub fn may_retry(&self, tries_max: u8) -> bool {
         self.pending.is_some_and(|(_, tries)| tries < tries_max)
     }
 
-    /// Whether an answer with this number is to the pending request.
+    /// Whether a response with this serial number belongs to the pending request.
     pub fn waits_for(&self, serial: u32) -> bool {
         self.pending.is_some() && self.serial == serial
     }
 
-    /// Stops waiting: the answer has come, or the client gives up and will never know.
+    /// Clears the pending request, because the response has arrived or the client has given up without knowing the
+    /// outcome.
     pub fn end(&mut self) {
         self.pending = None;
     }

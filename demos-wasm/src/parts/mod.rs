@@ -1,4 +1,4 @@
-//! What nodes of several protocols embed: pure data structures that know neither messages nor pictures.
+//! Data structures shared by the nodes of several protocols. They are independent of messaging and drawing.
 
 pub mod client;
 pub mod store;

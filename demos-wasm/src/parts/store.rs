@@ -1,23 +1,24 @@
-//! A key-value store that keeps its past, as [etcd](https://etcd.io/docs/v3.6/learning/data_model/) does: revisions, many
-//! versions of each key, transactions, leases, what a watch is told, and compaction.
+//! A multiversion key-value store modeled on [etcd](https://etcd.io/docs/v3.6/learning/data_model/), with revisions,
+//! transactions, leases, watch events, and compaction.
 //!
-//! A node of a demo embeds it. The store has no clock: whoever embeds it says when a lease is over.
-//! `tests/coordination/etcd.txt` has what etcd itself answers to the same commands.
+//! A demo's node embeds the store. The store has no clock, so the node decides when a lease expires.
+//! `tests/coordination/etcd.txt` records a real etcd's responses to the same commands.
 //!
-//! What this leaves out: ranges from one key to another, `else` branches of transactions, and keeping copies of it the same.
+//! Not modeled: arbitrary key ranges, `else` branches in transactions, and replication.
 
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// A number for each state that the store was in. It begins at 1, empty, and every transaction that changes something adds one.
+/// The number of a state of the store. An empty store has revision 1, and each transaction that makes a change
+/// increments it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Revision(pub u32);
 
 impl Revision {
-    /// Before everything: when a key was created that doesn't exist.
+    /// The revision before all others, used as the creation revision of a key that doesn't exist.
     pub const NONE: Self = Self(0);
 
-    /// The one after it.
+    /// The next revision.
     #[must_use]
     pub fn next(self) -> Self {
         Self(self.0 + 1)
@@ -30,7 +31,7 @@ impl fmt::Display for Revision {
     }
 }
 
-/// The number of a lease: a promise to keep some keys until it is over. Never given twice.
+/// The ID of a lease, which keeps its keys alive until it expires. IDs are never reused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct LeaseId(pub u32);
 
@@ -40,58 +41,59 @@ impl fmt::Display for LeaseId {
     }
 }
 
-/// What became of a key in one revision.
+/// A change to a key in one revision.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Version {
     /// The key.
     pub key: String,
-    /// What it was set to; none where it was deleted.
+    /// The new value, or `None` for a deletion.
     pub value: Option<String>,
-    /// When: `mod_revision` in etcd.
+    /// The revision of the change (`mod_revision` in etcd).
     pub revision: Revision,
-    /// Since when it has been there without a gap, `create_revision` in etcd; [`Revision::NONE`] where it was deleted.
+    /// The revision in which the key was last created (`create_revision` in etcd), or [`Revision::NONE`] for a
+    /// deletion.
     pub created: Revision,
-    /// How often it has been set since then; 0 where it was deleted.
+    /// The number of times that the key has been set since its creation, or 0 for a deletion.
     pub count: u32,
-    /// The lease that it goes with.
+    /// The lease that the key is attached to.
     pub lease: Option<LeaseId>,
 }
 
-/// What a transaction does to a key, at most one thing to each.
+/// A write in a transaction. A transaction writes each key at most once.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Write {
-    /// Sets it. Without a lease it stays, even if it had one before.
+    /// Sets a key. Without a lease, the key becomes permanent, even if it had a lease before.
     Put(String, String, Option<LeaseId>),
-    /// Deletes it, if it is there.
+    /// Deletes a key, if it exists.
     Delete(String),
 }
 
-/// What must be so for a transaction to do anything.
+/// A precondition of a transaction.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Condition {
-    /// The key was created in this revision. [`Revision::NONE`]: there is no such key.
+    /// The key was created in this revision. [`Revision::NONE`] requires that the key not exist.
     Created(String, Revision),
-    /// The key was set last in this revision. [`Revision::NONE`]: there is no such key.
+    /// The key was last set in this revision. [`Revision::NONE`] requires that the key not exist.
     Changed(String, Revision),
 }
 
-/// Why the store refuses.
+/// The reason that the store rejects an operation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Refusal {
-    /// The past is gone up to this revision, which can still be read.
+    /// The history before this revision has been compacted. The revision itself can still be read.
     Compacted(Revision),
-    /// There hasn't been such a revision yet.
+    /// The revision doesn't exist yet.
     Future,
-    /// There is no such lease, or not any more.
+    /// The lease doesn't exist or has ended.
     NoLease,
 }
 
-/// The store.
+/// A multiversion key-value store.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Store {
     revision: Revision,
     compacted: Revision,
-    /// In the order of their revisions.
+    /// The retained versions, in revision order.
     versions: Vec<Version>,
     leases: Vec<LeaseId>,
     leases_granted: u32,
@@ -115,27 +117,27 @@ impl Store {
         self.revision
     }
 
-    /// All that is kept of the past, oldest first.
+    /// All retained versions, oldest first.
     pub fn versions(&self) -> &[Version] {
         &self.versions
     }
 
-    /// A key as it is now; none where there is no such key.
+    /// The current version of a key, or `None` if the key doesn't exist.
     pub fn get(&self, key: &str) -> Option<&Version> {
         self.versions.iter().rev().find(|version| version.key == key).filter(|found| found.value.is_some())
     }
 
-    /// A key as it was in a revision.
+    /// The version of a key as of a revision.
     ///
     /// # Errors
-    /// When that past is gone, or hasn't come yet.
+    /// Returns an error if the revision has been compacted or doesn't exist yet.
     pub fn get_at(&self, key: &str, at: Revision) -> Result<Option<&Version>, Refusal> {
         self.admit(at)?;
         let mut until_then = self.versions.iter().rev().filter(|version| version.revision <= at);
         Ok(until_then.find(|version| version.key == key).filter(|found| found.value.is_some()))
     }
 
-    /// All keys that begin like this, in their order.
+    /// The current versions of all keys with this prefix, sorted by key.
     pub fn keys(&self, prefix: &str) -> Vec<&Version> {
         let mut keys = BTreeMap::new();
         for version in self.versions.iter().filter(|version| version.key.starts_with(prefix)) {
@@ -144,11 +146,11 @@ impl Store {
         keys.into_values().filter(|version| version.value.is_some()).collect()
     }
 
-    /// What a watch is told that begins at a revision: everything that has happened since then to keys that begin like this, in
-    /// order.
+    /// The events for a watch that starts at a revision: all changes since then to keys with this prefix, in order.
     ///
     /// # Errors
-    /// When that past is gone: whoever watches has to read anew, and knows that it has missed something.
+    /// Returns an error if the revision has been compacted. The watcher then knows that it has missed events and must
+    /// read the keys again.
     pub fn since(&self, prefix: &str, from: Revision) -> Result<Vec<Version>, Refusal> {
         if from < self.compacted {
             return Err(Refusal::Compacted(self.compacted));
@@ -157,10 +159,10 @@ impl Store {
         Ok(self.versions.iter().filter(is_told).cloned().collect())
     }
 
-    /// Sets a key; in which revision.
+    /// Sets a key and returns the new revision.
     ///
     /// # Errors
-    /// When it shall go with a lease that there isn't.
+    /// Returns an error if the lease doesn't exist.
     pub fn put(
         &mut self,
         key: &str,
@@ -171,10 +173,10 @@ impl Store {
         Ok(self.revision)
     }
 
-    /// Does all of these in one revision, if all conditions hold; whether they did.
+    /// Applies all writes in one revision if all conditions hold, and returns whether they held.
     ///
     /// # Errors
-    /// When a key shall go with a lease that there isn't. Nothing has changed then.
+    /// Returns an error, without changing the store, if a write refers to a lease that doesn't exist.
     pub fn transact(&mut self, conditions: &[Condition], writes: &[Write]) -> Result<bool, Refusal> {
         let holds = |condition: &Condition| match condition {
             Condition::Created(key, revision) => {
@@ -217,7 +219,7 @@ impl Store {
         }
     }
 
-    /// A new lease. No revision: nothing can be read that has changed.
+    /// Grants a lease. This creates no revision, because no readable data changes.
     pub fn grant(&mut self) -> LeaseId {
         self.leases_granted += 1;
         let lease = LeaseId(self.leases_granted);
@@ -225,12 +227,12 @@ impl Store {
         lease
     }
 
-    /// Whether a lease goes on.
+    /// Whether a lease is still active.
     pub fn has_lease(&self, lease: LeaseId) -> bool {
         self.leases.contains(&lease)
     }
 
-    /// Ends a lease, and deletes the keys that go with it in one revision. False when there is no such lease.
+    /// Revokes a lease and deletes its keys in one revision. Returns `false` if the lease doesn't exist.
     pub fn revoke(&mut self, lease: LeaseId) -> bool {
         if !self.has_lease(lease) {
             return false;
@@ -242,12 +244,12 @@ impl Store {
         true
     }
 
-    /// Forgets what can't be read any more once nothing before this revision is asked for. What happened in it stays, deletions
-    /// too: until 2024 etcd forgot those, and a watch from there missed them
-    /// ([issue 18089](https://github.com/etcd-io/etcd/issues/18089)).
+    /// Discards the versions that only reads before this revision would need. Changes in the revision itself are
+    /// retained, including deletions. Until 2024, etcd discarded those deletions, so a watch from that revision missed
+    /// them ([issue 18089](https://github.com/etcd-io/etcd/issues/18089)).
     ///
     /// # Errors
-    /// When that is done already, or the revision hasn't come yet.
+    /// Returns an error if the store is already compacted to this revision, or if the revision doesn't exist yet.
     pub fn compact(&mut self, at: Revision) -> Result<(), Refusal> {
         self.admit(at)?;
         if at == self.compacted {
@@ -260,7 +262,7 @@ impl Store {
         Ok(())
     }
 
-    /// Whether this revision can be read.
+    /// Checks that this revision can be read.
     fn admit(&self, at: Revision) -> Result<(), Refusal> {
         if at > self.revision {
             Err(Refusal::Future)
@@ -330,7 +332,7 @@ mod tests {
         assert_eq!(store.revision(), Revision(4));
     }
 
-    /// The same by copies of everything: a map of key and value for each revision.
+    /// Compares the store with a simple model that keeps a full copy of the map for each revision.
     #[test]
     fn the_past_reads_as_it_was_and_a_watch_misses_nothing_or_says_so() {
         for seed in 0..300 {
@@ -372,7 +374,7 @@ mod tests {
                         "seed {seed}, {key} at {at}"
                     );
                 }
-                // Whoever has the state before it and hears the rest has the state of now.
+                // Applying the watch events to the preceding state must produce the current state.
                 let told = store.since("a", revision);
                 assert_eq!(told.is_ok(), is_kept);
                 let mut heard = states[at - 1].clone();

@@ -1,52 +1,52 @@
-//! ZooKeeper's tree of znodes on the [store](super::store), with sessions, ephemeral and sequential znodes, and watches
-//! ([programmer's guide](https://zookeeper.apache.org/doc/r3.8.0/zookeeperProgrammers.html)).
+//! ZooKeeper's znode tree, built on the [store](super::store), with sessions, ephemeral and sequential znodes, and
+//! watches ([programmer's guide](https://zookeeper.apache.org/doc/r3.8.0/zookeeperProgrammers.html)).
 //!
-//! `tests/coordination/zookeeper.txt` has what ZooKeeper itself answers to the same commands.
+//! `tests/coordination/zookeeper.txt` records a real ZooKeeper's responses to the same commands.
 //!
-//! What this leaves out: access control, containers, and recursive watches.
+//! Not modeled: access control, containers, and recursive watches.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::store::{Condition, LeaseId, Revision, Store, Version, Write};
 
-/// A client's session: ephemeral znodes go with it.
+/// A client's session. Its ephemeral znodes are deleted when it ends.
 pub type Session = LeaseId;
 
-/// Why something isn't done.
+/// The reason that an operation is rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Refusal {
-    /// There is such a znode already.
+    /// The znode already exists.
     Exists,
-    /// There is no such znode, or none above it.
+    /// The znode or its parent doesn't exist.
     Missing,
     /// Only a znode without children can be deleted.
     NotEmpty,
-    /// An ephemeral znode has no children.
+    /// An ephemeral znode cannot have children.
     Ephemeral,
-    /// It has been set since the version that was named.
+    /// The znode has been modified since the given version.
     BadVersion,
-    /// The session is over.
+    /// The session has expired.
     Expired,
 }
 
-/// What has happened to a znode, as far as a watch tells: not what its data are.
+/// The kind of change that a watch reports. A watch event doesn't include the znode's data.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum EventKind {
-    /// It is there.
+    /// The znode was created.
     Created,
-    /// It is gone.
+    /// The znode was deleted.
     Deleted,
-    /// Its data were set.
+    /// The znode's data was set.
     DataChanged,
-    /// It has a child more or less.
+    /// A child was added or removed.
     ChildrenChanged,
 }
 
-/// The tree.
+/// A tree of znodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Tree {
     store: Store,
-    /// How many children each znode has ever had: what the next sequential one is called.
+    /// The number of children ever created under each znode, which is the sequence number of its next sequential child.
     births: BTreeMap<String, u32>,
 }
 
@@ -55,48 +55,48 @@ fn parent(path: &str) -> &str {
 }
 
 impl Tree {
-    /// How often it has changed: what ZooKeeper counts in its zxid, but for sessions.
+    /// The tree's revision. It corresponds to ZooKeeper's zxid, but doesn't count session operations.
     pub fn revision(&self) -> Revision {
         self.store.revision()
     }
 
-    /// A znode; none where there is no such one.
+    /// The znode at a path, if it exists.
     pub fn get(&self, path: &str) -> Option<&Version> {
         self.store.get(path)
     }
 
-    /// The znodes right under one, in the order of their names.
+    /// The direct children of a znode, sorted by name.
     pub fn children(&self, path: &str) -> Vec<&Version> {
         let mut below = self.store.keys(&format!("{path}/"));
         below.retain(|version| parent(&version.key) == path);
         below
     }
 
-    /// How many children a znode has ever had.
+    /// The number of children ever created under a znode.
     pub fn births(&self, path: &str) -> u32 {
         self.births.get(path).copied().unwrap_or(0)
     }
 
-    /// A new session.
+    /// Opens a session.
     pub fn open(&mut self) -> Session {
         self.store.grant()
     }
 
-    /// Whether a session goes on.
+    /// Whether a session is still open.
     pub fn is_open(&self, session: Session) -> bool {
         self.store.has_lease(session)
     }
 
-    /// Ends a session, and deletes its ephemeral znodes.
+    /// Ends a session and deletes its ephemeral znodes.
     pub fn close(&mut self, session: Session) {
         self.store.revoke(session);
     }
 
-    /// Creates a znode, ephemeral where a session is named; what it is called. A sequential one has ten digits after its name, higher
-    /// than those of all children before it.
+    /// Creates a znode and returns its path. The znode is ephemeral if a session is given. A sequential znode's name
+    /// gets a ten-digit suffix that is higher than that of any earlier child.
     ///
     /// # Errors
-    /// When it is there, nothing is above it, or that is ephemeral.
+    /// Returns an error if the znode already exists, or if its parent is missing or ephemeral.
     pub fn create(
         &mut self,
         path: &str,
@@ -122,7 +122,7 @@ impl Tree {
         }
     }
 
-    /// The znode, if it has been set so often since it was created; 0 right after that.
+    /// Returns the znode if it has the expected version. A version counts the updates since creation, starting at 0.
     fn in_version(&self, path: &str, version: Option<u32>) -> Result<Version, Refusal> {
         let found = self.get(path).ok_or(Refusal::Missing)?;
         match version {
@@ -134,7 +134,7 @@ impl Tree {
     /// Sets a znode's data.
     ///
     /// # Errors
-    /// When there is no such znode, or it isn't in the version that is named.
+    /// Returns an error if the znode doesn't exist or doesn't have the given version.
     pub fn set(&mut self, path: &str, value: &str, version: Option<u32>) -> Result<(), Refusal> {
         let lease = self.in_version(path, version)?.lease;
         self.store.put(path, value, lease).map(|_| ()).map_err(|_| Refusal::Expired)
@@ -143,7 +143,7 @@ impl Tree {
     /// Deletes a znode.
     ///
     /// # Errors
-    /// As [`Tree::set`], and when it has children.
+    /// Returns the same errors as [`Tree::set`], and also fails if the znode has children.
     pub fn delete(&mut self, path: &str, version: Option<u32>) -> Result<(), Refusal> {
         self.in_version(path, version)?;
         if !self.children(path).is_empty() {
@@ -159,7 +159,7 @@ impl Tree {
         let _ = self.store.compact(self.revision());
     }
 
-    /// What has happened after a revision, in order.
+    /// The events after a revision, in order.
     pub fn events_after(&self, revision: Revision) -> Vec<(String, EventKind)> {
         let mut events = Vec::new();
         for version in self.store.versions().iter().filter(|version| version.revision > revision) {
@@ -177,18 +177,18 @@ impl Tree {
     }
 }
 
-/// What a watch waits for.
+/// The kinds of events that trigger a watch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Interest {
-    /// That a znode appears, changes or goes; `get -w` and `stat -w`.
+    /// The znode is created, changed, or deleted (`get -w` and `stat -w`).
     Data,
-    /// That it has a child more or less, or goes; `ls -w`.
+    /// A child is added or removed, or the znode is deleted (`ls -w`).
     Children,
-    /// All of that, and again and again; `addWatch`, since 3.6.
+    /// All of the above, as a persistent watch (`addWatch`, since 3.6).
     Everything,
 }
 
-/// Who watches what. All but [`Interest::Everything`] tells of one event, and then it is gone.
+/// The registered watches. Except with [`Interest::Everything`], a watch fires once and is then removed.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Watches<Watcher> {
     watches: BTreeSet<(String, Interest, Watcher)>,
@@ -201,7 +201,7 @@ impl<Watcher> Default for Watches<Watcher> {
 }
 
 impl<Watcher: Copy + Ord> Watches<Watcher> {
-    /// Somebody wants to hear of it. Twice is as good as once.
+    /// Registers a watch. Registering the same watch twice has no further effect.
     pub fn add(&mut self, path: &str, interest: Interest, watcher: Watcher) {
         self.watches.insert((path.to_owned(), interest, watcher));
     }
@@ -211,12 +211,13 @@ impl<Watcher: Copy + Ord> Watches<Watcher> {
         self.watches.iter().filter(move |(.., known)| *known == watcher).map(|(path, ..)| path.as_str())
     }
 
-    /// Somebody is gone.
+    /// Removes all of a watcher's watches.
     pub fn remove(&mut self, watcher: Watcher) {
         self.watches.retain(|(.., known)| *known != watcher);
     }
 
-    /// Who is to be told of these events; each watcher hears of an event once.
+    /// Fires the watches for these events and returns the notifications to send. Each watcher is notified of an event
+    /// only once.
     pub fn fire(&mut self, events: &[(String, EventKind)]) -> Vec<(Watcher, String, EventKind)> {
         let mut told = Vec::new();
         for (path, kind) in events {

@@ -1,4 +1,4 @@
-//! etcd: by `etcdctl`, and the same by the store.
+//! Runs the same commands against etcd, through `etcdctl`, and against the store.
 
 use std::process::{Command, Stdio};
 use std::time::Duration;
@@ -13,10 +13,10 @@ fn the_store_answers_as_etcd_does() {
     assert_eq!(replay(&kept, |command| ours.answer(&words(command)).join("\n")), kept);
 }
 
-/// The store behind the commands of `etcdctl`.
+/// The store, with the command interface of `etcdctl`.
 struct Ours {
     store: Store,
-    /// With the seconds that they last.
+    /// The leases and their TTLs in seconds.
     leases: Vec<(LeaseId, u64)>,
 }
 
@@ -142,11 +142,11 @@ impl Ours {
     }
 }
 
-/// Three members, each with its port.
+/// A three-member etcd cluster, in which each member has its own port.
 struct Cluster {
     _members: Running,
     endpoints: String,
-    /// What its leases are called, in the order in which they were granted.
+    /// The lease IDs, in the order in which they were granted.
     leases: Vec<u64>,
     _disks: tempfile::TempDir,
 }
@@ -202,7 +202,7 @@ impl Cluster {
         let mut child = pipes.spawn().unwrap();
         std::io::Write::write_all(&mut child.stdin.take().unwrap(), input.as_bytes()).unwrap();
         if command[0] == "watch" {
-            // It goes on for ever, unless it is refused.
+            // A watch runs forever unless it is rejected.
             std::thread::sleep(Duration::from_secs(1));
             let _ = child.kill();
         }
@@ -215,7 +215,7 @@ impl Cluster {
         self.shown(&text)
     }
 
-    /// Without what differs from one cluster to the next.
+    /// Removes the details that differ between clusters from the output.
     fn shown(&self, text: &str) -> String {
         let left_out = ["\"ClusterID\"", "\"MemberID\"", "\"RaftTerm\"", "{\"level\""];
         let lines = text.lines().filter(|line| !left_out.iter().any(|start| line.starts_with(start)));

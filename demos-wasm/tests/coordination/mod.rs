@@ -21,7 +21,8 @@ fn file(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/coordination").join(name)
 }
 
-/// A transcript with the answers that these commands get now. Commands stand after `$ `, all other lines but remarks are answers.
+/// Replays a transcript and returns it with the current responses. Commands follow `$ `, and all other lines except
+/// comments are responses.
 fn replay(kept: &str, mut answer: impl FnMut(&str) -> String) -> String {
     let mut told = String::new();
     for line in kept.lines() {
@@ -35,7 +36,7 @@ fn replay(kept: &str, mut answer: impl FnMut(&str) -> String) -> String {
     told
 }
 
-/// Which program it was, and the rest.
+/// Reads a transcript and returns the version of the recorded program and the rest of the text.
 fn read(name: &str) -> (String, String) {
     let text = std::fs::read_to_string(file(name)).unwrap();
     let (version, rest) = text.split_once('\n').unwrap();
@@ -43,7 +44,7 @@ fn read(name: &str) -> (String, String) {
     (version.to_owned(), rest.to_owned())
 }
 
-/// Compares what a living program answers with what is kept, or keeps it.
+/// Compares a live program's responses with the recorded transcript, or updates the transcript.
 fn compare(name: &str, version: &str, answer: impl FnMut(&str) -> String) {
     let (_, kept) = read(name);
     let told = replay(&kept, answer);
@@ -62,12 +63,12 @@ fn installed_version(command: &mut Command, packages: &str) -> String {
     }
 }
 
-/// A port that nobody listens on.
+/// Finds an unused port.
 fn free_port() -> u16 {
     std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port()
 }
 
-/// Programs that end with the test.
+/// Child processes that are stopped when the test ends.
 struct Running(Vec<std::process::Child>);
 
 impl Drop for Running {
@@ -79,7 +80,7 @@ impl Drop for Running {
     }
 }
 
-/// Words, some of them in quotes.
+/// Splits a command into words, respecting single quotes.
 fn words(command: &str) -> Vec<String> {
     let mut words = Vec::new();
     for (place, part) in command.split('\'').enumerate() {

@@ -1,4 +1,4 @@
-//! ZooKeeper: by its command line, a process for each session, and the same by the tree of znodes.
+//! Runs the same commands against ZooKeeper, with one CLI process per session, and against the znode tree.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -10,7 +10,7 @@ use super::{Running, compare, free_port, installed_version, read, replay};
 use demos::parts::store::LeaseId;
 use demos::parts::znodes::{EventKind, Interest, Refusal, Session, Tree, Watches};
 
-/// Where Debian has it.
+/// The location of the JAR file on Debian.
 const JAR: &str = "/usr/share/java/zookeeper.jar";
 
 #[test]
@@ -20,7 +20,7 @@ fn the_tree_answers_as_zookeeper_does() {
     assert_eq!(replay(&kept, |command| ours.answer(command)), kept);
 }
 
-/// The tree behind the commands of `zkCli.sh`.
+/// The tree, with the command interface of `zkCli.sh`.
 struct Ours {
     tree: Tree,
     watches: Watches<Session>,
@@ -90,7 +90,7 @@ impl Ours {
                     let children = u32::try_from(self.tree.children(path).len()).unwrap();
                     let owner = if found.lease.is_some() { "a session" } else { "0x0" };
                     let numbers = [
-                        // Children that came, and children that went.
+                        // `cversion` counts both the creations and the deletions of children.
                         format!("cversion = {}", self.tree.births(path) * 2 - children),
                         format!("dataVersion = {}", found.count - 1),
                         format!("ephemeralOwner = {owner}"),
@@ -124,7 +124,7 @@ impl Ours {
     }
 }
 
-/// A command's flags, each with the word after it, and its other words.
+/// Splits a command into its flags, each paired with the next word, and its other words.
 fn split(command: &str) -> (Vec<(&str, &str)>, Vec<&str>) {
     let words: Vec<&str> = command.split(' ').collect();
     let is_flag = |place: usize| words[place].starts_with('-');
@@ -139,14 +139,14 @@ fn event(kind: &str, path: &str) -> String {
     format!("is told {kind} {path}")
 }
 
-/// What each session says, and then what it is told, one after the other: in which order two of them hear of something is up to the
-/// network.
+/// Groups output by session, with responses before notifications, because the order in which two sessions are notified
+/// depends on the network.
 fn shown(mut told: Vec<(String, String)>) -> String {
     told.sort_by_key(|(name, line)| (name.clone(), line.starts_with("is told")));
     told.iter().map(|(name, line)| format!("{name}: {line}")).collect::<Vec<_>>().join("\n")
 }
 
-/// Three servers, and a process for each session.
+/// A live three-server ensemble, with one client process per session.
 struct Living {
     running: Running,
     ports: Vec<u16>,
@@ -190,7 +190,7 @@ impl Living {
     }
 
     fn connect(&mut self, name: &str) -> ChildStdin {
-        // To one server after the other.
+        // Assign sessions to the servers in rotation.
         let port = self.ports[self.sessions.len() % self.ports.len()];
         let mut client = java("org.apache.zookeeper.ZooKeeperMain");
         client.args(["-server", &format!("127.0.0.1:{port}")]);
@@ -203,7 +203,7 @@ impl Living {
         input
     }
 
-    /// Reads what a session says, for as long as it does.
+    /// Forwards a session's output until it ends.
     fn overhear(&self, name: &str, says: impl Read + Send + 'static) {
         let (name, tells) = (name.to_owned(), self.tells.clone());
         std::thread::spawn(move || {
@@ -213,7 +213,7 @@ impl Living {
         });
     }
 
-    /// All that is said until nobody says anything for so long.
+    /// Collects output until there has been none for this many milliseconds.
     fn listen(&self, milliseconds: u64) -> Vec<(String, String)> {
         let mut heard = Vec::new();
         while let Ok(line) = self.hears.recv_timeout(Duration::from_millis(milliseconds)) {

@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// How often payment has taken a buyer's money.
+/// The number of times that the payment service has charged a customer.
 fn charges(run: &DemoRun, buyer: &str) -> usize {
     let words = format!("charges {buyer} €30.");
     run.records()[..run.position()].iter().filter(|record| record.sentence.contains(&words)).count()
@@ -16,7 +16,7 @@ fn price_of_a_lamp(run: &DemoRun) -> Choice {
     })
 }
 
-/// How often somebody was taken for dead who wasn't; none where a curtain hides some of it.
+/// The number of times that a live node was suspected, or `None` if a curtain hides part of the run.
 fn false_alarms(run: &DemoRun) -> Option<usize> {
     let records = &run.records()[..run.position()];
     let crash = records.iter().position(|record| record.happening == EventKind::Crash);
@@ -38,7 +38,7 @@ pub(super) const TRUTHS: &[Truth] = &[
             _ => 1,
         })
     }),
-    // Somebody comes every 40 ms.
+    // A customer arrives every 40 ms.
     ("uncertain-call", "when-in-order", |run| {
         let is_lamp = |record: &&Record| record.sentence.contains("confirms the order");
         let last = run.records()[..run.position()].iter().rfind(is_lamp);
@@ -61,7 +61,7 @@ pub(super) const TRUTHS: &[Truth] = &[
     }),
     ("failure-detector", "ten-times-slower", |run| match false_alarms(run) {
         Some(0) => Choice::Answer(0),
-        // Whether it goes on, the run doesn't say.
+        // The run doesn't show whether the false alarms continue.
         _ => UNKNOWN,
     }),
 ];

@@ -3,7 +3,7 @@
 use super::*;
 
 pub(super) const TRUTHS: &[Truth] = &[
-    // Cut off soon after 10 s, when all leases are renewed.
+    // The partition begins soon after 10 s, when all leases are renewed.
     ("kubernetes", "when-elsewhere", |run| {
         let said = |words: &str| {
             let mut records = run.records()[..run.position()].iter();
@@ -12,7 +12,7 @@ pub(super) const TRUTHS: &[Truth] = &[
         let started = said("Node 2 starts payment");
         Choice::Answer(started.map_or(8, |at| usize::try_from((at - 10_100) / 60_000).expect("a few").min(7)))
     }),
-    // Machines that run payment are drawn as leaders are.
+    // Machines that run the payment service are drawn as leaders.
     ("kubernetes", "how-many-run", |run| Choice::Answer(leaders(run).0)),
     ("kubernetes", "moved-by-itself", |run| first_if(is_broken(run, "Unique pod identity"))),
     ("kubernetes", "will-it-start", |run| first_if(leaders(run).1 == 2)),

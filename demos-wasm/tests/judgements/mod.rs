@@ -1,7 +1,7 @@
-//! What readers are told of their guess agrees with what happened, whatever came of the run.
+//! Tests that the verdict on a reader's guess matches what happened, for any outcome of the run.
 //!
-//! [`TRUTHS`] finds the right answer in another way than the demo does: from what the page shows, from who sent what, and from the
-//! lamps. A question of a new demo gets a line there.
+//! [`TRUTHS`] derives each correct answer independently of the demo, from the page's content, the messages, and the
+//! invariant indicators. Add an entry there for each new demo's questions.
 
 mod calls;
 mod coordination;
@@ -23,21 +23,21 @@ use demos::view::Html;
 use crate::selected;
 
 const SEEDS: u64 = 300;
-/// With options other than the usual ones.
+/// The number of seeds for runs with nondefault options.
 const SEEDS_OF_OTHERS: u64 = 8;
 const STEPS_MAX: usize = 4_000;
 
-/// Demo, question, and its right answer, at the end of the guided run.
+/// A demo, a question, and a function that derives the correct answer at the end of the guided run.
 type Truth = (&'static str, &'static str, fn(&DemoRun) -> Choice);
 
-/// Where the run doesn't say.
+/// The result when the run doesn't determine the answer.
 const UNKNOWN: Choice = Choice::Answer(usize::MAX);
 
-/// A run at the moment in which its question is answered; none where it never gets there with these settings.
+/// Plays a run until its question is answered. Returns `None` if it never gets there with these settings.
 fn answered(figure: &dyn Figure, settings: &Settings) -> Option<DemoRun> {
     let mut run = figure.open(settings).ok()?;
     while run.is_guided() && run.position() < STEPS_MAX && run.forward() {}
-    // The last cue speaks after its own acts.
+    // The last cue's narration comes after its interventions.
     while run.records().last().is_some_and(|record| record.note.is_none()) && run.position() < STEPS_MAX {
         if !run.forward() {
             break;
@@ -48,7 +48,7 @@ fn answered(figure: &dyn Figure, settings: &Settings) -> Option<DemoRun> {
     (!run.is_guided()).then_some(run)
 }
 
-/// What the table of states says of a node in a column.
+/// The text of a node's cell in a column of the state table.
 fn cell(run: &DemoRun, node: &str, column: &str) -> String {
     let mut html = Html::new();
     run.state(&mut html);
@@ -68,7 +68,7 @@ fn says(run: &DemoRun, words: &str) -> bool {
     run.records()[..run.position()].iter().any(|record| record.sentence.contains(words))
 }
 
-/// The first step in which a node did something.
+/// The first step in which a node's narration contains these words.
 fn did(run: &DemoRun, node: &str, words: &str) -> Option<usize> {
     let is_it = |record: &Record| {
         record.sentence.starts_with(&format!("{node} ")) && record.sentence.contains(&format!(" {words}"))
@@ -80,7 +80,7 @@ fn is_broken(run: &DemoRun, name: &str) -> bool {
     run.verdicts().iter().any(|verdict| verdict.name == name && verdict.broken.is_some())
 }
 
-/// How many were drawn as leaders at the same time, at most and in the end, and who was the last to become one.
+/// The maximum and final numbers of nodes drawn as leaders at the same time, and the last node to become one.
 fn leaders(run: &DemoRun) -> (usize, usize, Option<NodeId>) {
     let (mut leading, mut most, mut last) = (BTreeSet::new(), 0, None);
     for record in &run.records()[..run.position()] {
@@ -118,7 +118,7 @@ const TRUTHS: &[&[Truth]] = &[
     replication::TRUTHS,
 ];
 
-/// Every choice that there is.
+/// All possible choices.
 fn choices(choices: Choices, run: &DemoRun) -> Vec<Choice> {
     match choices {
         Choices::Server { .. } => (0..run.nodes())
@@ -132,7 +132,7 @@ fn choices(choices: Choices, run: &DemoRun) -> Vec<Choice> {
     }
 }
 
-/// Judges every choice at the end of a run. What is wrong is added to `problems`.
+/// Judges every choice at the end of a run and adds any mismatches to `problems`.
 fn judge(figure: &dyn Figure, run: &DemoRun, what: &str, problems: &mut Vec<String>) {
     let family = figure.info().id;
     let family = if family.starts_with("raft-") { "raft" } else { family };
@@ -195,7 +195,7 @@ fn a_guess_is_judged_by_what_happened_with_every_seed() {
     report(&problems);
 }
 
-/// Every flag the other way round, and every choice.
+/// The alternative option values: every flag inverted, and every choice.
 fn other_options(figure: &dyn Figure) -> Vec<(String, Value)> {
     let mut others = Vec::new();
     for option in figure.options() {
@@ -225,7 +225,7 @@ fn a_guess_is_judged_by_what_happened_whatever_a_reader_has_set() {
                 );
                 let settings =
                     Settings { seed, scenario: Some(scenario.to_owned()), options: vec![option.clone()] };
-                // Without some rules a run never ends.
+                // With some rules disabled, a run never ends.
                 let Some(run) = answered(figure, &settings) else { continue };
                 let before = problems.len();
                 judge(figure, &run, &what, &mut problems);

@@ -12,7 +12,8 @@ fn chosen_value(run: &DemoRun) -> Choice {
     })
 }
 
-/// The value and the ballot that two of three servers have accepted first. Who proposes accepts without a word, or refuses.
+/// The first value and ballot accepted by two of the three servers. A proposer's own acceptance isn't narrated, so it
+/// counts unless the proposer rejects the ballot.
 fn first_majority(run: &DemoRun) -> Option<(&str, &str)> {
     let mut votes = Vec::new();
     for record in run.records() {
@@ -29,7 +30,7 @@ fn first_majority(run: &DemoRun) -> Option<(&str, &str)> {
 }
 
 pub(super) const TRUTHS: &[Truth] = &[
-    // It asks twice when it is answered twice.
+    // Count the phases by the kinds of request that were delivered.
     ("paxos", "how-often", |run| {
         let asked = ["ask", "entries"].into_iter().filter(|class| arrived(run, class).next().is_some());
         Choice::Answer(asked.count() - 1)

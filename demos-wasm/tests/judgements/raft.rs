@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// The servers that have led, one after the other.
+/// The number of leadership terms in the run.
 fn reigns(run: &DemoRun) -> usize {
     let mut terms = BTreeSet::new();
     for record in &run.records()[..run.position()] {
@@ -13,7 +13,8 @@ fn reigns(run: &DemoRun) -> usize {
     terms.len()
 }
 
-/// Of how many servers the leader knew that they had a write when it answered: itself and all that had acknowledged an entry.
+/// The number of servers that the leader knew to have a write when it responded: itself and all that had acknowledged
+/// an entry.
 fn holders(run: &DemoRun) -> usize {
     let Some(answer) = arrived(run, "client-answer").next() else { return 0 };
     let asked =
@@ -40,7 +41,7 @@ pub(super) const TRUTHS: &[Truth] = &[
         (None, _) => Choice::Answer(2),
         (Some(_), is_first) => first_if(is_first),
     }),
-    // The second write is the old leader's, the third one is on the larger side.
+    // The second write goes to the old leader, and the third to the majority side.
     ("raft", "which-write", |run| first_if(cell(run, "S1", "log").contains("write of 2"))),
     ("raft", "returning-server", |run| first_if(reigns(run) == 1)),
     ("raft", "deaf-leader", |run| Choice::Answer(if reigns(run) > 1 { 0 } else { 2 })),
@@ -58,7 +59,7 @@ pub(super) const TRUTHS: &[Truth] = &[
         _ => Choice::Answer(2),
     }),
     ("raft", "other-logs", |run| {
-        // Not all know the same of what is committed.
+        // Servers may differ in which entries they know to be committed.
         let logs =
             all(run, "log").into_iter().map(|log| log.replace("not known to be committed", "committed"));
         Choice::Answer(if logs.collect::<BTreeSet<_>>().len() == 1 { 1 } else { 2 })

@@ -1,4 +1,4 @@
-//! The classic anomalies, and what looks like one and isn't.
+//! The classic anomalies, and valid histories that resemble them.
 
 use demos::check::linearizability::{History, Key, Kind, Outcome, Value};
 
@@ -7,7 +7,7 @@ use super::judge;
 const X: Key = Key(0);
 const Y: Key = Key(1);
 
-/// A history told as a script of one register's clients.
+/// A builder for the history of one register's clients.
 #[derive(Default)]
 struct Script(History);
 
@@ -99,7 +99,7 @@ fn two_swaps_that_both_replace_one_value_lose_an_update() {
 #[test]
 fn a_retry_that_is_applied_twice_is_not_linearizable() {
     let mut script = Script::default();
-    // A swap of 1 for 2 succeeds, somebody puts 1 back, and the swap happens again.
+    // A swap from 1 to 2 succeeds, another client writes 1 back, and the swap is applied again.
     script.write(1, 1);
     script.swap(1, 1, 2, Outcome::Done);
     script.swap(2, 2, 1, Outcome::Done);

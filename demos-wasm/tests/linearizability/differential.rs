@@ -1,4 +1,4 @@
-//! The checker against two others that share nothing with it: brute force, and stateright's `LinearizabilityTester`.
+//! Compares the checker with two independent ones: brute force and Stateright's `LinearizabilityTester`.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,8 @@ use stateright::semantics::{ConsistencyTester, LinearizabilityTester, Sequential
 use super::random::Shape;
 use super::{judge, random, take_effect};
 
-/// Tries every order of all operations that real time allows, those with unknown outcome wherever and not at all.
+/// Tries every order of operations that real time allows. An operation with an unknown outcome can take effect at any
+/// allowed point or not at all.
 fn by_brute_force(history: &History) -> bool {
     fn extend(operations: &[Operation], placed: &mut [bool], values: &BTreeMap<u32, Value>) -> bool {
         let is_settled =
@@ -75,7 +76,8 @@ fn verdict_and_smallest_prefix_are_those_of_brute_force_on_10_000_000_histories(
     agrees_with_brute_force(100_000..10_100_000, 9);
 }
 
-/// A map of registers as stateright wants it told: what an operation changes and returns when done alone.
+/// A map of registers as a Stateright sequential specification, which defines each operation's effect and result in
+/// isolation.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Registers(BTreeMap<u32, Value>);
 
@@ -107,8 +109,8 @@ impl SequentialSpec for Registers {
     }
 }
 
-/// Stateright's verdict. Each of its threads does one operation at a time, and one whose outcome is unknown never again:
-/// just what the random histories' processes do.
+/// Stateright's verdict. Each of its threads performs one operation at a time and stops after one with an unknown
+/// outcome, exactly like the processes in the random histories.
 fn by_stateright(history: &History) -> bool {
     let mut events: Vec<(usize, usize, bool)> = Vec::new();
     for (number, operation) in history.operations().iter().enumerate() {
@@ -142,7 +144,7 @@ fn the_verdict_is_that_of_stateright_on_100_000_histories() {
         let mut generator = Rng::new(!seed);
         let shape = random::small(&mut generator, 6);
         let history = random::history(&mut generator, shape);
-        // Stateright has nothing that surely never happened.
+        // Stateright can't represent an operation that definitely failed.
         if history.operations().iter().any(|operation| operation.outcome == Outcome::Failed) {
             continue;
         }
@@ -154,8 +156,8 @@ fn the_verdict_is_that_of_stateright_on_100_000_histories() {
     assert!((20_000..80_000).contains(&not), "{not} aren't linearizable");
 }
 
-/// How many of the histories are linearizable, and how many are not, by both of our own checkers, and of how many of either
-/// sort the one that only goes forward says that it doesn't know.
+/// Checks that both of our checkers agree. Counts the linearizable and nonlinearizable histories, and how many of each
+/// the forward-only checker leaves undecided.
 fn agreed(histories: impl Iterator<Item = History>) -> [[usize; 2]; 2] {
     let mut counts = [[0, 0], [0, 0]];
     for history in histories {

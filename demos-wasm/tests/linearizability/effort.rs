@@ -1,4 +1,5 @@
-//! How much the search visits on long histories: counted, since a count is the same on every machine.
+//! Measures the search effort on long histories by counting configurations, because counts are the same on every
+//! machine.
 
 use demos::check::just_in_time::{Verdict, verdict};
 use demos::check::linearizability::{
@@ -8,11 +9,11 @@ use demos::sim::Rng;
 
 use super::random::{self, Shape};
 
-/// A thousand operations of twenty clients that are never idle, every tenth with unknown outcome.
+/// A thousand operations from twenty clients that are never idle. One in ten has an unknown outcome.
 const LONG: Shape = Shape { clients: 20, operations: 1_000, keys: 1, values: 5, unknown: 10, made_up: 0 };
 
-/// The most configurations visited for one history: of those that are linearizable, those with one spoilt read, and those in
-/// which every hundredth outcome is made up.
+/// The maximum number of configurations visited for one history in each of three groups: linearizable histories, those
+/// with one corrupted read, and those in which 1% of outcomes are fabricated.
 fn efforts(shape: Shape, seeds: std::ops::Range<u64>) -> [usize; 3] {
     let mut most = [0; 3];
     for seed in seeds {
@@ -30,7 +31,7 @@ fn efforts(shape: Shape, seeds: std::ops::Range<u64>) -> [usize; 3] {
 
 #[test]
 fn a_thousand_operations_of_twenty_clients_take_few_configurations() {
-    // Values that are all different; a few that come again and again are harder, see below.
+    // All values are distinct here. A few recurring values are harder to check; see below.
     let most = efforts(Shape { values: 1_000_000, ..LONG }, 0..5);
     assert!(most.iter().all(|&visited| visited < 10_000), "{most:?}");
     let most = efforts(LONG, 0..1);
@@ -42,7 +43,8 @@ fn five_thousand_operations_of_twenty_clients_are_judged_whatever_is_wrong_with_
     let long = Shape { operations: 5_000, ..LONG };
     let [right, spoilt, _] = efforts(Shape { values: 1_000_000, ..long }, 0..1);
     assert!(right < 10_000 && spoilt < 20_000, "{right}, {spoilt}");
-    // What makes the read impossible has happened shortly before it, so proving that takes little more than finding an order.
+    // The cause of the impossible read is shortly before it, so the proof takes little more effort than finding an
+    // order.
     let history = random::history(&mut Rng::new(0), long);
     let (verdict, visited) = check_within(&random::spoilt(&history), CONFIGURATIONS_MAX, &mut |_| {});
     assert!(matches!(verdict, Judged::Not { .. }) && visited < 60_000, "{visited}");
@@ -75,7 +77,7 @@ fn a_table_of_efforts() {
     }
 }
 
-/// A leader that is cut off takes writes without end, and all of them are open at once.
+/// A history of concurrent pending writes, like those that a partitioned leader accepts indefinitely.
 fn open_writes(count: u32) -> (History, Vec<usize>) {
     let mut history = History::new();
     let writes = (1..=count).map(|value| history.invoke(value, Key(0), Kind::Write(Value(value)))).collect();

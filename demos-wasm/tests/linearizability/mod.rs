@@ -1,5 +1,5 @@
-//! The linearizability checker: against the literature's anomalies, against brute force, against stateright's tester, and
-//! on histories as long as a test of a real store makes them.
+//! Tests the linearizability checker against anomalies from the literature, brute force, and Stateright's tester, and
+//! on histories as long as those from tests of real stores.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
@@ -10,8 +10,8 @@ mod random;
 
 use demos::check::linearizability::{History, Kind, Operation, Outcome, Value, Verdict, check};
 
-/// Whether `order` explains a history: it keeps to real time, every operation returns what it returned, and nothing that
-/// surely happened is missing.
+/// Whether `order` is a valid linearization of a history: it respects real time, reproduces every operation's result,
+/// and includes every operation that definitely happened.
 fn is_explained_by(history: &History, order: &[usize]) -> bool {
     let operations = history.operations();
     let is_noted = |operation: &Operation| match operation.kind {
@@ -39,7 +39,7 @@ fn is_explained_by(history: &History, order: &[usize]) -> bool {
     is_complete && keeps_to_time && is_legal
 }
 
-/// Lets one operation take effect on one register. False if it can't have returned what it returned.
+/// Applies an operation to a register. Returns `false` if its recorded result is impossible.
 fn take_effect(value: &mut Value, operation: &Operation) -> bool {
     match (operation.kind, operation.outcome) {
         (_, Outcome::Failed) => false,
@@ -60,7 +60,8 @@ fn take_effect(value: &mut Value, operation: &Operation) -> bool {
     }
 }
 
-/// The verdict, its evidence checked. None when linearizable, else the smallest prefix.
+/// Checks a history and verifies the verdict's evidence. Returns the smallest nonlinearizable prefix, or `None` if the
+/// history is linearizable.
 fn judge(history: &History) -> Option<usize> {
     match check(history) {
         Verdict::Linearizable { order } => {

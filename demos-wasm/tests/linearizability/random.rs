@@ -1,29 +1,29 @@
-//! Random histories: of clients of a register that works, and of clients that return anything.
+//! Random histories, both from clients of a correct register and from clients that return arbitrary results.
 
 use demos::check::linearizability::{History, Key, Kind, Outcome, Value};
 use demos::sim::Rng;
 
-/// What to make.
+/// The parameters of a random history.
 #[derive(Clone, Copy)]
 pub(crate) struct Shape {
     pub(crate) clients: u64,
     pub(crate) operations: u64,
     pub(crate) keys: u64,
-    /// Values are drawn from 1 to this.
+    /// The largest value. Values are drawn from 1 to this number.
     pub(crate) values: u64,
-    /// Operations whose outcome stays unknown, in percent.
+    /// The percentage of operations whose outcome stays unknown.
     pub(crate) unknown: u8,
-    /// Outcomes that are made up, in percent.
+    /// The percentage of outcomes that are fabricated.
     pub(crate) made_up: u8,
 }
 
-/// What one client is doing.
+/// The state of one client.
 #[derive(Clone, Copy)]
 enum Client {
     Idle,
-    /// Its operation hasn't taken effect.
+    /// The client's operation hasn't taken effect yet.
     Waiting(usize),
-    /// Its operation has.
+    /// The client's operation has taken effect.
     Served(usize, Outcome),
 }
 
@@ -43,7 +43,7 @@ fn ask(generator: &mut Rng, shape: Shape) -> Kind {
     }
 }
 
-/// What an operation returns that takes effect now.
+/// Applies an operation and returns its outcome.
 fn serve(held: &mut Value, kind: Kind) -> Outcome {
     match kind {
         Kind::Read => Outcome::Saw(*held),
@@ -72,8 +72,8 @@ fn make_up(generator: &mut Rng, shape: Shape, kind: Kind) -> Outcome {
     }
 }
 
-/// A history of this shape. Without made-up outcomes it is linearizable. A client whose outcome is unknown goes on with a
-/// new operation, while the old one may still take effect at any time.
+/// Generates a history of this shape, which is linearizable unless outcomes are fabricated. After an unknown outcome, a
+/// client continues with a new operation, and the old one may still take effect at any time.
 pub(crate) fn history(generator: &mut Rng, shape: Shape) -> History {
     let mut history = History::new();
     let mut held = vec![Value::INITIAL; usize::try_from(shape.keys).unwrap()];
@@ -123,7 +123,7 @@ pub(crate) fn history(generator: &mut Rng, shape: Shape) -> History {
     }
 }
 
-/// Shapes small enough for brute force, from nearly always linearizable to nearly never.
+/// A random shape that is small enough for brute force. Shapes range from almost always linearizable to almost never.
 pub(crate) fn small(generator: &mut Rng, operations_max: u64) -> Shape {
     Shape {
         clients: generator.within(&(2..=5)),
@@ -135,7 +135,7 @@ pub(crate) fn small(generator: &mut Rng, operations_max: u64) -> Shape {
     }
 }
 
-/// The history with one of its late reads spoilt: it returned what nobody wrote.
+/// The history with one late read corrupted, so that it returns a value that was never written.
 pub(crate) fn spoilt(history: &History) -> History {
     let operations = history.operations();
     let is_late_read = |number: &usize| matches!(operations[*number].outcome, Outcome::Saw(_));

@@ -1,4 +1,4 @@
-//! Logs of real threads, in ShiViz's format: ten that were written once, and ten that are written now.
+//! Tests with ShiViz logs from real threads: ten recorded logs, and ten that are generated during the test.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
@@ -14,7 +14,7 @@ use demos::demos::clocks::import::{
 use demos::demos::clocks::json::parse_clock;
 use demos::demos::clocks::{EventId, Relation, Stamps};
 
-/// Takes a log apart with the expression given, or its own, or the default one.
+/// Parses a log with the given expression, falling back to the log's own expression and then to the default.
 fn capture(log: &str, expression: Option<&str>) -> Vec<Captured> {
     let (own, rest, lines_before) = header(log);
     let expression = expression.or(own).unwrap_or(EXPRESSION);
@@ -24,7 +24,7 @@ fn capture(log: &str, expression: Option<&str>) -> Vec<Captured> {
     reading.finish(rest, lines_before).0
 }
 
-/// The order drawn is the order of the log's clocks, by comparing vectors and by following messages.
+/// Checks that the drawn order matches the log's clocks, both by comparing vectors and by following messages.
 fn check(name: &str, log: &str) -> Imported {
     let captured = capture(log, None);
     assert_eq!(captured.len() * 2, log.lines().count(), "{name}");
@@ -42,7 +42,7 @@ fn check(name: &str, log: &str) -> Imported {
         }
     }
     for (event, clock) in (0..).map(EventId).zip(&clocks) {
-        // Without gaps the diagram's vectors are the log's clocks.
+        // Without gaps, the diagram's vectors equal the log's clocks.
         for (line, &count) in imported.diagram.lines().iter().zip(stamps.vector(event)) {
             let logged = clock.iter().find(|(name, _)| *name == line.name).map_or(0, |(_, count)| *count);
             assert_eq!(count, logged, "{name}: {event}");
@@ -51,7 +51,8 @@ fn check(name: &str, log: &str) -> Imported {
     imported
 }
 
-/// In these every event is one of sending, of receipt, or neither, so who received what is known from the words.
+/// Checks the messages against the event text. In these logs, each event's text shows whether it is a send, a receive,
+/// or neither.
 fn has_every_message(name: &str, imported: &Imported) {
     let count = |word: &str| imported.texts.iter().filter(|text| text.starts_with(word)).count();
     let messages = imported.diagram.messages();
@@ -60,7 +61,8 @@ fn has_every_message(name: &str, imported: &Imported) {
         let (send, receive) =
             (&imported.texts[message.send.index()], &imported.texts[message.receive.index()]);
         assert!(receive.starts_with("receives"), "{name}: {receive}");
-        // What arrives over a direct way overtaken by another brings nothing new; what is drawn is from a sender.
+        // A direct message that an indirect one overtook adds no information and may be omitted, but every drawn
+        // message must start at a send.
         assert!(send.starts_with("sends"), "{name}: {send}");
     }
     if ["ping-pong", "ring", "pipeline", "star"].contains(&name) {

@@ -1,8 +1,8 @@
-//! A program with real threads that talk over channels and keep real vector clocks, logging as ShiViz wants it:
-//! what happened on one line, the host and its clock as JSON on the next.
+//! A program whose threads communicate over channels and maintain vector clocks. It logs in ShiViz's format: the event
+//! on one line, and the host and its clock as JSON on the next.
 //!
-//! The order of lines in a log is the order in which threads got to the log, so it differs from run to run; the clocks say
-//! what caused what.
+//! Lines appear in the order in which threads reach the log, which varies between runs. The clocks record the causal
+//! order.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -10,7 +10,7 @@ use std::sync::mpsc::{Receiver, Sender, channel};
 use std::sync::{Arc, Mutex};
 use std::thread;
 
-/// What runs there are; each is written to a file of its name.
+/// The names of the runs. Each run is written to a file with its name.
 pub(crate) const RUNS: [&str; 10] = [
     "ping-pong",
     "ring",
@@ -33,7 +33,7 @@ struct Packet {
     clock: Clock,
 }
 
-/// One thread's end of the world.
+/// One thread's state and channels.
 struct Host {
     name: String,
     number: usize,
@@ -44,7 +44,7 @@ struct Host {
 }
 
 impl Host {
-    /// Ticks and writes down what happened.
+    /// Increments the clock and logs an event.
     fn log(&mut self, what: &str) {
         *self.clock.entry(self.name.clone()).or_insert(0) += 1;
         let entries: Vec<String> =
@@ -56,11 +56,11 @@ impl Host {
     fn send(&mut self, to: usize, word: &str) {
         self.log(&format!("sends {word} to {to}"));
         let packet = Packet { from: self.number, word: word.to_owned(), clock: self.clock.clone() };
-        // Whoever has gone home doesn't listen any more.
+        // The receiver may have exited already.
         let _ = self.peers[to].send(packet);
     }
 
-    /// One event for all: as a datagram to a group.
+    /// Sends to all peers in a single event, like a multicast datagram.
     fn send_to_all(&mut self, word: &str) {
         self.log(&format!("sends {word} to all"));
         for (to, peer) in self.peers.iter().enumerate() {
@@ -82,7 +82,7 @@ impl Host {
     }
 }
 
-/// Runs so many threads to their ends and gives their log.
+/// Runs one thread per name to completion and returns their log.
 fn on_threads(names: &[String], body: fn(&mut Host, usize)) -> String {
     let log = Arc::new(Mutex::new(String::new()));
     let (peers, inboxes): (Vec<_>, Vec<_>) = names.iter().map(|_| channel()).unzip();
@@ -114,7 +114,7 @@ fn named(kind: &str, count: usize) -> Vec<String> {
     (0..count).map(|number| format!("{kind}{number}")).collect()
 }
 
-/// Runs one of [`RUNS`] and gives its log.
+/// Runs one of [`RUNS`] and returns its log.
 pub(crate) fn run(name: &str) -> String {
     match name {
         "ping-pong" => on_threads(&["alice".to_owned(), "bob".to_owned()], ping_pong),
@@ -143,7 +143,7 @@ fn ping_pong(host: &mut Host, _: usize) {
     }
 }
 
-/// A token goes round three times.
+/// Passes a token around the ring three times.
 fn ring(host: &mut Host, count: usize) {
     let next = (host.number + 1) % count;
     host.log("starts");
@@ -158,7 +158,7 @@ fn ring(host: &mut Host, count: usize) {
     }
 }
 
-/// The first hands out work and takes answers as they come.
+/// The first host distributes work and receives the responses in any order.
 fn star(host: &mut Host, count: usize) {
     if host.number == 0 {
         (1..count).for_each(|worker| host.send(worker, "work"));
@@ -173,7 +173,7 @@ fn star(host: &mut Host, count: usize) {
     }
 }
 
-/// Everybody tells four others, and hears from four.
+/// Each host sends four messages to its peers and receives four.
 fn gossip(host: &mut Host, count: usize) {
     for step in 1..=4 {
         host.send((host.number + step * step) % count, &format!("rumour {step}"));
@@ -213,11 +213,11 @@ fn two_phase_commit(host: &mut Host, count: usize) {
     }
 }
 
-/// The first grants a lock to who asks, one after the other.
+/// The first host grants a lock to one requester at a time.
 fn mutual_exclusion(host: &mut Host, count: usize) {
     if host.number == 0 {
         let (mut waiting, mut is_held) = (Vec::new(), false);
-        // Each of the others asks once and releases once.
+        // Each of the other hosts requests and releases the lock once.
         for _ in 0..2 * (count - 1) {
             let packet = host.receive();
             if packet.word == "request" {
@@ -245,17 +245,17 @@ fn broadcast(host: &mut Host, count: usize) {
     });
 }
 
-/// Nobody talks: everything is concurrent.
+/// No messages are sent, so events on different hosts are all concurrent.
 fn quiet(host: &mut Host, _: usize) {
     (0..5).for_each(|event| host.log(&format!("thinks of {event}")));
 }
 
-/// Many threads, many messages, no order worth the name.
+/// Many threads exchange many messages in no particular order.
 fn crowd(host: &mut Host, count: usize) {
     for round in 0..8 {
         host.send((host.number * 7 + round * 5 + 1) % count, &format!("note {round}"));
     }
-    // How many come to each, from the same formula.
+    // Use the same formula to count the messages that each host receives.
     let senders = (0..count).flat_map(|from| (0..8).map(move |round| (from * 7 + round * 5 + 1) % count));
     let expected = senders.filter(|&to| to == host.number).count();
     (0..expected).for_each(|_| {

@@ -22,7 +22,7 @@ const SCENARIO_SEEDS: u64 = 40;
 const MISSION_SEEDS: u64 = 4;
 const STEPS: usize = 400;
 
-/// Something that a reader could do, drawn at random.
+/// A random intervention that a reader could make.
 fn intervention(run: &DemoRun, generator: &mut Rng) -> Option<Intervention> {
     let roster = run.roster();
     let mut draw = |count: usize| usize::try_from(generator.within(&(0..=count as u64 - 1))).unwrap();
@@ -52,7 +52,7 @@ fn line(figure: &dyn Figure, scenario: &str, seeds: u64) -> String {
         let mut run = figure.open(&settings).unwrap();
         let mut generator = Rng::new(seed);
         while run.position() < STEPS {
-            // The first seed is the guided run as it is.
+            // The first seed plays the guided run without interventions.
             let what =
                 (seed > 0 && generator.chance(10)).then(|| intervention(&run, &mut generator)).flatten();
             if !what.is_some_and(|what| run.intervene(run.now(), what)) && !run.forward() {

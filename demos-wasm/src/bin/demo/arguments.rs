@@ -145,7 +145,7 @@ impl Arguments {
     /// Runs the subcommand.
     ///
     /// # Errors
-    /// A message that says what is wrong with the arguments or the input, and how to fix it.
+    /// If the arguments or the input are invalid. The message describes the problem and how to fix it.
     pub(super) fn execute(&self) -> Result<Answer, String> {
         match &self.command {
             Command::List => Ok(Answer::new(commands::list(REGISTRY))),

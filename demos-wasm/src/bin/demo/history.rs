@@ -12,7 +12,8 @@ use super::encoding;
 /// Checks a file, or standard input for `-`. Gives up on a key after `states_max` states.
 ///
 /// # Errors
-/// A file that can't be read, or its first bad event, as `file:line:column: problem; fix`.
+/// If the file can't be read or contains an invalid event. The first such event is reported as `file:line:column:
+/// problem; fix`.
 pub(super) fn check_file(file: &Path, options: &Options, states_max: usize) -> Result<Answer, String> {
     let (name, bytes) = if file == Path::new("-") {
         let mut bytes = Vec::new();

@@ -7,7 +7,7 @@ use crate::check::just_in_time::{Verdict, verdict_on};
 use crate::check::linearizability::{History, Key, Kind, Outcome, Value};
 use crate::sim::{Change, NodeId, World};
 
-/// There is one price.
+/// The only key, because there is only one price.
 const PRICE: Key = Key(0);
 
 /// After this many timeouts, a request counts as unanswered.
@@ -16,9 +16,9 @@ const TRIES_MAX: u8 = 2;
 /// A client’s latest request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 struct Latest {
-    /// Its number in the history.
+    /// The operation's number in the history.
     operation: usize,
-    /// When, by the client’s own clock.
+    /// The time of the request, by the client's local clock.
     asked_at: u64,
     /// Its latency in milliseconds, and the number of servers that were down when it completed.
     answered: Option<(u64, usize)>,

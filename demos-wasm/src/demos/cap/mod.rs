@@ -33,7 +33,7 @@ const SET_15: CommandId = CommandId::new("set-15");
 const ANSWER: CommandId = CommandId::new("answer");
 const REFUSE: CommandId = CommandId::new("refuse");
 
-/// The demo `cap`.
+/// The `cap` demo.
 #[derive(Debug, Clone)]
 pub struct Cap {
     servers: u8,

@@ -9,10 +9,10 @@ use std::ops::RangeInclusive;
 use crate::sim::{Effects, Event, NodeId, Process};
 use crate::{choices, explain};
 
-/// How long a server waits for a majority, in milliseconds: longer than a round trip on a healthy network.
+/// The time that a server waits for a majority, in milliseconds. It exceeds a round trip on a healthy network.
 const QUORUM_TIMEOUT: RangeInclusive<u64> = 120..=120;
 
-/// In euros.
+/// A price in euros.
 pub type Price = u32;
 
 /// The initial price.
@@ -53,7 +53,7 @@ pub enum Answer {
 /// A message between nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A client’s request, with its number.
+    /// A client's request, with its number.
     Ask(u32, Ask),
     /// The response to the request with this number.
     Answer(u32, Answer),
@@ -90,7 +90,7 @@ pub enum Command {
 }
 
 choices! {
-    /// What a server does when no majority responds.
+    /// A server's policy when no majority responds.
     pub enum Alone {
         /// It keeps the client waiting.
         Waits = "waits",
@@ -106,7 +106,7 @@ choices! {
 pub struct Rules {
     /// Whether they consult a majority before responding.
     pub majority: bool,
-    /// What they do when no majority responds.
+    /// The servers' policy when no majority responds.
     pub alone: Alone,
 }
 
@@ -115,10 +115,10 @@ pub fn beside(client: NodeId, servers: u8) -> NodeId {
     NodeId((client.number() - 1).min(servers - 1))
 }
 
-/// What survives a crash.
+/// The durable state, which survives a crash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// The price, as far as the node knows.
+    /// The latest price that the node knows.
     pub version: Version,
     /// Each client’s latest request number, for detecting duplicates.
     pub numbers: BTreeMap<NodeId, u32>,
@@ -155,7 +155,7 @@ impl Pending {
 pub struct Node {
     /// The servers’ policy.
     pub rules: Rules,
-    /// What it has stored.
+    /// The node's durable state.
     pub disk: Disk,
     /// On a server: the request in progress.
     pub pending: Option<Pending>,

@@ -23,7 +23,7 @@ fn answers_alone(now: &NowOf<'_, Cap>) -> bool {
     !now.world.node(BEN).process.rules.majority || now.world.roster().servers == 1
 }
 
-/// Nothing will happen by itself.
+/// Whether the cluster is idle, with no messages in flight and no armed timers.
 fn is_at_rest(now: &NowOf<'_, Cap>) -> bool {
     now.world.flights().is_empty() && now.world.nodes().iter().all(|node| node.timers().next().is_none())
 }
@@ -32,7 +32,7 @@ fn has_begun(now: &NowOf<'_, Cap>) -> bool {
     now.world.flights().len() > 1
 }
 
-/// Both clients have seen the first price.
+/// Whether both clients have seen the initial price.
 fn settled(now: &NowOf<'_, Cap>) -> bool {
     now.world.messages_sent() > 0 && is_at_rest(now)
 }
@@ -98,7 +98,7 @@ const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<Cap> {
 /// The guided runs. The first is the default.
 pub(super) const ALL: &[ScenarioOf<Cap>] = &[NO_ANSWER, OLD_PRICE, TWO_CHANGES, NOTHING_CUT];
 
-/// What Ben’s read returns. The answer depends on the servers’ policy, so `text` must state it.
+/// A question about the result of Ben's read. The answer depends on the servers' policy, so `text` must state it.
 const fn bens_response(text: &'static str) -> QuestionOf<Cap> {
     Question {
         id: "what-is-ben-told",

@@ -12,7 +12,7 @@ use crate::player::parse_settings;
 use crate::run::DemoRun;
 use crate::sim::{Action, Groups, Intervention, NodeId, World};
 
-/// A guided run up to its answer, and what it broke.
+/// Plays a guided run to its conclusion, and returns it with the invariants that it violated.
 fn guided(scenario: &str, options: &str, seed: u64) -> (DemoRun, Vec<&'static str>) {
     let settings = parse_settings(&format!("scenario={scenario};{options}"));
     let mut run = find_run("cap").unwrap().open(&Settings { seed, ..settings }).unwrap();
@@ -50,7 +50,7 @@ fn who_waits_or_refuses_tells_nothing_wrong_whatever_happens() {
         ["three", "five"].into_iter().flat_map(|servers| (0..150).map(move |seed| (servers, seed)))
     {
         let options = format!("scenario=two-down;servers={servers};alone=refuses");
-        // Whether they are answered is another promise.
+        // Availability is a separate guarantee.
         let mut broken = broken(&walk("cap", &options, seed));
         broken.retain(|name| *name != "Availability");
         assert!(broken.is_empty(), "{options} {seed}: {broken:?}");
@@ -69,7 +69,8 @@ fn nobody_tells_a_price_that_no_message_has_brought() {
     }
 }
 
-/// The only way to keep both promises across a cut: to guess. Clients can’t tell, and the lamp can.
+/// Guessing is the only way to keep both guarantees during a partition. Clients can't detect a guess, but the validity
+/// invariant can.
 #[test]
 fn a_server_that_guesses_the_new_price_breaks_validity_and_nothing_else() {
     for (price, promise) in [(FIRST_PRICE, "Linearizability"), (12, "Validity")] {
@@ -82,7 +83,7 @@ fn a_server_that_guesses_the_new_price_breaks_validity_and_nothing_else() {
             let mut change = world.command(client, super::Command::Ask(ask));
             while let Some(step) = change {
                 answers.observe(&world, &step);
-                // Servers never hear each other.
+                // Messages between servers are never delivered.
                 let next = world.flights().iter().find(|one| one.from == client || one.to == client);
                 change = next.map(|one| one.id).and_then(|id| world.apply(Action::Deliver(id)));
             }

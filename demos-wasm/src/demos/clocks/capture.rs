@@ -1,8 +1,8 @@
-//! A log taken apart by a reader's own regular expression, a slice at a time.
+//! Parses a log incrementally with the reader's regular expression.
 //!
-//! Both are whatever somebody pastes, so neither may hold the page up. The engine's time grows with the text and with the expression,
-//! whatever that says: there is no `(a+)+` for it. A match is looked for only so far ahead, and a slice ends after so many bytes, never
-//! after so much time.
+//! Both the log and the expression are arbitrary input, so neither may block the page. The engine's running time
+//! depends only on the sizes of the text and the expression, so patterns such as `(a+)+` are harmless. Each search has
+//! a limited look-ahead, and each slice is limited by bytes rather than by time.
 
 use std::ops::Range;
 
@@ -11,28 +11,28 @@ use regex_lite::{Regex, RegexBuilder};
 use super::diagram::EVENTS_MAX;
 use super::import::{Captured, GROUPS};
 
-/// So many bytes are looked through for a match. An event of half as many is always found, and a line of more is left out. The clock of
-/// 64 hosts takes a thousand.
+/// The number of bytes searched for one match. An event of up to half this size is always found, and a longer line than
+/// this is skipped. A clock with 64 hosts takes about 1,000 bytes.
 const AHEAD: usize = 4 << 10;
-/// So many bytes are looked through in a slice.
+/// The number of bytes searched per slice.
 const SLICE: usize = 128 << 10;
-/// The size of an expression in the engine's own account: some two hundred of its parts.
+/// The maximum size of a compiled expression, as measured by the engine. This allows about 200 elements.
 const EXPRESSION_MAX: usize = 8 << 10;
 
-/// A log that is being read.
+/// The state of parsing a log.
 pub struct Reading {
     expression: Regex,
-    /// How far it is read.
+    /// The byte offset reached so far.
     at: usize,
-    /// Where in the log each match is, without blanks at its end, and what its [`GROUPS`] hold.
+    /// The range of each match in the log, excluding trailing whitespace, and the contents of its [`GROUPS`].
     matches: Vec<(Range<usize>, [String; 3])>,
 }
 
 impl Reading {
-    /// Begins to read a log.
+    /// Starts parsing a log.
     ///
     /// # Errors
-    /// What is wrong with the expression.
+    /// If the expression is invalid.
     pub fn new(expression: &str) -> Result<Self, String> {
         let mut builder = RegexBuilder::new(&strict(expression));
         let built = builder.multi_line(true).size_limit(EXPRESSION_MAX).build();
@@ -40,7 +40,8 @@ impl Reading {
         Ok(Self { expression, at: 0, matches: Vec::new() })
     }
 
-    /// Reads the next slice of the log, which is the same each time. False once there is no more, or more than can be drawn was found.
+    /// Parses the next slice of `log`, which must be the same on every call. Returns false at the end of the log, or
+    /// once there are too many events to draw.
     pub fn go_on(&mut self, log: &str) -> bool {
         let mut read = 0;
         while self.at < log.len() && self.matches.len() <= EVENTS_MAX {
@@ -54,9 +55,9 @@ impl Reading {
         false
     }
 
-    /// Takes the next match up to `end`. Gives the place from which to look on.
+    /// Records the next match before `end`, and returns the offset at which to continue.
     fn find(&mut self, log: &str, end: usize) -> usize {
-        // What begins in the second half may go on behind the end, and is looked for again from there.
+        // A match that starts in the second half may extend past the end, so it is left for the next search.
         let middle = log.floor_char_boundary(self.at.midpoint(end));
         let sure = if end == log.len() { end } else { line_end(log, middle) };
         let found = self.expression.captures_at(&log[..end], self.at);
@@ -64,12 +65,13 @@ impl Reading {
         let (Some(groups), Some(whole)) = (found, whole) else { return sure };
         let held = GROUPS.map(|name| groups.name(name).map_or("", |group| group.as_str()).to_owned());
         self.matches.push((whole.start()..whole.start() + whole.as_str().trim_end().len(), held));
-        // A match of nothing is none a second time.
+        // Advance past an empty match so that it isn't found again.
         let passed = if whole.is_empty() { log[whole.end()..].chars().next() } else { None };
         whole.end() + passed.map_or(0, char::len_utf8)
     }
 
-    /// The events, and the lines that aren't blank and belong to none. So many lines stand before the log.
+    /// Returns the events, and the numbers of the nonblank lines that belong to no event. `lines_before` is the number
+    /// of lines that precede the log.
     pub fn finish(self, log: &str, lines_before: u32) -> (Vec<Captured>, Vec<u32>) {
         let (mut captured, mut left_out) = (Vec::new(), Vec::new());
         let mut matches = self.matches.into_iter().peekable();
@@ -92,18 +94,19 @@ impl Reading {
     }
 }
 
-/// The end of the whole lines that lie ahead and are looked through together. The place itself, where not even one does.
+/// The end of the last complete line in the look-ahead window, or `at` if no complete line fits.
 fn whole_lines(log: &str, at: usize) -> usize {
     let ahead = log.floor_char_boundary(at + AHEAD);
     if ahead == log.len() { ahead } else { log[at..ahead].rfind('\n').map_or(at, |length| at + length + 1) }
 }
 
-/// Where the line ends that an offset lies in.
+/// The end of the line that contains an offset.
 fn line_end(log: &str, at: usize) -> usize {
     log[at..].find('\n').map_or(log.len(), |length| at + length + 1)
 }
 
-/// An expression as the engine wants it. To ShiViz, and to browsers, `{` is a letter where no count follows.
+/// Converts an expression to the engine's syntax. ShiViz and browsers treat `{` as a literal unless a repetition count
+/// follows.
 fn strict(expression: &str) -> String {
     let mut parts = expression.split('{');
     let mut strict = parts.next().unwrap_or_default().to_owned();
@@ -116,7 +119,7 @@ fn strict(expression: &str) -> String {
     strict
 }
 
-/// Whether a text goes on as `2}`, `2,}` or `2,3}`.
+/// Whether the text starts with a repetition count such as `2}`, `2,}` or `2,3}`.
 fn is_count(text: &str) -> bool {
     let count = text.split_once('}').map_or("", |(count, _)| count);
     count.starts_with(|first: char| first.is_ascii_digit())
@@ -128,7 +131,7 @@ mod tests {
     use super::super::import::EXPRESSION;
     use super::*;
 
-    /// Events as `line host`, lines left out, and how many slices it took.
+    /// Returns the events as `line host`, the skipped lines, and the number of slices.
     fn read(expression: &str, log: &str) -> (Vec<String>, Vec<u32>, usize) {
         let mut reading = Reading::new(expression).unwrap();
         let mut slices = 1;

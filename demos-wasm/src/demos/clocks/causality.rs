@@ -1,26 +1,27 @@
-//! What happened before what, and why.
+//! The happened-before relation, with explanations.
 //!
-//! Two ways to the same answer, which is Mattern's theorem 10: by comparing vectors ([`relation`]), and by following lines
-//! and messages ([`reachable_from`], the definition itself, kept deliberately dumb). Tests compare them on random diagrams.
+//! The relation is computed in two ways, which Mattern's theorem 10 shows to be equivalent. [`relation`] compares
+//! vectors, and [`reachable_from`] is a deliberately naive implementation of the definition that follows lines and
+//! messages. Tests compare the two on random diagrams.
 
 use super::diagram::{Diagram, EventId, Message, ProcessId};
 use super::stamps::Stamps;
 
-/// How two events stand to each other.
+/// The causal relation between two events.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Relation {
-    /// They are one event.
+    /// The two events are the same.
     Same,
-    /// The first happened before the second: →.
+    /// The first event happened before the second (→).
     Before,
-    /// The second happened before the first: ←.
+    /// The second event happened before the first (←).
     After,
-    /// Neither can have influenced the other: ∥.
+    /// Neither event can have influenced the other (∥).
     Concurrent,
 }
 
 impl Relation {
-    /// The other way round.
+    /// The relation with the two events swapped.
     #[must_use]
     pub fn reversed(self) -> Self {
         match self {
@@ -30,7 +31,7 @@ impl Relation {
         }
     }
 
-    /// What two vectors say: ≤ in every entry, and < in one.
+    /// Compares two vector timestamps. One precedes the other if it is ≤ in every entry and < in at least one.
     pub fn of_vectors(left: &[u32], right: &[u32]) -> Self {
         let (mut less, mut more) = (false, false);
         for (l, r) in left.iter().zip(right) {
@@ -46,18 +47,20 @@ impl Relation {
     }
 }
 
-/// How `a` stands to `b`, by their vectors.
+/// The relation of `a` to `b`, according to their vector timestamps.
 pub fn relation(stamps: &Stamps, a: EventId, b: EventId) -> Relation {
     Relation::of_vectors(stamps.vector(a), stamps.vector(b))
 }
 
-/// Whether `b` knows of `a`, which is to say `a` is `b` or happened before it: one entry tells (Mattern, after theorem 10).
+/// Whether `b` knows of `a`, meaning that `a` is `b` or happened before it. Comparing one entry is enough (Mattern,
+/// after theorem 10).
 pub fn knows(stamps: &Stamps, b: EventId, a: EventId) -> bool {
     let Some(process) = stamps.process(a) else { return false };
     stamps.vector(b).get(process.index()).is_some_and(|&known| known >= stamps.own(a))
 }
 
-/// How every event stands to this one, in the order of real time: `Before` is its causal past, `After` its causal future.
+/// The relation of every event to this one, in real-time order. `Before` is its causal past, and `After` is its causal
+/// future.
 pub fn cones(stamps: &Stamps, of: EventId) -> Vec<(EventId, Relation)> {
     let stands = |&event: &EventId| {
         let relation = match (knows(stamps, of, event), knows(stamps, event, of)) {
@@ -71,12 +74,12 @@ pub fn cones(stamps: &Stamps, of: EventId) -> Vec<(EventId, Relation)> {
     stamps.order().iter().map(stands).collect()
 }
 
-/// What lines that are shown hear of each other by way of lines that are hidden: from the latest event that the news comes from to
-/// the event it comes to. None that follows from the others, from messages between shown lines and from their own order, so that
-/// with these the order of what is shown is what it was. As ShiViz draws edges where it hides processes.
+/// The causal edges between visible lines that pass through hidden lines, each from the latest source event to the
+/// event that learns of it. Together with the visible lines and messages, they preserve the order of the visible
+/// events, and redundant edges are omitted. ShiViz draws similar edges when it hides processes.
 pub fn bridges(diagram: &Diagram, stamps: &Stamps, is_shown: &dyn Fn(ProcessId) -> bool) -> Vec<Message> {
     let mut bridges = Vec::new();
-    // By event of a hidden line: the shown events that it has news of, nothing shown between.
+    // For each event on a hidden line, the visible events that reach it without passing through another visible event.
     let mut news: Vec<Vec<EventId>> = vec![Vec::new(); diagram.ids()];
     for &event in stamps.order() {
         let Some(process) = stamps.process(event) else { continue };
@@ -93,7 +96,7 @@ pub fn bridges(diagram: &Diagram, stamps: &Stamps, is_shown: &dyn Fn(ProcessId) 
         for (place, &origin) in heard.iter().enumerate() {
             let mut is_implied = known.iter().any(|&cause| knows(stamps, cause, origin));
             for (other_place, &other) in heard.iter().enumerate() {
-                // Of equal ones the first is kept.
+                // Keep only the first of any duplicates.
                 is_implied |=
                     if other == origin { other_place < place } else { knows(stamps, other, origin) };
             }
@@ -110,40 +113,40 @@ pub fn bridges(diagram: &Diagram, stamps: &Stamps, is_shown: &dyn Fn(ProcessId) 
 /// One step of a causal path.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Hop {
-    /// Along a line, over any number of events.
+    /// A hop along a process line, across any number of events.
     Line(EventId, EventId),
-    /// By a message.
+    /// A hop along a message.
     Message(EventId, EventId),
 }
 
 /// One entry in which one event's vector is ahead of the other's.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Ahead {
-    /// Whose events are counted.
+    /// The process whose events are counted.
     pub process: ProcessId,
-    /// How many of them the one event knows of.
+    /// The number of those events that the first event knows of.
     pub knows: u32,
-    /// How many of them the other knows of: fewer.
+    /// The smaller number that the other event knows of.
     pub other_knows: u32,
 }
 
-/// Why two events stand as they do.
+/// The explanation for the relation between two events.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Reason {
-    /// They are one event.
+    /// The two events are the same.
     Same,
-    /// From the earlier event to the later one, by as few messages as can be.
+    /// A path from the earlier event to the later one, with as few messages as possible.
     Path(Vec<Hop>),
-    /// Each knows something that the other doesn't: at the very least, itself.
+    /// Each event knows of an event that the other doesn't, if only itself.
     Unaware {
-        /// Where the first is ahead.
+        /// An entry in which the first event is ahead.
         first: Ahead,
-        /// Where the second is ahead.
+        /// An entry in which the second event is ahead.
         second: Ahead,
     },
 }
 
-/// How `a` stands to `b`, and why. None when one of them isn't in the diagram.
+/// The relation of `a` to `b`, with its explanation. `None` if either event isn't in the diagram.
 pub fn explain(diagram: &Diagram, stamps: &Stamps, a: EventId, b: EventId) -> Option<(Relation, Reason)> {
     let (line_a, line_b) = (stamps.process(a)?, stamps.process(b)?);
     let relation = relation(stamps, a, b);
@@ -161,9 +164,9 @@ pub fn explain(diagram: &Diagram, stamps: &Stamps, a: EventId, b: EventId) -> Op
     Some((relation, reason))
 }
 
-/// The causal path with the fewest messages; empty when there is none.
+/// The causal path with the fewest messages. Empty if there is no path.
 pub fn path(diagram: &Diagram, stamps: &Stamps, from: EventId, to: EventId) -> Vec<Hop> {
-    // By id: messages needed to get there, and the last hop.
+    // For each event ID, the number of messages needed to reach it, and the last hop.
     let mut reached: Vec<Option<(u32, Option<Hop>)>> = vec![None; diagram.ids()];
     let mut last: Vec<Option<EventId>> = vec![None; diagram.lines().len()];
     for &event in stamps.order() {
@@ -190,7 +193,7 @@ pub fn path(diagram: &Diagram, stamps: &Stamps, from: EventId, to: EventId) -> V
     walk_back(&reached, to)
 }
 
-/// The hops that lead to an event, first to last, neighbours on a line made one.
+/// The hops that lead to an event, in order, with consecutive hops along a line merged.
 fn walk_back(reached: &[Option<(u32, Option<Hop>)>], to: EventId) -> Vec<Hop> {
     let mut hops: Vec<Hop> = Vec::new();
     let mut at = to;
@@ -206,8 +209,8 @@ fn walk_back(reached: &[Option<(u32, Option<Hop>)>], to: EventId) -> Vec<Hop> {
     hops
 }
 
-/// Which events happened after this one, by id, found by following lines and messages: the definition of → itself (Lamport
-/// 1978). The event itself isn't among them.
+/// For each event ID, whether that event happened after `from`. Follows lines and messages, as in the definition of →
+/// (Lamport 1978). `from` itself is excluded.
 pub fn reachable_from(diagram: &Diagram, from: EventId) -> Vec<bool> {
     let mut reached = vec![false; diagram.ids()];
     let mut to_visit = vec![from];

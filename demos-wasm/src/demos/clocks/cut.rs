@@ -1,18 +1,19 @@
-//! Cuts: "all that has happened so far", drawn by hand (Mattern 1989; Chandy and Lamport 1985).
+//! Cuts, which the reader draws to mark “everything that has happened so far” (Mattern 1989; Chandy and Lamport 1985).
 //!
-//! A cut takes a first part of every line. It is **consistent** when no message comes out of the future: whoever is received
-//! in it was sent in it. Only then could all of it have been one state of the system. Messages that are sent in it and
-//! received later are allowed: they are under way.
+//! A cut contains a prefix of every process line. It is **consistent** if every message received in the cut was also
+//! sent in it. Only a consistent cut could have been a global state of the system. It may include messages in flight,
+//! which are sent in the cut and received later.
 
 use super::diagram::{Diagram, EventId, Message, ProcessId};
 use super::stamps::Stamps;
 
-/// For each line, how many of its first events belong to the cut.
+/// A cut, represented by the length of each line's prefix.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Cut(Vec<u32>);
 
 impl Cut {
-    /// A cut with so many events of each line; numbers too large mean the whole line, missing ones nothing.
+    /// Creates a cut with the given number of events from each line. Counts are clamped to the line's length, and
+    /// missing counts are 0.
     pub fn new(diagram: &Diagram, events: &[u32]) -> Self {
         let lines = diagram.lines().iter().enumerate();
         let counts = lines.map(|(index, line)| {
@@ -22,7 +23,7 @@ impl Cut {
         Self(counts.collect())
     }
 
-    /// What has happened by a moment of real time: always consistent, and nobody in the system can take it.
+    /// The cut at an instant of real time. It is always consistent, but no process can observe it.
     pub fn at_time(diagram: &Diagram, at: super::diagram::Millis) -> Self {
         let happened = |line: &super::diagram::Line| {
             let is_past = |&event: &EventId| diagram.place(event).is_some_and(|place| place.at <= at);
@@ -31,28 +32,28 @@ impl Cut {
         Self(diagram.lines().iter().map(happened).collect())
     }
 
-    /// For each line, how many of its first events belong to it.
+    /// The number of events in the cut on each line.
     pub fn events(&self) -> &[u32] {
         &self.0
     }
 
-    /// How many events belong to it.
+    /// The total number of events in the cut.
     pub fn size(&self) -> u32 {
         self.0.iter().sum()
     }
 
-    /// Whether an event belongs to it.
+    /// Whether the cut contains an event.
     pub fn has(&self, stamps: &Stamps, event: EventId) -> bool {
         let Some(process) = stamps.process(event) else { return false };
         self.0.get(process.index()).is_some_and(|&count| stamps.own(event) <= count)
     }
 
-    /// The messages that come out of the future: received in the cut, sent outside. Empty when it is consistent.
+    /// The messages that are received in the cut but sent outside it. Empty if the cut is consistent.
     pub fn offenders(&self, diagram: &Diagram, stamps: &Stamps) -> Vec<Message> {
         self.crossing(diagram, stamps, true)
     }
 
-    /// The messages under way: sent in the cut, received outside.
+    /// The messages in flight, which are sent in the cut but received outside it.
     pub fn under_way(&self, diagram: &Diagram, stamps: &Stamps) -> Vec<Message> {
         self.crossing(diagram, stamps, false)
     }
@@ -65,18 +66,18 @@ impl Cut {
         diagram.messages().iter().filter(crosses).copied().collect()
     }
 
-    /// Whether no message comes out of the future.
+    /// Whether every message received in the cut was also sent in it.
     pub fn is_consistent(&self, diagram: &Diagram, stamps: &Stamps) -> bool {
         self.offenders(diagram, stamps).is_empty()
     }
 
-    /// The largest consistent cut inside it: what a recovery from checkpoints could go back to. There is one, because
-    /// consistent cuts are a lattice (Mattern 1989).
+    /// The largest consistent cut within this one, which is where recovery from checkpoints would roll back to. It
+    /// exists because consistent cuts form a lattice (Mattern 1989).
     #[must_use]
     pub fn largest_within(&self, diagram: &Diagram, stamps: &Stamps) -> Self {
         let mut counts = Vec::with_capacity(self.0.len());
         for (line, &count) in diagram.lines().iter().zip(&self.0) {
-            // An event may stay when everything that it knows of is in the cut, and what it knows only grows along a line.
+            // An event stays if its whole causal past is in the cut. The causal past only grows along a line.
             let knows_no_more = |&event: &EventId| {
                 stamps.own(event) <= count
                     && stamps.vector(event).iter().zip(&self.0).all(|(known, limit)| known <= limit)
@@ -86,7 +87,7 @@ impl Cut {
         Self(counts)
     }
 
-    /// The smallest consistent cut around it: with every event, all that it knows of.
+    /// The smallest consistent cut that contains this one. It adds the causal past of every event.
     #[must_use]
     pub fn smallest_around(&self, diagram: &Diagram, stamps: &Stamps) -> Self {
         let mut counts = self.0.clone();
@@ -100,15 +101,16 @@ impl Cut {
         Self(counts)
     }
 
-    /// The nearer of [`Cut::largest_within`] and [`Cut::smallest_around`], the former at equal distance; itself when it is
-    /// consistent. Taking some events out *and* others in may be nearer still; that is not looked for.
+    /// The closer of [`Cut::largest_within`] and [`Cut::smallest_around`], preferring the former in a tie. A consistent
+    /// cut is returned unchanged. Removing some events *and* adding others may give a closer cut, but that isn't
+    /// attempted.
     #[must_use]
     pub fn mended(&self, diagram: &Diagram, stamps: &Stamps) -> Self {
         let (within, around) = (self.largest_within(diagram, stamps), self.smallest_around(diagram, stamps));
         if self.size() - within.size() <= around.size() - self.size() { within } else { around }
     }
 
-    /// The last event of a line that belongs to it.
+    /// The last event of a process that is in the cut.
     pub fn last(&self, diagram: &Diagram, process: ProcessId) -> Option<EventId> {
         let count = usize::try_from(*self.0.get(process.index())?).ok()?;
         diagram.line(process)?.events().get(count.checked_sub(1)?).copied()

@@ -1,29 +1,30 @@
-//! A space-time diagram: lines of processes, events on them, messages between events (Lamport 1978, figure 1).
+//! A space-time diagram of process lines, events and messages (Lamport 1978, figure 1).
 //!
-//! What always holds, and what everything else here rests on:
+//! The other modules rely on these invariants:
 //!
-//! * On a line, times of events increase strictly.
-//! * A message is received strictly later than it is sent, on another line.
-//! * So real time is one of the total orders that happened-before allows, and there is never a cycle.
-//! * In what a reader draws, an event sends one message, receives one, or does neither. An event of an imported log may
-//!   stand for several: a broadcast is logged once, and what wasn't logged is folded into what was.
-//! * An event keeps its id until it is deleted, and no id is given twice.
+//! - Event times strictly increase along a line.
+//! - A message is received on another line, strictly later than it is sent.
+//! - Real time is therefore a total order consistent with happened-before, and there are no cycles.
+//! - In a diagram that a reader draws, an event sends one message, receives one, or does neither. An event in an
+//!   imported log may represent several, because a broadcast is logged once and unlogged events are merged into logged
+//!   ones.
+//! - An event keeps its ID until it is deleted, and IDs are never reused.
 
 use std::ops::RangeInclusive;
 
 use std::fmt;
 
-/// A process by its line, from 0; shown as `P1`, `P2`, ….
+/// A process, identified by the zero-based index of its line and displayed as `P1`, `P2`, and so on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ProcessId(pub u8);
 
 impl ProcessId {
-    /// Place among lines.
+    /// The index of the process's line.
     pub fn index(self) -> usize {
         usize::from(self.0)
     }
 
-    /// The process at this place.
+    /// The process with this index.
     pub(super) fn at(index: usize) -> Self {
         Self(u8::try_from(index).unwrap_or(u8::MAX))
     }
@@ -35,17 +36,17 @@ impl fmt::Display for ProcessId {
     }
 }
 
-/// An event, numbered from 0 in the order of adding; shown as `a`, `b`, …, `z`, `aa`, `ab`, ….
+/// An event, numbered from 0 in order of creation and displayed as `a`, `b`, …, `z`, `aa`, `ab`, and so on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct EventId(pub u16);
 
 impl EventId {
-    /// Place in lists of all events by id.
+    /// The event's index in lists that are indexed by ID.
     pub fn index(self) -> usize {
         usize::from(self.0)
     }
 
-    /// The event with this place.
+    /// The event with this index.
     pub(super) fn at(index: usize) -> Self {
         Self(u16::try_from(index).unwrap_or(u16::MAX))
     }
@@ -53,7 +54,7 @@ impl EventId {
 
 impl fmt::Display for EventId {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // Digits from 1 to 26, as columns of a spreadsheet.
+        // Use digits from 1 to 26, like spreadsheet columns.
         let (mut letters, mut rest) = (String::new(), u32::from(self.0) + 1);
         while rest > 0 {
             rest -= 1;
@@ -64,24 +65,24 @@ impl fmt::Display for EventId {
     }
 }
 
-/// Real time in milliseconds since the diagram's left edge, as nobody in it can read it.
+/// Real time since the diagram's left edge, in milliseconds. Processes can't observe it.
 pub type Millis = u32;
 
-/// The right edge: the largest number of three digits in base 36.
+/// The time at the right edge, which is the largest three-digit number in base 36.
 pub const TIME_MAX: Millis = 46_655;
-/// How many events there may be, drawn or imported.
+/// The maximum number of events, whether drawn or imported.
 pub const EVENTS_MAX: usize = 2_000;
-/// How many processes a reader may draw.
+/// The maximum number of processes that a reader can draw.
 pub const DRAWN_PROCESSES_MAX: usize = 6;
-/// How many hosts an imported log may have.
+/// The maximum number of hosts in an imported log.
 pub const HOSTS_MAX: usize = 64;
 
-/// A process's own physical clock: set wrong by an offset, and fast or slow by a rate.
+/// A process's physical clock, with an offset and a drift rate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct LocalClock {
-    /// What it shows at real time 0, in milliseconds.
+    /// The clock's reading at real time 0, in milliseconds.
     pub offset_ms: i32,
-    /// Local milliseconds in a hundred real ones, [`LocalClock::RATES`].
+    /// Local milliseconds per 100 real milliseconds, within [`LocalClock::RATES`].
     pub rate_percent: u16,
 }
 
@@ -92,12 +93,12 @@ impl Default for LocalClock {
 }
 
 impl LocalClock {
-    /// Rates allowed, in percent.
+    /// The allowed rates, in percent.
     pub const RATES: RangeInclusive<u16> = 10..=1_000;
-    /// Offsets allowed, in milliseconds.
+    /// The allowed offsets, in milliseconds.
     pub const OFFSETS: RangeInclusive<i32> = -46_655..=46_655;
 
-    /// What it shows at a real time, in milliseconds; never below 0, and never going back.
+    /// The clock's reading at a real time, in milliseconds. It is never negative and never decreases.
     pub fn read(self, at: Millis) -> Millis {
         let passed = u64::from(at) * u64::from(self.rate_percent) / 100;
         let shown = i64::from(self.offset_ms) + i64::try_from(passed).unwrap_or(i64::MAX);
@@ -105,69 +106,69 @@ impl LocalClock {
     }
 }
 
-/// Where an event is.
+/// The position of an event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Place {
-    /// Its line.
+    /// The event's process.
     pub process: ProcessId,
-    /// Real time.
+    /// The event's real time.
     pub at: Millis,
 }
 
-/// A message, named by the two events that it joins.
+/// A message, identified by the two events that it connects.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {
-    /// The event of its arrival. First, because messages are kept in the order of it.
+    /// The receive event. This field comes first because messages are sorted by it.
     pub receive: EventId,
-    /// The event of its sending.
+    /// The send event.
     pub send: EventId,
 }
 
-/// One process's line.
+/// The line of one process.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Line {
-    /// Its physical clock.
+    /// The process's physical clock.
     pub clock: LocalClock,
-    /// What a log calls it; empty where it is drawn by hand.
+    /// The host name from a log. Empty for a line that the reader drew.
     pub name: String,
-    /// Its events in the order of time.
+    /// The line's events in time order.
     events: Vec<EventId>,
 }
 
 impl Line {
-    /// Its events in the order of time.
+    /// The line's events in time order.
     pub fn events(&self) -> &[EventId] {
         &self.events
     }
 }
 
-/// Processes, events and messages. See the module for what always holds.
+/// Processes, events and messages. See the module documentation for the invariants.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Diagram {
     lines: Vec<Line>,
-    /// By id; none where an event was deleted.
+    /// Indexed by event ID. `None` for deleted events.
     places: Vec<Option<Place>>,
-    /// Sorted, each once.
+    /// Sorted, without duplicates.
     messages: Vec<Message>,
 }
 
 impl Diagram {
-    /// So many lines with right clocks and nothing on them.
+    /// Creates a diagram of empty lines with accurate clocks.
     pub fn new(processes: usize) -> Self {
         Self { lines: vec![Line::default(); processes], ..Self::default() }
     }
 
-    /// The lines, by process.
+    /// The lines, indexed by process.
     pub fn lines(&self) -> &[Line] {
         &self.lines
     }
 
-    /// One line, none for a process that there isn't.
+    /// The line of a process, or `None` if there is no such process.
     pub fn line(&self, process: ProcessId) -> Option<&Line> {
         self.lines.get(process.index())
     }
 
-    /// What a process is called: a log's hosts have names of their own.
+    /// The display name of a process. Hosts from a log keep their own names.
     pub fn name(&self, process: ProcessId) -> String {
         const NAMES: [&str; 6] = ["Ann", "Ben", "Cara", "Dev", "Eve", "Finn"];
         match self.line(process) {
@@ -176,59 +177,60 @@ impl Diagram {
         }
     }
 
-    /// Whether it comes from a log. A log tells an order and no times: its events stand ten apart, and nobody has read a clock.
+    /// Whether the diagram was imported from a log. A log gives an order but no times, so its events are placed 10 ms
+    /// apart and have no clock readings.
     pub fn is_log(&self) -> bool {
         self.lines.iter().any(|line| !line.name.is_empty())
     }
 
-    /// Where an event is, none when there is no such event (any more).
+    /// The position of an event, or `None` if it doesn't exist or was deleted.
     pub fn place(&self, event: EventId) -> Option<Place> {
         self.places.get(event.index()).copied().flatten()
     }
 
-    /// All events in the order of their ids.
+    /// All events, in ID order.
     pub fn events(&self) -> impl Iterator<Item = EventId> + '_ {
         (0..self.places.len()).filter(|&id| self.places[id].is_some()).map(EventId::at)
     }
 
-    /// How many events there are.
+    /// The number of events.
     pub fn len(&self) -> usize {
         self.lines.iter().map(|line| line.events.len()).sum()
     }
 
-    /// Whether there is no event.
+    /// Whether the diagram has no events.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// How many ids were given, those of deleted events included; also the next event's id.
+    /// The number of IDs assigned, including those of deleted events. This is also the next event's ID.
     pub fn ids(&self) -> usize {
         self.places.len()
     }
 
-    /// The id that the next event gets.
+    /// The ID that the next event will get.
     pub fn next_event(&self) -> EventId {
         EventId::at(self.places.len())
     }
 
-    /// All messages, in the order of their receive events' ids.
+    /// All messages, sorted by the ID of the receive event.
     pub fn messages(&self) -> &[Message] {
         &self.messages
     }
 
-    /// What arrives at an event: at most one message in what a reader draws.
+    /// The messages that an event receives. There is at most one in a diagram that a reader draws.
     pub fn arriving(&self, event: EventId) -> &[Message] {
         let first = self.messages.partition_point(|message| message.receive < event);
         let after = self.messages.partition_point(|message| message.receive <= event);
         &self.messages[first..after]
     }
 
-    /// What an event sends.
+    /// The messages that an event sends.
     pub fn leaving(&self, event: EventId) -> impl Iterator<Item = Message> + '_ {
         self.messages.iter().copied().filter(move |message| message.send == event)
     }
 
-    /// An event's position on its line, from 0.
+    /// An event's zero-based position on its line.
     pub fn position(&self, event: EventId) -> Option<usize> {
         let place = self.place(event)?;
         let events = &self.lines[place.process.index()].events;
@@ -236,15 +238,15 @@ impl Diagram {
         (events.get(position) == Some(&event)).then_some(position)
     }
 
-    /// The event before it on its line.
+    /// The previous event on the same line.
     pub fn previous(&self, event: EventId) -> Option<EventId> {
         let position = self.position(event)?.checked_sub(1)?;
         self.lines[self.place(event)?.process.index()].events.get(position).copied()
     }
 
-    /// All events by real time; at equal times by process. One of the orders that happened-before allows.
+    /// All events, sorted by real time and then by process. This order is consistent with happened-before.
     pub fn by_time(&self) -> Vec<EventId> {
-        // Lines are sorted, so they only have to be merged; a general sort costs the page kilobytes.
+        // Merge the lines, which are already sorted. A general sort would add kilobytes to the WASM module.
         let mut all = Vec::with_capacity(self.len());
         let mut taken = vec![0; self.lines.len()];
         loop {
@@ -264,8 +266,8 @@ impl Diagram {
         }
     }
 
-    /// The times to which an event may be moved: between its neighbours on the line, after what it receives was sent, before
-    /// what it sends is received. None when there is no such event.
+    /// The times to which an event can be moved: between its neighbors on the line, after its incoming messages are
+    /// sent, and before its outgoing messages are received. `None` if there is no such event.
     pub fn room(&self, event: EventId) -> Option<RangeInclusive<Millis>> {
         let place = self.place(event)?;
         let (mut low, mut high) = (0, TIME_MAX);
@@ -286,11 +288,11 @@ impl Diagram {
         Some(low..=high)
     }
 
-    /// The free time nearest to `at` on a line; at equal distance the later. None when there is no such line.
+    /// The free time nearest to `at` on a line, preferring the later time in a tie. `None` if there is no such line.
     pub fn free_near(&self, process: ProcessId, at: Millis) -> Option<Millis> {
         self.line(process)?;
         let at = at.min(TIME_MAX);
-        // Events are far fewer than milliseconds, so the search is short.
+        // There are far fewer events than milliseconds, so the search is short.
         (0..=TIME_MAX).find_map(|far| {
             let later = at.checked_add(far).filter(|&time| time <= TIME_MAX);
             [later, at.checked_sub(far)]
@@ -311,7 +313,7 @@ impl Diagram {
         self.place(event).map_or(0, |place| place.at)
     }
 
-    // The six changes below keep the invariants only when `edit` or `import` has checked that they may be made.
+    // The mutators below preserve the invariants only if `edit` or `import` has validated the change.
 
     pub(super) fn push_line(&mut self) {
         self.lines.push(Line::default());
@@ -338,7 +340,7 @@ impl Diagram {
         event
     }
 
-    /// Gives an id to nobody, as for an event that was added and deleted.
+    /// Skips an ID, as if an event had been added and deleted.
     pub(super) fn skip_id(&mut self) {
         self.places.push(None);
     }

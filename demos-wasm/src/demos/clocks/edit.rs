@@ -1,102 +1,105 @@
-//! What a reader does to a diagram, and when it is refused.
+//! Edits to a diagram, and their validation.
 //!
-//! The rules:
+//! The rules are:
 //!
-//! * A message goes from one process to another, and arrives later than it was sent. A cycle would need one that doesn't.
-//! * An event sends one message or receives one (Lamport 1978: "sending a message", "receipt of a message").
-//! * An event moves along its own line, not past its neighbours, not before what it receives was sent, and not after what it
-//!   sends is received: [`Diagram::room`]. What has happened before what stays as it was; only distances change.
-//! * Deleting an event deletes its message; the other end stays as an event of its own.
-//! * There are 2 to 6 lines; only an empty last line can be taken away, so that a process keeps its name.
+//! - A message goes from one process to another and arrives later than it was sent, which rules out cycles.
+//! - An event sends or receives at most one message (Lamport 1978: "sending a message", "receipt of a message").
+//! - An event moves only along its own line. It can't pass its neighbors, the send event of its incoming message, or
+//!   the receive event of its outgoing message; see [`Diagram::room`]. Moving an event therefore preserves
+//!   happened-before.
+//! - Deleting an event deletes its message. The event at the other end remains.
+//! - There are 2 to 6 lines. Only the last line can be removed, and only if it is empty, so that processes keep their
+//!   names.
 //!
-//! A [`Document`] is a diagram with the list of edits that made it, and so with undo and redo.
+//! A [`Document`] is a diagram with its edit history, which supports undo and redo.
 
 use super::diagram::{
     DRAWN_PROCESSES_MAX, Diagram, EVENTS_MAX, EventId, LocalClock, Message, Millis, Place, ProcessId,
     TIME_MAX,
 };
 
-/// One edit: one gesture of the reader, one step of undo.
+/// An edit, which corresponds to one gesture and one undo step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Edit {
-    /// One more line.
+    /// Adds a line.
     AddProcess,
-    /// The last line goes.
+    /// Removes the last line.
     RemoveProcess,
-    /// Sets a process's clock wrong, fast or slow.
+    /// Sets the offset and rate of a process's clock.
     SetClock(ProcessId, LocalClock),
-    /// A new event; it gets [`Diagram::next_event`].
+    /// Adds an event with the ID [`Diagram::next_event`].
     AddEvent(ProcessId, Millis),
-    /// A message, from the first end to the second: dragging from one line to another.
+    /// Adds a message from the first end to the second, as when the reader drags from one line to another.
     Draw(End, End),
     /// Moves an event along its line.
     MoveEvent(EventId, Millis),
-    /// Deletes an event, and its message.
+    /// Deletes an event and its message.
     DeleteEvent(EventId),
-    /// Deletes a message; both events stay.
+    /// Deletes a message but keeps both events.
     DeleteMessage(Message),
 }
 
 /// One end of a message that is being drawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum End {
-    /// An event that is there.
+    /// An existing event.
     Event(EventId),
-    /// A new event; it gets [`Diagram::next_event`], or the one after it if the other end is new too and comes first.
+    /// A new event. Its ID is [`Diagram::next_event`], or the following ID if the other end is also new and comes
+    /// first.
     New(ProcessId, Millis),
 }
 
 impl End {
-    /// Whether drawing makes an event.
+    /// Whether drawing the message creates an event at this end.
     pub fn is_new(self) -> bool {
         matches!(self, Self::New(..))
     }
 }
 
-/// Why an edit was refused. Nothing has changed then. In words: [`super::words::refusal`].
+/// The reason that an edit was rejected. A rejected edit changes nothing. [`super::words::refusal`] gives the message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Refusal {
     /// There is no such line.
     NoSuchProcess(ProcessId),
     /// There is no such event.
     NoSuchEvent(EventId),
-    /// There is no message between these two.
+    /// There is no message between these two events.
     NoSuchMessage(Message),
-    /// There are as many lines as there may be.
+    /// The diagram has the maximum number of lines.
     TooManyProcesses,
-    /// With one line fewer nobody could send a message.
+    /// Removing a line would leave too few to send a message.
     TooFewProcesses,
     /// The last line still has events.
     LineInUse(ProcessId),
-    /// There are as many events as there may be.
+    /// The diagram has the maximum number of events.
     TooManyEvents,
-    /// The time is right of the right edge.
+    /// The time is beyond the right edge.
     TooLate(Millis),
-    /// A rate or an offset out of range.
+    /// The rate or offset is out of range.
     NoSuchClock,
-    /// Another event has this time on this line.
+    /// Another event is already at this time on this line.
     Occupied(EventId),
-    /// Both ends are on one line.
+    /// Both ends are on the same line.
     SameLine(ProcessId),
-    /// It would arrive at the time of its sending or earlier.
+    /// The message would arrive no later than it was sent.
     Backwards(Message),
-    /// This event sends a message already.
+    /// The event already sends a message.
     Sends(EventId),
-    /// This event receives a message already.
+    /// The event already receives a message.
     Receives(EventId),
-    /// The event would change places with this neighbour on its line.
+    /// The event would pass this neighbor on its line.
     PastNeighbour(EventId, EventId),
-    /// The event would come before what it receives was sent.
+    /// The event would precede the sending of the message that it receives.
     BeforeItsSend(Message),
-    /// The event would come after what it sends was received.
+    /// The event would follow the receipt of the message that it sends.
     AfterItsReceive(Message),
 }
 
 impl Diagram {
-    /// Makes an edit.
+    /// Applies an edit.
     ///
     /// # Errors
-    /// The first rule that it would break; nothing has changed then.
+    /// Reports the first rule that the edit would violate. The diagram is left unchanged.
     pub fn apply(&mut self, edit: Edit) -> Result<(), Refusal> {
         match edit {
             Edit::AddProcess if self.lines().len() >= DRAWN_PROCESSES_MAX => {
@@ -157,7 +160,7 @@ impl Diagram {
 
     fn may_add(&self, process: ProcessId, at: Millis, how_many: usize) -> Result<(), Refusal> {
         self.has_line(process)?;
-        // Ids are given once, so those of deleted events count against the 16 bits.
+        // IDs are never reused, so deleted events count toward the 16-bit limit.
         if self.len() + how_many > EVENTS_MAX || self.ids() + how_many > usize::from(u16::MAX) {
             return Err(Refusal::TooManyEvents);
         }
@@ -170,7 +173,7 @@ impl Diagram {
         }
     }
 
-    /// Where an end is, or would be.
+    /// The position of an existing or new end of a message.
     fn end(&self, end: End, news: usize) -> Result<Place, Refusal> {
         match end {
             End::Event(event) => self.place(event).ok_or(Refusal::NoSuchEvent(event)),
@@ -241,41 +244,41 @@ impl Diagram {
     }
 }
 
-/// A diagram with its past: what it began as, and the edits since.
+/// A diagram with its history: the initial diagram and the edits made since.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Document {
     start: Diagram,
     edits: Vec<Edit>,
-    /// How many of the edits are done; the others were undone.
+    /// The number of edits that are applied. The rest were undone.
     done: usize,
     diagram: Diagram,
 }
 
 impl Document {
-    /// A document without a past.
+    /// Creates a document with no edit history.
     pub fn new(start: Diagram) -> Self {
         Self { diagram: start.clone(), start, edits: Vec::new(), done: 0 }
     }
 
-    /// The diagram as it is.
+    /// The current diagram.
     pub fn diagram(&self) -> &Diagram {
         &self.diagram
     }
 
-    /// The edits that made it what it is.
+    /// The edits that are currently applied.
     pub fn edits(&self) -> &[Edit] {
         &self.edits[..self.done]
     }
 
-    /// Whether an edit was taken back that can be made again.
+    /// Whether there is an undone edit to redo.
     pub fn can_redo(&self) -> bool {
         self.done < self.edits.len()
     }
 
-    /// Makes an edit; what was undone is gone then.
+    /// Applies an edit and discards the redo history.
     ///
     /// # Errors
-    /// As [`Diagram::apply`].
+    /// The same as [`Diagram::apply`].
     pub fn apply(&mut self, edit: Edit) -> Result<(), Refusal> {
         self.diagram.apply(edit)?;
         self.edits.truncate(self.done);
@@ -284,19 +287,19 @@ impl Document {
         Ok(())
     }
 
-    /// Takes the last edit back and says which; none when there is none.
+    /// Undoes the last edit and returns it, or `None` if there is nothing to undo.
     pub fn undo(&mut self) -> Option<Edit> {
         self.done = self.done.checked_sub(1)?;
         self.diagram = self.start.clone();
         for &edit in &self.edits[..self.done] {
-            // It was accepted in just this state before.
+            // This edit already succeeded in the same state.
             let accepted = self.diagram.apply(edit);
             assert!(accepted.is_ok());
         }
         Some(self.edits[self.done])
     }
 
-    /// Makes the edit that was taken back last, and says which; none when there is none.
+    /// Redoes the last undone edit and returns it, or `None` if there is nothing to redo.
     pub fn redo(&mut self) -> Option<Edit> {
         let edit = *self.edits.get(self.done)?;
         self.diagram.apply(edit).ok()?;

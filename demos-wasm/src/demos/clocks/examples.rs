@@ -1,6 +1,6 @@
-//! Diagrams to begin with, each with a question that can be answered by looking, or with something to bring about by editing.
+//! Starting diagrams, each with a question to answer by inspection or a mission to complete by editing.
 //!
-//! What is said to an answer, and how near one is, is found out from the diagram as the reader has made it.
+//! Answers and missions are evaluated against the reader's current diagram.
 
 use super::causality::{Relation, knows, relation};
 use super::diagram::{EventId, Message};
@@ -8,27 +8,27 @@ use super::sheet::{Drawing, Options};
 use super::words;
 use crate::lesson::{Choice, Judgement, MissionStatus, Solution};
 
-/// A diagram with what is asked about it.
+/// A diagram with its question or mission.
 pub(super) struct Example {
-    /// Name in fences and URLs.
+    /// The ID used in fences and URLs.
     pub(super) id: &'static str,
-    /// Title for people.
+    /// The display title.
     pub(super) title: &'static str,
-    /// The diagram, see [`super::text`].
+    /// The encoded diagram; see [`super::text`].
     pub(super) diagram: &'static str,
-    /// Clocks to begin with: options of the demo that are on.
+    /// The options that enable the initially visible clocks.
     pub(super) options: &'static [(&'static str, i64)],
-    /// A cut to begin with, events a line; empty for none.
+    /// The initial cut, as a number of events per line. Empty if there is no cut.
     pub(super) cut: &'static [u32],
-    /// What the reader is asked, or shall do.
+    /// The question or mission.
     pub(super) task: Task,
 }
 
-/// What there is to do with an example.
+/// The reader's task in an example.
 pub(super) enum Task {
     /// A question.
     Answer {
-        /// What the reader is asked.
+        /// The text of the question.
         question: &'static str,
         /// See [`Opening::about`](crate::editor::Opening::about).
         about: &'static str,
@@ -36,20 +36,20 @@ pub(super) enum Task {
         answers: &'static [&'static str],
         /// For each answer, the two events whose causal relation the diagram then highlights.
         compared: &'static [(EventId, EventId)],
-        /// Judges the answer at a place.
+        /// Judges the answer with the given index.
         judge: fn(&Drawing, usize) -> Judgement,
-        /// What they should have found out.
+        /// The conclusion that the reader should reach.
         lesson: &'static str,
-        /// What to try next.
+        /// A suggestion for what to try next.
         now_try: &'static str,
     },
     /// A mission.
     Achieve {
-        /// What is to be brought about.
+        /// The goal.
         task: &'static str,
-        /// How near the drawing is, and the events that show it.
+        /// Evaluates the mission's status and returns the events that serve as evidence.
         standing: fn(&Drawing) -> (MissionStatus, Vec<EventId>),
-        /// What does it.
+        /// The mission's solution.
         solution: Solution,
     },
 }
@@ -65,7 +65,7 @@ pub(super) const TELEPHONE: &str = "telephone";
 /// Their call, from c to d.
 pub(super) const PHONE_CALL: Message = Message { send: EventId(2), receive: EventId(3) };
 
-/// All of them; the first opens when a fence names none.
+/// All examples. The first is the default if a fence selects none.
 pub(super) const EXAMPLES: &[Example] = &[
     Example {
         id: PHOTO,
@@ -209,7 +209,7 @@ pub(super) const EXAMPLES: &[Example] = &[
     },
 ];
 
-/// Said where an event that is asked about was deleted.
+/// The judgment to give if an event that the question refers to was deleted.
 fn gone(drawing: &Drawing, events: &[EventId]) -> Option<Judgement> {
     let missing = events.iter().find(|event| drawing.diagram().place(**event).is_none())?;
     Some(Judgement {
@@ -218,7 +218,7 @@ fn gone(drawing: &Drawing, events: &[EventId]) -> Option<Judgement> {
     })
 }
 
-/// Whether news of one event can have reached another, and how.
+/// Whether a causal path leads from one event to another, with an explanation.
 fn reach(drawing: &Drawing, from: EventId, to: EventId) -> (bool, String) {
     match words::way(drawing.diagram(), &drawing.stamps, from, to) {
         Some(way) => (true, format!("A path leads from event {from} to event {to}: {way}.")),
@@ -251,7 +251,7 @@ fn happened_before(drawing: &Drawing, _: usize) -> Judgement {
     Judgement::answer(usize::from(!is_cause), because)
 }
 
-/// What the clocks of both ends say of a message: when it was sent, and when it arrived.
+/// A message's send and receive times according to the local clocks, with a description.
 fn by_clocks(drawing: &Drawing, Message { send, receive }: Message) -> (i64, i64, String) {
     let clock = |event: EventId| i64::from(drawing.stamps.physical(event));
     let name = |event: EventId| {

@@ -1,28 +1,30 @@
-//! Logs of real programs, in the format of ShiViz (Beschastnikh, Wang, Brun, Ernst, "Debugging Distributed Systems", CACM
-//! 59(8), 2016): each event with the host that it happened on and its vector clock.
+//! Imports logs of real programs in the ShiViz format (Beschastnikh, Wang, Brun, Ernst, "Debugging Distributed
+//! Systems", CACM 59(8), 2016), in which each event has a host and a vector clock.
 //!
-//! A regular expression with the named groups `event`, `host` and `clock` takes a log apart: see [`capture`](super::capture).
+//! A regular expression with the named groups `event`, `host` and `clock` parses the log; see
+//! [`capture`](super::capture).
 //!
-//! Nothing in such a log says which event received what. It follows from the clocks: where an event knows more of another
-//! host than the event before it on its own host did, it must have heard. What it heard directly is the newest that nothing
-//! else it heard knows of already; from there a message is drawn.
+//! The log doesn't record messages, so they are inferred from the clocks. If an event knows more about another host
+//! than its predecessor did, it must have received a message. A message is drawn from each newly known event that no
+//! other newly known event already knows of.
 //!
-//! # What is accepted
+//! # Accepted input
 //!
-//! * Events in any order; on a host they are ordered by the host's own entry.
-//! * Gaps in a host's own entry, and entries of hosts that never appear: events that weren't logged. A message through them
-//!   is drawn from the last logged event that is known for sure.
+//! - Events in any order. A host's events are sorted by its own clock entry.
+//! - Gaps in a host's own entry, and entries for hosts that never appear. Both indicate unlogged events. A message that
+//!   passes through them is drawn from the last logged event that is certainly known.
 //!
-//! # What is refused
+//! # Rejected input
 //!
-//! Clocks that no run could have written: an own entry given twice, a clock that forgets, an event that knows another but not
-//! what that one knew, two events that know each other. So the order drawn is exactly the order of the clocks.
+//! Clocks that no run could have produced are rejected: a duplicate value of a host's own entry, an entry that
+//! decreases, an event that knows of another but not of that event's past, and two events that know of each other. As a
+//! result, the diagram's order is exactly the order of the clocks.
 
 use super::causality::Relation;
 use super::diagram::{Diagram, EVENTS_MAX, EventId, HOSTS_MAX, Message, ProcessId};
 use super::json::{ClockError, parse_clock};
 
-/// The expression that ShiViz uses when none is given, with `{` escaped, as stricter engines want it.
+/// The default ShiViz expression, with `{` escaped as stricter engines require.
 pub const EXPRESSION: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>\{.*\})";
 
 /// The expression for GoVector's logs, in which the clock comes before the text.
@@ -31,17 +33,19 @@ pub(super) const CLOCK_FIRST: &str = r"(?<host>\S*) (?<clock>\{.*\})\n(?<event>.
 /// The groups that an expression must have.
 pub const GROUPS: [&str; 3] = ["event", "host", "clock"];
 
-/// How many hosts clocks can name: those that can be drawn, and as many that aren't in the log.
+/// The maximum number of host names in clocks: the hosts that can be drawn, plus as many again that have no events in
+/// the log.
 pub const NAMES_MAX: usize = 2 * HOSTS_MAX;
 
-/// Milliseconds between an event and the earliest that depends on it; logs have no common time.
+/// The time between an event and its earliest dependent, in milliseconds. It is fixed because logs have no shared
+/// clock.
 const STEP: u32 = 10;
 
 /// The first of [`GROUPS`] that an expression lacks.
 pub fn missing_group(expression: &str) -> Option<&'static str> {
     GROUPS.into_iter().find(|group| {
         let mut is_open = false;
-        // By single characters: looking for a longer text costs the page kilobytes.
+        // Split on single characters, because substring search adds kilobytes to the WASM module.
         !expression.split('<').any(|part| {
             let was_open = std::mem::replace(&mut is_open, part.ends_with("(?"));
             was_open && part.split_once('>').is_some_and(|(name, _)| name == *group)
@@ -49,8 +53,8 @@ pub fn missing_group(expression: &str) -> Option<&'static str> {
     })
 }
 
-/// A file for ShiViz may begin with its expression, and a second line that tells executions apart or is empty. Gives the
-/// expression, and the rest with the number of lines before it.
+/// Splits off the optional header of a ShiViz file: a line with the expression, then a line that is empty or holds the
+/// delimiter between executions. Returns the expression, the rest of the log, and the number of header lines.
 pub fn header(log: &str) -> (Option<&str>, &str, u32) {
     let (first, rest) = log.split_once('\n').unwrap_or((log, ""));
     let expression = first.trim();
@@ -78,96 +82,97 @@ pub(super) fn is_clock_first(log: &str) -> bool {
 /// One match of the expression.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Captured {
-    /// What happened, in the program's words.
+    /// The program's description of the event.
     pub event: String,
-    /// On which host, process or thread.
+    /// The host, process or thread on which the event occurred.
     pub host: String,
-    /// Its vector clock as JSON.
+    /// The event's vector clock, as JSON.
     pub clock_text: String,
-    /// The line of the log on which the match begins, from 1, for messages.
+    /// The one-based line number at which the match starts, for error messages.
     pub line: u32,
 }
 
-/// Why a log can't be drawn. In words, with what to do: [`super::words::import_error`].
+/// The reason that a log can't be imported. [`super::words::import_error`] gives the message and a suggested fix.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ImportError {
     /// The expression matched nothing.
     NoEvents,
-    /// More events than [`EVENTS_MAX`].
+    /// There are more than [`EVENTS_MAX`] events.
     TooManyEvents,
-    /// More hosts than [`HOSTS_MAX`]; the line of the first too many.
+    /// There are more than [`HOSTS_MAX`] hosts. Holds the line of the first excess host.
     TooManyHosts(u32),
-    /// Something is wrong with the event on this line.
+    /// The event on this line is invalid.
     Event(u32, Flaw),
 }
 
-/// What is wrong with one event of a log. Other events are named by their lines.
+/// A problem with one event in a log. Other events are identified by line number.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Flaw {
     /// The host's name is empty.
     NoHost,
-    /// The clock isn't the JSON of a clock.
+    /// The clock isn't a valid JSON clock.
     Clock(ClockError),
-    /// With it, clocks name more than [`NAMES_MAX`] hosts.
+    /// This event brings the number of hosts named in clocks above [`NAMES_MAX`].
     TooManyNames,
-    /// The clock has no entry for its own host, or it is 0.
+    /// The clock's entry for its own host is missing or 0.
     NoOwnEntry {
         /// The host.
         host: String,
     },
-    /// Another event of the host has the same own entry.
+    /// Another event on the host has the same value in the host's own entry.
     Twice {
         /// The host.
         host: String,
-        /// The own entry.
+        /// The value of the host's own entry.
         own: u32,
-        /// Where the other is.
+        /// The line of the other event.
         other: u32,
     },
-    /// An entry is smaller than at the event before it on the host: a clock never forgets.
+    /// An entry is smaller than in the host's previous event, but clocks never decrease.
     Forgets {
-        /// Whose entry.
+        /// The host that the entry belongs to.
         entry: String,
-        /// What it is.
+        /// The entry's value.
         now: u32,
-        /// What it was.
+        /// The entry's previous value.
         before: u32,
-        /// Where the event before is.
+        /// The line of the previous event.
         other: u32,
     },
-    /// It knows an event of another host, but not all that this one knew.
+    /// The event knows of an event on another host, but not of that event's whole past.
     KnowsTooLittle {
-        /// Where the event is that it knows.
+        /// The line of the known event.
         other: u32,
-        /// Whose entry is too small.
+        /// The host whose entry is too small.
         entry: String,
-        /// What it is.
+        /// The entry's value.
         now: u32,
-        /// What it should be at least.
+        /// The minimum valid value.
         needed: u32,
     },
-    /// It knows an event that knows it.
+    /// Two events know of each other.
     Cycle {
-        /// Where the other is.
+        /// The line of the other event.
         other: u32,
     },
 }
 
-/// A log as a diagram.
+/// A log converted to a diagram.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Imported {
-    /// The diagram, its lines in the order of their first event in the log. Its times only keep the order: the earliest that
-    /// causes allow.
+    /// The diagram, with lines in order of first appearance in the log. Its times only preserve the order: each event
+    /// is as early as its causes allow.
     pub diagram: Diagram,
-    /// What happened, by event.
+    /// The description of each event.
     pub texts: Vec<String>,
-    /// Where in the log, by event.
+    /// The line number of each event in the log.
     pub lines: Vec<u32>,
-    /// How many events are missing by the clocks' account: gaps in the own entries of hosts.
+    /// The number of unlogged events, as shown by gaps in the hosts' own clock entries.
     pub gaps: u32,
 }
 
-/// One event with its clock as a row of entries: those of hosts that appear, by process, then those of hosts that don't.
+/// An event with its clock as a vector. The entries for hosts with events come first, in process order, followed by the
+/// other hosts.
 struct Stamped {
     host: usize,
     line: u32,
@@ -181,10 +186,10 @@ impl Stamped {
     }
 }
 
-/// Draws a log.
+/// Converts a log to a diagram.
 ///
 /// # Errors
-/// The first event that no run could have written, or what is too much.
+/// Reports the first event that no run could have produced, or the limit that was exceeded.
 pub fn import(captured: Vec<Captured>) -> Result<Imported, ImportError> {
     if captured.is_empty() {
         return Err(ImportError::NoEvents);
@@ -198,7 +203,7 @@ pub fn import(captured: Vec<Captured>) -> Result<Imported, ImportError> {
     Ok(draw(names, events, &lines, &messages))
 }
 
-/// Reads the clocks. Gives all names, how many of them have events, and the events in the order of the log.
+/// Parses the clocks. Returns all host names, the number of hosts that have events, and the events in log order.
 fn stamp(captured: Vec<Captured>) -> Result<(Vec<String>, usize, Vec<Stamped>), ImportError> {
     let mut names: Vec<String> = Vec::new();
     for capture in &captured {
@@ -228,7 +233,7 @@ fn stamp(captured: Vec<Captured>) -> Result<(Vec<String>, usize, Vec<Stamped>), 
             match names.iter().position(|known| *known == name) {
                 Some(place) => clock[place] = count,
                 None if names.len() == NAMES_MAX => return Err(flaw(Flaw::TooManyNames)),
-                // Somebody whose own events aren't in the log.
+                // This host has no events of its own in the log.
                 None => {
                     names.push(name);
                     clock.push(count);
@@ -247,12 +252,12 @@ fn stamp(captured: Vec<Captured>) -> Result<(Vec<String>, usize, Vec<Stamped>), 
     Ok((names, hosts, events))
 }
 
-/// For each host its events by their own entries, none twice, none forgetting.
+/// Sorts each host's events by its own clock entry, and rejects duplicates and decreasing clocks.
 fn order_by_host(names: &[String], hosts: usize, events: &[Stamped]) -> Result<Vec<Vec<usize>>, ImportError> {
     let mut lines: Vec<Vec<usize>> = vec![Vec::new(); hosts];
     for (number, event) in events.iter().enumerate() {
         let line = &mut lines[event.host];
-        // Logs are nearly sorted, so the place is found from the end.
+        // Logs are nearly sorted, so search from the end.
         let mut place = line.len();
         while place > 0 && events[line[place - 1]].own() > event.own() {
             place -= 1;
@@ -284,7 +289,7 @@ fn first_less(left: &[u32], right: &[u32]) -> Option<usize> {
     left.iter().zip(right).position(|(l, r)| l < r)
 }
 
-/// The messages that the clocks imply, as pairs of numbers: sent, received.
+/// The messages that the clocks imply, as pairs of send and receive event indexes.
 fn infer(
     names: &[String],
     events: &[Stamped],
@@ -322,7 +327,7 @@ fn infer(
     Ok(messages)
 }
 
-/// Whoever knows an event knows all that it knew, and isn't known by it.
+/// Checks that `event` knows everything that `other` knows, and that `other` doesn't know of `event`.
 fn may_know(names: &[String], event: &Stamped, other: &Stamped) -> Result<(), ImportError> {
     if other.clock[event.host] >= event.own() {
         return Err(ImportError::Event(event.line, Flaw::Cycle { other: other.line }));
@@ -341,7 +346,8 @@ fn may_know(names: &[String], event: &Stamped, other: &Stamped) -> Result<(), Im
     }
 }
 
-/// Puts events where their causes allow, in rounds: on each line as far as everything heard has its place.
+/// Places each event as early as its causes allow. Each round advances every line until it reaches an event with an
+/// unplaced cause.
 fn draw(
     mut names: Vec<String>,
     events: Vec<Stamped>,
@@ -398,7 +404,7 @@ fn draw(
     Imported { diagram, texts, lines: places, gaps }
 }
 
-/// How two clocks of a log stand to each other, whatever hosts they name: an entry that is missing is 0.
+/// Compares two clocks from a log, which may name different hosts. Missing entries count as 0.
 pub fn compare_clocks(left: &[(String, u32)], right: &[(String, u32)]) -> Relation {
     let get = |clock: &[(String, u32)], name: &str| {
         clock.iter().find(|(known, _)| known == name).map_or(0, |(_, count)| *count)

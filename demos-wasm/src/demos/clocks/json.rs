@@ -1,39 +1,40 @@
-//! The one shape of JSON that a log's clock has: an object of names and whole numbers, such as `{"alice":3, "bob":1}`.
+//! Parses the subset of JSON that a log's clocks use: an object that maps names to nonnegative integers, such as
+//! `{"alice":3, "bob":1}`.
 
-/// What was expected where the text went wrong.
+/// The input that the parser expected at the position of an error.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Expected {
     /// `{` at the start.
     Open,
-    /// A name in double quotes, or `}` when there is none.
+    /// A name in double quotes, or `}` for an empty object.
     Name,
-    /// The end of the name: a closing quote, after escapes that JSON has.
+    /// The rest of a name: valid JSON escapes and a closing quote.
     EndOfName,
     /// `:` after a name.
     Colon,
-    /// A whole number from 0 to 4,294,967,295.
+    /// An integer from 0 to 4,294,967,295.
     Number,
     /// `,` or `}` after an entry.
     CommaOrClose,
-    /// Nothing more after `}`.
+    /// The end of the input after `}`.
     End,
-    /// A name that didn't come before.
+    /// A name that isn't a duplicate.
     NewName,
 }
 
-/// Where and why a clock could not be read.
+/// The position and cause of a syntax error in a clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ClockError {
-    /// How many characters of the clock were read.
+    /// The number of characters read before the error.
     pub at: usize,
-    /// What should have come there.
+    /// The input that was expected.
     pub expected: Expected,
 }
 
-/// Reads a clock: names and numbers in the order in which they stand.
+/// Parses a clock into names and numbers, in their original order.
 ///
 /// # Errors
-/// The first character that doesn't fit.
+/// Reports the first unexpected character.
 pub fn parse_clock(text: &str) -> Result<Vec<(String, u32)>, ClockError> {
     let mut reader = Reader { rest: text, at: 0 };
     let mut entries: Vec<(String, u32)> = Vec::new();
@@ -60,7 +61,7 @@ pub fn parse_clock(text: &str) -> Result<Vec<(String, u32)>, ClockError> {
 
 struct Reader<'a> {
     rest: &'a str,
-    /// Characters read.
+    /// The number of characters read.
     at: usize,
 }
 
@@ -104,14 +105,15 @@ impl Reader<'_> {
             let read = match self.next() {
                 Some('"') => return Ok(name),
                 Some('\\') => self.escaped(),
-                // JSON has no bare control characters in strings.
+                // JSON doesn't allow unescaped control characters in strings.
                 other => other.filter(|character| *character >= ' '),
             };
             name.push(read.ok_or(ClockError { at: start, expected: Expected::EndOfName })?);
         }
     }
 
-    /// What follows a backslash. A `\u` stands for one character of the first plane; pairs of surrogates are refused.
+    /// Parses the escape sequence after a backslash. `\u` encodes a character in the Basic Multilingual Plane;
+    /// surrogate pairs are rejected.
     fn escaped(&mut self) -> Option<char> {
         match self.next()? {
             same @ ('"' | '\\' | '/') => Some(same),

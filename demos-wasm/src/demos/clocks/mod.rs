@@ -1,32 +1,33 @@
-//! Logical time, on a space-time diagram that the reader builds.
+//! Logical time on a space-time diagram that the reader builds.
 //!
-//! * [`diagram`]: processes, events and messages, and what always holds of them (Lamport, "Time, Clocks, and the Ordering of
-//!   Events in a Distributed System", CACM 21(7), 1978).
-//! * [`edit`]: what a reader does to it, when that is refused, undo; [`text`]: a diagram in a link.
-//! * [`stamps`]: four clocks. Physical; Lamport's; vectors (Fidge, "Timestamps in Message-Passing Systems That Preserve the
-//!   Partial Ordering", 1988; Mattern, "Virtual Time and Global States of Distributed Systems", 1989); hybrid (Kulkarni and
-//!   others, "Logical Physical Clocks", OPODIS 2014).
-//! * [`causality`]: how two events stand to each other, and why. [`cut`]: consistent cuts (Mattern 1989).
-//! * [`quiz`], [`random`], `examples`: questions and diagrams out of a seed, and some made by hand.
-//! * [`capture`], [`import`], [`json`]: logs of real programs, in ShiViz's format.
-//! * [`words`]: all of it in sentences. [`sheet`]: what a reader does with it in a page, and what the page shows.
+//! - [`diagram`]: processes, events, messages and their invariants (Lamport, "Time, Clocks, and the Ordering of Events
+//!   in a Distributed System", CACM 21(7), 1978).
+//! - [`edit`]: edits, validation and undo. [`text`]: the encoding of a diagram in a link.
+//! - [`stamps`]: physical clocks, Lamport clocks, vector clocks (Fidge, "Timestamps in Message-Passing Systems That
+//!   Preserve the Partial Ordering", 1988; Mattern, "Virtual Time and Global States of Distributed Systems", 1989) and
+//!   hybrid clocks (Kulkarni and others, "Logical Physical Clocks", OPODIS 2014).
+//! - [`causality`]: the relation between two events, with explanations. [`cut`]: consistent cuts (Mattern 1989).
+//! - [`quiz`], [`random`], `examples`: questions and diagrams, both generated from a seed and predefined.
+//! - [`capture`], [`import`], [`json`]: logs of real programs in the ShiViz format.
+//! - [`words`]: text descriptions. [`sheet`]: the interactive editor.
 //!
-//! # The laws
+//! # Properties
 //!
-//! Checked on random diagrams in `tests`, not on every edit:
+//! These are checked on random diagrams in `tests`, not on every edit:
 //!
-//! * *a → b* exactly when *V(a) < V(b)* (Mattern, theorem 10).
-//! * *a → b* implies *C(a) < C(b)* (Lamport, Clock Condition) and *(l.a, c.a) < (l.b, c.b)* (Kulkarni, theorem 1).
-//! * *pt ≤ l ≤ pt + ε*, where ε is how far apart clocks are (Kulkarni, corollary 1).
-//! * A cut is consistent exactly when it is closed under happened-before.
+//! - *a → b* if and only if *V(a) < V(b)* (Mattern, theorem 10).
+//! - *a → b* implies *C(a) < C(b)* (Lamport, Clock Condition) and *(l.a, c.a) < (l.b, c.b)* (Kulkarni, theorem 1).
+//! - *pt ≤ l ≤ pt + ε*, where ε is the maximum clock skew (Kulkarni, corollary 1).
+//! - A cut is consistent if and only if it is closed under happened-before.
 //!
-//! # What this leaves out
+//! # Not modeled
 //!
-//! Clocks that are set back while they run, and synchronisation (NTP, TrueTime): a physical clock here has one offset and
-//! one rate. Lamport's total order, which breaks ties by process, and the mutual exclusion that he builds on it. Processes
-//! that come and go; compressed vectors (Singhal and Kshemkalyani) and bounded hybrid clocks. Snapshots taken by the system
-//! itself (Chandy and Lamport 1985): a cut here is drawn from outside. Of ShiViz: several executions in one log, collapsing
-//! events, searching by structure.
+//! - Clocks that are set back while running, and synchronization (NTP, TrueTime). Each physical clock has one offset
+//!   and one rate.
+//! - Lamport's total order, which breaks ties by process, and the mutual exclusion algorithm built on it.
+//! - Processes that join or leave, compressed vectors (Singhal and Kshemkalyani), and bounded hybrid clocks.
+//! - Snapshots taken by the system itself (Chandy and Lamport 1985). Here, an outside observer draws the cut.
+//! - Some ShiViz features: multiple executions in one log, collapsing events, and structured search.
 
 pub mod capture;
 pub mod causality;

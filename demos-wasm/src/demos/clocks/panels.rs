@@ -1,4 +1,5 @@
-//! What stands beside the drawing: what is chosen and what can be done with it; and in the lab: the cut, and panels to open.
+//! The panels beside the drawing, which show the selection and its actions, and the lab's cut controls and collapsible
+//! panels.
 
 use super::causality::Relation;
 use super::diagram::{DRAWN_PROCESSES_MAX, EventId, ProcessId};
@@ -9,15 +10,15 @@ use crate::put;
 use crate::view::{Flag, Html};
 use std::fmt::Display;
 
-/// Lines that still have a button each.
+/// The maximum number of lines for which each line gets a button.
 const BUTTONS_MAX: usize = 8;
-/// Events listed at a time.
+/// The maximum number of events listed at a time.
 const LISTED_MAX: usize = 60;
 
-/// What the clocks are called, in the order of [`Drawing::shows`].
+/// The names of the clocks, in the order of [`Drawing::shows`].
 const CLOCKS: [&str; 4] = ["Physical", "Lamport", "Vector", "Hybrid"];
 
-/// Writes buttons; inert in a still.
+/// Renders buttons, which are disabled in a static preview.
 struct Buttons<'a> {
     html: &'a mut Html,
     live: bool,
@@ -34,7 +35,7 @@ impl Buttons<'_> {
         );
     }
 
-    /// A button that is down while something is on.
+    /// Renders a toggle button.
     fn switch(&mut self, command: &dyn Display, label: &dyn Display, is_on: bool) {
         put!(
             self.html,
@@ -48,7 +49,7 @@ impl Buttons<'_> {
 }
 
 impl Drawing {
-    /// What is always at hand: one more event, and one clock at a time.
+    /// Renders the toolbar: a button that adds an event, and a menu that selects one clock.
     pub(super) fn bar(&self, live: bool, html: &mut Html) {
         let line =
             self.focus().and_then(|event| self.diagram().place(event)).map_or(0, |place| place.process.0);
@@ -68,7 +69,7 @@ impl Drawing {
         put!(html, "</select>");
     }
 
-    /// The clocks shown, the cut, the quiz.
+    /// Renders the toggles for the clocks, the cut and the quiz.
     pub(super) fn shown_panel(&self, live: bool, html: &mut Html) {
         put!(html, "<div class=\"actions\" role=\"group\" aria-label=\"Show\">");
         let mut buttons = Buttons { html, live };
@@ -83,7 +84,7 @@ impl Drawing {
         put!(html, "</div>");
     }
 
-    /// What is chosen, in sentences that are read aloud.
+    /// Describes the selection in a live region for screen readers.
     pub(super) fn why(&self, html: &mut Html) {
         put!(html, "<div class=\"why\" aria-live=\"polite\">");
         let (diagram, stamps) = (self.diagram(), &self.stamps);
@@ -120,7 +121,7 @@ impl Drawing {
                 }
                 put!(html, "<p class=\"hint\">Select a second event to compare it with this one.</p>");
             }
-            // A mission says by itself how the cut is.
+            // A mission's status already describes the cut.
             (None, _) if self.achieved().is_none() && self.tells_of_cut() => {
                 if let Some(cut) = &self.cut {
                     let is_consistent = cut.is_consistent(diagram, stamps);
@@ -138,7 +139,7 @@ impl Drawing {
         put!(html, "</div>");
     }
 
-    /// What can be done to what is chosen: one event, or two.
+    /// Renders the actions for the one or two selected events.
     pub(super) fn tools(&self, live: bool, html: &mut Html) {
         let Some(first) = self.first else { return };
         put!(html, "<div class=\"actions\" role=\"group\" aria-label=\"Edit the selection\">");
@@ -156,7 +157,7 @@ impl Drawing {
                     buttons.button(&format!("send:{}", line.0), &format!("Send to {}", self.name(line)));
                 }
             }
-            // Only these two go by it.
+            // Only the physical and hybrid clocks depend on the skew.
             if let Some(own) = own.filter(|_| self.shows[0] || self.shows[3]) {
                 for by in ["-100", "+100"] {
                     let label = format!("{}’s clock {by} ms", self.name(own)).replace('-', "−");
@@ -171,15 +172,15 @@ impl Drawing {
         put!(html, "</div>");
     }
 
-    /// The lines that have a button each: one for each of 64 hosts would bury the others, and what they do can be done by dragging
-    /// and by keys too.
+    /// The lines that each get a button. With many lines there are none, because 64 buttons would hide the other
+    /// controls, and dragging and the keyboard offer the same actions.
     fn reached(&self) -> Vec<ProcessId> {
         let lines = (0..self.diagram().lines().len()).map(ProcessId::at);
         let shown: Vec<ProcessId> = lines.filter(|line| self.is_shown(*line)).collect();
         if shown.len() > BUTTONS_MAX { Vec::new() } else { shown }
     }
 
-    /// What can be done to the drawing.
+    /// Renders the drawing tools.
     pub(super) fn draw_panel(&self, live: bool, html: &mut Html) {
         put!(
             html,
@@ -202,7 +203,7 @@ impl Drawing {
         put!(html, "</div>");
     }
 
-    /// The cut: a slider a line.
+    /// Renders the cut's controls, with one slider per line.
     pub(super) fn cut_panel(&self, live: bool, html: &mut Html) {
         let Some(cut) = self.cut.as_ref().filter(|_| !self.is_asking()) else { return };
         put!(html, "<div class=\"cutting\"><div class=\"fields\">");
@@ -236,7 +237,7 @@ impl Drawing {
         put!(html, "</div>");
     }
 
-    /// The question, what can be answered, and what is said to it.
+    /// Renders the quiz question, its answers and the feedback.
     pub(super) fn quiz_panel(&self, live: bool, html: &mut Html) {
         let Some(asked) = &self.quiz else { return };
         let (diagram, stamps) = (self.diagram(), &self.stamps);
@@ -280,7 +281,7 @@ impl Drawing {
         put!(html, "</div></div>");
     }
 
-    /// All events with all their clocks, around the one that keys act on.
+    /// Lists the events around the focused event, with all their timestamps.
     pub(super) fn stamps_panel(&self, live: bool, html: &mut Html) {
         put!(html, "<details class=\"events\"><summary>Events and timestamps</summary>");
         if self.is_asking() {
@@ -316,7 +317,7 @@ impl Drawing {
         text
     }
 
-    /// How wrong each process's own clock is.
+    /// Renders the skew and drift controls for each process's clock.
     pub(super) fn physical_panel(&self, live: bool, html: &mut Html) {
         if self.diagram().is_log() {
             return;
@@ -349,7 +350,7 @@ impl Drawing {
         put!(html, "</div></details>");
     }
 
-    /// Which hosts of a log are shown.
+    /// Renders the controls that show and hide a log's hosts.
     pub(super) fn hosts_panel(&self, live: bool, html: &mut Html) {
         if !self.diagram().is_log() {
             return;
@@ -367,7 +368,7 @@ impl Drawing {
         put!(html, "</details>");
     }
 
-    /// Where a log is pasted.
+    /// Renders the form for pasting a log.
     pub(super) fn log_panel(&self, live: bool, html: &mut Html) {
         let (expression, log, flaw) = &self.fields;
         put!(

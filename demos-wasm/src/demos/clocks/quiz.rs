@@ -1,4 +1,4 @@
-//! Predict, then see: questions out of a seed, each with its answer computed from the diagram.
+//! Prediction questions, generated from a seed, with answers computed from the diagram.
 
 use super::causality::{Relation, relation};
 use super::cut::Cut;
@@ -6,7 +6,7 @@ use super::diagram::{Diagram, EventId};
 use super::stamps::Stamps;
 use crate::sim::Rng;
 
-/// Kinds of questions, and what each is to teach.
+/// The kinds of question.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Kind {
     /// Does `a` happen before `b`, after it, or neither?
@@ -15,47 +15,50 @@ pub enum Kind {
     Concurrent,
     /// Is this cut consistent?
     Cut,
-    /// `C(a) < C(b)`: did `a` happen before `b`? Mostly not: the Clock Condition has no converse.
+    /// Given `C(a) < C(b)`, did `a` happen before `b`? Usually not, because the converse of the Clock Condition doesn't
+    /// hold.
     Lamport,
-    /// Two vectors, and no picture: how do the events stand?
+    /// Given only their vector timestamps, how are two events related?
     Vectors,
 }
 
 impl Kind {
-    /// All of them.
+    /// All kinds of question.
     pub const ALL: [Self; 5] = [Self::Order, Self::Concurrent, Self::Cut, Self::Lamport, Self::Vectors];
 }
 
 /// A question about a diagram.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Question {
-    /// How does the first stand to the second? Answered by [`Answer::Relation`].
+    /// How is the first event related to the second? Answered by [`Answer::Relation`].
     Order(EventId, EventId),
     /// Which of these is concurrent with the event? Exactly one is. Answered by [`Answer::Event`].
     Concurrent(EventId, Vec<EventId>),
-    /// Is it consistent? Answered by [`Answer::YesNo`].
+    /// Is the cut consistent? Answered by [`Answer::YesNo`].
     Cut(Cut),
-    /// The first has the smaller Lamport time: did it happen before the second? Answered by [`Answer::YesNo`].
+    /// The first event has the smaller Lamport timestamp. Did it happen before the second? Answered by
+    /// [`Answer::YesNo`].
     Lamport(EventId, EventId),
-    /// As [`Question::Order`], to be told from the vectors alone.
+    /// Like [`Question::Order`], but answered from the vectors alone.
     Vectors(EventId, EventId),
 }
 
-/// What can be answered.
+/// An answer to a question.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Answer {
     /// →, ← or ∥.
     Relation(Relation),
-    /// One of the events on offer.
+    /// One of the offered events.
     Event(EventId),
     /// Yes or no.
     YesNo(bool),
 }
 
-/// Pairs looked at when one of some kind is wanted; a larger diagram is asked about in part.
+/// The maximum number of pairs to sample when looking for a suitable one. A large diagram is only partly covered.
 const TRIES: usize = 400;
 
-/// A question of a kind; none when the diagram has nothing to ask about in this way. The same seed, the same question.
+/// Generates a question of this kind, or `None` if the diagram has no suitable events. The same seed gives the same
+/// question.
 pub fn question(diagram: &Diagram, stamps: &Stamps, kind: Kind, seed: u64) -> Option<Question> {
     let mut generator = Rng::new(seed);
     let events = stamps.order();
@@ -64,7 +67,7 @@ pub fn question(diagram: &Diagram, stamps: &Stamps, kind: Kind, seed: u64) -> Op
     }
     match kind {
         Kind::Order | Kind::Vectors => {
-            // Each answer as often as the others, where there are pairs for it.
+            // Make all answers equally likely, provided that suitable pairs exist.
             let wishes = [Relation::Before, Relation::Concurrent, Relation::After];
             let first = draw(&mut generator, wishes.len());
             let found = (0..wishes.len()).find_map(|more| {
@@ -88,7 +91,7 @@ pub fn question(diagram: &Diagram, stamps: &Stamps, kind: Kind, seed: u64) -> Op
     }
 }
 
-/// The answer.
+/// The correct answer to a question.
 pub fn answer(diagram: &Diagram, stamps: &Stamps, question: &Question) -> Answer {
     match question {
         Question::Order(a, b) | Question::Vectors(a, b) => Answer::Relation(relation(stamps, *a, *b)),
@@ -121,7 +124,7 @@ fn pair(
     None
 }
 
-/// One event concurrent with another, among up to three that aren't.
+/// Generates a question with one concurrent event and up to three that aren't concurrent.
 fn concurrent(generator: &mut Rng, stamps: &Stamps) -> Option<Question> {
     let is_apart = |a, b| relation(stamps, a, b) == Relation::Concurrent;
     let (event, right) = pair(generator, stamps, &is_apart)?;
@@ -130,7 +133,7 @@ fn concurrent(generator: &mut Rng, stamps: &Stamps) -> Option<Question> {
     for _ in 0..TRIES {
         let other = events[draw(generator, events.len())];
         if offers.len() < 4 && other != event && !is_apart(event, other) && !offers.contains(&other) {
-            // In the order of ids, so that the place says nothing.
+            // Sort by ID so that the position doesn't reveal the answer.
             let place = offers.iter().take_while(|&&offer| offer < other).count();
             offers.insert(place, other);
         }
@@ -141,7 +144,7 @@ fn concurrent(generator: &mut Rng, stamps: &Stamps) -> Option<Question> {
     Some(Question::Concurrent(event, offers))
 }
 
-/// A cut; as often consistent as not, where both can be found.
+/// Generates a question about a cut. Consistent and inconsistent cuts are equally likely if both can be found.
 fn cut(generator: &mut Rng, diagram: &Diagram, stamps: &Stamps) -> Question {
     let wants_consistent = generator.chance(50);
     let mut cut = Cut::new(diagram, &[]);
@@ -151,7 +154,7 @@ fn cut(generator: &mut Rng, diagram: &Diagram, stamps: &Stamps) -> Question {
             counts.push(u32::try_from(draw(generator, line.events().len() + 1)).unwrap_or(0));
         }
         cut = Cut::new(diagram, &counts);
-        // Nothing and everything are consistent, and no question.
+        // The empty cut and the full cut are trivially consistent.
         let says_something = cut.size() > 0 && (cut.size() as usize) < diagram.len();
         if says_something && cut.is_consistent(diagram, stamps) == wants_consistent {
             return Question::Cut(cut);

@@ -1,25 +1,25 @@
-//! Diagrams out of a seed: for "give me another", for the quiz, and for tests.
+//! Generates diagrams from a seed, for the editor's random diagrams, the quiz and tests.
 
 use super::diagram::{Diagram, EVENTS_MAX, EventId, LocalClock, Message, ProcessId, TIME_MAX};
 use crate::sim::Rng;
 
-/// What a random diagram is like.
+/// The parameters of a random diagram.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Shape {
-    /// How many lines.
+    /// The number of lines.
     pub processes: u8,
-    /// How many events.
+    /// The number of events.
     pub events: u16,
-    /// How many of a hundred events try to send a message.
+    /// The percentage of events that try to send a message.
     pub sending_percent: u8,
-    /// How far a clock may be set wrong, in milliseconds.
+    /// The maximum clock offset, in milliseconds.
     pub skew_ms: u16,
-    /// How many percent fast or slow a clock may run, at most 90.
+    /// The maximum clock drift, in percent. It is capped at 90.
     pub drift_percent: u16,
 }
 
-/// A diagram of this shape. Events are spread over the lines evenly in time; a message may take any way forward, so messages
-/// cross and overtake each other.
+/// Generates a diagram with these parameters. Events are spread evenly over time across the lines. A message may go to
+/// any later event, so messages can cross and overtake each other.
 pub fn random(generator: &mut Rng, shape: Shape) -> Diagram {
     let mut draw = |high: u64| usize::try_from(generator.within(&(0..=high))).unwrap_or(0);
     let lines = usize::from(shape.processes.max(1));
@@ -43,7 +43,7 @@ pub fn random(generator: &mut Rng, shape: Shape) -> Diagram {
     let mut is_free = vec![true; events];
     for event in 0..events {
         let wants = draw(99) < usize::from(shape.sending_percent);
-        // Mostly to somebody soon: messages over the whole width make every picture a knot.
+        // Prefer a nearby event, because messages that span the whole width make the diagram unreadable.
         let other = event + 1 + draw(lines as u64 * 3);
         if !wants || other >= events || !is_free[event] || !is_free[other] {
             continue;

@@ -40,55 +40,55 @@ crate::options! {
     }
 }
 
-/// A question, and what was answered.
+/// A quiz question and the reader's answer.
 pub(super) struct Asked {
     /// The question.
     pub(super) question: Question,
-    /// What was answered, if anything was.
+    /// The reader's answer, if any.
     pub(super) given: Option<Answer>,
 }
 
 /// An open drawing.
 pub(super) struct Drawing {
-    /// What it began with.
+    /// The example that the drawing started from.
     example: &'static Example,
-    /// Whether it may show what would answer the example's question.
+    /// Whether the drawing may show the answer to the example's question.
     is_revealed: bool,
     /// The index of the reader's answer to that question.
     answer: Option<usize>,
     /// The verdict on that answer when it was given. Later edits don't change it.
     verdict: Option<Judgement>,
     document: Document,
-    /// What was drawn before logs and random drawings took its place, the latest last.
+    /// The earlier drawings that logs and random diagrams replaced, with the most recent last.
     before: Vec<(Document, Option<Log>)>,
-    /// Whether a link has brought another drawing than the one that the opening asks about.
+    /// Whether a link replaced the drawing that the opening asks about.
     is_another: bool,
     pub(super) stamps: Stamps,
     /// Which of the [`Options`] are shown.
     pub(super) shows: [bool; 4],
-    /// The event chosen first.
+    /// The first selected event.
     pub(super) first: Option<EventId>,
-    /// The event that is compared with it.
+    /// The event that is compared with the first.
     pub(super) second: Option<EventId>,
     focus: Option<EventId>,
     pub(super) cut: Option<Cut>,
     pub(super) pulled: Option<Pulled>,
     pub(super) quiz: Option<Asked>,
-    /// Questions answered right, and answered.
+    /// The number of correct answers, and the total number of answers.
     pub(super) score: (u32, u32),
     seed: u64,
     pub(super) log: Option<Log>,
-    /// Processes that aren't shown, a bit each.
+    /// A bit mask of the hidden processes.
     hidden: u64,
-    /// What is heard by way of them.
+    /// The causal edges that pass through hidden processes.
     pub(super) bridges: Vec<Message>,
-    /// Expression and log as the reader wrote them, and what is wrong with them.
+    /// The expression and log that the reader entered, and the error message for them.
     pub(super) fields: (String, String, String),
-    /// The log, as long as it is being read.
+    /// The parser's state while a log is being read.
     pub(super) reading: Option<Reading>,
-    /// The left edge of the drawing.
+    /// The time at the left edge of the drawing.
     pub(super) from: Millis,
-    /// What the page's window shows of it, from left to right, in its units.
+    /// The horizontal range that is visible in the viewport, in the drawing's units.
     pub(super) seen: (i64, i64),
 }
 
@@ -103,7 +103,7 @@ fn said(sentence: &str) -> Reply {
 impl Drawing {
     fn open(opening: usize, seed: u64, values: &Values) -> Self {
         let example = EXAMPLES.get(opening).unwrap_or(&EXAMPLES[0]);
-        // Tests read all of them.
+        // Tests check that every example parses.
         let diagram = text::parse(example.diagram).unwrap_or_default();
         let cut = (!example.cut.is_empty()).then(|| Cut::new(&diagram, example.cut));
         let Options { physical, lamport, vector, hybrid } = Options::read(values);
@@ -141,13 +141,13 @@ impl Drawing {
         self.document.diagram()
     }
 
-    /// A little before the first event.
+    /// A time shortly before the first event.
     fn left_edge(&self) -> Millis {
         let first = self.stamps.order().first().and_then(|&event| self.diagram().place(event));
         first.map_or(0, |place| place.at.saturating_sub(100) / 100 * 100)
     }
 
-    /// Moves the left edge to where no event is left of it.
+    /// Moves the left edge so that no event is before it.
     fn reach_left(&mut self) {
         let first = self.stamps.order().first().and_then(|&event| self.diagram().place(event));
         if first.is_none_or(|place| place.at < self.from) {
@@ -159,22 +159,22 @@ impl Drawing {
         self.hidden >> process.0.min(63) & 1 == 0
     }
 
-    /// As [`Diagram::name`].
+    /// See [`Diagram::name`].
     pub(super) fn name(&self, process: ProcessId) -> String {
         self.diagram().name(process)
     }
 
-    /// Whether an answer is awaited, so that the picture mustn't give it away.
+    /// Whether a quiz question is open, in which case the picture must not reveal the answer.
     pub(super) fn is_asking(&self) -> bool {
         self.quiz.as_ref().is_some_and(|asked| asked.given.is_none())
     }
 
-    /// Whether it may say what is wrong with the cut: not while that is the question.
+    /// Whether the drawing may explain the cut. It must not while the open question is about the cut.
     pub(super) fn tells_of_cut(&self) -> bool {
         self.is_revealed || self.example.cut.is_empty() || !self.is_opening()
     }
 
-    /// What the mission asks for, and the events that show that it is there; none where there is no mission.
+    /// The mission's status and the events that serve as evidence, or `None` if there is no mission.
     pub(super) fn achieved(&self) -> Option<(MissionStatus, Vec<EventId>)> {
         match self.example.task {
             Task::Achieve { standing, .. } if self.is_opening() => Some(standing(self)),
@@ -234,14 +234,14 @@ impl Drawing {
         .then_some(PHONE_CALL)
     }
 
-    /// The event that Tab leads to.
+    /// The event that Tab focuses.
     pub(super) fn focus(&self) -> Option<EventId> {
         let is_there =
             |event: &EventId| self.diagram().place(*event).is_some_and(|place| self.is_shown(place.process));
         self.focus.filter(is_there).or_else(|| self.stamps.order().iter().copied().find(is_there))
     }
 
-    /// How each event stands to the first one chosen, by id; empty when none is.
+    /// The relation of each event to the first selected event, indexed by ID. Empty if nothing is selected.
     pub(super) fn relations(&self) -> Vec<Relation> {
         let Some(first) = self.first.filter(|_| !self.is_asking()) else { return Vec::new() };
         let mut relations = vec![Relation::Same; self.diagram().ids()];
@@ -251,7 +251,7 @@ impl Drawing {
         relations
     }
 
-    /// What has changed with the diagram.
+    /// Updates derived state after the diagram changes.
     fn renew(&mut self) {
         self.stamps = Stamps::of(self.document.diagram());
         let diagram = self.document.diagram();
@@ -272,7 +272,7 @@ impl Drawing {
         self.bridges = bridges(self.diagram(), &self.stamps, &|process| self.is_shown(process));
     }
 
-    /// Another diagram in the place of this one, which can be taken back.
+    /// Replaces the diagram. This can be undone.
     fn replace(&mut self, diagram: Diagram, log: Option<Log>) {
         let was = std::mem::replace(&mut self.document, Document::new(diagram));
         self.before.push((was, std::mem::replace(&mut self.log, log)));

@@ -1,45 +1,47 @@
-//! What four clocks say of every event.
+//! Computes four kinds of timestamp for every event.
 //!
-//! * **Physical**: what the process's own clock shows. Skewed, so its order may contradict causality.
-//! * **Lamport** (1978), implementation rules IR1 and IR2: tick between events; a message carries its sender's time, and a
-//!   receiver goes past it. *a → b* implies *C(a) < C(b)*, the Clock Condition; not the other way round.
-//! * **Vector** (Fidge 1988; Mattern 1989, theorem 10): one entry a process, counting the events of that process
-//!   that an event knows of, itself included. *a → b* exactly when *V(a) < V(b)*.
-//! * **Hybrid** (Kulkarni, Demirbas, Madappa, Avva, Leone 2014, figure 5): *l* is the largest physical time heard of, *c*
-//!   counts events that share it. *e → f* implies *(l.e, c.e) < (l.f, c.f)* lexicographically (theorem 1), and *l* is
-//!   never further ahead of the own clock than clocks are apart (corollary 1).
+//! - **Physical**: the reading of the process's local clock. Skew can make this order contradict causality.
+//! - **Lamport** (1978), implementation rules IR1 and IR2: the clock ticks between events, a message carries its
+//!   sender's time, and the receiver advances past it. *a → b* implies *C(a) < C(b)* (the Clock Condition), but the
+//!   converse doesn't hold.
+//! - **Vector** (Fidge 1988; Mattern 1989, theorem 10): one entry per process, which counts the events of that process
+//!   that an event knows of, including itself. *a → b* if and only if *V(a) < V(b)*.
+//! - **Hybrid** (Kulkarni, Demirbas, Madappa, Avva, Leone 2014, figure 5): *l* is the largest known physical time, and
+//!   *c* counts the events that share it. *e → f* implies *(l.e, c.e) < (l.f, c.f)* lexicographically (theorem 1), and
+//!   *l* never exceeds the local clock by more than the clock skew (corollary 1).
 
 use super::diagram::{Diagram, EventId, Millis, ProcessId};
 
 /// A hybrid timestamp, ordered by `l`, then by `c`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Hybrid {
-    /// The largest physical time among this event's and those of all events before it, in milliseconds.
+    /// The largest physical time of this event and all events that happened before it, in milliseconds.
     pub l: Millis,
-    /// How many events in a row, up to this one, found no physical time larger than that; 0 when `l` is this event's own.
+    /// The number of consecutive events, up to this one, that didn't advance `l`. It is 0 if `l` is this event's own
+    /// physical time.
     pub c: u32,
 }
 
-/// The stamps of all events of one diagram. Made anew after every edit.
+/// The timestamps of all events in a diagram, recomputed after every edit.
 ///
-/// Asked about an event that the diagram doesn't have, numbers are 0 and vectors empty.
+/// For an event that isn't in the diagram, numbers are 0 and vectors are empty.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Stamps {
     processes: usize,
     order: Vec<EventId>,
-    /// By id, and so are the others; these have one row more, [`Stamps::largest`].
+    /// Indexed by event ID, like the fields below. Those have an extra row for [`Stamps::largest`].
     lines: Vec<Option<ProcessId>>,
     physical: Vec<Millis>,
     lamport: Vec<u32>,
     hybrid: Vec<Hybrid>,
-    /// Row by row, one entry a process.
+    /// Stored row by row, with one entry per process.
     vectors: Vec<u32>,
     merged: u64,
 }
 
 impl Stamps {
-    /// Computes them, in one pass over the events by real time. Work: one row of `processes` entries an event and a
-    /// message, see [`Stamps::merged`].
+    /// Computes the timestamps in one pass over the events in real-time order. Each event and each message costs one
+    /// row of `processes` entries; see [`Stamps::merged`].
     pub fn of(diagram: &Diagram) -> Self {
         let (processes, ids) = (diagram.lines().len(), diagram.ids());
         let mut stamps = Self {
@@ -79,8 +81,8 @@ impl Stamps {
         for cause in previous.into_iter().chain(arriving.iter().map(|message| message.send)) {
             let cause = cause.index();
             lamport = lamport.max(self.lamport[cause]);
-            // Figure 5 of the paper, its four cases at once: the largest l wins, and among equals the largest c; c is 0 only
-            // where the own clock is ahead of all that was heard.
+            // This combines the four cases in figure 5 of the paper: take the largest l, and break ties by the largest
+            // c. c is 0 only if the local clock is ahead of every known time.
             heard = heard.max(Hybrid { l: self.hybrid[cause].l, c: self.hybrid[cause].c + 1 });
             self.merge(cause, id);
             self.merged += self.processes as u64;
@@ -98,7 +100,7 @@ impl Stamps {
         self.merge(id, largest);
     }
 
-    /// The entrywise maximum of two rows, into the second.
+    /// Stores the elementwise maximum of two rows in the second.
     fn merge(&mut self, from: usize, into: usize) {
         for entry in 0..self.processes {
             let known = self.vectors[from * self.processes + entry];
@@ -107,13 +109,13 @@ impl Stamps {
         }
     }
 
-    /// No event of the diagram, but all that is asked about it is the largest that any event has, entry by entry: how wide
-    /// what is written can get.
+    /// A pseudo-event whose timestamps are the elementwise maximum over all events. It gives the maximum width of a
+    /// label.
     pub fn largest(&self) -> EventId {
         EventId::at(self.lines.len())
     }
 
-    /// All events by real time, one of the orders that happened-before allows.
+    /// All events in real-time order, which is consistent with happened-before.
     pub fn order(&self) -> &[EventId] {
         &self.order
     }
@@ -123,45 +125,45 @@ impl Stamps {
         self.lines.get(event.index()).copied().flatten()
     }
 
-    /// What the own physical clock showed, in milliseconds.
+    /// The reading of the event's local physical clock, in milliseconds.
     pub fn physical(&self, event: EventId) -> Millis {
         self.physical.get(event.index()).copied().unwrap_or(0)
     }
 
-    /// The Lamport time, from 1.
+    /// The Lamport timestamp, starting at 1.
     pub fn lamport(&self, event: EventId) -> u32 {
         self.lamport.get(event.index()).copied().unwrap_or(0)
     }
 
-    /// The hybrid time.
+    /// The hybrid timestamp.
     pub fn hybrid(&self, event: EventId) -> Hybrid {
         self.hybrid.get(event.index()).copied().unwrap_or_default()
     }
 
-    /// The vector time: for each process, how many of its events this one knows of.
+    /// The vector timestamp: for each process, the number of its events that this event knows of.
     pub fn vector(&self, event: EventId) -> &[u32] {
         let start = event.index() * self.processes;
         self.vectors.get(start..start + self.processes).unwrap_or_default()
     }
 
-    /// An event's place on its line, from 1: its own entry.
+    /// An event's one-based position on its line, which equals its own vector entry.
     pub fn own(&self, event: EventId) -> u32 {
         let own = self.process(event).and_then(|process| self.vector(event).get(process.index()));
         own.copied().unwrap_or(0)
     }
 
-    /// Entries of vectors looked at to compute them all: what they cost, whatever the machine.
+    /// The number of vector entries read to compute all timestamps, as a machine-independent measure of cost.
     pub fn merged(&self) -> u64 {
         self.merged
     }
 }
 
-/// How far apart the diagram's clocks are at most, from its left edge to its last event, in milliseconds: the ε of the
-/// hybrid clock's bound. 0 when all are right.
+/// The maximum skew between the diagram's clocks from its left edge to its last event, in milliseconds. This is the ε
+/// in the hybrid clock's bound. It is 0 if all clocks are accurate.
 pub fn skew_max(diagram: &Diagram) -> Millis {
     let last = diagram.events().filter_map(|event| diagram.place(event)).map(|place| place.at).max();
     let mut most = 0_u64;
-    // Differences of straight lines are largest at an end.
+    // The difference between two linear functions is largest at an endpoint.
     for at in [0, i64::from(last.unwrap_or(0))] {
         let hundredths = |clock: super::diagram::LocalClock| {
             i64::from(clock.offset_ms) * 100 + at * i64::from(clock.rate_percent)
@@ -170,7 +172,7 @@ pub fn skew_max(diagram: &Diagram) -> Millis {
         let (least, greatest) =
             shown.fold((i64::MAX, i64::MIN), |(low, high), now| (low.min(now), high.max(now)));
         if greatest >= least {
-            // Rounded up: clocks show whole milliseconds, rounded down.
+            // Round up, because clock readings are rounded down to whole milliseconds.
             most = most.max(greatest.abs_diff(least).div_ceil(100));
         }
     }

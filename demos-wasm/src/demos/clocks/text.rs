@@ -1,37 +1,37 @@
-//! A diagram as text for a link: letters and digits only, so that a URL's fragment holds it as it is.
+//! Encodes a diagram for a link, using only characters that need no escaping in a URL fragment.
 //!
-//! The text is the shortest list of edits that builds the diagram: every line, every event in the order of ids, every
-//! message. A capital says what it is, numbers are in base 36 with small letters.
+//! The text is the shortest list of edits that builds the diagram: every line, then every event in ID order, then every
+//! message. A capital letter identifies the edit, and numbers are in lowercase base 36.
 //!
 //! | Text | Edit |
 //! |---|---|
-//! | `L`, `L2s`, `L-2s` | a line; its clock's offset in milliseconds |
-//! | `R2s` | the rate of the line just added, in percent |
-//! | `N2p-2q` | the name of the line just added, its characters as numbers |
-//! | `A1k` … `H1k` | an event on the first … eighth line, at this time |
-//! | `X`, `X3` | an id, or so many, that belonged to deleted events |
-//! | `M3-7` | a message from one event to another, by id |
+//! | `L`, `L2s`, `L-2s` | A line, with its clock's offset in milliseconds |
+//! | `R2s` | The rate of the line just added, in percent |
+//! | `N2p-2q` | The name of the line just added, with its characters as numbers |
+//! | `A1k` … `H1k` | An event on the first … eighth line, at this time |
+//! | `X`, `X3` | One or more IDs of deleted events |
+//! | `M3-7` | A message from one event to another, by ID |
 //!
-//! What can't be read is refused as a whole, with its place; nothing panics. An imported log may be too large for a link:
-//! [`text`] gives none then.
+//! Invalid text is rejected as a whole, with the position of the error, and never causes a panic. An imported log may
+//! be too large for a link, in which case [`text`] returns `None`.
 
 use super::diagram::{Diagram, EventId, LocalClock, Message, ProcessId, TIME_MAX};
 
-/// Lines that have a letter.
+/// The number of lines that have a letter in the encoding.
 const LINES_MAX: usize = 8;
-/// Events beyond which nobody would want the link.
+/// The maximum number of events. More would make the link impractically long.
 const EVENTS_MAX: usize = 250;
-/// Each event can hear from every other line at once.
+/// Each event can receive a message from every other line.
 const MESSAGES_MAX: usize = EVENTS_MAX * (LINES_MAX - 1);
 
-/// The text wasn't a diagram.
+/// The error for text that isn't a valid diagram.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct NotADiagram {
-    /// How many bytes were read before the part that made no sense.
+    /// The number of bytes read before the invalid part.
     pub at: usize,
 }
 
-/// The diagram as text; none when it has more lines or events than a link should hold (8 and 250).
+/// Encodes a diagram. Returns `None` if it has more than 8 lines or 250 events, the limits for a link.
 pub fn text(diagram: &Diagram) -> Option<String> {
     if diagram.lines().len() > LINES_MAX || diagram.ids() > EVENTS_MAX {
         return None;
@@ -85,15 +85,15 @@ pub fn text(diagram: &Diagram) -> Option<String> {
     Some(text)
 }
 
-/// The diagram that a text describes.
+/// Decodes a diagram.
 ///
 /// # Errors
-/// The first part that can't be read, or that breaks a rule of diagrams.
+/// Reports the first part that is malformed or violates a diagram invariant.
 pub fn parse(text: &str) -> Result<Diagram, NotADiagram> {
     let mut diagram = Diagram::default();
     let mut at = 0;
     let mut rest = text;
-    // Not by slicing: that brings in the code that prints characters in panics.
+    // Avoid slicing, which would link in the code that prints characters in panic messages.
     while let Some(kind) = rest.chars().next() {
         let after = rest.get(kind.len_utf8()..).unwrap_or_default();
         let end =
@@ -165,7 +165,8 @@ fn read(diagram: &mut Diagram, kind: char, numbers: &str) -> Option<()> {
             let event = |digits: &str| Some(EventId(u16::try_from(number(digits)?).ok()?));
             let message = Message { send: event(send)?, receive: event(receive)? };
             let (from, to) = (diagram.place(message.send)?, diagram.place(message.receive)?);
-            // Looser than the rules for drawing: a small imported log, with broadcasts, can be in a link too.
+            // This is looser than the rules for drawing, so that a link can also hold a small imported log with
+            // broadcasts.
             let is_full = diagram.messages().len() >= MESSAGES_MAX;
             if is_full || from.process == to.process || from.at >= to.at {
                 return None;
@@ -189,7 +190,7 @@ fn push_number(text: &mut String, number: u32) {
     }
 }
 
-/// Reads at most six digits in base 36.
+/// Parses a base-36 number of at most six digits.
 fn number(digits: &str) -> Option<u32> {
     if digits.is_empty() || digits.len() > 6 {
         return None;

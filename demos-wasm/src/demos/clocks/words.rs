@@ -1,4 +1,4 @@
-//! Diagrams, edits, relations, cuts, questions and broken logs, said in sentences.
+//! Text descriptions of diagrams, edits, relations, cuts, questions and import errors.
 
 use super::causality::{Ahead, Hop, Reason, Relation, explain, path, relation};
 use super::cut::Cut;
@@ -11,7 +11,7 @@ use super::json::Expected;
 use super::quiz::{Answer, Question, answer};
 use super::stamps::Stamps;
 
-/// The diagram in one sentence, for those who don't see it.
+/// Describes the diagram in one sentence, for screen readers.
 pub fn describe(diagram: &Diagram) -> String {
     let count = |count: usize, one: &str, more: &str| match count {
         0 => format!("0 {more}"),
@@ -27,7 +27,7 @@ pub fn describe(diagram: &Diagram) -> String {
     )
 }
 
-/// An event with where it is and what it does.
+/// Describes an event's position and action.
 pub fn event(diagram: &Diagram, id: EventId) -> String {
     let Some(place) = diagram.place(id) else { return format!("{id} (deleted)") };
     let deed = if let Some(message) = diagram.arriving(id).first() {
@@ -44,7 +44,7 @@ pub fn event(diagram: &Diagram, id: EventId) -> String {
     format!("{id} on {name} at {} ms, {deed}", place.at)
 }
 
-/// All stamps of an event: four, and two where nobody read a clock.
+/// Lists an event's four timestamps, or only the two logical ones for a log.
 pub fn stamps(diagram: &Diagram, stamps: &Stamps, id: EventId) -> String {
     let mut text = format!("{}: ", event(diagram, id));
     if diagram.is_log() {
@@ -63,7 +63,7 @@ pub fn stamps(diagram: &Diagram, stamps: &Stamps, id: EventId) -> String {
     text
 }
 
-/// A vector as papers write it.
+/// Formats a vector in the notation that papers use.
 pub fn vector(entries: &[u32]) -> String {
     let mut text = "[".to_owned();
     for (place, entry) in entries.iter().enumerate() {
@@ -74,8 +74,8 @@ pub fn vector(entries: &[u32]) -> String {
     text
 }
 
-/// One sentence on an edit that was made; `diagram` is as it is after it,
-/// and `gone` messages went with what it deleted.
+/// Describes an applied edit in one sentence. `diagram` is the state after the edit, and `gone` is the number of
+/// messages that the edit deleted with an event.
 pub fn edit(diagram: &Diagram, edit: Edit, gone: usize) -> String {
     let newest = EventId::at(diagram.ids().saturating_sub(1));
     match edit {
@@ -119,7 +119,7 @@ pub fn edit(diagram: &Diagram, edit: Edit, gone: usize) -> String {
     }
 }
 
-/// How a clock is wrong.
+/// Describes a clock's offset and drift.
 pub fn clock(clock: LocalClock) -> String {
     let LocalClock { offset_ms, rate_percent } = clock;
     let offset = match offset_ms {
@@ -133,7 +133,7 @@ pub fn clock(clock: LocalClock) -> String {
     }
 }
 
-/// Why an edit was refused, and what to do.
+/// Explains why an edit was rejected and how to fix it.
 pub fn refusal(diagram: &Diagram, refusal: Refusal) -> String {
     match refusal {
         Refusal::NoSuchProcess(process) => format!("there is no process {process}"),
@@ -181,7 +181,7 @@ pub fn refusal(diagram: &Diagram, refusal: Refusal) -> String {
     }
 }
 
-/// The sign between two events.
+/// The symbol for a relation.
 pub fn sign(relation: Relation) -> &'static str {
     match relation {
         Relation::Same => "=",
@@ -191,7 +191,7 @@ pub fn sign(relation: Relation) -> &'static str {
     }
 }
 
-/// How two events stand to each other, and why.
+/// Describes and explains the relation between two events.
 pub fn reason(diagram: &Diagram, stamps: &Stamps, a: EventId, b: EventId) -> String {
     let Some((relation, reason)) = explain(diagram, stamps, a, b) else {
         return format!("Event {a} or {b} was deleted.");
@@ -223,7 +223,7 @@ pub fn reason(diagram: &Diagram, stamps: &Stamps, a: EventId, b: EventId) -> Str
     text
 }
 
-/// How news of one event reaches a later one, for a finger that follows it; none where no path leads there.
+/// Describes the causal path from one event to another, hop by hop. `None` if there is no path.
 pub fn way(diagram: &Diagram, stamps: &Stamps, from: EventId, to: EventId) -> Option<String> {
     let mut text = String::new();
     for hop in path(diagram, stamps, from, to) {
@@ -246,7 +246,7 @@ fn ahead(diagram: &Diagram, one: EventId, other: EventId, ahead: Ahead) -> Strin
     format!("{one} has seen {knows} {events} on {}, but {other} has seen {less}", diagram.name(process))
 }
 
-/// Whether a cut is consistent, and why not.
+/// States whether a cut is consistent, with the reason if it isn't.
 pub fn cut(diagram: &Diagram, stamps: &Stamps, cut: &Cut) -> String {
     let mut text = String::new();
     let offenders = cut.offenders(diagram, stamps);
@@ -270,7 +270,7 @@ pub fn cut(diagram: &Diagram, stamps: &Stamps, cut: &Cut) -> String {
     text
 }
 
-/// A question of the quiz.
+/// The text of a quiz question.
 pub fn question(stamps: &Stamps, question: &Question) -> String {
     match question {
         Question::Order(a, b) => {
@@ -303,7 +303,7 @@ pub fn question(stamps: &Stamps, question: &Question) -> String {
     }
 }
 
-/// What is said to an answer: right or wrong, and why.
+/// The feedback for an answer: whether it is correct, and why.
 pub fn verdict(diagram: &Diagram, stamps: &Stamps, question: &Question, given: Answer) -> String {
     let right = answer(diagram, stamps, question);
     let mut text = if given == right { "Correct. ".to_owned() } else { "Not quite. ".to_owned() };
@@ -328,10 +328,10 @@ pub fn verdict(diagram: &Diagram, stamps: &Stamps, question: &Question, given: A
     text
 }
 
-/// Stretches of lines that are named when a log is drawn without them; the others are only counted.
+/// The maximum number of ranges of skipped log lines to list. The rest are only counted.
 const STRETCHES_MAX: usize = 10;
 
-/// Which lines of a log the expression doesn't match; empty for none.
+/// Describes the lines of a log that the expression doesn't match. Empty if there are none.
 pub fn left_out(lines: &[u32]) -> String {
     let mut stretches: Vec<(u32, u32)> = Vec::new();
     for &line in lines {
@@ -357,7 +357,7 @@ pub fn left_out(lines: &[u32]) -> String {
     text
 }
 
-/// Why a log can't be drawn, and what to do about it.
+/// The message and the suggested fix for an import error.
 pub fn import_error(error: &ImportError) -> (String, String) {
     match error {
         ImportError::NoEvents => (

@@ -1,15 +1,15 @@
-//! Histories to begin with: three with a question, three with something to bring about.
+//! Starting histories: three with a question and three with a mission.
 
 use super::model::Model;
 use crate::lesson::Solution;
 
-/// A history with what is asked about it.
+/// A history with its question or mission.
 pub(super) struct Example {
-    /// Name in fences and URLs.
+    /// The ID used in fences and URLs.
     pub(super) id: &'static str,
-    /// Title for people.
+    /// The display title.
     pub(super) title: &'static str,
-    /// The history, as links write it.
+    /// The history, encoded as in a link.
     pub(super) history: &'static str,
     /// The models that it introduces. The timeline shows the evidence for the first.
     pub(super) models: &'static [Model],
@@ -17,44 +17,46 @@ pub(super) struct Example {
     pub(super) task: Task,
 }
 
-/// What there is to do with an example.
+/// The reader's task in an example.
 pub(super) enum Task {
-    /// A question. An answer goes with a model, and is right if that has the fate asked for.
+    /// A question. Each answer is tied to a model, and is correct if that model holds or fails as specified.
     Answer {
-        /// What the reader is asked.
+        /// The text of the question.
         question: &'static str,
-        /// Two to four answers: the model that decides each, and whether it has to hold for the answer to be right.
+        /// For each of two to four answers, the model that decides it and whether that model must hold for the answer
+        /// to be correct.
         answers: &'static [(Model, bool)],
-        /// The answers in words.
+        /// The text of the answers.
         words: &'static [&'static str],
-        /// What they should have found out.
+        /// The conclusion that the reader should reach.
         lesson: &'static str,
-        /// What to try next.
+        /// A suggestion for what to try next.
         now_try: &'static str,
     },
-    /// A history that fits all models. The reader marks those that will go out, and then drags its last call behind the others.
+    /// A history that satisfies all models. The reader predicts which models will be violated, then drags the last
+    /// operation past the others.
     Drag {
-        /// What the reader is asked.
+        /// The text of the question.
         question: &'static str,
-        /// What they should have found out.
+        /// The conclusion that the reader should reach.
         lesson: &'static str,
-        /// What to try next.
+        /// A suggestion for what to try next.
         now_try: &'static str,
     },
-    /// A mission: one model holds, and another doesn't.
+    /// A mission to make one model hold while another fails.
     Achieve {
-        /// What is to be brought about.
+        /// The goal.
         task: &'static str,
-        /// What has to hold.
+        /// The model that must hold.
         holds: Model,
-        /// What mustn't.
+        /// The model that must fail.
         fails: Model,
-        /// What does it.
+        /// The mission's solution.
         solution: Solution,
     },
 }
 
-/// All of them; the first opens when a fence names none.
+/// All examples. The first is the default if a fence selects none.
 pub(super) const EXAMPLES: &[Example] = &[
     Example {
         id: "one-copy",

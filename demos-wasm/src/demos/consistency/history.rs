@@ -1,53 +1,54 @@
-//! What clients saw: reads and writes, each with the time of its call and of its answer.
+//! A history of the reads and writes that clients observed, each with its invocation and response times.
 //!
-//! What always holds, and what everything else here rests on: a client has one call at a time; every write to an item has a
-//! value of its own, so that it is clear which write a read has seen; and a read returns what somebody writes, or nothing.
+//! The other modules rely on three invariants. A client has at most one operation in progress. Every write to an item
+//! has a unique value, so each read identifies the write that it observed. A read returns either a value that some
+//! client writes, or nothing.
 
 use std::fmt;
 
 pub use super::import::import;
 
-/// Calls that a history may have. A set of them fits into 32 bits.
+/// The maximum number of operations in a history. A set of operations fits in 32 bits.
 pub const OPERATIONS_MAX: usize = 30;
-/// Clients that a history may have.
+/// The maximum number of clients in a history.
 pub const CLIENTS_MAX: usize = 5;
-/// Items that clients may read and write.
+/// The maximum number of items that clients can read and write.
 pub const ITEMS_MAX: usize = 3;
-/// How long a call takes that a reader adds, in the drawing's steps.
+/// The duration of an operation that the reader adds, in the drawing's time steps.
 pub const LENGTH: u16 = 7;
-/// The latest end of a call.
+/// The latest time at which an operation can end.
 pub const TIME_MAX: u16 = 999;
 
-/// One call of one client.
+/// A read or write by one client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Operation {
-    /// Place of the client in [`History::clients`].
+    /// The client's index in [`History::clients`].
     pub client: usize,
-    /// Place of the item in [`History::items`].
+    /// The item's index in [`History::items`].
     pub item: usize,
-    /// Whether it writes.
+    /// Whether the operation is a write.
     pub is_write: bool,
-    /// What it writes, or has read; none where nobody had written yet.
+    /// The value written or read. `None` for a read of an item that hadn't been written.
     pub value: Option<u32>,
-    /// When it was called.
+    /// The invocation time.
     pub from: u16,
-    /// When it was answered, later than that.
+    /// The response time, which is later than the invocation.
     pub to: u16,
 }
 
-/// A history. See the module for what always holds.
+/// A history. See the module documentation for its invariants.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct History {
-    /// Who calls.
+    /// The names of the clients.
     pub clients: Vec<String>,
-    /// What is read and written.
+    /// The names of the items.
     pub items: Vec<String>,
-    /// The calls, in no particular order.
+    /// The operations, in no particular order.
     pub operations: Vec<Operation>,
 }
 
 impl Default for History {
-    /// The shop's, in which nothing has happened.
+    /// An empty history with the clients and items of the shop example.
     fn default() -> Self {
         let names = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect();
         Self {
@@ -72,19 +73,20 @@ impl History {
         format!("{} {verb} {} = {}", client_text(&self.clients[client]), self.items[item], value_text(value))
     }
 
-    /// The write that a read has seen; none where it saw nothing.
+    /// The write that a read observed, or `None` if it returned nothing.
     pub fn seen(&self, read: &Operation) -> Option<usize> {
         let is_it = |one: &Operation| one.is_write && (one.item, one.value) == (read.item, read.value);
         self.operations.iter().position(is_it).filter(|_| !read.is_write)
     }
 
-    /// A value that nobody has written to an item yet.
+    /// A value that hasn't been written to this item yet.
     pub fn fresh(&self, item: usize) -> u32 {
         let written = self.operations.iter().filter(|one| one.is_write && one.item == item);
         written.filter_map(|one| one.value).max().unwrap_or(0).saturating_add(1)
     }
 
-    /// The beginning nearest to `at` from which a call of this length fits between the others of its client; `but` doesn't count.
+    /// The start time nearest to `at` at which an operation of this length fits between the client's other operations,
+    /// ignoring `but`.
     pub fn room(&self, client: usize, length: u16, at: u16, but: Option<usize>) -> Option<u16> {
         let fits = |from: &u16| {
             let others = self.operations.iter().enumerate().filter(|(place, _)| Some(*place) != but);
@@ -94,7 +96,7 @@ impl History {
         (0..=TIME_MAX - length).filter(fits).min_by_key(|from| from.abs_diff(at))
     }
 
-    /// Takes a call out; what had read its value has read nothing then.
+    /// Removes an operation. Reads of a removed write then return nothing.
     pub fn remove(&mut self, place: usize) {
         let gone = self.operations.remove(place);
         for one in &mut self.operations {
@@ -148,7 +150,8 @@ impl History {
     }
 }
 
-/// For a link: calls as `0w0.1.0.7` (client, write or read, item, value, from, to), with `-` between them; `n` for no value.
+/// Encodes the history for a link. Each operation has the form `0w0.1.0.7` (client, write or read, item, value, from,
+/// to), with `n` for no value. Operations are separated by `-`.
 impl fmt::Display for History {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (place, one) in self.operations.iter().enumerate() {
@@ -164,7 +167,8 @@ impl fmt::Display for History {
     }
 }
 
-/// Reads what [`History`] writes; none where it isn't one, or has a [flaw](History::flaw).
+/// Parses the encoding of a [`History`]. Returns `None` if the text is malformed or the history has a
+/// [flaw](History::flaw).
 pub fn parse(text: &str, clients: Vec<String>, items: Vec<String>) -> Option<History> {
     let mut history = History { clients, items, operations: Vec::new() };
     for call in text.split('-').filter(|call| !call.is_empty()) {

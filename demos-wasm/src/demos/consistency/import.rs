@@ -9,11 +9,11 @@ const NAME_MAX: usize = 40;
 
 /// Reads a history in any format that [`jepsen`] supports.
 ///
-/// Failed operations are left out, because they had no effect. A write with an unknown outcome is kept if a read returned its
-/// value. Otherwise it may never have happened, so it is left out too.
+/// Failed operations are left out, because they had no effect. A write with an unknown outcome is kept if a read
+/// returned its value. Otherwise it may never have happened, so it is left out too.
 ///
 /// # Errors
-/// The first line that can't be read or drawn, the reason, and what to do.
+/// Reports the first line that can't be parsed or drawn, with the reason and a suggested fix.
 pub fn import(log: &str) -> Result<History, String> {
     import_with_notes(log).map(|(history, _)| history)
 }

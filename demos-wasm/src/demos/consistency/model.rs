@@ -1,55 +1,56 @@
-//! What stores promise, judged by what clients saw: is there an order of the calls that explains it?
+//! Consistency models, checked by searching for an order of operations that explains what the clients observed.
 //!
-//! An order *explains* reads if each of them has seen the latest write to its item before it, or nothing where there is none. The
-//! models differ in who needs an order, and in what it has to keep:
+//! An order *explains* a set of reads if each returns the latest preceding write to its item, or nothing if there is
+//! none. The models differ in which operations share an order, and in what that order must preserve:
 //!
-//! | Model | One order for | It keeps |
+//! | Model | One order for | The order preserves |
 //! |---|---|---|
-//! | linearizable (Herlihy and Wing 1990) | all calls | what was over before something else began |
-//! | sequential (Lamport 1979) | all calls | each client's own order |
-//! | causal (Ahamad and others 1995) | each client's reads, with all writes | the order of causes: own order, writes before their reads |
-//! | PRAM (Lipton and Sandberg 1988) | the same | each client's own order |
-//! | the session guarantees (Terry and others 1994) | the same | their part of that, see [`Model`] |
+//! | Linearizable (Herlihy and Wing 1990) | All operations | Real-time order |
+//! | Sequential (Lamport 1979) | All operations | Each client's program order |
+//! | Causal (Ahamad and others 1995) | Each client's reads, with all writes | Program order and reads-from |
+//! | PRAM (Lipton and Sandberg 1988) | As for causal | Each client's program order |
+//! | Session guarantees (Terry and others 1994) | As for causal | Part of causal order; see [`Model`] |
 //!
-//! *Monotonic writes* and *writes follow reads* each order certain pairs of writes. As in Jepsen's definitions, every client must
-//! observe such a pair in that order: after it has read the second write, its reads can't miss the first. Neither model implies
-//! *monotonic reads*, so a history with a single write can't violate them by going back in time.
+//! *Monotonic writes* and *writes follow reads* each order certain pairs of writes. As in Jepsen's definitions, every
+//! client must observe such a pair in that order: after it has read the second write, its reads can't miss the first.
+//! Neither model implies *monotonic reads*, so a history with a single write can't violate them by going back in time.
 //!
-//! The search is exponential in the worst case, as it has to be (Gibbons and Korach, "Testing Shared Memories", 1997); a history
-//! has at most [`OPERATIONS_MAX`](super::history::OPERATIONS_MAX) calls.
+//! The search is unavoidably exponential in the worst case (Gibbons and Korach, "Testing Shared Memories", 1997), so a
+//! history has at most [`OPERATIONS_MAX`](super::history::OPERATIONS_MAX) operations.
 
 use super::history::{History, Operation};
 use super::search::Search;
 
-/// Up to so many calls, every set of them is tried for the smallest contradiction.
+/// The maximum number of operations for which every subset is tried to find the smallest contradiction.
 const ALL_SETS_UP_TO: usize = 10;
 
-/// A set of calls, a bit each.
+/// A set of operations, as a bit mask.
 pub type Calls = u32;
 
-/// What a store can promise, the strongest first.
+/// A consistency model. The variants are listed from strongest to weakest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Model {
-    /// As if there were one copy, and each call took effect at one moment between its beginning and its end.
+    /// The store behaves like a single copy, and each operation takes effect at one instant between its invocation and
+    /// its response.
     Linearizable,
-    /// One order explains all that all have seen.
+    /// A single order explains the observations of all clients.
     Sequential,
-    /// Nobody sees an effect without its cause.
+    /// No client observes an effect without its cause.
     Causal,
-    /// Everybody sees the writes of one client in the order in which it made them.
+    /// All clients observe each client's writes in the order in which they were issued.
     Pram,
-    /// Who writes after reading something is seen after that.
+    /// A write is ordered after the writes that its client had read.
     WritesFollowReads,
-    /// The writes of one client are seen in its order.
+    /// A client's writes are observed in program order.
     MonotonicWrites,
-    /// Who has seen something newer doesn't see something older again.
+    /// After a client reads a value, it never reads an older one.
     MonotonicReads,
-    /// Who has written sees that, or something newer.
+    /// After a client writes a value, it reads that value or a newer one.
     ReadYourWrites,
 }
 
 impl Model {
-    /// All of them.
+    /// All models.
     pub const ALL: [Self; 8] = [
         Self::Linearizable,
         Self::Sequential,
@@ -61,7 +62,7 @@ impl Model {
         Self::ReadYourWrites,
     ];
 
-    /// What follows from it at once.
+    /// The models that this one directly implies.
     pub fn implies(self) -> &'static [Self] {
         match self {
             Self::Linearizable => &[Self::Sequential],
@@ -74,12 +75,12 @@ impl Model {
         }
     }
 
-    /// Whether one order has to explain everything.
+    /// Whether a single order must explain all operations.
     pub fn is_for_all(self) -> bool {
         matches!(self, Self::Linearizable | Self::Sequential)
     }
 
-    /// For each call, those that have to come before it.
+    /// For each operation, the operations that must precede it.
     pub(super) fn before(self, history: &History, calls: Calls) -> Vec<Calls> {
         let all = &history.operations;
         let is_own = |one: &Operation, later: &Operation| one.client == later.client && one.from < later.from;
@@ -101,7 +102,7 @@ impl Model {
         let seen: Vec<(usize, usize)> =
             reads.filter_map(|(place, read)| Some((history.seen(read)?, place))).collect();
         match self {
-            // A write, who read it, and what they wrote then.
+            // Order each write before the later writes of any client that read it.
             Self::WritesFollowReads => {
                 for &(write, read) in &seen {
                     for (place, later) in all.iter().enumerate() {
@@ -114,7 +115,7 @@ impl Model {
                 for &(write, read) in &seen {
                     before[read] |= 1 << write;
                 }
-                // Causes of causes.
+                // Take the transitive closure.
                 close(&mut before, calls);
             }
             _ => {}
@@ -146,12 +147,12 @@ fn observe_in_order(history: &History, calls: Calls, seen: &[(usize, usize)], be
     }
 }
 
-/// Whether a call is in a set.
+/// Whether a set contains an operation.
 pub fn has(calls: Calls, place: usize) -> bool {
     calls >> place & 1 == 1
 }
 
-/// The calls of a set, the lowest first.
+/// The indexes in a set, in ascending order.
 pub(super) fn places(mut calls: Calls) -> impl Iterator<Item = usize> {
     std::iter::from_fn(move || {
         let place = calls.trailing_zeros() as usize;
@@ -160,7 +161,7 @@ pub(super) fn places(mut calls: Calls) -> impl Iterator<Item = usize> {
     })
 }
 
-/// Makes “before” transitive among these calls.
+/// Computes the transitive closure of `before` over these operations.
 pub(super) fn close(before: &mut [Calls], calls: Calls) {
     for middle in places(calls) {
         let earlier = before[middle];
@@ -170,21 +171,21 @@ pub(super) fn close(before: &mut [Calls], calls: Calls) {
     }
 }
 
-/// Orders of calls, by the clients that need one each, or one for all: then the client is none.
+/// Orders of operations, one per client, or a single shared order whose client is `None`.
 pub type Orders = Vec<(Option<usize>, Vec<usize>)>;
 
-/// The orders that explain what was seen; none where there are no such orders.
+/// The orders that explain the history, or `None` if there are none.
 pub fn explain(history: &History, model: Model, calls: Calls) -> Option<Orders> {
     Search::new(history).explain(model, calls)
 }
 
-/// A set of calls that no order explains, even if there were no others, and of which none can be left out; none where all can be
-/// explained. In a history of up to ten calls no such set is smaller.
+/// A minimal set of operations that no order explains, even in isolation. `None` if the whole history can be explained.
+/// For histories of up to ten operations, this is also a smallest such set.
 pub fn contradiction(history: &History, model: Model) -> Option<Calls> {
     contradiction_in(&mut Search::new(history), model)
 }
 
-/// As [`contradiction`], by a search whose steps can be counted afterwards.
+/// Like [`contradiction`], but uses the given search so that the caller can count its steps.
 pub(super) fn contradiction_in(search: &mut Search<'_>, model: Model) -> Option<Calls> {
     let count = search.readers.len();
     let all: Calls = (1 << count) - 1;
@@ -192,7 +193,7 @@ pub(super) fn contradiction_in(search: &mut Search<'_>, model: Model) -> Option<
         return None;
     }
     let mut smallest = all;
-    // A read needs the write that it has seen, so it goes with that.
+    // A read depends on the write that it observed, so remove them together.
     for place in 0..count {
         let without = smallest & !(1 << place | search.readers[place]);
         if without != smallest && search.explain(model, without).is_none() {

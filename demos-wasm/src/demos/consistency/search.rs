@@ -1,24 +1,24 @@
-//! The search for an order that explains reads.
+//! Searches for an order that explains the reads.
 //!
-//! Each value is written once, so a read names its write, and no other write to that item may come between the two. Most of the
-//! order follows from that alone, and most contradictions show as a circle. Only what is left is tried out.
+//! Each value is written once, so a read identifies its write, and no other write to that item may come between the
+//! two. This determines most of the order, and most contradictions appear as cycles. Backtracking handles the rest.
 
 use std::collections::BTreeSet;
 
 use super::history::{CLIENTS_MAX, History, ITEMS_MAX};
 use super::model::{Calls, Model, Orders, close, has, places};
 
-/// A history, prepared for searches.
+/// A history, indexed for searching.
 pub(super) struct Search<'a> {
     history: &'a History,
-    /// By call, the reads that have seen it.
+    /// For each operation, the reads that observed it.
     pub(super) readers: Vec<Calls>,
     writes: Calls,
-    /// The reads that have seen nothing.
+    /// The reads that returned nothing.
     empty_reads: Calls,
     by_item: [Calls; ITEMS_MAX],
     by_client: [Calls; CLIENTS_MAX],
-    /// Work so far, the same on every machine: a step looks at each call about once.
+    /// A machine-independent measure of the work done so far. One step examines each operation about once.
     pub(super) steps: u32,
 }
 
@@ -45,7 +45,7 @@ impl<'a> Search<'a> {
         search
     }
 
-    /// The orders that a model asks for. With each read, `calls` holds the write that it has seen.
+    /// The orders that a model requires. For each read in `calls`, the set must include the write that it observed.
     pub(super) fn explain(&mut self, model: Model, calls: Calls) -> Option<Orders> {
         let before = model.before(self.history, calls);
         if model.is_for_all() {
@@ -54,7 +54,7 @@ impl<'a> Search<'a> {
         let mut orders = Vec::new();
         for client in 0..self.history.clients.len() {
             let view = calls & (self.writes | self.by_client[client]);
-            // Who has read nothing can take anybody’s order of the writes.
+            // A client without reads can use any other client's order of the writes.
             if view & !self.writes != 0 {
                 orders.push((Some(client), self.order(view, &before)?));
             }
@@ -62,7 +62,7 @@ impl<'a> Search<'a> {
         Some(orders)
     }
 
-    /// An order of a set of calls that keeps what has to come before what, and explains the reads.
+    /// An order of these operations that respects `before` and explains the reads.
     fn order(&mut self, calls: Calls, before: &[Calls]) -> Option<Vec<usize>> {
         let before = self.deduce(calls, before.to_vec())?;
         let mut order = self.backwards(calls, self.empty_reads, &before, &mut BTreeSet::new())?;
@@ -74,7 +74,7 @@ impl<'a> Search<'a> {
         self.by_item[self.history.operations[place].item]
     }
 
-    /// Adds to `before` what follows from the reads; none where a call would have to come before itself.
+    /// Adds the constraints that the reads imply to `before`. Returns `None` if they form a cycle.
     fn deduce(&mut self, calls: Calls, mut before: Vec<Calls>) -> Option<Vec<Calls>> {
         loop {
             self.steps += calls.count_ones();
@@ -82,7 +82,7 @@ impl<'a> Search<'a> {
             for write in places(calls & self.writes) {
                 let rivals = calls & self.writes & self.same_item(write) & !(1 << write);
                 before[write] |= self.empty_reads & self.same_item(write);
-                // A rival that comes before the read comes before its write, too.
+                // A competing write that precedes the read must also precede the write that was read.
                 for read in places(calls & self.readers[write]) {
                     before[read] |= 1 << write;
                     before[write] |= before[read] & rivals;
@@ -102,8 +102,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// An order of the calls that are `left`, the last one first. `due` are the reads whose value has been written; `failed`, the sets
-    /// that are known to have no order.
+    /// An order of the operations in `left`, in reverse. `due` holds the reads whose value has been written, and
+    /// `failed` holds the sets that are known to have no valid order.
     fn backwards(
         &mut self,
         left: Calls,
@@ -124,7 +124,8 @@ impl<'a> Search<'a> {
             if overwrites {
                 continue;
             }
-            // A read, or a write that nobody reads, holds nobody up: nothing else needs to be tried.
+            // A read, or a write that is never read, can't block other operations, so there is no need to try
+            // alternatives.
             if self.readers[place] & left == 0 {
                 next = 1 << place;
                 break;

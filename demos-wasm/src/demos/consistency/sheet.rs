@@ -17,10 +17,10 @@ use crate::editor::Document as _;
 pub use demo::Consistency;
 pub(super) use words::name;
 
-/// The models that can be marked: the strongest three.
+/// The models that the reader can mark, which are the three strongest.
 const MARKED: [&str; 3] = [name(Model::ALL[0]), name(Model::ALL[1]), name(Model::ALL[2])];
 
-/// A history, and whether it has taken the place of the one that the opening is about.
+/// A history, and whether it has replaced the opening's history.
 type State = (History, bool);
 
 /// An open drawing.
@@ -30,18 +30,18 @@ pub(super) struct Drawing {
     now: State,
     past: Vec<State>,
     future: Vec<State>,
-    /// What the history would be if the reader let go of what they drag.
+    /// The history that would result if the reader ended the current drag.
     dragged: Option<History>,
-    /// Which of [`Model::ALL`] the history fits.
+    /// Whether the history satisfies each of [`Model::ALL`].
     fits: [bool; 8],
     witness: Witness,
-    /// The call that is chosen.
+    /// The selected operation.
     pub(super) chosen: Option<usize>,
     focus: usize,
-    /// The model that is explained.
+    /// The model that is being explained.
     pub(super) model: Option<Model>,
     seed: u64,
-    /// A log as the reader has pasted it, and what is wrong with it.
+    /// The log that the reader pasted, and the error message for it.
     log: (String, String),
 }
 
@@ -49,7 +49,7 @@ impl Drawing {
     fn open(opening: usize, seed: u64) -> Self {
         let example = EXAMPLES.get(opening).unwrap_or(&EXAMPLES[0]);
         let History { clients, items, .. } = History::default();
-        // Tests read all of them.
+        // Tests check that every example parses.
         let history = parse(example.history, clients, items).unwrap_or_default();
         let mut drawing = Self {
             example,
@@ -78,12 +78,12 @@ impl Drawing {
         Model::ALL.iter().zip(self.fits).any(|(one, fits)| *one == model && fits)
     }
 
-    /// Whether it may show what would answer the question.
+    /// Whether the drawing may show the answer to the question.
     pub(super) fn is_revealed(&self) -> bool {
         self.is_revealed || !self.is_opening()
     }
 
-    /// The call that Tab leads to.
+    /// The operation that Tab focuses.
     pub(super) fn focus(&self) -> Option<usize> {
         self.history().operations.len().checked_sub(1).map(|last| self.focus.min(last))
     }

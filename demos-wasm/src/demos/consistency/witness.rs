@@ -1,4 +1,4 @@
-//! What the picture shows about one model: an order that satisfies it, or the reads that violate it.
+//! The evidence that the picture shows for one model: an order that satisfies it, or the reads that violate it.
 
 use super::history::History;
 use super::model::{Calls, Model, contradiction, explain, has, places};

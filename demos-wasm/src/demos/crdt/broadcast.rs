@@ -1,9 +1,9 @@
-//! Reliable causal broadcast: what operation-based replicas stand on.
+//! Reliable causal broadcast, which operation-based replicas rely on.
 //!
-//! Every operation carries the operations that its replica had applied before it, as a [`Context`]. Who receives it early
-//! keeps it aside until it has applied those (Birman, Schiper, Stephenson, "Lightweight causal and atomic group multicast",
-//! 1991, §5). Who receives it twice drops it the second time. Since the network loses messages, a replica keeps what not
-//! every other one has acknowledged and sends it again, whoever made it.
+//! Every operation carries a [`Context`] of the operations that its replica had already applied. A replica that
+//! receives an operation early buffers it until it has applied those (Birman, Schiper, Stephenson, "Lightweight causal
+//! and atomic group multicast", 1991, §5). Duplicates are dropped. Because the network loses messages, a replica
+//! retransmits every operation, regardless of origin, until all other replicas have acknowledged it.
 
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -11,30 +11,30 @@ use std::hash::Hash;
 use super::context::{Context, Dot};
 use crate::sim::NodeId;
 
-/// An update on its way to every replica.
+/// An update that is broadcast to every replica.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Operation<B> {
-    /// Which update it is.
+    /// The update's ID.
     pub dot: Dot,
-    /// What its replica had applied before it.
+    /// The operations that the originating replica had already applied.
     pub past: Context,
-    /// What it does.
+    /// The content of the operation.
     pub body: B,
 }
 
 impl<B> Operation<B> {
-    /// Whether neither happened before the other.
+    /// Whether neither operation happened before the other.
     pub fn is_concurrent_with(&self, other: &Self) -> bool {
         self.dot != other.dot && !self.past.contains(other.dot) && !other.past.contains(self.dot)
     }
 }
 
-/// What a replica knows of operations and must not forget.
+/// A replica's durable record of operations.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Log<B> {
-    /// What it has applied.
+    /// The operations that the replica has applied.
     pub applied: Context,
-    /// What it has applied and may have to send again, in the order of application.
+    /// The applied operations that may need retransmission, in the order in which they were applied.
     pub kept: Vec<Operation<B>>,
 }
 
@@ -44,47 +44,48 @@ impl<B> Default for Log<B> {
     }
 }
 
-/// Which promises delivery keeps. Both, but for a lesson.
+/// The delivery guarantees. Both are enabled unless a lesson disables one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Promises {
-    /// Each operation once.
+    /// Whether each operation is delivered exactly once.
     pub once: bool,
-    /// None before those that happened before it.
+    /// Whether operations are delivered in causal order.
     pub causal: bool,
 }
 
 impl Promises {
-    /// As it should be.
+    /// Both guarantees enabled.
     pub const KEPT: Self = Self { once: true, causal: true };
 }
 
-/// One replica's end of the broadcast.
+/// One replica's broadcast state.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Broadcast<B> {
-    /// What survives a crash.
+    /// The durable state, which survives a crash.
     pub log: Log<B>,
-    /// What came too early, in the order of arrival.
+    /// The operations that arrived before their dependencies, in order of arrival.
     pub early: Vec<Operation<B>>,
-    /// What each replica is known to have applied, by position; a replica's own place is unused. After a crash nothing.
+    /// The operations that each replica is known to have applied, indexed by replica. The replica's own entry is
+    /// unused. Lost in a crash.
     acknowledged: Vec<Context>,
     promises: Promises,
 }
 
 impl<B: Clone + Debug + Eq + Hash> Broadcast<B> {
-    /// One end among so many replicas.
+    /// Creates the state for one replica in a group of `replicas`.
     pub fn new(replicas: u8, promises: Promises, log: Log<B>) -> Self {
         let acknowledged = vec![Context::default(); usize::from(replicas)];
         Self { log, early: Vec::new(), acknowledged, promises }
     }
 
-    /// Takes an update of this replica, which has just been applied, and gives the operation to send to all.
+    /// Records a local update that has just been applied, and returns the operation to broadcast.
     pub fn announce(&mut self, dot: Dot, body: B) -> Operation<B> {
         let operation = Operation { dot, past: self.log.applied.clone(), body };
         self.note(&operation);
         operation
     }
 
-    /// Takes an operation from the network, and gives those that it is time to apply now, in order.
+    /// Handles an operation from the network, and returns the operations that are now ready to apply, in order.
     pub fn receive(&mut self, operation: Operation<B>) -> Vec<Operation<B>> {
         let is_known = |known: &Operation<B>| known.dot == operation.dot;
         if self.promises.once && (self.log.applied.contains(operation.dot) || self.early.iter().any(is_known))
@@ -101,21 +102,21 @@ impl<B: Clone + Debug + Eq + Hash> Broadcast<B> {
         ready
     }
 
-    /// Whether everything before an operation has been applied.
+    /// Whether all of an operation's dependencies have been applied.
     fn is_ready(&self, operation: &Operation<B>) -> bool {
         !self.promises.causal || self.log.applied.includes(&operation.past)
     }
 
     fn note(&mut self, operation: &Operation<B>) {
-        // With one replica there is nobody to send to.
+        // A single replica has no peers to retransmit to.
         if !self.log.applied.contains(operation.dot) && self.acknowledged.len() > 1 {
             self.log.kept.push(operation.clone());
         }
         self.log.applied.insert(operation.dot);
     }
 
-    /// Another replica says what it has applied. Forgets operations that everyone has (they are *stable*, Shapiro et al.
-    /// 2011, §4.1), and says whether that changed the log.
+    /// Records the operations that another replica has applied. Discards those that all replicas have applied, which
+    /// are *stable* (Shapiro et al. 2011, §4.1). Returns whether the log changed.
     pub fn acknowledge(&mut self, me: NodeId, from: NodeId, applied: &Context) -> bool {
         if let Some(known) = self.acknowledged.get_mut(from.index()) {
             known.join(applied);
@@ -126,7 +127,7 @@ impl<B: Clone + Debug + Eq + Hash> Broadcast<B> {
         self.log.kept.len() < before
     }
 
-    /// What a replica is not known to have, in the order in which it can apply it.
+    /// The operations that a replica isn't known to have, in an order in which it can apply them.
     pub fn missing(&self, at: NodeId) -> impl Iterator<Item = &Operation<B>> {
         let known = self.acknowledged.get(at.index());
         self.log.kept.iter().filter(move |kept| known.is_none_or(|known| !known.contains(kept.dot)))

@@ -1,16 +1,16 @@
-//! Dots, and sets of them: who has seen which update.
+//! Dots and sets of dots, which track the updates that a replica has seen.
 
 use std::fmt;
 
 use crate::sim::NodeId;
 
-/// One update: the `number`-th of its replica, counted from 1. Never given twice, as long as no replica forgets how far it
-/// has counted (Almeida, Shoker, Baquero 2018, §7.2; a *unique tag* in Shapiro et al. 2011, §3.3.5).
+/// The ID of an update: its replica and a sequence number that starts at 1. It is unique as long as no replica loses
+/// its counter (Almeida, Shoker, Baquero 2018, §7.2; a *unique tag* in Shapiro et al. 2011, §3.3.5).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot {
-    /// Where the update was made.
+    /// The replica that made the update.
     pub replica: NodeId,
-    /// Its place among the updates of that replica, from 1.
+    /// The update's sequence number at that replica, starting at 1.
     pub number: u32,
 }
 
@@ -20,27 +20,28 @@ impl fmt::Display for Dot {
     }
 }
 
-/// A set of dots: a causal context (Almeida, Shoker, Baquero 2018, §7.2).
+/// A causal context, which is a set of dots (Almeida, Shoker, Baquero 2018, §7.2).
 ///
-/// What has no gaps is a version vector, one number a replica; the rest, the *dot cloud*, is listed. Equal sets are equal
-/// values: a dot that the vector covers, or that would lengthen it, is never in the cloud.
+/// The contiguous part is stored as a version vector with one number per replica, and the remaining dots are listed in
+/// the *dot cloud*. The representation is canonical: the cloud never contains a dot that the vector covers or that
+/// would extend it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Context {
-    /// How many dots of each replica there are from 1 on without a gap. In order of replicas; none with 0.
+    /// The last dot of each replica's contiguous prefix, sorted by replica. Replicas with an empty prefix are omitted.
     vector: Vec<Dot>,
-    /// The others, in order.
+    /// The remaining dots, sorted.
     cloud: Vec<Dot>,
 }
 
 impl Context {
-    /// A set of one dot.
+    /// Creates a set that contains one dot.
     pub fn one(dot: Dot) -> Self {
         let mut context = Self::default();
         context.insert(dot);
         context
     }
 
-    /// How many dots of a replica there are before the first gap; also the number of the last of them.
+    /// The length of a replica's contiguous prefix, which is also the number of its last dot.
     pub fn prefix(&self, replica: NodeId) -> u32 {
         self.vector.iter().find(|last| last.replica == replica).map_or(0, |last| last.number)
     }
@@ -56,7 +57,7 @@ impl Context {
         other.vector.iter().all(covers) && other.cloud.iter().all(|&dot| self.contains(dot))
     }
 
-    /// Adds a dot; nothing happens when it is there.
+    /// Adds a dot if it isn't already in the set.
     pub fn insert(&mut self, dot: Dot) {
         if !self.contains(dot)
             && let Err(place) = self.cloud.binary_search(&dot)
@@ -78,7 +79,7 @@ impl Context {
         }
     }
 
-    /// All dots, replica by replica, first those without gaps.
+    /// All dots: first the contiguous prefix of each replica, then the cloud.
     pub fn dots(&self) -> impl Iterator<Item = Dot> + '_ {
         let covered = self
             .vector
@@ -97,7 +98,7 @@ impl Context {
         &self.cloud
     }
 
-    /// Whether there is no dot.
+    /// Whether the set is empty.
     pub fn is_empty(&self) -> bool {
         self.vector.is_empty() && self.cloud.is_empty()
     }
@@ -111,12 +112,12 @@ impl Context {
         self.compact(last.replica);
     }
 
-    /// Moves dots of a replica from the cloud to the vector as far as they close gaps.
+    /// Moves a replica's dots from the cloud to the vector while they extend its prefix.
     fn compact(&mut self, replica: NodeId) {
         let mut last = self.prefix(replica);
         let before = last;
         self.cloud.retain(|dot| {
-            // In order, so each dot meets the vector that the ones before it have left.
+            // The cloud is sorted, so one pass finds all consecutive dots.
             let is_next = dot.replica == replica && dot.number == last + 1;
             last += u32::from(is_next);
             !is_next && (dot.replica != replica || dot.number > last)

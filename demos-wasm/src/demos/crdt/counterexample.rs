@@ -1,8 +1,8 @@
-//! The smallest counterexample to a law, found by going through all small histories, shortest first.
+//! Finds the smallest counterexample to a law by enumerating all small histories, shortest first.
 //!
-//! The states that a law is tried on must be able to exist side by side: two payloads in which one dot means two things
-//! break every law and prove nothing. So what is enumerated is histories of a few replicas, without network and crashes:
-//! updates, merges, deliveries of operations.
+//! A law must be tested on states that can coexist. Two payloads that give one dot different meanings would violate
+//! every law and prove nothing. The search therefore enumerates histories of updates, merges and deliveries on a few
+//! replicas, without a network or crashes.
 
 use super::broadcast::Operation;
 use super::context::{Context, Dot};
@@ -11,7 +11,7 @@ use super::meaning::{Record, meaning};
 use super::payload::{Element, Payload};
 use crate::sim::{Fingerprint, NodeId};
 
-/// A law that can break.
+/// A law that can be violated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Law {
     /// a ⊔ a = a
@@ -24,62 +24,62 @@ pub enum Law {
     Inflating,
     /// Replicas that have seen the same updates are in the same state.
     Convergent,
-    /// The value is what the updates seen mean.
+    /// The value matches the specification for the updates seen.
     Meant,
 }
 
-/// One move of a history.
+/// One step of a history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Move {
-    /// A client asks a replica for something.
+    /// A client requests an update at a replica.
     Update(NodeId, Update),
     /// A replica merges the payload of another.
     Merge {
-        /// Who changes.
+        /// The replica that merges.
         into: NodeId,
-        /// Whose payload it gets.
+        /// The replica whose payload is merged.
         from: NodeId,
     },
     /// An operation arrives at a replica.
     Deliver {
-        /// Which one.
+        /// The operation's ID.
         dot: Dot,
-        /// Where.
+        /// The receiving replica.
         to: NodeId,
     },
 }
 
-/// A law, and where it breaks.
+/// A violation of a law.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Counterexample {
-    /// What breaks.
+    /// The violated law.
     pub law: Law,
-    /// How the states come about.
+    /// The steps that produce the states.
     pub history: Vec<Move>,
-    /// The states that the law speaks of: a, b, c, as many as it needs.
+    /// The states that the law refers to as a, b and c. Some laws need fewer than three.
     pub states: Vec<Payload>,
-    /// The two sides that should be equal. For [`Law::Meant`] the same payload twice; see `meant`.
+    /// The two sides that should be equal. For [`Law::Meant`], both are the same payload; see `meant`.
     pub sides: [Payload; 2],
-    /// What the value should be, for [`Law::Meant`].
+    /// The expected value, for [`Law::Meant`].
     pub meant: Option<super::payload::Value>,
 }
 
-/// What a search has found.
+/// The result of a search.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Found {
-    /// How many different situations were examined.
+    /// The number of distinct states examined.
     pub examined: usize,
-    /// The first breach that a client can see, because the two sides read differently; or the first of all, where no small
-    /// history shows one. None when all laws hold in all of them.
+    /// The first violation that a client can observe because the two sides have different values, or else the first
+    /// violation found. `None` if all laws hold in all the histories.
     pub counterexample: Option<Counterexample>,
 }
 
-/// How many replicas play.
+/// The number of replicas in the search.
 const REPLICAS: u8 = 3;
-/// All updates are asked for at the same time: where stamps could tie, they do.
+/// All updates use the same clock reading, so that timestamps tie whenever they can.
 const CLOCK: u64 = 1;
 
-/// A few replicas, and how they got there.
+/// The state of a few replicas, and the history that produced it.
 #[derive(Debug, Clone, Default)]
 struct Situation {
     payloads: Vec<Payload>,
@@ -89,7 +89,7 @@ struct Situation {
     history: Vec<Move>,
 }
 
-/// Goes through all histories of at most so many moves.
+/// Searches all histories of at most `moves` steps.
 pub fn smallest(rules: Rules, replication: Replication, moves: usize) -> Found {
     let replicas = usize::from(REPLICAS);
     let start = Situation {
@@ -159,7 +159,7 @@ impl Situation {
         moves
     }
 
-    /// What the promises of delivery allow.
+    /// Whether the delivery guarantees allow an operation to arrive at a replica.
     fn may_arrive(&self, operation: &Operation<Effect>, at: NodeId, rules: Rules) -> bool {
         let seen = &self.seen[at.index()];
         let is_new = !seen.contains(operation.dot);
@@ -167,7 +167,7 @@ impl Situation {
         (is_new || again) && (rules.lacks(Breach::NoCausalOrder) || seen.includes(&operation.past))
     }
 
-    /// The situation after a move, and whether the move itself broke a law.
+    /// The state after a step, and the violation that the step itself caused, if any.
     fn after(&self, one: Move, rules: Rules, replication: Replication) -> (Self, Option<Counterexample>) {
         let mut after = self.clone();
         after.history.push(one);
@@ -222,7 +222,7 @@ impl Situation {
         Counterexample { law, history: self.history.clone(), states, sides, meant: None }
     }
 
-    /// The first law that does not hold here.
+    /// The first law that this state violates.
     fn breach(&self, rules: Rules, replication: Replication) -> Option<Counterexample> {
         let laws = (replication != Replication::Operation).then(|| self.unlawful_merge(rules)).flatten();
         laws.or_else(|| self.divergence()).or_else(|| self.wrong_value(rules))

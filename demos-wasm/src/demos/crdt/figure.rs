@@ -1,4 +1,4 @@
-//! The demo `crdt`: its settings, its looks, and what can be asked of whom.
+//! The `crdt` demo: its options, views and requests.
 
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -23,11 +23,11 @@ use crate::view::geometry::letters;
 use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use crate::{narration, put};
 
-/// What is put into sets and registers.
+/// The elements that can be added to sets and written to registers.
 pub(super) const ELEMENTS: [Element; 3] = [Element(1), Element(2), Element(3)];
-/// How many elements have a name, a letter each: guided runs put more into a set than buttons offer.
+/// The number of elements that have a single-letter name. Guided runs use more elements than the buttons offer.
 const LETTERS: u32 = 26;
-/// Letters that fit into a node of the ring.
+/// The maximum number of characters that fit inside a node in the ring.
 const INSIDE_MAX: i64 = 6;
 
 /// A few replicas of one object.
@@ -35,16 +35,16 @@ const INSIDE_MAX: i64 = 6;
 pub struct Crdt {
     config: Config,
     link: Link,
-    /// The smallest breach, looked for the first time that it is shown.
+    /// The smallest counterexample, computed when it is first shown.
     breach: Rc<OnceCell<Option<Counterexample>>>,
 }
 
-/// Where a rule matters: to the type and the replication at these places.
+/// A hint for a rule, with the options that select a type and replication mode to which the rule applies.
 const fn hint(rule: OptionSpec, options: &'static [(&'static str, i64)]) -> Hint {
     Hint::for_rule(rule.name).with_options(options)
 }
 
-/// The rule that is about wrong clocks.
+/// A hint for the rule about skewed clocks.
 const fn clocks(options: &'static [(&'static str, i64)]) -> Hint {
     let harms = &[Fault::Request, Fault::Request, Fault::Deliver];
     Hint::for_rule(Options::causal_stamps.name).with_options(options).with_faults(harms).with_clock_max(200)
@@ -104,7 +104,7 @@ impl Demo for Crdt {
     const SUPERSEDED_RUNS: &'static [&'static str] = &["duplicates"];
     const CARDS: bool = true;
     const CONTENTS_HEADING: &'static str = "The value and the internal state of each replica";
-    /// Two updates, told twice, with a crash and a message that comes again.
+    /// Two updates, two gossip rounds, one crash and one duplicated message.
     const MODEL: Model = Model {
         options: &[],
         bounds: Bounds {
@@ -237,7 +237,7 @@ impl Demo for Crdt {
     }
 
     fn view(node: &Node<Replica>) -> NodeView {
-        // Nobody hears of anything that isn't on disk.
+        // State is written to disk before it is sent to any other node.
         let (process, disk) = (&node.process, &node.disk);
         let kind = process.config().rules.kind;
         let (reads, payload) = (words::reading(kind, &disk.payload), words::state(kind, &disk.payload));
@@ -281,7 +281,7 @@ impl Demo for Crdt {
             );
         }
         put!(html, ".</p>");
-        // A guided run takes that rule away and asks what comes of it.
+        // A guided run disables that rule and asks the reader to predict the result.
         let is_asked = rules == Rules::of(rules.kind).without(Breach::ClockAlone)
             && Breach::ClockAlone.concerns(rules.kind, replication)
             && frame.world.ids().all(|id| value_is_meant(frame.world, frame.ghost, Some(id)).is_none());

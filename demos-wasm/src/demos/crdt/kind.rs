@@ -1,32 +1,33 @@
-//! The eight types, the rule that can be taken from each, and how updates become effects.
+//! The eight data types, the rules that can be disabled in each, and the conversion of updates to effects.
 
 use super::context::Dot;
 use super::payload::{Element, Half, Of, Payload, Slot, Stamp, Weight};
 use crate::sim::NodeId;
 
-/// A replicated data type. Sections of Shapiro et al. 2011 (RR-7506).
+/// A replicated data type. Section numbers refer to Shapiro et al. 2011 (RR-7506).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Kind {
-    /// Counts up: a number for each replica, value is their sum (§3.1.2).
+    /// A grow-only counter, whose value is the sum of one count per replica (§3.1.2).
     GCounter,
-    /// Counts up and down: two of those (§3.1.3).
+    /// A counter that supports decrements, made of two grow-only counters (§3.1.3).
     PnCounter,
-    /// Grows only (§3.3.1).
+    /// A grow-only set (§3.3.1).
     GSet,
-    /// What was removed never comes back (§3.3.2).
+    /// A set in which a removed element can never be added again (§3.3.2).
     TwoPhaseSet,
-    /// An element is in when it was added later than it was removed (§3.3.3).
+    /// A set that contains an element if its latest addition is newer than its latest removal (§3.3.3).
     LwwSet,
-    /// A removal takes only the additions that it has seen (§3.3.5); without tombstones as in Bieniusa et al. 2012.
+    /// A set in which a removal cancels only the additions that it has observed (§3.3.5). It needs no tombstones, as in
+    /// Bieniusa et al. 2012.
     OrSet,
-    /// The value written last, by the clocks of the writers (§3.2.1).
+    /// A register that keeps the last write, according to the writers' clocks (§3.2.1).
     LwwRegister,
-    /// All values written that no later write has seen (§3.2.2).
+    /// A register that keeps every value that no later write has observed (§3.2.2).
     MvRegister,
 }
 
 impl Kind {
-    /// All of them, in the order of the option.
+    /// All types, in the order of the option's choices.
     pub const ALL: [Self; 8] = [
         Self::GCounter,
         Self::PnCounter,
@@ -43,7 +44,7 @@ impl Kind {
         matches!(self, Self::LwwRegister | Self::MvRegister)
     }
 
-    /// What can be asked, of these elements, whatever the state.
+    /// All updates that this type supports for these elements, regardless of state.
     pub fn updates(self, elements: &[Element]) -> Vec<Update> {
         let each = |update: fn(Element) -> Update| elements.iter().map(move |element| update(*element));
         match self {
@@ -58,55 +59,55 @@ impl Kind {
     }
 }
 
-/// What a client asks for.
+/// An update that a client requests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Update {
-    /// One more.
+    /// Adds 1 to a counter.
     Increment,
-    /// One less.
+    /// Subtracts 1 from a counter.
     Decrement,
-    /// Put it in.
+    /// Adds an element to a set.
     Add(Element),
-    /// Take it out. Refused where it isn't in.
+    /// Removes an element from a set. Rejected if the element is absent.
     Remove(Element),
-    /// Set the register to it.
+    /// Writes a value to a register.
     Write(Element),
 }
 
-/// An update, and when it was asked for.
+/// An update and the time of its request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Request {
-    /// What for.
+    /// The requested update.
     pub update: Update,
-    /// What the node's own clock showed, in milliseconds.
+    /// The reading of the node's local clock, in milliseconds.
     pub clock: u64,
 }
 
-/// A rule taken away, so that a law breaks.
+/// A rule that is disabled so that a law is violated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Breach {
-    /// Counters: merging adds the entries up instead of taking the greater one.
+    /// Counters: merging sums the entries instead of taking the maximum.
     SumForMax,
-    /// Counters: one entry for all replicas instead of one for each, merged by the greater one.
+    /// Counters: all replicas share one entry, which is merged by taking the maximum.
     OneEntry,
-    /// 2P-Set, LWW-set: removing takes the element out of A instead of putting it into R.
+    /// 2P-Set and LWW-set: a removal deletes the element from A instead of adding it to R.
     NoTombstones,
-    /// OR-Set: additions of one element all have the same tag.
+    /// OR-Set: all additions of an element have the same tag.
     NoTags,
-    /// OR-Set, MV-register: merging is plain union, whatever was seen before.
+    /// OR-Set and MV-register: merging is a plain union that ignores the causal context.
     NoContext,
-    /// LWW: nothing but the time is in a stamp. Of two equal ones the write that arrives last wins, or the addition.
+    /// LWW: a timestamp has no tiebreaker. In a tie, the write that arrives last wins, or the addition wins in a set.
     TiesByArrival,
-    /// LWW: a stamp is what the clock shows, also where the replica has seen a later one.
+    /// LWW: a timestamp is the raw clock reading, even if the replica has seen a later timestamp.
     ClockAlone,
     /// Operation-based: an operation that arrives twice is applied twice.
     NoDeduplication,
-    /// Operation-based: operations are applied as they arrive.
+    /// Operation-based: operations are applied in order of arrival.
     NoCausalOrder,
 }
 
 impl Breach {
-    /// All of them, in the order of the option.
+    /// All rules that can be disabled, in the order of the option's choices.
     pub const ALL: [Self; 9] = [
         Self::SumForMax,
         Self::OneEntry,
@@ -119,7 +120,7 @@ impl Breach {
         Self::NoCausalOrder,
     ];
 
-    /// Whether taking the rule away changes anything for this type when it is replicated like this.
+    /// Whether disabling the rule affects this type under this replication mode.
     pub fn concerns(self, kind: Kind, replication: Replication) -> bool {
         let counts = matches!(kind, Kind::GCounter | Kind::PnCounter);
         let has_dots = matches!(kind, Kind::OrSet | Kind::MvRegister);
@@ -130,78 +131,80 @@ impl Breach {
             Self::NoTags => kind == Kind::OrSet,
             Self::NoContext => has_dots && merges,
             Self::TiesByArrival | Self::ClockAlone => matches!(kind, Kind::LwwRegister | Kind::LwwSet),
-            // What the other types' operations do, they do only once however often they are applied, and in any order.
+            // The other types' operations are idempotent and commutative.
             Self::NoDeduplication => (counts || has_dots) && !merges,
             Self::NoCausalOrder => has_dots && !merges,
         }
     }
 }
 
-/// How updates travel.
+/// The way in which updates propagate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Replication {
-    /// Whole payloads, now and then (Shapiro et al. 2011, §2.2.2).
+    /// Replicas periodically send their whole payload (Shapiro et al. 2011, §2.2.2).
     State,
-    /// What is new since the other has last acknowledged (Almeida, Shoker, Baquero 2018, algorithm 2).
+    /// Replicas send the changes since the receiver's last acknowledgment (Almeida, Shoker, Baquero 2018, algorithm 2).
     Delta,
-    /// Each update by itself, once each and in causal order (Shapiro et al. 2011, §2.2.3).
+    /// Each update is delivered separately, exactly once and in causal order (Shapiro et al. 2011, §2.2.3).
     Operation,
 }
 
 impl Replication {
-    /// All of them, in the order of the option.
+    /// All modes, in the order of the option's choices.
     pub const ALL: [Self; 3] = [Self::State, Self::Delta, Self::Operation];
 }
 
-/// Which type is replicated, and which of its rules are missing, if any.
+/// The replicated type and its disabled rules, if any.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// The type.
+    /// The data type.
     pub kind: Kind,
-    /// The rules taken away: a bit each, by their place in [`Breach::ALL`].
+    /// A bit mask of the disabled rules, indexed by position in [`Breach::ALL`].
     missing: u16,
 }
 
-/// What an update does, decided where it was asked for: the downstream part of an operation (Shapiro et al. 2011, §2.2.3).
+/// The effect of an update, as determined at its source replica. This is the downstream part of an operation (Shapiro
+/// et al. 2011, §2.2.3).
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Effect {
-    /// One more in this half of a counter.
+    /// Increments this half of a counter.
     Count(Half),
-    /// The slot holds this, or what it holds already if that is greater.
+    /// Sets the slot to the maximum of this weight and its current weight.
     Raise(Slot, Weight),
-    /// Puts an element in under a dot, and takes out what was in under others.
+    /// Adds an element under a dot, and removes the entries under other dots.
     Replace {
-        /// What is put in.
+        /// The entry to add.
         put: Option<(Dot, Element)>,
-        /// What is taken out: the dots that were seen where the update was asked for.
+        /// The dots to remove, which are those that the source replica had observed.
         out: Vec<Dot>,
     },
-    /// Empties a slot, as if it had never been filled. Only where a rule is missing.
+    /// Clears a slot without leaving a tombstone. Used only when a rule is disabled.
     Empty(Slot),
 }
 
-/// The replica of the tags that all additions of an element share, where that rule is missing.
+/// The replica ID in the tag that all additions of an element share when unique tags are disabled.
 pub(super) const SHARED_TAG: NodeId = NodeId(63);
 
 impl Rules {
-    /// The type as it should be.
+    /// The type with all its rules enabled.
     pub fn of(kind: Kind) -> Self {
         Self { kind, missing: 0 }
     }
 
-    /// The same without one more rule.
+    /// Returns these rules with one more disabled.
     #[must_use]
     pub fn without(self, breach: Breach) -> Self {
         Self { missing: self.missing | 1 << breach as u8, ..self }
     }
 
-    /// Whether a rule is missing.
+    /// Whether a rule is disabled.
     pub fn lacks(self, breach: Breach) -> bool {
         self.missing >> breach as u8 & 1 == 1
     }
 
-    /// The time of an update's stamp: what the clock shows, or right after the latest stamp seen, if that is later. So stamps agree
-    /// with causality whatever clocks show (RR-7506, §3.2.1; the way there is Lamport's, 1978).
+    /// The time for an update's timestamp: the clock reading, or just after the latest timestamp seen if that is later.
+    /// This keeps timestamps consistent with causality despite clock skew (RR-7506, §3.2.1, using the method of Lamport
+    /// 1978).
     pub fn time(self, payload: &Payload, clock: u64) -> u64 {
         let after = |weight: Weight| match weight {
             Weight::Written(stamp, _) if !self.lacks(Breach::ClockAlone) => stamp.time.saturating_add(1),
@@ -210,8 +213,9 @@ impl Rules {
         payload.slots.iter().fold(clock, |time, (_, weight)| time.max(after(*weight)))
     }
 
-    /// What an update will do, seen from this payload; `dot` is the update's own. `None` when it can't be done: removing
-    /// what isn't in (the precondition of the paper's specifications), or something that this type doesn't do.
+    /// Computes an update's effect from this payload. `dot` is the update's ID. Returns `None` if the type doesn't
+    /// support the update, or if it removes an absent element, which violates the precondition in the paper's
+    /// specifications.
     pub fn prepare(self, payload: &Payload, request: Request, dot: Dot) -> Option<Effect> {
         let now = |element: Element| {
             let dot = if self.lacks(Breach::TiesByArrival) { NO_TIE_BREAK } else { dot };
@@ -230,7 +234,7 @@ impl Rules {
             (Kind::OrSet, Update::Add(element)) => {
                 let tag = Dot { replica: SHARED_TAG, number: element.0 + 1 };
                 let dot = if self.lacks(Breach::NoTags) { tag } else { dot };
-                // The new dot says all that the ones it has seen did.
+                // The new dot supersedes the dots that it has observed.
                 let out = seen(payload, |known| known == element);
                 Some(Effect::Replace { put: Some((dot, element)), out })
             }
@@ -259,9 +263,9 @@ impl Rules {
         }
     }
 
-    /// What an effect adds to this payload of `replica`, as a small payload of its own: the delta-mutator of Almeida,
-    /// Shoker, Baquero 2018, §4. Joined to the payload it does what the update does; so does it anywhere else, once or
-    /// twice.
+    /// The change that an effect makes to this payload of `replica`, as a small payload. This is the delta-mutator of
+    /// Almeida, Shoker, Baquero 2018, §4. Joining the delta into any payload applies the update, and joining it again
+    /// changes nothing.
     pub fn delta(self, payload: &Payload, replica: NodeId, effect: &Effect) -> Payload {
         let mut delta = Payload::default();
         match effect {
@@ -281,10 +285,11 @@ impl Rules {
         delta
     }
 
-    /// Does what an update of a state-based replica does, and gives the delta.
+    /// Applies an update at a state-based replica and returns the delta.
     pub fn mutate(self, payload: &mut Payload, replica: NodeId, effect: &Effect) -> Payload {
         let delta = self.delta(payload, replica, effect);
-        // The replica's own update is no merge: without these lines the missing rule would not even work alone.
+        // Apply the local update directly instead of merging it. Otherwise, a type with a disabled rule would fail even
+        // on a single replica.
         match effect {
             Effect::Empty(slot) => payload.slots.retain(|(known, _)| known != slot),
             Effect::Count(_) => delta.slots.iter().for_each(|(slot, weight)| payload.put(*slot, *weight)),
@@ -298,8 +303,8 @@ impl Rules {
         delta
     }
 
-    /// Applies an operation at an operation-based replica. It relies on delivery, once each and in causal order, and so
-    /// keeps less: a counter is one number (§3.1.1), and no context says what was taken out (§3.3.5).
+    /// Applies an operation at an operation-based replica. It relies on exactly-once causal delivery and so needs less
+    /// state: a counter is a single number (§3.1.1), and no context records removals (§3.3.5).
     pub fn apply(self, payload: &mut Payload, effect: &Effect) {
         match effect {
             Effect::Count(half) => {
@@ -312,14 +317,14 @@ impl Rules {
             }
             Effect::Replace { put, out } => {
                 payload.dots.retain(|(dot, _)| !out.contains(dot));
-                // Under one dot there is one element, however often the operation comes.
+                // Each dot has one entry, even if the operation is delivered more than once.
                 put.iter().for_each(|(dot, element)| payload.hold(*dot, *element));
             }
             Effect::Empty(slot) => payload.slots.retain(|(known, _)| known != slot),
         }
     }
 
-    /// Which of two weights a slot holds after a merge: the greater one, unless a rule is missing.
+    /// The weight that a slot holds after a merge, which is the greater one unless a rule is disabled.
     pub(super) fn winner(self, mine: Weight, theirs: Weight) -> Weight {
         match (mine, theirs) {
             (Weight::Count(mine), Weight::Count(theirs)) if self.lacks(Breach::SumForMax) => {
@@ -335,10 +340,10 @@ impl Rules {
     }
 }
 
-/// What stands for a stamp's dot where ties are not broken.
+/// The placeholder for a timestamp's dot when tiebreaking is disabled.
 pub(super) const NO_TIE_BREAK: Dot = Dot { replica: NodeId(0), number: 0 };
 
-/// The dots of what is in, of the elements that count.
+/// The dots of the entries whose element satisfies `counts`.
 fn seen(payload: &Payload, counts: impl Fn(Element) -> bool) -> Vec<Dot> {
     payload.dots.iter().filter(|(_, element)| counts(*element)).map(|(dot, _)| *dot).collect()
 }

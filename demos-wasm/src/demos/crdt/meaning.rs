@@ -1,25 +1,26 @@
-//! What a value should be, said without payloads: from the updates that a replica has seen and who saw whom.
+//! Specifies a replica's value in terms of the updates that it has seen and their visibility relation, without
+//! payloads.
 //!
-//! This is how Burckhardt, Gotsman, Yang, Zawirski ("Replicated data types: specification, verification, optimality",
-//! POPL 2014, §3) specify such types, and a second way to every value: nothing here merges.
+//! This follows Burckhardt, Gotsman, Yang, Zawirski ("Replicated data types: specification, verification, optimality",
+//! POPL 2014, §3). It performs no merges, so it is an independent way to compute every value.
 
 use super::context::{Context, Dot};
 use super::kind::{Kind, Request, Update};
 use super::payload::{Element, Value, insert};
 
-/// An update that was done, and what its replica had seen before it.
+/// An applied update and its causal context.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Record {
-    /// Which update it is.
+    /// The update's ID.
     pub dot: Dot,
-    /// What was asked for. The time is that of its stamp, where the type has any.
+    /// The request. Its time is that of the update's timestamp, if the type uses timestamps.
     pub request: Request,
-    /// What had been seen where it was asked for.
+    /// The update's causal context.
     pub past: Context,
 }
 
 impl Record {
-    /// What last-writer-wins went by.
+    /// The timestamp that last-writer-wins compares.
     fn stamp(&self) -> (u64, Dot) {
         (self.request.clock, self.dot)
     }
@@ -33,10 +34,10 @@ impl Record {
     }
 }
 
-/// The value that the updates seen amount to.
+/// The value that the specification gives for the updates seen.
 ///
-/// An update is later than all that its replica had seen, whatever clocks say (RR-7506, §3.2.1). So last-writer-wins goes by stamps
-/// only among updates that no other one has seen.
+/// An update is later than every update that its replica had seen, regardless of clocks (RR-7506, §3.2.1).
+/// Last-writer-wins therefore compares timestamps only among updates that no other update has seen.
 pub fn meaning(kind: Kind, records: &[Record], seen: &Context) -> Value {
     let known: Vec<&Record> = records.iter().filter(|record| seen.contains(record.dot)).collect();
     if matches!(kind, Kind::GCounter | Kind::PnCounter) {
@@ -55,7 +56,7 @@ pub fn meaning(kind: Kind, records: &[Record], seen: &Context) -> Value {
             Kind::GCounter | Kind::PnCounter | Kind::GSet => true,
             Kind::TwoPhaseSet => removals.next().is_none(),
             Kind::LwwSet => is_last(record, &known, |other| other.adds(element) || other.removes(element)),
-            // Add wins: only a removal that has seen this addition takes it away.
+            // Add wins: only a removal that has observed this addition cancels it.
             Kind::OrSet => !removals.any(|removal| removal.past.contains(record.dot)),
             Kind::LwwRegister => is_last(record, &known, |_| true),
             Kind::MvRegister => !is_seen(record, &known),
@@ -67,37 +68,37 @@ pub fn meaning(kind: Kind, records: &[Record], seen: &Context) -> Value {
     Value::Elements(elements)
 }
 
-/// Whether another update was made where this one was known.
+/// Whether another update has this one in its causal past.
 fn is_seen(record: &Record, known: &[&Record]) -> bool {
     known.iter().any(|other| other.past.contains(record.dot))
 }
 
-/// Whether an update has the greatest stamp among those that `counts` lets through and that none of them has seen.
+/// Whether an update has the greatest timestamp among the causally latest updates that satisfy `counts`.
 fn is_last(record: &Record, known: &[&Record], counts: impl Fn(&Record) -> bool) -> bool {
     let rivals: Vec<&Record> = known.iter().copied().filter(|other| counts(other)).collect();
     let unseen = rivals.iter().filter(|rival| !is_seen(rival, &rivals));
     unseen.max_by_key(|rival| rival.stamp()).is_some_and(|last| last.dot == record.dot)
 }
 
-/// A write that is gone although nobody overwrote it knowingly.
+/// A write that was discarded even though no winning write had observed it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct LostWrite {
-    /// The write.
+    /// The lost write.
     pub lost: Dot,
     /// The write that won.
     pub winner: Dot,
-    /// Whether the lost write came after the winner and had seen it: only a wrong clock does that.
+    /// Whether the lost write had observed the winner. Only clock skew can cause this.
     pub was_later: bool,
 }
 
-/// What last-writer-wins has thrown away among the updates seen: writes of a register that had not been seen by the
-/// winner. Of concurrent writes all but one are lost by design, so no invariant forbids that. A write that had seen the winner is
-/// lost only where stamps contradict causality, and that [`meaning`] doesn't allow.
+/// The register writes that last-writer-wins discarded although the winner hadn't observed them, among the updates
+/// seen. All but one of a set of concurrent writes are lost by design, so no invariant forbids that. A write that had
+/// observed the winner is lost only if timestamps contradict causality, which [`meaning`] doesn't allow.
 pub fn lost_writes(records: &[Record], seen: &Context) -> Vec<LostWrite> {
     let known: Vec<&Record> = records.iter().filter(|record| seen.contains(record.dot)).collect();
     let Some(winner) = known.iter().max_by_key(|record| record.stamp()) else { return Vec::new() };
     let is_lost = |record: &&&Record| {
-        // Written over knowingly, by anyone, is not lost.
+        // A write isn't lost if it was overwritten by any write that had observed it.
         record.dot != winner.dot
             && !known.iter().any(|other| other.past.contains(record.dot) && other.stamp() > record.stamp())
     };

@@ -1,48 +1,50 @@
-//! What replicas say to each other, and how many bytes that is.
+//! The messages between replicas, and their sizes in bytes.
 
 use super::broadcast::Operation;
 use super::context::Context;
 use super::kind::Effect;
 use super::payload::{Of, Payload, Slot, Weight};
 
-/// A message. Sender and receiver stand on the envelope.
+/// A message. Its envelope holds the sender and receiver.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// All that a replica has.
+    /// A replica's whole payload.
     State(Payload),
-    /// What is new at the sender since the receiver's last acknowledgement, up to and without its delta `end`.
+    /// The sender's changes since the receiver's last acknowledgment, up to but excluding delta number `end`.
     Delta {
-        /// The deltas of the interval, joined; or the whole payload, where the sender no longer has them one by one.
+        /// The join of the deltas in the interval, or the whole payload if the sender no longer has the individual
+        /// deltas.
         delta: Payload,
         /// The number of the sender's next delta.
         end: u32,
-        /// Whether it is the whole payload.
+        /// Whether `delta` is the whole payload.
         whole: bool,
     },
-    /// The receiver has everything before this delta of the other.
+    /// Acknowledges all deltas before this number.
     Acknowledge(u32),
     /// An update.
     Operation(Operation<Effect>),
-    /// What the sender has applied.
+    /// The operations that the sender has applied.
     Applied(Context),
 }
 
-/// A kind of message, or the half of a counter or set that a slot is in.
+/// The size of a tag that identifies a kind of message, or a slot's half of a counter or set.
 const TAG: usize = 1;
-/// A replica's number.
+/// The size of a replica ID.
 const REPLICA: usize = 1;
-/// A count, a number of an update, a number of a delta, an element.
+/// The size of a count, update number, delta number or element.
 const NUMBER: usize = 4;
-/// The length of a list.
+/// The size of a list's length.
 const LENGTH: usize = 2;
-/// A clock reading.
+/// The size of a clock reading.
 const TIME: usize = 8;
-/// An update's name.
+/// The size of an update's ID.
 const DOT: usize = REPLICA + NUMBER;
 
 impl Message {
-    /// How long it would be in a plain binary encoding: numbers and elements of 4 bytes, replicas of 1, clock readings of
-    /// 8, a tag of 1 for each message and slot, 2 for the length of each list. No compression, no headers below it.
+    /// The size in bytes in a simple binary encoding: 4 for a number or element, 1 for a replica ID, 8 for a clock
+    /// reading, 1 for the tag of each message and slot, and 2 for the length of each list. There is no compression, and
+    /// transport headers aren't counted.
     pub fn bytes(&self) -> usize {
         TAG + match self {
             Self::State(payload) => payload.bytes(),
@@ -55,14 +57,14 @@ impl Message {
 }
 
 impl Context {
-    /// Length in bytes, by the encoding of [`Message::bytes`].
+    /// The size in bytes, in the encoding of [`Message::bytes`].
     pub fn bytes(&self) -> usize {
         2 * LENGTH + DOT * (self.vector().len() + self.cloud().len())
     }
 }
 
 impl Payload {
-    /// Length in bytes, by the encoding of [`Message::bytes`]. A type's empty part is not sent.
+    /// The size in bytes, in the encoding of [`Message::bytes`]. The part that a type leaves empty isn't sent.
     pub fn bytes(&self) -> usize {
         let slots: usize = self.slots().iter().map(|(slot, weight)| slot.bytes() + weight.bytes()).sum();
         let context = if self.context().is_empty() { 0 } else { LENGTH + self.context().bytes() };

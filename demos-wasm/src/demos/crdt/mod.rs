@@ -1,44 +1,47 @@
-//! Conflict-free replicated data types, all eight of the book's table, and three ways to replicate them.
+//! The eight conflict-free replicated data types in the book's table, and three ways to replicate them.
 //!
-//! A replica takes updates without asking anybody and tells the others later. That all of them end up with the same value is
-//! not luck but algebra, and there are two sets of conditions, easily mixed up:
+//! A replica accepts updates without coordination and propagates them later. Algebraic properties guarantee that all
+//! replicas converge. There are two sets of conditions, which are easily confused:
 //!
-//! * *State-based* (Shapiro, Preguiça, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated
-//!   Data Types", INRIA RR-7506, 2011, §2.2.2; the same authors, "Conflict-free Replicated Data Types", SSS 2011): replicas
-//!   send payloads. Merging must be commutative, associative and idempotent, and updates must only inflate; then the
-//!   network may lose, repeat and reorder as it likes.
-//! * *Operation-based* (RR-7506, §2.2.3): replicas send updates. Concurrent ones must commute; the network must deliver each
-//!   exactly once, and none before those that happened before it. Nothing need be idempotent.
+//! - *State-based* (Shapiro, Preguiça, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative
+//!   Replicated Data Types", INRIA RR-7506, 2011, §2.2.2; the same authors, "Conflict-free Replicated Data Types", SSS
+//!   2011): replicas send payloads. Merging must be commutative, associative and idempotent, and updates must be
+//!   inflationary. The network may then lose, duplicate and reorder messages.
+//! - *Operation-based* (RR-7506, §2.2.3): replicas send updates. Concurrent updates must commute, and the network must
+//!   deliver each update exactly once and in causal order. Idempotence isn't required.
 //!
-//! *Delta-state* (Almeida, Shoker, Baquero, "Delta state replicated data types", JPDC 111, 2018) is the first with small
-//! messages: what is sent is a payload that holds only what is new.
+//! *Delta-state* replication (Almeida, Shoker, Baquero, "Delta state replicated data types", JPDC 111, 2018) is
+//! state-based replication with small messages: each payload that is sent contains only the changes.
 //!
-//! The chapters, in reading order:
+//! The modules, in reading order:
 //!
-//! * [`context`]: dots name updates; causal contexts are sets of them.
-//! * [`payload`]: states, merging, values.
-//! * [`kind`]: the types, what an update does, and the rules that can be taken away.
-//! * [`broadcast`]: exactly once and in causal order, over a network that promises neither.
-//! * [`message`]: what is sent, and its length in bytes.
-//! * [`replica`]: the protocol, a [`Process`](crate::sim::Process).
-//! * [`meaning`]: what a value should be, specified without payloads; and what last-writer-wins loses.
-//! * [`safety`]: what is checked after every step.
-//! * [`counterexample`]: the search for the smallest breach of a law.
-//! * [`words`]: what happens, in sentences.
-//! * [`figure`]: the demo `crdt`, with its `options`, `scenarios`, `missions` and `scene`.
+//! - [`context`]: dots, which identify updates, and causal contexts, which are sets of dots.
+//! - [`payload`]: states, merging and values.
+//! - [`kind`]: the types, the effects of updates, and the rules that can be disabled.
+//! - [`broadcast`]: exactly-once causal delivery over an unreliable network.
+//! - [`message`]: messages and their sizes in bytes.
+//! - [`replica`]: the protocol, a [`Process`](crate::sim::Process).
+//! - [`meaning`]: the specification of values without payloads, and the writes that last-writer-wins loses.
+//! - [`safety`]: the invariants that are checked after every step.
+//! - [`counterexample`]: the search for the smallest violation of a law.
+//! - [`words`]: text descriptions.
+//! - [`figure`]: the `crdt` demo, with its `options`, `scenarios`, `missions` and `scene`.
 //!
-//! # What this leaves out
+//! # Not modeled
 //!
-//! * Replicas that join, leave or are replaced. Their number is fixed, and one that lost its disk must not come back under its
-//!   old name: it would give dots a second time, and the laws would break. (Wipe a disk and see.)
-//! * Garbage collection. Tombstones of 2P-Sets and LWW-sets stay for ever; collecting them needs to know that every replica
-//!   has them (RR-7506, §4). Only the operations kept for resending are dropped once everyone has them.
-//! * Limits such as "never below zero": no type here can keep one (RR-7506, §3.1.3).
-//! * The older OR-Set with a tombstone for each tag (RR-7506, §3.3.5). Ours keeps a context instead, as in Bieniusa et al.,
-//!   "An optimized conflict-free replicated set", INRIA RR-8083, 2012. Removing and adding mean the same in both.
-//! * Maps, and types within types; the text of a document is another matter.
-//! * Choosing whom to tell: each round tells all. A delta isn't sent back to where it came from, but otherwise not split to
-//!   remove what the receiver has already (Enes et al., "Efficient synchronization of state-based CRDTs", ICDE 2019: BP, not RR).
+//! - Membership changes. The number of replicas is fixed, and a replica that loses its disk must not rejoin under its
+//!   old ID, because it would reuse dots and violate the laws. Wiping a disk in the demo shows this.
+//! - Garbage collection. 2P-Sets and LWW-sets keep tombstones forever, because collecting one requires knowing that
+//!   every replica has it (RR-7506, §4). Only the operations kept for retransmission are discarded once all replicas
+//!   have them.
+//! - Bounds such as "never below zero", which none of these types can enforce (RR-7506, §3.1.3).
+//! - The original OR-Set with one tombstone per tag (RR-7506, §3.3.5). This one keeps a context instead, as in Bieniusa
+//!   et al., "An optimized conflict-free replicated set", INRIA RR-8083, 2012. Both have the same add and remove
+//!   semantics.
+//! - Maps and nested types. Collaborative text is a separate topic.
+//! - Peer selection. Each gossip round contacts all replicas. A delta isn't sent back to its source, but it isn't split
+//!   to remove state that the receiver already has (Enes et al., "Efficient synchronization of state-based CRDTs", ICDE
+//!   2019: BP, not RR).
 
 pub mod broadcast;
 pub mod context;

@@ -1,112 +1,115 @@
-//! The payload: what a replica keeps, how two of them merge, and what a client reads in it.
+//! The payload: a replica's state, its merge function, and the value that a client reads.
 //!
-//! Two families are enough for all eight types. *Slots* hold numbers or stamps that only grow, merged entry by entry by
-//! the greater one: counters, grow-only and two-phase sets, everything that the last writer wins. *Dots* hold what was put
-//! in, each under the dot of the update that did, beside the set of all dots ever seen; an entry that is missing where its
-//! dot was seen has been taken out. These are the OR-Set and the MV-register. A payload has both parts, and a type leaves
-//! one of them empty: a pair of semilattices is a semilattice, so one merge serves all.
+//! Two structures cover all eight types. *Slots* hold numbers or timestamps that only grow, and are merged by taking
+//! the maximum of each entry. They implement counters, grow-only and two-phase sets, and the last-writer-wins types.
+//! *Dots* map the dot of each addition to its element, along with the set of all dots seen. An entry whose dot was seen
+//! but is missing has been removed. They implement the OR-Set and the MV-register.
+//!
+//! A payload has both parts, and each type leaves one empty. A pair of semilattices is a semilattice, so one merge
+//! function serves all types.
 
 use super::context::{Context, Dot};
 use super::kind::{Breach, Kind, Rules};
 use crate::sim::NodeId;
 
-/// Something that is put into a set or written to a register, by its number.
+/// A set element or register value, identified by a number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Element(pub u32);
 
-/// Which half of a pair: P and N of a PN-Counter, A and R of a two-phase or LWW set. The other types have only the first.
+/// One half of a pair: P or N in a PN-Counter, and A or R in a two-phase or LWW set. The other types use only the
+/// first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Half {
-    /// What was added: P, A.
+    /// Increments (P) or additions (A).
     Added,
-    /// What was taken away: N, R.
+    /// Decrements (N) or removals (R).
     Removed,
 }
 
-/// What a slot is of.
+/// The owner of a slot.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Of {
-    /// The one slot of an object that has no more.
+    /// The whole object, for types with a single slot.
     Object,
-    /// A replica's own.
+    /// A replica.
     Replica(NodeId),
-    /// An element's.
+    /// An element.
     Element(Element),
 }
 
-/// The name of a slot.
+/// The key of a slot.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Slot {
-    /// In which half.
+    /// The half that contains the slot.
     pub half: Half,
-    /// Of what.
+    /// The slot's owner.
     pub of: Of,
 }
 
-/// When a write was made, by the clock of its replica and what it had seen; `dot` makes stamps unique and breaks ties
-/// (Shapiro et al. 2011, §3.2.1: "timestamps are assumed unique, totally ordered").
+/// The timestamp of a write, based on its replica's clock and the timestamps that it had seen. `dot` makes timestamps
+/// unique and breaks ties (Shapiro et al. 2011, §3.2.1: "timestamps are assumed unique, totally ordered").
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamp {
-    /// Milliseconds; see [`Rules::time`].
+    /// The time in milliseconds; see [`Rules::time`].
     pub time: u64,
-    /// The update itself.
+    /// The update's ID.
     pub dot: Dot,
 }
 
-/// What a slot holds. Within one slot always the same variant; the greater one wins.
+/// The content of a slot. Each slot always holds the same variant, and the greater value wins a merge.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Weight {
-    /// It is there.
+    /// The element is present.
     Present,
-    /// So many.
+    /// A count.
     Count(u32),
-    /// Written then, with this value; 0 where only the time matters.
+    /// A timestamp and the value written. The value is 0 if only the time matters.
     Written(Stamp, Element),
 }
 
-/// What a client reads.
+/// The value that a client reads.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Value {
     /// A counter's value.
     Number(i64),
-    /// What is in a set or register, in order; nothing in a register that was never written.
+    /// The sorted elements of a set or register. Empty for a register that was never written.
     Elements(Vec<Element>),
 }
 
-/// The state of one replica, or a part of it that travels alone: a delta.
+/// The state of one replica, or a delta, which is a part of that state that can be sent separately.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Payload {
-    /// In order of slots.
+    /// Sorted by slot.
     pub(super) slots: Vec<(Slot, Weight)>,
-    /// What is in, by the dot of the update that put it there; in order of dots.
+    /// The current elements, each with the dot of the update that added it. Sorted by dot.
     pub(super) dots: Vec<(Dot, Element)>,
-    /// Every dot seen, of what is in and of what was taken out.
+    /// All dots seen, including those of removed entries.
     pub(super) context: Context,
 }
 
 impl Payload {
-    /// What a slot holds.
+    /// The weight in a slot.
     pub fn slot(&self, slot: Slot) -> Option<Weight> {
         let place = self.slots.binary_search_by_key(&slot, |(known, _)| *known).ok()?;
         Some(self.slots[place].1)
     }
 
-    /// All slots in order.
+    /// All slots, sorted.
     pub fn slots(&self) -> &[(Slot, Weight)] {
         &self.slots
     }
 
-    /// What is in, by its dot.
+    /// The current elements with their dots.
     pub fn dots(&self) -> &[(Dot, Element)] {
         &self.dots
     }
 
-    /// Every dot seen.
+    /// All dots seen.
     pub fn context(&self) -> &Context {
         &self.context
     }
 
-    /// The count in a slot, 0 where there is none.
+    /// The count in a slot, or 0 if it has none.
     pub(super) fn count(&self, slot: Slot) -> u32 {
         match self.slot(slot) {
             Some(Weight::Count(count)) => count,
@@ -114,14 +117,14 @@ impl Payload {
         }
     }
 
-    /// Puts an element in under a dot, which nothing is in under, or the same.
+    /// Adds an element under a dot. The dot must be unused or already hold the same element.
     pub(super) fn hold(&mut self, dot: Dot, element: Element) {
         if let Err(place) = self.dots.binary_search(&(dot, element)) {
             self.dots.insert(place, (dot, element));
         }
     }
 
-    /// Puts a weight into a slot, whatever was there.
+    /// Sets a slot's weight, replacing any previous weight.
     pub(super) fn put(&mut self, slot: Slot, weight: Weight) {
         match self.slots.binary_search_by_key(&slot, |(known, _)| *known) {
             Ok(place) => self.slots[place].1 = weight,
@@ -129,14 +132,14 @@ impl Payload {
         }
     }
 
-    /// The least upper bound of this payload and another becomes this payload (Shapiro et al. 2011, §2.2.2; for dots:
-    /// Almeida, Shoker, Baquero 2018, §7.3). `rules` may have it done wrong.
+    /// Replaces this payload with the least upper bound of itself and `other` (Shapiro et al. 2011, §2.2.2; for dots,
+    /// Almeida, Shoker, Baquero 2018, §7.3). Disabled `rules` can make the merge incorrect.
     pub fn join(&mut self, other: &Self, rules: Rules) {
         for &(slot, theirs) in &other.slots {
             let mine = self.slot(slot);
             self.put(slot, mine.map_or(theirs, |mine| rules.winner(mine, theirs)));
         }
-        // What the other has seen and has no more, it has taken out.
+        // If the other replica has seen a dot but no longer has its entry, it has removed that entry.
         let forgets = rules.lacks(Breach::NoContext);
         let has = |dots: &[(Dot, Element)], dot: Dot| dots.iter().any(|(known, _)| *known == dot);
         self.dots.retain(|&(dot, _)| forgets || has(&other.dots, dot) || !other.context.contains(dot));
@@ -148,7 +151,7 @@ impl Payload {
         self.context.join(&other.context);
     }
 
-    /// The same, as a new payload.
+    /// Returns the join as a new payload.
     #[must_use]
     pub fn joined(&self, other: &Self, rules: Rules) -> Self {
         let mut both = self.clone();
@@ -156,7 +159,7 @@ impl Payload {
         both
     }
 
-    /// What a client reads (the `query` of the paper's specifications).
+    /// The value that a client reads, which is the `query` of the paper's specifications.
     pub fn value(&self, kind: Kind) -> Value {
         let total = |half: Half| -> i64 {
             let of_half = self.slots.iter().filter(|(slot, _)| slot.half == half);
@@ -191,17 +194,18 @@ impl Payload {
         matches!(self.value(kind), Value::Elements(elements) if elements.contains(&element))
     }
 
-    /// The element of an adding slot, unless its removal wins.
+    /// The element of an addition's slot, unless its removal wins.
     fn outlives(&self, slot: Slot, added: Weight, kind: Kind) -> Option<Element> {
         let Of::Element(element) = slot.of else { return None };
         let removed = self.slot(Slot { half: Half::Removed, ..slot });
-        // A two-phase set's removal wins for ever (§3.3.2), an LWW set's as long as it is later (§3.3.3).
+        // A removal always wins in a two-phase set (§3.3.2). In an LWW set, it wins only if it is later (§3.3.3).
         let wins = removed.is_some_and(|removed| kind == Kind::TwoPhaseSet || removed > added);
         (!wins).then_some(element)
     }
 }
 
-/// Adds an element to a list in order, unless it is there. Not by sorting: the standard library's takes 2 KB of the page.
+/// Inserts an element into a sorted list unless it is already present. This avoids the standard library's sort, which
+/// adds 2 KB to the WASM module.
 pub(super) fn insert(elements: &mut Vec<Element>, element: Element) {
     if let Err(place) = elements.binary_search(&element) {
         elements.insert(place, element);

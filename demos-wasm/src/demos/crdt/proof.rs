@@ -1,4 +1,4 @@
-//! Without a rule: which law breaks, and the smallest history in which it does.
+//! Shows the law that a disabled rule violates, and the smallest history that violates it.
 
 use super::counterexample::{Counterexample, Law, smallest};
 use super::kind::{Breach, Replication, Rules};
@@ -6,17 +6,17 @@ use super::words;
 use crate::put;
 use crate::view::{Html, node_cards};
 
-/// Histories of so many moves at most are gone through; every rule that is missing shows in one.
+/// The maximum length of the histories searched. Every disabled rule has a counterexample within this limit.
 const MOVES_MAX: usize = 5;
 
-/// The smallest breach of a law; none where what is missing doesn't matter for this type.
+/// The smallest violation of a law, or `None` if the disabled rules don't affect this type.
 pub(super) fn find(rules: Rules, replication: Replication) -> Option<Counterexample> {
     let matters = |breach: &Breach| rules.lacks(*breach) && breach.concerns(rules.kind, replication);
     Breach::ALL.iter().find(|breach| matters(breach))?;
     smallest(rules, replication, MOVES_MAX).counterexample
 }
 
-/// What a law is called, and its two sides.
+/// A description of a law's violation, and the two sides of its equation.
 fn sides(law: Law) -> (&'static str, [&'static str; 2]) {
     match law {
         Law::Idempotent => ("The merge is not idempotent", ["a ⊔ a", "a"]),
@@ -28,7 +28,7 @@ fn sides(law: Law) -> (&'static str, [&'static str; 2]) {
     }
 }
 
-/// Writes it.
+/// Renders a counterexample.
 pub(super) fn write(rules: Rules, found: &Counterexample, html: &mut Html) {
     let (name, sides) = sides(found.law);
     put!(

@@ -1,7 +1,8 @@
-//! A replica: takes updates, tells the others, and merges what they tell.
+//! A replica, which accepts updates, propagates them, and merges the updates of its peers.
 //!
-//! What was acknowledged to a client or to another replica is on disk first, so a crash loses nothing that anybody counts
-//! on. What is lost are the deltas kept for others and what others have acknowledged; both are made good by sending more.
+//! State is written to disk before it is acknowledged to a client or another replica, so a crash loses no acknowledged
+//! data. A crash does lose the buffered deltas and the peers' acknowledgments, and the replica compensates by sending
+//! more.
 
 use std::ops::RangeInclusive;
 
@@ -14,45 +15,46 @@ use super::words::{self, does};
 use crate::explain;
 use crate::sim::{Effects, Event, NodeId, Process};
 
-/// What all replicas agree on from the start.
+/// The configuration that all replicas share.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Config {
-    /// How many replicas; known to all, and never more (Shapiro et al. 2011, §3.1.2).
+    /// The number of replicas, which is fixed and known to all of them (Shapiro et al. 2011, §3.1.2).
     pub replicas: u8,
-    /// The type, and the rule taken away.
+    /// The data type and its disabled rules.
     pub rules: Rules,
-    /// How updates travel.
+    /// The replication mode.
     pub replication: Replication,
-    /// Time between two rounds of telling the others, in local milliseconds.
+    /// The interval between gossip rounds, in local milliseconds.
     pub gossip: RangeInclusive<u64>,
 }
 
-/// The one timer.
+/// The replica's only timer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Time to tell the others.
+    /// Starts a gossip round.
     Gossip,
 }
 
-/// What a client is told.
+/// The reply to a client.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Reply {
-    /// The update is done, and this is the value now.
+    /// The update was applied. Holds the new value.
     Done(Value),
-    /// The update can't be done here: what should be removed isn't in.
+    /// The update was rejected because the element to remove is absent at this replica.
     Refused,
 }
 
-/// What is on disk.
+/// The state on disk.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Durable {
-    /// The state.
+    /// The replicated state.
     pub payload: Payload,
-    /// How many updates were made here. A replica that forgot it would give a dot twice.
+    /// The number of local updates. A replica that lost this count would reuse dots.
     pub updates: u32,
-    /// The number of the next delta (the durable counter *c* of algorithm 2). 0 unless replication is by deltas.
+    /// The number of the next delta (the durable counter *c* of algorithm 2). Always 0 unless replication is
+    /// delta-based.
     pub next_delta: u32,
-    /// Operations applied, and kept for others. Empty unless replication is by operations.
+    /// The applied operations, and those kept for retransmission. Empty unless replication is operation-based.
     pub log: Log<Effect>,
 }
 
@@ -64,16 +66,16 @@ pub struct Replica {
     payload: Payload,
     updates: u32,
     next_delta: u32,
-    /// The latest deltas, each with its number and where it came from; in order, without gaps (*D* of algorithm 2). Lost in a
+    /// The latest deltas, each with its number and source, in order and without gaps (*D* of algorithm 2). Lost in a
     /// crash.
     deltas: Vec<(u32, NodeId, Payload)>,
-    /// By position, the first delta that the replica may not have (*A* of algorithm 2). Lost in a crash.
+    /// For each replica, the first delta that it may lack (*A* of algorithm 2). Lost in a crash.
     acknowledged: Vec<u32>,
     broadcast: Broadcast<Effect>,
 }
 
 impl Replica {
-    /// A replica that knows of no update.
+    /// Creates a replica that has seen no updates.
     pub fn new(id: NodeId, config: Config) -> Self {
         Self::with(id, config, Durable::default())
     }
@@ -95,37 +97,37 @@ impl Replica {
         }
     }
 
-    /// What was agreed on.
+    /// The shared configuration.
     pub fn config(&self) -> &Config {
         &self.config
     }
 
-    /// The state.
+    /// The replicated state.
     pub fn payload(&self) -> &Payload {
         &self.payload
     }
 
-    /// What a client reads here.
+    /// The value that a client reads at this replica.
     pub fn value(&self) -> Value {
         self.payload.value(self.config.rules.kind)
     }
 
-    /// That, in words.
+    /// The value as text.
     pub fn reads(&self) -> String {
         words::reading(self.config.rules.kind, &self.payload)
     }
 
-    /// How many updates were made here.
+    /// The number of local updates.
     pub fn updates(&self) -> u32 {
         self.updates
     }
 
-    /// Operations applied and kept for others, and operations that came too early.
+    /// The broadcast state: operations that are applied, kept for retransmission, or waiting for dependencies.
     pub fn broadcast(&self) -> &Broadcast<Effect> {
         &self.broadcast
     }
 
-    /// How many deltas are kept for others.
+    /// The number of deltas buffered for other replicas.
     pub fn deltas(&self) -> usize {
         self.deltas.len()
     }
@@ -163,7 +165,7 @@ impl Replica {
         effects.reply(Reply::Done(self.value()));
     }
 
-    /// Keeps a delta for those whom it didn't come from.
+    /// Buffers a delta for all replicas other than its source.
     fn keep(&mut self, from: NodeId, delta: Payload) {
         if self.config.replication == Replication::Delta {
             self.deltas.push((self.next_delta, from, delta));
@@ -202,11 +204,11 @@ impl Replica {
         effects.set_timer(Timer::Gossip, self.config.gossip.clone());
     }
 
-    /// What another replica may lack: the deltas since its last acknowledgement, or everything where they are gone. Not
-    /// what it sent itself (avoiding *back-propagation*, Enes et al. 2019, §IV).
+    /// The data that another replica may lack: the deltas since its last acknowledgment, or the whole payload if those
+    /// are gone. Deltas that it sent itself are omitted to avoid *back-propagation* (Enes et al. 2019, §IV).
     ///
-    /// It lacks nothing that came before, so it will be as if it had been sent everything (the causal delta-merging
-    /// condition, definition 6).
+    /// The receiver already has all earlier deltas, so the result is the same as sending the whole payload (the causal
+    /// delta-merging condition, definition 6).
     fn interval(&self, other: NodeId) -> Option<Message> {
         let start = self.acknowledged[other.index()];
         if start >= self.next_delta {
@@ -257,7 +259,7 @@ impl Replica {
         } else {
             self.payload = merged;
             explain!(routine, effects, "merges the state from {from} and now reads {}", self.reads());
-            // What is news here may be news to the others.
+            // State that is new to this replica may also be new to its peers.
             self.keep(from, other.clone());
             self.acknowledge(from, 0);
             effects.persist(self.disk());
@@ -267,7 +269,7 @@ impl Replica {
     fn acknowledge(&mut self, from: NodeId, end: u32) {
         let known = &mut self.acknowledged[from.index()];
         *known = (*known).max(end);
-        // What came from there is there.
+        // The peer already has the deltas that it sent.
         for (number, origin, _) in &self.deltas {
             *known += u32::from(*number == *known && *origin == from);
         }

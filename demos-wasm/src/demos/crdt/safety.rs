@@ -1,8 +1,8 @@
-//! What must hold after every step, and what has to be remembered for it.
+//! The invariants that are checked after every step, and their ghost state.
 //!
-//! The ghost knows what no replica knows: which updates each of them has seen. It follows the messages: whoever merges a
-//! payload has then seen what its sender had seen when it sent it. For delta-intervals that is so too, because they are
-//! joined only where everything before them is known (Almeida, Shoker, Baquero 2018, proposition 2).
+//! The ghost state tracks which updates each replica has seen, which no single replica knows. A replica that merges a
+//! payload has then seen everything that the sender had seen when sending it. This also holds for delta-intervals,
+//! because they are joined only when all earlier deltas are known (Almeida, Shoker, Baquero 2018, proposition 2).
 
 use super::context::{Context, Dot};
 use super::kind::{Breach, Replication, Request, Rules};
@@ -15,33 +15,33 @@ use super::words;
 use crate::figure::Invariant;
 use crate::sim::{Action, Change, MessageId, NodeId, World};
 
-/// What was sent, by kind of message.
+/// Statistics about the messages sent.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Traffic {
-    /// How many messages, copies included.
+    /// The number of messages, including duplicates.
     pub messages: u32,
-    /// How many of them are copies that the network made.
+    /// The number of duplicates that the network created.
     pub copies: u32,
-    /// How many bytes in them, by the encoding of [`Message::bytes`].
+    /// The total size in bytes, in the encoding of [`Message::bytes`].
     pub bytes: u64,
-    /// How many it would be if in each round of telling the others every one of them were sent the whole state.
+    /// The total size in bytes if every gossip round had sent the whole state to every peer.
     pub bytes_as_states: u64,
 }
 
-/// What the laws need to know of the past.
+/// The history that the invariants need.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct GhostState {
-    /// Every update done, in order.
+    /// All applied updates, in order.
     records: Vec<Record>,
-    /// By replica, what it has seen; filled up as replicas are heard of.
+    /// The updates that each replica has seen. The list grows as replicas are observed.
     seen: Vec<Context>,
-    /// Operations that have arrived before others that they build on, and where.
+    /// The operations that arrived before their dependencies, with the receiving replica.
     early: Vec<(NodeId, Dot)>,
-    /// What the sender of each message under way had seen.
+    /// For each message in flight, the updates that its sender had seen.
     carried: Vec<(MessageId, Context)>,
-    /// What was sent so far.
+    /// The traffic so far.
     traffic: Traffic,
-    /// The first update that took something away from what was known.
+    /// A description of the first update that wasn't inflationary.
     shrunk: Option<String>,
     pub(super) trace: Trace,
 }
@@ -51,12 +51,12 @@ pub struct GhostState {
 pub type Witness = GhostState;
 
 impl GhostState {
-    /// Every update done, in order.
+    /// All applied updates, in order.
     pub fn records(&self) -> &[Record] {
         &self.records
     }
 
-    /// Writes that last-writer-wins has thrown away, by all that anybody has seen, and whether each had seen the winner.
+    /// The writes that last-writer-wins has discarded across all replicas, and whether each had observed the winner.
     pub fn lost_writes(&self) -> impl Iterator<Item = (&Record, bool)> {
         let mut seen = Context::default();
         self.records.iter().for_each(|record| seen.insert(record.dot));
@@ -66,22 +66,22 @@ impl GhostState {
         })
     }
 
-    /// What was sent so far.
+    /// The traffic so far.
     pub fn traffic(&self) -> Traffic {
         self.traffic
     }
 
-    /// What a replica has seen. None before its first step.
+    /// The updates that a replica has seen. `None` before its first step.
     pub fn seen(&self, id: NodeId) -> Option<&Context> {
         self.seen.get(id.index())
     }
 
-    /// What a message under way would let its receiver see.
+    /// The updates that a message in flight would make visible to its receiver.
     pub fn carried(&self, message: MessageId) -> Option<&Context> {
         self.carried.iter().find(|(id, _)| *id == message).map(|(_, seen)| seen)
     }
 
-    /// Takes note of a step; `world` is as it is after it.
+    /// Records a step. `world` is the state after the step.
     pub fn observe(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
         self.trace.observe(world, action, change);
         self.seen.resize(world.nodes().len(), Context::default());
@@ -148,13 +148,13 @@ impl GhostState {
         }
     }
 
-    /// What had been seen where an update was asked for.
+    /// The causal context of an update.
     fn past(&self, dot: Dot) -> Option<&Context> {
         self.records.iter().rfind(|record| record.dot == dot).map(|record| &record.past)
     }
 
-    /// Of the operations that have arrived at a replica, those are seen that build on nothing unseen; without the rule that asks
-    /// for it, all.
+    /// Marks the operations that have arrived at a replica as seen once their dependencies are seen, or immediately if
+    /// causal delivery is disabled.
     fn note_operations(&mut self, id: NodeId, rules: Rules) {
         let seen = |ghost: &Self, dot: Dot| {
             rules.lacks(Breach::NoCausalOrder)
@@ -172,12 +172,12 @@ fn carries_payload(change: &Change<Replica>) -> bool {
     matches!(message, Some(Message::State(_) | Message::Delta { .. }))
 }
 
-/// The replica that took the last step, if it is up: the memory of one that isn't is gone.
+/// The replica that took the last step, if it is up. A crashed replica has lost its memory.
 fn alive(world: &World<Replica>, at: Option<NodeId>) -> Option<NodeId> {
     at.filter(|id| world.node(*id).up)
 }
 
-/// The replica that took the last step, and the others.
+/// Pairs the replica that took the last step with each other running replica.
 fn pairs(world: &World<Replica>, at: Option<NodeId>) -> Vec<(NodeId, NodeId)> {
     let Some(at) = alive(world, at) else { return Vec::new() };
     world.ids().filter(|id| *id != at && world.node(*id).up).map(|id| (at, id)).collect()
@@ -187,13 +187,13 @@ fn payload(world: &World<Replica>, id: NodeId) -> &Payload {
     world.node(id).process.payload()
 }
 
-/// The rules, where replicas merge payloads.
+/// The rules, or `None` if replicas don't merge payloads.
 fn merging(world: &World<Replica>) -> Option<Rules> {
     let config = world.nodes().first()?.process.config();
     (config.replication != Replication::Operation).then_some(config.rules)
 }
 
-/// Every law, in the order in which a breach is named.
+/// All laws, in the order in which violations are reported.
 pub const LAWS: [Invariant<Replica, GhostState>; 7] = [
     Invariant::new(
         "Idempotent merge",
@@ -254,7 +254,7 @@ pub fn strong_eventual_consistency(
     })
 }
 
-/// Merging does not depend on which of two comes first.
+/// Checks that merging is commutative.
 pub fn merge_commutes(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
     let rules = merging(world)?;
     pairs(world, at).into_iter().find_map(|(left, right)| {
@@ -267,7 +267,7 @@ pub fn merge_commutes(world: &World<Replica>, _: &GhostState, at: Option<NodeId>
     })
 }
 
-/// Merging does not depend on how three are grouped.
+/// Checks that merging is associative.
 pub fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
     let rules = merging(world)?;
     let others = pairs(world, at);
@@ -281,7 +281,7 @@ pub fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeI
     })
 }
 
-/// Merging twice is merging once.
+/// Checks that merging is idempotent.
 pub fn merge_is_idempotent(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
     let (at, rules) = (alive(world, at)?, merging(world)?);
     let a = payload(world, at);
@@ -289,7 +289,8 @@ pub fn merge_is_idempotent(world: &World<Replica>, _: &GhostState, at: Option<No
         .then(|| format!("merging the state of {at} with itself produces a different state"))
 }
 
-/// Concurrent operations commute: those that a replica could apply next give the same in either order.
+/// Checks that concurrent operations commute: any two that a replica could apply next give the same result in either
+/// order.
 pub fn operations_commute(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
     let at = alive(world, at)?;
     let replica = &world.node(at).process;
@@ -319,12 +320,13 @@ pub fn operations_commute(world: &World<Replica>, ghost: &GhostState, at: Option
         .then(|| format!("the state of {at} depends on the order in which two concurrent operations arrive"))
 }
 
-/// Updates only add: a replica's state after its update is above the one before (Shapiro et al. 2011, §2.2.2).
+/// Checks that updates are inflationary: a replica's state after an update is at least its state before (Shapiro et al.
+/// 2011, §2.2.2).
 pub fn updates_inflate(_: &World<Replica>, ghost: &GhostState, _: Option<NodeId>) -> Option<String> {
     ghost.shrunk.clone()
 }
 
-/// The value is what the updates seen mean.
+/// Checks that the value matches the specification for the updates seen.
 pub fn value_is_meant(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
     let at = alive(world, at)?;
     let replica = &world.node(at).process;

@@ -1,4 +1,4 @@
-//! The guided runs: what makes at-least-once delivery safe, who wins, what a wrong clock costs, and what is sent.
+//! Guided runs about at-least-once delivery, conflict resolution, clock skew and message sizes.
 
 use super::figure::{Crdt, ELEMENTS};
 use super::kind::{Breach, Kind, Replication, Update};
@@ -13,7 +13,7 @@ use crate::lesson::{Choices, Judgement, Question};
 use crate::names::capital;
 use crate::sim::{CommandId, Intervention, NodeId};
 
-/// All of them.
+/// All guided runs.
 pub(super) const ALL: &[ScenarioOf<Crdt>] = &[LIKES, ADD_AND_REMOVE, SKEWED_CLOCK, BYTES, DUPLICATES];
 
 const S1: NodeId = NodeId(0);
@@ -22,40 +22,40 @@ const S2: NodeId = NodeId(1);
 const A: Element = ELEMENTS[0];
 const B: Element = ELEMENTS[1];
 
-/// The last replica has started.
+/// Whether all replicas have started.
 pub(super) fn started(now: &NowOf<'_, Crdt>) -> bool {
     now.world.nodes().iter().all(|node| node.timers().next().is_some())
 }
 
-/// Somebody is telling somebody something. Operations are sent at once, so there it is so already at the cue that had them made,
-/// whose words go first; what is said here is then left out.
+/// Whether any message is in flight. Operations are sent immediately, so in that mode this is already true at the cue
+/// that requested them. That cue's note takes precedence, and this cue's note is omitted.
 fn told(now: &NowOf<'_, Crdt>) -> bool {
     !now.world.flights().is_empty()
 }
 
-/// Of how many updates a replica has heard.
+/// The number of updates that a replica has seen.
 pub(super) fn knows(now: &NowOf<'_, Crdt>, id: NodeId) -> usize {
     now.ghost.seen(id).map_or(0, |seen| seen.dots().count())
 }
 
-/// Every update made so far is known everywhere, and nothing is under way.
+/// Whether every replica has seen all updates so far and no message is in flight.
 fn agreed(now: &NowOf<'_, Crdt>, updates: usize) -> bool {
     !told(now) && now.world.ids().all(|id| knows(now, id) >= updates)
 }
 
-/// And nobody keeps anything to send again.
+/// Whether the replicas agree and none has anything left to retransmit.
 fn settled(now: &NowOf<'_, Crdt>, updates: usize) -> bool {
     let keeps = |replica: &Replica| replica.deltas() + replica.broadcast().log.kept.len();
     agreed(now, updates) && now.world.nodes().iter().all(|node| keeps(&node.process) == 0)
 }
 
-/// Asks a replica for an update, or for its usual one where its type has no such update.
+/// Requests an update at a replica, or the default request if its type doesn't support that update.
 fn ask(now: &NowOf<'_, Crdt>, id: NodeId, update: Update) -> Intervention {
     let is_known = kind(now).updates(&ELEMENTS).contains(&update);
     Intervention::Request(id, if is_known { words::command(update) } else { CommandId::USUAL })
 }
 
-/// Asks a replica to add an element, perhaps one that is on no button.
+/// Requests the addition of an element, which need not have a button.
 fn add(id: NodeId, element: u32) -> Intervention {
     Intervention::Request(id, words::command(Update::Add(Element(element))))
 }
@@ -72,7 +72,7 @@ pub(super) fn reads(now: &NowOf<'_, Crdt>, id: NodeId) -> String {
     now.world.node(id).process.reads()
 }
 
-/// `S1 reads 1; S2 reads 2`
+/// Lists each replica's value, such as `S1 reads 1; S2 reads 2`.
 pub(super) fn each_reads(now: &NowOf<'_, Crdt>) -> String {
     now.world
         .ids()
@@ -85,14 +85,14 @@ pub(super) fn all_agree(now: &NowOf<'_, Crdt>) -> bool {
     now.world.ids().all(|id| reads(now, id) == reads(now, S1))
 }
 
-/// What a replica is sending at this moment, acknowledgements aside.
+/// Describes the message that a replica is sending, ignoring acknowledgments.
 fn tells(now: &NowOf<'_, Crdt>, id: NodeId) -> Option<String> {
     let is_news = |message: &Message| !matches!(message, Message::Acknowledge(_) | Message::Applied(_));
     let news = now.world.flights().iter().find(|flight| flight.from == id && is_news(&flight.message))?;
     Some(format!("{} sends {}", capital(words::device(id)), words::message(&news.message)))
 }
 
-/// What everybody reads, or who reads what.
+/// Describes the common value, or each replica's value if they differ.
 pub(super) fn all_read(now: &NowOf<'_, Crdt>) -> String {
     if all_agree(now) {
         return format!("All replicas read {}", reads(now, S1));
@@ -100,7 +100,7 @@ pub(super) fn all_read(now: &NowOf<'_, Crdt>) -> String {
     format!("The replicas differ: {}", each_reads(now))
 }
 
-/// All that was sent so far.
+/// Summarizes the traffic so far.
 fn sent(now: &NowOf<'_, Crdt>) -> String {
     let traffic = now.ghost.traffic();
     format!("{} bytes in {} messages", traffic.bytes, traffic.messages)
@@ -172,7 +172,7 @@ fn latest_merge(now: &NowOf<'_, Crdt>) -> String {
     }
 }
 
-/// Unequal counts, so that each stack can be told from the others.
+/// The counts differ so that the stacks are easy to distinguish.
 const LIKES: ScenarioOf<Crdt> = Scenario {
     id: "likes",
     title: "Counting likes when messages arrive twice",
@@ -419,7 +419,7 @@ const SKEWED_CLOCK: ScenarioOf<Crdt> = Scenario {
     ],
 };
 
-/// Elements that the set has before one is added.
+/// The number of elements in the set before another is added.
 const MANY: u32 = 6;
 
 const BYTES: ScenarioOf<Crdt> = Scenario {

@@ -9,7 +9,7 @@ use super::payload::Payload;
 use super::replica::Replica;
 use crate::sim::{Action, Change, Envelope, MessageId, NodeId, World};
 
-/// What a replica combined with its state.
+/// The input that a replica merged into its state.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Input {
     /// A state or a delta from another replica.

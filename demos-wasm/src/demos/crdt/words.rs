@@ -68,7 +68,7 @@ fn braces(pieces: impl IntoIterator<Item = String>) -> String {
     format!("{{{}}}", pieces.into_iter().collect::<Vec<_>>().join(", "))
 }
 
-/// What a client reads: `3 likes`, `{milk, bread}` or an address.
+/// Formats a value, such as `3 likes`, `{milk, bread}` or a street address.
 pub fn value(kind: Kind, value: &Value) -> String {
     match value {
         Value::Number(1) => "1 like".to_owned(),
@@ -80,7 +80,7 @@ pub fn value(kind: Kind, value: &Value) -> String {
     }
 }
 
-/// What a client reads in a state, or that its counter has overflowed.
+/// Formats a state's value, or reports that its counter has overflowed.
 pub(super) fn reading(kind: Kind, payload: &Payload) -> String {
     if payload.slots().iter().any(|(_, weight)| *weight == Weight::Count(u32::MAX)) {
         return "an overflow".to_owned();
@@ -178,7 +178,7 @@ pub fn does(update: Update) -> String {
     }
 }
 
-/// What an operation does at its receiver.
+/// Describes an operation's effect on its receiver.
 pub(super) fn effect(effect: &Effect) -> String {
     let tags = |dots: &[Dot]| dots.iter().copied().map(dot).collect::<Vec<_>>().join(", ");
     match effect {

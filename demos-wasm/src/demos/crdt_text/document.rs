@@ -1,56 +1,57 @@
-//! A document: every character ever typed, in the order of either algorithm.
+//! A document, which holds every character ever typed, ordered by both algorithms.
 
 use super::{fugue, rga};
 use crate::demos::crdt::Dot;
 
-/// Which algorithm puts the characters in order.
+/// The algorithm that orders the characters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Algorithm {
-    /// [`fugue`].
+    /// See [`fugue`].
     Fugue,
-    /// [`rga`].
+    /// See [`rga`].
     Rga,
 }
 
-/// On which side of its parent a character hangs in Fugue's tree.
+/// The side of its parent that a character is on in Fugue's tree.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Side {
-    /// Before it.
+    /// Before the parent.
     Left,
-    /// After it.
+    /// After the parent.
     Right,
 }
 
-/// What an insertion says to every replica, besides the dot that becomes the character's id. It says enough for both
-/// algorithms, so that the same operations can be put in order by either.
+/// The content of an insertion, apart from the dot that becomes the character's ID. It has the data for both
+/// algorithms, so either can order the same operations.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Insertion {
-    /// What is inserted.
+    /// The inserted character.
     pub letter: char,
-    /// One more than that of any character its replica knew, from 1 (Lamport 1978). With the replica it is RGA's timestamp.
+    /// One more than the largest time of any character that the replica knew, starting at 1 (Lamport 1978). Together
+    /// with the replica ID, this is RGA's timestamp.
     pub time: u32,
-    /// The *left origin*: the visible character before the caret. None at the start of the text.
+    /// The *left origin*, which is the visible character before the caret. `None` at the start of the text.
     pub left: Option<Dot>,
-    /// The parent in Fugue's tree: the left origin, or what follows it. None for the root.
+    /// The parent in Fugue's tree, which is the left origin or its successor. `None` for the root.
     pub parent: Option<Dot>,
-    /// The side of the parent.
+    /// The side of the parent that the character is on.
     pub side: Side,
 }
 
-/// What an operation does.
+/// The content of an operation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Edit {
-    /// A character is typed; the operation's dot is its id.
+    /// Inserts a character, whose ID is the operation's dot.
     Insert(Insertion),
-    /// The character with this id is deleted.
+    /// Deletes the character with this ID.
     Delete(Dot),
-    /// An insertion or a deletion is undone, or redone.
+    /// Undoes or redoes an insertion or deletion.
     Undo {
-        /// The insertion or the deletion.
+        /// The ID of the insertion or deletion.
         operation: Dot,
-        /// Its *undo length* from now on: 1 undoes it, 2 undoes that, which is to redo it, and so on (Yu, Elvinger, Ignat, "A
-        /// Generic Undo Support for State-Based CRDTs", OPODIS 2019). Undone by two at the same time, it is 1 for both, so that
-        /// one redo is enough.
+        /// The operation's new *undo length*: 1 undoes it, 2 redoes it, and so on (Yu, Elvinger, Ignat, "A Generic Undo
+        /// Support for State-Based CRDTs", OPODIS 2019). Two concurrent undos both have length 1, so one redo reverses
+        /// both.
         length: u32,
     },
 }
@@ -58,41 +59,41 @@ pub enum Edit {
 /// A character in the document.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Element {
-    /// Its id: the operation that typed it.
+    /// The character's ID, which is the dot of its insertion.
     pub id: Dot,
-    /// What its insertion said.
+    /// The content of the insertion.
     pub inserted: Insertion,
-    /// Whether it isn't shown: its insertion is undone, or a deletion of it is in force. It stays as a *tombstone*, because others
-    /// may still be inserted beside it, and it may come back.
+    /// Whether the character is hidden, because its insertion is undone or a deletion of it is in effect. It remains as
+    /// a *tombstone*, because other characters may be inserted next to it and it may be restored.
     pub is_deleted: bool,
 }
 
-/// An insertion or a deletion that was carried out.
+/// An insertion or deletion that has been applied.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 struct Applied {
     operation: Dot,
-    /// What it inserted or deleted.
+    /// The character that was inserted or deleted.
     character: Dot,
-    /// The longest that any replica has announced. It is in force while this is even.
+    /// The largest undo length that any replica has announced. The operation is in effect while this is even.
     undo_length: u32,
 }
 
-/// All characters that a replica knows of, deleted ones too.
+/// All characters that a replica knows of, including deleted ones.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Document {
     fugue: Vec<Element>,
     rga: Vec<Element>,
-    /// All insertions and deletions, in the order of their dots.
+    /// All insertions and deletions, sorted by dot.
     applied: Vec<Applied>,
 }
 
-/// The place of a character in a list of all.
+/// The index of a character in a list of elements.
 pub(super) fn find(elements: &[Element], id: Dot) -> Option<usize> {
     elements.iter().position(|element| element.id == id)
 }
 
 impl Document {
-    /// All characters in order, deleted ones too.
+    /// All characters in order, including deleted ones.
     pub fn elements(&self, algorithm: Algorithm) -> &[Element] {
         match algorithm {
             Algorithm::Fugue => &self.fugue,
@@ -105,37 +106,37 @@ impl Document {
         self.elements(algorithm).iter().filter(|element| !element.is_deleted)
     }
 
-    /// What a reader sees.
+    /// The visible text.
     pub fn text(&self, algorithm: Algorithm) -> String {
         self.visible(algorithm).map(|element| element.inserted.letter).collect()
     }
 
-    /// The insertion of a letter after a character, or at the start, as the replica that has this document announces it.
+    /// Creates the edit that inserts a character after `left`, or at the start, based on this document.
     pub fn insert_after(&self, left: Option<Dot>, letter: char) -> Edit {
         let (parent, side) = fugue::parent(&self.fugue, left);
         let latest = self.rga.iter().map(|element| element.inserted.time).max();
         Edit::Insert(Insertion { letter, time: latest.unwrap_or(0) + 1, left, parent, side })
     }
 
-    /// The undo of an insertion or a deletion that is in force; the redo of one that isn't.
+    /// Creates the edit that undoes an insertion or deletion, or redoes it if it is already undone.
     pub fn undo(&self, operation: Dot) -> Edit {
         let length = self.place(operation).map_or(0, |place| self.applied[place].undo_length);
         Edit::Undo { operation, length: length + 1 }
     }
 
-    /// The character that an insertion or a deletion is about; none where the operation isn't known.
+    /// The character that an insertion or deletion affects, or `None` if the operation is unknown.
     pub fn character(&self, operation: Dot) -> Option<&Element> {
         let character = self.applied[self.place(operation).ok()?].character;
         self.fugue.iter().find(|element| element.id == character)
     }
 
-    /// The place of an insertion or a deletion among the applied ones, or where it would be.
+    /// The index of an insertion or deletion among the applied operations, or the index at which it would be inserted.
     fn place(&self, operation: Dot) -> Result<usize, usize> {
         self.applied.binary_search_by_key(&operation, |applied| applied.operation)
     }
 
-    /// Carries out an operation, each once and none before those that it follows on: [`crate::demos::crdt::broadcast`] sees to
-    /// that.
+    /// Applies an operation. Operations must be applied exactly once and in causal order, which
+    /// [`crate::demos::crdt::broadcast`] guarantees.
     pub fn apply(&mut self, dot: Dot, edit: &Edit) {
         let (operation, character, undo_length) = match *edit {
             Edit::Insert(inserted) => {
@@ -154,7 +155,7 @@ impl Document {
             Ok(place) => self.applied[place].undo_length = self.applied[place].undo_length.max(undo_length),
             Err(place) => self.applied.insert(place, Applied { operation, character, undo_length }),
         }
-        // It shows while, of all that was done to it, its insertion is in force and nothing else.
+        // A character is visible while its insertion is in effect and none of its deletions is.
         let is_against = |it: &Applied| it.undo_length.is_multiple_of(2) != (it.operation == character);
         let is_deleted = self.applied.iter().any(|it| it.character == character && is_against(it));
         for elements in [&mut self.fugue, &mut self.rga] {

@@ -1,21 +1,21 @@
-//! From what stands in a text box to keys, and keys as numbers.
+//! Converts changes in a text box to keystrokes, and encodes keystrokes as numbers.
 //!
-//! A page knows only what its box holds now and where the caret is. What was typed, pasted, cut, undone or composed is the
-//! difference to what it held before, as keys pressed one after the other.
+//! The page knows only the box's current text and caret position. Typing, pasting, cutting, undoing and composing are
+//! all inferred from the difference from the previous text, and expressed as a sequence of keystrokes.
 
 use super::replica::{Key, LETTERS_MAX, Replica, Stroke};
 use crate::sim::CommandId;
 
-/// Bits of an ask for the key; the rest is for the place.
+/// The number of bits in a request that encode the key. The remaining bits encode the position.
 const KEY_BITS: u32 = 21;
-/// Codes of the keys that type nothing, as in ASCII; Ctrl-Y and Ctrl-Z are 25 and 26 there.
+/// The ASCII codes of the nonprinting keys. Ctrl-Y and Ctrl-Z are 25 and 26.
 const BACKSPACE: u32 = 8;
 const DELETE: u32 = 127;
 const REDO: u32 = 25;
 const UNDO: u32 = 26;
 
-/// The number of a stroke: the key's code below, and above it the place plus one, or 0 where the caret stays. So a run of keys
-/// is a run of small numbers, and a link with it short.
+/// Encodes a keystroke. The low bits hold the key's code, and the high bits hold the position plus one, or 0 if the
+/// caret isn't moved. Consecutive keystrokes are therefore small numbers, which keeps links short.
 pub fn ask(stroke: Stroke) -> CommandId {
     let key = match stroke.key {
         Key::Backspace => BACKSPACE,
@@ -28,7 +28,8 @@ pub fn ask(stroke: Stroke) -> CommandId {
     CommandId::new(&(place << KEY_BITS | key).to_string())
 }
 
-/// The stroke of a number; none for what is no key. The usual request types a letter of the alphabet, the `number`-th.
+/// Decodes a keystroke, or returns `None` if the number isn't a key. The default request types the `number`-th letter
+/// of the alphabet.
 pub fn stroke(ask: CommandId, number: u32) -> Option<Stroke> {
     let ask = if ask == CommandId::USUAL { 0 } else { ask.as_str().parse::<u32>().ok()? };
     let at = (ask >> KEY_BITS).checked_sub(1).and_then(|at| usize::try_from(at).ok());
@@ -43,9 +44,9 @@ pub fn stroke(ask: CommandId, number: u32) -> Option<Stroke> {
     Some(Stroke { at, key })
 }
 
-/// The keys that lead from what a replica shows to `value`, with the caret after `caret` characters at the end. The second part
-/// is false when the document is too full for all of it. What is pasted is a gesture of its own, and so is what `is_new`: it says
-/// where it begins even where the caret is there.
+/// The keystrokes that change a replica's text to `value` and leave the caret after `caret` characters. The flag is
+/// false if the document has no room for all of them. A paste, or an edit with `is_new` set, starts a new gesture, so
+/// it specifies its position even if the caret is already there.
 pub fn typed(replica: &Replica, value: &str, caret: usize, is_new: bool) -> (Vec<CommandId>, bool) {
     let old: Vec<char> = replica.text().chars().collect();
     let new: Vec<char> = value.chars().collect();
@@ -54,7 +55,8 @@ pub fn typed(replica: &Replica, value: &str, caret: usize, is_new: bool) -> (Vec
         let is_same = |back: &usize| old[old.len() - 1 - back] == new[new.len() - 1 - back];
         (0..most.min(shorter)).take_while(is_same).count()
     };
-    // What follows the caret was there before. That tells which of several equal characters was typed or deleted.
+    // The text after the caret is unchanged, which determines which of several identical characters was typed or
+    // deleted.
     let room_before = shorter - tail(new.len().saturating_sub(caret));
     let prefix = (0..room_before).take_while(|place| old[*place] == new[*place]).count();
     let suffix = tail(shorter - prefix);
@@ -64,7 +66,7 @@ pub fn typed(replica: &Replica, value: &str, caret: usize, is_new: bool) -> (Vec
     let mut asks = Vec::new();
     let begins = !old.is_empty() && (is_new || inserted > 1);
     let mut at = Some(prefix).filter(|at| begins || *at != replica.caret());
-    // Deleted from behind, as by a held backspace, where the caret is there; else from the front.
+    // If the caret is at the end of the range, delete backward as a held Backspace would. Otherwise, delete forward.
     let (start, key) = match replica.caret() {
         here if deleted > 0 && here == prefix + deleted => (Some(here).filter(|_| begins), Key::Backspace),
         _ => (at, Key::Delete),
@@ -74,7 +76,7 @@ pub fn typed(replica: &Replica, value: &str, caret: usize, is_new: bool) -> (Vec
         at = None;
     }
     for &letter in &new[prefix..prefix + inserted.min(room)] {
-        // A tab and its like are drawn by no two browsers alike.
+        // Replace tabs and other control characters, which browsers render inconsistently.
         let letter = if letter >= ' ' || letter == '\n' { letter } else { ' ' };
         asks.push(ask(Stroke { at: at.take(), key: Key::Letter(letter) }));
     }

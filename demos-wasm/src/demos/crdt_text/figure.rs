@@ -1,4 +1,4 @@
-//! The demo `crdt-text`.
+//! The `crdt-text` demo.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use crate::view::{Flag, Html};
 use crate::{options, put};
 
-/// Editors on one document.
+/// Several editors that share one document.
 #[derive(Debug, Clone)]
 pub struct CrdtText {
     config: Rc<Config>,
@@ -39,7 +39,7 @@ options! {
     }
 }
 
-/// Characters of a text on a line of the diagram.
+/// The maximum number of characters of text shown on a lane of the diagram.
 const LANE_MAX: usize = 12;
 
 impl Demo for CrdtText {
@@ -204,14 +204,14 @@ impl Demo for CrdtText {
     crate::deprecated::forward_old_names!(asks, typed, bench);
 }
 
-/// A box to type in, whether it is online, and what the other algorithm would show.
+/// Renders an editor: its text box, its connection status, and the text that the other algorithm would produce.
 fn editor(frame: &Frame<'_, CrdtText>, id: NodeId, html: &mut Html) {
     let (node, name) = (frame.world.node(id), words::NAMES.of(id));
     let (replica, links) = (&node.process, frame.looking.scheduler.links());
     let is_online = frame.world.ids().any(|other| other != id && links.get(id, other).up);
     let is_ready = node.up && !frame.looking.scheduler.is_paused(id);
     let others = frame.world.ids().filter(|other| *other != id);
-    // What is true, whether the replica knows it or not.
+    // Use the actual state of the peers, which this replica may not know.
     let heard = others.map(|other| frame.world.node(other).process.applied().prefix(id)).min();
     let unheard = replica.applied().prefix(id).saturating_sub(heard.unwrap_or(0));
     let (verb, label, state) = match (is_ready, is_online) {
@@ -251,7 +251,7 @@ fn editor(frame: &Frame<'_, CrdtText>, id: NodeId, html: &mut Html) {
             put!(html, "{} ", element.id);
         }
     }
-    // A line break right after the tag is no part of the text.
+    // HTML ignores a newline immediately after the opening tag.
     put!(html, "\">\n{}</textarea>", replica.text());
     let (other, name) = match replica.config().algorithm {
         Algorithm::Fugue => (Algorithm::Rga, "With RGA, an older algorithm"),
@@ -268,7 +268,7 @@ fn editor(frame: &Frame<'_, CrdtText>, id: NodeId, html: &mut Html) {
     put!(html, "</p></section>");
 }
 
-/// A text with what each author typed marked.
+/// Renders the text, with each author's characters highlighted.
 fn runs(document: &Document, algorithm: Algorithm) -> Html {
     let mut html = Html::new();
     let elements: Vec<&Element> = document.visible(algorithm).collect();

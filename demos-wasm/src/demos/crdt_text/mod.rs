@@ -1,35 +1,37 @@
-//! A text that several people edit at once, each on a replica of their own: two algorithms, one broadcast.
+//! Collaborative text editing with one replica per user, using two ordering algorithms over the same broadcast.
 //!
-//! An editor's keys become operations: *insert this character after that one*, *delete that one*, *undo that operation*. Every
-//! replica applies all of them, in whatever order its network allows, and all end up with the same text. That much is convergence, and both algorithms
-//! here have it. They differ in what becomes of two runs typed at the same place at the same time: RGA may shuffle them
-//! ("Interleaving anomalies in collaborative text editors", Kleppmann et al., PaPoC 2019), Fugue does not.
+//! Keystrokes become operations that insert a character after another, delete a character, or undo an operation. Every
+//! replica applies all operations, in whatever order the network allows, and all converge on the same text under either
+//! algorithm. The algorithms differ when two runs are typed concurrently at the same position: RGA may interleave them
+//! ("Interleaving anomalies in collaborative text editors", Kleppmann et al., PaPoC 2019), but Fugue doesn't.
 //!
-//! An undo is an operation on an operation. A character shows while its insertion is in force and no deletion of it is, so one that
-//! comes back is the one that went, and two who undo one thing at the same time undo it once (Weiss, Urso, Molli, "Logoot-Undo",
-//! IEEE TPDS 21(8), 2010; Yu, Elvinger, Ignat, OPODIS 2019).
+//! An undo is an operation on another operation. A character is visible while its insertion is in effect and none of
+//! its deletions is. A restored character therefore keeps its identity, and two concurrent undos of one operation count
+//! as one (Weiss, Urso, Molli, "Logoot-Undo", IEEE TPDS 21(8), 2010; Yu, Elvinger, Ignat, OPODIS 2019).
 //!
-//! The chapters, in reading order:
+//! The modules, in reading order:
 //!
-//! * [`document`]: characters, operations, tombstones; both orders, side by side.
-//! * [`fugue`] and [`rga`]: where a new character goes.
-//! * [`replica`]: the protocol, a [`Process`](crate::sim::Process) over [`crate::demos::crdt::broadcast`].
-//! * [`edit`]: from what stands in a text box to keys, and keys as numbers in links.
-//! * [`safety`]: what must hold after every step.
-//! * `scene` and [`tree`]: the picture; [`words`]: operations in words; `scenarios`: the guided runs; [`figure`]: the demo.
+//! - [`document`]: characters, operations and tombstones, in both orders.
+//! - [`fugue`] and [`rga`]: the position of a new character.
+//! - [`replica`]: the protocol, a [`Process`](crate::sim::Process) over [`crate::demos::crdt::broadcast`].
+//! - [`edit`]: the conversion of text box changes to keystrokes, and their encoding in links.
+//! - [`safety`]: the invariants that are checked after every step.
+//! - `scene` and [`tree`]: the picture. [`words`]: text descriptions. `scenarios`: the guided runs. [`figure`]: the
+//!   demo.
 //!
-//! # What this leaves out
+//! # Not modeled
 //!
-//! * FugueMax, which also orders children on the right by what followed them when they were typed. It is maximally
-//!   non-interleaving; Fugue falls short of that where three or more replicas type at one place.
-//! * Blocks. Real libraries keep a run of characters as one item and find places by a balanced tree; here every character
-//!   stands by itself and every search is linear.
-//! * Collecting tombstones, which needs to know that no replica will insert beside them any more.
-//! * Formatting and moving.
-//! * Undoing what others did. The operations allow it; the editors undo only what was done in them. Of an undo and a concurrent undo
-//!   with its redo, the redo would win, because the longer undo length does.
-//! * RGA's timestamps are Lamport's clock and the replica's number. Roh et al. sum a vector clock and break ties by session and
-//!   site; both are total orders that agree with happened-before, and nothing else about them matters.
+//! - FugueMax, which also orders right children by the character that followed them when they were typed. It is
+//!   maximally non-interleaving, which Fugue isn't when three or more replicas type at one position.
+//! - Blocks. Real libraries store a run of characters as one item and find positions with a balanced tree. Here, each
+//!   character is stored separately and every search is linear.
+//! - Garbage collection of tombstones, which requires knowing that no replica will insert next to them.
+//! - Formatting and moving text.
+//! - Undoing other users' edits. The operations allow it, but each editor undoes only its own edits. If one replica
+//!   undid an operation while another undid and redid it, the redo would win because it has the larger undo length.
+//! - The original RGA timestamps. This implementation uses a Lamport clock and the replica's number, while Roh et al.
+//!   sum a vector clock and break ties by session and site. Both are total orders consistent with happened-before,
+//!   which is all that RGA needs.
 
 pub mod document;
 pub mod edit;

@@ -1,7 +1,7 @@
-//! A replica: takes what is typed without asking anybody, and tells the others.
+//! A replica, which applies local edits without coordination and broadcasts them.
 //!
-//! Operations travel by reliable causal broadcast ([`crate::demos::crdt::broadcast`]). What was typed is on disk before it is
-//! sent, so a crash loses nothing but the caret.
+//! Operations use reliable causal broadcast ([`crate::demos::crdt::broadcast`]). Edits are written to disk before they
+//! are sent, so a crash loses only the editor's state, such as the caret.
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -13,21 +13,22 @@ use crate::demos::crdt::{Context, Dot};
 use crate::explain;
 use crate::sim::{Effects, Event, NodeId, Process};
 
-/// Characters that a replica takes, deleted ones included. A run is a link, so a document must stay short.
+/// The maximum number of characters in a document, including deleted ones. The limit is low because a whole run must
+/// fit in a link.
 pub const LETTERS_MAX: usize = 250;
 
-/// What all replicas agree on from the start.
+/// The configuration that all replicas share.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Config {
-    /// How many replicas.
+    /// The number of replicas.
     pub replicas: u8,
-    /// Whose order is shown, and edited.
+    /// The algorithm whose order is shown and edited.
     pub algorithm: Algorithm,
-    /// Time until what others may lack is sent again, in local milliseconds.
+    /// The interval between retransmissions, in local milliseconds.
     pub gossip: RangeInclusive<u64>,
 }
 
-/// A key that is pressed.
+/// A key press.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Key {
     /// Types this character.
@@ -36,49 +37,50 @@ pub enum Key {
     Backspace,
     /// Deletes the character after the caret.
     Delete,
-    /// Undoes the last insertion or deletion made in this editor that is in force. What others did stays.
+    /// Undoes this editor's most recent insertion or deletion that is still in effect. Other editors' changes are
+    /// unaffected.
     Undo,
-    /// Redoes what was undone last.
+    /// Redoes the most recently undone edit.
     Redo,
 }
 
-/// An insertion or a deletion made in an editor.
+/// An insertion or deletion in an editor's undo history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 struct Done {
     operation: Dot,
     is_insertion: bool,
-    /// Whether it begins a gesture: the caret was put there first, or what was typed is deleted. What is deleted and what is
-    /// typed in its place is one, and undone as a whole.
+    /// Whether the edit starts a gesture, because the caret was moved first or because it is a deletion that follows
+    /// typing. A deletion and the text that replaces it form one gesture and are undone together.
     begins: bool,
 }
 
-/// What an editor asks of its replica.
+/// A keystroke that an editor sends to its replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Stroke {
-    /// Where the caret is put first: after so many visible characters, or at the end where there are fewer. None: it stays where
-    /// it is, right after the character that it was after, whatever others have typed.
+    /// The number of visible characters before the caret, clamped to the end of the text. If `None`, the caret stays
+    /// after the same character, regardless of other editors' changes.
     pub at: Option<usize>,
-    /// The key pressed there.
+    /// The key that is pressed.
     pub key: Key,
 }
 
-/// What replicas say to each other.
+/// A message between replicas.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// An operation, with those before it.
+    /// An operation with its causal context.
     Operation(Operation<Edit>),
     /// All operations that the sender has applied.
     Applied(Context),
 }
 
-/// The one timer.
+/// The replica's only timer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Time to send again what is not acknowledged.
+    /// Retransmits unacknowledged operations.
     Gossip,
 }
 
-/// What is on disk.
+/// The state on disk.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Durable {
     document: Rc<Document>,
@@ -86,25 +88,25 @@ pub struct Durable {
     log: Log<Edit>,
 }
 
-/// One replica, and the editor in front of it.
+/// A replica and its editor.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Replica {
     id: NodeId,
     config: Rc<Config>,
     document: Rc<Document>,
-    /// Operations announced here.
+    /// The number of operations that this replica has broadcast.
     operations: u32,
-    /// The character that the caret is after; none at the start. It may be deleted.
+    /// The character before the caret, which may be deleted. `None` at the start of the text.
     caret: Option<Dot>,
-    /// What was done in the editor, the latest last. As the caret, a crash loses it.
+    /// The editor's undo history, with the most recent edit last. Like the caret, it is lost in a crash.
     done: Vec<Done>,
-    /// How much of that is in force; the rest is undone.
+    /// The number of edits in that history that are in effect. The rest are undone.
     in_force: usize,
     broadcast: Broadcast<Edit>,
 }
 
 impl Replica {
-    /// A replica with an empty document.
+    /// Creates a replica with an empty document.
     pub fn new(id: NodeId, config: Rc<Config>) -> Self {
         Self::with(id, config, Durable::default())
     }
@@ -123,59 +125,59 @@ impl Replica {
         }
     }
 
-    /// What was agreed on.
+    /// The shared configuration.
     pub fn config(&self) -> &Config {
         &self.config
     }
 
-    /// Every character that it knows of.
+    /// The document, with every character that this replica knows of.
     pub fn document(&self) -> &Document {
         &self.document
     }
 
-    /// What its editor shows.
+    /// The text that the editor shows.
     pub fn text(&self) -> String {
         self.document.text(self.config.algorithm)
     }
 
-    /// That, in a phrase.
+    /// A short phrase that quotes the editor's text.
     pub fn shows(&self) -> String {
         format!("sees “{}”", quote(&self.text(), 24))
     }
 
-    /// Operations it has applied.
+    /// The operations that this replica has applied.
     pub fn applied(&self) -> &Context {
         &self.broadcast.log.applied
     }
 
-    /// How many operations it has applied. Delivery is causal, so there are no gaps.
+    /// The number of applied operations. Delivery is causal, so there are no gaps.
     pub fn count(&self) -> usize {
         self.applied().vector().iter().map(|last| last.number as usize).sum()
     }
 
-    /// Who it is.
+    /// The replica's ID.
     pub fn id(&self) -> NodeId {
         self.id
     }
 
-    /// Its end of the broadcast.
+    /// The replica's broadcast state.
     pub fn broadcast(&self) -> &Broadcast<Edit> {
         &self.broadcast
     }
 
-    /// Where the caret is: after how many visible characters.
+    /// The number of visible characters before the caret.
     pub fn caret(&self) -> usize {
         let place = self.caret.and_then(|caret| find(self.elements(), caret));
         place.map_or(0, |place| self.elements()[..=place].iter().filter(|it| !it.is_deleted).count())
     }
 
-    /// How many strokes of [`Key::Undo`] undo the last gesture; 0 where there is none.
+    /// The number of [`Key::Undo`] keystrokes needed to undo the last gesture, or 0 if there is none.
     pub fn undoable(&self) -> usize {
         let done = &self.done[..self.in_force];
         done.iter().rposition(|done| done.begins).map_or(0, |first| done.len() - first)
     }
 
-    /// How many strokes of [`Key::Redo`] redo the gesture that was undone last; 0 where there is none.
+    /// The number of [`Key::Redo`] keystrokes needed to redo the last undone gesture, or 0 if there is none.
     pub fn redoable(&self) -> usize {
         let undone = &self.done[self.in_force..];
         let next = undone.iter().skip(1).position(|done| done.begins);
@@ -186,12 +188,12 @@ impl Replica {
         self.document.elements(self.config.algorithm)
     }
 
-    /// The ids of the characters that the editor shows.
+    /// The IDs of the visible characters.
     fn visible(&self) -> impl Iterator<Item = Dot> {
         self.document.visible(self.config.algorithm).map(|element| element.id)
     }
 
-    /// What a key does to the document where the caret is, if anything.
+    /// The edit that a key makes at the caret, if any.
     fn edit(&self, key: Key, effects: &mut Effects<Self>) -> Option<Edit> {
         let left = self.visible().take(self.caret()).last();
         let undo = |done: &Done| self.document.undo(done.operation);
@@ -240,7 +242,7 @@ impl Replica {
         }
     }
 
-    /// Takes note of an insertion or a deletion made here. What was undone can't be redone after it.
+    /// Records a local insertion or deletion, and discards the redo history.
     fn remember(&mut self, operation: Dot, is_insertion: bool, is_elsewhere: bool) {
         self.done.truncate(self.in_force);
         let begins = is_elsewhere || self.done.last().is_none_or(|last| last.is_insertion && !is_insertion);
@@ -256,7 +258,7 @@ impl Replica {
     fn receive(&mut self, from: NodeId, message: Message, effects: &mut Effects<Self>) {
         match message {
             Message::Operation(operation) => {
-                // Who made it has it, and what it knew of then.
+                // The author has the operation and its whole causal past.
                 let (author, mut known) = (operation.dot.replica, operation.past.clone());
                 known.insert(operation.dot);
                 let (edit, is_known) = (operation.body, self.applied().contains(operation.dot));

@@ -1,19 +1,20 @@
-//! RGA, the replicated growable array (Roh, Jeon, Kim, Lee, "Replicated abstract data types: Building blocks for collaborative
-//! applications", JPDC 71(3), 2011), as a tree with timestamps (Attiya et al., "Specification and Complexity of
-//! Collaborative Text Editing", PODC 2016).
+//! RGA, the replicated growable array (Roh, Jeon, Kim, Lee, "Replicated abstract data types: Building blocks for
+//! collaborative applications", JPDC 71(3), 2011), as a tree with timestamps (Attiya et al., "Specification and
+//! Complexity of Collaborative Text Editing", PODC 2016).
 //!
-//! A character hangs below the one after which it was typed, the latest first. Timestamps agree with what happened before what,
-//! so everything below a character is later than it: to pass a later one by is to pass by all that hangs below it.
+//! Each character is a child of the one that it was typed after, and siblings are ordered newest first. Timestamps are
+//! consistent with happened-before, so all descendants of a character are newer than it. Skipping newer characters
+//! therefore skips their whole subtrees.
 
 use super::document::{Element, find};
 use crate::sim::NodeId;
 
-/// When a character was typed, in an order that all replicas agree on (Lamport 1978).
+/// A character's timestamp, which gives a total order that all replicas agree on (Lamport 1978).
 fn stamp(element: &Element) -> (u32, NodeId) {
     (element.inserted.time, element.id.replica)
 }
 
-/// The place of a new character: after its left origin, and after whatever stands there and is later.
+/// The index of a new character: after its left origin and any newer characters that immediately follow it.
 pub(super) fn place(order: &[Element], new: &Element) -> usize {
     let after = new.inserted.left.and_then(|left| find(order, left));
     let mut place = after.map_or(0, |left| left + 1);

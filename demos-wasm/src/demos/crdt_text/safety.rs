@@ -1,7 +1,7 @@
-//! What must hold after every step, and what has to be remembered for it.
+//! The invariants that are checked after every step, and their ghost state.
 //!
-//! The ghost watches keys, screens and messages. So it knows which operations have reached each replica and where each character was
-//! typed, whatever replicas say that they have applied, and whatever an operation says of itself.
+//! The ghost state observes keystrokes, visible text and messages. It therefore knows which operations have reached
+//! each replica and where each character was typed, without trusting the replicas or the contents of operations.
 
 use super::document::{Edit, Element, find};
 use super::replica::{Key, Message, Replica, Stroke};
@@ -9,32 +9,33 @@ use crate::demos::crdt::{Context, Dot};
 use crate::figure::{Invariant, InvariantInfo};
 use crate::sim::{Action, Change, Envelope, NodeId, World};
 
-/// An operation as it was announced.
+/// An operation as it was broadcast.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 struct Announced {
     dot: Dot,
-    /// The key that was pressed for it.
+    /// The key that produced the operation.
     key: Key,
-    /// What had reached its replica before it.
+    /// The operations that had already reached its replica.
     past: Context,
     edit: Edit,
-    /// The character before it when it was typed, its *left origin*. None at the start, and where nothing was typed.
+    /// The *left origin*, which is the preceding character at the time of typing. `None` at the start of the text, or
+    /// if the operation isn't an insertion.
     left: Option<Dot>,
-    /// The one after it, tombstones included: its *right origin*.
+    /// The *right origin*, which is the following character and may be a tombstone.
     right: Option<Dot>,
 }
 
-/// What the laws need to know of the past.
+/// The history that the invariants need.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct GhostState {
     announced: Vec<Announced>,
-    /// By replica: its own operations, and those that have reached it after all that they build on.
+    /// For each replica, its own operations and those that have arrived along with all their dependencies.
     reached: Vec<Context>,
-    /// The same and those that have reached it too early, and wait in its memory.
+    /// Like `reached`, but including the operations that arrived early and are buffered in memory.
     heard: Vec<Context>,
-    /// Who first put characters in another order.
+    /// The first replica that reordered characters.
     reordered: Option<NodeId>,
-    /// Whether the last step changed a document, or should have. If not, no law can have broken in it.
+    /// Whether the last step changed a document or should have. Otherwise, it can't have violated an invariant.
     changed: bool,
 }
 
@@ -47,7 +48,7 @@ fn elements(replica: &Replica) -> &[Element] {
 pub type Witness = GhostState;
 
 impl GhostState {
-    /// Takes note of a step; `world` is as it is after it.
+    /// Records a step. `world` is the state after the step.
     pub fn observe(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
         self.changed = false;
         self.reached.resize(world.nodes().len(), Context::default());
@@ -76,7 +77,7 @@ impl GhostState {
         }
     }
 
-    /// Whether a key had an operation announced.
+    /// Records the operation that a keystroke broadcast. Returns whether there was one.
     fn note_announcement(&mut self, id: NodeId, key: Key, after: &Replica, change: &Change<Replica>) -> bool {
         let sent = change.sent.first().map(|envelope| &envelope.message);
         let Some(Message::Operation(operation)) = sent else { return false };
@@ -90,7 +91,8 @@ impl GhostState {
         true
     }
 
-    /// Whether the replica has an operation more to apply now. Some may have waited for this one.
+    /// Records an arrival. Returns whether any operation became ready to apply, including those that were waiting for
+    /// this one.
     fn note_arrival(&mut self, id: NodeId, dot: Dot) -> bool {
         self.heard[id.index()].insert(dot);
         let mut is_new = false;
@@ -101,19 +103,19 @@ impl GhostState {
         is_new
     }
 
-    /// An operation that has waited at a replica, and needn’t any longer.
+    /// A buffered operation whose dependencies have all reached the replica.
     fn ready(&self, id: NodeId) -> Option<Dot> {
         let reached = &self.reached[id.index()];
         let mut waiting = self.heard[id.index()].dots().filter(|dot| !reached.contains(*dot));
         waiting.find(|dot| self.of(*dot).is_some_and(|announced| reached.includes(&announced.past)))
     }
 
-    /// How many operations there are.
+    /// The total number of operations.
     pub fn operations(&self) -> usize {
         self.announced.len()
     }
 
-    /// How characters of different runs are mixed in what a replica shows, if they are.
+    /// Describes an interleaving of runs in a replica's text, if there is one.
     pub fn shuffled(&self, replica: &Replica) -> Option<String> {
         split(elements(replica), self, false).or_else(|| split(elements(replica), self, true))
     }
@@ -123,7 +125,8 @@ impl GhostState {
         [true, false].into_iter().any(|is_backwards| split(elements, self, is_backwards).is_some())
     }
 
-    /// Whether, after so many operations, more than one replica has done something, and none knew what another did.
+    /// Whether the operations from index `operations` onward come from several replicas, none of which had seen the
+    /// others' operations.
     pub fn worked_apart(&self, operations: usize) -> bool {
         let since = self.announced.get(operations..).unwrap_or_default();
         let is_own = |one: &Announced, other: &Announced| one.dot.replica == other.dot.replica;
@@ -136,13 +139,13 @@ impl GhostState {
         self.announced.iter().find(|announced| announced.dot == dot)
     }
 
-    /// Whether whoever typed a character knew of another.
+    /// Whether the author of one character had seen another.
     fn knows(&self, who: Dot, whom: Dot) -> bool {
         who == whom || self.of(who).is_some_and(|announced| announced.past.contains(whom))
     }
 }
 
-/// Whether the characters that both have are in the same order.
+/// Whether the characters common to both lists are in the same order.
 fn keeps_order(one: &[Element], other: &[Element]) -> bool {
     let mut places = one.iter().filter_map(|element| find(other, element.id));
     let mut last = None;
@@ -159,7 +162,7 @@ fn changed<'a>(world: &'a World<Replica>, ghost: &GhostState, at: Option<NodeId>
     Some(&world.node(at).process)
 }
 
-/// The first other replica of which something is so.
+/// The first other running replica that satisfies a predicate.
 fn another(
     world: &World<Replica>,
     at: Option<NodeId>,
@@ -168,7 +171,7 @@ fn another(
     world.ids().find(|id| Some(*id) != at && world.node(*id).up && is_so(*id, &world.node(*id).process))
 }
 
-/// What must hold.
+/// The invariants.
 pub const LAWS: &[Invariant<Replica, GhostState>] = &[
     Invariant {
         info: InvariantInfo {
@@ -223,7 +226,7 @@ fn converges(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> 
 fn nothing_lost(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
     let (here, reached) = (changed(world, ghost, at)?, &ghost.reached[at?.index()]);
     let known = || ghost.announced.iter().filter(|announced| reached.contains(announced.dot));
-    // Editors undo only what was done in them, so undo and redo of an operation take turns.
+    // Editors undo only their own edits, so an operation's undos and redos alternate.
     let is_undo = |edit: Edit, of: Dot| matches!(edit, Edit::Undo { operation, .. } if operation == of);
     let is_in_force = |of: Dot| known().filter(|it| is_undo(it.edit, of)).count().is_multiple_of(2);
     let deletions = |id: Dot| known().filter(move |it| it.edit == Edit::Delete(id));
@@ -256,7 +259,7 @@ fn backwards(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> 
     split(elements(changed(world, ghost, at)?), ghost, true)
 }
 
-/// Two characters of a run, typed right beside each other, and between them one whose author knew of neither.
+/// Finds two adjacently typed characters of a run that are separated by a character whose author had seen neither.
 fn split(elements: &[Element], ghost: &GhostState, is_backwards: bool) -> Option<String> {
     for (place, element) in elements.iter().enumerate() {
         let typed = ghost.of(element.id)?;

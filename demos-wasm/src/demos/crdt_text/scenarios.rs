@@ -1,7 +1,7 @@
-//! The guided runs. They cut links and press keys as a reader would; what becomes of it is the replicas' own doing.
+//! The guided runs. They partition the network and press keys as a reader would, and the outcome isn't scripted.
 //!
-//! All of them have the same course, so each is a table: a text for all to start from, what is typed while the link is cut, and
-//! what is said.
+//! All of them follow the same sequence, so each is defined by a table: the initial text, the edits made during the
+//! partition, and the narration.
 
 use super::document::Algorithm;
 use super::edit;
@@ -14,18 +14,18 @@ use crate::sim::{Groups, Intervention, NodeId};
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
-/// In a table: backspace.
+/// The character that represents Backspace in a table.
 const BACKSPACE: char = '⌫';
 
 /// One guided run.
 struct Story {
-    /// The text for all to start from.
+    /// The initial text of all replicas.
     base: &'static str,
-    /// What is typed offline: by whom, after how many characters, and what.
+    /// The offline edits, each as a replica, a position and the keys pressed.
     typed: &'static [(NodeId, usize, &'static str)],
-    /// What is said when the link is cut, when all of it is typed, and when all of it is everywhere. `①` and `②` are the texts of
-    /// S1 and S2, `Ⓕ` and `Ⓡ` that of S1 in either order; what stands after `‖` is said in place of what stands before it where RGA
-    /// decides.
+    /// The narration after the partition, after the edits, and after convergence. `①` and `②` are the texts of S1 and
+    /// S2, and `Ⓕ` and `Ⓡ` are S1's text in Fugue and RGA order. With RGA, the text after `‖` replaces the text before
+    /// it.
     said: [&'static str; 3],
 }
 
@@ -68,7 +68,7 @@ const STORIES: [Story; 4] = [
     },
 ];
 
-/// All of them.
+/// All guided runs.
 pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
     Scenario {
         id: "two-words",
@@ -162,7 +162,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
     },
 ];
 
-/// What readers can try to bring about.
+/// The missions.
 pub(super) const MISSIONS: &[MissionOf<CrdtText>] = &[
     Mission {
         start: Scenario {
@@ -240,7 +240,7 @@ impl<const STORY: usize> Course<STORY> {
 const GO_ONLINE: &str = "After you have edited the text in both editors, go online to merge the edits.";
 const MEET: &str = "Both editors go back online and send their unacknowledged operations.";
 
-/// What they read in the end.
+/// Describes the editors' final text.
 fn shown(now: &NowOf<'_, CrdtText>) -> String {
     let (first, second) = (replica(now, S1).text(), replica(now, S2).text());
     if first == second {
@@ -253,7 +253,7 @@ fn replica<'a>(now: &'a NowOf<'_, CrdtText>, id: NodeId) -> &'a Replica {
     &now.world.node(id).process
 }
 
-/// Keys, each right after the one before it.
+/// Converts edits to a sequence of consecutive keystrokes.
 fn press(typed: &[(NodeId, usize, &str)]) -> Vec<Intervention> {
     let mut deeds = Vec::new();
     for (id, at, keys) in typed {
@@ -266,7 +266,7 @@ fn press(typed: &[(NodeId, usize, &str)]) -> Vec<Intervention> {
     deeds
 }
 
-/// Everybody works for themselves.
+/// Isolates every replica, then makes the edits.
 fn offline(now: &NowOf<'_, CrdtText>, typed: &[(NodeId, usize, &str)]) -> Vec<Intervention> {
     let mut groups = Groups::default();
     for place in 1..now.world.roster().servers {
@@ -277,7 +277,7 @@ fn offline(now: &NowOf<'_, CrdtText>, typed: &[(NodeId, usize, &str)]) -> Vec<In
     deeds
 }
 
-/// The links are mended, and nobody waits for a timer.
+/// Heals the partition and fires the timers immediately.
 fn online(now: &NowOf<'_, CrdtText>) -> Vec<Intervention> {
     let mut deeds = vec![Intervention::Heal];
     deeds.extend(now.world.ids().map(|id| Intervention::fire_timer(id, None)));
@@ -296,28 +296,28 @@ fn has_sunk_in(now: &NowOf<'_, CrdtText>) -> bool {
     now.since_cue() >= 30
 }
 
-/// All who are up have applied everything that was ever announced.
+/// Whether every running replica has applied all operations.
 fn is_everywhere(now: &NowOf<'_, CrdtText>) -> bool {
     let operations = now.ghost.operations();
     now.world.nodes().iter().all(|node| !node.up || node.process.count() >= operations)
 }
 
-/// The opening picture: everybody has the text to start from. Acknowledgements are still under way, so that the first cue can
-/// wait for what the reader does.
+/// Whether the opening state is reached, in which all replicas have the initial text. Acknowledgments are still in
+/// flight, so the first cue can wait for the reader to act.
 fn is_open(now: &NowOf<'_, CrdtText>) -> bool {
     now.ghost.operations() > 0 && is_everywhere(now)
 }
 
-/// Everybody has the text to start from, and nobody has touched it. Once a reader types, the run is theirs.
+/// Whether all replicas have the initial text, unedited. Once the reader types, the guided run stops.
 fn is_untouched(now: &NowOf<'_, CrdtText>, text: &str) -> bool {
     let first = replica(now, S1);
-    // Who cuts a link at the beginning loses the acknowledgements.
+    // Cutting a link at the start loses the acknowledgments.
     let is_acknowledged = first.broadcast().log.kept.is_empty();
     let is_as_begun = first.text() == text && now.ghost.operations() == text.len();
     is_as_begun && is_acknowledged && now.world.flights().is_empty()
 }
 
-/// What is said, with texts where it has marks.
+/// Replaces the placeholders in the narration with the replicas' texts.
 fn tell(now: &NowOf<'_, CrdtText>, words: &str) -> String {
     let mut told = String::new();
     for letter in words.chars() {

@@ -1,4 +1,4 @@
-//! Texts and operations in words.
+//! Descriptions of texts and operations.
 
 use super::document::{Document, Edit};
 use crate::demos::crdt::Dot;
@@ -8,7 +8,7 @@ use crate::sim::NodeId;
 /// The display names of the editors.
 pub(super) const NAMES: Names = Names(&[(NodeId(0), "Ann"), (NodeId(1), "Bob"), (NodeId(2), "Cleo")]);
 
-/// A character as it is drawn.
+/// The glyph that represents a character.
 pub(super) fn glyph(letter: char) -> char {
     match letter {
         ' ' => '·',
@@ -17,7 +17,7 @@ pub(super) fn glyph(letter: char) -> char {
     }
 }
 
-/// A text in one line, its end where it is longer than `most` characters.
+/// Formats a text on one line, keeping only its last `most` characters.
 pub(super) fn quote(text: &str, most: usize) -> String {
     let left_out = text.chars().count().saturating_sub(most);
     let ellipsis = if left_out > 0 { "…" } else { "" };
@@ -30,12 +30,12 @@ pub(super) fn quote(text: &str, most: usize) -> String {
         .fold(line, |line, (id, _)| line.replace(&id.to_string(), &format!("S\u{2060}{}", id.number())))
 }
 
-/// What an undo of this length does.
+/// The verb for an undo operation with this undo length.
 pub(super) fn undo(length: u32) -> &'static str {
     if length.is_multiple_of(2) { "redo" } else { "undo" }
 }
 
-/// What whoever made an operation does, such as “undoes the deletion of “a””.
+/// Describes an operation from its author's point of view, such as “undoes the deletion of “a””.
 pub(super) fn deed(edit: &Edit, document: &Document) -> String {
     let name = |operation: Dot| match document.character(operation) {
         Some(it) if it.id == operation => format!("“{}”", glyph(it.inserted.letter)),

@@ -1,4 +1,4 @@
-//! What the drawing remembers about a run.
+//! The facts about a run that the drawing uses.
 
 use super::node::{Message, Node, SHOP, STORE};
 use crate::parts::store::Revision;

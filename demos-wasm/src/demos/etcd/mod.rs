@@ -1,14 +1,16 @@
-//! etcd as its clients see it: revisions, watches that resume, transactions that compare, leases, and a past that is thrown away
-//! ([API guarantees](https://etcd.io/docs/v3.6/learning/api_guarantees/), [data model](https://etcd.io/docs/v3.6/learning/data_model/)).
+//! etcd as its clients see it: revisions, resumable watches, compare-and-swap transactions, leases and compaction ([API
+//! guarantees](https://etcd.io/docs/v3.6/learning/api_guarantees/), [data
+//! model](https://etcd.io/docs/v3.6/learning/data_model/)).
 //!
-//! The [store](crate::parts::store) answers as etcd does, which `tests/coordination` compares. [`node`] puts it into a node, with a
-//! shop that watches it and desks that change it; [`truth`] is what the invariants remember, `scenarios` has the guided runs.
+//! The [store](crate::parts::store) responds as etcd does, which `tests/coordination` verifies. [`node`] runs it on a
+//! node, with a shop that watches it and desks that update it. [`truth`] is the ghost state, and `scenarios` has the
+//! guided runs.
 //!
 //! Simplifications:
 //!
-//! - The cluster is one node. Raft, which its members run, has demos of its own.
-//! - A watch is a long poll that the client renews after each response or timeout. A real watch is a gRPC stream, which the client
-//!   library resumes from the next revision after a reconnect.
+//! - The cluster is one node. Raft, which its members run, has its own demos.
+//! - A watch is a long poll that the client renews after each response or timeout. A real watch is a gRPC stream, which
+//!   the client library resumes from the next revision after a reconnect.
 //! - A lease lasts 500 ms. Real TTLs are whole seconds.
 
 mod drawing;
@@ -32,7 +34,7 @@ use node::{
 };
 use truth::Truth;
 
-/// The price before anybody has raised it.
+/// The initial price.
 const FIRST_PRICE: u32 = 10;
 
 const RAISE: CommandId = CommandId::new("raise");
@@ -48,7 +50,7 @@ options! {
     }
 }
 
-/// The demo `etcd`.
+/// The `etcd` demo.
 #[derive(Debug, Clone)]
 pub struct Etcd {
     rules: Rules,
@@ -148,7 +150,7 @@ impl Demo for Etcd {
 
     fn world(&self) -> World<Node> {
         let mut store = Store::default();
-        // Without a lease nothing is in its way.
+        // A put without a lease can't fail.
         let _ = store.put(PRICE, FIRST_PRICE, None);
         let desks = DESKS.map(|_| Node::Desk(Desk::default()));
         let others = [Node::Server(self.rules, Server::new(store)), Node::Shop(self.rules, Shop::default())];
@@ -282,7 +284,7 @@ impl Demo for Etcd {
     crate::deprecated::forward_old_names!(asks);
 }
 
-/// The changes that a node has, as blocks with the number of their revision.
+/// Adds a node's changes to its view, as blocks labeled with their revisions.
 fn with_changes(mut view: NodeView, changes: &[Version]) -> NodeView {
     view.log.extend(changes.iter().map(|change| {
         let what = change.value.as_ref().map_or("deleted".to_owned(), |value| format!("set to {value}"));

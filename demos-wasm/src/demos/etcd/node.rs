@@ -1,4 +1,4 @@
-//! The protocol: a store, a shop that watches it, and two desks that change prices in it.
+//! The protocol: a store, a shop that watches it, and two desks that update the price.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -7,78 +7,78 @@ use crate::explain;
 use crate::parts::store::{Condition, LeaseId, Revision, Store, Version, Write};
 use crate::sim::{Effects, Event, NodeId, Process};
 
-/// Who keeps everything.
+/// The node that runs the store.
 pub const STORE: NodeId = NodeId(0);
-/// Who watches.
+/// The client that watches the store.
 pub const SHOP: NodeId = NodeId(1);
-/// Who changes prices.
+/// The clients that update the price.
 pub const DESKS: [NodeId; 2] = [NodeId(2), NodeId(3)];
 /// The key of the price.
 pub const PRICE: &str = "price";
 
-/// After how many milliseconds without an answer somebody asks again.
+/// The time that a client waits for a response before it retries, in milliseconds.
 const PATIENCE: RangeInclusive<u64> = 250..=350;
-/// How often a desk that is open says so, in milliseconds.
+/// The interval between an open desk's keep-alive messages, in milliseconds.
 const BEAT: RangeInclusive<u64> = 150..=180;
-/// How long its key stays without that, in milliseconds.
+/// The time after which a desk's lease expires without a keep-alive, in milliseconds.
 const LEASE: u64 = 500;
 
-/// What nodes say to each other.
+/// A message between nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// What is the price?
+    /// Requests the price.
     Get,
-    /// That is the price, since this revision.
+    /// The price, and the revision that last modified it.
     Price(u32, Revision),
-    /// Set it to this, if it hasn’t changed since that revision.
+    /// Sets the price if it hasn't changed since this revision.
     Set(u32, Revision),
-    /// Whether that was done.
+    /// The result of a write, which says whether it succeeded.
     Answer(bool, Revision),
-    /// I am open, and shall be there for as long as I say so.
+    /// Requests a key that marks the desk as open for as long as it sends keep-alives.
     Open,
-    /// Your key is there, for as long as this lease.
+    /// The desk's key was created with this lease.
     Opened(LeaseId),
-    /// I am still here.
+    /// A keep-alive for a lease.
     Alive(LeaseId),
-    /// That lease is over, and your key is gone.
+    /// The lease has expired, and the desk's key was deleted.
     Expired(LeaseId),
-    /// What is there?
+    /// Requests all keys.
     List,
     /// All keys as of this revision.
     All(Vec<Version>, Revision),
-    /// Tell me what happens from this revision on. [`Revision::NONE`]: from now on.
+    /// Watches for changes from this revision onward. [`Revision::NONE`] means from the current revision.
     Watch(Revision),
-    /// That has happened since the revision that was asked for, up to this one.
+    /// The requested revision, the changes since then, and the revision that they extend to.
     News(Revision, Vec<Version>, Revision),
-    /// Nobody can tell any more what happened since the revision that was asked for.
+    /// The requested revision has been compacted, so the changes since then are unavailable.
     Compacted(Revision),
 }
 
-/// What is asked of nodes.
+/// A command to a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Command {
     /// A desk raises the price by 1.
     Raise,
     /// A desk opens.
     Open,
-    /// The store forgets its past.
+    /// The store compacts its history.
     Compact,
 }
 
-/// Rules that can be taken away, to see what each is for.
+/// Rules that can be disabled to show their purpose.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// The price is set only if it is still the one that was read.
+    /// The price is set only if it hasn't changed since it was read.
     pub compare: bool,
-    /// Who has heard nothing for a while asks from the revision after the last that it knows.
+    /// After a timeout, the watcher resumes from the revision after the last one that it received.
     pub resume: bool,
-    /// Who asks for a past that is gone is told so.
+    /// A watch on a compacted revision returns an error.
     pub told: bool,
-    /// A desk’s key goes with its lease.
+    /// A desk's key is attached to its lease.
     pub attach: bool,
 }
 
-/// What each kind of node has in its memory.
+/// The in-memory state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Node {
     /// The store.
@@ -90,85 +90,85 @@ pub enum Node {
 }
 
 impl Node {
-    /// The store, if it is that.
+    /// The store's state, if this node is the store.
     pub fn server(&self) -> Option<&Server> {
         if let Self::Server(_, server) = self { Some(server) } else { None }
     }
 
-    /// The shop, if it is that.
+    /// The shop's state, if this node is the shop.
     pub fn shop(&self) -> Option<&Shop> {
         if let Self::Shop(_, shop) = self { Some(shop) } else { None }
     }
 
-    /// The desk, if it is one.
+    /// The desk's state, if this node is a desk.
     pub fn desk(&self) -> Option<&Desk> {
         if let Self::Desk(desk) = self { Some(desk) } else { None }
     }
 }
 
-/// The store, and who is connected to it.
+/// The store and the state of its clients' connections.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Server {
-    /// All keys, and their past.
+    /// All keys and their history.
     pub store: Store,
-    /// The leases of desks that are open.
+    /// The leases of the open desks.
     pub leases: BTreeMap<NodeId, LeaseId>,
-    /// From where the shop wants to hear of changes; none while it hasn’t asked.
+    /// The start revision of the shop's watch, or `None` if it has no pending watch.
     watch: Option<Revision>,
 }
 
 /// The shop.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Shop {
-    /// All that it was told, oldest first.
+    /// All changes received, oldest first.
     pub heard: Vec<Version>,
-    /// The first revision that it knows nothing of; [`Revision::NONE`] while it knows nothing at all.
+    /// The first revision that the shop hasn't received, or [`Revision::NONE`] if it has received nothing.
     pub next: Revision,
-    /// From where it has asked last.
+    /// The start revision of the latest watch request.
     pub(super) asked: Revision,
 }
 
 /// A desk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Desk {
-    /// What it does about the price.
+    /// The progress of the desk's price update.
     pub raise: Raise,
-    /// Whether it is open, as far as it knows.
+    /// Whether the desk believes that it is open.
     pub is_open: bool,
-    /// The lease of its key.
+    /// The lease of the desk's key.
     lease: Option<LeaseId>,
 }
 
-/// How far a desk is with raising the price.
+/// The progress of a desk's attempt to raise the price.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub enum Raise {
-    /// It doesn’t want to.
+    /// No update is in progress.
     #[default]
     Idle,
-    /// It has asked for the price.
+    /// The desk has requested the price.
     Reads,
-    /// It has read the price of this revision, and asked for a higher one.
+    /// The desk has read the price at this revision and requested a higher one.
     Writes(Revision),
 }
 
-/// The key of a desk that is open.
+/// The key that marks a desk as open.
 pub fn key_of(desk: NodeId) -> String {
     format!("open/{desk}")
 }
 
-/// A price among versions: the latest, and its revision.
+/// The latest price in a list of versions, and its revision.
 pub fn price(versions: &[Version]) -> Option<(u32, Revision)> {
     let latest = versions.iter().rev().find(|version| version.key == PRICE)?;
     Some((latest.value.as_ref()?.parse().ok()?, latest.revision))
 }
 
 impl Server {
-    /// One with these keys, that nobody has asked for anything.
+    /// Creates a server with these keys and no clients.
     pub fn new(store: Store) -> Self {
         Self { store, leases: BTreeMap::new(), watch: None }
     }
 
-    /// Who watches is forgotten: the shop asks again.
+    /// The durable state. The watch isn't saved, because the shop renews it.
     fn disk(&self) -> Disk {
         Disk::Server(Self { watch: None, ..self.clone() })
     }
@@ -176,7 +176,7 @@ impl Server {
     fn step(&mut self, rules: Rules, event: Event<Node>, out: &mut Effects<Node>) {
         let before = self.store.revision();
         match event {
-            // It doesn’t know how long it was away: nobody’s lease may be shorter for that.
+            // The downtime is unknown, so restart every lease in full to avoid shortening it.
             Event::Start => {
                 for desk in self.leases.keys() {
                     out.set_timer(Timer::lease_of(*desk), LEASE..=LEASE);
@@ -267,7 +267,7 @@ impl Server {
         }
     }
 
-    /// Tells the shop what has happened since the revision that it has asked for, if anything has.
+    /// Sends the shop any changes since the revision that it requested.
     fn tell(&mut self, rules: Rules, out: &mut Effects<Node>) {
         let Some(asked) = self.watch else { return };
         let now = self.store.revision();
@@ -321,7 +321,7 @@ impl Shop {
                 self.next = Revision::NONE;
                 self.ask(rules, false, out);
             }
-            // Answers to what it asked before.
+            // Ignore responses to earlier requests.
             Event::Receive { .. } | Event::Command(_) => {}
         }
     }
@@ -397,16 +397,16 @@ impl Desk {
     }
 }
 
-/// What nodes wait for.
+/// The nodes' timers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Somebody asks again.
+    /// A client retries its request.
     Ask,
-    /// A desk says that it is open.
+    /// A desk sends a keep-alive.
     Beat,
-    /// The lease of the first desk is over.
+    /// The first desk's lease expires.
     First,
-    /// That of the second.
+    /// The second desk's lease expires.
     Second,
 }
 
@@ -416,12 +416,12 @@ impl Timer {
     }
 }
 
-/// What each kind of node has on its disk.
+/// The durable state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Disk {
-    /// The store: everything but connections.
+    /// The store saves everything except connections.
     Server(Server),
-    /// The others: nothing.
+    /// The other nodes save nothing.
     Empty,
 }
 

@@ -17,7 +17,7 @@ fn stored(now: &NowOf<'_, Etcd>) -> u32 {
     server.and_then(|server| price(server.store.versions())).map_or(0, |(price, _)| price)
 }
 
-/// The price in the shop.
+/// The price that the shop shows.
 fn shown(now: &NowOf<'_, Etcd>) -> u32 {
     let shop = now.world.node(SHOP).process.shop();
     shop.and_then(|shop| price(&shop.heard)).map_or(0, |(price, _)| price)
@@ -140,7 +140,7 @@ const RECONNECTED: CueOf<Etcd> = Cue {
     },
 };
 
-/// What the shop received after the partition healed.
+/// The data that the shop received after the partition healed.
 #[derive(Clone, Copy)]
 enum Outcome {
     /// Every event.

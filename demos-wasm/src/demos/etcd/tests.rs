@@ -1,5 +1,5 @@
-//! What only this demo claims; what holds for every demo is in `tests/every_demo.rs`, and what etcd itself answers in
-//! `tests/coordination`.
+//! Tests specific to this demo. `tests/every_demo.rs` has the tests for all demos, and `tests/coordination` compares
+//! the store with real etcd responses.
 
 use super::node::{DESKS, STORE, price};
 use super::{Etcd, RAISE};
@@ -10,7 +10,7 @@ use crate::parts::testing::{Harness, assert_final_scene};
 use crate::run::DemoRun;
 use crate::sim::Intervention;
 
-/// A guided run at its end.
+/// Plays a guided run to its end.
 fn played(scenario: &str, seed: u64, off: &str) -> DemoRun {
     let options = (!off.is_empty()).then(|| (off.to_owned(), Value::Flag(false))).into_iter().collect();
     let settings = Settings { seed, scenario: Some(scenario.to_owned()), options };

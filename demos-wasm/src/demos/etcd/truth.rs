@@ -1,22 +1,22 @@
-//! What the invariants remember, and no node can see: every change that there ever was, and what went wrong first.
+//! The ghost state, which no node can see: the full history of changes, and the first anomaly of each kind.
 
 use super::node::{DESKS, Message, Node, PRICE, SHOP, STORE, Server, Shop, key_of, price};
 use crate::parts::store::{Revision, Version};
 use crate::sim::{Change, NodeId, World};
 
-/// All changes, and the first of everything that is worth telling.
+/// All changes, and the first occurrence of each notable event.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Truth {
     pub(super) changes: Vec<Version>,
-    /// A change that the shop should have heard of, and hasn’t, although it knows of later ones.
+    /// A change that the shop missed although it received later ones.
     pub missed: Option<Revision>,
-    /// Whether the shop was told that it has missed something.
+    /// Whether the shop was notified that it missed changes.
     pub was_told: bool,
-    /// Who has set the price without knowing of the raise before, and to what.
+    /// The desk that overwrote a price increase without having seen it, and the price that it wrote.
     pub undone: Option<(NodeId, u32)>,
-    /// Who was refused because somebody else was quicker.
+    /// The desk whose write was rejected because another desk wrote first.
     pub beaten: Option<NodeId>,
-    /// Whose key was deleted although it was there all the time.
+    /// The desk whose key was deleted although the desk was still open.
     pub mistaken: Option<NodeId>,
 }
 
@@ -50,7 +50,7 @@ pub(super) fn unrecovered(world: &World<Node>, since: u64) -> Option<String> {
 }
 
 impl Truth {
-    /// Takes note of a step.
+    /// Records a step.
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         let from = change.envelope.as_ref().map_or(id, |envelope| envelope.from);

@@ -144,7 +144,7 @@ fn messages(
     });
 }
 
-/// How many false alarms each timeout would have raised in this run, on all links.
+/// Draws the number of false alarms that each timeout would have raised in this run, across all links.
 fn trade_off(drawing: &mut Drawing, demo: &FailureDetector, moment: &View<'_>) {
     let scheduler = moment.log.scheduler();
     // A paused server raises no alarms.

@@ -1,11 +1,12 @@
-//! Slow or dead? Three ways to tell by silence alone: a timeout, one that learns (Hayashibara and others, “The φ Accrual Failure
-//! Detector”, 2004), and one that asks around first (Das and others, “SWIM”, 2002). Chandra and Toueg, “Unreliable Failure Detectors
-//! for Reliable Distributed Systems”, 1996, say what can be asked of any of them.
+//! Three failure detectors that try to distinguish a slow server from a crashed one by its silence: a fixed timeout, an
+//! adaptive timeout (Hayashibara and others, “The φ Accrual Failure Detector”, 2004), and indirect probing (Das and
+//! others, “SWIM”, 2002). Chandra and Toueg, “Unreliable Failure Detectors for Reliable Distributed Systems”, 1996,
+//! define the properties that a detector can have.
 //!
-//! [`node`] has the detectors, [`truth`] what no server can see, `scenarios` the guided runs and missions.
+//! [`node`] has the detectors, [`truth`] the ghost state, and `scenarios` the guided runs and missions.
 //!
-//! The phi detector leaves outages out of its history, as Akka does, and every detector ignores a timeout caused by a local pause, as
-//! Cassandra does. Not modeled: SWIM’s probe rounds and its dissemination of membership changes.
+//! The phi detector leaves outages out of its history, as Akka does, and every detector ignores a timeout caused by a
+//! local pause, as Cassandra does. Not modeled: SWIM's probe rounds and its dissemination of membership changes.
 
 mod drawing;
 pub mod node;
@@ -29,12 +30,12 @@ use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use node::{Detector, Message, Node, Rules};
 use truth::{Truth, overlooked};
 
-/// Who watches the others, as far as a guided run is about one.
+/// The server whose detector the guided runs follow.
 const SHOP: NodeId = NodeId(0);
-/// Who stands behind the curtain, where there is one.
+/// The server that is hidden behind the curtain, in runs that have one.
 const PAYMENT: NodeId = NodeId(1);
 
-/// Who hears both.
+/// The third server, which communicates with both of the others.
 const STOCK: NodeId = NodeId(2);
 
 options! {
@@ -49,11 +50,11 @@ options! {
     }
 }
 
-/// The demo `failure-detector`.
+/// The `failure-detector` demo.
 #[derive(Debug, Clone)]
 pub struct FailureDetector {
     rules: Rules,
-    /// Messages in a hundred that take long.
+    /// The percentage of messages that are slow.
     slow: u8,
     has_curtain: bool,
 }
@@ -205,7 +206,7 @@ impl Demo for FailureDetector {
         NodeView::new(NodeStyle::Busy, format!("suspects {suspects}")).volatile("suspects", suspects)
     }
 
-    /// Suspicions come and go; a line that changed with each would stop the run every time.
+    /// The lane omits suspicions, because they change often and each change would pause playback.
     fn lane(node: &Place<Node>) -> Lane {
         let class = if node.up { NodeStyle::Plain.class() } else { "crashed" };
         Lane { class, label: String::new() }

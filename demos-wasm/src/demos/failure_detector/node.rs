@@ -1,28 +1,28 @@
-//! Servers that tell each other that they live, and take for dead whoever has been silent for too long.
+//! Servers that exchange heartbeats and suspect any peer that is silent for too long.
 
 use std::collections::{BTreeMap, VecDeque};
 
 use crate::sim::{Effects, Event, NodeId, Process};
 use crate::{choices, explain};
 
-/// A server tells the others so often that it lives, in milliseconds.
+/// The heartbeat interval, in milliseconds.
 pub const BEAT: u64 = 100;
-/// How long a server waits for what others say of a silent one, in milliseconds.
+/// The time that a server waits for the result of an indirect probe, in milliseconds.
 const ANSWER: u64 = 150;
-/// How many silences a server remembers of each other one.
+/// The number of heartbeat intervals that a server keeps for each peer.
 const WINDOW: usize = 20;
-/// So many are needed to learn from them.
+/// The minimum number of intervals needed to adapt the timeout.
 const WINDOW_MIN: usize = 4;
-/// Where phi is 8: whoever is still silent is alive with a chance of 1 in 10⁸, if silences are as long as they were and normally
-/// distributed. So many hundredths of a standard deviation above the mean that is.
+/// The threshold for phi = 8, in hundredths of a standard deviation above the mean. If intervals are normally
+/// distributed and match their history, a live peer stays silent this long with a probability of 1 in 10⁸.
 const PHI_8: u64 = 561;
-/// Silences differ by this at least, in milliseconds: a few that were all the same prove nothing.
+/// The minimum standard deviation, in milliseconds. A few identical intervals don't prove that there is no jitter.
 const DEVIATION_MIN: u64 = 5;
-/// No silence is borne for longer, in milliseconds.
+/// The maximum adaptive timeout, in milliseconds.
 const PATIENCE_MAX: u64 = 1_000;
 
 choices! {
-    /// How a server decides that another one has failed.
+    /// The method by which a server decides that a peer has failed.
     pub enum Detector {
         /// After a fixed timeout.
         Timeout = "timeout",
@@ -33,47 +33,47 @@ choices! {
     }
 }
 
-/// What can be set.
+/// The detector's configuration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// How it is found out who is dead.
+    /// The detection method.
     pub detector: Detector,
-    /// The silence that is borne, in milliseconds.
+    /// The timeout, in milliseconds.
     pub timeout: u64,
-    /// Whoever is heard again is no longer taken for dead.
+    /// Whether a message from a suspected peer clears the suspicion.
     pub forgive: bool,
-    /// A server waits for the others from its start, and not from the first time that it hears them.
+    /// Whether a server starts monitoring its peers at startup, rather than on their first message.
     pub from_start: bool,
 }
 
-/// What servers say to each other. Whatever it is, it shows that the sender lives.
+/// A message between servers. Any message shows that its sender is alive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// I live.
+    /// A heartbeat.
     Beat,
-    /// Is this one alive?
+    /// Asks the receiver to probe this server.
     Ask(NodeId),
-    /// Are you alive? This one wants to know.
+    /// A probe on behalf of this server.
     Ping(NodeId),
-    /// I am; tell this one.
+    /// The response to a probe on behalf of this server.
     Pong(NodeId),
-    /// This one is alive: I have just heard it.
+    /// Reports that this server just responded to a probe.
     Alive(NodeId),
 }
 
-/// What can run out.
+/// A server's timers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// This one has been silent for too long.
+    /// This peer has been silent for too long.
     Silence(NodeId),
-    /// It is time to say that one lives.
+    /// The next heartbeat is due.
     Beat,
 }
 
-/// What a server knows of another one.
+/// A server's state for one peer.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 struct Peer {
-    /// When it was heard last, by the server’s own clock.
+    /// The time of the peer's last message, by the server's local clock.
     heard_at: u64,
     /// The recent heartbeat intervals, oldest first. As in Akka, an interval that exceeded the timeout is left out.
     silences: VecDeque<u64>,
@@ -81,7 +81,7 @@ struct Peer {
     last_silence: Option<u64>,
     /// When its timer is due, by the server’s own clock.
     deadline: u64,
-    /// The others were asked about it.
+    /// Whether an indirect probe of the peer has been requested.
     is_asked_for: bool,
     is_suspected: bool,
 }
@@ -93,12 +93,12 @@ pub struct Node {
     peers: BTreeMap<NodeId, Peer>,
     /// When it last noticed a local pause, by its own clock.
     resumed_at: Option<u64>,
-    /// Somebody has gone to look at the machines.
+    /// Whether an operator has inspected the machines.
     pub has_looked: bool,
 }
 
 impl Node {
-    /// One that has never run.
+    /// Creates a server that hasn't started yet.
     pub fn new(rules: Rules) -> Self {
         Self { rules, peers: BTreeMap::new(), resumed_at: None, has_looked: false }
     }
@@ -108,27 +108,27 @@ impl Node {
         self.rules.detector
     }
 
-    /// Whom it takes for dead.
+    /// The peers that this server suspects.
     pub fn suspects(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.peers.iter().filter(|(_, peer)| peer.is_suspected).map(|(id, _)| *id)
     }
 
-    /// Whether it has started, and knows that there is this one.
+    /// Whether this server has started and knows of this peer.
     pub fn knows(&self, id: NodeId) -> bool {
         self.peers.contains_key(&id)
     }
 
-    /// When it heard another one last, by its own clock; from its start on.
+    /// The local time of the last message from a peer. It is reset when the server starts or resumes from a pause.
     pub fn heard_at(&self, id: NodeId) -> u64 {
         self.peers.get(&id).map_or(0, |peer| peer.heard_at)
     }
 
-    /// How long another one was silent until it was heard last, in milliseconds.
+    /// The length of the interval before a peer's last message, in milliseconds.
     pub fn last_silence(&self, id: NodeId) -> Option<u64> {
         self.peers.get(&id)?.last_silence
     }
 
-    /// How long a silence it bears now, in milliseconds.
+    /// The current timeout for a peer, in milliseconds.
     pub fn patience(&self, id: NodeId) -> u64 {
         let silences = self.peers.get(&id).map(|peer| &peer.silences);
         match (self.rules.detector, silences) {
@@ -201,7 +201,7 @@ impl Node {
     }
 }
 
-/// The silence after which phi is 8: the mean of those before it, and so many standard deviations.
+/// The silence at which phi reaches 8: the mean interval plus a fixed number of standard deviations.
 fn unlikely(silences: &VecDeque<u64>) -> u64 {
     let count = silences.len() as u64;
     let mean = silences.iter().sum::<u64>() / count;
@@ -212,7 +212,7 @@ fn unlikely(silences: &VecDeque<u64>) -> u64 {
 impl Process for Node {
     type Message = Message;
     type Timer = Timer;
-    /// Somebody shall go and look.
+    /// Asks an operator to inspect the machines.
     type Command = ();
     type Reply = ();
     type Disk = ();

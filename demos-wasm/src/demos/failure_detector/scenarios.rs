@@ -1,4 +1,4 @@
-//! The guided runs, and what readers can try to bring about. What is said looks at the run, so they can be played with each detector.
+//! The guided runs and missions. The narration is derived from the run, so they work with every detector.
 
 use super::node::{Detector, Message};
 use super::{FailureDetector, Options, PAYMENT, SHOP, STOCK};
@@ -6,11 +6,11 @@ use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
 use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::{CommandId, EventKind, Intervention, LinkFault, Links, NodeId, Record};
 
-/// Milliseconds until everybody has heard everybody a few times.
+/// The time until every server has received a few heartbeats from every peer, in milliseconds.
 const WARM: u64 = 600;
-/// How long the curtain stays closed after the alarm, in milliseconds. No message takes longer than this.
+/// The time for which the curtain stays closed after the alarm, in milliseconds. No message takes longer than this.
 const SUSPENSE: u64 = 500;
-/// Milliseconds after which nothing new is to be expected.
+/// The time after which no further change is expected, in milliseconds.
 const LONG: u64 = 2_500;
 
 /// The detector in use.
@@ -18,12 +18,13 @@ fn detector(now: &NowOf<'_, FailureDetector>) -> Detector {
     now.world.node(SHOP).process.detector()
 }
 
-/// Whether one server takes another one for dead.
+/// Whether one server suspects another.
 fn suspects(now: &NowOf<'_, FailureDetector>, watcher: NodeId, other: NodeId) -> bool {
     now.world.is_up(watcher) && now.world.node(watcher).process.suspects().any(|id| id == other)
 }
 
-/// Whether somebody hears somebody at this moment. What is said then would make a slow message matter, and show all of its way.
+/// Whether any server is receiving a message at this instant. A note at such a step would make a slow message
+/// important, so playback would show its whole flight.
 fn is_hearing(now: &NowOf<'_, FailureDetector>) -> bool {
     let ids = || now.world.servers();
     ids().any(|id| ids().any(|other| now.world.node(id).process.heard_at(other) == now.progress.now.0))
@@ -41,16 +42,16 @@ const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<FailureDe
     Scenario { opening: |now| now.world.messages_sent() > 0, ..Scenario::new(id, title) }
 }
 
-/// All of them; the first is played when nobody names one.
+/// All guided runs. The first is the default.
 pub(super) const ALL: &[ScenarioOf<FailureDetector>] = &[CURTAIN, HASTY, ASK, LEARN];
 
-/// What has happened to payment, by place among the answers.
+/// The index of the answer that describes what happened to the payment server.
 fn fate(now: &NowOf<'_, FailureDetector>) -> usize {
     let heard_at = |peer| now.world.node(PAYMENT).process.heard_at(peer);
     let silence = now.progress.now.0.saturating_sub(heard_at(SHOP).max(heard_at(STOCK)));
     match now.world.is_up(PAYMENT) {
         false => 0,
-        // Who is frozen has heard nothing either.
+        // A paused server hasn't received any messages either.
         true if silence > SUSPENSE => 1,
         true => 2,
     }
@@ -83,7 +84,7 @@ const CURTAIN: ScenarioOf<FailureDetector> = Scenario {
         Cue {
             when: |now| now.progress.now.0 > WARM,
             act: |now| {
-                // The network’s delays decide it, so each run has a fate of its own.
+                // Derive the fault from the network's delays, so that it varies between runs.
                 vec![match now.world.node(SHOP).process.last_silence(PAYMENT).unwrap_or(0) % 3 {
                     0 => Intervention::Crash(PAYMENT),
                     1 => Intervention::Pause(PAYMENT),
@@ -294,9 +295,9 @@ const LEARN: ScenarioOf<FailureDetector> = Scenario {
     ..scenario("learn", "An adaptive timeout")
 };
 
-/// Milliseconds in which a crash is to be noticed.
+/// The time within which a crash must be detected, in milliseconds.
 const SOON: u64 = 1_000;
-/// Milliseconds in which there must be no false alarm.
+/// The time for which there must be no false alarm, in milliseconds.
 const TRIAL: u64 = 3_000;
 
 /// The number of false alarms so far, with its noun.

@@ -1,4 +1,4 @@
-//! What detectors claim; what holds for every demo is in `tests/every_demo.rs`.
+//! Tests of the detectors' guarantees. `tests/every_demo.rs` has the tests for all demos.
 
 use crate::demos::find_run;
 use crate::explore::{RunLength, find_stall};
@@ -14,7 +14,7 @@ const SHOP: NodeId = NodeId(0);
 const PAYMENT: NodeId = NodeId(1);
 const DETECTORS: [&str; 3] = ["timeout", "phi", "ask"];
 
-/// A run in which nothing is done to the cluster but what a test does: a mission has no cues.
+/// Opens a mission, which has no cues, so that only the test intervenes in the run.
 fn open(detector: &str, slow: i64, timeout: i64, seed: u64) -> DemoRun {
     let options = vec![
         ("detector".to_owned(), Value::Text(detector.to_owned())),
@@ -33,7 +33,7 @@ fn is_alarm(record: &Record) -> bool {
     record.sentence.contains("suspects that")
 }
 
-/// How often anybody was taken for dead, and when last.
+/// The number of alarms, and the time of the last one.
 fn alarms(run: &DemoRun) -> (usize, u64) {
     let alarms = run.records().iter().filter(|record| is_alarm(record));
     alarms.fold((0, 0), |(count, _), record| (count + 1, record.at.0))

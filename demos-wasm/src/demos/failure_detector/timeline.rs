@@ -7,7 +7,7 @@ use crate::scene::drawing::{Align, Color, Drawing, Fate, Icon, Line, Rect, Style
 use crate::scene::{Fact, OutageKind, duration};
 use crate::sim::{Change, MessageId, NodeId, World};
 
-/// The length of the timeline, and how much of it lies in the past once it scrolls, in milliseconds.
+/// The length of the timeline, and the part of it that is in the past once it scrolls, in milliseconds.
 const SPAN: u64 = 1_700;
 const PAST: u64 = 1_450;
 
@@ -61,7 +61,7 @@ impl<'a> Timeline<'a, '_> {
         self.area.x + i64::try_from(offset).unwrap_or(0)
     }
 
-    /// What `node` recorded about `other`, latest first.
+    /// The facts that `node` recorded about `other`, latest first.
     fn facts(
         &self,
         kind: &'static str,

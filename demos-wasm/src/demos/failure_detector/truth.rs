@@ -1,28 +1,29 @@
-//! Who is dead, who was only silent, and what other timeouts would have made of it: nobody in the cluster can see that.
+//! The ghost state, which no server can see: which servers crashed, which were only silent, and how other timeouts
+//! would have performed.
 
 use std::collections::BTreeSet;
 
 use super::node::{Message, Node};
 use crate::sim::{Action, Change, NodeId, TimerId, World};
 
-/// Timeouts that are compared, in milliseconds.
+/// The timeouts that are compared, in milliseconds.
 pub const PATIENCES: [u64; 5] = [200, 300, 400, 500, 600];
 
-/// What the invariants and the guided runs remember.
+/// The ghost state for the invariants and the guided runs.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Truth {
-    /// How many silences of healthy servers that are over were longer than each of [`PATIENCES`].
+    /// For each of [`PATIENCES`], the number of completed silences of healthy servers that exceeded it.
     alarms: [u16; PATIENCES.len()],
-    /// How often a healthy server was taken for dead.
+    /// The number of times that a healthy server was suspected.
     pub false_alarms: u16,
-    /// Who still took somebody for dead after having heard of them.
+    /// A server that still suspected a peer after receiving a message from it, and that peer.
     pub unforgiven: Option<(NodeId, NodeId)>,
-    /// Who was down since the first of the two has heard of them.
+    /// The pairs in which the second server has been down since the first last heard from it.
     was_down: BTreeSet<(NodeId, NodeId)>,
 }
 
 impl Truth {
-    /// Takes note of a step.
+    /// Records a step.
     pub fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
         if let Action::Crash(id) | Action::PowerFailure(id) = action {
             self.was_down.extend(world.servers().map(|watcher| (watcher, id)));
@@ -47,8 +48,8 @@ impl Truth {
         }
     }
 
-    /// How many false alarms one of [`PATIENCES`] would have raised so far, with the silences that still last; `clock` is what a server's
-    /// clock shows.
+    /// The number of false alarms that one of [`PATIENCES`] would have raised so far, including ongoing silences.
+    /// `clock` reads a server's local clock.
     pub fn alarms_with(&self, patience: u64, world: &World<Node>, clock: &dyn Fn(NodeId) -> u64) -> u16 {
         let ids = || world.servers().filter(|&id| world.is_up(id));
         let pairs = ids().flat_map(|watcher| ids().map(move |other| (watcher, other)));
@@ -77,7 +78,8 @@ impl Truth {
     }
 }
 
-/// Somebody who is up and will never notice that another one is dead: it doesn’t wait for them, and nothing will remind it.
+/// Finds a running server that will never detect a peer's crash, because it has no timer for that peer and no message
+/// in flight will start one.
 pub fn overlooked(world: &World<Node>) -> Option<(NodeId, NodeId)> {
     let is_heard_of = |watcher: NodeId, dead: NodeId| {
         let mut letters = world.flights().iter().filter(|flight| flight.to == watcher);

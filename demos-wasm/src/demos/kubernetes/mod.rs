@@ -70,7 +70,7 @@ options! {
 /// The overrides that select a StatefulSet.
 const STATEFUL_SET: &[(&str, i64)] = &[Options::kind.named("statefulset")];
 
-/// The demo `kubernetes`.
+/// The `kubernetes` demo.
 #[derive(Debug, Clone)]
 pub struct Kubernetes {
     rules: Rules,
@@ -128,7 +128,7 @@ impl Demo for Kubernetes {
         &[(CONTROLLER, Color::Gold), (MACHINES[0], Color::Blue), (MACHINES[1], Color::Purple)];
     const MAIN_OPTION: Option<&'static str> = Some(Options::kind.name);
     const MODEL: Model = Model {
-        // The controller loses patience once, and gives the first machine up although it may live.
+        // The controller times out once and evicts the first machine's pods, although the machine may be running.
         options: &[Options::toleration.is(0)],
         bounds: Bounds {
             timeouts: [0, 1, 0, 0],
@@ -241,7 +241,7 @@ impl Demo for Kubernetes {
         }
     }
 
-    /// Without the revision, which changes all the time.
+    /// The lane omits the revision, which changes constantly.
     fn lane(node: &Place<Node>) -> Lane {
         if node.up {
             Self::view(node).inside("").lane()
@@ -282,12 +282,12 @@ impl Demo for Kubernetes {
     crate::deprecated::forward_old_names!(asks);
 }
 
-/// One after the other, with commas between.
+/// Joins items with commas.
 fn listed(items: impl Iterator<Item = impl ToString>) -> String {
     items.map(|item| item.to_string()).collect::<Vec<_>>().join(", ")
 }
 
-/// What the controller thinks of machines that it doesn’t hear.
+/// Describes the controller's view of unreachable machines.
 fn lost_machines(controller: &Node) -> String {
     listed(MACHINES.into_iter().filter_map(|id| match controller.machine(id).health {
         Health::Ready => None,

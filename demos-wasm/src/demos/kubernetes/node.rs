@@ -1,4 +1,5 @@
-//! The protocol. The API server keeps all objects; everybody else has a copy, compares it with what should be, and takes the next step.
+//! The protocol. The API server stores all objects. Every other node caches them, compares the actual state with the
+//! desired state, and takes the next step.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -7,28 +8,29 @@ use super::plan::{self, Step};
 use crate::explain;
 use crate::sim::{Effects, Event, NodeId, Process};
 
-/// Decides what runs where: the controllers and the scheduler in one.
+/// The node that decides where pods run. It combines the controllers and the scheduler.
 pub const CONTROLLER: NodeId = NodeId(0);
-/// Keeps all objects: the API server, with etcd behind it.
+/// The API server, backed by etcd, which stores all objects.
 pub const API: NodeId = NodeId(2);
-/// What pods run on, each with its kubelet.
+/// The machines that run pods, each with a kubelet.
 pub const MACHINES: [NodeId; 2] = [NodeId(1), NodeId(3)];
 
-/// The most payment services that can be wanted.
+/// The maximum desired number of payment pods.
 pub const WANTED_MAX: usize = 3;
-/// How often a kubelet renews its lease, in milliseconds.
+/// The interval at which a kubelet renews its lease, in milliseconds.
 const LEASE_RENEWAL: u64 = 10_000;
-/// For how long a renewed lease holds, in milliseconds.
+/// The duration of a lease, in milliseconds.
 const LEASE: u64 = 40_000;
-/// How often the controller looks who is silent, and asks what there is, in milliseconds.
+/// The interval at which the controller checks for silent machines and refreshes its cache, in milliseconds.
 const MONITOR_PERIOD: u64 = 5_000;
-/// After so many milliseconds of silence a machine is unknown (`node-monitor-grace-period`, from Kubernetes 1.32 on).
+/// The silence after which a machine's status is unknown, in milliseconds (`node-monitor-grace-period`, as of
+/// Kubernetes 1.32).
 pub const GRACE: u64 = 50_000;
 
-/// Counts the changes of all objects together. 0 is before the first.
+/// A counter of changes to all objects. It is 0 before the first change.
 pub type Revision = u32;
 
-/// The name of a pod, by its number: `payment-0`.
+/// The number in a pod's name, such as `payment-0`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PodName(pub u32);
 
@@ -38,25 +40,25 @@ impl fmt::Display for PodName {
     }
 }
 
-/// A pod, as its object says.
+/// A pod's API object.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Pod {
-    /// Where it runs, or shall run.
+    /// The machine that the pod is assigned to.
     pub machine: NodeId,
-    /// Whether its machine has said that it runs.
+    /// Whether the machine has reported that the pod is running.
     pub is_running: bool,
-    /// Whether it shall stop. The object stays until the machine has said that it has.
+    /// Whether the pod is terminating. The object remains until the machine reports that the pod has stopped.
     pub is_ending: bool,
-    /// The revision in which it was changed last: its `resourceVersion`.
+    /// The revision of the pod's last change, which is its `resourceVersion`.
     pub version: Revision,
 }
 
 /// All objects, as of a revision.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Objects {
-    /// The latest change that is in it.
+    /// The revision of the latest included change.
     pub revision: Revision,
-    /// How many payment services there shall be (`replicas`).
+    /// The desired number of payment pods (`replicas`).
     pub wanted: usize,
     /// All pods.
     pub pods: BTreeMap<PodName, Pod>,
@@ -75,17 +77,17 @@ impl Objects {
         self.pods.iter().filter(|(_, pod)| self.is_ready(pod)).map(|(name, _)| *name).collect()
     }
 
-    /// The version of a pod; 0 where there is none.
+    /// The version of a pod, or 0 if it doesn't exist.
     pub fn version(&self, name: PodName) -> Revision {
         self.pods.get(&name).map_or(0, |pod| pod.version)
     }
 
-    /// Pods that shall run.
+    /// The pods that aren't terminating.
     pub fn live(&self) -> Vec<(PodName, Pod)> {
         self.pods.iter().filter(|(_, pod)| !pod.is_ending).map(|(name, pod)| (*name, *pod)).collect()
     }
 
-    /// Pods that shall run on this machine.
+    /// The pods that should run on this machine.
     pub fn on(&self, machine: NodeId) -> Vec<PodName> {
         self.live().into_iter().filter(|(_, pod)| pod.machine == machine).map(|(name, _)| name).collect()
     }
@@ -99,25 +101,25 @@ impl Objects {
     }
 }
 
-/// What nodes say to each other.
+/// A message between nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// I am here, and know this revision: a lease is renewed, and a watch goes on from there.
+    /// A heartbeat with the sender's latest revision. It renews the lease and resumes the watch from that revision.
     Alive(Revision),
-    /// This machine is there.
+    /// Reports a heartbeat from this machine.
     Heard(NodeId),
-    /// That is what there is now.
+    /// The current objects.
     News(Objects),
-    /// Put this in place of a pod, or remove it.
+    /// Creates, replaces or deletes a pod.
     Write {
-        /// Which pod.
+        /// The pod's name.
         name: PodName,
-        /// Its version when it was read; 0 where there was none.
+        /// The version that the sender read, or 0 if the pod didn't exist.
         read: Revision,
-        /// What it shall be; none to remove it.
+        /// The new object, or `None` to delete the pod.
         pod: Option<Pod>,
     },
-    /// That pod isn’t any more what it was when you read it (409 Conflict).
+    /// The pod has changed since it was read (409 Conflict).
     Conflict(PodName),
     /// Mark a node as unreachable in its Node object.
     Taint {
@@ -128,80 +130,83 @@ pub enum Message {
     },
 }
 
-/// What people ask of the API server.
+/// An operator's command to the API server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Want one payment service more.
+    /// Increases the desired number of payment pods by one.
     More,
-    /// Want one less.
+    /// Decreases the desired number of payment pods by one.
     Less,
-    /// Remove the first pod without waiting for its machine.
+    /// Force-deletes the first pod without waiting for its machine.
     Force,
 }
 
-/// What can be set.
+/// The cluster's configuration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// Whether pods keep their names, as in a StatefulSet. In a Deployment each gets a new one.
+    /// Whether pods keep their names, as in a StatefulSet. In a Deployment, each pod gets a new name.
     pub is_named: bool,
-    /// How long an unknown machine may still come back, in milliseconds (`tolerationSeconds`).
+    /// The time that an unknown machine has to recover before its pods are evicted, in milliseconds
+    /// (`tolerationSeconds`).
     pub toleration: u64,
-    /// The API server refuses to change what has changed since it was read.
+    /// The API server rejects a write to an object that has changed since it was read.
     pub version: bool,
-    /// A pod is there until its machine has said that it has stopped.
+    /// A pod's object remains until its machine reports that the pod has stopped.
     pub proof: bool,
-    /// The controller compares what is with what should be, also when nothing has happened that it knows of.
+    /// The controller reconciles the actual and desired states even if it has received no event.
     pub compare: bool,
 }
 
-/// What the controller thinks of a machine.
+/// The controller's view of a machine's health.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Health {
-    /// It was heard of lately.
+    /// The machine sent a heartbeat recently.
     Ready,
-    /// It is silent, and may come back.
+    /// The machine is silent but may recover.
     Unknown,
-    /// It has been silent for so long that its pods shall run elsewhere.
+    /// The machine has been silent for so long that its pods are evicted.
     GivenUp,
 }
 
-/// A machine, as the controller knows it.
+/// The controller's state for one machine.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Machine {
-    /// When it was heard of last, by the controller’s clock.
+    /// The time of the last heartbeat, by the controller's clock.
     pub heard_at: u64,
-    /// What follows from that.
+    /// The health inferred from that time.
     pub health: Health,
 }
 
-/// What a node waits for.
+/// A node's timers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Time to say that one is there.
+    /// The next heartbeat is due.
     Report,
-    /// The controller loses patience with a silent machine: once to call it unknown, and once to give it up.
+    /// The controller's timeout for a silent machine. It fires once to mark the machine unknown, and again to evict its
+    /// pods.
     Silence(NodeId),
 }
 
-/// Any of them.
+/// The controller, the API server or a machine.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Node {
-    /// Who it is.
+    /// The node's ID.
     pub id: NodeId,
-    /// What is set.
+    /// The cluster's configuration.
     pub rules: Rules,
-    /// All there is; of everybody but the API server a copy. The copy’s revision is on disk, the rest of it isn’t.
+    /// All objects. On every node but the API server this is a cache, and only its revision is saved to disk.
     pub objects: Objects,
-    /// Whether it has read a copy since it started.
+    /// Whether the node has filled its cache since it started.
     pub has_read: bool,
-    /// Pods that it wants changed, and the version that it has read. Once it sees another version, it knows what came of it.
+    /// The pods with a pending write, each with the version that was read. The outcome is known once the node sees
+    /// another version.
     pub asked: BTreeMap<PodName, Revision>,
-    /// Of the controller: all machines.
+    /// On the controller, the state of all machines.
     machines: BTreeMap<NodeId, Machine>,
 }
 
 impl Node {
-    /// One that has never run. Payment already runs on the first machine.
+    /// Creates a node that hasn't started yet. One payment pod is already running on the first machine.
     pub fn new(id: NodeId, rules: Rules) -> Self {
         let mut objects = Objects::default();
         if id == API {
@@ -212,12 +217,12 @@ impl Node {
         Self { id, rules, objects, has_read: false, asked: BTreeMap::new(), machines: BTreeMap::new() }
     }
 
-    /// What the controller knows of a machine.
+    /// The controller's state for a machine.
     pub fn machine(&self, id: NodeId) -> Machine {
         self.machines.get(&id).copied().unwrap_or(Machine { heard_at: 0, health: Health::Ready })
     }
 
-    /// The API server changes something for people.
+    /// Executes an operator's command on the API server.
     fn obey(&mut self, command: Command, out: &mut Effects<Self>) {
         let Objects { revision, wanted, pods, .. } = &mut self.objects;
         *revision += 1;
@@ -240,7 +245,7 @@ impl Node {
         out.peers().for_each(|peer| out.send(peer, Message::News(self.objects.clone())));
     }
 
-    /// The API server answers.
+    /// Handles a request on the API server.
     fn serve(&mut self, from: NodeId, message: Message, out: &mut Effects<Self>) {
         match message {
             Message::Alive(known) => {
@@ -288,7 +293,7 @@ impl Node {
         }
     }
 
-    /// Says that it is there, and hears what it has missed.
+    /// Sends a heartbeat, which also requests any missed changes.
     fn report(&self, out: &mut Effects<Self>) {
         let known = if self.has_read { self.objects.revision } else { 0 };
         let purpose =
@@ -299,8 +304,8 @@ impl Node {
         out.set_timer(Timer::Report, period..=period);
     }
 
-    /// Takes over a newer copy, and acts on it. One that is older than what it knew before a restart would take it back in time: a
-    /// machine could start a pod again that runs elsewhere by now.
+    /// Replaces the cache with a newer snapshot and acts on it. Snapshots older than the revision known before a
+    /// restart are ignored, because a machine could otherwise restart a pod that now runs elsewhere.
     fn learn(&mut self, news: Objects, out: &mut Effects<Self>) {
         let is_same = news.revision == self.objects.revision;
         if news.revision < self.objects.revision || is_same && self.has_read {
@@ -347,7 +352,7 @@ impl Node {
         self.machine(id).health == Health::Ready && !self.objects.unreachable.contains(&id)
     }
 
-    /// Asks for a change, once for each version.
+    /// Requests a change, at most once per version.
     fn write(&mut self, name: PodName, pod: Option<Pod>, out: &mut Effects<Self>) {
         let read = self.objects.version(name);
         if self.asked.insert(name, read) != Some(read) {
@@ -355,7 +360,7 @@ impl Node {
         }
     }
 
-    /// A machine runs what it shall run, and says so where the objects don’t.
+    /// Starts and stops a machine's pods as assigned, and reports any status that the objects don't reflect yet.
     fn run_pods(&mut self, before: &Objects, out: &mut Effects<Self>) {
         let (old, new) = (before.on(self.id), self.objects.on(self.id));
         for name in old.iter().filter(|name| !new.contains(name)) {
@@ -371,9 +376,9 @@ impl Node {
         }
     }
 
-    /// The controller acts on what it has heard, or on nothing in particular.
+    /// Runs the controller's reconciliation, with or without a triggering event.
     fn react(&mut self, is_event: bool, out: &mut Effects<Self>) {
-        // Until it has seen what came of its last step, it would count wrongly (KEP-5647).
+        // The pod count is unreliable until the cache reflects the last write (KEP-5647).
         if (is_event || self.rules.compare) && self.has_read && self.asked.is_empty() {
             self.take_next_step(out);
         }
@@ -413,12 +418,12 @@ impl Node {
         schedulable.min_by_key(|id| self.objects.on(*id).len())
     }
 
-    /// Whether no lease holds any more. Then the controller may be the one that is cut off.
+    /// Whether all leases have expired, in which case the controller itself may be partitioned.
     fn hears_nobody(&self, now: u64) -> bool {
         self.machines.values().all(|machine| now.saturating_sub(machine.heard_at) >= LEASE)
     }
 
-    /// The controller has heard nothing of a machine for too long.
+    /// Handles the controller's timeout for a silent machine.
     fn lose_patience(&mut self, id: NodeId, out: &mut Effects<Self>) {
         let (now, toleration) = (out.clock(), self.rules.toleration);
         if self.hears_nobody(now) {
@@ -452,11 +457,11 @@ impl Node {
         self.react(true, out);
     }
 
-    /// The controller hears of a machine.
+    /// Handles a machine's heartbeat on the controller.
     fn hear(&mut self, id: NodeId, out: &mut Effects<Self>) {
         let now = out.clock();
         if self.hears_nobody(now) {
-            // It was cut off itself. The others get as long as ever to be heard of.
+            // The controller itself was partitioned, so give the other machines their full timeouts again.
             for (other, machine) in &self.machines {
                 let patience = match machine.health {
                     Health::Ready => GRACE,
@@ -506,7 +511,7 @@ impl Process for Node {
             }
             Event::Timeout(Timer::Silence(machine)) => self.lose_patience(machine, out),
             Event::Timeout(Timer::Report) => {
-                // What hasn’t come to anything by now was lost on its way.
+                // Assume that any write still pending was lost.
                 self.asked.clear();
                 if self.id == CONTROLLER {
                     self.taint_silent_nodes(out);
@@ -518,7 +523,7 @@ impl Process for Node {
             }
             Event::Receive { message: Message::News(news), .. } => self.learn(news, out),
             Event::Receive { message: Message::Heard(machine), .. } => self.hear(machine, out),
-            // Whoever is refused waits for the news.
+            // After a conflict, the node waits for the next update.
             Event::Receive {
                 message:
                     Message::Conflict(_) | Message::Alive(_) | Message::Write { .. } | Message::Taint { .. },

@@ -1,15 +1,15 @@
-//! Where payment has run, minute by minute. Two bars above each other are two payment services.
+//! A timeline of where the payment pods have run. Two bars at the same time mean that two pods were running.
 
 use super::node::MACHINES;
 use super::truth::Shift;
 use crate::put;
 use crate::view::Html;
 
-/// Where the bars begin and end, in the strip’s own units; names stand before them.
+/// The horizontal range of the bars, in the strip's units. Names are drawn to their left.
 const SPAN: (u64, u64) = (60, 405);
-/// From one machine to the next.
+/// The vertical distance between machines.
 const ROW: u64 = 22;
-/// The shortest time that the strip shows, in milliseconds: a machine is silent, and its pods are replaced.
+/// The minimum time span shown, in milliseconds. It covers a machine going silent and its pods being replaced.
 const TIME_MIN: u64 = 400_000;
 const MINUTE: u64 = 60_000;
 
@@ -38,7 +38,7 @@ pub fn draw(shifts: &[Shift], now: u64, html: &mut Html) {
                 html,
                 "<line class=\"lane leader\" x1=\"{}\" x2=\"{}\" y1=\"{}\" y2=\"{}\"/>",
                 from,
-                // What has just begun is seen, too.
+                // Use a minimum width so that a pod that has just started is visible.
                 to.max(from + 4),
                 y(row),
                 y(row)

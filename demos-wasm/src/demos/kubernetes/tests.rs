@@ -1,4 +1,4 @@
-//! What Kubernetes promises, and when; what holds for every demo is in `tests/every_demo.rs`.
+//! Tests of the Kubernetes guarantees and their conditions. `tests/every_demo.rs` has the tests for all demos.
 
 use super::node::{API, CONTROLLER, MACHINES, Message, Node, Objects, Pod, Rules};
 use super::truth::running;
@@ -19,7 +19,7 @@ const RULES: Rules =
 
 type Run = History<DemoCluster<Kubernetes>>;
 
-/// A mission has no cues: nothing is done to the cluster but what a test does.
+/// Opens a mission, which has no cues, so that only the test intervenes in the run.
 fn open(kind: &str, toleration: i64, seed: u64) -> Run {
     let options = [
         ("kind".to_owned(), Value::Text(kind.to_owned())),
@@ -42,7 +42,7 @@ fn cut_off(run: &mut Run, machines: &[NodeId]) {
     assert!(run.intervene(run.now(), Intervention::Partition(groups)));
 }
 
-/// How many machines run payment, as they are drawn.
+/// The number of machines that are drawn as running a payment pod.
 fn runs(run: &Run) -> usize {
     let lane = |id: &NodeId| run.cluster().lane(*id).class == "leader";
     MACHINES.iter().filter(|id| lane(id)).count()
@@ -121,13 +121,13 @@ fn whatever_the_controller_has_missed_as_many_run_in_the_end_as_are_wanted() {
         }
         run.intervene(run.now(), Intervention::Restart(CONTROLLER));
         play_for(&mut run, 30);
-        // Perhaps both on one machine: a controller that has forgotten its last step can take it twice.
+        // Both pods may be on one machine, because a controller that has forgotten its last step can repeat it.
         assert_eq!(running(run.cluster().world()).len(), wanted, "seed {seed}");
         assert_sound(&run);
     }
 }
 
-/// Anything that can be done to one of the four, or to all of them.
+/// A random intervention on one of the four nodes, or on all of them.
 fn any_deed(random: &mut Rng) -> Intervention {
     let place = random.within(&(0..=3));
     let node = NodeId(u8::try_from(place).unwrap());
@@ -152,7 +152,7 @@ fn whoever_is_away_and_for_how_long_no_name_runs_twice_and_in_the_end_as_many_ru
         let mut run = open(if seed % 2 == 0 { "deployment" } else { "statefulset" }, toleration, seed);
         for _ in 0..20 {
             run.intervene(run.now(), any_deed(&mut random));
-            // Often long enough to be given up, and sometimes hardly a message.
+            // The wait is often long enough for an eviction, and sometimes barely long enough for a message.
             let seconds = [0, 1, 12, 70, 400][usize::try_from(random.within(&(0..=4))).unwrap()];
             play_for(&mut run, seconds);
         }
@@ -172,7 +172,7 @@ fn whoever_is_away_and_for_how_long_no_name_runs_twice_and_in_the_end_as_many_ru
     }
 }
 
-/// Every state of the small model, without these rules.
+/// Explores every state of the small model with these rules disabled.
 fn visit(kind: &str, off: &[&str], states: usize) -> Progress {
     let figure = find_run("kubernetes").unwrap();
     let mut options = vec![("kind".to_owned(), Value::Text(kind.to_owned()))];
@@ -199,7 +199,7 @@ fn no_state_of_a_small_cluster_breaks_a_promise_unless_a_rule_is_off() {
     }
 }
 
-/// What a node sends when this message arrives.
+/// The messages that a node sends in response to this one.
 fn answers(node: &mut Node, from: NodeId, message: Message) -> Vec<Message> {
     let effects = node.react(Event::Receive { from, message });
     let sent = effects.into_iter().filter_map(|effect| match effect {

@@ -1,57 +1,57 @@
-//! What the invariants remember, and no node can see: what has run where, and whose changes were lost.
+//! The ghost state, which no node can see: where each pod has run, and which updates were lost.
 
 use std::hash::{Hash, Hasher};
 
 use super::node::{API, CONTROLLER, Command, MACHINES, Message, Node, Pod, PodName, Revision};
 use crate::sim::{Change, NodeId, World};
 
-/// A time in which a machine ran a pod; in milliseconds, by the clocks of those who took steps.
+/// An interval in which a machine ran a pod. Times are in milliseconds, by the clocks of the nodes that took the steps.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Shift {
-    /// Which machine.
+    /// The machine that ran the pod.
     pub machine: NodeId,
-    /// Which pod.
+    /// The pod's name.
     pub name: PodName,
-    /// Since when.
+    /// The start time.
     pub from: u64,
-    /// Until when; none while it runs.
+    /// The end time, or `None` while the pod is running.
     pub to: Option<u64>,
 }
 
-/// What has happened so far.
+/// The history of the run so far.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Truth {
-    /// What has run where, in the order in which it was started.
+    /// The intervals in which pods ran, in order of start time.
     pub shifts: Vec<Shift>,
-    /// The latest time that anybody’s clock has shown.
+    /// The latest time read from any node's clock.
     now: u64,
-    /// Pods that were removed by force, with their machine and the revision, until that machine has heard of it.
+    /// The force-deleted pods, each with its machine and revision, until that machine learns of the deletion.
     pub(super) forced: Vec<(PodName, NodeId, Revision)>,
-    /// The first pod that has run on two machines at once, without force.
+    /// The first pod that ran on two machines at once without a forced deletion.
     pub doubled: Option<PodName>,
-    /// Who was the first to change a pod without knowing of its last change, and which one.
+    /// The first node that overwrote a change that it hadn't seen, and the affected pod.
     pub lost: Option<(NodeId, PodName)>,
-    /// A pod that was created although there were enough.
+    /// A pod that was created although there were already enough.
     pub unwanted: Option<PodName>,
-    /// Whether the message that tells the controller how many shall run was lost.
+    /// Whether the message that notifies the controller of the desired number of pods was lost.
     pub is_order_lost: bool,
 }
 
-/// Only what the invariants need: the rest makes no state of a search another one.
+/// Hashes only the fields that the invariants need, so that the others don't create distinct states in a search.
 impl Hash for Truth {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         (&self.forced, self.doubled, self.lost).hash(hasher);
     }
 }
 
-/// What runs where now.
+/// The running pods, with their machines.
 pub fn running(world: &World<Node>) -> Vec<(NodeId, PodName)> {
     let machines = MACHINES.into_iter().filter(|id| world.is_up(*id));
     let pods = |id: NodeId| world.node(id).process.objects.on(id).into_iter().map(move |name| (id, name));
     machines.flat_map(pods).collect()
 }
 
-/// A pod that runs on two machines now.
+/// A pod that is currently running on two machines.
 pub fn doubled(world: &World<Node>) -> Option<PodName> {
     let running = running(world);
     let is_elsewhere =
@@ -59,7 +59,7 @@ pub fn doubled(world: &World<Node>) -> Option<PodName> {
     running.iter().find(is_elsewhere).map(|(_, name)| *name)
 }
 
-/// What is wrong while the controller knows all there is and does nothing, although there are too many pods or too few.
+/// Describes the problem if the controller is up to date but idle while there are too many or too few pods.
 pub fn idle(world: &World<Node>) -> Option<String> {
     let (api, controller) = (&world.node(API).process, &world.node(CONTROLLER).process);
     let knows_all = controller.has_read && controller.objects.revision == api.objects.revision;
@@ -83,7 +83,7 @@ pub(super) fn divergence(world: &World<Node>) -> Option<String> {
 }
 
 impl Truth {
-    /// Takes note of a step.
+    /// Records a step.
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         self.now = self.now.max(change.clock);
         self.see_force(world, change);
@@ -121,7 +121,7 @@ impl Truth {
         }
     }
 
-    /// What the API server has made of a change that somebody wanted.
+    /// Records how the API server handled a write.
     fn see_write(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(envelope), Some(before)) = (&change.envelope, &change.before) else { return };
         let Message::Write { name, read, .. } = envelope.message else { return };

@@ -1,48 +1,48 @@
-//! Pages to begin with: one with a question, two with something to bring about.
+//! Starting examples: one with a question and two with a mission.
 
 use super::options::Options;
 use super::page::{Page, percentile};
 use super::sheet::{Drawing, told};
 use crate::lesson::{MissionStatus, Solution};
 
-/// A page with what is asked about it.
+/// A page with its question or mission.
 pub(super) struct Example {
-    /// Name in fences and URLs.
+    /// The ID used in fences and URLs.
     pub(super) id: &'static str,
-    /// Title for people.
+    /// The display title.
     pub(super) title: &'static str,
     /// Options that differ from the defaults.
     pub(super) options: &'static [(&'static str, i64)],
-    /// What the reader is asked, or shall do.
+    /// The question or mission.
     pub(super) task: Task,
 }
 
-/// What there is to do with an example.
+/// The reader's task in an example.
 pub(super) enum Task {
-    /// How many pages in a hundred are slow?
+    /// A question about the percentage of page loads that are slow.
     Answer {
-        /// The question.
+        /// The text of the question.
         question: &'static str,
-        /// What they should have found out.
+        /// The conclusion that the reader should reach.
         lesson: &'static str,
-        /// What to try next.
+        /// A suggestion for what to try next.
         now_try: &'static str,
     },
     /// A mission.
     Achieve {
-        /// What is to be brought about.
+        /// The goal.
         task: &'static str,
-        /// How near the page is to it.
+        /// Evaluates the mission's status.
         standing: fn(&Drawing) -> MissionStatus,
-        /// What does it.
+        /// The mission's solution.
         solution: Solution,
     },
 }
 
-/// 99 pages in 100 shall be there in less.
+/// The limit that the p99 load time must stay below, in microseconds.
 const GOAL: u64 = 100_000;
 
-/// All of them; the first opens when a fence names none.
+/// All examples. The first is the default if a fence selects none.
 pub(super) const EXAMPLES: &[Example] = &[
     Example {
         id: "one-in-a-hundred",
@@ -81,7 +81,7 @@ pub(super) const EXAMPLES: &[Example] = &[
 fn no_faster_server(drawing: &Drawing) -> MissionStatus {
     let (start, page) = (drawing.start, drawing.page());
     let late = percentile(&drawing.pages, 99);
-    // Only how it asks is up to the reader.
+    // The reader may change only how the page makes its calls.
     if (Page { is_in_turn: start.is_in_turn, hedge_after: start.hedge_after, ..page }) != start {
         return MissionStatus::Open(
             "You changed the workload or the servers. Undo that change: you may only turn off sequential calls and adjust hedging."

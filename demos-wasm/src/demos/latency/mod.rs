@@ -1,22 +1,25 @@
-//! How long a page takes that waits for many calls: distance, one call after the other or all at once, and the few that are slow.
+//! The latency of a page that waits for many calls, and the effects of distance, sequential or parallel calls, and tail
+//! latency.
 //!
-//! * [`page`]: pages drawn by chance, thousands at a time. Asking a second server when the first is silent is the hedged request
-//!   of Dean and Barroso, “The Tail at Scale”, CACM, 2013.
-//! * `options`: what can be set of them. `examples`: a question and two missions.
-//! * [`sheet`]: what a reader does with a page; `waterfall`: one page load; `picture`: the histogram of all of them.
+//! - [`page`]: simulates thousands of random page loads at a time. Retrying a slow call on a second server is the
+//!   hedged request of Dean and Barroso, “The Tail at Scale”, CACM, 2013.
+//! - `options`: the page's options. `examples`: a question and two missions.
+//! - [`sheet`]: the editor. `waterfall`: one page load. `picture`: the histogram of all page loads.
 //!
-//! # What always holds
+//! # Properties
 //!
-//! Checked in `tests`, on many more pages than are shown:
+//! These are checked in `tests`, on many more page loads than the demo shows:
 //!
-//! * No page beats light in glass fibre over its distance.
-//! * Where each call is slow by chance, with *p*, a page of *n* calls is slow with 1 − (1 − *p*)ⁿ.
-//! * Percentiles are those of the pages that are shown.
+//! - No page loads faster than light can cover its distance in optical fiber.
+//! - If each call is independently slow with probability *p*, a page with *n* calls is slow with probability 1 − (1 −
+//!   *p*)ⁿ.
+//! - The percentiles are computed from the page loads that are shown.
 //!
-//! # What this leaves out
+//! # Not modeled
 //!
-//! Cables that take detours, and switches on the way. Bursts: pages come at even intervals, and all servers of a page share one queue's
-//! length. Second requests that are taken back once the first is answered, which would save some of their work.
+//! - Indirect cable routes and switching delays.
+//! - Bursts. Pages arrive at regular intervals, and all of a page's servers have the same queue length.
+//! - Canceling a hedged request once the first is answered, which would save some work.
 
 mod examples;
 mod fan_out;

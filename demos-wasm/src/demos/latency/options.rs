@@ -1,4 +1,4 @@
-//! What can be set of a page and its servers, and the controls for it.
+//! The options for a page and its servers, and their controls.
 
 use super::page::Page;
 use crate::figure::{OptionKind, OptionSpec, Values};
@@ -33,14 +33,14 @@ const fn flag(name: &'static str, summary: &'static str) -> OptionSpec {
     OptionSpec { name, kind: OptionKind::Flag { default: false }, unit: "", summary }
 }
 
-/// The values that numbers stand for, one for each option; none when one is missing or out of range.
+/// Converts one number per option to values. Returns `None` if a number is missing or out of range.
 pub(super) fn read(numbers: impl Iterator<Item = i64>) -> Option<Values> {
     let value = |(spec, number): (&OptionSpec, i64)| (spec.name.to_owned(), spec.kind.value(number));
     let given: Vec<_> = OPTIONS.iter().zip(numbers).map(value).collect();
     Values::resolve(OPTIONS, &[], &given).ok().filter(|_| given.len() == OPTIONS.len())
 }
 
-/// Any page that there can be.
+/// Random values for all options.
 pub(super) fn random(seed: u64) -> Option<Values> {
     let mut generator = Rng::new(seed);
     read(OPTIONS.iter().map(|spec| {
@@ -92,7 +92,7 @@ fn label(option: &str, value: i64) -> String {
     }
 }
 
-/// Controls for the options that are `wanted`. Each gives a number, or whether it is on.
+/// Renders controls for the options that `wanted` selects. Each control submits a number or a Boolean.
 pub(super) fn controls(values: &Values, wanted: &dyn Fn(&str) -> bool, live: bool, html: &mut Html) {
     let inert = Flag("disabled", !live);
     for spec in OPTIONS.iter().filter(|spec| wanted(spec.name)) {

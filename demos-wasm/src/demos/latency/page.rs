@@ -1,42 +1,43 @@
-//! Pages that wait for their calls. All times are in microseconds, and no float decides any.
+//! Simulates page loads that wait for their calls. All times are in microseconds and use only integer arithmetic.
 
 use crate::sim::Rng;
 
-/// Pages that are shown at a time.
+/// The number of page loads shown at a time.
 pub const PAGES: u64 = 2_000;
 
-/// A call is slow when its answer takes so much longer than its way.
+/// A call is slow if its latency exceeds the network round trip by this much.
 const SLOW: u64 = 500_000;
-/// What a server has to do for a request: this at least, and up to so much more. Most need little more than the least.
+/// The service time of a request, as a minimum and a maximum extra amount. Most requests are close to the minimum.
 const WORK: (u64, u64) = (5_000, 20_000);
-/// The same on average.
+/// The mean service time.
 const WORK_MEAN: u64 = WORK.0 + WORK.1 / 4;
-/// What holds up a slow request, such as a collection of garbage: this at least, and up to so much more. Nobody works meanwhile.
+/// The stall of a slow request, such as a garbage collection pause, as a minimum and a maximum extra amount. It doesn't
+/// count as work.
 const PAUSE: (u64, u64) = (800_000, 400_000);
 
-/// A page, and the servers that it asks.
+/// A page and the servers that it calls.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Page {
-    /// How many calls it makes, each to another server; at least one.
+    /// The number of calls, each to a different server. At least 1.
     pub calls: u64,
-    /// How far away the servers are.
+    /// The distance to the servers, in kilometers.
     pub distance_km: u64,
-    /// Whether each call waits for the answer to the one before.
+    /// Whether each call waits for the response to the previous one.
     pub is_in_turn: bool,
-    /// Requests in a hundred that are slow.
+    /// The percentage of requests that are slow.
     pub slow_percent: u64,
-    /// Whether all servers are slow at the same moments, and not each by chance.
+    /// Whether all servers are slow at the same time, rather than independently.
     pub is_together: bool,
-    /// How busy servers are as long as nobody is asked twice; more than 0.
+    /// The servers' utilization without hedging, in percent. Must be positive.
     pub busy_percent: u64,
-    /// A second server is asked, too, when there is no answer after so long; none: never.
+    /// The delay after which an unanswered call is also sent to a second server. `None` disables hedging.
     pub hedge_after: Option<u64>,
 }
 
-/// A page that was loaded.
+/// The result of a page load.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Loaded {
-    /// How long it took.
+    /// The load time.
     pub time: u64,
     /// Whether any of its calls was slow.
     pub is_slow: bool,
@@ -56,12 +57,12 @@ pub(super) struct Call {
 }
 
 impl Page {
-    /// The way to a server and back for light in glass fibre: 1 ms for every 100 km.
+    /// The round-trip time for light in optical fiber, at 1 ms per 100 km of distance.
     pub fn way(&self) -> u64 {
         self.distance_km * 10
     }
 
-    /// What the page needs for its ways alone.
+    /// The page's minimum load time, from round trips alone.
     pub fn floor(&self) -> u64 {
         if self.is_in_turn { self.calls * self.way() } else { self.way() }
     }
@@ -111,7 +112,7 @@ impl Page {
         (0..count).map(load).collect()
     }
 
-    /// How long a server takes for a request when it comes to it, and how much of that is work.
+    /// The time that a server takes for a request, excluding queueing, and the part of it that is work.
     fn request(&self, drawn: u64, is_slow_moment: bool) -> (u64, u64) {
         let is_slow = if self.is_together { is_slow_moment } else { self.is_slow(drawn) };
         let (one, other) = (drawn & 0xffff, (drawn >> 16) & 0xffff);
@@ -120,25 +121,25 @@ impl Page {
         (work + pause, work)
     }
 
-    /// By the upper half of what was drawn.
+    /// Whether a request is slow, based on the upper 32 bits of the random number.
     fn is_slow(&self, drawn: u64) -> bool {
         drawn >> 32 < (self.slow_percent << 32) / 100
     }
 
-    /// How many pages in a million are slow where each call is by chance: 1 − (1 − p)ⁿ.
+    /// The expected share of slow pages if calls are independent, 1 − (1 − p)ⁿ, in parts per million.
     pub fn expected_slow(&self) -> u64 {
         let fast = (0..self.calls).fold(1 << 32, |fast, _| fast * (100 - self.slow_percent) / 100);
         1_000_000 - ((fast * 1_000_000) >> 32)
     }
 }
 
-/// How many pages in a million are slow.
+/// The share of pages that are slow, in parts per million.
 pub fn slow(pages: &[Loaded]) -> u64 {
     let count = pages.iter().filter(|page| page.is_slow).count() as u64;
     (count * 1_000_000).checked_div(pages.len() as u64).unwrap_or(0)
 }
 
-/// The time within which so many pages in a hundred are there, by nearest rank; 0 without pages.
+/// A percentile of the load times, by the nearest-rank method. Returns 0 if there are no pages.
 pub fn percentile(pages: &[Loaded], percent: usize) -> u64 {
     let mut times: Vec<u64> = pages.iter().map(|page| page.time).collect();
     let rank = (times.len() * percent).div_ceil(100);

@@ -1,5 +1,5 @@
-//! The pages as bars by the time they took, and how many of them are slow. However many there are, they are a few paths: a frame changes
-//! a dozen attributes.
+//! Draws the histogram of load times and the share of slow pages. It uses a few paths regardless of the number of
+//! pages, so a frame changes only about a dozen attributes.
 
 use super::examples::Task;
 use super::page::{Loaded, PAGES, Page, percentile, slow};
@@ -10,13 +10,13 @@ use crate::put;
 use crate::view::geometry::{Tenths, letters};
 use crate::view::{Flag, Html};
 
-/// Where the bars stand, and how high the highest is.
+/// The baseline of the bars, and the height of the tallest bar.
 const BASE: i64 = 104;
 const HEIGHT: i64 = 62;
-/// So many pages are on their way down at a time.
+/// The number of pages that are shown falling at a time.
 const FALLING: i64 = 100;
 
-/// From 4 ms to half a minute time doubles so often, with eight columns each time.
+/// The powers of two that the axis covers, from 4 ms to about 30 seconds, with eight columns per doubling.
 const DOUBLINGS: std::ops::Range<u32> = 12..25;
 const COLUMNS: usize = 13 * 8;
 /// A bar covers this many columns.
@@ -24,7 +24,7 @@ const BAR: usize = 4;
 /// 2^(0/8), 2^(1/8) … in 1,024ths.
 const STEPS: [u64; 8] = [1_024, 1_117, 1_218, 1_328, 1_448, 1_579, 1_722, 1_878];
 
-/// The column of a time; what is shorter or longer than any is in the first or the last.
+/// The column for a time. Times that are out of range go in the first or last column.
 pub(super) fn column(time: u64) -> usize {
     let time = time.clamp(1 << DOUBLINGS.start, (1 << DOUBLINGS.end) - 1);
     let doublings = time.ilog2();
@@ -33,7 +33,7 @@ pub(super) fn column(time: u64) -> usize {
     usize::try_from(doublings - DOUBLINGS.start).unwrap_or(0) * 8 + steps - 1
 }
 
-/// The middle of a column.
+/// The x coordinate of a column's center.
 fn x(column: usize) -> Tenths {
     Tenths(47 + 34 * i64::try_from(column).unwrap_or(0))
 }
@@ -47,7 +47,8 @@ fn count(pages: &[Loaded]) -> [[i64; 2]; COLUMNS / BAR] {
     columns
 }
 
-/// The bars of the fast pages, or those of the slow ones on top of them. Each can be seen, however few it stands for.
+/// The path for the bars of the fast pages, or of the slow pages stacked on them. A minimum height keeps every nonempty
+/// bar visible.
 fn bars(columns: &[[i64; 2]], highest: i64, is_slow: bool) -> String {
     let height = |count: i64| if count == 0 { 0 } else { (count * HEIGHT / highest).max(3) };
     let mut path = String::from("M0 0");
@@ -61,7 +62,7 @@ fn bars(columns: &[[i64; 2]], highest: i64, is_slow: bool) -> String {
     path
 }
 
-/// Pages on their way down, the next one lowest.
+/// The path for the falling pages, with the next to land at the bottom.
 fn drops(pages: &[Loaded]) -> String {
     let mut path = String::from("M0 0");
     for (place, page) in (0..FALLING).zip(pages) {
@@ -75,14 +76,14 @@ fn half(text: &str) -> i64 {
     letters(text) * 32 + 40
 }
 
-/// The middle of a text that stays within the drawing, as near as it can to where it belongs.
+/// The center of a label, as close to `at` as possible while keeping the label inside the drawing.
 fn within(at: Tenths, text: &str) -> Tenths {
     Tenths(at.0.clamp(half(text) + 40, 3_560 - half(text)))
 }
 
 impl Drawing {
-    /// Times that are marked: the name of each, the time, and what stands at it. From top to bottom, so that no line runs through
-    /// the text of another one: early ones stand to the left of their lines, late ones to the right.
+    /// The marked times, each with its name and label. They are ordered from top to bottom so that no line crosses
+    /// another mark's label. Early marks have labels to the left of their lines, and late marks to the right.
     fn marks(&self, page: &Page, down: &[Loaded]) -> Vec<(&'static str, u64, String)> {
         let (floor, half) = (page.floor(), percentile(down, 50));
         let mut marks = vec![("half", half, format!("median: {}", told(half)))];
@@ -100,7 +101,7 @@ impl Drawing {
         marks
     }
 
-    /// All pages, or as long as they are the question, single calls.
+    /// Draws the histogram of page loads, or of single calls until the question is answered.
     pub(super) fn picture(&self, html: &mut Html) {
         let page = self.page();
         let call = Page { calls: 1, is_in_turn: false, hedge_after: None, ..page };
@@ -156,7 +157,7 @@ impl Drawing {
         put!(html, "</svg>");
     }
 
-    /// How many pages are slow: a mark to drag as long as that is the question, then what came of it.
+    /// Renders a slider for estimating the share of slow pages, or the result once the question is answered.
     pub(super) fn slow_pages(&self, live: bool, html: &mut Html) {
         if !self.is_revealed() {
             return put!(

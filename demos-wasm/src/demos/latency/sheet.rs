@@ -1,4 +1,4 @@
-//! The page on its sheet: what commands do to it, and what is said of it.
+//! The latency editor's commands and descriptions.
 
 use super::examples::{EXAMPLES, Example, Task};
 use super::options::{self, OPTIONS};
@@ -9,7 +9,7 @@ use crate::lesson::{Choice, Choices, Judgement, MissionInfo, MissionStatus, Ques
 use crate::put;
 use crate::view::{Flag, Html};
 
-/// The demo `latency`.
+/// The `latency` demo.
 #[derive(Debug)]
 pub struct Latency;
 
@@ -24,9 +24,9 @@ const KEYS: &[Key] = &[
     key("?", "help", "?", "show or hide this list"),
 ];
 
-/// How far off a mark may be and still be right, in a million.
+/// The maximum error of an estimate that counts as correct, in parts per million.
 const NEAR: u64 = 50_000;
-/// So long it takes until all pages have fallen, in microseconds.
+/// The duration of the animation in which the pages fall, in microseconds.
 const FALL: u64 = 3_000_000;
 
 impl Editor for Latency {
@@ -56,7 +56,7 @@ impl Editor for Latency {
     }
 }
 
-/// An example as the shell knows it.
+/// Converts an example to an opening for the player.
 fn opening(example: &Example) -> Opening {
     let Example { id, title, options, .. } = *example;
     let info = ScenarioInfo { id, title, questions: Vec::new() };
@@ -72,20 +72,20 @@ fn opening(example: &Example) -> Opening {
     }
 }
 
-/// What decides all that is drawn.
+/// The state that determines the whole drawing.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct State {
     seed: u64,
     values: Values,
-    /// Whether it has taken the place of what the opening is about.
+    /// Whether this state has replaced the opening's page.
     is_another: bool,
 }
 
-/// An answer, and what came of it. Whatever is set later is another matter.
+/// An answer and its outcome. Later changes to the options don't affect it.
 struct Bet {
     answer: usize,
     values: Values,
-    /// Slow pages in a million.
+    /// The share of slow pages, in parts per million.
     share: u64,
     reason: String,
 }
@@ -93,13 +93,13 @@ struct Bet {
 /// An open drawing.
 pub(super) struct Drawing {
     pub(super) example: &'static Example,
-    /// The page of the opening.
+    /// The opening's page.
     pub(super) start: Page,
     is_revealed: bool,
     now: State,
     past: Vec<State>,
     future: Vec<State>,
-    /// The option that was set last, as long as nothing else is done.
+    /// The option that the previous command set, if any.
     moved: Option<&'static str>,
     /// All pages, in the order in which they fall.
     pub(super) pages: Vec<Loaded>,
@@ -107,16 +107,16 @@ pub(super) struct Drawing {
     pub(super) smaller_fan_outs: Vec<(u64, u64)>,
     /// The calls of the page load that is shown in detail.
     sample: Vec<Call>,
-    /// Within what time 99 pages in 100 were there if nobody was asked twice; none where nobody is.
+    /// The p99 load time without hedging, or `None` if hedging is disabled.
     pub(super) unhedged: Option<u64>,
-    /// How many slow pages in a hundred the reader’s mark stands for; none until they have moved it.
+    /// The reader's estimate of slow pages, in percent. `None` until the reader moves the slider.
     pub(super) mark: Option<usize>,
     bet: Option<Bet>,
-    /// For how long pages have been falling, in microseconds; none when all are down.
+    /// The elapsed time of the falling animation, in microseconds. `None` once all pages have landed.
     fall: Option<u64>,
 }
 
-/// A time in words.
+/// Formats a duration.
 pub(super) fn told(time: u64) -> String {
     let tenths = |unit: u64| (time + unit / 20) / (unit / 10);
     match time {
@@ -126,7 +126,7 @@ pub(super) fn told(time: u64) -> String {
     }
 }
 
-/// A share in a million in words.
+/// Formats parts per million as a percentage.
 pub(super) fn percent(share: u64) -> String {
     let tenths = (share + 500) / 1_000;
     format!("{}.{}%", tenths / 10, tenths % 10)
@@ -162,17 +162,17 @@ impl Drawing {
         self.now.seed
     }
 
-    /// Whether it may show what would answer the question.
+    /// Whether the drawing may show the answer to the question.
     pub(super) fn is_revealed(&self) -> bool {
         self.is_revealed || !self.is_opening()
     }
 
-    /// What the reader has answered, as long as the page is the one they were asked about.
+    /// The reader's answer, as long as the options are still those that the question was about.
     pub(super) fn answer(&self) -> Option<usize> {
         self.bet.as_ref().filter(|bet| bet.values == self.now.values).map(|bet| bet.answer)
     }
 
-    /// How many pages are down: slowly at first, so that one sees single ones.
+    /// The number of pages that have landed. It grows slowly at first so that individual pages are visible.
     pub(super) fn fallen(&self) -> usize {
         let all = self.pages.len();
         let fallen = self.fall.map(|time| all as u64 * time * time / (FALL * FALL));
@@ -203,12 +203,12 @@ impl Drawing {
             self.future.clear();
         }
         self.renew();
-        // The story says how a mission stands, and nobody says what is asked.
+        // The story already reports a mission's status, and the answer to an open question must not be announced.
         let is_told = !self.is_revealed() || self.standing().is_some();
         Reply::Said(if is_told { String::new() } else { self.result(&self.pages) })
     }
 
-    /// Sets an option; `moved` is the one that was set just before.
+    /// Sets an option. `moved` is the option that the previous command set.
     fn set(&mut self, name: &str, value: &str, moved: Option<&str>) -> Reply {
         let number = match value {
             "true" => Some(1),
@@ -221,7 +221,7 @@ impl Drawing {
         let now = self.now.values.iter();
         let wanted = options::read(now.map(|(known, value)| if known == name { number } else { value }));
         let Some(values) = wanted else { return Reply::Quiet };
-        // While a slider moves, all of it is one edit.
+        // Treat consecutive moves of a slider as one edit.
         if let Some(before) = self.past.pop_if(|_| moved == Some(name)) {
             self.now = before;
         }
@@ -231,19 +231,19 @@ impl Drawing {
         reply
     }
 
-    /// How long these pages took.
+    /// Summarizes the load times of these pages.
     pub(super) fn result(&self, pages: &[Loaded]) -> String {
         let [half, late] = [50, 99].map(|percent| told(percentile(pages, percent)));
         format!("The median load time is {half}, and p99 is {late}.")
     }
 
-    /// Whether an option's control stands beside the drawing, and not in the lab.
+    /// Whether an option's control appears beside the drawing rather than in the lab.
     fn is_at_hand(&self, option: &str) -> bool {
         options::ASKING.contains(&option)
             || matches!(self.example.task, Task::Achieve { solution, .. } if solution.sets(option))
     }
 
-    /// How many pages are slow, and why.
+    /// States and explains the share of slow pages.
     fn reason(&self) -> String {
         let (page, share) = (self.page(), percent(slow(&self.pages)));
         let expected = page.expected_slow();
@@ -268,7 +268,7 @@ impl Drawing {
         format!("{share} of the pages waited for a slow call. {why}")
     }
 
-    /// The main button: it shows what comes of an answer, and then other pages.
+    /// Renders the main button, which checks the answer at first and loads new pages afterward.
     fn bar(&self, live: bool, html: &mut Html) {
         let (class, command, label) = match self.mark {
             _ if self.is_revealed() => ("main", "again".to_owned(), "Load again"),
@@ -286,7 +286,7 @@ impl Drawing {
     }
 }
 
-/// A digit as an exponent.
+/// Converts a digit to a superscript.
 fn raised(digit: char) -> char {
     let place = digit.to_digit(10).and_then(|digit| usize::try_from(digit).ok());
     place.and_then(|place| "⁰¹²³⁴⁵⁶⁷⁸⁹".chars().nth(place)).unwrap_or(digit)

@@ -1,4 +1,5 @@
-//! The pages against the formula and by brute force; questions, missions and frames as a reader meets them.
+//! Tests the simulation against the formula and by brute force, and tests the questions, missions and frames as a
+//! reader sees them.
 
 use super::examples::EXAMPLES;
 use super::page::{Loaded, PAGES, Page, percentile, slow};
@@ -11,7 +12,7 @@ use crate::player::{Widget, open, preview};
 use crate::sim::Rng;
 use crate::view::Html;
 
-/// Asks 100 servers next door at once.
+/// A page that calls 100 nearby servers in parallel.
 const PLAIN: Page = Page {
     calls: 100,
     distance_km: 0,
@@ -43,7 +44,7 @@ fn part(widget: &dyn Widget, name: &str) -> String {
     html.into_string()
 }
 
-/// What moves.
+/// The HTML of the animated regions.
 fn drawn(widget: &dyn Widget) -> String {
     ["drawing", "slow"].map(|name| part(widget, name)).concat()
 }
@@ -55,7 +56,7 @@ fn act(widget: &mut dyn Widget, commands: &str) {
     }
 }
 
-/// Whatever a reader can set.
+/// A page with random options.
 fn any_page(seed: u64) -> Page {
     let mut drawing = drawing("one-in-a-hundred");
     for _ in 0..=seed {
@@ -70,7 +71,7 @@ fn as_many_pages_are_slow_as_the_formula_says() {
     for (slow_percent, calls, count) in many {
         let page = Page { slow_percent, calls, ..PLAIN };
         let (seen, expected) = (slow(&page.load(1, count)), page.expected_slow());
-        // Four standard errors, in a million.
+        // Four standard errors, in parts per million.
         let error = 4 * (expected * (1_000_000 - expected) / count).isqrt();
         assert!(seen.abs_diff(expected) <= error + 1, "{page:?}: {seen}, not {expected} ± {error}");
     }
@@ -90,7 +91,7 @@ fn light_is_never_beaten() {
     for seed in 0..depth(10, 60) {
         let page = any_page(seed);
         let first = page.load(seed, 200).into_iter().map(|page| page.time).min().unwrap();
-        // Nor is there an answer without work: 5 ms at least.
+        // Every response also needs at least 5 ms of work.
         let work = if page.is_in_turn { page.calls * 5_000 } else { 5_000 };
         assert!(first >= page.floor() + work, "{page:?}: {first}");
     }
@@ -105,7 +106,7 @@ fn percentiles_are_those_of_the_pages_shown() {
         let load = |_| Loaded { time: generator.within(&(0..=300)), is_slow: false };
         let pages: Vec<Loaded> = (0..count).map(load).collect();
         for percent in 1..=100_usize {
-            // The shortest time within which enough of them are there.
+            // Find the shortest time within which enough pages have loaded.
             let is_enough = |time: &u64| {
                 let there = pages.iter().filter(|page| page.time <= *time).count();
                 there * 100 >= percent * pages.len()
@@ -133,7 +134,7 @@ fn asking_twice_helps_each_page_as_long_as_servers_have_time() {
     let (without, with) = (idle.load(5, 5_000), twice.load(5, 5_000));
     assert!(without.iter().zip(&with).all(|(without, with)| with.time <= without.time));
     assert!(slow(&with) < 20_000 && slow(&without) > 600_000);
-    // Where all are slow at once, nobody else is faster.
+    // Hedging doesn't help if all servers are slow at the same time.
     let together = Page { is_together: true, ..twice };
     assert!(slow(&together.load(5, 100_000)) > 8_000);
 }
@@ -148,7 +149,7 @@ fn a_mark_is_right_within_five_of_what_came_of_this_run() {
         let slow = drawing.pages.iter().filter(|page| page.is_slow).count();
         let mut right = 0;
         for answer in 0..=100_usize {
-            // In 2,000 pages a hundredth is 20.
+            // 1% of 2,000 pages is 20.
             let is_right = (answer * 20).abs_diff(slow) <= 100;
             let judgement = drawing.judge(answer);
             let Some(Choice::Answer(best)) = judgement.right else { panic!("a number is right") };
@@ -178,7 +179,7 @@ fn the_answer_comes_when_all_pages_are_down() {
     while demo.is_busy() {
         demo.advance(16_667);
         let now = drawn(&*demo);
-        // What a frame changes: so many tags, and no element comes or goes.
+        // A frame changes only a few tags, and adds or removes no elements.
         let tags = |html: &str| html.split('<').map(str::to_owned).collect::<Vec<_>>();
         let names = |html: &str| {
             tags(html).iter().map(|tag| tag.split([' ', '>']).next().unwrap().to_owned()).collect::<Vec<_>>()
@@ -192,7 +193,7 @@ fn the_answer_comes_when_all_pages_are_down() {
     let told = part(&*demo, "story");
     assert!(told.contains("<strong>Not quite.</strong> 6") && told.contains("0.99¹⁰⁰ = 36.6%"), "{told}");
     act(&mut *demo, "choose:63");
-    // Who wants nothing to move sees the end.
+    // With reduced motion, the animation skips to the end.
     demo.stride(16_667);
     assert!(!demo.is_busy() && part(&*demo, "story").contains("<strong>Correct.</strong>"));
 }
@@ -228,7 +229,7 @@ fn a_verdict_stays_whatever_is_set_afterwards() {
             act(&mut *demo, setting);
             let told = part(&*demo, "story");
             assert!(told.contains(&format!("<strong>{verdict}</strong> When you answered, 6")), "{told}");
-            // Nor does the mark stand among other pages.
+            // The reader's estimate isn't shown for other pages either.
             assert!(!part(&*demo, "slow").contains("your estimate: "), "{setting}");
         }
         act(&mut *demo, "undo;undo;undo");
@@ -250,7 +251,7 @@ fn each_step_of_a_solution_is_needed() {
         let Solution::Run(steps) = mission.solution else { panic!("somebody can") };
         for seed in 0..40 {
             let steps: Vec<&str> = steps.split(';').collect();
-            // All but one, and then all of them.
+            // Omit each step in turn, then apply all of them.
             for left_out in 0..=steps.len() {
                 let (place, _, values) = prepare(&Latency, &settings(example.id)).unwrap();
                 let mut drawing = Drawing::open(place, seed, &values);
@@ -351,7 +352,7 @@ fn a_slider_that_moves_is_one_edit() {
     assert_eq!(demo.fragment(), first);
     act(&mut *demo, "redo;redo;redo");
     assert_eq!(demo.fragment(), last);
-    // Back to where it was, and nothing is there to be taken back.
+    // Returning the slider to its original value leaves nothing to undo.
     let mut demo = widget("no-faster-server");
     act(&mut *demo, "set:hedge 10;set:hedge 0;set:hedge 10;set:hedge 0");
     assert!(part(&*demo, "bar").contains("data-do=\"undo\" disabled"));
@@ -377,7 +378,7 @@ fn without_script_there_are_a_picture_a_question_and_a_folded_answer() {
             && !question.stage.contains("63%")
             && question.story.contains("class=\"answer\">About 63% ")
     );
-    // Where an author asks, nobody judges, and nothing is held back.
+    // An author's question isn't judged, so nothing is hidden.
     let predict = Some("How long does it take?");
     let asked =
         preview(DemoEntry::Editor(&Latency), &settings("one-in-a-hundred"), None, predict, None).unwrap();
@@ -393,7 +394,7 @@ fn columns_are_in_the_order_of_time_and_as_wide_as_each_other() {
         last = column;
     }
     assert_eq!(last, 103);
-    // Ten times as long is always as far to the right: 8 × log₂ 10 = 26.6 columns.
+    // A factor of ten is always the same distance on the axis: 8 × log₂ 10 = 26.6 columns.
     for time in [5_000, 12_345, 100_000, 999_999] {
         let far = super::picture::column(time * 10) - super::picture::column(time);
         assert!((26..=27).contains(&far), "{time}: {far}");

@@ -127,7 +127,7 @@ pub(super) fn draw(demo: &LeaderElection, moment: &View<'_>) -> Scene {
     drawing.into()
 }
 
-/// Teal for a rightful leader, and red for one that has a rival or whose lease is over.
+/// Teal for a legitimate leader, and red for one that has a rival or whose lease has expired.
 fn leader_color(moment: &View<'_>, id: NodeId) -> Color {
     let (server, leaders) = (&moment.world.node(id).process, believers(moment.world));
     let is_rightful = match server.algorithm {

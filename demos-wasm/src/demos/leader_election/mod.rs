@@ -1,10 +1,10 @@
-//! Three ways to choose a coordinator: the bully algorithm (Garcia-Molina, “Elections in a Distributed Computing System”, 1982),
-//! the ring algorithm (Chang and Roberts, 1979), and a lease in a [store](crate::parts::store).
+//! Three ways to elect a leader: the bully algorithm (Garcia-Molina, “Elections in a Distributed Computing System”,
+//! 1982), the ring algorithm (Chang and Roberts, 1979), and a lease in a [store](crate::parts::store).
 //!
-//! [`node`] has the algorithms, `scenarios` the guided runs and missions. Whoever believes that it leads is counted, whether it is
-//! right or not.
+//! [`node`] has the algorithms, and `scenarios` has the guided runs and missions. Every server that believes it is the
+//! leader counts as one, even if it is mistaken.
 //!
-//! What this leaves out: mending the ring after a crash, and a store of more than one server.
+//! Not modeled: repairing the ring after a crash, and a replicated store.
 
 mod drawing;
 pub mod node;
@@ -31,28 +31,28 @@ options! {
     }
 }
 
-/// The demo `leader-election`.
+/// The `leader-election` demo.
 #[derive(Debug, Clone)]
 pub struct LeaderElection {
     servers: u8,
     algorithm: Algorithm,
 }
 
-/// Who has led, as no server can know it.
+/// The ghost state: the history of leadership, which no server can see.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Reigns {
-    /// Whose epoch it is. It is over when they stop believing that they lead, or when the time of their lease runs out in the store;
-    /// neither numbers nor what the store has written down count for that.
+    /// The leader of the current epoch. The epoch ends when that server steps down or its lease runs out at the store,
+    /// regardless of numbering or the store's records.
     owner: Option<NodeId>,
-    /// The first two that have had one epoch.
+    /// The first two servers that shared an epoch.
     shared: Option<(NodeId, NodeId)>,
-    /// The most that have believed at the same time.
+    /// The largest set of servers that acted as leader at the same time.
     most: Vec<NodeId>,
-    /// How often somebody has asked for a leader in vain since there was one.
+    /// The number of failed election attempts since there was last a leader.
     in_vain: u32,
 }
 
-/// Who believes now that it leads.
+/// The servers that currently believe they are the leader.
 fn believers(world: &World<Node>) -> Vec<NodeId> {
     let believes = |&id: &NodeId| world.is_up(id) && world.node(id).process.role == Role::Leads;
     world.ids().filter(believes).collect()
@@ -151,7 +151,7 @@ impl Demo for LeaderElection {
         Options::nodes.label("Servers"),
     ];
     const MAIN_OPTION: Option<&'static str> = Some(Options::algorithm.name);
-    // The others assume things of the network and of clocks that readers can take away.
+    // The other algorithms make assumptions about the network and clocks that readers can violate.
     const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = &[Options::algorithm.written("ring")];
     const MODEL: Model = Model {
         options: &[Options::algorithm.named("ring")],

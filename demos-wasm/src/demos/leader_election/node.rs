@@ -1,4 +1,4 @@
-//! The three algorithms. A server of each has one timer, and one opinion: who leads.
+//! The three election algorithms. In each, a server has one timer and a belief about which server leads.
 
 use std::ops::RangeInclusive;
 
@@ -6,19 +6,20 @@ use crate::parts::store::{LeaseId, Store};
 use crate::sim::{Effects, Event, NodeId, Process};
 use crate::{choices, explain};
 
-/// Whoever hasn't answered after so many milliseconds is taken for dead: longer than there and back on a network in order.
+/// The time after which an unresponsive server is presumed dead, in milliseconds. It exceeds a round trip on a healthy
+/// network.
 const ANSWER: RangeInclusive<u64> = 70..=80;
-/// How long a server hears nothing of a leader until it wants an election.
+/// The time without a message from the leader after which a server starts an election.
 const PATIENCE: RangeInclusive<u64> = 250..=350;
-/// How often a leader is heard of, and how often the store is asked.
+/// The interval between a leader's heartbeats, and between requests to the store.
 const BEAT: RangeInclusive<u64> = 80..=100;
-/// How long a lease lasts.
+/// The duration of a lease.
 const LEASE: u64 = 300;
-/// The key in the store that says who leads. It goes with a lease.
+/// The store key that names the leader. It is attached to a lease.
 const KEY: &str = "leader";
 
 choices! {
-    /// How a leader is elected.
+    /// The election algorithm.
     pub enum Algorithm {
         /// The highest-numbered server that responds wins (Garcia-Molina 1982).
         Bully = "bully",
@@ -29,69 +30,69 @@ choices! {
     }
 }
 
-/// What nodes say to each other.
+/// A message between nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Bully: is anybody up who is higher?
+    /// Bully: asks whether a higher-numbered server is up.
     AreYouUp,
-    /// Bully: yes.
+    /// Bully: the sender is up.
     Up,
-    /// Bully: stop whatever you do, a leader is about to begin.
+    /// Bully: orders the receiver to stop, because the sender is about to lead.
     Halt,
-    /// Bully: I lead.
+    /// Bully: the sender is the leader.
     Leads,
-    /// Ring: who is the highest? So far it is this one.
+    /// Ring: an election message with the highest candidate so far.
     Highest(NodeId),
-    /// Ring: this one leads.
+    /// Ring: announces the elected leader.
     Elected(NodeId),
-    /// Lease: may I have it, or have it for longer? Asked at this time by the asker’s own clock.
+    /// Lease: acquires or renews the lease. Holds the time of the request, by the sender's clock.
     Acquire(u64),
-    /// Lease: this one is yours from the time when you asked.
+    /// Lease: grants this lease, starting from the time of the request.
     Granted(u64, LeaseId),
-    /// Lease: this one has it.
+    /// Lease: this server holds the lease.
     Taken(NodeId),
 }
 
-/// What a server is doing.
+/// A node's role.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// It follows, or waits for somebody to follow.
+    /// The server follows a leader or is waiting for one.
     Follows,
-    /// It has asked for an election.
+    /// The server has started an election.
     Asks,
-    /// It has told the lower ones to stop, and is about to lead.
+    /// The server has halted the lower-numbered servers and is about to lead.
     Halts,
-    /// It believes that it leads.
+    /// The server believes that it is the leader.
     Leads,
-    /// It is the store.
+    /// The node is the store.
     Stores,
 }
 
 /// A server, or the store.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Node {
-    /// How it chooses.
+    /// The election algorithm.
     pub algorithm: Algorithm,
-    /// What it is doing.
+    /// The node's current role.
     pub role: Role,
-    /// Who leads, as far as it knows.
+    /// The leader, as far as this node knows.
     pub leader: Option<NodeId>,
-    /// The lease that it had last.
+    /// The lease that this node held most recently.
     pub lease: Option<LeaseId>,
-    /// When its lease is over, by its own clock.
+    /// The time at which its lease expires, by its local clock.
     until: u64,
-    /// Of the store: what is in it.
+    /// On the store node, the stored data.
     pub store: Store,
 }
 
-/// Who has the lease, and which it is.
+/// The current holder and its lease.
 pub fn holder(store: &Store) -> Option<(NodeId, LeaseId)> {
     let held = store.get(KEY)?;
     Some((NodeId::read(held.value.as_deref()?)?, held.lease?))
 }
 
 impl Node {
-    /// One that has never run.
+    /// Creates a node that hasn't started yet.
     pub fn new(algorithm: Algorithm, role: Role) -> Self {
         Self { algorithm, role, leader: None, lease: None, until: 0, store: Store::default() }
     }
@@ -170,7 +171,7 @@ impl Node {
                 self.lead(out);
                 self.ring(Event::Timeout(()), out);
             }
-            // It has sent its own number already, and that is higher.
+            // This server has already sent its own number, which is higher.
             Event::Receive { message: Message::Highest(_), .. } if self.role == Role::Asks => {}
             Event::Receive { message: Message::Elected(leader), .. } => {
                 if leader != id {
@@ -218,7 +219,7 @@ impl Node {
         }
     }
 
-    /// Until it asks again. A holder looks at its clock when its lease is over, and not later.
+    /// Sets the timer for the next request. A holder's timer fires no later than the end of its lease.
     fn rest(&self, out: &mut Effects<Self>) {
         let left = if self.role == Role::Leads { self.until - out.clock() } else { LEASE };
         let wait = out.random(BEAT).min(left);
@@ -233,7 +234,7 @@ impl Node {
             (Event::Receive { from, message: Message::Acquire(asked) }, held) => {
                 let lease = held.map_or_else(|| self.give(from, out), |(_, lease)| lease);
                 out.send(from, Message::Granted(asked, lease));
-                // The store counts from now on, which is later than when it was asked.
+                // The store starts the lease now, which is later than the start time that the holder uses.
                 out.set_timer((), LEASE..=LEASE);
             }
             (Event::Timeout(()), Some((leader, lease))) => {
@@ -244,7 +245,7 @@ impl Node {
                 self.store.revoke(lease);
                 out.persist(self.store.clone());
             }
-            // It doesn’t know how long it was away: nobody’s lease may be shorter for that.
+            // The downtime is unknown, so restart the lease in full to avoid shortening it.
             (Event::Start, Some(_)) => out.set_timer((), LEASE..=LEASE),
             (Event::Start | Event::Timeout(()), None) | (Event::Command(()) | Event::Receive { .. }, _) => {}
         }
@@ -252,7 +253,7 @@ impl Node {
 
     fn give(&mut self, to: NodeId, out: &mut Effects<Self>) -> LeaseId {
         let lease = self.store.grant();
-        // A lease that has just begun takes any key.
+        // A put with a newly granted lease can't fail.
         let _ = self.store.put(KEY, to, Some(lease));
         explain!(out, "grants lease {lease} to {to}");
         out.persist(self.store.clone());
@@ -263,10 +264,10 @@ impl Node {
 impl Process for Node {
     type Message = Message;
     type Timer = ();
-    /// Hold an election.
+    /// Starts an election.
     type Command = ();
     type Reply = ();
-    /// All that is in the store; of servers nothing.
+    /// The store's data. Servers save nothing.
     type Disk = Store;
     const TIMERS: &'static [()] = &[()];
 

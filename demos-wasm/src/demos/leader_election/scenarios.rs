@@ -1,4 +1,4 @@
-//! The guided runs, and what readers can try to bring about. All can be played with each algorithm: what is said looks at the run.
+//! The guided runs and missions. The narration is derived from the run, so they work with every algorithm.
 
 use super::node::Algorithm;
 use super::{LeaderElection, Options, agreed_leader, believers, told};
@@ -8,14 +8,14 @@ use crate::sim::{Groups, Intervention, Links, NodeId, Record};
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
-/// Milliseconds after which nothing new is to be expected.
+/// The time after which no further change is expected, in milliseconds.
 const LONG: u64 = 1_500;
-/// How long a fault lasts after a second leader is elected, in milliseconds.
+/// The time for which a fault continues after a second leader is elected, in milliseconds.
 const OVERLAP: u64 = 150;
-/// Failed attempts after which nobody will be elected any more.
+/// The number of failed attempts after which no leader is expected to be elected.
 const IN_VAIN: u32 = 6;
 
-/// What is done to the leader.
+/// Applies an intervention to the leader, if there is one.
 fn to_leader(now: &NowOf<'_, LeaderElection>, deed: fn(NodeId) -> Intervention) -> Vec<Intervention> {
     believers(now.world).first().map(|&leader| deed(leader)).into_iter().collect()
 }
@@ -46,7 +46,7 @@ const TWO_BELIEVERS: QuestionOf<LeaderElection> = Question {
     },
 };
 
-/// All of them; the first is played when nobody names one.
+/// All guided runs. The first is the default.
 pub(super) const ALL: &[ScenarioOf<LeaderElection>] = &[PARTITION, CRASH, PAUSE, NOBODY];
 
 const PARTITION: ScenarioOf<LeaderElection> = Scenario {
@@ -238,7 +238,7 @@ const NOBODY: ScenarioOf<LeaderElection> = Scenario {
     ..scenario("gap", "One broken link")
 };
 
-/// Done when two believe at the same time.
+/// The mission is complete when two servers act as leader at the same time.
 fn two_believe(now: &NowOf<'_, LeaderElection>, _: &Links, _: &[Record]) -> MissionStatus {
     let evidence = believers(now.world);
     match evidence.len() {
@@ -254,7 +254,7 @@ fn two_believe(now: &NowOf<'_, LeaderElection>, _: &Links, _: &[Record]) -> Miss
     }
 }
 
-/// What readers can try to bring about.
+/// The missions.
 pub(super) const MISSIONS: &[MissionOf<LeaderElection>] = &[
     Mission {
         start: scenario("two-bullies", "Two leaders with the bully algorithm"),

@@ -1,4 +1,4 @@
-//! What the algorithms claim; what holds for every demo is in `tests/every_demo.rs`.
+//! Tests of the algorithms' guarantees. `tests/every_demo.rs` has the tests for all demos.
 
 use crate::demos::find_run;
 use crate::explore::{Fault, Hint, RandomSearch, RunLength, find_stall};
@@ -13,7 +13,7 @@ fn settings(algorithm: &str, nodes: i64, seed: u64) -> Settings {
         ("algorithm".to_owned(), Value::Text(algorithm.to_owned())),
         ("nodes".to_owned(), Value::Integer(nodes)),
     ];
-    // A mission has no cues: nothing is done to the cluster but what a test does.
+    // A mission has no cues, so only the test intervenes in the run.
     Settings { seed, scenario: Some("no-leader".to_owned()), options }
 }
 
@@ -25,7 +25,7 @@ fn play_until(run: &mut DemoRun, at: u64) {
     while run.now().0 < at && run.forward() {}
 }
 
-/// Servers that are drawn as leaders.
+/// The servers that are drawn as leaders.
 fn believers(run: &DemoRun) -> Vec<NodeId> {
     let mut lanes = std::collections::BTreeMap::new();
     for record in run.records() {
@@ -40,7 +40,7 @@ fn broken(run: &DemoRun) -> Vec<String> {
     run.verdicts().into_iter().filter_map(|verdict| verdict.broken).collect()
 }
 
-/// No partition, no frozen server, true clocks: what all three algorithms assume. Crashes are allowed, of the store as well.
+/// All three algorithms assume accurate clocks and no partitions or pauses. Any node may crash, including the store.
 #[test]
 fn while_the_assumptions_hold_one_leads_at_a_time_whoever_crashes_and_comes_back() {
     for (algorithm, nodes) in ALGORITHMS.into_iter().flat_map(|algorithm| [(algorithm, 3), (algorithm, 5)]) {
@@ -71,7 +71,7 @@ fn while_the_assumptions_hold_one_leads_at_a_time_whoever_crashes_and_comes_back
     }
 }
 
-/// A lease needs true clocks, and nobody who is frozen. Of the network it needs nothing.
+/// A lease requires accurate clocks and no pauses, but makes no assumptions about the network.
 #[test]
 fn however_late_messages_are_a_lease_has_one_holder_at_a_time() {
     let harms = &[
@@ -118,7 +118,7 @@ fn a_frozen_holder_is_one_of_two_believers_but_no_lease_has_two_holders() {
     assert_eq!(believers(&run).len(), 2);
     let verdicts = run.verdicts();
     assert!(verdicts[0].broken.is_some() && verdicts[1].broken.is_none(), "{verdicts:?}");
-    // When it goes on it finds out, and not before.
+    // The server discovers the expiry only when it resumes.
     run.intervene(run.now(), Intervention::Resume(first));
     play_until(&mut run, 1_200);
     assert!(believers(&run).len() == 1 && believers(&run)[0] != first);

@@ -1,4 +1,4 @@
-//! What the drawing needs to know about the past.
+//! The facts about a run that the drawing uses.
 
 use super::node::{Message, Node, Phase, holder};
 use crate::scene::Fact;
@@ -20,7 +20,7 @@ pub(super) const SAVED: &str = "saved";
 pub(super) const REJECTED: &str = "rejected";
 pub(super) const ERASED: &str = "erased";
 
-/// How many of a file's orders are drawn.
+/// The number of a file's orders that are drawn.
 pub(super) const ORDERS_SHOWN: usize = 2;
 
 pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) -> Vec<Fact> {

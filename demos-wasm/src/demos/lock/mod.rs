@@ -1,11 +1,11 @@
-//! A lock with a lease, and what it can't do: keep somebody from writing who believes that it has it. The one who is written to
-//! must refuse, by tokens that grow (Burrows, “The Chubby lock service”, OSDI 2006, §2.4; Kleppmann, “How to do distributed locking”,
-//! 2016).
+//! A lock with a lease, which can't stop a client from writing when it wrongly believes that it holds the lock. The
+//! storage service must reject such writes, using increasing fencing tokens (Burrows, “The Chubby lock service”, OSDI
+//! 2006, §2.4; Kleppmann, “How to do distributed locking”, 2016).
 //!
-//! [`node`] is the protocol. Tokens are revisions of the [store](crate::parts::store) in which the lock is a key with a lease, as in
-//! etcd. [`truth`] is what the invariants remember, `scenarios` has the guided runs.
+//! [`node`] is the protocol. As in etcd, the lock is a key with a lease in a [store](crate::parts::store), and tokens
+//! are the store's revisions. [`truth`] is the ghost state, and `scenarios` has the guided runs.
 //!
-//! What this leaves out: renewing a lease, and a lock service of more than one server.
+//! Not modeled: lease renewal and a replicated lock service.
 
 mod drawing;
 mod facts;
@@ -49,7 +49,7 @@ choices! {
     }
 }
 
-/// The demo `lock`.
+/// The `lock` demo.
 #[derive(Debug, Clone)]
 pub struct Lock {
     rules: Rules,
@@ -85,7 +85,7 @@ const INVARIANTS: [Invariant<Node, Truth>; 3] = [
     ),
 ];
 
-/// Faults that make somebody late.
+/// Faults that delay a node.
 const DELAYS: &[Fault] = &[Fault::Freeze, Fault::Freeze, Fault::Freeze, Fault::Cut, Fault::Heal];
 
 impl Demo for Lock {
@@ -110,7 +110,7 @@ impl Demo for Lock {
         &[(LOCK, "Lock service"), (FILE, "Storage"), (CLIENTS[0], "Client 1"), (CLIENTS[1], "Client 2")];
     const COLORS: &'static [(NodeId, Color)] = &[(CLIENTS[0], Color::Gold), (CLIENTS[1], Color::Blue)];
     const MAIN_OPTION: Option<&'static str> = Some(Options::fencing.name);
-    // Its first guided run is without fencing.
+    // The model enables fencing explicitly, because the first guided run disables it.
     const MODEL: Model = Model {
         options: &[Options::fencing.on()],
         bounds: Bounds {
@@ -220,7 +220,7 @@ impl Demo for Lock {
                     words: format!("order from {}, written with token {}", order.till, order.token),
                     group: u32::from(order.till.0),
                 };
-                // What is gone stands before what has taken its place.
+                // List the lost orders before the order that replaced them.
                 let (last, before) =
                     file.orders.split_last().map_or((None, &[][..]), |(last, rest)| (Some(last), rest));
                 view.log.extend(before.iter().map(|order| block(BlockState::Committed, order)));

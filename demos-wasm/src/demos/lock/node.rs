@@ -1,4 +1,4 @@
-//! The protocol: a lock service, a file, and tills that write into it while they have the lock.
+//! The protocol: a lock service, a file, and clients that write to the file while they hold the lock.
 
 use std::mem;
 use std::ops::RangeInclusive;
@@ -7,116 +7,116 @@ use crate::explain;
 use crate::parts::store::{LeaseId, Revision, Store};
 use crate::sim::{Effects, Event, NodeId, Process};
 
-/// Who gives the lock.
+/// The lock service.
 pub const LOCK: NodeId = NodeId(0);
-/// Who keeps the orders.
+/// The node that stores the file of orders.
 pub const FILE: NodeId = NodeId(1);
 /// The lock's key in the store.
 const KEY: &str = "lock";
 
-/// How long somebody has the lock, in milliseconds, as all times here.
+/// The duration of a lease. All times in this module are in milliseconds.
 pub(super) const LEASE: u64 = 300;
-/// How long a till waits for the next customer.
+/// The time that a client waits for the next customer.
 const REST: RangeInclusive<u64> = 100..=500;
-/// How long it waits for an answer, and for the lock.
+/// The time that a client waits for a response or for the lock.
 const PATIENCE: RangeInclusive<u64> = 90..=140;
-/// How long it takes to add an order to what it has read.
+/// The time that a client takes to add an order to the contents that it has read.
 const ADDING: RangeInclusive<u64> = 50..=90;
-/// What passes between a look at the clock and the write: some lines of a program.
+/// The delay between checking the clock and sending the write, which represents a few lines of code.
 const SENDING: RangeInclusive<u64> = 5..=15;
 
-/// An order in the file. The number that its till had the lock with tells it from all others.
+/// An order in the file, uniquely identified by its client's fencing token.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Order {
-    /// Which till took it.
+    /// The client that took the order.
     pub till: NodeId,
-    /// With which token.
+    /// The client's fencing token.
     pub token: Revision,
 }
 
-/// What nodes say to each other.
+/// A message between nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// May I have the lock? Asked at this time by the till’s own clock.
+    /// Requests the lock. Holds the time of the request, by the client's clock.
     Acquire(u64),
-    /// It is yours from the time when you asked, with this token.
+    /// Grants the lock with this token, starting from the time of the request.
     Granted(u64, Revision),
-    /// Somebody has it.
+    /// The lock is already held.
     Taken,
-    /// I don’t need it any more.
+    /// Releases the lock.
     Release(Revision),
-    /// What is in the file?
+    /// Requests the file's contents.
     Read(Revision),
-    /// That is in the file.
+    /// The file's contents.
     Contents(Revision, Vec<Order>),
-    /// Put this in place of what is in the file.
+    /// Replaces the file's contents.
     Write(Revision, Vec<Order>),
-    /// That is done.
+    /// The write succeeded.
     Written(Revision),
-    /// Not with this token: the file has seen a higher one.
+    /// The request was rejected because the file has seen a higher token.
     Refused(Revision),
 }
 
-/// Rules that can be taken away, to see what each is for.
+/// Rules that can be disabled to show their purpose.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// The file refuses a token that is lower than one it has seen.
+    /// The file rejects a token that is lower than one that it has seen.
     pub fencing: bool,
-    /// It has seen the tokens of those who read, too.
+    /// The file also records the tokens of reads.
     pub reads: bool,
-    /// The lock service remembers on its disk which tokens it has given.
+    /// The lock service saves the tokens that it has issued to disk.
     pub durable: bool,
-    /// A till looks at its clock right before it writes.
+    /// A client checks its clock immediately before it writes.
     pub looks: bool,
 }
 
-/// What a till is doing.
+/// The phase of a client's work.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// It waits for a customer.
+    /// The client is waiting for a customer.
     Rests,
-    /// It wants the lock.
+    /// The client is requesting the lock.
     Asks,
-    /// It has the lock, and waits for what is in the file.
+    /// The client holds the lock and is waiting for the file's contents.
     Reads,
-    /// It adds an order to what it has read.
+    /// The client is adding an order to the contents that it has read.
     Adds(Vec<Order>),
-    /// It is about to send that.
+    /// The client is about to send the write.
     Sends(Vec<Order>),
-    /// It has sent it, and waits for an answer.
+    /// The client has sent the write and is waiting for a response.
     Waits,
 }
 
-/// What each kind of node has in its memory.
+/// The in-memory state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Node {
     /// The lock service.
     Lock(Rules, Store),
     /// The file.
     File(Rules, File),
-    /// A till.
+    /// A client.
     Till(Rules, Till),
 }
 
 /// The file of orders.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct File {
-    /// What is in it.
+    /// The current contents.
     pub orders: Vec<Order>,
-    /// What was in it until the last write.
+    /// The orders that the last write erased.
     pub lost: Vec<Order>,
-    /// The highest token that it has seen.
+    /// The highest token that the file has seen.
     pub seen: Revision,
 }
 
-/// A till.
+/// A client, which represents a cash register.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Till {
-    /// What it is doing.
+    /// The client's current phase.
     pub phase: Phase,
-    /// The token that it had the lock with last. It is on its disk, so that none is used twice.
+    /// The client's most recent token. It is saved to disk so that no token is used twice.
     pub token: Revision,
-    /// When its lease is over, by its own clock.
+    /// The time at which the lease expires, by the client's clock.
     until: u64,
 }
 
@@ -128,12 +128,12 @@ impl Rules {
 }
 
 impl Till {
-    /// One that has never run.
+    /// Creates a client that hasn't started yet.
     pub fn new(token: Revision) -> Self {
         Self { phase: Phase::Rests, token, until: 0 }
     }
 
-    /// Whether it believes that it has the lock.
+    /// Whether the client believes that it holds the lock.
     pub fn believes(&self) -> bool {
         !matches!(self.phase, Phase::Rests | Phase::Asks)
     }
@@ -210,7 +210,7 @@ impl Till {
                 out.send(LOCK, Message::Release(token));
                 out.set_timer(Timer::Work, REST);
             }
-            // Answers that it no longer waits for, and what tills aren’t asked.
+            // Ignore stale responses and messages that aren't meant for clients.
             _ => {}
         }
     }
@@ -249,7 +249,7 @@ impl File {
     }
 }
 
-/// Who has the lock: since which revision, which is the token, and for how long.
+/// The lock's holder, the revision at which it acquired the lock (its token), and its lease.
 pub fn holder(store: &Store) -> Option<(&str, Revision, LeaseId)> {
     let held = store.get(KEY)?;
     Some((held.value.as_deref()?, held.created, held.lease?))
@@ -287,36 +287,36 @@ fn serve(store: &mut Store, rules: Rules, event: Event<Node>, out: &mut Effects<
             store.revoke(lease);
             save(store, out);
         }
-        // It doesn’t know how long it was away: nobody’s lease may be shorter for that.
+        // The downtime is unknown, so restart the lease in full to avoid shortening it.
         (Event::Start, Some(_)) => out.set_timer(Timer::Lease, LEASE..=LEASE),
         _ => {}
     }
 }
 
-/// What nodes wait for.
+/// The nodes' timers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A till goes on with its work, or asks again.
+    /// A client continues its work or retries a request.
     Work,
-    /// The lock service takes the lock back.
+    /// The lease expires, and the lock service releases the lock.
     Lease,
 }
 
-/// What each kind of node has on its disk.
+/// The durable state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Disk {
-    /// The lock service: everything.
+    /// The lock service saves its whole store.
     Lock(Store),
-    /// The file: everything.
+    /// The file saves all of its state.
     File(File),
-    /// A till: the token that it had last.
+    /// A client saves its most recent token.
     Till(Revision),
 }
 
 impl Process for Node {
     type Message = Message;
     type Timer = Timer;
-    /// Write an order down.
+    /// Records an order.
     type Command = ();
     type Reply = ();
     type Disk = Disk;

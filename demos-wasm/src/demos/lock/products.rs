@@ -1,4 +1,4 @@
-//! What the shop's customers order.
+//! The products that the shop's customers order.
 
 use crate::parts::store::Revision;
 use crate::scene::drawing::Icon;

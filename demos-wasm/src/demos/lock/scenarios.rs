@@ -1,4 +1,5 @@
-//! The guided runs, and what readers can try to bring about. A till freezes with the lock; what differs is what might help.
+//! The guided runs and missions. In each one, a client pauses while it holds the lock. They differ in which safeguards
+//! are enabled.
 
 use super::node::{FILE, LOCK, Node, Phase, Till, holder};
 use super::{Lock, Options};
@@ -8,7 +9,7 @@ use crate::order::in_order;
 use crate::parts::store::Revision;
 use crate::sim::{EventKind, Intervention, Links, NodeId, Record};
 
-/// Milliseconds after which nothing new is to be expected.
+/// The time after which no further change is expected, in milliseconds.
 const LONG: u64 = 2_000;
 
 fn tills<'a>(now: &NowOf<'a, Lock>) -> impl Iterator<Item = (NodeId, bool, &'a Till)> {
@@ -19,13 +20,14 @@ fn tills<'a>(now: &NowOf<'a, Lock>) -> impl Iterator<Item = (NodeId, bool, &'a T
     })
 }
 
-/// Who believes that it has the lock, the one with the lowest token first, which only a frozen one can be for long.
+/// The clients that believe they hold the lock, lowest token first. Only a paused client can hold a stale token for
+/// long.
 fn believers(now: &NowOf<'_, Lock>) -> Vec<(Revision, NodeId)> {
     let believers = tills(now).filter(|(.., till)| till.believes());
     in_order(believers.map(|(id, _, till)| (till.token, id)), |believer| *believer)
 }
 
-/// Who has read the file and will write whatever its clock says.
+/// The client that has read the file and will write regardless of its clock.
 fn about_to_write(now: &NowOf<'_, Lock>) -> Option<NodeId> {
     let is_it = |(_, looks, till): &(NodeId, bool, &Till)| match till.phase {
         Phase::Sends(_) => true,
@@ -35,21 +37,21 @@ fn about_to_write(now: &NowOf<'_, Lock>) -> Option<NodeId> {
     tills(now).find(is_it).map(|(id, ..)| id)
 }
 
-/// Whether somebody has written since the frozen one got the lock.
+/// Whether another client has written since the paused client acquired the lock.
 fn another_has_written(now: &NowOf<'_, Lock>) -> bool {
     let Node::File(_, file) = &now.world.node(FILE).process else { return false };
     let last = file.orders.last().map(|order| order.token);
     now.since_cue() > LONG || believers(now).first().is_some_and(|(token, _)| last > Some(*token))
 }
 
-/// Whether somebody has read since then, and not yet written.
+/// Whether another client has read the file since the paused client acquired the lock, but has not written yet.
 fn another_has_read(now: &NowOf<'_, Lock>) -> bool {
     let frozen = believers(now).first().map(|(_, id)| *id);
     let mut others = tills(now).filter(|(id, ..)| Some(*id) != frozen);
     now.since_cue() > LONG || others.any(|(.., till)| matches!(till.phase, Phase::Adds(_)))
 }
 
-/// The frozen one, and the other.
+/// The paused client, followed by the other client.
 fn both(now: &NowOf<'_, Lock>) -> [NodeId; 2] {
     let (first, second) = (NodeId(2), NodeId(3));
     if believers(now).first().is_some_and(|(_, id)| *id == second) {
@@ -134,7 +136,7 @@ const LATE: &[CueOf<Lock>] = &[
     OUTCOME,
 ];
 
-/// Asked where the answers are: no, no order is lost; yes.
+/// Builds a question with two answers, in this order: no order is lost, and an order is lost.
 const fn is_lost(id: &'static str, text: &'static str, answers: &'static [&'static str]) -> QuestionOf<Lock> {
     Question {
         id,
@@ -169,7 +171,7 @@ const SHORTEST_PAUSE: QuestionOf<Lock> = Question {
         "It can’t happen",
     ]),
     judge: |now, past, _| {
-        // Once the other till has read the file, one of the two will write over the other's order.
+        // Once the other client has read the file, one of the two clients will overwrite the other's order.
         let mut since = past.iter().skip_while(|record| record.happening != EventKind::Network);
         let (frozen, read) = (since.next(), since.find(|record| record.node == Some(FILE)));
         let Some((frozen, read)) = frozen.zip(read).filter(|_| now.ghost.lost.is_some()) else {
@@ -194,7 +196,7 @@ const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<Lock> {
     }
 }
 
-/// All of them; the first is played when nobody names one.
+/// All scenarios. The first is the default.
 pub(super) const ALL: &[ScenarioOf<Lock>] = &[
     Scenario {
         questions: &[is_lost(
@@ -275,7 +277,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
     },
 ];
 
-/// Done when an order is lost.
+/// The status of a mission whose goal is to lose an order.
 fn order_is_lost(now: &NowOf<'_, Lock>, _: &Links, _: &[Record]) -> MissionStatus {
     if let Some((order, by)) = now.ghost.lost {
         let because = format!("{by} overwrote an order from {}.", order.till);
@@ -314,7 +316,7 @@ fn order_is_lost(now: &NowOf<'_, Lock>, _: &Links, _: &[Record]) -> MissionStatu
     })
 }
 
-/// What readers can try to bring about.
+/// The missions for this demo.
 pub(super) const MISSIONS: &[MissionOf<Lock>] = &[
     Mission {
         start: Scenario {
@@ -352,7 +354,7 @@ fn with_token(now: &NowOf<'_, Lock>, token: impl std::fmt::Display) -> String {
     rules.with_token(token)
 }
 
-/// How a client that has lost its lease writes.
+/// The phrase that describes a write by a client that has lost its lease.
 fn with_old_token(now: &NowOf<'_, Lock>, client: NodeId) -> String {
     match &now.world.node(FILE).process {
         Node::File(rules, _) if rules.fencing => format!(" with its old token, {{{client}.token}}"),

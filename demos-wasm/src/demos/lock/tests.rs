@@ -1,4 +1,4 @@
-//! What only this demo claims; what holds for every demo is in `tests/every_demo.rs`.
+//! Tests specific to this demo. The tests shared by all demos are in `tests/every_demo.rs`.
 
 use crate::demos::find_run;
 use crate::figure::{Settings, Value};
@@ -35,7 +35,7 @@ fn what_the_guided_runs_say_of_each_safeguard_is_so_with_every_seed() {
     }
 }
 
-/// No more than what everybody has: no till is frozen, and no clock is wrong.
+/// Injects only ordinary faults: no client is paused, and no clock is wrong.
 #[test]
 fn while_nobody_is_late_the_lock_is_enough() {
     for seed in 0..100 {

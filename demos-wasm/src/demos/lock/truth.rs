@@ -1,14 +1,15 @@
-//! What the invariants remember, and no node can see: every token that was given or taken, and the first order that was lost.
+//! Ghost state for the invariants, which no node can see: the tokens that were granted or accepted, and the first lost
+//! order.
 
 use super::node::{FILE, Message, Node, Order};
 use crate::parts::store::Revision;
 use crate::sim::{Change, NodeId, World};
 
-/// Tokens that should come in order.
+/// Tracks a sequence of tokens that should be in order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Tokens {
     highest: Revision,
-    /// The first that came too late, and the highest one then.
+    /// The first out-of-order token, and the highest token at that time.
     pub late: Option<(Revision, Revision)>,
 }
 
@@ -21,23 +22,23 @@ impl Tokens {
     }
 }
 
-/// What has happened to tokens and orders.
+/// The history of tokens and orders.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Truth {
-    /// Those that came with the lock.
+    /// The tokens granted with the lock.
     pub granted: Tokens,
-    /// Those that the file has taken writes with.
+    /// The tokens of the writes that the file accepted.
     pub written: Tokens,
-    /// The first order that was lost, and who has written over it.
+    /// The first lost order, and the client that overwrote it.
     pub lost: Option<(Order, NodeId)>,
-    /// Whose write was refused first.
+    /// The first client whose write was rejected.
     pub refused: Option<NodeId>,
 }
 
 impl Truth {
-    /// Takes note of a step.
+    /// Records a step.
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
-        // Where no node took it, the network has doubled a message.
+        // A step without a node is the network duplicating a message.
         for sent in change.sent.iter().filter(|_| change.node.is_some()) {
             match sent.message {
                 Message::Granted(_, token) => self.granted.note(token, token <= self.granted.highest),

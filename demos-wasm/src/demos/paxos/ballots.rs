@@ -63,7 +63,7 @@ fn value(fact: &Fact) -> Option<Value> {
     u32::try_from(fact.number(2)).ok().filter(|code| *code > 0).and_then(char::from_u32)
 }
 
-/// What has happened in one ballot.
+/// The events of one ballot.
 pub(super) struct History<'a> {
     pub(super) ballot: Ballot,
     /// The value that its proposer was asked for.

@@ -1,9 +1,11 @@
-//! Single-decree Paxos: servers agree on one value, whoever proposes what (Lamport, “Paxos Made Simple”, 2001, §2).
+//! Single-decree Paxos: servers agree on one value, even when proposals compete (Lamport, “Paxos Made Simple”, 2001,
+//! §2).
 //!
-//! Every server plays all three parts of the paper: it proposes what it is asked for, accepts or refuses what others propose, and
-//! learns what was chosen. [`node`] is the protocol, [`votes`] what the invariants remember, `scenarios` the guided runs.
+//! Every server plays all three roles in the paper: it proposes the values that it is asked to, accepts or rejects
+//! proposals, and learns the chosen value. [`node`] contains the protocol, [`votes`] the ghost state for the
+//! invariants, and `scenarios` the guided runs.
 //!
-//! What this leaves out: a log of many decisions (§3), and learners that ask what was chosen while they were down.
+//! Not modeled: a log of many decisions (§3), and learners that ask which value was chosen while they were down.
 
 mod ballots;
 mod drawing;
@@ -23,11 +25,11 @@ use crate::{choices, options};
 use node::{Command, Message, Node, Rules, Value, name};
 use votes::Votes;
 
-/// What servers can be asked to propose.
+/// The values that servers can be asked to propose.
 const VALUES: [Value; 3] = ['a', 'b', 'c'];
 
 choices! {
-    /// How long a proposer waits before it retries.
+    /// The policy for a proposer's retry delay.
     enum Retry {
         /// A random delay.
         Random = "random",
@@ -60,7 +62,7 @@ options! {
     }
 }
 
-/// The demo `paxos`.
+/// The `paxos` demo.
 #[derive(Debug, Clone)]
 pub struct Paxos {
     servers: u8,
@@ -146,7 +148,8 @@ impl Demo for Paxos {
         World::new(NodeId::all(self.servers).map(|_| Node::new(self.rules)))
     }
 
-    /// Two ways are always shorter than three, so a rival who asks at once overtakes the request for votes.
+    /// Two message delays are always shorter than three, so a rival that starts immediately overtakes the accept
+    /// request.
     fn links(&self) -> Links {
         Links::mesh(self.world().roster(), &Link::new(16..=23))
     }

@@ -1,4 +1,4 @@
-//! The protocol: a proposer, an acceptor and a learner in one server.
+//! The protocol. Each server is a proposer, an acceptor, and a learner.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -6,7 +6,7 @@ use std::fmt;
 use crate::explain;
 use crate::sim::{Effects, Event, NodeId, Process};
 
-/// What is agreed on.
+/// A value that the servers can agree on.
 pub type Value = char;
 
 /// The display name of a value: the customer who gets the last lamp. Links keep the letter.
@@ -19,20 +19,20 @@ pub(super) fn name(value: Value) -> &'static str {
     }
 }
 
-/// How long a proposer waits before it tries again, in milliseconds; without `backoff` always the shortest.
+/// The delay before a proposer retries, in milliseconds. Without `backoff`, it is always the minimum.
 const RETRY_AFTER: std::ops::RangeInclusive<u64> = 80..=300;
 
-/// The number of a proposal: a round, and who made it, so that no two are the same (§2.2). Round 0 is before the first.
+/// A proposal number, made unique by pairing a round with its proposer (§2.2). Round 0 precedes the first real round.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
-    /// Higher ones win.
+    /// The round number. A higher round takes precedence.
     pub round: u32,
-    /// Between equal rounds, the higher server wins.
+    /// The proposer. Within a round, the higher server ID takes precedence.
     pub proposer: NodeId,
 }
 
 impl Ballot {
-    /// Below every ballot.
+    /// A ballot lower than every real ballot.
     pub const NONE: Self = Self { round: 0, proposer: NodeId(0) };
 }
 
@@ -45,54 +45,56 @@ impl fmt::Display for Ballot {
     }
 }
 
-/// What nodes say to each other. Phase 1 is a `Prepare` and its promises, phase 2 an `Accept` and its answers (§2.2).
+/// A message between nodes. Phase 1 consists of a `Prepare` and its promises, and phase 2 of an `Accept` and its
+/// responses (§2.2).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Asks for a promise to accept nothing below this ballot.
+    /// Requests a promise not to accept any lower ballot.
     Prepare(Ballot),
-    /// That promise, with what was accepted so far.
+    /// Makes that promise and reports the last accepted proposal, if any.
     Promise(Ballot, Option<(Ballot, Value)>),
-    /// Asks to accept a value.
+    /// Asks an acceptor to accept a value.
     Accept(Ballot, Value),
-    /// It is accepted.
+    /// Reports that the value was accepted.
     Accepted(Ballot),
-    /// A ballot comes too late.
+    /// Rejects a ballot that is lower than the acceptor's promise.
     Refused {
-        /// The ballot that was refused.
+        /// The rejected ballot.
         ballot: Ballot,
-        /// What was promised before.
+        /// The ballot that the acceptor has already promised.
         promised: Ballot,
     },
     /// A majority has accepted this value in one ballot.
     Chosen(Value),
 }
 
-/// What a server is asked for.
+/// A request to a server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Propose this value.
+    /// Proposes this value.
     Propose(Value),
 }
 
-/// An acceptor's disk (§2.5).
+/// An acceptor's durable state (§2.5).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// It has promised to accept nothing below this.
+    /// The promised ballot. The acceptor rejects all lower ballots.
     pub promised: Ballot,
-    /// What it accepted last.
+    /// The most recently accepted proposal.
     pub accepted: Option<(Ballot, Value)>,
 }
 
-/// Rules that can be taken away, to see what each is for.
+/// Protocol rules that can be disabled to show why each is needed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// A proposer proposes the value of the highest ballot that it hears of, and its own only where there is none (P2c).
+    /// A proposer adopts the value of the highest ballot reported to it, and proposes its own value only if none is
+    /// reported (P2c).
     pub adopt: bool,
-    /// An acceptor refuses what is below its promise (P1a).
+    /// An acceptor rejects ballots lower than the one it has promised (P1a).
     pub promise: bool,
-    /// Promises are on disk before anybody hears of them (§2.5).
+    /// Promises are written to disk before they are sent (§2.5).
     pub durable: bool,
-    /// Proposers that got in each other's way wait for different times (§2.4: one of them must get through).
+    /// Competing proposers wait for different delays, so that one of them can succeed (§2.4).
     pub backoff: bool,
 }
 
@@ -101,7 +103,7 @@ pub struct Rules {
 pub(super) struct Attempt {
     pub(super) ballot: Ballot,
     pub(super) value: Value,
-    /// The highest ballot in which anybody had accepted something.
+    /// The highest-numbered accepted proposal that any acceptor has reported.
     highest: Option<(Ballot, Value)>,
     pub(super) promises: BTreeSet<NodeId>,
     votes: BTreeSet<NodeId>,
@@ -111,25 +113,25 @@ pub(super) struct Attempt {
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Node {
     rules: Rules,
-    /// What its disk should hold.
+    /// The state that the server's disk should hold.
     pub disk: Disk,
-    /// What it knows to be chosen.
+    /// The chosen value, if this server has learned it.
     pub chosen: Option<Value>,
-    /// What it was asked to propose, until something is chosen.
+    /// The value that this server was asked to propose. It is cleared once a value is chosen.
     requested: Option<Value>,
     pub(super) attempt: Option<Attempt>,
-    /// The highest round that anybody has refused it for.
+    /// The highest round reported to this server in a rejection.
     latest_round: u32,
 }
 
 impl Node {
-    /// A server that has never run.
+    /// Creates a server that has never run.
     pub fn new(rules: Rules) -> Self {
         let disk = Disk { promised: Ballot::NONE, accepted: None };
         Self { rules, disk, chosen: None, requested: None, attempt: None, latest_round: 0 }
     }
 
-    /// What it is trying to get chosen, and in which ballot.
+    /// The ballot and value of the current attempt.
     pub fn attempt(&self) -> Option<(Ballot, Value)> {
         self.attempt.as_ref().map(|attempt| (attempt.ballot, attempt.value))
     }
@@ -143,7 +145,7 @@ impl Node {
         if self.rules.durable { out.persist(self.disk) } else { out.write(self.disk) }
     }
 
-    /// Phase 1a: a ballot higher than any it has heard of.
+    /// Phase 1a: starts a ballot higher than any that this server has seen.
     fn propose(&mut self, value: Value, out: &mut Effects<Self>) {
         let round = self.disk.promised.round.max(self.latest_round) + 1;
         let ballot = Ballot { round, proposer: out.id() };
@@ -302,7 +304,7 @@ impl Process for Node {
                     explain!(routine, out, "learns that {} is chosen", name(value));
                     self.learn(value, out);
                 }
-                // Answers to a ballot that it has given up.
+                // Ignore responses to an abandoned ballot.
                 Message::Promise(..) | Message::Accepted(_) | Message::Refused { .. } => {}
             },
         }

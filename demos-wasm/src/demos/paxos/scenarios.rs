@@ -23,15 +23,15 @@ fn all_started(now: &NowOf<'_, Paxos>) -> bool {
     now.ghost.all_started(now.world)
 }
 
-/// What a server has accepted.
+/// The value that a server has accepted.
 fn accepted(now: &NowOf<'_, Paxos>, id: NodeId) -> Option<char> {
     now.world.node(id).process.disk.accepted.map(|(_, value)| value)
 }
 
-/// All of them; the first is played when nobody names one.
+/// All scenarios. The first is the default.
 pub(super) const ALL: &[ScenarioOf<Paxos>] = &[TWO_ROUNDS, OVERLAP, SECOND_VALUE, MINORITY, DUEL, DISK];
 
-/// Asked where it is a, b or both.
+/// Judges a question whose answers are a, b, and both.
 fn which_value(now: &NowOf<'_, Paxos>, _: &[Record], _: Choice) -> Judgement {
     if let Some(both) = now.ghost.two_values() {
         return Judgement::answer(2, format!("Agreement is violated: {both}."));
@@ -55,7 +55,7 @@ fn which_value(now: &NowOf<'_, Paxos>, _: &[Record], _: Choice) -> Judgement {
     }
 }
 
-/// Asked for when the run begins.
+/// Makes S1 propose `a` when the run begins.
 const A_IS_CHOSEN: CueOf<Paxos> = Cue {
     when: all_started,
     act: |_| vec![propose(S1, "a")],
@@ -65,7 +65,7 @@ const A_IS_CHOSEN: CueOf<Paxos> = Cue {
     },
 };
 
-/// What readers can try to bring about.
+/// The missions for this demo.
 pub(super) const MISSIONS: &[MissionOf<Paxos>] = &[
     Mission {
         start: Scenario {
@@ -95,7 +95,7 @@ pub(super) const MISSIONS: &[MissionOf<Paxos>] = &[
     ENDLESS_DUEL,
 ];
 
-/// For so many milliseconds nothing may be chosen; left alone, a proposer needs 69 at most.
+/// The time for which no value may be chosen, in milliseconds. An uncontested proposer needs at most 69.
 const DUEL_MIN: u64 = 120;
 
 const ENDLESS_DUEL: MissionOf<Paxos> = Mission {
@@ -396,7 +396,7 @@ const MINORITY: ScenarioOf<Paxos> = Scenario {
     ..Scenario::new("minority", "Accepted by a minority")
 };
 
-/// The other one asks for promises before this one can use those that it has.
+/// A cue in which the rival sends a prepare request before the current proposer can use its promises.
 const fn overtake(
     when: fn(&NowOf<'_, Paxos>) -> bool,
     act: fn(&NowOf<'_, Paxos>) -> Vec<Intervention>,
@@ -418,7 +418,7 @@ const fn overtake(
     }
 }
 
-/// Whether a server has promised its rival's ballot, or nothing more will happen.
+/// Whether a server has promised its rival's ballot, or the run has gone quiet.
 fn has_yielded(now: &NowOf<'_, Paxos>, id: NodeId) -> bool {
     let promised = now.world.node(id).process.disk.promised;
     (promised != Ballot::NONE && promised.proposer != id) || quiet(now)
@@ -431,7 +431,7 @@ const DUEL: ScenarioOf<Paxos> = Scenario {
                rival’s ballot. Which proposer succeeds?",
         choices: Choices::Answers(&["S1", "S3", "Neither, as long as this continues"]),
         judge: |now, _, _| match now.ghost.chosen().first() {
-            // The third one who asked was S1; who came after it was left alone.
+            // S1 made the third proposal. The scenario does not interfere with later ones.
             Some((ballot, value)) if *ballot <= (Ballot { round: 3, proposer: S1 }) => Judgement::answer(
                 usize::from(*value == 'b'),
                 format!(

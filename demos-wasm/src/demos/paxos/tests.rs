@@ -1,4 +1,4 @@
-//! What the paper claims, step by step; what holds for every demo is in `tests/every_demo.rs`.
+//! Step-by-step tests of the paper's claims. The tests shared by all demos are in `tests/every_demo.rs`.
 
 use super::node::{Ballot, Command, Message, Node, Rules};
 use super::votes::Votes;
@@ -30,7 +30,7 @@ impl Cluster {
         }
     }
 
-    /// Delivers messages, oldest first, that are like this, until there are none.
+    /// Delivers matching messages, oldest first, until none remain.
     fn deliver(&mut self, is_meant: impl Fn(NodeId, NodeId, &Message) -> bool) {
         while let Some(flight) = self.world.flights().iter().find(|it| is_meant(it.from, it.to, &it.message))
         {
@@ -39,7 +39,7 @@ impl Cluster {
     }
 }
 
-/// a is chosen by S1 and S2; then S3 proposes b, and hears of a from S2 only.
+/// S1 and S2 choose `a`. S3 then proposes `b` and learns of `a` only from S2.
 fn second_proposal(rules: Rules) -> Cluster {
     let mut cluster = Cluster::new(3, rules);
     cluster.propose(S1, 'a');
@@ -67,7 +67,7 @@ fn without_that_rule_two_values_are_chosen() {
 fn a_majority_of_five_is_three() {
     let mut cluster = Cluster::new(5, ALL);
     cluster.propose(S1, 'a');
-    // Promises of all, but only one vote besides its own.
+    // Deliver every promise, but only one vote besides the proposer's own.
     cluster.deliver(|_, _, message| matches!(message, Message::Prepare(_) | Message::Promise(..)));
     cluster.deliver(|_, to, message| matches!(message, Message::Accept(..)) && to == NodeId(1));
     cluster.deliver(|_, _, message| matches!(message, Message::Accepted(_)));

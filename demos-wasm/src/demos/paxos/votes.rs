@@ -1,26 +1,27 @@
-//! What the invariants remember, and no server can see: every vote that was ever given, whatever disks have lost since.
+//! Ghost state for the invariants, which no server can see: every vote ever cast, including those that a disk has since
+//! lost.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::node::{Ballot, Command, Node, Value, name};
 use crate::sim::{Change, NodeId, World};
 
-/// All that was proposed, promised and accepted.
+/// The history of proposals, promises, and votes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Votes {
     proposed: BTreeSet<Value>,
     /// The highest ballot that each server has ever promised.
     promised: BTreeMap<NodeId, Ballot>,
-    /// Who has accepted what in which ballot.
+    /// The acceptors of each ballot and value.
     accepted: BTreeMap<(Ballot, Value), BTreeSet<NodeId>>,
-    /// What a majority has accepted in one ballot, in the order in which that came about.
+    /// The proposals that a majority accepted, in the order in which they were chosen.
     chosen: Vec<(Ballot, Value)>,
-    /// Who accepted which ballot although it had promised a higher one.
+    /// The first broken promise: the acceptor, the ballot that it accepted, and the higher ballot that it had promised.
     broken: Option<(NodeId, Ballot, Ballot)>,
 }
 
 impl Votes {
-    /// What was chosen so far; more than one value only where a rule is missing.
+    /// The proposals chosen so far. Their values can differ only if a rule is disabled.
     pub fn chosen(&self) -> &[(Ballot, Value)] {
         &self.chosen
     }
@@ -30,7 +31,7 @@ impl Votes {
         self.promised.len() == world.servers().count()
     }
 
-    /// Takes note of a step.
+    /// Records a step.
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         if let Some(Command::Propose(value)) = change.command {
             self.proposed.insert(value);
@@ -40,7 +41,7 @@ impl Votes {
         let promised = self.promised.get(&id).copied().unwrap_or(Ballot::NONE);
         if let Some((ballot, value)) = disk.accepted.filter(|_| disk.accepted != before.disk.accepted) {
             let voters = self.accepted.entry((ballot, value)).or_default();
-            // A disk that comes back with an older vote isn't a new one.
+            // An older vote that is recovered from disk does not count as a new vote.
             if voters.insert(id) {
                 if ballot < promised && self.broken.is_none() {
                     self.broken = Some((id, ballot, promised));
@@ -53,20 +54,20 @@ impl Votes {
         self.promised.insert(id, promised.max(disk.promised));
     }
 
-    /// What is wrong if two values were chosen.
+    /// Describes the violation if two different values were chosen.
     pub fn two_values(&self) -> Option<String> {
         let (first, value) = *self.chosen.first()?;
         let (second, other) = self.chosen.iter().find(|(_, other)| *other != value)?;
         Some(format!("{} was chosen in ballot {first}, and {} in ballot {second}", name(value), name(*other)))
     }
 
-    /// What is wrong if something was chosen that nobody had proposed.
+    /// Describes the violation if a value was chosen but never proposed.
     pub fn invented(&self) -> Option<String> {
         let (ballot, value) = self.chosen.iter().find(|(_, value)| !self.proposed.contains(value))?;
         Some(format!("{} was chosen in ballot {ballot} but never proposed", name(*value)))
     }
 
-    /// What is wrong if somebody went back on a promise.
+    /// Describes the violation if an acceptor broke a promise.
     pub fn violation_message(&self) -> Option<String> {
         let (id, ballot, promised) = self.broken?;
         Some(format!("{id} accepted ballot {ballot} after promising ballot {promised}"))

@@ -45,7 +45,7 @@ const COMMANDS: [(CommandId, &str, Command); 5] = [
     (OFFICE_900, "Change order 900", Command { order: 900, change: Some(Address::Office) }),
 ];
 
-/// The demo `quorum`.
+/// The `quorum` demo.
 #[derive(Debug, Clone)]
 pub struct Quorum {
     rules: Rules,
@@ -109,7 +109,7 @@ const INVARIANTS: [Invariant<Node, Seen>; 3] = [
     ),
 ];
 
-/// What is missing for liveness.
+/// Describes the liveness condition that is still unmet, if any.
 fn unmet(world: &World<Node>, _: &Seen, _: u64) -> Option<String> {
     let node = |id| &world.node(id).process;
     if let Some(client) = [ANN, BEN].into_iter().find(|&id| node(id).told.is_none()) {

@@ -12,14 +12,14 @@ use crate::sim::{Effects, Event, Fingerprint, NodeId, Process};
 
 /// The replicas that own every key.
 pub const OWNERS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
-/// The fallback node, which stands in for an unreachable replica in a sloppy quorum.
+/// The fallback node, which replaces an unreachable replica in a sloppy quorum.
 pub const HELPER: NodeId = NodeId(3);
 
-/// How long a client waits for a quorum before it retries, in milliseconds.
+/// The time that a client waits for a quorum before it retries, in milliseconds.
 const RETRY_AFTER: RangeInclusive<u64> = 400..=400;
-/// How long a client collects late responses before background read repair (§5).
+/// The time for which a client collects late responses before background read repair, in milliseconds (§5).
 const REPAIR_AFTER: RangeInclusive<u64> = 100..=100;
-/// How often a replica compares its Merkle tree with the next replica’s.
+/// The interval at which a replica compares its Merkle tree with the next replica's, in milliseconds.
 const COMPARE_EVERY: RangeInclusive<u64> = 500..=700;
 
 /// The number of keys: a power of [`BRANCHES`].
@@ -27,7 +27,7 @@ const ORDERS: u16 = 1_024;
 /// The number of children of each inner node of a Merkle tree.
 const BRANCHES: u16 = 4;
 
-/// Where an order goes.
+/// An order's delivery address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Address {
     /// The initial address of every order.
@@ -37,7 +37,7 @@ pub enum Address {
 }
 
 impl Address {
-    /// In one word.
+    /// The address as a single word.
     pub fn word(self) -> &'static str {
         match self {
             Self::Home => "home",
@@ -58,7 +58,7 @@ impl fmt::Display for Address {
 pub struct Entry {
     /// The version: a counter, the writing client, and that client’s request number.
     pub change: (u32, NodeId, u32),
-    /// The address.
+    /// The delivery address.
     pub address: Address,
 }
 
@@ -87,7 +87,8 @@ pub enum Message {
     Get(u32, u16),
     /// The response to a read.
     Got(u32, Entry),
-    /// Writes an address. The last field is a hint: the replica that the receiver stands in for.
+    /// Writes an address. The last field is a hint that names the replica on whose behalf the receiver stores the
+    /// write.
     Put(u32, u16, Entry, Option<NodeId>),
     /// Acknowledges a write.
     Stored(u32, u16, Entry),
@@ -100,9 +101,9 @@ pub enum Message {
 /// A client’s request to read or write an order’s address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Command {
-    /// Which order.
+    /// The order number.
     pub order: u16,
-    /// The new address; none to read it.
+    /// The new address, or `None` for a read.
     pub change: Option<Address>,
 }
 
@@ -130,10 +131,10 @@ pub struct Rules {
     pub strict: bool,
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Disk {
-    /// Addresses that were changed.
+    /// The addresses that have been changed, by order number.
     pub entries: BTreeMap<u16, Entry>,
     /// The keys that it stores on behalf of other replicas.
     pub hints: BTreeSet<(NodeId, u16)>,
@@ -170,11 +171,11 @@ impl Operation {
 pub struct Node {
     /// The quorum settings.
     pub rules: Rules,
-    /// Whether it is a client.
+    /// Whether the node is a client.
     pub is_customer: bool,
     /// Whether it is the [`HELPER`], which owns no keys.
     pub is_helper: bool,
-    /// What it has stored.
+    /// The node's stored state.
     pub disk: Disk,
     /// On a replica: the numbers of hashes and of differences in the last comparison that found any.
     pub compared: Option<(usize, usize)>,
@@ -198,7 +199,7 @@ impl Node {
         }
     }
 
-    /// What a server has for an order.
+    /// The server's entry for an order.
     pub fn entry(&self, order: u16) -> Entry {
         self.disk.entries.get(&order).copied().unwrap_or(Entry::FIRST)
     }
@@ -208,7 +209,7 @@ impl Node {
         Fingerprint::of(&(from, count, self.disk.entries.range(from..from + count).collect::<Vec<_>>()))
     }
 
-    // ---------------------------------------------------------------- customers
+    // ---------------------------------------------------------------- clients
 
     fn begin(&mut self, command: Command, out: &mut Effects<Self>) {
         self.disk.asked += 1;

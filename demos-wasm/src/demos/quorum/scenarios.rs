@@ -283,7 +283,7 @@ fn compared(now: &NowOf<'_, Quorum>) -> Option<(usize, usize)> {
     now.world.servers().filter_map(|id| now.world.node(id).process.compared).max_by_key(|(_, found)| *found)
 }
 
-/// How many levels of two differing trees have been compared.
+/// The number of levels that have been compared in two differing trees.
 fn depth(now: &NowOf<'_, Quorum>) -> usize {
     now.ghost.comparisons.drawn.as_ref().map_or(0, |trees| trees.levels.len())
 }

@@ -15,7 +15,7 @@ type View<'a> = Moment<'a, Quorum>;
 /// The number of operations whose quorums are outlined.
 const OUTLINES: usize = 2;
 
-/// Where the nodes are. It depends only on the options.
+/// The arrangement of the nodes, which depends only on the options.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Layout {
     /// The replicas are between the clients.

@@ -15,7 +15,7 @@ use crate::sim::{Action, Groups, Intervention, NodeId, Rng, TimerId, World};
 
 const RULES: Rules = Rules { read: 2, write: 2, repair_first: false, strict: true };
 
-/// The server with changes to some orders, drawn at random.
+/// Returns the server with random changes to some of its orders.
 fn changed(mut node: Node, random: &mut Rng) -> Node {
     for entry in node.disk.entries.values_mut() {
         entry.change.0 += u32::from(random.chance(20));
@@ -32,7 +32,7 @@ fn changed(mut node: Node, random: &mut Rng) -> Node {
 fn checksums_find_exactly_what_differs_and_then_nothing_differs() {
     for seed in 0..depth(1_000, 10_000) {
         let mut random = Rng::new(seed);
-        // Both have some changes in common, of which each may have a newer one.
+        // The replicas share some changes, and either one may have a newer version of them.
         let common = changed(Node::new(RULES, false), &mut random);
         let mut world = World::new([changed(common.clone(), &mut random), changed(common, &mut random)]);
         let has = |world: &World<Node>, id: u8| world.node(NodeId(id)).process.disk.entries.clone();
@@ -56,7 +56,7 @@ fn checksums_find_exactly_what_differs_and_then_nothing_differs() {
         }
         assert_eq!(found, differ, "{seed}");
         assert_eq!(has(&world, 0), has(&world, 1), "{seed}");
-        // One of everything, then four for each part that differs, on five levels.
+        // One hash for the root, then four for each differing range on each of five levels.
         assert!(
             compared <= 1 + 4 * 5 * differ.len() && (differ.len() != 1 || compared == 21),
             "{seed}: {compared}"
@@ -80,7 +80,7 @@ fn quorums_overlap_and_comparisons_mend_whatever_happens_where_r_and_w_are_more_
 
 #[test]
 fn a_server_that_overlooks_a_difference_at_any_level_breaks_convergence() {
-    // Six levels of checksums, the older address, and the newer one, which needs no answer.
+    // The exchange has six levels of checksums, then the older address, then the newer one, which needs no response.
     for careless in 1..=8 {
         let mut ahead = Node::new(RULES, false);
         ahead.disk.entries.insert(900, Entry { change: (1, NodeId::client(0), 1), address: Address::Office });

@@ -1,4 +1,5 @@
-//! What a reader, a scenario or a link asks for by a word: [`CommandId`]s as commands and back, and as buttons.
+//! Named requests from readers, scenarios, and links. Converts [`CommandId`]s to and from commands, and labels their
+//! buttons.
 
 use super::configuration::{Reconfiguration, Servers};
 use super::member::{Command, Member};
@@ -11,25 +12,27 @@ pub const X: Key = Key(0);
 /// The second key, shown as `y`.
 pub const Y: Key = Key(1);
 
-/// Write to `x`; the usual request. What is written is the number of the ask in the run, so no two writes are alike.
+/// Writes to `x`. This is the default request. The value is the request's sequence number in the run, so every write is
+/// unique.
 pub const WRITE: CommandId = CommandId::USUAL;
-/// Read `x`.
+/// Reads `x`.
 pub const READ: CommandId = CommandId::new("read");
-/// Swap `x` if it holds what the ask before this one would have written.
+/// Swaps `x` if it holds the value that the previous request would have written.
 pub const SWAP: CommandId = CommandId::new("swap");
-/// Write to `y`.
+/// Writes to `y`.
 pub const WRITE_Y: CommandId = CommandId::new("write-y");
-/// Read `y`.
+/// Reads `y`.
 pub const READ_Y: CommandId = CommandId::new("read-y");
-/// Take a snapshot.
+/// Takes a snapshot.
 pub const TAKE_SNAPSHOT: CommandId = CommandId::new("snapshot");
 
-/// Asks a leader to hand over to this server.
+/// Asks a leader to transfer leadership to this server.
 pub fn transfer(to: NodeId) -> CommandId {
     CommandId::new(&format!("hand-over-{to}"))
 }
 
-/// Asks a leader to change the configuration: `add-S4`, or `voters-145` for a whole one, of which only `S1` to `S7` count.
+/// Asks a leader to change the configuration, for example with `add-S4`. A request such as `voters-145` replaces all
+/// voters and can name only `S1` to `S7`.
 pub fn reconfigure(change: Reconfiguration) -> CommandId {
     let word = match change {
         Reconfiguration::Add(server) => format!("add-{server}"),
@@ -44,7 +47,7 @@ pub fn reconfigure(change: Reconfiguration) -> CommandId {
     CommandId::new(&word)
 }
 
-/// What an ask means, as the `number`-th of the run; none for a word that means nothing.
+/// Converts the `number`-th request of the run to a command. Returns `None` for an unknown request.
 pub fn command(ask: CommandId, number: u32) -> Option<Command> {
     let value = Value(number);
     Some(match ask {
@@ -76,7 +79,8 @@ pub fn command(ask: CommandId, number: u32) -> Option<Command> {
     })
 }
 
-/// What can be asked of a node now, and what that is called on a button; of a leader also to change the members, where they can.
+/// The requests that a node currently accepts, with their button labels. If membership can change, a leader also
+/// accepts membership changes.
 pub(super) fn possible(world: &World<Member>, node: NodeId, has_members: bool) -> Vec<(CommandId, String)> {
     if node.is_client() {
         return [

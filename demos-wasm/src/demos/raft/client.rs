@@ -1,5 +1,5 @@
-//! A client: one request at a time, asked again until it is answered or the client's patience ends (dissertation
-//! chapter 6).
+//! A client that sends one request at a time and retries it until it gets a response or gives up (dissertation chapter
+//! 6).
 
 use std::rc::Rc;
 
@@ -12,28 +12,28 @@ use crate::explain;
 use crate::parts::client::Requests;
 use crate::sim::{Event, NodeId};
 
-/// What a client keeps on its disk.
+/// A client's durable state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Session {
-    /// Number of its last request; 0 before the first.
+    /// The serial number of the last request, or 0 before the first.
     pub serial: u32,
 }
 
 /// A client of the cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Client {
-    /// Its identity.
+    /// The client's ID.
     pub id: NodeId,
-    /// What it was told at installation.
+    /// The cluster's static configuration.
     pub config: Rc<Config>,
-    /// What it waits for, and under which number.
+    /// The pending request and its serial number.
     pub requests: Requests<Operation>,
-    /// The server that it believes to lead, and asks.
+    /// The presumed leader, to which the client sends its requests.
     pub leader: NodeId,
 }
 
 impl Client {
-    /// A client that has never asked for anything, and will ask `S1` first.
+    /// Creates a client that has sent no requests and will contact `S1` first.
     pub fn new(id: NodeId, config: Rc<Config>) -> Self {
         Self { id, config, requests: Requests::default(), leader: NodeId(0) }
     }
@@ -53,7 +53,7 @@ impl Client {
                 }
             }
             Event::Receive { from, message: Message::Redirect { serial, leader: Some(leader) } } => {
-                // Only of the server asked last, so that late answers don't multiply requests.
+                // Follow redirects only from the server contacted last, so that late responses don't multiply requests.
                 if self.requests.waits_for(serial) && from == self.leader && leader != from && self.may_ask()
                 {
                     explain!(routine, out, "is redirected by {from}");
@@ -61,7 +61,8 @@ impl Client {
                     self.ask(out);
                 }
             }
-            // Nobody knows the leader: time will tell. Servers' messages and timers are no client's.
+            // If a redirect names no leader, the client waits for its timeout. Server messages and timers don't apply
+            // to clients.
             Event::Start | Event::Timeout(_) | Event::Receive { .. } | Event::Command(_) => {}
         }
     }
@@ -87,8 +88,8 @@ impl Client {
         out.set_timer(Timer::Retry, self.config.retry_after.clone());
     }
 
-    /// No answer in time: perhaps another server leads. Or patience has ended, and nobody knows whether the request
-    /// took effect or will.
+    /// Handles a timeout by trying the next server, which may be the leader. With no attempts left, the client gives up
+    /// without knowing whether the request has taken effect or ever will.
     fn ask_another(&mut self, out: &mut Out) {
         if self.may_ask() {
             explain!(routine, out, "times out");

@@ -1,4 +1,4 @@
-//! What a cluster is told at installation: times, modes, the safety rules in force and the additions in use.
+//! A cluster's static configuration: timeouts, modes, safety rules, and extensions.
 
 use std::hash::{Hash, Hasher};
 use std::ops::RangeInclusive;
@@ -6,31 +6,33 @@ use std::ops::RangeInclusive;
 use super::configuration::{Configuration, Servers};
 use crate::choices;
 
-/// The safety rules, each of which can be taken away to see what it is for.
+/// The safety rules. Each can be disabled to show why it is needed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// A server votes for at most one candidate a term (§5.2).
+    /// A server votes for at most one candidate per term (§5.2).
     pub one_vote_per_term: bool,
-    /// Term and vote are durable before an answer is sent (§5.2; figure 2, "Persistent state"). Without it they are
-    /// written, but a power failure takes them back.
+    /// The term and vote are durable before a response is sent (§5.2; figure 2, "Persistent state"). Without this rule,
+    /// they are written but can be lost in a power failure.
     pub vote_is_durable: bool,
-    /// A voter refuses a candidate whose log is less up to date than its own (§5.4.1).
+    /// A voter rejects a candidate whose log is less up to date than its own (§5.4.1).
     pub up_to_date_check: bool,
-    /// A follower refuses entries that don't follow on from what it has (§5.3, the consistency check).
+    /// A follower rejects entries unless its log contains the entry that precedes them (§5.3, the consistency check).
     pub consistency_check: bool,
-    /// Only entries of the leader's own term are committed by counting (§5.4.2).
+    /// Only entries from the leader's own term are committed by counting replicas (§5.4.2).
     pub commit_current_term_only: bool,
-    /// A leader has committed an entry of its own term before it appends a configuration (Ongaro, "bug in single-server
-    /// membership changes", raft-dev, 2015). Joint consensus doesn't need it.
+    /// A leader commits an entry from its own term before it appends a configuration (Ongaro, "bug in single-server
+    /// membership changes", raft-dev, 2015). Joint consensus doesn't need this rule.
     pub commit_before_change: bool,
-    /// A leader makes sure that it still leads before it answers a read from its own state (dissertation §6.4).
+    /// A leader confirms its leadership before it serves a read from its own state (dissertation §6.4).
     pub read_confirmation: bool,
-    /// A request that was applied already isn't applied again; its first answer is repeated (dissertation §6.3).
+    /// A request that has already been applied is not applied again. Its original response is returned instead
+    /// (dissertation §6.3).
     pub session_deduplication: bool,
-    /// A lease is shorter than the election timeout by what clocks may drift apart (dissertation §6.4.1).
+    /// A lease is shorter than the election timeout by the maximum clock drift (dissertation §6.4.1).
     pub lease_drift_bound: bool,
-    /// Who has just answered its leader votes for no other, in whatever term it is asked (dissertation §4.2.3, §6.4.1).
-    /// Without it, a voter that has learnt of the candidate's term from somebody else forgets what it has promised.
+    /// A follower that has just responded to its leader votes for no other server, in any term (dissertation §4.2.3,
+    /// §6.4.1). Without this rule, a voter forgets that promise when it learns of the candidate's term from another
+    /// server.
     pub promise_outlasts_term: bool,
 }
 
@@ -50,81 +52,87 @@ impl Rules {
     };
 }
 
-/// What later work added so that a cluster makes progress more often; none of it is needed for safety.
+/// Extensions from later work that improve availability. None is needed for safety.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Additions {
     /// Check whether an election could be won before starting a new term (dissertation §9.6).
     pub pre_vote: bool,
-    /// A leader that hears no majority for an election timeout steps down (dissertation §6.2), and in return those who
-    /// hear a leader disregard requests for votes (§4.2.3), as etcd couples the two.
+    /// A leader steps down if it hears from no majority for an election timeout (dissertation §6.2), and servers that
+    /// hear from a leader ignore vote requests (§4.2.3). The two behaviors are coupled, as in etcd.
     pub check_quorum: bool,
-    /// A new leader appends an empty entry, so that older ones are committed with it (§8). Reads that aren't in the log
-    /// need it; see [`Config::has_no_op`].
+    /// A new leader appends an empty entry, so that older entries are committed with it (§8). Reads that bypass the log
+    /// require this; see [`Config::has_no_op`].
     pub no_op: bool,
 }
 
 choices! {
-    /// How a leader answers reads.
+    /// The method that a leader uses to serve reads.
     #[derive(Default)]
     pub enum Reads {
-        /// As writes: an entry in the log (§8).
+        /// Appends each read to the log, like a write (§8).
         #[default]
         Log = "log",
-        /// From its own state, once a round of heartbeats has confirmed that it led when the read came (dissertation §6.4).
+        /// Reads local state once a heartbeat round confirms that the server was still the leader when the read arrived
+        /// (dissertation §6.4).
         Index = "index",
-        /// From its own state, at once while it holds a lease, else as [`Reads::Index`] (dissertation §6.4.1).
+        /// Reads local state immediately while the leader holds a lease, and otherwise falls back to [`Reads::Index`]
+        /// (dissertation §6.4.1).
         Lease = "lease",
     }
 }
 
 choices! {
-    /// How a configuration gives way to another.
+    /// The method for changing from one configuration to another.
     #[derive(Default)]
     pub enum Transition {
-        /// One voter more or less at a time, in one entry (dissertation §4.1).
+        /// Adds or removes one voter at a time, using one entry (dissertation §4.1).
         #[default]
         SingleServer = "single",
-        /// Any change, in two entries: first both configurations decide together, then the new one alone (§6).
+        /// Makes an arbitrary change using two entries. Decisions first require both configurations, and then only the
+        /// new one (§6).
         JointConsensus = "joint",
     }
 }
 
-/// What every node of a cluster is told at installation and never changes. Times are in milliseconds.
+/// The static configuration shared by every node in a cluster. Times are in milliseconds.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Config {
-    /// All servers there are, members or not.
+    /// The total number of servers, including those that are not members.
     pub servers: u8,
     /// The configuration before the first entry.
     pub first_configuration: Configuration,
-    /// From which an election timeout is drawn (§5.2).
+    /// The range from which election timeouts are drawn (§5.2).
     pub election_timeout: RangeInclusive<u64>,
-    /// Time between two heartbeats.
+    /// The time between heartbeats.
     pub heartbeat_interval: u64,
-    /// How fast a clock may run against another one at most, in percent: 110 lets one gain a tenth. At least 100.
+    /// The maximum rate of one clock relative to another, in percent. For example, 110 allows a clock to run 10%
+    /// faster. Must be at least 100.
     pub clock_drift_bound: u64,
-    /// How reads are answered.
+    /// The method for serving reads.
     pub reads: Reads,
-    /// How membership changes.
+    /// The method for changing membership.
     pub transition: Transition,
-    /// How many applied entries make a server take a snapshot; 0 means never by itself.
+    /// The number of applied entries that triggers a snapshot. 0 disables automatic snapshots.
     pub snapshot_after: u32,
-    /// How long a client waits for an answer.
+    /// The time that a client waits for a response.
     pub retry_after: RangeInclusive<u64>,
-    /// How often a client asks before it gives up; at least 1.
+    /// The number of attempts that a client makes before it gives up. Must be at least 1.
     pub tries: u8,
-    /// The rules in force.
+    /// The enabled safety rules.
     pub rules: Rules,
-    /// The additions in use.
+    /// The enabled extensions.
     pub additions: Additions,
 }
 
-/// The same in all nodes of a world, so it tells no two states apart; hashing it would cost explorers time for nothing.
+/// The configuration is the same on every node of a world and never distinguishes two states, so hashing it would only
+/// slow down exploration.
 impl Hash for Config {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 impl Config {
-    /// A cluster of this many voters, as published: timeouts of 150 to 300 ms, reads through the log, no snapshots.
+    /// Creates a configuration for this many voters with the paper's settings: timeouts of 150 to 300 ms, reads through
+    /// the log, and no snapshots.
     pub fn new(voters: u8) -> Self {
         Self {
             servers: voters,
@@ -142,13 +150,14 @@ impl Config {
         }
     }
 
-    /// The shortest time without word from a leader after which anybody votes for another.
+    /// The minimum time without contact from a leader before a server votes for another candidate.
     pub fn shortest_timeout(&self) -> u64 {
         *self.election_timeout.start()
     }
 
-    /// How long a lease lasts by the leader's own clock, from the start of the round that confirms it: nobody who answered
-    /// that round votes for another before the shortest election timeout has passed on its clock, which may be the faster one.
+    /// The duration of a lease on the leader's clock, from the start of the round that confirms it. A follower that
+    /// responded in that round votes for no other server until the minimum election timeout has passed on its own
+    /// clock, which may run faster.
     pub fn lease(&self) -> u64 {
         if self.rules.lease_drift_bound {
             self.shortest_timeout() * 100 / self.clock_drift_bound.max(100)
@@ -157,14 +166,14 @@ impl Config {
         }
     }
 
-    /// Whether a new leader begins its term with an empty entry. One that answers reads from its own state does so in any
-    /// case: before it has committed something in its term, it doesn't know what is committed, and nobody may write for a long
-    /// time (dissertation §6.4, step 1).
+    /// Whether a new leader begins its term with an empty entry. A leader that serves reads from its own state always
+    /// does: it doesn't know which entries are committed until it commits one in its own term, and the next write may
+    /// be a long time away (dissertation §6.4, step 1).
     pub fn has_no_op(&self) -> bool {
         self.additions.no_op || self.reads != Reads::Log
     }
 
-    /// Whether those who hear a leader disregard requests for votes (dissertation §4.2.3). Leases rest on it.
+    /// Whether servers that hear from a leader ignore vote requests (dissertation §4.2.3). Leases depend on this.
     pub fn is_sticky(&self) -> bool {
         self.additions.check_quorum || self.reads == Reads::Lease
     }

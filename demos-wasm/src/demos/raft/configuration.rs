@@ -1,73 +1,73 @@
-//! Who belongs to the cluster, and which of them can decide together (§6; dissertation chapter 4).
+//! Cluster membership and quorums (§6; dissertation chapter 4).
 
 use std::fmt;
 
 use crate::sim::NodeId;
 
-/// A set of servers: bit `i` says whether `S<i + 1>` is in it. Room for sixteen.
+/// A set of up to 16 servers. Bit `i` is set if the set contains `S<i + 1>`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Servers(pub u16);
 
 impl Servers {
-    /// No server.
+    /// The empty set.
     pub const NONE: Self = Self(0);
 
-    /// `S1` to `S<count>`.
+    /// The set of servers `S1` to `S<count>`.
     pub fn first(count: u8) -> Self {
         NodeId::all(count).fold(Self::NONE, Self::with)
     }
 
-    /// Only this server.
+    /// The set that contains only this server.
     pub fn only(server: NodeId) -> Self {
         Self::NONE.with(server)
     }
 
-    /// Whether this server is in it. Clients never are.
+    /// Whether the set contains this server. It never contains clients.
     pub fn has(self, server: NodeId) -> bool {
         self.0 & bit(server) != 0
     }
 
-    /// The set with this server. A client changes nothing.
+    /// Returns the set with this server added. Adding a client has no effect.
     #[must_use]
     pub fn with(self, server: NodeId) -> Self {
         Self(self.0 | bit(server))
     }
 
-    /// The set without this server.
+    /// Returns the set with this server removed.
     #[must_use]
     pub fn without(self, server: NodeId) -> Self {
         Self(self.0 & !bit(server))
     }
 
-    /// Those in either set.
+    /// The union of two sets.
     #[must_use]
     pub fn or(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
-    /// Those in both sets.
+    /// The intersection of two sets.
     #[must_use]
     pub fn and(self, other: Self) -> Self {
         Self(self.0 & other.0)
     }
 
-    /// Those in this set that aren't in the other one.
+    /// The servers that are in this set but not in `other`.
     #[must_use]
     pub fn except(self, other: Self) -> Self {
         Self(self.0 & !other.0)
     }
 
-    /// How many there are.
+    /// The number of servers in the set.
     pub fn count(self) -> u32 {
         self.0.count_ones()
     }
 
-    /// Whether there is none.
+    /// Whether the set is empty.
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// All of them, by number.
+    /// Iterates over the servers in order of ID.
     pub fn iter(self) -> impl Iterator<Item = NodeId> {
         (0..16).map(NodeId).filter(move |&server| self.has(server))
     }
@@ -84,44 +84,45 @@ fn bit(server: NodeId) -> u16 {
     if server.0 < 16 { 1 << server.0 } else { 0 }
 }
 
-/// The members of a cluster and what they are in it.
+/// The members of a cluster and their roles.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Configuration {
-    /// Those who vote; in a joint configuration those of the new one.
+    /// The voting members. In a joint configuration, these are the new configuration's voters.
     pub voters: Servers,
-    /// In a joint configuration the voters of the old one, else none.
+    /// The old configuration's voters in a joint configuration. Otherwise empty.
     pub outgoing: Servers,
-    /// Those who get entries but decide nothing (dissertation §4.2.1).
+    /// The members that receive entries but don't vote (dissertation §4.2.1).
     pub learners: Servers,
 }
 
 impl Configuration {
-    /// These voters, and no learners.
+    /// Creates a configuration with these voters and no learners.
     pub fn of(voters: Servers) -> Self {
         Self { voters, ..Self::default() }
     }
 
-    /// Whether two configurations decide together (§6, C-old,new).
+    /// Whether this is a joint configuration (§6, C-old,new).
     pub fn is_joint(self) -> bool {
         !self.outgoing.is_empty()
     }
 
-    /// Those whose votes count.
+    /// The servers whose votes count.
     pub fn electors(self) -> Servers {
         self.voters.or(self.outgoing)
     }
 
-    /// Those who get entries.
+    /// The servers that receive entries.
     pub fn members(self) -> Servers {
         self.electors().or(self.learners)
     }
 
-    /// Whether these servers suffice to elect or to commit: a majority, in a joint configuration one of each.
+    /// Whether these servers form a quorum for elections and commits: a majority, or in a joint configuration, a
+    /// majority of both the old and the new voters.
     pub fn decides(self, agreeing: Servers) -> bool {
         has_majority(self.voters, agreeing) && (!self.is_joint() || has_majority(self.outgoing, agreeing))
     }
 
-    /// What a change asks for; none when it changes nothing, or leaves nobody to decide.
+    /// The configuration that results from a change. Returns `None` if the change has no effect or leaves no voters.
     pub fn changed_by(self, change: Reconfiguration) -> Option<Self> {
         let mut target = self;
         match change {
@@ -161,18 +162,18 @@ fn has_majority(of: Servers, agreeing: Servers) -> bool {
     of.and(agreeing).count() * 2 > of.count()
 }
 
-/// What an administrator asks a leader for.
+/// A membership change that an administrator requests from a leader.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Reconfiguration {
-    /// Let this server vote from now on.
+    /// Adds this server as a voter.
     Add(NodeId),
-    /// Let this server get entries without a vote.
+    /// Adds this server as a learner, which receives entries but doesn't vote.
     AddLearner(NodeId),
-    /// Let this learner vote, if it has caught up (dissertation §4.2.1).
+    /// Promotes this learner to a voter, if it has caught up (dissertation §4.2.1).
     Promote(NodeId),
-    /// Let this server go, voter or learner, be it the leader itself.
+    /// Removes this voter or learner, which may be the leader itself.
     Remove(NodeId),
-    /// Let these be the voters: any change at once, for joint consensus.
+    /// Replaces the set of voters. Joint consensus allows any such change in one request.
     Replace(Servers),
 }
 
@@ -209,7 +210,8 @@ mod tests {
         assert_eq!(configuration.electors(), Servers(0b111));
     }
 
-    /// Dissertation §4.1, figure 4.3: adding or removing one server keeps an overlap; two at once need not.
+    /// Dissertation §4.1, figure 4.3: majorities always overlap when one server is added or removed, but not
+    /// necessarily when two are.
     #[test]
     fn majorities_overlap_when_one_server_changes_and_not_when_two_do() {
         let disjoint = |a: Configuration, b: Configuration| {

@@ -1,5 +1,5 @@
-//! Elections (§5.2, §5.4.1), and what later work added: asking first (dissertation §9.6), a leader that looks for its
-//! majority and voters that stay with a leader they hear (§6.2, §4.2.3), and leaders that hand over (§3.10).
+//! Elections (§5.2, §5.4.1) and their later extensions: pre-vote (dissertation §9.6), check-quorum and leader
+//! stickiness (§6.2, §4.2.3), and leadership transfer (§3.10).
 
 use std::rc::Rc;
 
@@ -13,13 +13,13 @@ use super::server::{Leader, Progress, Role, Server};
 use crate::explain;
 use crate::sim::NodeId;
 
-/// Term and index of a candidate's last entry.
+/// The term and index of a candidate's last entry.
 type LastEntry = (Term, LogIndex);
 
 impl Server {
-    /// Whether this server stands for election when it hears no leader: if its vote counts, or if it did before a
-    /// configuration that isn't known to be committed. Somebody must be able to lead until it is, and that may take the
-    /// server that goes (dissertation §4.2.2, figure 4.6).
+    /// Whether this server starts an election when it hears from no leader. It does if it is a voter, or if it was one
+    /// before a configuration that is not yet known to be committed. The cluster needs a leader until that
+    /// configuration commits, and the departing server may be the only eligible one (dissertation §4.2.2, figure 4.6).
     pub fn may_stand(&self) -> bool {
         if self.configuration.electors().has(self.id) {
             return true;
@@ -28,7 +28,7 @@ impl Server {
         self.configuration_index > self.commit_index && before.electors().has(self.id)
     }
 
-    /// Winds the election timer up, for those who would stand.
+    /// Resets the election timer if this server can become a candidate, and cancels it otherwise.
     pub(super) fn await_leader(&self, out: &mut Out) {
         if self.may_stand() {
             out.set_timer(Timer::Election, self.config.election_timeout.clone());
@@ -37,7 +37,8 @@ impl Server {
         }
     }
 
-    /// Term and vote go to the disk before anybody hears of them (figure 2, "Persistent state"; dissertation §3.8).
+    /// Writes the term and vote to disk before any message reveals them (figure 2, "Persistent state"; dissertation
+    /// §3.8).
     pub(super) fn save_vote(&self, out: &mut Out) {
         if self.config.rules.vote_is_durable {
             self.save(out);
@@ -51,7 +52,7 @@ impl Server {
             return;
         }
         explain!(routine, out, "reaches its election timeout");
-        // By its own clock it can't be here before the lease it has promised is over, but a reader can make it.
+        // The timer never expires by itself before the lease that this server promised, but a reader can fire it early.
         if self.leader_is_fresh && self.config.reads == Reads::Lease {
             explain!(
                 routine,
@@ -68,7 +69,7 @@ impl Server {
         }
     }
 
-    /// Dissertation §9.6: nothing changes yet, but for the question.
+    /// Requests pre-votes without changing the term or the vote (dissertation §9.6).
     fn ask_first(&mut self, out: &mut Out) {
         let term = self.term();
         explain!(routine, out, "requests pre-votes and stays in term {term}");
@@ -79,7 +80,7 @@ impl Server {
         self.count_votes(out);
     }
 
-    /// §5.2: a new term, a vote for itself, and a request to everyone else.
+    /// Starts a new term, votes for itself, and requests votes from the other servers (§5.2).
     fn stand_for_election(&mut self, is_transfer: bool, out: &mut Out) {
         self.persistent.current_term = self.term().next();
         self.persistent.voted_for = Some(self.id);
@@ -107,7 +108,7 @@ impl Server {
         }
     }
 
-    /// Goes on when the votes decide, by the configuration that is the latest in the candidate's log.
+    /// Advances the election if the votes form a quorum in the latest configuration in the candidate's log.
     fn count_votes(&mut self, out: &mut Out) {
         match self.role {
             Role::PreCandidate { votes } if self.configuration.decides(votes) => {
@@ -145,17 +146,17 @@ impl Server {
         self.finish_change(out);
     }
 
-    /// Whether this message is as if it had never arrived: a candidate that the leader doesn't want is not even worth a
-    /// term to those who hear the leader, or who lead (dissertation §4.2.3). That this server may know the candidate's term
-    /// already, from somebody's refusal, changes nothing: the leader that it hears may still rely on it.
+    /// Whether this server ignores the message entirely. A leader, or a server that hears from one, doesn't even adopt
+    /// the term of a candidate that the leader didn't choose (dissertation §4.2.3). This applies even if the server
+    /// already knows the candidate's term from a rejection, because its leader may still rely on it.
     pub(super) fn disregards(&self, message: &Message) -> bool {
         let Message::RequestVote { term, is_transfer: false, .. } = *message else { return false };
         let is_known = term == self.term() && self.config.rules.promise_outlasts_term;
         (term > self.term() || is_known) && self.config.is_sticky() && self.hears_leader()
     }
 
-    /// Whether the answer can only be a refusal that changes nothing here, whatever the term: somebody asks first, and
-    /// this server has a leader.
+    /// Whether the message is a pre-vote request that arrives while this server has a leader. Such a request is
+    /// rejected in any term and changes no local state.
     pub(super) fn only_refuses(&self, message: &Message) -> bool {
         matches!(message, Message::RequestPreVote { .. }) && self.hears_leader()
     }
@@ -164,7 +165,7 @@ impl Server {
         self.leader_is_fresh || self.is_leader()
     }
 
-    /// A leader was heard, so for the shortest election timeout nobody else is needed.
+    /// Records contact from a leader, so that no other leader is needed for the minimum election timeout.
     pub(super) fn hear_leader(&mut self, out: &mut Out) {
         if self.config.additions.pre_vote || self.config.is_sticky() {
             self.leader_is_fresh = true;
@@ -188,8 +189,9 @@ impl Server {
         out.send(from, Message::Vote { term: self.term(), granted });
     }
 
-    /// A leader or candidate of this very term has voted for itself. Whether the candidate is a member is not asked: this
-    /// server may lack the configuration that says so (dissertation §4.1).
+    /// Whether this server grants its vote. A leader or candidate in the same term has already voted for itself. The
+    /// candidate's membership is not checked, because this server may lack the configuration that added it
+    /// (dissertation §4.1).
     fn grants_vote(&self, candidate: NodeId, term: Term, (last_term, last_index): LastEntry) -> bool {
         let rules = self.config.rules;
         let vote_is_free = self.persistent.voted_for.is_none_or(|chosen| chosen == candidate);
@@ -199,7 +201,7 @@ impl Server {
             && (self.log().is_at_most_as_up_to_date_as(last_term, last_index) || !rules.up_to_date_check)
     }
 
-    /// Why a candidate gets no vote here.
+    /// The reason that this server denies a candidate its vote.
     fn objection(&self, term: Term, (last_term, last_index): LastEntry) -> String {
         let is_behind = self.config.rules.up_to_date_check
             && !self.log().is_at_most_as_up_to_date_as(last_term, last_index);
@@ -276,7 +278,7 @@ impl Server {
         }
     }
 
-    /// Dissertation §6.2: who hasn't been answered by a majority for an election timeout no longer leads.
+    /// Steps down if no majority has responded within an election timeout (dissertation §6.2).
     pub(super) fn look_for_quorum(&mut self, out: &mut Out) {
         let id = self.id;
         let Some(leader) = self.leader_mut() else { return };
@@ -304,7 +306,8 @@ impl Server {
         }
     }
 
-    /// Dissertation §3.10: brings the successor up to date, then tells it to stand at once. Meanwhile clients are sent to it.
+    /// Brings the successor up to date, then asks it to start an election immediately. Meanwhile, clients are
+    /// redirected to it (dissertation §3.10).
     pub(super) fn transfer(&mut self, target: NodeId, out: &mut Out) {
         let refusal = if !self.configuration.electors().without(self.id).has(target) {
             Some(Refusal::NoSuchChange)
@@ -341,7 +344,7 @@ impl Server {
         }
     }
 
-    /// The successor hasn't been elected within an election timeout: go on leading.
+    /// Aborts a transfer whose successor was not elected within an election timeout. This server remains the leader.
     pub(super) fn give_up_transfer(&mut self) {
         if let Some(leader) = self.leader_mut() {
             leader.transferee = None;

@@ -1,4 +1,4 @@
-//! The three demos made of Raft: one cluster, seen from elections, from the log, and from membership.
+//! The three Raft demos, which use the same cluster to show elections, the log, and membership.
 
 use std::marker::PhantomData;
 use std::rc::Rc;
@@ -26,23 +26,23 @@ use crate::view::node_view::{MessageView, NodeView};
 /// Stands for any of the three demos in type parameters: they share their process and ghost state.
 pub(super) type Raft = RaftElection;
 
-/// What sets one of the demos apart.
+/// The parts that differ among the Raft demos.
 pub trait Subject: Clone + Sync + 'static {
-    /// Name, title, summary, source.
+    /// The demo's name, title, summary, and source.
     const INFO: Info;
-    /// What can be set.
+    /// The demo's options.
     const OPTIONS: &'static [OptionSpec];
-    /// Its guided runs.
+    /// The demo's guided runs.
     const SCENARIOS: &'static [Scenario<Member, GhostState>];
-    /// What readers can try to bring about.
+    /// The demo's missions.
     const MISSIONS: &'static [Mission<Member, GhostState>] = &[];
-    /// What must hold.
+    /// The invariants that must hold.
     const INVARIANTS: &'static [Invariant<Member, GhostState>];
-    /// The small version of which every state can be visited.
+    /// A model that is small enough to explore exhaustively.
     const MODEL: Model;
-    /// Where a random search finds what its rules prevent.
+    /// Hints that guide a random search to the violation that each rule prevents.
     const HINTS: &'static [Hint];
-    /// Whether configurations are shown, and can be changed.
+    /// Whether configurations are shown and can be changed.
     const MEMBERSHIP: bool;
     /// The option that free play offers.
     const MAIN_OPTION: Option<&'static str> = None;
@@ -51,36 +51,37 @@ pub trait Subject: Clone + Sync + 'static {
 /// Elections and the log that they protect.
 #[derive(Debug, Clone)]
 pub struct Election;
-/// Replication, commitment, clients and their reads.
+/// Replication, commitment, clients, and reads.
 #[derive(Debug, Clone)]
 pub struct Replication;
-/// Configurations, learners, snapshots.
+/// Configurations, learners, and snapshots.
 #[derive(Debug, Clone)]
 pub struct Membership;
 
-/// The demo `raft-election`.
+/// The `raft-election` demo.
 pub type RaftElection = RaftDemo<Election>;
-/// The demo `raft-log`.
+/// The `raft-log` demo.
 pub type RaftLog = RaftDemo<Replication>;
-/// The demo `raft-membership`.
+/// The `raft-membership` demo.
 pub type RaftMembership = RaftDemo<Membership>;
 
-/// A cluster of Raft servers and their clients, and its network.
+/// A cluster of Raft servers, with its clients and network.
 #[derive(Debug, Clone)]
 pub struct RaftDemo<S> {
     config: Rc<Config>,
     clients: u8,
     link: Link,
-    /// Servers start with the logs of the paper's figure 7.
+    /// Whether the servers start with the logs from figure 7 of the paper.
     figure_7: bool,
     subject: PhantomData<fn() -> S>,
 }
 
-/// The place of [`Timer::Election`](super::member::Timer::Election) among a member's timers.
+/// The index of [`Timer::Election`](super::member::Timer::Election) among a member's timers.
 pub(super) const ELECTION: TimerId = TimerId(0);
 
-/// Two elections and a heartbeat; a request and a crash. With all rules in force Raft's writes are durable, and what is lost might
-/// as well stay under way. Without `vote-durable`, and where a rule is about two requests or a retry, there is nothing to find here.
+/// Allows two elections, one heartbeat, one request, and one crash. Power failures and losses add nothing: with all
+/// rules enabled, Raft's writes are durable, and a lost message is equivalent to one that stays in flight. These bounds
+/// find no violation when `vote-durable` is off, or for rules that involve two requests or a retry.
 const BOUNDS: Bounds = Bounds {
     timeouts: [2, 1, 0, 0],
     crashes: 1,
@@ -164,18 +165,18 @@ impl Subject for Replication {
     const INVARIANTS: &'static [Invariant<Member, GhostState>] = invariants::WITH_CLIENTS;
     const MODEL: Model = Model { options: &[options::NODES.is(3), options::CLIENTS.is(2)], bounds: BOUNDS };
     const HINTS: &'static [Hint] = &[
-        // An old leader and a client beside it, cut off from the new leader and another client.
+        // An old leader and one client are partitioned from the new leader and another client.
         Hint::for_rule(options::CONFIRMATION.name)
             .with_options(&[options::READS.named("index"), options::NO_OP.on()])
             .with_faults(&[Fault::Request, Fault::Request, Fault::Request, Fault::Split])
             .with_requests(&[asks::WRITE, asks::READ]),
-        // Clients that lose patience before an answer can come, and ask again.
+        // Clients time out and retry before a response can arrive.
         Hint::for_rule(options::DEDUPLICATION.name)
             .with_options(&[options::READS.named("index"), options::RETRY.is(20)])
             .with_faults(&[Fault::Request, Fault::Lose, Fault::Duplicate])
             .with_requests(&[asks::WRITE, asks::READ]),
-        // As for reads by rounds; and clocks as different as leases allow for. The slower the clocks, and the faster the network,
-        // the longer is the time in which the old lease and a new leader overlap.
+        // The same faults as for read-index reads, plus the maximum clock drift that leases allow. Slower clocks and a
+        // faster network lengthen the overlap between the old lease and a new leader.
         Hint::for_rule(options::LEASE_BOUND.name)
             .with_options(&[
                 options::READS.named("lease"),
@@ -200,8 +201,9 @@ impl Subject for Replication {
             ])
             .with_requests(&[asks::WRITE, asks::READ])
             .with_clock_max(110),
-        // Two that stand at once, so that the one who follows the other has asked for votes, too. Its request reaches a third when
-        // that one stands, cut off from the leader, and the refusal tells it the term before the third's own request arrives.
+        // Two servers become candidates at once, so the loser has also requested votes. Its request reaches a third
+        // server that is partitioned from the leader and has become a candidate. The rejection then reveals the third
+        // server's term to the loser before that server's own vote request arrives.
         Hint::for_rule(options::STAY_WITH_LEADER.name)
             .with_options(&[
                 options::READS.named("lease"),
@@ -267,7 +269,7 @@ impl Subject for Membership {
     const INVARIANTS: &'static [Invariant<Member, GhostState>] = invariants::WITH_QUORUMS;
     const MODEL: Model = Model { options: &[options::NODES.is(5), options::MEMBERS.is(3)], bounds: BOUNDS };
     const HINTS: &'static [Hint] = &[
-        // Leaders that are asked for another configuration and cut off with it.
+        // Leaders are asked to change the configuration and are then isolated.
         Hint::for_rule(options::MEMBERSHIP_RULE.name)
             .with_options(&[options::CHECK_QUORUM.off()])
             .with_faults(&[Fault::AskAndIsolate, Fault::AskAndIsolate, Fault::Hurry, Fault::Split])
@@ -278,7 +280,7 @@ impl Subject for Membership {
                 CommandId::new("remove-S2"),
                 CommandId::new("remove-S3"),
             ]),
-        // Writes alone: as figure 8.
+        // Only writes are needed, as in figure 8.
         Hint::for_rule(options::COMMIT_RULE.name)
             .with_options(&[
                 options::NODES.is(3),
@@ -297,12 +299,12 @@ impl<S: Subject> Demo for RaftDemo<S> {
     type GhostState = GhostState;
 
     const INFO: Info = S::INFO;
-    // One for all three: they play the same servers and clients.
+    // The three demos share a version because they simulate the same servers and clients.
     const VERSION: u32 = 3;
     const OPTIONS: &'static [OptionSpec] = S::OPTIONS;
     const LABELS: &'static [OptionLabel] = options::LABELS;
     const MAIN_OPTION: Option<&'static str> = S::MAIN_OPTION;
-    /// Of elections, heartbeats and retries.
+    /// The election, heartbeat, and retry timers are shown.
     const TIMERS_SHOWN: u8 = 3;
     const STATE: &'static str = "The state of each server. Log entries are shown as term·command, and filled entries are known to \
          be committed.";
@@ -417,7 +419,7 @@ impl<S: Subject> Demo for RaftDemo<S> {
     crate::deprecated::forward_old_names!(asks);
 }
 
-/// The terms of the entries of figure 7: the leader of term 8, then (a) to (f).
+/// The terms of the entries in figure 7: the leader of term 8, then (a) to (f).
 const FIGURE_7: [&[u32]; 7] = [
     &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
     &[1, 1, 1, 4, 4, 5, 5, 6, 6],

@@ -1,4 +1,4 @@
-//! What must hold in the demos, and what is said when it doesn't: the properties of [`safety`](super::safety), as lamps.
+//! The properties in [`safety`](super::safety) as demo invariants, with their violation messages.
 
 use super::member::Member;
 use super::safety::{Breach, GhostState, Property};
@@ -48,9 +48,9 @@ const QUORUMS_OVERLAP: Invariant = Invariant::new(
     |_, ghost, _| breach(ghost, Property::QuorumsOverlap),
 );
 
-/// The five of the paper's figure 3.
+/// The five properties in figure 3 of the paper.
 pub(super) const FIGURE_3: &[Invariant] = WITH_CLIENTS.split_at(5).0;
-/// Those, and what clients rely on.
+/// The figure 3 properties and linearizability, which clients rely on.
 pub(super) const WITH_CLIENTS: &[Invariant] = &[
     ELECTION_SAFETY,
     LEADER_APPEND_ONLY,
@@ -59,7 +59,7 @@ pub(super) const WITH_CLIENTS: &[Invariant] = &[
     STATE_MACHINE_SAFETY,
     LINEARIZABILITY,
 ];
-/// Those, and what changes of members rely on.
+/// The figure 3 properties and quorum overlap, which membership changes rely on.
 pub(super) const WITH_QUORUMS: &[Invariant] = &[
     ELECTION_SAFETY,
     LEADER_APPEND_ONLY,
@@ -70,7 +70,7 @@ pub(super) const WITH_QUORUMS: &[Invariant] = &[
     LINEARIZABILITY,
 ];
 
-/// What is wrong, if a property was broken.
+/// Describes the violation of a property, if there is one.
 pub(super) fn breach(ghost: &GhostState, property: Property) -> Option<String> {
     Some(match ghost.breach(property)? {
         Breach::TwoLeaders { term, first, second } if first == second => {
@@ -108,7 +108,7 @@ pub(super) fn breach(ghost: &GhostState, property: Property) -> Option<String> {
     })
 }
 
-/// The place among `invariants` of the one of which it isn't known whether it holds, and why.
+/// The index in `invariants` of the invariant that could not be decided, and the reason.
 pub(super) fn undecided(ghost: &GhostState, invariants: &[Invariant]) -> Option<(usize, String)> {
     let why = format!("too many concurrent operations on {}", key_name(*ghost.undecided().first()?));
     let name = LINEARIZABILITY.info.name;

@@ -1,7 +1,7 @@
 //! The replicated log.
 //!
-//! Invariants: indexes run without a gap from the snapshot's last index + 1 (1 without a snapshot); terms never fall from
-//! one entry to the next; what the snapshot covers was committed.
+//! Invariants: indexes are contiguous from the snapshot's last index + 1 (or 1 without a snapshot), terms never
+//! decrease from one entry to the next, and the snapshot covers only committed entries.
 
 use std::rc::Rc;
 
@@ -10,7 +10,8 @@ use super::snapshot::Snapshot;
 use super::store::Request;
 use std::fmt;
 
-/// A term: a logical number that rises with every election, not a span of time (§5.1). 0 before the first election.
+/// A term: a logical number that increases with every election, rather than a span of time (§5.1). It is 0 before the
+/// first election.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Term(pub u32);
 
@@ -28,30 +29,30 @@ impl fmt::Display for Term {
     }
 }
 
-/// A place in the log, from 1; 0 is the place before the first entry.
+/// A position in the log, starting at 1. Index 0 precedes the first entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct LogIndex(pub u32);
 
 impl LogIndex {
-    /// The place after this one.
+    /// The next index.
     #[must_use]
     pub fn next(self) -> Self {
         Self(self.0 + 1)
     }
 
-    /// The place before this one; 0 stays 0.
+    /// The previous index, saturating at 0.
     #[must_use]
     pub fn previous(self) -> Self {
         Self(self.0.saturating_sub(1))
     }
 
-    /// The place this many entries later.
+    /// The index that is this many entries later.
     #[must_use]
     pub fn plus(self, entries: usize) -> Self {
         Self(self.0.saturating_add(u32::try_from(entries).unwrap_or(u32::MAX)))
     }
 
-    /// How many entries lie after `earlier`, up to this one; 0 when it isn't earlier.
+    /// The number of entries after `earlier`, up to and including this index. Returns 0 if `earlier` is not lower.
     pub fn since(self, earlier: Self) -> usize {
         self.0.saturating_sub(earlier.0) as usize
     }
@@ -63,23 +64,23 @@ impl fmt::Display for LogIndex {
     }
 }
 
-/// One entry: the term of the leader that created it, and what it is for.
+/// A log entry: a payload and the term of the leader that created it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// Term in which a leader received it.
+    /// The term in which a leader received the entry.
     pub term: Term,
-    /// What it is for.
+    /// The entry's content.
     pub payload: Payload,
 }
 
-/// What an entry is for.
+/// The content of a log entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Payload {
-    /// Nothing: a leader may begin its term with it (§8).
+    /// An empty entry, which a leader may append at the start of its term (§8).
     NoOp,
     /// A client's request, to be applied to the state machine.
     Request(Request),
-    /// The configuration in force from here on, committed or not (§6).
+    /// A configuration, which takes effect from this entry on, whether or not it is committed (§6).
     Configuration(Configuration),
 }
 
@@ -93,12 +94,13 @@ impl fmt::Display for Payload {
     }
 }
 
-/// So many entries, in words.
+/// Formats a number of entries, such as "1 entry" or "2 entries".
 pub fn count(entries: usize) -> String {
     if entries == 1 { "1 entry".to_owned() } else { format!("{entries} entries") }
 }
 
-/// The entries 1, 2, …, or a snapshot and the entries after it. Clones share their content until one is changed.
+/// A log: the entries from index 1, or a snapshot and the entries after it. Clones share their content until one is
+/// modified.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Log {
     snapshot: Option<Rc<Snapshot>>,
@@ -106,32 +108,33 @@ pub struct Log {
 }
 
 impl Log {
-    /// What stands for the entries that were compacted; none when nothing was.
+    /// The snapshot that replaces the compacted entries, if any.
     pub fn snapshot(&self) -> Option<&Rc<Snapshot>> {
         self.snapshot.as_ref()
     }
 
-    /// Index of the last entry that was compacted; 0 when none was.
+    /// The index of the last compacted entry, or 0 if there is none.
     pub fn base_index(&self) -> LogIndex {
         self.snapshot.as_ref().map_or(LogIndex(0), |snapshot| snapshot.last_index)
     }
 
-    /// Index of the last entry; 0 when there never was one.
+    /// The index of the last entry, or 0 if the log has never had one.
     pub fn last_index(&self) -> LogIndex {
         self.base_index().plus(self.entries.len())
     }
 
-    /// Term of the last entry; 0 when there never was one.
+    /// The term of the last entry, or 0 if the log has never had one.
     pub fn last_term(&self) -> Term {
         self.term_at(self.last_index()).unwrap_or_default()
     }
 
-    /// The entry at an index; none at 0, where it was compacted, and past the end.
+    /// The entry at an index. Returns `None` for index 0, for compacted entries, and past the end.
     pub fn get(&self, index: LogIndex) -> Option<&Entry> {
         self.entries.get(index.since(self.base_index()).checked_sub(1)?)
     }
 
-    /// The term of the entry at an index: known from the snapshot's last index on, 0 at index 0 where nothing was compacted.
+    /// The term of the entry at an index. Terms are known from the snapshot's last index onward. Without a snapshot,
+    /// index 0 has term 0.
     pub fn term_at(&self, index: LogIndex) -> Option<Term> {
         if index == self.base_index() {
             return Some(self.snapshot.as_ref().map_or(Term(0), |snapshot| snapshot.last_term));
@@ -139,24 +142,24 @@ impl Log {
         self.get(index).map(|entry| entry.term)
     }
 
-    /// Entries after `index` to the end; none when the first of them was compacted.
+    /// The entries after `index`, or `None` if the first of them has been compacted.
     pub fn after(&self, index: LogIndex) -> Option<&[Entry]> {
         let base = self.base_index();
         if index < base { None } else { self.entries.get(index.since(base)..) }
     }
 
-    /// All entries that weren't compacted, in order; the first one has the index after [`Log::base_index`].
+    /// All uncompacted entries, in order. The first has the index after [`Log::base_index`].
     pub fn entries(&self) -> &[Entry] {
         &self.entries
     }
 
-    /// Adds an entry at the end and gives its index.
+    /// Appends an entry and returns its index.
     pub fn append(&mut self, entry: Entry) -> LogIndex {
         Rc::make_mut(&mut self.entries).push(entry);
         self.last_index()
     }
 
-    /// Deletes the entry at `index` and all that follow it. What was compacted stays.
+    /// Deletes the entry at `index` and all that follow it. The snapshot is unaffected.
     pub fn truncate_from(&mut self, index: LogIndex) {
         let keep = index.previous().since(self.base_index());
         if keep < self.entries.len() {
@@ -164,8 +167,8 @@ impl Log {
         }
     }
 
-    /// Puts a snapshot in the place of what it covers. What follows its last entry stays if the log has that entry, else
-    /// the whole log goes (§7; figure 13, 6 and 7).
+    /// Replaces a prefix of the log with a snapshot. If the log contains the snapshot's last entry, later entries are
+    /// retained. Otherwise, the whole log is discarded (§7; figure 13, 6 and 7).
     pub fn compact(&mut self, snapshot: Rc<Snapshot>) {
         let agrees = self.term_at(snapshot.last_index) == Some(snapshot.last_term);
         let rest = if agrees { self.after(snapshot.last_index) } else { None };
@@ -173,15 +176,17 @@ impl Log {
         self.snapshot = Some(snapshot);
     }
 
-    /// Whether a log with this last entry is at least as up to date as this one: the later term of the last entry
-    /// decides; with equal terms the longer log does (§5.4.1).
+    /// Whether a log with this last entry is at least as up to date as this log. The log with the later last term is
+    /// more up to date. If the terms are equal, the longer log is (§5.4.1).
     pub fn is_at_most_as_up_to_date_as(&self, last_term: Term, last_index: LogIndex) -> bool {
         (last_term, last_index) >= (self.last_term(), self.last_index())
     }
 
-    /// Takes over what a leader sent after `previous`: an entry that disagrees in term is deleted with all that follow it,
-    /// entries not yet there are appended, and entries that agree or were compacted stay, so that an old message removes
-    /// nothing (§5.3; figure 2, "AppendEntries RPC", 3 and 4). True when the log changed.
+    /// Merges the entries that a leader sent to follow `previous`, and returns whether the log changed.
+    ///
+    /// An entry with a conflicting term is deleted with all that follow it, and missing entries are appended. Matching
+    /// and compacted entries are retained, so a stale message removes nothing (§5.3; figure 2, "AppendEntries RPC", 3
+    /// and 4).
     pub fn merge(&mut self, previous: LogIndex, entries: &[Entry]) -> bool {
         let Some(first) = self.first_change(previous, entries) else { return false };
         self.truncate_from(first);
@@ -189,7 +194,7 @@ impl Log {
         true
     }
 
-    /// From where on [`Log::merge`] would take over what was sent; none where it would change nothing.
+    /// The first index that [`Log::merge`] would change, if any.
     pub fn first_change(&self, previous: LogIndex, entries: &[Entry]) -> Option<LogIndex> {
         let mut index = previous;
         for entry in entries {
@@ -201,7 +206,7 @@ impl Log {
         None
     }
 
-    /// The first index with the term that the entry at `index` has, as far as the log goes back (end of §5.3).
+    /// The first uncompacted index that has the same term as the entry at `index` (end of §5.3).
     pub fn first_of_term_at(&self, index: LogIndex) -> LogIndex {
         let term = self.term_at(index);
         let mut first = index;
@@ -216,7 +221,7 @@ impl Log {
         let mut index = end.min(self.last_index().next());
         while index > self.base_index() {
             index = index.previous();
-            // Terms never fall, so nothing earlier can have it.
+            // Terms never decrease, so no earlier entry can match once a lower term is found.
             match self.term_at(index) {
                 Some(found) if found > term => {}
                 Some(found) => return (found == term).then_some(index),
@@ -226,7 +231,8 @@ impl Log {
         None
     }
 
-    /// The latest configuration at an index up to `end`, with its index; none when the log knows of no configuration.
+    /// The latest configuration at or before `end`, with its index. Returns `None` if the log has no such
+    /// configuration.
     pub fn configuration_up_to(&self, end: LogIndex) -> Option<(LogIndex, Configuration)> {
         let base = self.base_index();
         let known = self.entries.len().min(end.since(base));

@@ -1,4 +1,4 @@
-//! A node of the cluster's world: a server, or a client that talks to servers by messages.
+//! A node in the simulation: a server, or a client that exchanges messages with servers.
 
 use std::fmt;
 
@@ -12,59 +12,59 @@ use crate::check::linearizability::Outcome;
 use crate::explain;
 use crate::sim::{Effects, Event, NodeId, Process};
 
-/// The effects of one step of either.
+/// The effects of one step of a server or client.
 pub(super) type Out = Effects<Member>;
 
 /// A server or a client.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Member {
-    /// A Raft server, member of the cluster's configuration or not.
+    /// A Raft server, which may or may not be in the cluster's configuration.
     Server(Server),
     /// A client.
     Client(Client),
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Disk {
-    /// Of a server.
+    /// A server's durable state.
     Server(Persistent),
-    /// Of a client.
+    /// A client's durable state.
     Client(Session),
 }
 
 /// The timers of servers and clients.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// No word from a leader: stand for election.
+    /// The election timeout, which starts an election if no leader has made contact.
     Election,
-    /// Time for the next heartbeat.
+    /// The next heartbeat is due.
     Heartbeat,
-    /// A client has waited long enough for an answer.
+    /// A client's request has timed out.
     Retry,
-    /// A leader looks whether a majority has answered since the last look.
+    /// The leader checks whether a majority has responded since the last check.
     Quorum,
-    /// The shortest election timeout has passed since a leader was heard.
+    /// The minimum election timeout has passed since the last contact from a leader.
     Silence,
-    /// A leader gives up handing over.
+    /// A leadership transfer has timed out.
     Transfer,
-    /// The end of a lease that began with a round of heartbeats.
+    /// A lease that began with a heartbeat round has expired.
     Lease,
-    /// The end of another one: while one lease holds, the next one is on its way.
+    /// The second lease timer, which lets the next lease begin while the current one is still valid.
     NextLease,
 }
 
-/// What is asked of a node.
+/// A request to a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Of a client: do this, as a request to the cluster. Of a server: do this for a client that sits beside it, if you
-    /// lead; it goes through the log, outside any session.
+    /// Performs an operation. A client sends it to the cluster as a request. A server, if it is the leader, appends it
+    /// to the log on behalf of a local client, outside any session.
     Operate(Operation),
-    /// Of a leader: let this server lead (dissertation §3.10).
+    /// Asks a leader to transfer leadership to this server (dissertation §3.10).
     Transfer(NodeId),
-    /// Of a leader: change the configuration.
+    /// Asks a leader to change the configuration.
     Reconfigure(Reconfiguration),
-    /// Of any server: take a snapshot now.
+    /// Asks any server to take a snapshot now.
     TakeSnapshot,
 }
 
@@ -79,48 +79,48 @@ impl fmt::Display for Command {
     }
 }
 
-/// What a node tells whoever sits beside it.
+/// A node's reply to its local caller.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Reply {
-    /// From a client: how its request ended; [`Outcome::Unknown`] when it has given up.
+    /// A client's request has ended. The outcome is [`Outcome::Unknown`] if the client gave up.
     Ended {
-        /// The request's number.
+        /// The request's serial number.
         serial: u32,
-        /// What came of it.
+        /// The request's outcome.
         outcome: Outcome,
     },
-    /// From a client: the last request hasn't ended yet.
+    /// The client's previous request is still pending.
     Busy,
-    /// From a leader: the operation asked of it in this term is committed and applied; or, with [`Outcome::Unknown`], it no
-    /// longer leads and can't tell.
+    /// An operation submitted to the leader in this term has been committed and applied. The outcome is
+    /// [`Outcome::Unknown`] if the server lost its leadership and cannot know the result.
     Done {
-        /// Its place in the log.
+        /// The operation's log index.
         index: LogIndex,
-        /// What came of it.
+        /// The operation's outcome.
         outcome: Outcome,
     },
-    /// From a leader: the change asked of it in this term is done, with the configuration at this index.
+    /// A membership change submitted to the leader in this term is complete. The new configuration is at this index.
     Reconfigured(LogIndex),
-    /// This server doesn't lead, or is about to hand over; try that one, if it is known.
+    /// This server is not the leader, or is transferring leadership. Contains the server to try instead, if known.
     NotLeader(Option<NodeId>),
-    /// The leader won't.
+    /// The leader rejected the request.
     Refused(Refusal),
 }
 
-/// Why a leader refuses what an administrator asks.
+/// The reason that a leader rejects an administrator's request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Refusal {
-    /// The latest configuration isn't committed yet, or is a joint one.
+    /// The latest configuration is uncommitted or joint.
     ChangeUnderWay,
-    /// It hasn't committed an entry of its own term yet.
+    /// The leader has not yet committed an entry from its own term.
     NothingCommittedInTerm,
     /// The learner lacks committed entries.
     NotCaughtUp,
-    /// More than one voter would change, which takes joint consensus.
+    /// More than one voter would change, which requires joint consensus.
     MoreThanOneVoter,
-    /// There is no such server, nothing would change, or nobody would be left.
+    /// The server doesn't exist, the change has no effect, or no voters would remain.
     NoSuchChange,
-    /// It is handing over.
+    /// A leadership transfer is in progress.
     HandingOver,
 }
 
@@ -137,14 +137,14 @@ impl fmt::Display for Refusal {
     }
 }
 
-/// Tells an administrator why a leader won't.
+/// Rejects an administrator's request and reports the reason.
 pub(super) fn refuse(why: Refusal, out: &mut Out) {
     explain!(routine, out, "rejects the request: {why}");
     out.reply(Reply::Refused(why));
 }
 
 impl Member {
-    /// The server, if it is one.
+    /// Returns the server, if this node is one.
     pub fn server(&self) -> Option<&Server> {
         match self {
             Self::Server(server) => Some(server),
@@ -152,7 +152,7 @@ impl Member {
         }
     }
 
-    /// The client, if it is one.
+    /// Returns the client, if this node is one.
     pub fn client(&self) -> Option<&Client> {
         match self {
             Self::Server(_) => None,
@@ -189,7 +189,7 @@ impl Process for Member {
 
     fn blank(&self) -> Disk {
         match self {
-            // Not the logs of figure 7.
+            // A wiped disk is empty, even if the server started with a log from figure 7.
             Self::Server(_) => Disk::Server(Persistent::default()),
             Self::Client(_) => self.disk(),
         }
@@ -206,7 +206,7 @@ impl Process for Member {
         match (self, disk) {
             (Self::Server(server), Disk::Server(persistent)) => Self::Server(server.recover(persistent)),
             (Self::Client(client), Disk::Client(session)) => Self::Client(client.recover(*session)),
-            // No world gives a node another one's disk.
+            // The world never gives a node another node's disk.
             (Self::Server(_), Disk::Client(_)) | (Self::Client(_), Disk::Server(_)) => self.clone(),
         }
     }

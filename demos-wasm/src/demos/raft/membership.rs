@@ -1,15 +1,16 @@
-//! Changes of membership (§6; dissertation chapter 4).
+//! Membership changes (§6; dissertation chapter 4).
 //!
-//! A configuration is an entry, in force on each server from the moment it is in that server's log, and no longer when it
-//! is cut off again. What makes changes safe is that those who can decide by one configuration share a server with those who
-//! can decide by the next:
+//! A configuration is a log entry. It takes effect on each server as soon as it is in that server's log, and is
+//! reverted if the entry is truncated. Changes are safe because every quorum of one configuration overlaps every quorum
+//! of the next:
 //!
-//! * with one voter more or less at a time, any two majorities overlap, so one entry suffices, **if** a leader commits
-//!   an entry of its own term first. Without that, two leaders of different terms can each have begun a change from the same
-//!   configuration, and the results need not overlap (Ongaro on raft-dev, 2015);
-//! * with joint consensus, the first entry lets both configurations decide together, the second one lets the old one go.
+//! - When one voter is added or removed at a time, any two majorities overlap, so one entry is enough, **if** the
+//!   leader first commits an entry from its own term. Otherwise, two leaders in different terms can each start a change
+//!   from the same configuration, and the resulting quorums need not overlap (Ongaro on raft-dev, 2015).
+//! - With joint consensus, the first entry requires a majority of both configurations, and the second retires the old
+//!   one.
 //!
-//! Either way a leader begins nothing while the latest configuration isn't committed.
+//! In both cases, a leader starts no change until the latest configuration is committed.
 
 use super::config::Transition;
 use super::configuration::{Configuration, Reconfiguration};
@@ -26,7 +27,7 @@ impl Server {
         }
     }
 
-    /// The configuration that the change begins with.
+    /// The first configuration to append for a change.
     fn target_of(&self, change: Reconfiguration) -> Result<Configuration, Refusal> {
         let now = self.configuration;
         let target = now.changed_by(change).ok_or(Refusal::NoSuchChange)?;
@@ -67,7 +68,7 @@ impl Server {
         let newcomers = configuration.members().except(self.configuration.members());
         let end = self.log().last_index().next();
         if let Some(leader) = self.leader_mut() {
-            // Whatever was known of them, they may have lost since.
+            // New members may have lost entries since the leader last tracked their progress.
             for newcomer in newcomers.iter() {
                 leader.progress[newcomer.index()] = Progress::unknown(end);
             }
@@ -75,8 +76,8 @@ impl Server {
         self.append(Payload::Configuration(configuration), out);
     }
 
-    /// What a leader does once the latest configuration is committed: after a joint one it appends the new one alone; after
-    /// one that it isn't a voter of, it steps down (§6; dissertation §4.2.2).
+    /// Continues a change once the latest configuration is committed. After a joint configuration, the leader appends
+    /// the new one. If it is no longer a voter, it steps down (§6; dissertation §4.2.2).
     pub(super) fn finish_change(&mut self, out: &mut Out) {
         if !self.is_leader() || self.configuration_index > self.commit_index {
             return;

@@ -1,4 +1,4 @@
-//! What nodes say to each other (figures 2 and 13). Sender and receiver stand on the envelope.
+//! The messages between nodes (figures 2 and 13). The envelope identifies the sender and receiver.
 
 use std::rc::Rc;
 
@@ -8,8 +8,8 @@ use super::store::Operation;
 use crate::check::linearizability::Outcome;
 use crate::sim::NodeId;
 
-/// Numbers the rounds of heartbeats of one leader in one term, from 1, so that an answer tells which round it confirms
-/// (dissertation §6.4).
+/// The number of a leader's heartbeat round within its term, starting at 1. A response uses it to identify the round
+/// that it confirms (dissertation §6.4).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Round(pub u32);
 
@@ -21,129 +21,131 @@ impl Round {
     }
 }
 
-/// A remote call or a reply to one.
+/// An RPC request or response.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Message {
     /// A candidate asks for a vote (§5.2).
     RequestVote {
         /// The candidate's term.
         term: Term,
-        /// Index of its last entry.
+        /// The index of the candidate's last entry.
         last_log_index: LogIndex,
-        /// Term of its last entry.
+        /// The term of the candidate's last entry.
         last_log_term: Term,
-        /// The leader itself wants it so; who hears that leader needn't disregard this (dissertation §3.10, §4.2.3).
+        /// Whether the leader requested this election. If so, servers that hear from that leader need not ignore the
+        /// request (dissertation §3.10, §4.2.3).
         is_transfer: bool,
     },
-    /// The answer to `RequestVote`.
+    /// The response to `RequestVote`.
     Vote {
         /// The voter's term.
         term: Term,
-        /// Whether the candidate has the vote.
+        /// Whether the vote was granted.
         granted: bool,
     },
-    /// A server asks whether it would get a vote in the next term, before it raises its own (dissertation §9.6).
+    /// A server asks whether it would get a vote in the next term, before it increments its own term (dissertation
+    /// §9.6).
     RequestPreVote {
-        /// The term that it is still in.
+        /// The sender's current term.
         term: Term,
-        /// Index of its last entry.
+        /// The index of the sender's last entry.
         last_log_index: LogIndex,
-        /// Term of its last entry.
+        /// The term of the sender's last entry.
         last_log_term: Term,
     },
-    /// The answer to `RequestPreVote`; it binds nobody.
+    /// The nonbinding response to `RequestPreVote`.
     PreVote {
         /// The voter's term.
         term: Term,
-        /// Whether it would vote.
+        /// Whether the voter would grant its vote.
         granted: bool,
     },
-    /// A leader replicates entries; without entries it is a heartbeat (§5.3).
+    /// A leader replicates entries. A message without entries is a heartbeat (§5.3).
     AppendEntries(Entries),
-    /// A leader sends what it has compacted to a follower that lacks it; in one piece (§7).
+    /// A leader sends its snapshot, in one piece, to a follower that lacks compacted entries (§7).
     InstallSnapshot {
         /// The leader's term.
         term: Term,
-        /// The state and what it covers.
+        /// The state and the log prefix that it covers.
         snapshot: Rc<Snapshot>,
-        /// The round that an answer confirms.
+        /// The round that a response will confirm.
         round: Round,
     },
-    /// The answer to `AppendEntries` and `InstallSnapshot`.
+    /// The response to `AppendEntries` and `InstallSnapshot`.
     Appended {
         /// The follower's term.
         term: Term,
-        /// How the follower's log compares.
+        /// The result of comparing the follower's log with the leader's.
         agreement: Agreement,
-        /// The round of the message that this answers; 0 where it was of an older term.
+        /// The round of the request, or 0 if the request was from an older term.
         round: Round,
     },
-    /// The leader asks its successor to stand for election at once (dissertation §3.10).
+    /// The leader asks its successor to start an election immediately (dissertation §3.10).
     TimeoutNow {
         /// The leader's term.
         term: Term,
     },
-    /// A client asks the server that it believes to lead.
+    /// A client's request to the presumed leader.
     Request {
-        /// Numbers the client's requests; a retry has the number of the first try.
+        /// The request's serial number. A retry reuses the number of the first attempt.
         serial: u32,
-        /// What is asked.
+        /// The requested operation.
         operation: Operation,
     },
-    /// The answer to `Request`.
+    /// The response to `Request`.
     Response {
-        /// The request's number.
+        /// The request's serial number.
         serial: u32,
-        /// What came of it.
+        /// The request's outcome.
         outcome: Outcome,
     },
-    /// The server asked doesn't lead.
+    /// The server that received the request is not the leader.
     Redirect {
-        /// The request's number.
+        /// The request's serial number.
         serial: u32,
-        /// Who does, as far as known.
+        /// The current leader, if known.
         leader: Option<NodeId>,
     },
 }
 
-/// What a leader replicates.
+/// The arguments of an `AppendEntries` request.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Entries {
     /// The leader's term.
     pub term: Term,
-    /// Index of the entry before the new ones.
+    /// The index of the entry that precedes the new ones.
     pub prev_log_index: LogIndex,
-    /// Its term.
+    /// The term of that entry.
     pub prev_log_term: Term,
     /// The new entries.
     pub entries: Rc<[Entry]>,
-    /// How far the leader has committed.
+    /// The leader's commit index.
     pub leader_commit: LogIndex,
-    /// The round that an answer confirms.
+    /// The round that a response will confirm.
     pub round: Round,
 }
 
-/// How a follower's log compares with what its leader sent.
+/// The result of comparing a follower's log with the leader's request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Agreement {
-    /// It agrees with the leader's up to this index.
+    /// The follower's log matches the leader's up to this index.
     Matches(LogIndex),
-    /// It disagrees (end of §5.3).
+    /// The logs conflict (end of §5.3).
     Conflicts {
-        /// The term of the entry that the follower has in the place of the leader's; none where its log is too short.
+        /// The term of the follower's conflicting entry, or `None` if its log is too short.
         term: Option<Term>,
-        /// The first index that the follower has of that term; where its log is too short, the first index that it lacks.
+        /// The follower's first index with that term, or its first missing index if its log is too short.
         first_index: LogIndex,
     },
 }
 
 impl Message {
-    /// Whether it is a vote for whoever gets it.
+    /// Whether the message grants a vote to its receiver.
     pub fn grants(&self) -> bool {
         matches!(self, Self::Vote { granted: true, .. })
     }
 
-    /// The term that every message between servers carries; 0 for what clients say and hear.
+    /// The term that every message between servers carries, or 0 for messages to and from clients.
     pub fn term(&self) -> Term {
         match self {
             Self::RequestVote { term, .. }

@@ -1,70 +1,75 @@
-//! Raft, as in Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended Version)", 2014, and in
-//! Ongaro, "Consensus: Bridging Theory and Practice", dissertation, Stanford, 2014. Section numbers without a name are the
-//! paper's.
+//! Raft, as described in Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended
+//! Version)", 2014, and in Ongaro, "Consensus: Bridging Theory and Practice", dissertation, Stanford, 2014. Unqualified
+//! section numbers refer to the paper.
 //!
-//! A cluster is a [`World`](crate::sim::World) of [`Member`](member::Member)s: servers, members of the configuration or in
-//! reserve, and clients, which talk to servers by messages as everybody does. To read it in order:
+//! A cluster is a [`World`](crate::sim::World) of [`Member`](member::Member)s. A member is either a server, which may
+//! be in the configuration or in reserve, or a client, which exchanges messages with servers like any other node. Read
+//! the modules in this order:
 //!
-//! 1. [`log`] and [`configuration`]: what the paper says of two logs (§5.3, §5.4.1) and of two majorities (§6).
-//! 2. [`message`]: the remote calls and their replies (figures 2 and 13); [`store`]: the state machine, with its memory of
-//!    clients (dissertation §6.3).
-//! 3. [`server`]: what a server keeps, its roles, and how events reach the rules.
+//! 1. [`log`] and [`configuration`]: comparing logs (§5.3, §5.4.1) and overlapping majorities (§6).
+//! 2. [`message`]: the RPCs and their responses (figures 2 and 13); [`store`]: the state machine and its client
+//!    sessions (dissertation §6.3).
+//! 3. [`server`]: a server's state, its roles, and event dispatch.
 //! 4. The rules, by subject: `election` (§5.2, §5.4.1; dissertation §3.10, §6.2, §9.6), `replication` (§5.3, §5.4.2),
 //!    [`reads`] (dissertation §6.4), `membership` (§6; dissertation chapter 4), [`snapshot`] (§7).
-//! 5. [`client`]: retries, and outcomes that nobody knows (dissertation chapter 6).
-//! 6. [`safety`]: what holds after every step.
+//! 5. [`client`]: retries and unknown outcomes (dissertation chapter 6).
+//! 6. [`safety`]: the properties that hold after every step.
 //!
-//! [`config`] has the safety rules, each of which can be taken away to see what breaks, and the additions that can be switched
-//! on. A server:
+//! [`config`] contains the safety rules, each of which can be disabled to show what breaks, and the optional
+//! extensions. A server handles events as follows:
 //!
 //! | Event | First | Then |
 //! |---|---|---|
-//! | a message of a later term | follow in that term (§5.1) | as below |
-//! | a vote asked for while a leader is heard, where voters stay with their leader | nothing at all, whatever the term | |
-//! | `RequestVote` | one vote a term, only for a log as up to date; saved before sent | |
-//! | `AppendEntries` | the entry before must match; what conflicts goes | commit what the leader has, up to what matches |
-//! | its answer | match index up, or next index back by a term | commit by counting, own term only; answer reads |
-//! | an entry committed | applied at once, its client answered by the leader | a joint configuration is followed by the new one; a leader that isn't in it steps down |
+//! | Message from a later term | Become a follower in that term (§5.1) | Continue as below |
+//! | Vote request while a leader is active, with leader stickiness | Ignore it, in any term | |
+//! | `RequestVote` | Vote once per term, only for an up-to-date log | Save the vote, then respond |
+//! | `AppendEntries` | Check the preceding entry; delete conflicts | Follow the leader's commits, up to the match |
+//! | Its response | Raise match index, or lower next index by a term | Commit own-term entries; serve reads |
+//! | Committed entry | Apply it immediately | The leader responds to the client |
+//! | Committed configuration | If it is joint, append the new one | A leader that is not in it steps down |
 //!
-//! # Promises for a time
+//! # Time-limited guarantees
 //!
-//! Most of what a server says is true for ever: a vote, a term, an acknowledged entry. Some of it is true only for a while, and
-//! messages, which may take any time, mustn't make anybody rely on it for longer, or forget it sooner.
+//! Most of what a server reports stays true forever: a vote, a term, or an acknowledged entry. Some guarantees hold
+//! only for a limited time. Messages can be delayed arbitrarily, and a delay must not cause a server to rely on such a
+//! guarantee for too long or to drop it too early.
 //!
-//! * **Silence.** Who answers a leader votes for no other until the shortest election timeout has passed on its own clock. In between
-//!   it may learn of a later term, from a refusal or any other message: it follows into that term, but a request for its vote
-//!   is disregarded there, too. Its own election timer is wound up together with the silence and isn't shorter. After a restart
-//!   it waits as if it had just answered. A candidate that the leader itself has chosen is excepted: see *transfer*.
-//! * **Lease.** A leader reads from its own state until a bit less than that has passed on *its* clock since a round began that a
-//!   majority answered. Late answers shorten a lease, because its time is counted from the beginning of the round. Whatever ends its
-//!   leadership drops the lease. After a change of members the same answers are judged by the latest configuration: majorities
-//!   of it and of the one before overlap, so whoever could be elected by either needs one of those that have answered. A frozen
-//!   leader hears its overdue timers before the reads that have waited.
-//! * **Transfer.** A leader that has told a successor to stand holds no lease again in its term, even if it gives up handing over: the
-//!   message may arrive at any time. In a later term nobody obeys it. A successor that stands late asks in the term after that
-//!   leader's, which can have one leader only; so it can't take a lease from anybody who was elected since.
-//! * **Round of a read.** A read waits for a round that began after it had come. Answers carry term and number of their round, so
-//!   that those of older rounds and of other terms confirm nothing, however late they are. A refusal has no number: it has the term of who
-//!   refuses, in which who is refused may lead by now. Who no longer leads forgets what waits, and
-//!   clients ask again.
-//! * **Session.** A retry is known as one for ever, because clients are remembered in the state that the log makes, and snapshots have
-//!   it, too. A client writes down the number of a request before it sends it. A request that arrives after its client has gone on
-//!   to the next one isn't applied.
-//! * **Majority.** With check-quorum a leader looks whether a majority has answered since its last look. Late answers count. That can keep a
-//!   leader in office for one look too long, and costs time but breaks nothing.
+//! - **Silence.** A server that responds to a leader votes for no other server until the minimum election timeout has
+//!   passed on its own clock. Meanwhile, it may learn of a later term from a rejection or any other message. It adopts
+//!   that term, but still ignores vote requests. Its election timer is reset together with the silence timer and is
+//!   never shorter. After a restart, it waits as if it had just responded. A candidate chosen by the leader is exempt:
+//!   see *transfer*.
+//! - **Lease.** A leader serves reads from its own state for slightly less than that timeout, measured on *its* clock
+//!   from the start of a round that a majority acknowledged. Late responses therefore shorten a lease. The lease ends
+//!   whenever leadership does. After a membership change, the same responses are evaluated against the latest
+//!   configuration. Its majorities overlap those of the previous one, so a candidate in either needs the vote of a
+//!   server that responded. A paused leader handles its overdue timers before any queued reads.
+//! - **Transfer.** Once a leader has asked a successor to start an election, it holds no further lease in its term,
+//!   even if it aborts the transfer, because the message may arrive at any time. In later terms, the message is
+//!   ignored. A successor that starts its election late does so in the term after that leader's, which can have only
+//!   one leader, so it cannot invalidate the lease of any leader elected since.
+//! - **Read round.** A read waits for a round that began after the read arrived. Responses carry their term and round
+//!   number, so responses from older rounds or other terms confirm nothing, however late they arrive. A rejection has
+//!   no round number, because it carries the rejecting server's term, in which the rejected server may since have
+//!   become the leader. A leader that steps down drops its pending reads, and clients retry them.
+//! - **Session.** A retry is always recognized, because client sessions are part of the replicated state and are
+//!   included in snapshots. A client persists a request's serial number before sending it. A request that arrives after
+//!   its client has moved on to the next one is not applied.
+//! - **Majority.** With check-quorum, a leader checks whether a majority has responded since its last check. Late
+//!   responses count, so a leader can last one check too long. This costs time but doesn't affect safety.
 //!
-//! # What this leaves out
+//! # Limitations
 //!
-//! * Sessions never expire, and a client opens one by its first request: no registration, no expiry (dissertation §6.3).
-//! * Snapshots go in one piece (§7 sends chunks), and a server writes one in no time.
-//! * A leader sends everything that a follower lacks in one message, again and again until it is acknowledged: no pipelining,
-//!   no flow control, no batches (dissertation §10.2).
-//! * Followers don't serve reads (dissertation §6.4, at its end).
-//! * Learners are promoted when an administrator says so and they have all committed entries; there are no rounds of catching
-//!   up (dissertation §4.2.1). Removed servers aren't told that they are.
-//! * A server whose disk was wiped must not come back under its old name while anybody counts on what it held. The world lets
-//!   readers do it all the same; what it breaks is real.
-//! * Disks are never damaged (the dissertation leaves that out too).
+//! - A client opens a session with its first request. There is no registration or expiration (dissertation §6.3).
+//! - Snapshots are sent in one piece (§7 sends chunks), and writing one takes no time.
+//! - A leader sends all of a follower's missing entries in one message and repeats it until it is acknowledged. There
+//!   is no pipelining, flow control, or batching (dissertation §10.2).
+//! - Followers don't serve reads (end of dissertation §6.4).
+//! - A learner is promoted when an administrator requests it and the learner has all committed entries. There are no
+//!   catch-up rounds (dissertation §4.2.1). Servers are not notified of their removal.
+//! - A server whose disk was wiped must not rejoin under its old ID while other servers depend on its old state. The
+//!   simulation lets readers do this anyway, and the resulting violations are real.
+//! - Disks are never corrupted (the dissertation also excludes this).
 
 pub mod asks;
 pub mod client;

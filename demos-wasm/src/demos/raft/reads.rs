@@ -1,22 +1,28 @@
-//! Requests of clients, and linearizable reads that cost no entry in the log (dissertation §6.4).
+//! Client requests, and linearizable reads that need no log entry (dissertation §6.4).
 //!
-//! A read is answered from the leader's own state when three things are so:
+//! The leader serves a read from its own state when three conditions hold:
 //!
-//! 1. an entry of the leader's term is committed, so that it knows what was committed before;
-//! 2. everything is applied that was committed when the read came, which is its *read index*;
-//! 3. the leader still led when the read came: a round of heartbeats that began afterwards was answered by those who decide,
-//!    or a lease holds (§6.4.1).
+//! 1. An entry from the leader's term is committed, so the leader knows which earlier entries are committed.
+//! 2. Every entry that was committed when the read arrived has been applied. The last such index is the *read index*.
+//! 3. The server was still the leader when the read arrived: either a quorum acknowledged a heartbeat round that began
+//!    later, or the leader holds a lease (§6.4.1).
 //!
-//! The first and the second are one comparison here: a read's index is at least that of the first entry of the term.
+//! One comparison checks the first two conditions, because a read's index is at least the index of the term's first
+//! entry.
 //!
 //! # Leases
 //!
-//! Those who answered a round that began at some instant don't vote for another within the shortest election timeout
-//! from then on, because voters stay with a leader that they hear, in whatever term they are asked. So nobody else can be elected before. A process reads no clock:
-//! the lease's end is a timer, started with the round and good for something once the round is confirmed. There are two of
-//! them, so that the next lease can begin before the last one has ended. A leader that has sent `TimeoutNow` has
-//! told a follower to break the promise, so it holds no lease again in that term, even if the message is late. Both timers are
-//! [deadlines](crate::sim::Process::DEADLINES): a leader that was frozen learns that its lease is over before it answers anybody.
+//! Servers that hear from a leader ignore vote requests in any term. A server that acknowledged a round therefore votes
+//! for no other candidate within the minimum election timeout after that round began, and no other leader can be
+//! elected in that time.
+//!
+//! A process cannot read a clock, so a timer marks the end of the lease. The timer starts with the round, and the lease
+//! becomes valid once the round is confirmed. There are two timers, so that the next lease can begin before the
+//! previous one expires. Both are [deadlines](crate::sim::Process::DEADLINES): a paused leader learns that its lease
+//! has expired before it responds to any request.
+//!
+//! `TimeoutNow` asks a follower to break its promise, so a leader that has sent it holds no further lease in that term,
+//! even if the message is delayed.
 
 use super::config::Reads;
 use super::configuration::Servers;
@@ -29,22 +35,22 @@ use crate::check::linearizability::{Key, Kind, Outcome};
 use crate::explain;
 use crate::sim::NodeId;
 
-/// A read that waits to be answered.
+/// A read that is waiting to be served.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct PendingRead {
-    /// Who asks.
+    /// The client that sent the read.
     pub client: NodeId,
-    /// The request's number.
+    /// The request's serial number.
     pub serial: u32,
-    /// What is asked for.
+    /// The key to read.
     pub key: Key,
-    /// What must be applied first.
+    /// The index that must be applied before the read is served.
     pub index: LogIndex,
-    /// The first round that began after the read had come.
+    /// The first round that began after the read arrived.
     pub round: Round,
 }
 
-/// The rounds that the two lease timers began with; none for a timer that isn't armed.
+/// The round in which each of the two lease timers started, or `None` for a timer that isn't armed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Leases(pub [Option<Round>; 2]);
 
@@ -80,7 +86,7 @@ impl Server {
         self.answer_reads(out);
     }
 
-    /// Answers what can be answered now.
+    /// Serves the pending reads that are ready.
     pub(super) fn answer_reads(&mut self, out: &mut Out) {
         if self.leader().is_none_or(|leader| leader.reads.is_empty()) {
             return;
@@ -101,7 +107,7 @@ impl Server {
         });
     }
 
-    /// The latest round that those who decide have answered.
+    /// The latest round that a quorum has acknowledged.
     pub(super) fn confirmed_round(&self) -> Round {
         let Some(leader) = self.leader() else { return Round(0) };
         let answered = |server: NodeId| {
@@ -122,7 +128,7 @@ impl Server {
         confirmed
     }
 
-    /// Whether nobody else can have been elected yet.
+    /// Whether this server holds a lease, which guarantees that no other leader has been elected.
     pub fn holds_lease(&self) -> bool {
         let Some(leader) = self.leader() else { return false };
         let confirmed = self.confirmed_round();
@@ -131,8 +137,8 @@ impl Server {
             && leader.leases.0.iter().flatten().any(|&round| round <= confirmed)
     }
 
-    /// Begins a lease with the round that begins now, unless one waits to be confirmed already. Of two that hold, the older
-    /// one gives way.
+    /// Starts a lease with the current round, unless one is already awaiting confirmation. If both leases are valid,
+    /// the older one is replaced.
     pub(super) fn time_lease(&mut self, out: &mut Out) {
         if self.config.reads != Reads::Lease {
             return;
@@ -149,7 +155,7 @@ impl Server {
         }
     }
 
-    /// A lease timer has run out.
+    /// Handles the expiration of a lease timer.
     pub(super) fn lease_ends(&mut self, place: usize, out: &mut Out) {
         explain!(routine, out, "reaches the end of a lease");
         if let Some(leader) = self.leader_mut() {

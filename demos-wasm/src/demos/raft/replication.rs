@@ -26,7 +26,8 @@ impl Server {
         out.set_timer(Timer::Heartbeat, self.config.heartbeat_interval..=self.config.heartbeat_interval);
     }
 
-    /// Sends every member what it lacks, or nothing but a heartbeat; answers are known by the round's number.
+    /// Sends each member its missing entries, or a heartbeat if it has them all. The round number identifies the
+    /// responses.
     pub(super) fn begin_round(&mut self, out: &mut Out) {
         let Some(leader) = self.leader_mut() else { return };
         leader.round = leader.round.next();
@@ -54,7 +55,7 @@ impl Server {
         out.send(peer, message);
     }
 
-    /// Whether it is the leader of this term that speaks, which is then followed.
+    /// Follows the sender if it is the leader of the current term, and returns whether it is.
     fn follows(&mut self, from: NodeId, term: Term, out: &mut Out) -> bool {
         if term != self.term() {
             explain!(routine, out, "rejects the message from {from}: {}", self.is_over(term));
@@ -101,11 +102,12 @@ impl Server {
         self.answer_leader(from, agreement, round, out);
     }
 
-    /// A deposed leader gets no agreement; all it needs to know is the term. The number of its round isn't repeated: it may lead
-    /// again, in the very term of the answer, and would take this for the answer to a round that it hasn't begun yet.
+    /// Responds to a leader. A deposed leader gets no agreement, because it needs only the term. Its round number is
+    /// not echoed: it may become the leader of the response's term, and would then mistake this for the response to a
+    /// round that it hasn't started.
     fn answer_leader(&self, to: NodeId, agreement: Option<Agreement>, round: Round, out: &mut Out) {
         if agreement.is_some() {
-            // Only now, because new entries may make this server one that stands, or one that doesn't.
+            // Reset the timer only now, because the new entries may change whether this server can become a candidate.
             self.await_leader(out);
         }
         let round = if agreement.is_some() { round } else { Round(0) };
@@ -119,7 +121,7 @@ impl Server {
         let Entries { prev_log_index, prev_log_term, ref entries, leader_commit, .. } = *sent;
         let (last_index, base) = (self.log().last_index(), self.log().base_index());
         let found = self.log().term_at(prev_log_index);
-        // What a snapshot covers was committed, so it agrees with every leader's log.
+        // A snapshot covers only committed entries, which match every leader's log.
         let follows_on = prev_log_index < base || found == Some(prev_log_term);
         if !follows_on {
             let refuses = self.config.rules.consistency_check;
@@ -142,7 +144,7 @@ impl Server {
         if let Some(first) = self.log().first_change(prev_log_index, entries) {
             let [deleted, stored] = [last_index, last_new].map(|last| last.since(first.previous()));
             if deleted > 0 {
-                // Worth a pause: somebody's write is about to vanish.
+                // This event is worth a pause, because a client's write is about to be lost.
                 explain!(
                     out,
                     "replaces {} with {stored} from {from} because their logs conflict",
@@ -156,7 +158,7 @@ impl Server {
         } else if !entries.is_empty() {
             explain!(routine, out, "already has the entries that {from} sent");
         }
-        // Never past the last entry known to agree: what lies behind it may be an old leader's.
+        // Never commit past the last entry known to match, because later entries may be from an old leader.
         let committed = leader_commit.min(last_new);
         if committed > self.commit_index {
             explain!(routine, out, "learns that index {committed} is committed");
@@ -182,7 +184,7 @@ impl Server {
             leader.answered = leader.answered.with(from);
         }
         let follower = &mut leader.progress[from.index()];
-        // Answers may overtake each other; what is known of a follower never shrinks within a term.
+        // Responses can be reordered, so a follower's known progress must never decrease within a term.
         follower.round = follower.round.max(round);
         match agreement {
             Agreement::Matches(index) => {
@@ -196,8 +198,8 @@ impl Server {
                 self.hand_over_when_ready(from, out);
             }
             Agreement::Conflicts { term, first_index } => {
-                // End of §5.3: all of the follower's entries of that term are passed at once, but for those that this
-                // log has of the same term, which may agree.
+                // End of §5.3: skip all of the follower's entries from that term at once, except those that may match
+                // this log's entries from the same term.
                 let log = &self.persistent.log;
                 let shared = term.and_then(|term| log.last_of_term(term, follower.next_index.previous()));
                 let back = shared.map_or(first_index, LogIndex::next).max(follower.match_index.next());
@@ -212,8 +214,8 @@ impl Server {
         self.answer_reads(out);
     }
 
-    /// Figure 2, "Rules for Servers", leaders, the last one: those who decide have the entry, **and** it is of this term
-    /// (§5.4.2). A leader that isn't in its own configuration any more doesn't count itself (§6).
+    /// Commits an entry if a quorum has it **and** it is from the current term (§5.4.2; figure 2, "Rules for Servers",
+    /// last rule for leaders). A leader that is no longer in its own configuration doesn't count itself (§6).
     pub(super) fn advance_commit_index(&mut self, out: &mut Out) {
         let Some(leader) = self.leader() else { return };
         let matched = |server: NodeId| {
@@ -225,7 +227,7 @@ impl Server {
         };
         let electors = self.configuration.electors();
         let mut decided = self.commit_index;
-        // The highest index that those who decide have is the match index of one of them.
+        // The highest index stored on a quorum is the match index of one of its servers.
         for server in electors.iter() {
             let index = matched(server);
             if index > decided {
@@ -269,7 +271,7 @@ impl Server {
                     explain!(routine, out, "responds to {}: {}", request.client, told(outcome));
                     out.send(request.client, Message::Response { serial: request.serial, outcome });
                 } else if entry.term == self.term() {
-                    // Only the leader that took the request has somebody waiting beside it.
+                    // Only the leader that accepted the request has a local client waiting for it.
                     explain!(routine, out, "responds to its client: {}", told(outcome));
                     out.reply(Reply::Done { index: self.commit_index, outcome });
                 }

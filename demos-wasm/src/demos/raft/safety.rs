@@ -1,8 +1,8 @@
-//! What holds at all times: the five properties of figure 3, overlapping quorums, and what clients may see.
+//! The safety properties: the five in figure 3, quorum overlap, and linearizability for clients.
 //!
-//! With snapshots, two logs are compared where both still have entries, and a server's state with the state that all
-//! committed entries make, applied by the ghost itself. With membership, what each server's own configuration lets it
-//! decide counts.
+//! With snapshots, two logs are compared over the range in which both still have entries. A server's state is compared
+//! with the ghost state's own store, to which all committed entries are applied. With membership changes, each server's
+//! quorums are determined by its own configuration.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -16,7 +16,7 @@ use crate::check::just_in_time::{Verdict, verdict_on};
 use crate::check::linearizability::{History, Key, Outcome};
 use crate::sim::{Change, Fingerprint, NodeId, World};
 
-/// What must never be broken.
+/// A safety property.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Property {
     /// At most one leader can be elected in a term (§5.2).
@@ -29,68 +29,70 @@ pub enum Property {
     LeaderCompleteness,
     /// No two servers apply different entries at one index (§5.4.3).
     StateMachineSafety,
-    /// Any two sets of servers that can decide have one in common (§6).
+    /// Any two quorums have a server in common (§6).
     QuorumsOverlap,
-    /// What clients were told could have come from one copy (dissertation §6.3, §6.4).
+    /// The responses to clients could have come from a single copy of the data (dissertation §6.3, §6.4).
     Linearizability,
 }
 
-/// How a property was broken.
+/// A violation of a property.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Breach {
-    /// [`Property::ElectionSafety`].
+    /// A violation of [`Property::ElectionSafety`].
     TwoLeaders {
-        /// The term.
+        /// The term with two leaders.
         term: Term,
-        /// Elected first.
+        /// The server that was elected first.
         first: NodeId,
-        /// Elected in the same term; the same server where it had forgotten the first time.
+        /// The server that was elected second. It can be the same server, if that server lost its record of the first
+        /// election.
         second: NodeId,
     },
-    /// [`Property::LeaderAppendOnly`].
+    /// A violation of [`Property::LeaderAppendOnly`].
     Overwritten {
         /// The leader that changed its own log.
         leader: NodeId,
     },
-    /// [`Property::LogMatching`].
+    /// A violation of [`Property::LogMatching`].
     Mismatch {
         /// One of the servers.
         one: NodeId,
-        /// The other one.
+        /// The other server.
         other: NodeId,
-        /// The first index at which they differ, although they agree at a later one.
+        /// The first index at which the logs differ, although they match at a later index.
         index: LogIndex,
     },
-    /// [`Property::LeaderCompleteness`].
+    /// A violation of [`Property::LeaderCompleteness`].
     Incomplete {
         /// The leader.
         leader: NodeId,
-        /// An entry that it lacks.
+        /// The index of a committed entry that the leader lacks.
         index: LogIndex,
     },
-    /// [`Property::StateMachineSafety`].
+    /// A violation of [`Property::StateMachineSafety`].
     Different {
-        /// The server that applied something else than another one before it, or has another state than that makes.
+        /// The server that applied a different entry than an earlier server did, or whose state doesn't match the
+        /// committed entries.
         server: NodeId,
-        /// Where.
+        /// The index at which the server diverged.
         index: LogIndex,
     },
-    /// [`Property::QuorumsOverlap`].
+    /// A violation of [`Property::QuorumsOverlap`].
     Apart {
-        /// A server that can win an election or commit, by its own configuration.
+        /// A server that can win an election or commit under its own configuration.
         one: NodeId,
-        /// Another one that can with none of the servers that the first one needs.
+        /// Another such server, whose quorum is disjoint from the first server's.
         other: NodeId,
     },
-    /// [`Property::Linearizability`].
+    /// A violation of [`Property::Linearizability`].
     Unexplained {
-        /// Number of the operation in the history whose answer nothing can explain.
+        /// The index in the history of the operation whose response cannot be linearized.
         operation: usize,
     },
 }
 
 impl Breach {
-    /// The property that it breaks.
+    /// The violated property.
     pub fn property(self) -> Property {
         match self {
             Self::TwoLeaders { .. } => Property::ElectionSafety,
@@ -104,45 +106,47 @@ impl Breach {
     }
 }
 
-/// An entry that was committed.
+/// A committed entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Committed {
     /// The first entry committed at its index.
     pub entry: Entry,
     /// The term of the server that committed it.
     pub term: Term,
-    /// Fingerprint of the state that it and all entries before it make.
+    /// A fingerprint of the state after applying this entry and all earlier ones.
     state: u64,
 }
 
-/// An operation that hasn't ended.
+/// An operation that has not completed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 struct Open {
     at: NodeId,
-    /// The request's serial number, or its index where a server took it for the client beside it.
+    /// The request's serial number, or its log index if a server accepted it from a local client.
     ticket: u32,
     operation: usize,
 }
 
-/// Somebody was elected.
+/// A record of a won election.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Elected {
-    /// In which term.
+    /// The term of the election.
     pub term: Term,
-    /// Who.
+    /// The elected server.
     pub id: NodeId,
-    /// Its log at that moment. What others commit in earlier terms has to be in it, however soon it crashes.
+    /// The server's log when it was elected. It must contain every entry committed in earlier terms, however soon the
+    /// server crashes.
     log: Log,
 }
 
-/// Entries that the last step took out of a log. No property needs them, only the picture, so they make no state another one.
+/// The entries that the last step removed from a log. Only the scene uses them, so they are excluded from the state's
+/// hash.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Erased {
-    /// Whose log.
+    /// The server whose log was truncated.
     pub server: Option<NodeId>,
-    /// The index of the first of them.
+    /// The index of the first removed entry.
     pub first: LogIndex,
-    /// The entries, to the end of the log as it was.
+    /// The removed entries, through the end of the old log.
     pub entries: Vec<Entry>,
 }
 
@@ -151,7 +155,7 @@ impl Hash for Erased {
 }
 
 impl Erased {
-    /// What of the earlier log isn't in the later one, unless a snapshot covers it.
+    /// The entries of the earlier log that are in neither the later log nor its snapshot.
     fn between(earlier: &Server, later: &Server) -> Self {
         let (old, new) = (earlier.log(), later.log());
         let mut first = old.base_index().max(new.base_index()).next();
@@ -167,56 +171,57 @@ impl Erased {
 #[deprecated = "renamed to `GhostState`"]
 pub type Witness = GhostState;
 
-/// What the properties need to remember: they speak of the whole past, not of one instant. Clones share it.
+/// The history needed to check the properties, which cover the whole run rather than one instant. Clones share their
+/// data.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct GhostState {
-    /// Who led in which term, in the order of election.
+    /// The leaders and their terms, in order of election.
     leaders: Rc<Vec<Elected>>,
-    /// By index, from 1.
+    /// The committed entries, starting at index 1.
     committed: Rc<Vec<Committed>>,
-    /// What the committed entries make.
+    /// The state that results from applying the committed entries.
     store: Rc<Store>,
     operations: Rc<History>,
     open: Vec<Open>,
-    /// The first breach of each property.
+    /// The first violation of each property.
     breaches: Vec<Breach>,
-    /// Keys whose answers are too many at once to be judged, as of the last answer.
+    /// The keys that had too many concurrent operations to check, as of the latest response.
     undecided: Vec<Key>,
     erased: Erased,
 }
 
 impl GhostState {
-    /// What the last step took out of a log, if it did.
+    /// The entries that the last step removed from a log, if any.
     pub fn erased(&self) -> &Erased {
         &self.erased
     }
 
-    /// Who led in which term, in the order of election.
+    /// The leaders and their terms, in order of election.
     pub fn leaders(&self) -> &[Elected] {
         &self.leaders
     }
 
-    /// What is committed for good, by index from 1.
+    /// The committed entries, starting at index 1.
     pub fn committed(&self) -> &[Committed] {
         &self.committed
     }
 
-    /// What clients asked and were told.
+    /// The history of client requests and responses.
     pub fn operations(&self) -> &History {
         &self.operations
     }
 
-    /// The first breach of a property.
+    /// The first violation of a property.
     pub fn breach(&self, property: Property) -> Option<Breach> {
         self.breaches.iter().copied().find(|breach| breach.property() == property)
     }
 
-    /// The first breach of each property that was broken, in the order in which they were.
+    /// The first violation of each violated property, in the order in which they occurred.
     pub fn breaches(&self) -> &[Breach] {
         &self.breaches
     }
 
-    /// Keys of which it isn't known whether their answers can be explained: too much of theirs was under way at once.
+    /// The keys whose linearizability is undecided because they had too many concurrent operations.
     pub fn undecided(&self) -> &[Key] {
         &self.undecided
     }
@@ -227,7 +232,7 @@ impl GhostState {
         }
     }
 
-    /// Takes note of what happened; `world` is as it is afterwards.
+    /// Records a step. `world` is the state after the step.
     pub fn observe(&mut self, world: &World<Member>, change: &Change<Member>) {
         self.erased = Erased::default();
         let Some(id) = change.node else { return };
@@ -246,7 +251,7 @@ impl GhostState {
         }
         if before.log() != after.log() {
             self.erased = Erased::between(before, after);
-            // Whatever it is after the step.
+            // This applies even if the server is no longer the leader after the step.
             if before.is_leader() && before.term() == after.term() && !is_extended(before.log(), after.log())
             {
                 self.note(Breach::Overwritten { leader: id });
@@ -259,7 +264,7 @@ impl GhostState {
         }
     }
 
-    /// True when there is a leader that wasn't one before the step.
+    /// Records a new leader. Returns whether the server became the leader in this step.
     fn note_leader(&mut self, before: &Server, after: &Server) -> bool {
         let (id, term) = (after.id, after.term());
         if !after.is_leader() || (before.is_leader() && before.term() == term) {
@@ -273,10 +278,10 @@ impl GhostState {
         true
     }
 
-    /// True when something was committed that nobody had committed before.
+    /// Records committed entries. Returns whether any entry was committed for the first time.
     fn note_committed(&mut self, before: &Server, after: &Server) -> bool {
         let known = self.committed.len();
-        // What a snapshot covers is judged by the state it makes.
+        // Entries covered by a snapshot are checked through the state that they produce.
         let mut index = before.commit_index.max(after.log().base_index());
         while index < after.commit_index {
             index = index.next();
@@ -306,7 +311,7 @@ impl GhostState {
         self.committed.len() > known
     }
 
-    /// Leader Completeness, of all who were ever elected.
+    /// Checks Leader Completeness for every leader ever elected.
     fn judge_leaders(&mut self) {
         let lacks = |led: &Elected| {
             let mut index = LogIndex(0);
@@ -323,7 +328,7 @@ impl GhostState {
         }
     }
 
-    /// Log Matching, of a server whose log has changed.
+    /// Checks Log Matching for a server whose log has changed.
     fn judge_logs(&mut self, world: &World<Member>, changed: &Server) {
         for server in servers(world) {
             if server.id != changed.id
@@ -334,13 +339,13 @@ impl GhostState {
         }
     }
 
-    /// Overlap of all that can decide: for each server, those who would still follow it if it leads, or who could elect it,
-    /// whatever they voted.
+    /// Checks that all possible quorums overlap. A leader's quorums are drawn from the servers that would still follow
+    /// it. Any other server's are drawn from the servers that could elect it, regardless of how they voted.
     fn judge_quorums(&mut self, world: &World<Member>) {
         let all: Vec<&Server> = servers(world).collect();
         let mut deciding: Vec<(NodeId, Configuration, Servers)> = Vec::with_capacity(all.len());
         for &server in &all {
-            // Most of the time all configurations are the same, and majorities of one always overlap.
+            // Usually all configurations are the same, and majorities of a single configuration always overlap.
             let is_alone = all.iter().all(|other| other.configuration == server.configuration);
             if is_alone || !server.may_stand() {
                 continue;
@@ -371,7 +376,7 @@ impl GhostState {
         }
     }
 
-    /// Invocations, answers, and whether they can be explained.
+    /// Records invocations and responses, and checks them for linearizability.
     fn note_operations(&mut self, id: NodeId, process: &Member, change: &Change<Member>) {
         if let Some(Command::Operate(operation)) = change.command {
             let is_refused = matches!(change.replies.first(), Some(Reply::Busy | Reply::NotLeader(_)));
@@ -381,7 +386,7 @@ impl GhostState {
                 (Member::Server(_), Some(Member::Client(_)) | None) => 0,
             };
             if !is_refused {
-                // An entry at the same index that was cut off never ends.
+                // An earlier operation at the same index was truncated, so it never completes.
                 self.open.retain(|open| open.at != id || open.ticket != ticket);
                 let history = Rc::make_mut(&mut self.operations);
                 let operation = history.invoke(u32::from(id.0), operation.key, operation.kind);
@@ -398,11 +403,11 @@ impl GhostState {
             let Some(place) = place else { continue };
             let operation = self.open.remove(place).operation;
             Rc::make_mut(&mut self.operations).complete(operation, outcome);
-            // An answer says something of its key alone.
+            // A response affects only its own key.
             let key = self.operations.operations().get(operation).map(|operation| operation.key);
             let is_new = outcome != Outcome::Unknown && self.breach(Property::Linearizability).is_none();
             if let Some(key) = key.filter(|_| is_new) {
-                // A late answer can make the rest easier.
+                // A late response can make the remaining history easier to check.
                 self.undecided.retain(|&undecided| undecided != key);
                 match verdict_on(&self.operations, key) {
                     Verdict::Linearizable => {}
@@ -418,18 +423,19 @@ fn servers(world: &World<Member>) -> impl Iterator<Item = &Server> {
     world.nodes().iter().filter_map(|node| node.process.server())
 }
 
-/// Whether `later` has all entries that `earlier` has, but for what was compacted.
+/// Whether `later` contains all of the entries in `earlier`, except those that were compacted.
 fn is_extended(earlier: &Log, later: &Log) -> bool {
     let base = later.base_index().max(earlier.base_index());
     match (earlier.after(base), later.after(base)) {
         (Some(before), Some(after)) => after.starts_with(before),
-        // Everything that there was is in the snapshot.
+        // The snapshot covers all of the earlier entries.
         (None, Some(_)) => earlier.last_index() <= base,
         (_, None) => false,
     }
 }
 
-/// The first index at which two logs differ although they agree in term at a later one, as far as both go back.
+/// The first index at which two logs differ although their terms match at a later index. Only the range that both logs
+/// retain is compared.
 fn first_mismatch(left: &Log, right: &Log) -> Option<LogIndex> {
     let base = left.base_index().max(right.base_index());
     let (Some(ours), Some(theirs)) = (left.after(base), right.after(base)) else { return None };
@@ -447,12 +453,12 @@ fn first_mismatch(left: &Log, right: &Log) -> Option<LogIndex> {
     None
 }
 
-/// Whether two configurations can each decide, by these servers, without one in common.
+/// Whether two configurations can form disjoint quorums from the given servers.
 fn can_be_apart(one: (Configuration, Servers), other: (Configuration, Servers)) -> bool {
     let shared = one.1.and(other.1);
     let mut part = shared;
     loop {
-        // `part` of those whom both could use goes to the first one.
+        // Assign `part` of the shared servers to the first configuration.
         let first = one.1.except(shared).or(part);
         if one.0.decides(first) && other.0.decides(other.1.except(first)) {
             return true;
@@ -464,7 +470,7 @@ fn can_be_apart(one: (Configuration, Servers), other: (Configuration, Servers)) 
     }
 }
 
-/// The one leader of the latest term that is up, if there is one.
+/// The running leader with the highest term, if any.
 pub fn acting_leader(world: &World<Member>) -> Option<NodeId> {
     servers(world)
         .filter(|server| world.is_up(server.id) && server.is_leader())

@@ -1,6 +1,6 @@
-//! One Raft server: what it keeps, its role, and how events reach the rules (figure 2, "Rules for Servers").
+//! A Raft server: its state, its role, and event dispatch (figure 2, "Rules for Servers").
 //!
-//! The rules stand where their subject does: `election`, `replication`, `reads`, `membership` and `snapshot` each add theirs
+//! The rules are grouped by subject: `election`, `replication`, `reads`, `membership`, and `snapshot` each add methods
 //! to [`Server`].
 
 use std::fmt;
@@ -17,12 +17,12 @@ use crate::check::linearizability::Outcome;
 use crate::explain;
 use crate::sim::{Event, NodeId};
 
-/// Updated on stable storage before responding to calls (figure 2, "Persistent state on all servers").
+/// The state that is updated on stable storage before responding to RPCs (figure 2, "Persistent state on all servers").
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Persistent {
-    /// Latest term seen.
+    /// The latest term that this server has seen.
     pub current_term: Term,
-    /// Whom this server voted for in that term.
+    /// The candidate that this server voted for in that term.
     pub voted_for: Option<NodeId>,
     /// The log, with its snapshot.
     pub log: Log,
@@ -36,64 +36,66 @@ impl fmt::Display for Persistent {
     }
 }
 
-/// What a server is at the moment (§5.1), with what only that role needs.
+/// A server's current role (§5.1), with the state that is specific to that role.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// Answers others. Knows its leader once it has heard from one.
+    /// Responds to requests from leaders and candidates.
     Follower {
-        /// The leader of this term, as far as known.
+        /// The leader of the current term, if known.
         leader: Option<NodeId>,
     },
-    /// Asks whether it would get votes, without having raised its term (dissertation §9.6).
+    /// Requests pre-votes without incrementing its term (dissertation §9.6).
     PreCandidate {
-        /// Who would vote for it, itself included.
+        /// The servers that have granted a pre-vote, including this one.
         votes: Servers,
     },
-    /// Asks for votes.
+    /// Requests votes.
     Candidate {
-        /// Who has voted for it, itself included.
+        /// The servers that have granted a vote, including this one.
         votes: Servers,
     },
-    /// Takes clients' requests and replicates them.
+    /// Accepts and replicates client requests.
     Leader(Rc<Leader>),
 }
 
-/// What only a leader keeps (figure 2, "Volatile state on leaders", and what chapters 3 and 6 of the dissertation add).
+/// A leader's state (figure 2, "Volatile state on leaders", with the additions from chapters 3 and 6 of the
+/// dissertation).
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Leader {
-    /// What it knows of each server's log, by number of the server; its own place is unused.
+    /// The replication progress of each server, indexed by server number. The leader's own element is unused.
     pub progress: Vec<Progress>,
-    /// The index that the first entry of its term has, or will have.
+    /// The index that the first entry of this term has or will have.
     pub first_index: LogIndex,
     /// The latest round of heartbeats.
     pub round: Round,
-    /// Who has answered since it last looked. Only kept with check-quorum.
+    /// The servers that have responded since the last quorum check. Tracked only with check-quorum.
     pub answered: Servers,
-    /// Reads that wait, oldest first.
+    /// The pending reads, oldest first.
     pub reads: Vec<PendingRead>,
-    /// What it holds or hopes for of leases.
+    /// The leases that are held or awaiting confirmation.
     pub leases: Leases,
-    /// Whom it hands over to.
+    /// The target of the leadership transfer in progress.
     pub transferee: Option<NodeId>,
-    /// Whether it has sent `TimeoutNow` to that one. Lost, it isn't sent again: the leader goes on after an election timeout.
+    /// Whether `TimeoutNow` has been sent to the transferee. It is not resent if it is lost, and the leader resumes
+    /// after an election timeout.
     pub is_told: bool,
-    /// Whether it has sent `TimeoutNow` in this term: from then on followers may vote for another at any time.
+    /// Whether `TimeoutNow` has been sent in this term. Once it has, followers may vote for another server at any time.
     pub has_handed_over: bool,
 }
 
-/// What a leader knows of one follower.
+/// A leader's record of one follower's progress.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Progress {
-    /// The entry to send next.
+    /// The index of the next entry to send.
     pub next_index: LogIndex,
-    /// Up to where the follower's log is known to agree.
+    /// The highest index at which the follower's log is known to match.
     pub match_index: LogIndex,
-    /// The latest round that it has answered.
+    /// The latest round that the follower has acknowledged.
     pub round: Round,
 }
 
 impl Progress {
-    /// Of a follower about which nothing is known, when `next_index` is the end of the leader's log.
+    /// The initial progress of a follower whose log is unknown. `next_index` is the end of the leader's log.
     pub fn unknown(next_index: LogIndex) -> Self {
         Self { next_index, match_index: LogIndex(0), round: Round(0) }
     }
@@ -102,29 +104,30 @@ impl Progress {
 /// A Raft server.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Server {
-    /// Its identity.
+    /// The server's ID.
     pub id: NodeId,
-    /// What it was told at installation.
+    /// The cluster's static configuration.
     pub config: Rc<Config>,
-    /// What its disk should hold.
+    /// The state that the server's disk should hold.
     pub persistent: Persistent,
-    /// Highest index known to be committed. Every entry is applied in the step in which this server learns that it is
-    /// committed, so this is `lastApplied` of figure 2 too.
+    /// The highest index known to be committed. Each entry is applied as soon as the server learns that it is
+    /// committed, so this is also `lastApplied` in figure 2.
     pub commit_index: LogIndex,
     /// The state machine, with everything up to `commit_index` applied.
     pub store: Rc<Store>,
-    /// The latest configuration in the log, committed or not: the one in force here (§6).
+    /// The latest configuration in the log, which this server uses whether or not it is committed (§6).
     pub configuration: Configuration,
-    /// Where it stands; 0 for the first one.
+    /// The log index of that configuration, or 0 for the initial configuration.
     pub configuration_index: LogIndex,
-    /// Follower, candidate or leader.
+    /// The server's current role.
     pub role: Role,
-    /// Whether a leader was heard within the shortest election timeout. Only kept with pre-vote, check-quorum or leases.
+    /// Whether a leader has made contact within the minimum election timeout. Tracked only with pre-vote, check-quorum,
+    /// or leases.
     pub leader_is_fresh: bool,
 }
 
 impl Server {
-    /// A server that has never run.
+    /// Creates a server that has never run.
     pub fn new(id: NodeId, config: Rc<Config>) -> Self {
         Self {
             id,
@@ -142,7 +145,7 @@ impl Server {
     pub(super) fn recover(&self, disk: &Persistent) -> Self {
         let mut fresh = Self::new(self.id, self.config.clone());
         fresh.persistent = disk.clone();
-        // It can't know what it heard before the crash; a lease may rest on it.
+        // The server may have acknowledged a leader just before the crash, and a lease may depend on that.
         fresh.leader_is_fresh = self.config.is_sticky();
         if let Some(snapshot) = disk.log.snapshot() {
             fresh.commit_index = snapshot.last_index;
@@ -162,12 +165,12 @@ impl Server {
         &self.persistent.log
     }
 
-    /// Whether it believes that it leads. Another server may lead a later term already.
+    /// Whether this server considers itself the leader. A later term may already have another leader.
     pub fn is_leader(&self) -> bool {
         self.leader().is_some()
     }
 
-    /// What it keeps as a leader, if it is one.
+    /// The leader state, if this server is a leader.
     pub fn leader(&self) -> Option<&Leader> {
         match &self.role {
             Role::Leader(leader) => Some(leader),
@@ -182,7 +185,7 @@ impl Server {
         }
     }
 
-    /// Whom it would send a client to.
+    /// The server to which clients are redirected, if any.
     pub fn known_leader(&self) -> Option<NodeId> {
         match &self.role {
             Role::Follower { leader } => *leader,
@@ -192,7 +195,8 @@ impl Server {
     }
 
     pub(super) fn step(&mut self, event: Event<Member>, out: &mut Out) {
-        // Before anything else and not at the end, so that what a step applies can still be seen in the log after it.
+        // Compact before the step rather than after it, so that the entries applied in a step are still visible in the
+        // log afterward.
         self.compact_long_log(out);
         match event {
             Event::Start => {
@@ -247,7 +251,7 @@ impl Server {
             }
             Timer::Lease => self.lease_ends(0, out),
             Timer::NextLease => self.lease_ends(1, out),
-            // A client's.
+            // Only clients use this timer.
             Timer::Retry => {}
         }
     }
@@ -269,13 +273,13 @@ impl Server {
         }
     }
 
-    /// Somebody else has to be asked.
+    /// Rejects a local request and redirects the caller to the leader.
     fn send_away(&self, out: &mut Out) {
         self.point_to_leader(out);
         out.reply(Reply::NotLeader(self.known_leader()));
     }
 
-    /// Says why it takes no requests, and who does.
+    /// Explains why this server doesn't accept requests, and which server does.
     pub(super) fn point_to_leader(&self, out: &mut Out) {
         match self.known_leader() {
             Some(successor) if self.is_leader() => {
@@ -307,12 +311,12 @@ impl Server {
                 self.receive_appended(from, term, agreement, round, out);
             }
             Message::Request { serial, operation } => self.receive_request(from, serial, operation, out),
-            // A client's.
+            // Only clients receive these messages.
             Message::Response { .. } | Message::Redirect { .. } => {}
         }
     }
 
-    /// Appends a client's request and sends it to everybody.
+    /// Appends a client's request and replicates it to all members.
     pub(super) fn append_request(
         &mut self,
         client: NodeId,
@@ -323,11 +327,11 @@ impl Server {
         self.append(Payload::Request(Request { client, serial, operation }), out);
     }
 
-    /// Appends an entry of this leader's term and sends it to everybody.
+    /// Appends an entry in this leader's term and replicates it to all members.
     pub(super) fn append(&mut self, payload: Payload, out: &mut Out) {
         let term = self.term();
         let index = self.persistent.log.append(Entry { term, payload });
-        // Of a configuration more is said where it is looked up.
+        // A configuration entry is explained in more detail when it takes effect.
         if !matches!(payload, Payload::Configuration(_)) {
             let what = if payload == Payload::NoOp { "a no-op entry" } else { "the request" };
             explain!(routine, out, "appends {what} at index {index} and sends it to the followers");
@@ -337,7 +341,7 @@ impl Server {
         self.advance_commit_index(out);
     }
 
-    /// Saves the log and finds the configuration that is in force by it.
+    /// Saves the log and switches to the latest configuration in it.
     pub(super) fn log_changed(&mut self, out: &mut Out) {
         let before = self.configuration;
         self.look_up_configuration();
@@ -352,7 +356,7 @@ impl Server {
         (self.configuration_index, self.configuration) = self.configuration_up_to(self.log().last_index());
     }
 
-    /// The latest configuration up to an index, and where it stands.
+    /// The latest configuration at or before an index, with its own index.
     pub fn configuration_up_to(&self, index: LogIndex) -> (LogIndex, Configuration) {
         let first = (LogIndex(0), self.config.first_configuration);
         self.log().configuration_up_to(index).unwrap_or(first)
@@ -362,7 +366,7 @@ impl Server {
         out.persist(Disk::Server(self.persistent.clone()));
     }
 
-    /// Any message with a later term makes its receiver a follower in that term (§5.1).
+    /// Becomes a follower in a later term, as any message from such a term requires (§5.1).
     fn enter_term(&mut self, from: NodeId, term: Term, out: &mut Out) {
         match self.role {
             Role::Leader(_) => explain!(routine, out, "steps down because {from} is in term {term}"),
@@ -377,13 +381,13 @@ impl Server {
         self.become_follower(None, out);
     }
 
-    /// Why what comes from an earlier term counts for nothing, in words.
+    /// Explains why a message from an earlier term is rejected.
     pub(super) fn is_over(&self, earlier: Term) -> String {
         format!("term {earlier} is stale, and {} is in term {}", self.id, self.term())
     }
 
-    /// Whoever waits beside a leader hears from it when it leads no more: its request may still be committed by the next leader,
-    /// or erased.
+    /// Notifies local clients that the outcome of their pending requests is unknown. Once this leader steps down, the
+    /// next one may either commit or erase them.
     fn give_up_requests(&self, out: &mut Out) {
         let Some(leader) = self.leader() else { return };
         let mut index = self.commit_index.next().max(leader.first_index);

@@ -1,7 +1,7 @@
-//! Snapshots: what stands for the entries that a server no longer keeps (§7; dissertation chapter 5).
+//! Snapshots, which replace the entries that a server has discarded (§7; dissertation chapter 5).
 //!
-//! Every server takes its own, of what it has applied, when the log has grown by [`Config::snapshot_after`] entries or
-//! when it is told to. A leader sends its snapshot to a follower that needs entries which the leader has compacted.
+//! Each server takes a snapshot of its applied state on request, or when the log has grown by
+//! [`Config::snapshot_after`] entries. A leader sends its snapshot to any follower that needs compacted entries.
 //!
 //! [`Config::snapshot_after`]: super::config::Config::snapshot_after
 
@@ -16,24 +16,24 @@ use super::store::Store;
 use crate::explain;
 use crate::sim::NodeId;
 
-/// The state machine as it was after an entry, and what else those entries meant (figure 12).
+/// The state machine as of a log entry, with metadata about the entries that it replaces (figure 12).
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Snapshot {
-    /// Index of the last entry that it covers.
+    /// The index of the last entry that the snapshot covers.
     pub last_index: LogIndex,
-    /// Term of that entry.
+    /// The term of that entry.
     pub last_term: Term,
-    /// The latest configuration up to there.
+    /// The latest configuration as of that entry.
     pub configuration: Configuration,
-    /// The index of that configuration; 0 for the first one.
+    /// The index of that configuration, or 0 for the initial configuration.
     pub configuration_index: LogIndex,
-    /// Values and sessions.
+    /// The key-value pairs and client sessions.
     pub store: Rc<Store>,
 }
 
 impl Server {
-    /// Takes a snapshot of everything applied and drops those entries. Nothing happens when all of that is in a snapshot
-    /// already.
+    /// Takes a snapshot of all applied entries and discards them. Does nothing if the current snapshot already covers
+    /// them.
     pub(super) fn take_snapshot(&mut self, out: &mut Out) {
         let last_index = self.commit_index;
         let Some(last_term) = self.log().term_at(last_index).filter(|_| last_index > self.log().base_index())
@@ -48,7 +48,7 @@ impl Server {
         self.save(out);
     }
 
-    /// Takes a snapshot when enough was applied since the last one.
+    /// Takes a snapshot if enough entries have been applied since the last one.
     pub(super) fn compact_long_log(&mut self, out: &mut Out) {
         let applied = self.commit_index.since(self.log().base_index());
         let threshold = self.config.snapshot_after as usize;
@@ -57,7 +57,8 @@ impl Server {
         }
     }
 
-    /// Figure 13, receiver implementation, 5 to 8. What this server has committed itself, it needn't be sent.
+    /// Installs a snapshot, unless this server has already committed the entries that it covers (figure 13, receiver
+    /// implementation, 5 to 8).
     pub(super) fn install(&mut self, from: NodeId, snapshot: &Rc<Snapshot>, out: &mut Out) -> Agreement {
         if snapshot.last_index > self.commit_index {
             explain!(

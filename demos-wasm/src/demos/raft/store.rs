@@ -1,4 +1,4 @@
-//! The state machine that the log is for: a key-value store that knows which requests it has served.
+//! The replicated state machine: a key-value store that tracks which requests it has served.
 
 use std::fmt;
 use std::rc::Rc;
@@ -6,27 +6,27 @@ use std::rc::Rc;
 use crate::check::linearizability::{Key, Kind, Outcome, Value};
 use crate::sim::NodeId;
 
-/// What a client wants done.
+/// An operation that a client requests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Operation {
-    /// The key that it is about.
+    /// The key that the operation accesses.
     pub key: Key,
-    /// Read, write, or compare and swap.
+    /// The kind of operation: read, write, or compare-and-swap.
     pub kind: Kind,
 }
 
 impl Operation {
-    /// Tell me the value.
+    /// An operation that reads the key's value.
     pub const fn read(key: Key) -> Self {
         Self { key, kind: Kind::Read }
     }
 
-    /// Let this be the value.
+    /// An operation that sets the key's value.
     pub const fn write(key: Key, value: Value) -> Self {
         Self { key, kind: Kind::Write(value) }
     }
 
-    /// Let the value be `to` if it is `from`.
+    /// An operation that sets the key's value to `to` if it is currently `from`.
     pub const fn compare_and_swap(key: Key, from: Value, to: Value) -> Self {
         Self { key, kind: Kind::CompareAndSwap { from, to } }
     }
@@ -45,12 +45,12 @@ impl fmt::Display for Operation {
     }
 }
 
-/// A key's name: `x`, `y`, `z`.
+/// A key's display name: `x`, `y`, or `z`.
 pub fn key_name(key: Key) -> &'static str {
     ["x", "y", "z"].get(key.0 as usize).copied().unwrap_or("another key")
 }
 
-/// What came of an operation, as its client is told.
+/// Describes an operation's outcome as reported to the client.
 pub fn told(outcome: Outcome) -> String {
     match outcome {
         Outcome::Done => "OK".to_owned(),
@@ -61,35 +61,35 @@ pub fn told(outcome: Outcome) -> String {
     }
 }
 
-/// An operation with the name that makes a retry known as one (dissertation §6.3).
+/// An operation, with the identifiers that are used to detect retries (dissertation §6.3).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Request {
-    /// Who asks: a client, or a server for the client that sits beside it.
+    /// The requesting client, or a server acting for a local client.
     pub client: NodeId,
-    /// Numbers the client's requests, from 1; a retry has the number of the first try. 0: outside any session, never
-    /// taken for a retry.
+    /// The client's serial number for the request, starting at 1. A retry reuses the number of the first attempt. 0
+    /// marks a request outside any session, which is never treated as a retry.
     pub serial: u32,
-    /// What is asked.
+    /// The requested operation.
     pub operation: Operation,
 }
 
-/// What is remembered of a client: the last request that was applied, and its answer.
+/// A client's session: its last applied request and the response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Session {
-    /// Whose.
+    /// The client that owns the session.
     pub client: NodeId,
-    /// Number of the last request applied.
+    /// The serial number of the last applied request.
     pub serial: u32,
-    /// What was answered.
+    /// The response to that request.
     pub outcome: Outcome,
 }
 
-/// The state machine. Equal logs make equal stores, sessions included.
+/// The state machine. Identical logs produce identical stores, including their sessions.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Store {
-    /// By key; what is missing holds [`Value::INITIAL`].
+    /// The values, sorted by key. A missing key holds [`Value::INITIAL`].
     values: Vec<(Key, Value)>,
-    /// By client.
+    /// The sessions, sorted by client.
     sessions: Vec<Session>,
 }
 
@@ -105,13 +105,14 @@ impl Store {
         &self.values
     }
 
-    /// What is remembered of the clients.
+    /// The client sessions.
     pub fn sessions(&self) -> &[Session] {
         &self.sessions
     }
 
-    /// Applies a request and gives its answer. With `deduplicate`, a request applied before isn't applied again: the last
-    /// one gets its old answer, an older one none, because its client has gone on.
+    /// Applies a request and returns its response. With `deduplicate`, a request is never applied twice: a retry of the
+    /// client's latest request returns the original response, and an older request returns `None` because the client
+    /// has moved on.
     pub fn apply(store: &mut Rc<Self>, request: &Request, deduplicate: bool) -> Option<Outcome> {
         if !deduplicate || request.serial == 0 {
             return Some(Rc::make_mut(store).perform(request.operation));

@@ -1,4 +1,4 @@
-//! How servers, clients and messages present themselves.
+//! The views of servers, clients, and messages.
 
 use super::asks::X;
 use super::client::Client;
@@ -13,7 +13,7 @@ use crate::sim::Node;
 use crate::view::diagram::Lane;
 use crate::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
 
-/// A node; of a server also the members that it goes by, where they can change.
+/// The view of a node. If membership can change, a server's view includes its current configuration.
 pub(super) fn node(node: &Node<Member>, has_members: bool) -> NodeView {
     match (&node.process, &node.disk) {
         (Member::Server(server), Disk::Server(disk)) => {
@@ -22,7 +22,7 @@ pub(super) fn node(node: &Node<Member>, has_members: bool) -> NodeView {
             view.volatile("x", server.store.value(X).0)
         }
         (Member::Client(client), _) => a_client(client, node.up),
-        // No world gives a node another one's disk.
+        // The world never gives a node another node's disk.
         (Member::Server(_), Disk::Client(_)) => NodeView::default(),
     }
 }
@@ -80,7 +80,7 @@ pub(super) fn role(server: &Server) -> (NodeStyle, &'static str) {
     }
 }
 
-/// A node's line in the timeline. Votes aren't counted there: each would be a turn of events.
+/// A node's lane in the timeline. It omits vote counts, because each vote would otherwise appear as a state change.
 pub(super) fn lane(node: &Node<Member>) -> Lane {
     let (look, label) = match &node.process {
         _ if !node.up => return Lane { class: "crashed", label: "crashed".to_owned() },
@@ -154,7 +154,7 @@ pub(super) fn outcome_label(outcome: Outcome) -> String {
     }
 }
 
-/// A message.
+/// The view of a message.
 pub(super) fn message(message: &Message) -> MessageView {
     let (view, words) = match message {
         Message::RequestVote { term, last_log_index: index, last_log_term: of, .. } => (

@@ -1,4 +1,4 @@
-//! What the drawing remembers about a run.
+//! The facts that the drawing records about a run.
 
 use super::Told;
 use super::node::{Command, Node, Order, Reply};

@@ -38,7 +38,7 @@ options! {
     }
 }
 
-/// The demo `replication`.
+/// The `replication` demo.
 #[derive(Debug, Clone)]
 pub struct Replication {
     rules: Rules,
@@ -49,7 +49,8 @@ pub struct Replication {
 pub struct Told {
     /// The orders that were acknowledged to their clients.
     confirmed: BTreeSet<Order>,
-    /// What each read in progress must return: the client’s own orders that were acknowledged before it began.
+    /// The orders that each pending read must return: the client's own orders that were acknowledged before the read
+    /// began.
     owed: BTreeMap<NodeId, Vec<Order>>,
     /// The first violation of read-your-writes.
     missing: Option<String>,
@@ -132,7 +133,8 @@ const INVARIANTS: [Invariant<Node, Told>; 2] = [
     ),
 ];
 
-/// What is missing for liveness. `before` is the number of orders that were acknowledged when the faults stopped.
+/// Describes the liveness condition that is still unmet, if any. `before` is the number of orders that had been
+/// acknowledged when the faults stopped.
 fn unmet(world: &World<Node>, ghost: &Told, before: u64) -> Option<String> {
     let is_waiting =
         |id: &NodeId| world.node(*id).process.customer.as_ref().is_some_and(|client| !client.open.is_empty());

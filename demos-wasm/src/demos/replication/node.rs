@@ -10,11 +10,11 @@ use std::ops::RangeInclusive;
 use crate::sim::{Effects, Event, NodeId, Process};
 use crate::{choices, explain};
 
-/// How often a leader sends its log, in milliseconds.
+/// The interval at which a leader sends its log, in milliseconds.
 const COPY_EVERY: RangeInclusive<u64> = 80..=100;
-/// How long a follower waits for the leader before it takes over.
+/// The time that a follower waits for the leader before it takes over, in milliseconds.
 const FAILOVER_TIMEOUT: RangeInclusive<u64> = 300..=500;
-/// How long a client waits for an acknowledgment before it retries.
+/// The time that a client waits for an acknowledgment before it retries, in milliseconds.
 const RETRY_AFTER: RangeInclusive<u64> = 250..=250;
 
 choices! {
@@ -34,12 +34,12 @@ choices! {
 }
 
 impl Way {
-    /// Whether a single server takes all orders.
+    /// Whether a single server accepts all orders.
     pub fn has_leader(self) -> bool {
         !matches!(self, Self::SeveralLeaders | Self::Leaderless)
     }
 
-    /// How many followers must store an order.
+    /// The number of followers that must store an order.
     fn copies(self, out: &Effects<Node>) -> usize {
         match self {
             Self::SemiSynchronous => 1,
@@ -110,7 +110,7 @@ pub enum Reply {
     Orders(Vec<Order>),
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Disk {
     /// The replica rejects messages from earlier epochs.
@@ -145,7 +145,7 @@ pub struct Customer {
 pub struct Node {
     /// The replication settings.
     pub rules: Rules,
-    /// What it has stored.
+    /// The node's stored state.
     pub disk: Disk,
     /// The orders that it discarded when it last adopted a leader’s log.
     pub erased: Vec<Order>,
@@ -165,12 +165,12 @@ impl Node {
         Self { rules, disk, erased: Vec::new(), copies: None, found: None, customer }
     }
 
-    /// The orders that a server has.
+    /// The orders that a server stores.
     pub fn orders(&self) -> &[Order] {
         &self.disk.list.1
     }
 
-    /// The latest epoch that a server has heard of.
+    /// The latest epoch that a server has seen.
     pub fn epoch(&self) -> Epoch {
         self.disk.promised
     }

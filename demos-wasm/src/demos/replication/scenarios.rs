@@ -10,7 +10,7 @@ const ANN_ORDERS: Intervention = Intervention::Request(ANN, ORDER);
 const BEN_ORDERS: Intervention = Intervention::Request(BEN, ORDER);
 const ANN_LOOKS: Intervention = Intervention::Request(ANN, LOOK);
 
-/// The server that takes Ben’s orders.
+/// The server that accepts Ben's orders.
 fn taker(now: &NowOf<'_, Replication>) -> NodeId {
     match leaders(now.world)[..] {
         [leader] => leader,

@@ -11,7 +11,7 @@ use crate::player::{Player, parse_settings};
 use crate::run::DemoRun;
 use crate::sim::{Groups, Intervention, NodeId};
 
-/// What a guided run has broken when it comes to its answer.
+/// The invariants that a guided run has violated by the time it reaches its answer.
 fn guided(scenario: &str, options: &str, seed: u64) -> Vec<&'static str> {
     let settings = parse_settings(&format!("scenario={scenario};{options}"));
     let mut run = find_run("replication").unwrap().open(&Settings { seed, ..settings }).unwrap();

@@ -19,7 +19,7 @@ options! {
     }
 }
 
-/// The demo `token`.
+/// The `token` demo.
 #[derive(Debug, Clone)]
 pub struct Token {
     options: Options,

@@ -7,7 +7,7 @@ use crate::player::{Player, REGIONS, preview};
 
 const TOKEN: &Entry<Token> = &Entry::NEW;
 
-/// What people read in a piece of HTML, and what they hear of it.
+/// Extracts the visible text and the screen reader labels from HTML.
 fn read(html: &str) -> String {
     let mut read = String::new();
     for piece in html.split('<').skip(1) {
@@ -25,7 +25,7 @@ fn wherever_nodes_are_seen_or_heard_of_they_have_their_names() {
         ["lab", "more", "select:1", "goto:9", "message:0", "cut:1:2", "next", "select:2", "event:5"]
     {
         shell.handle(command, "");
-        // But for links, which say S1.
+        // Shared links are exempt, because they use IDs such as S1.
         for region in REGIONS.iter().filter(|region| region.name != "share") {
             let read = read(shell.region(region.name).as_str());
             for id in ["S1", "S2", "S3"] {

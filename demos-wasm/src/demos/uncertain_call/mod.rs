@@ -1,10 +1,10 @@
-//! A call without an answer: has it happened? A shop asks a payment service for money over a network that loses messages (Birrell and
-//! Nelson, “Implementing Remote Procedure Calls”, 1984, §3), and its own retries can keep a slow service down (Bronson and others,
-//! “Metastable Failures in Distributed Systems”, 2021).
+//! A call that gets no response may or may not have taken effect. A shop sends charges to a payment service over a
+//! network that loses messages (Birrell and Nelson, “Implementing Remote Procedure Calls”, 1984, §3), and its own
+//! retries can keep a slow service overloaded (Bronson and others, “Metastable Failures in Distributed Systems”, 2021).
 //!
-//! [`node`] is the protocol, [`truth`] what nobody in it can see, `scenarios` the guided runs and missions.
+//! [`node`] contains the protocol, [`truth`] the ghost state, and `scenarios` the guided runs and missions.
 //!
-//! What this leaves out: a payment service of more than one machine, and a shop that after a crash takes up what it had begun.
+//! Not modeled: a payment service with more than one machine, and a shop that resumes its pending orders after a crash.
 
 mod drawing;
 pub mod node;
@@ -25,9 +25,9 @@ use crate::{choices, options};
 use node::{BUYER, Buyer, Message, Node, PAYMENT, PRICE, Payment, Purse, Retry, Rules, SHOP, Shop};
 use truth::{Truth, paid, shop};
 
-/// So many can be named one by one.
+/// The maximum number of customers to list by name.
 const FEW: usize = 5;
-/// With so many requests waiting, whoever has sent the last one won’t wait for its answer.
+/// The queue length at which the last request times out before it is answered.
 const TOO_MANY: usize = 8;
 
 options! {
@@ -43,14 +43,14 @@ options! {
 }
 
 choices! {
-    /// How long the payment service keeps an idempotency key.
+    /// The time for which the payment service retains an idempotency key.
     enum Retention {
         Forever = "forever",
         Second = "second",
     }
 }
 
-/// The demo `uncertain-call`.
+/// The `uncertain-call` demo.
 #[derive(Debug, Clone)]
 pub struct UncertainCall {
     rules: Rules,
@@ -101,7 +101,7 @@ impl Demo for UncertainCall {
         &[(SHOP, "Shop"), (PAYMENT, "Payment"), (BUYER, "Customer")];
     const COLORS: &'static [(NodeId, Color)] = &[(BUYER, Color::Gold)];
     const MAIN_OPTION: Option<&'static str> = Some(Options::ids.name);
-    // An id that is forgotten protects nobody any more.
+    // An expired idempotency key no longer prevents duplicate charges.
     const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = &[Options::memory.written("forever")];
     const MODEL: Model = Model {
         options: &[Options::ids.on()],
@@ -187,7 +187,7 @@ impl Demo for UncertainCall {
         }
     }
 
-    /// Where hundreds buy, a line that changed with each of them would say nothing.
+    /// The lane has no label, because with hundreds of customers it would change too often to be useful.
     fn lane(node: &Place<Node>) -> Lane {
         let class = if node.up { NodeStyle::Plain.class() } else { "crashed" };
         Lane { class, label: String::new() }
@@ -212,7 +212,7 @@ impl Demo for UncertainCall {
     crate::deprecated::forward_old_names!(asks, SOUND);
 }
 
-/// `Ann, Ben`, or how many they are.
+/// Lists the customers, as in `Ann and Ben`, or gives their number if there are many.
 fn people(buyers: impl Iterator<Item = Buyer>) -> String {
     let names: Vec<String> = buyers.map(|buyer| buyer.to_string()).collect();
     match &names[..] {
@@ -241,7 +241,7 @@ fn view_of_payment(payment: &Payment) -> NodeView {
     let waiting = payment.queue.len();
     let look = if waiting >= TOO_MANY { NodeStyle::Busy } else { NodeStyle::Plain };
     let mut view = NodeView::new(look, taken).durable("total charged", format!("€{}", lamps * PRICE));
-    // One after the other is how it always works; what waits behind them is worth a look.
+    // A single request in progress is normal, so show the queue only if others are waiting behind it.
     if waiting > 1 {
         view.log = payment.queue.iter().map(waiting_request).collect();
     }

@@ -1,4 +1,4 @@
-//! The shop, the payment service, and whoever buys and hears of both.
+//! The shop, the payment service, and the customers, who receive messages from both.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -6,27 +6,27 @@ use std::fmt;
 use crate::sim::{Effects, Event, NodeId, Process, Weight};
 use crate::{choices, explain};
 
-/// Sells lamps, and asks the payment service for the money.
+/// The shop, which sells lamps and sends charges to the payment service.
 pub const SHOP: NodeId = NodeId(0);
-/// Takes money, one request after the other.
+/// The payment service, which processes charges one at a time.
 pub const PAYMENT: NodeId = NodeId(1);
-/// Whoever buys: hears of money that is gone, and what the shop says.
+/// The node for all customers, which receives charge notifications and the shop's responses.
 pub const BUYER: NodeId = NodeId(2);
 
-/// What a lamp costs, in euros.
+/// The price of a lamp, in euros.
 pub const PRICE: usize = 30;
-/// How long the payment service works on a request, in milliseconds.
+/// The time that the payment service takes to process a request, in milliseconds.
 pub(super) const WORK: u64 = 16;
-/// How long the shop waits for its first answer, in milliseconds.
+/// The shop's timeout for the first attempt, in milliseconds.
 const PATIENCE: u64 = 150;
-/// How often the shop asks for the same money before it gives up.
+/// The number of attempts that the shop makes for one payment before it gives up.
 const TRIES: u8 = 3;
-/// From one buyer to the next, in milliseconds.
+/// The time between customers, in milliseconds.
 pub(super) const NEXT_BUYER: u64 = 40;
-/// How long the payment service remembers a request where it forgets, in milliseconds of its own clock.
+/// The time for which the payment service retains a request ID if IDs expire, in milliseconds on its own clock.
 const MEMORY: u64 = 1_000;
 
-/// Somebody who buys a lamp, by their place in the order in which they come.
+/// A customer, numbered in order of arrival.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Buyer(pub u16);
 
@@ -43,38 +43,38 @@ impl fmt::Display for Buyer {
     }
 }
 
-/// The id of a request. The shop chooses it, and the same id means the same payment.
+/// A request's idempotency key. The shop chooses it, and requests with the same key are the same payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RequestId {
-    /// Who shall pay.
+    /// The customer to charge.
     pub buyer: Buyer,
-    /// 1 for all tries, or where the shop makes up a new id for each: which try it is.
+    /// The attempt number if the shop generates a new ID for each attempt, and otherwise 1.
     pub copy: u8,
 }
 
-/// What is said.
+/// A message between nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Shop to payment service: take the price of a lamp from this buyer.
+    /// The shop asks the payment service to charge a customer for one lamp.
     Charge(RequestId),
-    /// Payment service to shop: it is taken.
+    /// The payment service reports to the shop that the charge succeeded.
     Paid(Buyer),
-    /// Payment service to buyer: your money is gone.
+    /// The payment service notifies a customer of a charge.
     Taken(Buyer),
-    /// Shop to buyer: here is your lamp.
+    /// The shop confirms a customer's order.
     Thanks(Buyer),
-    /// Shop to buyer: that didn’t work, no lamp.
+    /// The shop notifies a customer that the order failed.
     Sorry(Buyer),
 }
 
-/// What can run out.
+/// The timers of the shop and the payment service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Of the shop: the next buyer comes.
+    /// The next customer arrives at the shop.
     Buyer,
-    /// Of the shop: no answer in time for the payment that has waited longest.
+    /// The shop times out on the payment that has waited longest.
     Patience,
-    /// Of the payment service: it has done what it works on.
+    /// The payment service finishes its current request.
     Work,
 }
 
@@ -90,36 +90,36 @@ choices! {
     }
 }
 
-/// What can be set.
+/// The protocol's options.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// The payment service remembers the ids of what it has done, and does nothing twice.
+    /// Whether the payment service records the IDs of completed requests and never executes one twice.
     pub ids: bool,
-    /// All tries for one payment have the same id.
+    /// Whether all attempts for one payment use the same ID.
     pub same_id: bool,
-    /// What was taken, and for which id, is on disk before anybody hears of it.
+    /// Whether a charge and its ID are written to disk before the charge is reported.
     pub durable: bool,
-    /// Ids are forgotten after a second.
+    /// Whether IDs expire after one second.
     pub forgets: bool,
-    /// How the shop asks again.
+    /// The shop's retry policy.
     pub retry: Retry,
-    /// How many buyers come by themselves.
+    /// The number of customers that arrive automatically.
     pub buyers: u16,
 }
 
 impl Rules {
-    /// Where many buy, nobody wants to stop at each of them.
+    /// The importance of an event. With many customers, events are routine so that playback doesn't pause for each one.
     fn weight(&self) -> Weight {
         if self.buyers > 1 { Weight::Routine } else { Weight::Important }
     }
 }
 
-/// A payment that the shop waits for.
+/// A payment that the shop is waiting for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 struct Sale {
     buyer: Buyer,
     tries: u8,
-    /// When its patience is over, by the shop’s own clock.
+    /// The time at which the attempt times out, on the shop's clock.
     until: u64,
 }
 
@@ -127,11 +127,11 @@ struct Sale {
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Shop {
     rules: Rules,
-    /// How many have come. On disk, so that no two payments ever have the same id.
+    /// The number of customers so far. It is stored on disk so that no two payments have the same ID.
     came: u16,
-    /// The one whose time is up first comes first.
+    /// The pending payments, earliest deadline first.
     open: Vec<Sale>,
-    /// Those who were told that it didn’t work.
+    /// The customers who were notified that their order failed.
     pub given_up: Vec<Buyer>,
 }
 
@@ -140,7 +140,7 @@ impl Shop {
         Self { rules, came, open: Vec::new(), given_up: Vec::new() }
     }
 
-    /// Who it waits for.
+    /// The customers whose payments are pending.
     pub fn waits_for(&self) -> impl ExactSizeIterator<Item = Buyer> + '_ {
         self.open.iter().map(|sale| sale.buyer)
     }
@@ -228,12 +228,12 @@ impl Shop {
     }
 }
 
-/// What the payment service keeps.
+/// The payment service's records.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Ledger {
-    /// How many lamps each buyer has paid for.
+    /// The number of lamps that each customer has paid for.
     pub paid: BTreeMap<Buyer, usize>,
-    /// Which requests were done, and when by its own clock, oldest first.
+    /// The completed requests, oldest first, with their times on the service's clock.
     done: Vec<(RequestId, u64)>,
 }
 
@@ -241,9 +241,9 @@ pub struct Ledger {
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Payment {
     rules: Rules,
-    /// What it hasn’t got round to, oldest first.
+    /// The unprocessed requests, oldest first.
     pub queue: Vec<RequestId>,
-    /// What its disk should hold.
+    /// The state that the service's disk should hold.
     pub ledger: Ledger,
 }
 
@@ -278,7 +278,8 @@ impl Payment {
         }
     }
 
-    /// Takes the money, unless it has done so for the same id. It answers in any case: the first answer may be lost.
+    /// Charges the customer unless this ID has already been charged. Always responds, because the first response may
+    /// have been lost.
     fn charge(&mut self, request: RequestId, out: &mut Effects<Node>) {
         let (weight, buyer, clock) = (self.rules.weight(), request.buyer, out.clock());
         if self.rules.forgets {
@@ -304,14 +305,14 @@ impl Payment {
     }
 }
 
-/// What those who buy have heard.
+/// The notifications that customers have received.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Purse {
-    /// How often money went, by buyer.
+    /// The number of charges for each customer.
     pub taken: BTreeMap<Buyer, usize>,
-    /// How many got a lamp.
+    /// The number of customers who received a lamp.
     pub lamps: usize,
-    /// How many were told that it didn’t work.
+    /// The number of customers who were notified that their order failed.
     pub sorry: usize,
 }
 
@@ -330,33 +331,33 @@ impl Purse {
     }
 }
 
-/// One of the three.
+/// One of the demo's three nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Node {
-    /// [`SHOP`].
+    /// The [`SHOP`] node.
     Shop(Shop),
-    /// [`PAYMENT`].
+    /// The [`PAYMENT`] node.
     Payment(Payment),
-    /// [`BUYER`].
+    /// The [`BUYER`] node.
     Buyer(Purse),
 }
 
 impl Node {
-    /// All three, in the order of their ids.
+    /// Creates all three nodes, in order of ID.
     pub fn all(rules: Rules) -> [Self; 3] {
         let payment = Payment { rules, queue: Vec::new(), ledger: Ledger::default() };
         [Self::Shop(Shop::new(rules, 0)), Self::Payment(payment), Self::Buyer(Purse::default())]
     }
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Disk {
-    /// How many buyers the shop has had.
+    /// The number of customers that the shop has had.
     Shop(u16),
-    /// What was taken, and for which requests.
+    /// The charges and their request IDs.
     Payment(Ledger),
-    /// Those who buy keep nothing.
+    /// Customers have no durable state.
     Buyer,
 }
 

@@ -1,4 +1,4 @@
-//! The guided runs, and what readers can try to bring about.
+//! The guided runs and missions.
 
 use super::node::{BUYER, Buyer, Message, PAYMENT, PRICE, Retry, SHOP};
 use super::truth::{backlog, paid, queue, shop};
@@ -12,19 +12,19 @@ const BEN: Buyer = Buyer(1);
 const CLEO: Buyer = Buyer(2);
 const DAN: Buyer = Buyer(3);
 
-/// Requests in a row that nobody waits for: more than a short delay brings about.
+/// The number of consecutive abandoned requests that indicates a retry storm. A short delay causes fewer.
 const DROWNED: u16 = 60;
-/// Of them, so many are beyond doubt to whoever has brought them about.
+/// The number of consecutive abandoned requests that is conclusive when the reader has caused them.
 const IN_VAIN: u16 = 20;
-/// Milliseconds after which nothing new is to be expected.
+/// The time after which no further change is expected, in milliseconds.
 const LONG: u64 = 2_500;
 
-/// How many lamps somebody has paid for.
+/// The number of lamps that a customer has paid for.
 fn lamps(now: &NowOf<'_, UncertainCall>, buyer: Buyer) -> usize {
     paid(now.world).find(|(other, _)| *other == buyer).map_or(0, |(_, lamps)| lamps)
 }
 
-/// The messages under way that are like this.
+/// The in-flight messages that match a predicate.
 fn under_way(now: &NowOf<'_, UncertainCall>, is_meant: impl Fn(Message) -> bool) -> Vec<MessageId> {
     now.world.flights().iter().filter(|flight| is_meant(flight.message)).map(|flight| flight.id).collect()
 }
@@ -34,7 +34,7 @@ fn retries(now: &NowOf<'_, UncertainCall>) -> bool {
     shop(now.world).is_some_and(|shop| shop.retry() != Retry::Never)
 }
 
-/// Whether the shop waits for nobody, and everybody has heard everything.
+/// Whether the shop has no pending payments and all messages have been handled.
 fn is_over(now: &NowOf<'_, UncertainCall>) -> bool {
     let is_waiting = shop(now.world).is_some_and(|shop| shop.waits_for().len() > 0);
     now.world.messages_sent() > 0 && !is_waiting && backlog(now.world) == 0 && now.world.flights().is_empty()
@@ -52,7 +52,7 @@ const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<Uncertain
     Scenario { opening: |now| now.world.messages_sent() > 0, ..Scenario::new(id, title) }
 }
 
-/// All of them; the first is played when nobody names one.
+/// All scenarios. The first is the default.
 pub(super) const ALL: &[ScenarioOf<UncertainCall>] = &[TWICE, SILENCE, KNOWN, STORM];
 
 const PRICES: Choices = Choices::Answers(&["€30", "€60", "Nothing"]);
@@ -75,7 +75,7 @@ fn how_much(now: &NowOf<'_, UncertainCall>, _: &[Record], _: Choice) -> Judgemen
     }
 }
 
-/// An answer is lost, and the shop asks again.
+/// A response is lost, and the shop retries.
 const LOST_ANSWER: &[CueOf<UncertainCall>] = &[
     Cue {
         when: |now| lamps(now, ANN) > 0 || is_over(now),
@@ -289,7 +289,7 @@ const STORM: ScenarioOf<UncertainCall> = Scenario {
     ..scenario("storm", "Retries under load")
 };
 
-/// Whether somebody has paid twice.
+/// The status of a mission whose goal is to charge a customer twice.
 fn paid_twice(now: &NowOf<'_, UncertainCall>, _: &Links, _: &[Record]) -> MissionStatus {
     match paid(now.world).max_by_key(|(_, lamps)| *lamps) {
         Some((buyer, lamps @ 2..)) => MissionStatus::Done {

@@ -1,4 +1,4 @@
-//! What the protocol claims; what holds for every demo is in `tests/every_demo.rs`.
+//! Tests of the protocol's guarantees. The tests shared by all demos are in `tests/every_demo.rs`.
 
 use super::node::{Buyer, Message, Node, PAYMENT, Retry, Rules, SHOP, Timer};
 use super::truth::{Truth, fate, paid, shop};
@@ -11,16 +11,16 @@ const ANN: Buyer = Buyer(0);
 const ALL: Rules =
     Rules { ids: true, same_id: true, durable: true, forgets: false, retry: Retry::Steady, buyers: 1 };
 
-/// The three, and all that happens to them, without a network of its own.
+/// The three nodes and their ghost state, without a simulated network.
 struct Cluster {
     world: World<Node>,
     truth: Truth,
-    /// What every clock shows.
+    /// The time on every node's clock.
     clock: u64,
 }
 
 impl Cluster {
-    /// Ann has bought a lamp, and the shop has asked for her money.
+    /// Creates a cluster in which Ann has ordered a lamp and the shop has sent the charge.
     fn new(rules: Rules) -> Self {
         let mut cluster = Self { world: World::new(Node::all(rules)), truth: Truth::default(), clock: 0 };
         cluster.world.ids().for_each(|id| cluster.act(Action::Start(id)));
@@ -39,7 +39,7 @@ impl Cluster {
         self.act(Action::Fire(node, place_of::<Node>(timer)));
     }
 
-    /// Delivers all messages of this kind, or loses them.
+    /// Delivers or drops all matching messages.
     fn post(&mut self, is_meant: impl Fn(&Message) -> bool, how: impl Fn(crate::sim::MessageId) -> Action) {
         while let Some(flight) = self.world.flights().iter().find(|flight| is_meant(&flight.message)) {
             self.act(how(flight.id));
@@ -50,7 +50,7 @@ impl Cluster {
         self.post(is_meant, Action::Deliver);
     }
 
-    /// Payment gets the request and does it; its answer is lost, and the shop loses patience.
+    /// The payment service processes the request, its response is lost, and the shop times out.
     fn lose_answer(&mut self) {
         self.deliver(|message| matches!(message, Message::Charge(_)));
         self.fire(Timer::Work);

@@ -1,30 +1,31 @@
-//! What has really happened, which nobody in the protocol can see.
+//! Ghost state: the true history, which no node can see.
 
 use std::collections::BTreeSet;
 
 use super::node::{Buyer, Disk, Message, Node, PAYMENT, RequestId, SHOP, Shop};
 use crate::sim::{Action, Change, World};
 
-/// What the invariants and the guided runs remember.
+/// The history that the invariants and guided runs need.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Truth {
-    /// Who was told that the payment has worked.
+    /// The customers who were notified that their payment succeeded.
     thanked: BTreeSet<Buyer>,
-    /// Of whose payment the shop has heard, in time or not.
+    /// The customers whose payment confirmation has reached the shop, on time or late.
     heard_of: BTreeSet<Buyer>,
-    /// How often payment knew a request, and took nothing.
+    /// The number of duplicate requests that the payment service recognized and did not charge.
     pub known: u16,
-    /// How many requests in a row payment has worked on that nobody waited for any more.
+    /// The number of consecutive requests that the payment service processed after the shop had stopped waiting for
+    /// them.
     pub in_vain: u16,
 }
 
 impl Truth {
-    /// Who was told that the payment has worked.
+    /// The customers who were notified that their payment succeeded.
     pub fn thanked(&self) -> impl Iterator<Item = Buyer> + '_ {
         self.thanked.iter().copied()
     }
 
-    /// Takes note of a step.
+    /// Records a step.
     pub fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
         for sent in &change.sent {
             if let Message::Thanks(buyer) = sent.message {
@@ -49,7 +50,7 @@ impl Truth {
     }
 }
 
-/// The shop, as far as it is one.
+/// The shop's state, or `None` if the node is not a shop.
 pub fn shop(world: &World<Node>) -> Option<&Shop> {
     match &world.node(SHOP).process {
         Node::Shop(shop) => Some(shop),
@@ -57,7 +58,7 @@ pub fn shop(world: &World<Node>) -> Option<&Shop> {
     }
 }
 
-/// What payment hasn’t got round to, oldest first.
+/// The payment service's unprocessed requests, oldest first.
 pub fn queue(world: &World<Node>) -> &[RequestId] {
     match &world.node(PAYMENT).process {
         Node::Payment(payment) => &payment.queue,
@@ -65,7 +66,7 @@ pub fn queue(world: &World<Node>) -> &[RequestId] {
     }
 }
 
-/// Who has paid, and for how many lamps: what payment has on record.
+/// The number of lamps that each customer has paid for, according to the payment service's disk.
 pub fn paid(world: &World<Node>) -> impl Iterator<Item = (Buyer, usize)> + '_ {
     let ledger = match &world.node(PAYMENT).disk {
         Disk::Payment(ledger) => Some(ledger),
@@ -80,7 +81,7 @@ pub(super) fn backlog(world: &World<Node>) -> usize {
         + world.flights().iter().filter(|flight| matches!(flight.message, Message::Charge(_))).count()
 }
 
-/// How far a payment has come. The shop can't tell these apart until a response arrives.
+/// The progress of a payment. The shop can't distinguish these states until a response arrives.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Fate {
     RequestInFlight,

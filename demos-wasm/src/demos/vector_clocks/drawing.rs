@@ -11,9 +11,9 @@ use crate::scene::drawing::{
 };
 use crate::sim::NodeId;
 
-/// How many steps of the time axis are visible.
+/// The number of visible steps on the time axis.
 const SLOTS: i64 = 4;
-/// How many messages show their vectors. Any others are dots.
+/// The maximum number of messages that show their vectors. Any others are drawn as dots.
 const PAYLOADS_MAX: usize = 3;
 
 pub(super) fn draw(moment: &Moment<'_, VectorClocks>) -> Scene {

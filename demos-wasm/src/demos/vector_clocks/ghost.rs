@@ -6,7 +6,7 @@ use super::clock::Vector;
 use super::node::{Command, Message, Node};
 use crate::sim::{Change, NodeId, World};
 
-/// What happens in an event.
+/// The kind of an event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum Kind {
     Local,
@@ -39,7 +39,7 @@ impl Event {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) struct Comparison {
     pub(super) events: [usize; 2],
-    /// How many entries have been compared.
+    /// The number of entries that have been compared.
     pub(super) entries: usize,
 }
 

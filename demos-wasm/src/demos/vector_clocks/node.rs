@@ -12,7 +12,7 @@ use crate::sim::{Effects, Event, NodeId, Process};
 /// The time between checks for unacknowledged messages, in milliseconds. It is longer than a round trip.
 const RETRY_INTERVAL: RangeInclusive<u64> = 100..=140;
 
-/// What processes send to each other.
+/// A message between processes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Message {
     /// An application message, with its unique number and the timestamp of the event that sent it.

@@ -17,7 +17,7 @@ type View<'a> = Moment<'a, VersionVectors>;
 
 /// The space between two cards.
 const GAP: i64 = 8;
-/// How many of the latest deliveries remain visible as arrows.
+/// The number of recent deliveries that remain visible as arrows.
 const TRACES: usize = 4;
 
 pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
@@ -76,7 +76,7 @@ fn origins(
     }
 }
 
-/// What a message carries. Reads and syncs that bring the receiver nothing new are routine traffic.
+/// The token for a message's content. Reads and syncs that carry nothing new for the receiver are routine traffic.
 fn payload(
     tokens: &Tokens<'_>,
     transit: &Transit<'_, Message>,

@@ -1,8 +1,8 @@
-//! The truth: which writes each write had seen. Kept beside the nodes, who don't have it, and compared with what their vectors
-//! say.
+//! Ghost state: the writes that each write had actually seen. Nodes have no access to it, and their vectors are checked
+//! against it.
 //!
-//! A write has seen what its client had read when it made it, and all that those writes had seen: its *causal history*
-//! (Preguiça and others 2010). With entries per client, a client has also seen its own earlier writes.
+//! A write's *causal history* consists of the writes that its client had read at the time, and all writes that those
+//! had seen (Preguiça and others 2010). With per-client entries, it also includes the client's own earlier writes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,49 +12,49 @@ use super::trace::{Discarded, Edit, Trace};
 use super::vector::Order;
 use crate::sim::{Action, Change, NodeId, World};
 
-/// What the ghost state knows a write by. Nodes pass it on with the cart, but can't read it, so that no mechanism decides by it;
-/// it is right even where a client has lost count of its writes.
+/// The ghost state's identifier for a write. Nodes pass it along with the cart but can't read it, so no mechanism can
+/// depend on it. It stays correct even if a client loses count of its writes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Mark(u32);
 
 impl Mark {
-    /// Of the write that this request of the run asks for.
+    /// The mark for the write made by this request of the run.
     pub fn new(request: u32) -> Self {
         Self(request)
     }
 }
 
-/// Some writes.
+/// A set of writes.
 type Writes = BTreeSet<Mark>;
 
-/// A write as it truly was.
+/// The true identity and causal history of a write.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(super) struct Write {
-    /// Its client, and which of the client's writes it truly was.
+    /// The write's client and its true sequence number for that client.
     name: WriteId,
-    /// What it had seen, itself included.
+    /// The write's causal history, including the write itself.
     history: Writes,
 }
 
-/// What every write had seen, and the first breach of each invariant.
+/// The causal history of every write, and the first violation of each invariant.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct GhostState {
     pub(super) writes: BTreeMap<Mark, Write>,
-    /// By client: what it has seen and hasn't forgotten.
+    /// The writes that each client has seen and not forgotten.
     seen: BTreeMap<NodeId, Writes>,
-    /// Writes that a client was told are stored.
+    /// The writes that were acknowledged to a client as stored.
     pub(super) stored: Writes,
-    /// A version was dropped that none which stays had seen.
+    /// The violation in which a version was dropped although no remaining version had seen it.
     pub lost: Option<String>,
-    /// A version was kept beside one that had seen it.
+    /// The violation in which a version was retained alongside one that had seen it.
     pub kept: Option<String>,
-    /// The order of vectors isn't that of the writes.
+    /// The violation in which the order of vectors differs from the causal order of their writes.
     pub misordered: Option<String>,
     pub(super) trace: Trace,
 }
 
 impl GhostState {
-    /// Whether the first has seen the second. Every write has seen itself.
+    /// Whether `write` has seen `other`. Every write has seen itself.
     pub(super) fn has_seen(&self, write: Mark, other: Mark) -> bool {
         self.writes.get(&write).is_some_and(|write| write.history.contains(&other))
     }
@@ -71,7 +71,7 @@ impl GhostState {
             && self.trace.additions(item).filter(is_known).all(is_removed)
     }
 
-    /// How two writes truly stand to each other.
+    /// The true causal order of two writes.
     fn order(&self, left: Mark, right: Mark) -> Order {
         Order::of(self.has_seen(right, left), self.has_seen(left, right))
     }
@@ -80,7 +80,7 @@ impl GhostState {
         self.writes.get(&write).map_or_else(String::new, |write| write.name.to_string())
     }
 
-    /// Takes note of a step.
+    /// Records a step.
     pub fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         let message = change.envelope.as_ref().map(|envelope| &envelope.message);
@@ -101,7 +101,7 @@ impl GhostState {
                 }
                 seen.extend(read.flat_map(|write| &write.history));
             }
-            // Only messages: what a disk loses is no fault of the vectors.
+            // Check only message deliveries, because data lost from a disk is not the vectors' fault.
             (Action::Deliver(_), State::Server(server), Some(message)) => {
                 let had = before.state.siblings().versions.iter();
                 let told: &[Version] = match message {
@@ -165,7 +165,7 @@ impl GhostState {
         self.trace.discard(server, gone.into_iter());
     }
 
-    /// A version may go only when one that stays has seen it.
+    /// Checks that every dropped version has been seen by a remaining version.
     fn note_lost(&mut self, id: NodeId, owed: &[Mark], has: &[Version]) {
         let is_lost = |write: &&Mark| !has.iter().any(|kept| self.has_seen(kept.mark, **write));
         if let (None, Some(&lost)) = (&self.lost, owed.iter().filter(is_lost).min()) {
@@ -176,7 +176,7 @@ impl GhostState {
         }
     }
 
-    /// Of two versions at a server neither may have seen the other.
+    /// Checks that no version on a server has seen another version on that server.
     fn note_kept(&mut self, id: NodeId, has: &[Version]) {
         for (old, new) in has.iter().flat_map(|old| has.iter().map(move |new| (old.mark, new.mark))) {
             if self.kept.is_none() && self.order(old, new) == Order::Before {
@@ -186,7 +186,7 @@ impl GhostState {
         }
     }
 
-    /// Whatever passed through the server, against whatever any server has.
+    /// Checks the order of each version that passed through the server against every version on any server.
     fn note_order<'a>(&mut self, world: &World<Node>, here: impl Iterator<Item = &'a Version>) {
         for version in here {
             for node in world.servers().map(|server| &world.node(server).process) {

@@ -1,18 +1,22 @@
-//! Four ways to know which version of a cart replaces which.
+//! Four mechanisms for deciding which version of a cart supersedes which.
 //!
-//! | | Who counts | A version is | Fails by |
+//! | Mechanism | Actors | Metadata | Failure mode |
 //! |---|---|---|---|
-//! | [`Mechanism::PerServer`] | servers | a value with a vector | a write that didn't see another through the same server covers it: a lost update |
-//! | [`Mechanism::PerObject`] | servers | a value; one vector for all siblings together | nothing is covered unless all is: sibling explosion |
-//! | [`Mechanism::PerClient`] | clients | a value with a vector | as many entries as clients; pruned, or with a client that forgets, it covers too little or too much |
-//! | [`Mechanism::Dotted`] | servers | a value with a dot and a vector | nothing, while dots are unique |
+//! | [`Mechanism::PerServer`] | Servers | A vector per version | Lost updates |
+//! | [`Mechanism::PerObject`] | Servers | One vector for all siblings | Sibling explosion |
+//! | [`Mechanism::PerClient`] | Clients | A vector per version | Vectors grow by one entry per client |
+//! | [`Mechanism::Dotted`] | Servers | A dot and a vector per version | None, as long as dots are unique |
 //!
-//! `PerServer` takes a version vector with an entry a server at its word. `PerObject` is the cautious way to use one: when in
-//! doubt keep all. Riak went from vectors with an entry a client, pruned, to one vector an object with an entry a server, to
-//! dotted version vectors. `Dotted` is Preguiça, Baquero, Almeida,
-//! Fonte, Gonçalves, "Dotted Version Vectors: Logical Clocks for Optimistic Replication", arXiv:1011.5808, 2010, and their
-//! PODC 2012 brief announcement: one dot and one vector a version. The dotted version vector *sets* of Almeida and others
-//! (DAIS 2014) say the same with one vector for all siblings.
+//! `PerServer` takes a vector with one entry per server at face value, so a write covers earlier writes through the
+//! same server even if it never saw them. `PerObject` is the cautious alternative: a write covers no sibling unless it
+//! covers them all. `PerClient` vectors cover too little or too much if they are pruned or a client forgets its
+//! context.
+//!
+//! Riak moved from pruned vectors with one entry per client, to one vector per object with one entry per server, and
+//! then to dotted version vectors. `Dotted` follows Preguiça, Baquero, Almeida, Fonte, Gonçalves, "Dotted Version
+//! Vectors: Logical Clocks for Optimistic Replication", arXiv:1011.5808, 2010, and their PODC 2012 brief announcement.
+//! The dotted version vector *sets* of Almeida and others (DAIS 2014) encode the same information with one vector for
+//! all siblings.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -21,50 +25,51 @@ use super::ghost::Mark;
 use super::vector::{Dot, Order, VersionVector};
 use crate::sim::NodeId;
 
-/// A thing that can be bought.
+/// An item that can be added to a cart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Item {
-    /// “book”: there is one, and readers can only take it out.
+    /// The “book”. There is only one, and readers can only remove it.
     Book,
-    /// “milk”
+    /// The “milk” item.
     Milk,
-    /// “bread”
+    /// The “bread” item.
     Bread,
-    /// “eggs”
+    /// The “eggs” item.
     Eggs,
 }
 
-/// What is in a cart.
+/// The contents of a cart.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Cart(pub BTreeSet<Item>);
 
-/// One write, as the nodes know it: by its client and how many that client had made, from 1.
+/// The ID that nodes use for a write: its client and that client's write count, starting at 1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct WriteId {
-    /// Who wrote.
+    /// The client that made the write.
     pub client: NodeId,
-    /// Which of the client's writes.
+    /// The client's sequence number for the write.
     pub number: u32,
 }
 
-/// A cart as one write left it.
+/// The state of a cart after one write.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Version {
-    /// Which write.
+    /// The write that created this version.
     pub write: WriteId,
-    /// What the ghost state knows it by.
+    /// The ghost state's identifier for the write.
     pub mark: Mark,
-    /// What was in the cart then.
+    /// The contents of the cart.
     pub cart: Cart,
     /// The dot, with [`Mechanism::Dotted`].
     pub dot: Option<Dot>,
-    /// What it covers: everything, with vectors of its own the write itself included; nothing with
+    /// The writes that this version covers. With a plain vector per version, this includes the write itself. Empty with
     /// [`Mechanism::PerObject`].
     pub past: VersionVector,
 }
 
 impl Version {
-    /// What it carries, as `(S1:3) {S2:1}` with a dot; empty where siblings share a vector.
+    /// Formats the version's metadata, such as `(S1:3) {S2:1}` for a version with a dot. Empty if siblings share a
+    /// vector.
     pub fn label(&self) -> String {
         match self.dot {
             Some(dot) => format!("{dot} {}", self.past),
@@ -74,25 +79,25 @@ impl Version {
     }
 }
 
-/// What a replica has of a cart: versions of which none is known to cover another.
+/// A replica's versions of a cart, none of which is known to cover another.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Siblings {
-    /// The versions, by write.
+    /// The versions, ordered by write.
     pub versions: Vec<Version>,
-    /// What all of them together cover, with [`Mechanism::PerObject`]; else empty.
+    /// The vector that all siblings share with [`Mechanism::PerObject`]. Otherwise empty.
     pub shared: VersionVector,
 }
 
 impl Siblings {
-    /// Everything that is in one of the carts: Amazon's merge, which never loses what was added, and brings back what was
-    /// taken out in one sibling and not in another (DeCandia and others 2007, §4.4).
+    /// The union of the carts. This is Amazon's merge, which never loses an added item but restores an item that was
+    /// removed from only some siblings (DeCandia and others 2007, §4.4).
     pub fn union(&self) -> Cart {
         let mut union = Cart::default();
         union.0.extend(self.versions.iter().flat_map(|version| &version.cart.0));
         union
     }
 
-    /// What somebody has seen who has read them.
+    /// The causal context of a client that has read these siblings.
     pub fn context(&self) -> VersionVector {
         let mut seen = self.shared.clone();
         for version in &self.versions {
@@ -104,12 +109,12 @@ impl Siblings {
         seen
     }
 
-    /// Whether a write's version is among them.
+    /// Whether a write's version is among the siblings.
     pub fn has(&self, write: WriteId) -> bool {
         self.versions.iter().any(|version| version.write == write)
     }
 
-    /// How many there are, in words.
+    /// The number of siblings, as a phrase.
     pub fn count(&self) -> String {
         count(self.versions.len())
     }
@@ -120,7 +125,7 @@ impl Siblings {
     }
 }
 
-/// So many versions, in words.
+/// Formats a number of versions, such as "one version" or "2 siblings".
 pub fn count(versions: usize) -> String {
     match versions {
         0 => "no versions".to_owned(),
@@ -130,7 +135,7 @@ pub fn count(versions: usize) -> String {
 }
 
 impl Item {
-    /// As it stands in a sentence.
+    /// The item's name as it appears in a sentence.
     pub fn told(self) -> String {
         format!("{}{self}", if self == Self::Book { "the " } else { "" })
     }
@@ -163,7 +168,7 @@ impl fmt::Display for WriteId {
     }
 }
 
-/// “2 siblings: milk | bread”
+/// Formats siblings as, for example, “2 siblings: milk | bread”.
 impl fmt::Display for Siblings {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(&self.count())?;
@@ -174,62 +179,62 @@ impl fmt::Display for Siblings {
     }
 }
 
-/// What a client hands in with a write.
+/// A client's write request.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Put {
-    /// Which write it is.
+    /// The write's ID.
     pub write: WriteId,
-    /// What the ghost state knows it by.
+    /// The ghost state's identifier for the write.
     pub mark: Mark,
     /// The new cart.
     pub cart: Cart,
-    /// What the client had seen when it wrote; empty when it writes blindly.
+    /// The write's causal context, which is empty for a blind write.
     pub context: VersionVector,
     /// The client's clock, in milliseconds.
     pub stamp: u64,
 }
 
-/// How versions are told apart. See the module.
+/// A mechanism for ordering versions. See the module documentation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Mechanism {
-    /// A vector a version, an entry a server.
+    /// One vector per version, with one entry per server.
     PerServer,
-    /// A vector an object, an entry a server.
+    /// One vector per object, with one entry per server.
     PerObject,
-    /// A vector a version, an entry a client, at most so many entries.
+    /// One vector per version, with one entry per client, up to a limit.
     PerClient {
-        /// The oldest beyond that are forgotten; `usize::MAX` for never.
+        /// The maximum number of entries, beyond which the oldest are pruned. `usize::MAX` disables pruning.
         entries_max: usize,
     },
-    /// A dot and a vector a version, an entry a server.
+    /// One dot and one vector per version, with one entry per server.
     Dotted,
 }
 
 impl Mechanism {
-    /// Per client, and nothing is ever forgotten.
+    /// Per-client entries without pruning.
     pub const PER_CLIENT: Self = Self::PerClient { entries_max: usize::MAX };
 
-    /// Whether the mechanism itself can tell how two versions stand to each other. With one vector for all it can't.
+    /// Whether the mechanism can order two versions. It can't if all siblings share one vector.
     pub fn compares_versions(self) -> bool {
         self != Self::PerObject
     }
 
-    /// Whether a version carries nothing but a vector, of which entries can be forgotten. A dot would still tell which write
-    /// it is.
+    /// Whether a version's only metadata is a vector, whose entries can be pruned. A dot would still identify the
+    /// write.
     pub fn can_be_pruned(self) -> bool {
         matches!(self, Self::PerServer | Self::PerClient { .. })
     }
 
-    /// Whether clients count writes, and not servers.
+    /// Whether writes are counted by clients rather than servers.
     pub fn is_counted_by_clients(self) -> bool {
         matches!(self, Self::PerClient { .. })
     }
 
-    /// How two versions stand to each other, by what they carry.
+    /// Compares two versions by their metadata.
     pub fn compare(self, left: &Version, right: &Version) -> Order {
         match (self, left.dot, right.dot) {
             (Self::Dotted, Some(l), Some(r)) => {
-                // A version covers another exactly when it has its dot.
+                // A version covers another if and only if it includes the other's dot.
                 Order::of(l == r || right.past.has(l), l == r || left.past.has(r))
             }
             (Self::PerObject, ..) => Order::of(left.write == right.write, left.write == right.write),
@@ -237,9 +242,11 @@ impl Mechanism {
         }
     }
 
-    /// Joins what two replicas have: the versions of both that aren't covered. In any order and any number of times the
-    /// same comes out, but with [`Mechanism::PerObject`]: there it depends on the order which covered siblings stay, and
-    /// replicas may end with equal vectors and different siblings, for good.
+    /// Merges the siblings of two replicas, retaining the versions that aren't covered.
+    ///
+    /// The result doesn't depend on the order or number of merges, except with [`Mechanism::PerObject`]. In that case,
+    /// the order determines which covered siblings remain, and replicas can be left permanently with equal vectors but
+    /// different siblings.
     #[must_use]
     pub fn sync(self, left: &Siblings, right: &Siblings) -> Siblings {
         if self == Self::PerObject {
@@ -261,14 +268,15 @@ impl Mechanism {
         kept
     }
 
-    /// Takes a write in at a server.
+    /// Applies a write at a server.
     pub fn put(self, siblings: &mut Siblings, server: NodeId, put: Put) {
         let Put { write, mark, cart, context, stamp } = put;
         let next = |seen: &VersionVector| Dot { actor: server, counter: seen.get(server) + 1 };
         let mut version = Version { write, mark, cart, dot: None, past: VersionVector::default() };
         match self {
             Self::PerServer => {
-                // Of the server's own writes the vector now covers all, seen by the client or not: that is what is wrong.
+                // This is the mechanism's flaw: the vector now covers all of the server's writes, whether or not the
+                // client saw them.
                 let mut seen = siblings.context();
                 seen.merge(&context);
                 version.past = context;
@@ -299,7 +307,7 @@ impl Mechanism {
     }
 }
 
-/// Both sets of siblings, and what either covers.
+/// The union of two sets of siblings, with their shared vectors merged.
 fn join(left: &Siblings, right: &Siblings) -> Siblings {
     let mut both = left.clone();
     both.shared.merge(&right.shared);

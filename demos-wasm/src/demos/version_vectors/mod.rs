@@ -1,23 +1,29 @@
-//! Which version of a cart replaces which: version vectors per server and per client, and dotted version vectors.
+//! Deciding which version of a cart supersedes which, using per-server and per-client version vectors and dotted
+//! version vectors.
 //!
-//! * [`vector`]: version vectors and dots (Parker and others 1983; Preguiça, Baquero, Almeida, Fonte, Gonçalves 2010).
-//! * [`mechanism`]: four ways to tell an ancestor from a conflict.
-//! * [`node`]: servers and clients (after Dynamo: DeCandia and others, SOSP 2007, §4.4).
-//! * [`ghost`]: the causal history of every write, and what broke the three invariants first.
-//! * `scenarios` and `missions`: the guided runs and the missions.
-//! * `drawing`: the picture, with its `tokens` and its `comparison` of two versions. `notation` writes vectors as text, and `trace`
-//!   records discarded versions.
+//! - [`vector`]: version vectors and dots (Parker and others 1983; Preguiça, Baquero, Almeida, Fonte, Gonçalves 2010).
+//! - [`mechanism`]: four ways to distinguish an ancestor from a conflict.
+//! - [`node`]: servers and clients (based on Dynamo: DeCandia and others, SOSP 2007, §4.4).
+//! - [`ghost`]: the causal history of every write, and the first violation of each of the three invariants.
+//! - `scenarios` and `missions`: the guided runs and the missions.
+//! - `drawing`: the scene, with its `tokens` and its `comparison` of two versions. `notation` formats vectors as text,
+//!   and `trace` records discarded versions.
 //!
-//! `Dotted` keeps all invariants whatever clients and network do, as long as disks do. `PerClient` does when clients remember and
-//! nothing is pruned. `PerServer` loses updates and puts conflicts in order; `PerObject` keeps what was replaced.
+//! `Dotted` maintains all invariants under any client or network behavior, as long as no disk loses data. `PerClient`
+//! maintains them if clients retain their context and nothing is pruned. `PerServer` loses updates and orders
+//! concurrent writes. `PerObject` retains superseded versions.
 //!
-//! # What this leaves out
+//! # Limitations
 //!
-//! One cart, no ring and no quorums: every server has it, reads and writes go to one (`quorum` is about that). Deleting the
-//! whole cart, and when the tombstone may go. Servers that come and go, and the new name that a server or a client with a new disk
-//! needs (Riak's epochs). Pruning by age as well as by number. Merging that keeps deletions (see `crdt`). Dotted version vector
-//! sets (Almeida, Baquero, Gonçalves, Preguiça, Fonte, DAIS 2014), which say the same in less space, and interval version
-//! vectors.
+//! There is one cart, with no ring and no quorums (see `quorum`). Every server stores the cart, and each read or write
+//! goes to one server. The following are not modeled:
+//!
+//! - Deleting the whole cart, and deciding when its tombstone can be removed.
+//! - Servers that join and leave, and the new ID that a server or client needs after losing its disk (Riak's epochs).
+//! - Pruning by age as well as by count.
+//! - Merges that preserve deletions (see `crdt`).
+//! - Dotted version vector sets (Almeida, Baquero, Gonçalves, Preguiça, Fonte, DAIS 2014), which encode the same
+//!   information in less space, and interval version vectors.
 
 mod comparison;
 mod drawing;
@@ -44,7 +50,7 @@ use ghost::{GhostState, Mark};
 use mechanism::{Item, Mechanism, Siblings};
 use node::{Client, Command, Deed, Message, Node, Server, State};
 
-/// A cart on a few servers, and clients who fill it.
+/// A cart that is replicated on a few servers and updated by clients.
 #[derive(Debug, Clone)]
 pub struct VersionVectors {
     servers: u8,
@@ -102,7 +108,7 @@ const INVARIANTS: [Invariant<Node, GhostState>; 3] = [
     ),
 ];
 
-/// What can be done to the cart, in the order of the buttons, and what links call it.
+/// The cart actions in button order, with the names that links use for them.
 const DEEDS: [(&str, Deed); 13] = [
     ("add-milk", Deed::Add(Item::Milk)),
     ("add-bread", Deed::Add(Item::Bread)),
@@ -119,7 +125,7 @@ const DEEDS: [(&str, Deed); 13] = [
     ("prune", Deed::Prune),
 ];
 
-/// Every way to ask for a deed: its word in links, such as `add-milk-S2`, through which server, and what.
+/// Every possible request: its ID in links (such as `add-milk-S2`), the server that it goes through, and the action.
 fn commands(servers: u8) -> impl Iterator<Item = (CommandId, NodeId, Deed)> {
     NodeId::all(servers).flat_map(|server| {
         DEEDS.map(|(word, deed)| (CommandId::new(&format!("{word}-{server}")), server, deed))
@@ -195,7 +201,7 @@ impl Demo for VersionVectors {
             Deed::Remove(item) => siblings.union().0.contains(&item),
             Deed::Merge => siblings.versions.len() > 1,
             Deed::Prune => siblings.versions.iter().any(|version| version.past.len() > 1),
-            // One button is enough.
+            // These actions need only one button, rather than one per server.
             Deed::AddBlindly(_) | Deed::Forget => server == NodeId(0),
         };
         let asks = self.commands(node).filter(|(_, server, deed)| makes_sense(*server, *deed));
@@ -245,7 +251,7 @@ impl Demo for VersionVectors {
         let carts: Vec<String> = siblings.versions.iter().map(|version| version.cart.to_string()).collect();
         let (look, writes) = match &node.disk {
             State::Client(client) => (NodeStyle::Client, client.writes),
-            // Somebody has to decide.
+            // The server has a conflict that a client must resolve.
             State::Server(server) if carts.len() > 1 => (NodeStyle::Busy, server.taken.values().sum()),
             State::Server(server) => (NodeStyle::Plain, server.taken.values().sum()),
         };
@@ -291,7 +297,7 @@ impl Demo for VersionVectors {
 }
 
 impl VersionVectors {
-    /// Everything that this node could be asked for.
+    /// All requests that can be sent to this node.
     fn commands(&self, node: NodeId) -> impl Iterator<Item = (CommandId, NodeId, Deed)> {
         let can_be_pruned = self.mechanism.can_be_pruned();
         commands(self.servers).filter(move |(_, server, deed)| match deed {
@@ -316,7 +322,7 @@ fn missing_write(world: &World<Node>, ghost: &GhostState, _: u64) -> Option<Stri
     })
 }
 
-/// What a deed is called on its button.
+/// The button label for an action.
 fn button(server: NodeId, deed: Deed) -> String {
     let server = notation::short_name(server);
     match deed {

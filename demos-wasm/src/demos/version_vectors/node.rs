@@ -1,8 +1,9 @@
-//! Servers that keep one cart between them, and clients that read and write it, as [`Process`]es.
+//! The servers that replicate a cart and the clients that read and write it, as [`Process`]es.
 //!
-//! A server takes reads and writes of any client, at any time, whoever else is reachable: what Dynamo was made for. It tells
-//! the others of each write at once, and all it has every now and then (anti-entropy), so that what is lost or late on the way
-//! comes by another. A client remembers what it has read, and sends that along with its writes.
+//! As in Dynamo, a server accepts reads and writes from any client at any time, even if no other server is reachable.
+//! It forwards each write to the other servers immediately. It also sends them its full state periodically
+//! (anti-entropy), which makes up for lost or delayed messages. A client remembers what it has read and sends that
+//! context with its writes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,86 +13,87 @@ use super::vector::VersionVector;
 use crate::explain;
 use crate::sim::{Effects, Event, NodeId, Process};
 
-/// Time between two rounds of anti-entropy, in milliseconds.
+/// The time between rounds of anti-entropy, in milliseconds.
 const GOSSIP_EVERY: std::ops::RangeInclusive<u64> = 400..=600;
 
-/// What nodes say to each other.
+/// A message between nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A client wants to read.
+    /// A client's read request.
     Get,
-    /// What the server has.
+    /// The response to a read, with the server's siblings.
     Got(Siblings),
-    /// A client writes.
+    /// A client's write request.
     Put(Put),
     /// The write is on the server's disk.
     Stored(WriteId),
-    /// The server has taken a later write of that client, and this one comes too late.
+    /// The write is rejected because the server has already accepted a later write from that client.
     Overtaken(WriteId),
-    /// A server tells another all it has.
+    /// A server sends all of its versions to another server.
     Sync(Siblings),
 }
 
-/// What is done to the cart: by a client, but for [`Deed::Prune`].
+/// An action on the cart. Clients perform all actions except [`Deed::Prune`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Deed {
-    /// Reads it.
+    /// Reads the cart.
     Read,
-    /// Puts the item into what it has read, siblings merged, and writes that.
+    /// Merges the siblings that the client has read, adds the item, and writes the result.
     Add(Item),
-    /// Takes the item out of what it has read, siblings merged, and writes that.
+    /// Merges the siblings that the client has read, removes the item, and writes the result.
     Remove(Item),
-    /// Writes what it has read, siblings merged into one: reconciliation (Dynamo §4.4).
+    /// Merges the siblings that the client has read and writes the result. This is reconciliation (Dynamo §4.4).
     Merge,
-    /// Writes a cart with only this item, without a context: as one who has never read.
+    /// Writes a cart that contains only this item, without a context, as if the client had never read.
     AddBlindly(Item),
-    /// Forgets what it has read: a cookie is lost. Its number of writes it keeps.
+    /// Discards what the client has read, as if a cookie were lost. The client retains its write count.
     Forget,
-    /// Asked of a server: of every vector it forgets the entry whose write is longest ago, but for the last (Dynamo §4.4, where
-    /// a vector of more than ten entries is pruned).
+    /// Makes a server drop the oldest entry from each vector that has more than one (Dynamo §4.4, where vectors with
+    /// more than ten entries are pruned).
     Prune,
 }
 
-/// What a person asks a client, or a server, to do.
+/// A reader's request to a client or server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Command {
-    /// What to do.
+    /// The action to perform.
     pub deed: Deed,
-    /// Through which server, or of which.
+    /// The server that the action goes through or applies to.
     pub server: NodeId,
-    /// What the ghost state will know the write by, if it is one.
+    /// The ghost state's identifier for the write, if the action is a write.
     pub mark: Mark,
 }
 
-/// What a server keeps. All of it is on its disk before anybody hears of it.
+/// A server's state. All of it is written to disk before any message reveals it.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Server {
     /// The cart.
     pub siblings: Siblings,
-    /// By client, the number of the latest write taken, so that a message that comes twice isn't a second write.
+    /// The number of the latest accepted write from each client, so that a duplicate message doesn't cause a second
+    /// write.
     pub taken: BTreeMap<NodeId, u32>,
 }
 
-/// What a client keeps. All of it survives a crash, as a cookie does.
+/// A client's state. Like a cookie, all of it survives a crash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Client {
     /// The cart that it shows: the versions that it last read, or its own write since then.
     pub view: Siblings,
-    /// How many writes it has made.
+    /// The number of writes that the client has made.
     pub writes: u32,
 }
 
-/// What a node is and keeps.
+/// A node's role and state.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum State {
-    /// Keeps the cart.
+    /// A server, which stores the cart.
     Server(Server),
-    /// Uses it.
+    /// A client, which reads and writes the cart.
     Client(Client),
 }
 
 impl State {
-    /// The versions it has: stored, or as last read.
+    /// The versions that a server stores or that a client last read.
     pub fn siblings(&self) -> &Siblings {
         match self {
             Self::Server(server) => &server.siblings,
@@ -103,15 +105,15 @@ impl State {
 /// A server or a client.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Node {
-    /// How versions are told apart.
+    /// The mechanism for ordering versions.
     pub mechanism: Mechanism,
-    /// What it keeps.
+    /// The node's state.
     pub state: State,
 }
 
 impl Process for Node {
     type Message = Message;
-    /// A server tells the others all it has.
+    /// The anti-entropy timer, which makes a server send all of its versions to the others.
     type Timer = ();
     type Command = Command;
     type Reply = ();
@@ -149,7 +151,7 @@ impl Process for Node {
                 }
                 Message::Put(put) => server.take(put, mechanism, out),
                 Message::Sync(theirs) => server.join(from, &theirs, mechanism, out),
-                // These go to clients.
+                // Only clients receive these messages.
                 Message::Got(_) | Message::Stored(_) | Message::Overtaken(_) => {}
             },
             (State::Server(server), Event::Command(command)) => {
@@ -157,7 +159,7 @@ impl Process for Node {
                     server.prune(out);
                 }
             }
-            // Who opens the shop sees the cart, through a server that is near.
+            // A client that opens the shop reads the cart from a nearby server.
             (State::Client(client), Event::Start) => {
                 match client.view.versions.len() {
                     0 => explain!(routine, out, "opens the shop and requests the cart"),
@@ -185,7 +187,7 @@ impl Server {
         }
     }
 
-    /// Takes a client's write in, unless it has had it or a later one.
+    /// Applies a client's write, unless the server has already accepted it or a later one.
     fn take(&mut self, put: Put, mechanism: Mechanism, out: &mut Effects<Node>) {
         let write = put.write;
         let latest = self.taken.entry(write.client).or_default();
@@ -214,7 +216,7 @@ impl Server {
         self.tell_the_others(out);
     }
 
-    /// Joins what another server has to its own.
+    /// Merges another server's versions into this server's.
     fn join(&mut self, from: NodeId, theirs: &Siblings, mechanism: Mechanism, out: &mut Effects<Node>) {
         let joined = mechanism.sync(&self.siblings, theirs);
         if joined == self.siblings {
@@ -242,8 +244,8 @@ impl Client {
     fn hear(&mut self, message: Message, mechanism: Mechanism, out: &mut Effects<Node>) {
         match message {
             Message::Got(siblings) => {
-                // Its own entry stands for all its writes, so with entries per client it may not lose sight of one
-                // ("read your writes"). With entries per server the context is what was read, and no more.
+                // With per-client entries, the client's own entry covers all of its writes, so its view must retain
+                // them ("read your writes"). With per-server entries, the context is exactly what was read.
                 self.view = if mechanism.is_counted_by_clients() {
                     mechanism.sync(&self.view, &siblings)
                 } else {
@@ -265,7 +267,7 @@ impl Client {
                     write.number
                 );
             }
-            // These go to servers.
+            // Only servers receive these messages.
             Message::Get | Message::Put(_) | Message::Sync(_) => {}
         }
     }
@@ -287,7 +289,7 @@ impl Client {
                 self.view = Siblings::default();
                 return self.save(out);
             }
-            // This is asked of servers.
+            // Only servers perform this action.
             Deed::Prune => return,
             Deed::Merge => explain!(out, "writes the cart back to {server}{merged}"),
             Deed::Add(item) => {
@@ -310,7 +312,7 @@ impl Client {
         let write = WriteId { client: out.id(), number: self.writes };
         let put = Put { write, mark, cart, context, stamp: out.clock() };
         if mechanism.is_counted_by_clients() {
-            // It knows the version that the write will make, and has therefore seen it.
+            // The client knows the version that the write will create, so it has already seen that version.
             if !matches!(deed, Deed::AddBlindly(_)) {
                 // The write replaces everything that was read, even if its pruned vector no longer says so.
                 self.view = Siblings::default();

@@ -1,4 +1,4 @@
-//! How vectors, dots and carts are written for readers.
+//! Formats vectors, dots, and carts for readers.
 
 use super::mechanism::{Cart, Version};
 use super::vector::{Dot, VersionVector};

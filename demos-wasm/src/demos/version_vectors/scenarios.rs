@@ -1,4 +1,4 @@
-//! The guided runs: what goes wrong, and with which mechanism. Each can be played with all of them.
+//! The guided runs, which show how each mechanism fails. Each run can be played with any mechanism.
 
 use super::mechanism::Item::{Book, Bread, Eggs, Milk};
 use super::mechanism::{Mechanism, Siblings};
@@ -17,25 +17,25 @@ pub(super) const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 const C1: NodeId = NodeId::client(0);
 
-/// All clients have asked what is in the cart.
+/// Whether all clients have requested the cart.
 fn has_opened(now: &NowOf<'_, VersionVectors>) -> bool {
     let asked = |id| now.world.flights().iter().any(|flight| flight.from == id);
     now.world.ids().filter(|id| id.is_client()).all(asked)
 }
 
-/// All clients have opened the shop, and none waits for anything.
+/// Whether all clients have opened the shop and none is waiting for a response.
 pub(super) fn settled(now: &NowOf<'_, VersionVectors>) -> bool {
     let roster = now.world.roster();
     now.world.messages_sent() >= u32::from(roster.clients)
         && !now.world.flights().iter().any(|flight| flight.from.is_client() || flight.to.is_client())
 }
 
-/// Clients wait for nothing, and servers have told each other.
+/// Whether no client is waiting and the servers have finished syncing.
 fn told(now: &NowOf<'_, VersionVectors>) -> bool {
     settled(now) && now.world.flights().is_empty()
 }
 
-/// S2 has told S1 what it has, clients wait for nothing.
+/// Whether S2 has finished syncing to S1 and no client is waiting.
 fn s1_was_told(now: &NowOf<'_, VersionVectors>) -> bool {
     let is_telling = |message: &Message| matches!(message, Message::Sync(_));
     settled(now) && !now.world.flights().iter().any(|flight| flight.from == S2 && is_telling(&flight.message))
@@ -46,7 +46,7 @@ fn servers_agree(now: &NowOf<'_, VersionVectors>) -> bool {
     now.world.servers().all(|id| siblings(now, id) == siblings(now, S1))
 }
 
-/// A client does something through a server; by their numbers.
+/// Makes a client perform an action through a server. Both are identified by number, starting at 1.
 fn ask(client: u8, deed: Deed, server: u8) -> Intervention {
     Intervention::Request(NodeId::client(client - 1), request(deed, NodeId(server - 1)))
 }
@@ -72,7 +72,7 @@ fn nothing(_: &NowOf<'_, VersionVectors>) -> Vec<Intervention> {
     Vec::new()
 }
 
-/// A cue as soon as no client waits.
+/// A cue that fires as soon as no client is waiting.
 const fn then(
     act: fn(&NowOf<'_, VersionVectors>) -> Vec<Intervention>,
     say: fn(&NowOf<'_, VersionVectors>) -> String,
@@ -80,7 +80,7 @@ const fn then(
     Cue { when: settled, act, say }
 }
 
-/// The same, without a pause.
+/// A cue that fires as soon as no client is waiting, without pausing playback.
 const fn silently(act: fn(&NowOf<'_, VersionVectors>) -> Vec<Intervention>) -> CueOf<VersionVectors> {
     then(act, |_| String::new())
 }
@@ -88,12 +88,12 @@ const fn silently(act: fn(&NowOf<'_, VersionVectors>) -> Vec<Intervention>) -> C
 pub(super) const BOOK_IS_ADDED: CueOf<VersionVectors> = silently(|_| vec![ask(1, Add(Book), 1)]);
 pub(super) const BOOK_IS_READ: CueOf<VersionVectors> = Cue { when: told, ..silently(both_read) };
 
-/// After those two cues.
+/// Whether the two cues above have fired and no client is waiting.
 pub(super) fn both_show_the_book(now: &NowOf<'_, VersionVectors>) -> bool {
     now.cues_given() >= 2 && settled(now)
 }
 
-/// What a node has.
+/// A node's versions.
 pub(super) fn siblings<'a>(now: &NowOf<'a, VersionVectors>, id: NodeId) -> &'a Siblings {
     now.world.node(id).process.state.siblings()
 }
@@ -105,7 +105,7 @@ fn has(now: &NowOf<'_, VersionVectors>, id: NodeId) -> String {
     format!("{id} has {all}")
 }
 
-/// How many versions S1 has, as a clause.
+/// A clause that states how many versions S1 has.
 fn sibling_count(now: &NowOf<'_, VersionVectors>) -> String {
     format!("S1 has {}", siblings(now, S1).count())
 }
@@ -125,17 +125,17 @@ fn legend(now: &NowOf<'_, VersionVectors>) -> &'static str {
     }
 }
 
-/// How many versions S1 has.
+/// The number of versions that S1 has.
 fn count(now: &NowOf<'_, VersionVectors>) -> usize {
     siblings(now, S1).versions.len()
 }
 
-/// Whether the milk is in the cart that S1 would give a reader, and how many versions it has.
+/// Whether the cart that S1 would return contains the milk, and the number of versions that S1 has.
 fn milk(now: &NowOf<'_, VersionVectors>) -> (bool, usize) {
     (siblings(now, S1).union().0.contains(&Milk), count(now))
 }
 
-/// Asked where the answer is yes or no, and the question is what has become of the milk.
+/// Judges a yes-or-no question about whether the milk is still in the cart.
 fn milk_is_there(now: &NowOf<'_, VersionVectors>, lost: &str, kept: &str) -> Judgement {
     let (is_there, _) = milk(now);
     Judgement::answer(usize::from(!is_there), if is_there { kept } else { lost })
@@ -557,7 +557,7 @@ const FORGETFUL: ScenarioOf<VersionVectors> = Scenario {
             |now| format!("{}. Now the phone loses its cookies.", has(now, S1)),
         ),
         Cue {
-            // A moment later, so that a reader may let C1 read first.
+            // Wait a moment, so that a reader can make C1 read first.
             when: |now| settled(now) && now.since_cue() > 0,
             act: |_| vec![ask(1, Add(Bread), 1)],
             say: |now| {

@@ -38,7 +38,7 @@ fn icon(item: Item) -> Icon {
     }
 }
 
-/// What a version knows of one actor's writes.
+/// The writes by one actor that a version includes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Counter {
     pub(super) actor: NodeId,
@@ -71,7 +71,7 @@ impl Counter {
     }
 }
 
-/// How much room a card takes. Drawings use the first of [`Form::ALL`] that fits.
+/// The size and layout of a card. Drawings use the first of [`Form::ALL`] that fits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Form {
     /// Items with their names, above the vector.

@@ -1,50 +1,52 @@
-//! Version vectors (Parker and others, "Detection of Mutual Inconsistency in Distributed Systems", IEEE TSE SE-9(3), 1983).
+//! Version vectors (Parker and others, "Detection of Mutual Inconsistency in Distributed Systems", IEEE TSE SE-9(3),
+//! 1983).
 //!
-//! The arithmetic of vector clocks, about something else: not events of processes but states of one replicated object. An
-//! entry counts writes of one actor, a server or a client as the mechanism has it.
+//! Version vectors use the same arithmetic as vector clocks, but order the states of one replicated object rather than
+//! the events of processes. Each entry counts the writes of one actor, which is a server or a client depending on the
+//! mechanism.
 
 use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::sim::NodeId;
 
-/// One write, named by who counted it and how many that actor had counted then: a *dot*.
+/// A *dot*, which identifies one write by its actor and that actor's counter at the time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot {
-    /// Who counted.
+    /// The actor that counted the write.
     pub actor: NodeId,
-    /// Counted from 1.
+    /// The actor's counter, starting at 1.
     pub counter: u32,
 }
 
-/// How far an actor's writes are covered.
+/// A vector's entry for one actor.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 struct Entry {
-    /// Up to this one, from 1.
+    /// The counter of the actor's last covered write, starting at 1.
     counter: u32,
-    /// When that write was made, in milliseconds by its client's clock. Only pruning looks at it (Dynamo §4.4).
+    /// The time of that write, in milliseconds on its client's clock. Only pruning uses it (Dynamo §4.4).
     stamp: u64,
 }
 
-/// For some actors, how many of their writes are covered. An actor without an entry has 0.
+/// The number of covered writes for each actor. An actor without an entry has a count of 0.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct VersionVector(BTreeMap<NodeId, Entry>);
 
-/// How two versions, or two vectors, stand to each other. It is written as a verb: one “is newer than” the other.
+/// The causal order of two versions or vectors. It is displayed as a verb phrase, such as “is newer than”.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Order {
-    /// They are the same.
+    /// The two are equal.
     Equal,
     /// The second covers the first.
     Before,
     /// The first covers the second.
     After,
-    /// Neither covers the other: a conflict.
+    /// Neither covers the other, so they conflict.
     Concurrent,
 }
 
 impl Order {
-    /// From whether each covers the other.
+    /// Derives the order from whether each side covers the other.
     pub fn of(first_is_covered: bool, second_is_covered: bool) -> Self {
         match (first_is_covered, second_is_covered) {
             (true, true) => Self::Equal,
@@ -56,17 +58,17 @@ impl Order {
 }
 
 impl VersionVector {
-    /// How many actors have an entry.
+    /// The number of actors that have an entry.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether nothing is covered.
+    /// Whether the vector covers no writes.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// How many of an actor's writes are covered.
+    /// The number of an actor's writes that the vector covers.
     pub fn get(&self, actor: NodeId) -> u32 {
         self.0.get(&actor).map_or(0, |entry| entry.counter)
     }
@@ -76,22 +78,22 @@ impl VersionVector {
         self.0.iter().map(|(&actor, entry)| Dot { actor, counter: entry.counter })
     }
 
-    /// Whether a write is covered.
+    /// Whether the vector covers a write.
     pub fn has(&self, dot: Dot) -> bool {
         dot.counter <= self.get(dot.actor)
     }
 
-    /// Whether everything that `other` covers is covered.
+    /// Whether the vector covers every write that `other` covers.
     pub fn covers(&self, other: &Self) -> bool {
         other.0.iter().all(|(actor, entry)| entry.counter <= self.get(*actor))
     }
 
-    /// How two vectors stand to each other.
+    /// The causal order of two vectors.
     pub fn compare(&self, other: &Self) -> Order {
         Order::of(other.covers(self), self.covers(other))
     }
 
-    /// Covers an actor's writes up to a dot; nothing changes where it does already.
+    /// Raises an actor's entry to cover a dot. Does nothing if the dot is already covered.
     pub fn raise(&mut self, Dot { actor, counter }: Dot, stamp: u64) {
         let entry = self.0.entry(actor).or_default();
         if entry.counter < counter {
@@ -99,14 +101,14 @@ impl VersionVector {
         }
     }
 
-    /// Covers what either covered: the entrywise maximum.
+    /// Merges `other` into this vector by taking the entrywise maximum.
     pub fn merge(&mut self, other: &Self) {
         for (&actor, &Entry { counter, stamp }) in &other.0 {
             self.raise(Dot { actor, counter }, stamp);
         }
     }
 
-    /// Forgets the entries whose writes are longest ago until so many are left; at equal times the smaller actor's first.
+    /// Removes the oldest entries until at most `entries_max` remain. On a tie, the lower actor ID is removed first.
     pub fn prune(&mut self, entries_max: usize) {
         while self.len() > entries_max {
             let oldest = self.0.iter().min_by_key(|(_, entry)| entry.stamp).map(|(actor, _)| *actor);

@@ -300,7 +300,8 @@ impl View<'_, '_> {
             Message::Delete(..) => Token::badge(Icon::CROSS).scaled(125).message_label("delete"),
             Message::List(_) => Token::badge(Icon::QUESTION).message_label("list"),
             Message::Watch(..) => Token::badge(Icon::EYE).message_label("watch"),
-            // A client that watches the whole queue also hears of its own release, which wakes nobody.
+            // A client that watches the whole queue is also notified of its own release, which doesn't count as a
+            // wakeup.
             Message::Event if !self.queue.iter().any(|(_, owner)| *owner == Some(transit.to)) => return None,
             Message::Event => Token::badge(BELL).color(receiver).scaled(135).message_label("wake up"),
             Message::Expired(_) => Token::badge(Icon::CLOCK).color(Color::Red).message_label("expired"),

@@ -1,17 +1,18 @@
-//! A lock in ZooKeeper: a queue of ephemeral, sequential znodes in which everybody watches the one before (Hunt and others,
-//! “ZooKeeper: Wait-free coordination for Internet-scale systems”, USENIX ATC 2010, §2.4).
+//! A ZooKeeper lock: a queue of ephemeral, sequential znodes in which each client watches its predecessor (Hunt and
+//! others, “ZooKeeper: Wait-free coordination for Internet-scale systems”, USENIX ATC 2010, §2.4).
 //!
-//! The [tree](crate::parts::znodes) answers as ZooKeeper does, which `tests/coordination` compares. [`node`] puts it into a node,
-//! with tills that wait for the lock; [`truth`] is what the invariants remember, `scenarios` has the guided runs. What followers
-//! answer is in [`zookeeper_reads`](crate::demos::zookeeper_reads).
+//! The [tree](crate::parts::znodes) responds as ZooKeeper does, which `tests/coordination` verifies. [`node`] wraps it
+//! in a server and adds the clients that wait for the lock. [`truth`] contains the ghost state for the invariants, and
+//! `scenarios` the guided runs. Reads from followers are covered by [`zookeeper_reads`](crate::demos::zookeeper_reads).
 //!
 //! Simplifications:
 //!
 //! - There is one server, and the session timeout is 800 ms instead of several seconds.
-//! - The server recognizes a retried `create`. A real client puts a GUID in the znode’s name and looks for it before it retries.
-//! - Messages can be lost one by one, so a waiting client names its watch in every heartbeat. Real clients rely on TCP, and register their
-//!   watches again when they reconnect.
-//! - What a client does with the lock is the subject of [`lock`](crate::demos::lock).
+//! - The server recognizes a retried `create`. A real client puts a GUID in the znode's name and looks for it before it
+//!   retries.
+//! - Individual messages can be lost, so a waiting client repeats its watch in every heartbeat. Real clients rely on
+//!   TCP and register their watches again when they reconnect.
+//! - The work that a client does while it holds the lock is the subject of [`lock`](crate::demos::lock).
 
 mod drawing;
 pub mod node;
@@ -49,7 +50,7 @@ options! {
     }
 }
 
-/// The demo `zookeeper`.
+/// The `zookeeper` demo.
 #[derive(Debug, Clone)]
 pub struct ZooKeeper {
     rules: Rules,
@@ -272,7 +273,7 @@ impl Demo for ZooKeeper {
     crate::deprecated::forward_old_names!(asks);
 }
 
-/// What a client is doing, in a few words.
+/// A short description of a client's status.
 fn status(client: &Till) -> &'static str {
     match client.phase {
         _ if client.is_disconnected => "disconnected",

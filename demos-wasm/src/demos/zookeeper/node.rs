@@ -1,4 +1,4 @@
-//! The protocol: ZooKeeper with a queue for a lock in it, and tills that wait there
+//! The protocol: a ZooKeeper server that holds a lock queue, and the clients that wait in it
 //! ([recipe](https://zookeeper.apache.org/doc/r3.8.0/recipes.html#sc_recipes_Locks)).
 
 use std::collections::BTreeMap;
@@ -10,49 +10,49 @@ use crate::sim::{Effects, Event, NodeId, Process};
 
 /// The server.
 pub const SERVER: NodeId = NodeId(0);
-/// The znode that the queue is under.
+/// The parent znode of the queue.
 pub const QUEUE: &str = "/lock";
-/// What places in the queue are called, before their number.
+/// The path prefix of the znodes in the queue, which is followed by a sequence number.
 const PLACE: &str = "/lock/n-";
 
-/// How long a session goes on without a sign of life, in milliseconds, as all times here.
+/// The time that a session survives without a heartbeat. All times in this module are in milliseconds.
 pub(super) const TIMEOUT: u64 = 800;
-/// How long a client waits for any message from the server before it considers itself disconnected. As in ZooKeeper’s `ClientCnxn`,
-/// this is two thirds of the session timeout.
+/// The time that a client waits for any message from the server before it considers itself disconnected. As in
+/// ZooKeeper's `ClientCnxn`, this is two thirds of the session timeout.
 const READ_TIMEOUT: u64 = TIMEOUT * 2 / 3;
-/// How often a till gives one, and how long it waits for an answer.
+/// A client's heartbeat interval, which is also its request timeout.
 const BEAT: RangeInclusive<u64> = 220..=260;
-/// How long a till needs the lock.
+/// The time for which a client holds the lock.
 const WORK: RangeInclusive<u64> = 1_000..=1_300;
-/// How long it does without it then.
+/// The time that a client waits before it requests the lock again.
 const REST: RangeInclusive<u64> = 100..=200;
 
-/// What nodes say to each other.
+/// A message between nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A session, please.
+    /// Requests a session.
     Connect,
-    /// It is open.
+    /// Reports that the session is open.
     Connected(Session),
-    /// Create a place at the end of the queue: the first, the second … that this session asks for.
+    /// Creates a znode at the end of the queue. The number counts the session's create requests, starting at 1.
     Create(Session, u32),
-    /// It is this one.
+    /// Reports the path of the created znode.
     Created(Session, u32, String),
-    /// Who is in the queue?
+    /// Requests the znodes in the queue.
     List(Session),
-    /// These places are, in the order of their numbers.
+    /// Lists the znodes in the queue, in order of sequence number.
     Queue(Vec<String>),
     /// Notify me once when this znode is deleted.
     Watch(Session, String),
-    /// Something has happened that you wanted to be told of.
+    /// Notifies a client that its watch has fired.
     Event,
-    /// I am alive.
+    /// A client's heartbeat.
     Ping(Session),
-    /// Your session is over, and your place is gone.
+    /// Reports that the session has expired and its znode has been deleted.
     Expired(Session),
-    /// Delete this place, which is mine.
+    /// Deletes the client's own znode.
     Delete(Session, String),
-    /// This place is gone.
+    /// Reports that the znode has been deleted.
     Deleted(String),
     /// The heartbeat of a waiting client. It names the znode ahead, so that the server can restore a watch or repeat a notification
     /// that was lost. Real clients get the same result from TCP and from `SetWatches`.
@@ -61,69 +61,69 @@ pub enum Message {
     Pong(Session),
 }
 
-/// Rules that can be taken away, to see what each is for.
+/// Protocol rules that can be disabled to show why each is needed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// Who waits watches only the place before its own.
+    /// A waiting client watches only the znode that precedes its own.
     pub predecessor: bool,
-    /// What a client asks for is done once, even if it comes twice.
+    /// A request is executed only once, even if it arrives twice.
     pub once: bool,
-    /// A place in the queue goes with the session of its till.
+    /// A znode in the queue is deleted when its client's session ends.
     pub ephemeral: bool,
 }
 
-/// What each kind of node has in its memory.
+/// The in-memory state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Node {
-    /// ZooKeeper.
+    /// The ZooKeeper server.
     Server(Rules, Server),
-    /// A till.
+    /// A client.
     Till(Rules, Till),
 }
 
 impl Node {
-    /// The server, if it is that.
+    /// Returns the server, if this node is the server.
     pub fn server(&self) -> Option<&Server> {
         if let Self::Server(_, server) = self { Some(server) } else { None }
     }
 
-    /// The till, if it is one.
+    /// Returns the client, if this node is one.
     pub fn till(&self) -> Option<&Till> {
         if let Self::Till(_, till) = self { Some(till) } else { None }
     }
 }
 
-/// ZooKeeper, as one server.
+/// A single-server ZooKeeper service.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Server {
     /// All znodes.
     pub tree: Tree,
-    /// Sessions that are open.
+    /// The open sessions.
     pub clients: BTreeMap<Session, Client>,
     watches: Watches<Session>,
 }
 
-/// Whose a session is.
+/// The server's record of a session's client.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Client {
-    /// Who it is.
+    /// The client's ID.
     pub id: NodeId,
-    /// When it is given up, by the server’s clock.
+    /// The time at which the session expires, on the server's clock.
     pub(super) until: u64,
-    /// What it was given last, and the number of that request.
+    /// The number of the last create request and the znode that it created.
     created: (u32, String),
 }
 
 impl Default for Server {
     fn default() -> Self {
         let mut tree = Tree::default();
-        // Nothing is in its way.
+        // This can't fail, because the tree is empty.
         let _ = tree.create(QUEUE, "", None, false);
         Self { tree, clients: BTreeMap::new(), watches: Watches::default() }
     }
 }
 
-/// The number of a place in the queue.
+/// The sequence number of a znode in the queue.
 pub fn number(place: &str) -> u32 {
     place.trim_start_matches(PLACE).parse().unwrap_or(0)
 }
@@ -145,7 +145,7 @@ impl Server {
         self.clients.values().filter(|client| client.id == id).map(|client| client.created.1.as_str()).max()
     }
 
-    /// Watches are forgotten: tills name them again with their signs of life.
+    /// The durable state. It excludes watches, which clients register again with their heartbeats.
     fn disk(&self) -> Disk {
         Disk::Server(Self { watches: Watches::default(), ..self.clone() })
     }
@@ -153,7 +153,7 @@ impl Server {
     fn step(&mut self, rules: Rules, event: Event<Node>, out: &mut Effects<Node>) {
         let before = self.tree.revision();
         match event {
-            // It doesn’t know how long it was away: nobody is given up for that.
+            // The server doesn't know how long it was down, so it renews every session.
             Event::Start => {
                 let until = out.clock() + TIMEOUT;
                 self.clients.values_mut().for_each(|client| client.until = until);
@@ -254,35 +254,36 @@ impl Server {
     }
 }
 
-/// How far a till is.
+/// A client's phase in the lock protocol.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub enum Phase {
-    /// It isn’t in the queue.
+    /// The client isn't in the queue.
     #[default]
     Outside,
-    /// It has asked for a place.
+    /// The client has requested a znode.
     Joins,
-    /// It wants to know who is before it.
+    /// The client is listing the queue to find its predecessor.
     Looks,
-    /// It waits for whoever has this place.
+    /// The client is waiting for the owner of this znode.
     Waits(String),
-    /// It has the lock.
+    /// The client holds the lock.
     Holds,
-    /// It gives it back.
+    /// The client is releasing the lock.
     Leaves,
 }
 
-/// A till.
+/// A client.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Till {
-    /// How far it is.
+    /// The client's current phase.
     pub phase: Phase,
-    /// Its place in the queue; empty where it has none.
+    /// The path of the client's znode, or an empty string if it has none.
     pub place: String,
     session: Option<Session>,
-    /// The latest session that it has had. On disk, so that it takes no answer from before a crash, as a new connection wouldn’t.
+    /// The client's most recent session. It is stored on disk so that the client ignores responses from before a crash,
+    /// as a new connection would.
     latest: Option<Session>,
-    /// How many places it has asked for in this session.
+    /// The number of znodes that the client has requested in this session.
     asked: u32,
     /// Whether the server has been silent for [`READ_TIMEOUT`].
     pub(super) is_disconnected: bool,
@@ -313,7 +314,7 @@ impl Till {
         out.set_timer(Timer::Connection, READ_TIMEOUT..=READ_TIMEOUT);
     }
 
-    /// Asks for what it needs next, and again if no answer comes.
+    /// Sends the request for the current phase, and retries it if no response arrives.
     fn ask(&self, out: &mut Effects<Node>) {
         let message = match (self.session, &self.phase) {
             (None, _) => Message::Connect,
@@ -382,7 +383,7 @@ impl Till {
                 self.place = place;
                 self.go_on(Phase::Looks, out);
             }
-            // A list without its own place is from an earlier turn.
+            // A list that lacks the client's own znode is from an earlier attempt.
             Message::Queue(queue) if self.phase == Phase::Looks && queue.contains(&self.place) => {
                 out.cancel_timer(Timer::Work);
                 match (self.session, queue.into_iter().rfind(|place| *place < self.place)) {
@@ -413,38 +414,38 @@ impl Till {
                 *self = Self { latest: self.latest, ..Self::default() };
                 self.ask(out);
             }
-            // Answers that it no longer waits for.
+            // Ignore responses that the client is no longer waiting for.
             _ => {}
         }
     }
 }
 
-/// What nodes wait for.
+/// The timers of the server and its clients.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A till goes on with its work, or asks again.
+    /// A client continues its work or retries a request.
     Work,
-    /// It gives a sign of life.
+    /// A client sends a heartbeat.
     Beat,
-    /// The server gives up the till that it hasn’t heard of for the longest time.
+    /// The server expires the session that has been silent the longest.
     Session,
     /// A client has received nothing from the server for two thirds of the session timeout.
     Connection,
 }
 
-/// What each kind of node has on its disk.
+/// The durable state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Disk {
-    /// The server: everything but watches.
+    /// The server's state, except for watches.
     Server(Server),
-    /// A till: its latest session.
+    /// A client's most recent session.
     Till(Option<Session>),
 }
 
 impl Process for Node {
     type Message = Message;
     type Timer = Timer;
-    /// Give the lock back.
+    /// The only command releases the lock.
     type Command = ();
     type Reply = ();
     type Disk = Disk;

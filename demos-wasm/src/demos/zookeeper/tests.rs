@@ -1,5 +1,5 @@
-//! What only this demo claims; what holds for every demo is in `tests/every_demo.rs`, and what ZooKeeper itself answers in
-//! `tests/coordination`.
+//! Tests specific to this demo. The tests shared by all demos are in `tests/every_demo.rs`, and the comparison with a
+//! real ZooKeeper is in `tests/coordination`.
 
 use super::node::{Message, Node, Phase, Rules, SERVER, Server, Till};
 use super::truth::holders;
@@ -38,7 +38,7 @@ fn each_question_has_the_answer_that_its_rules_give_with_every_seed() {
     }
 }
 
-/// Messages arrive in the order in which they were sent, and timers of tills run out whenever nothing else happens.
+/// Messages arrive in the order in which they were sent, and client timers fire only when nothing else is happening.
 #[test]
 fn while_nobody_is_late_one_has_the_lock_and_it_goes_round_in_the_order_of_the_queue() {
     let rules = Rules { predecessor: true, once: true, ephemeral: true };
@@ -61,7 +61,7 @@ fn while_nobody_is_late_one_has_the_lock_and_it_goes_round_in_the_order_of_the_q
         while let Some(flight) = world.flights().first() {
             world.apply(Action::Deliver(flight.id));
         }
-        // Whoever has left queues up again.
+        // The client that released the lock rejoins the queue.
         world.apply(Action::Fire(holder, crate::sim::TimerId(0)));
     }
     assert!(turns.iter().zip(&turns[4..]).all(|(turn, again)| turn == again), "{turns:?}");

@@ -1,4 +1,4 @@
-//! What the invariants remember, and no node can see: who was woken, and what for.
+//! Ghost state for the invariants, which no node can see: which clients were woken, and why.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};
@@ -6,16 +6,16 @@ use std::hash::{Hash, Hasher};
 use super::node::{Message, Node, Phase, QUEUE, SERVER, number};
 use crate::sim::{Change, NodeId, World};
 
-/// Who was woken, by one change each time.
+/// The clients woken by each change to the queue.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Truth {
-    /// How many when somebody left the queue last.
+    /// The number of clients that were woken when a client last left the queue.
     pub woken: usize,
-    /// The most ever.
+    /// The largest number of clients woken by one change.
     pub most: usize,
-    /// Who was woken, and hasn’t looked yet.
+    /// The clients that have been woken but have not checked the queue yet.
     awake: BTreeSet<NodeId>,
-    /// The first that was woken, looked, and had to go on waiting.
+    /// The first client that was woken, checked the queue, and had to keep waiting.
     pub in_vain: Option<NodeId>,
     /// For each client, the number of the znode with which it last held the lock.
     grants: BTreeMap<NodeId, u32>,
@@ -48,7 +48,7 @@ pub(super) fn next_number(world: &World<Node>) -> u64 {
     world.node(SERVER).process.server().map_or(0, |server| server.tree.births(QUEUE).into())
 }
 
-/// Who has the lock, as far as they know.
+/// The clients that believe they hold the lock.
 pub fn holders(world: &World<Node>) -> Vec<NodeId> {
     let holds = |id: &NodeId| world.node(*id).process.till().is_some_and(|till| till.phase == Phase::Holds);
     world.ids().filter(|id| world.is_up(*id) && holds(id)).collect()
@@ -65,7 +65,7 @@ impl Truth {
             .map(|id| format!("{id} has not held the lock"))
     }
 
-    /// Takes note of a step.
+    /// Records a step.
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         match (before, &world.node(id).process) {

@@ -19,7 +19,7 @@ const READ_DONE: &str = "read";
 const SYNC_DONE: &str = "sync";
 /// The admin received an acknowledgment. Number: the zxid.
 const WRITE_DONE: &str = "write";
-/// How many entries the timeline shows.
+/// The number of entries that the timeline shows.
 const HISTORY: usize = 5;
 
 pub(super) fn facts(world: &World<Node>, truth: &Truth, change: &Change<Node>) -> Option<Fact> {
@@ -192,7 +192,7 @@ fn timeline(drawing: &mut Drawing, moment: &View<'_>) {
     }
 }
 
-/// What a message carries. `scale` is the size of a replicated write, in percent.
+/// The token for a message's content. `scale` is the size of a replicated write, in percent.
 fn payload(transit: &Transit<'_, Message>, scale: i64) -> Option<Token> {
     Some(match transit.message {
         Message::Raise(zxid) => price(FIRST_PRICE + zxid).message_label("write"),

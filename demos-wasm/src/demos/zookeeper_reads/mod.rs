@@ -1,14 +1,16 @@
-//! What ZooKeeper’s followers answer: quickly, in order, and perhaps with something old (Hunt and others, “ZooKeeper: Wait-free
+//! Reads from ZooKeeper followers, which are fast and ordered but may be stale (Hunt and others, “ZooKeeper: Wait-free
 //! coordination for Internet-scale systems”, USENIX ATC 2010, §2.3 and §4.4).
 //!
-//! [`node`] is the protocol, with watches as ZooKeeper has them; [`truth`] is what the invariants remember, `scenarios` has the
-//! guided runs. The lock is in [`zookeeper`](crate::demos::zookeeper).
+//! [`node`] contains the protocol, including ZooKeeper's watches. [`truth`] contains the ghost state for the
+//! invariants, and `scenarios` the guided runs. The lock recipe is in [`zookeeper`](crate::demos::zookeeper).
 //!
 //! Simplifications:
 //!
-//! - Zab is left out. The leader commits at once, as if a second follower that isn’t drawn had completed the quorum, and there are no
-//!   elections. A real follower stops serving clients once it has lost the leader for `syncLimit` ticks; this one keeps serving.
-//! - Sessions don’t expire. The follower detects a broken connection when a notification goes unacknowledged; real clients use heartbeats.
+//! - Zab is not modeled. The leader commits immediately, as if a second follower that isn't drawn had completed the
+//!   quorum, and there are no elections. A real follower stops serving clients once it has lost the leader for
+//!   `syncLimit` ticks; this one keeps serving.
+//! - Sessions don't expire. The follower detects a broken connection when a notification goes unacknowledged; real
+//!   clients use heartbeats.
 
 mod drawing;
 pub mod node;
@@ -51,7 +53,7 @@ options! {
     }
 }
 
-/// The demo `zookeeper-reads`.
+/// The `zookeeper-reads` demo.
 #[derive(Debug, Clone)]
 pub struct ZooKeeperReads {
     rules: Rules,

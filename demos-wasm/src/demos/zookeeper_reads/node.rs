@@ -1,5 +1,5 @@
-//! The protocol: a leader that carries out changes, a follower that does the same a little later, an office that changes a price at
-//! the one, and a shop that reads it at the other.
+//! The protocol. The leader applies changes, and the follower applies them shortly afterward. The office changes a
+//! price through the leader, and the shop reads it from the follower.
 
 use std::ops::RangeInclusive;
 
@@ -8,50 +8,51 @@ use crate::parts::client::Requests;
 use crate::parts::znodes::{EventKind, Interest, Watches};
 use crate::sim::{Effects, Event, NodeId, Process};
 
-/// Who carries out changes first.
+/// The leader, which applies changes first.
 pub const LEADER: NodeId = NodeId(0);
-/// Who follows.
+/// The follower, which replicates the leader's changes.
 pub const FOLLOWER: NodeId = NodeId(1);
-/// Who changes the price.
+/// The client that changes the price.
 pub const OFFICE: NodeId = NodeId(2);
-/// Who reads it.
+/// The client that reads the price.
 pub const SHOP: NodeId = NodeId(3);
-/// The znode.
+/// The path of the znode that holds the price.
 const PRICE: &str = "/price";
 /// The price before the first change.
 pub(super) const FIRST_PRICE: u32 = 10;
 
-/// After how many milliseconds without an answer somebody asks again.
+/// The time that a node waits for a response before it retries, in milliseconds.
 const PATIENCE: RangeInclusive<u64> = 400..=500;
 
-/// How often the follower retransmits a notification before it closes the connection: for about two seconds.
+/// The number of times that the follower retransmits a notification before it closes the connection. This takes about
+/// two seconds.
 const RETRANSMISSIONS_MAX: u8 = 3;
 
-/// The number of a change, and of the state after it, which ZooKeeper calls zxid. 0 is before the first.
+/// A ZooKeeper transaction ID, which identifies a change and the state after it. 0 is the initial state.
 pub type Zxid = u32;
 
-/// What nodes say to each other.
+/// A message between nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// The office has raised the price so often in all.
+    /// The office's request to raise the price, with the total number of raises up to this one.
     Raise(u32),
-    /// So many of its raises are done.
+    /// Reports how many of the office's raises have been applied.
     Done(u32),
-    /// The follower has all changes up to this one.
+    /// Reports that the follower has all changes up to this one.
     Follow(Zxid),
-    /// The change with this number, and those after it: what the price became.
+    /// The new prices from the change with this zxid onward.
     Changes(Zxid, Vec<u32>),
-    /// Let me have what is there now. The number tells the answer.
+    /// Asks the follower to catch up with the leader's current state. The number identifies the response.
     Sync(u32),
-    /// You have, with this change.
+    /// Reports that the sync is complete as of this zxid.
     Synced(u32, Zxid),
-    /// What is the price? And tell me when it changes.
+    /// Reads the price and sets a watch on it.
     Get(u32),
-    /// That is the price, after this change.
+    /// The response to a read: the request number, the zxid, and the price.
     Price(u32, Zxid, u32),
-    /// The price has changed.
+    /// Notifies the shop that the price has changed.
     Event,
-    /// The connection broke, and the watch went with it.
+    /// Reports that the connection broke and the watch was lost.
     Reconnect,
     /// Register the watch again after a reconnect.
     SetWatches {
@@ -64,46 +65,46 @@ pub enum Message {
     Reconnected,
 }
 
-/// What is asked of the office and of the shop.
+/// A request to the office or the shop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Raise the price by 1.
+    /// Raises the price by 1.
     Raise,
-    /// Read it.
+    /// Reads the price.
     Read,
-    /// Read it after a sync.
+    /// Syncs, and then reads the price.
     SyncAndRead,
 }
 
-/// Rules that can be taken away, and what a watch is.
+/// The protocol rules that can be disabled, and the kind of watch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// A server carries out changes in the order of their numbers, and leaves none out.
+    /// A server applies changes in zxid order, without gaps.
     pub order: bool,
-    /// A follower answers a sync when it has all that the leader had.
+    /// A follower responds to a sync only after it has caught up with the leader.
     pub sync: bool,
-    /// A watch tells of one change, and then it is gone.
+    /// A watch fires once and is then removed.
     pub once: bool,
 }
 
-/// What each kind of node has in its memory.
+/// The in-memory state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Node {
     /// The leader or the follower.
     Server(Rules, Server),
-    /// The office: how often it has raised the price, and how many of these raises it knows to be done.
+    /// The office, with the number of raises that it has requested and the number that have been acknowledged.
     Office(u32, u32),
     /// The shop.
     Shop(Shop),
 }
 
 impl Node {
-    /// The server, if it is one.
+    /// Returns the server, if this node is one.
     pub fn server(&self) -> Option<&Server> {
         if let Self::Server(_, server) = self { Some(server) } else { None }
     }
 
-    /// The shop, if it is that.
+    /// Returns the shop, if this node is the shop.
     pub fn shop(&self) -> Option<&Shop> {
         if let Self::Shop(shop) = self { Some(shop) } else { None }
     }
@@ -112,10 +113,10 @@ impl Node {
 /// A server.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Server {
-    /// What the price became with each change.
+    /// The price after each change.
     pub log: Vec<u32>,
     watches: Watches<NodeId>,
-    /// What the shop wants to be synced with, once the leader has said what that is.
+    /// The shop's pending sync and the zxid to catch up to, once the leader has reported it.
     sync: Option<(u32, Zxid)>,
     /// Whether the shop’s connection has been closed since the shop last registered its watch.
     pub(super) has_lost_watch: bool,
@@ -126,18 +127,18 @@ pub struct Server {
     latest_request: u32,
 }
 
-/// A number as it counts a list.
+/// The length of a list as a `u32`.
 fn count<T>(list: &[T]) -> u32 {
     u32::try_from(list.len()).unwrap_or(u32::MAX)
 }
 
 impl Server {
-    /// The latest change that it has carried out.
+    /// The latest change that this server has applied.
     pub fn zxid(&self) -> Zxid {
         count(&self.log)
     }
 
-    /// The price as it knows it.
+    /// The current price on this server.
     pub fn price(&self) -> u32 {
         self.log.last().copied().unwrap_or(FIRST_PRICE)
     }
@@ -263,7 +264,7 @@ impl Server {
         }
     }
 
-    /// Changes from the leader.
+    /// Handles changes from the leader.
     fn hear(&mut self, rules: Rules, first: Zxid, prices: &[u32], out: &mut Effects<Node>) {
         if rules.order && first > self.zxid() + 1 {
             explain!(
@@ -285,28 +286,28 @@ impl Server {
 /// The shop.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Shop {
-    /// What it is waiting for.
+    /// The shop's pending request.
     pub requests: Requests<Phase>,
-    /// What it has read: each price, and after which change.
+    /// The zxid and price of each read.
     pub seen: Vec<(Zxid, u32)>,
-    /// How often it was told that the price has changed.
+    /// The number of price change notifications received.
     pub told: u32,
 }
 
-/// What the shop is waiting for.
+/// The response that the shop is waiting for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub enum Phase {
-    /// Nothing.
+    /// No request is pending.
     #[default]
     Idle,
-    /// The follower has to catch up.
+    /// The shop is waiting for the follower to catch up.
     Syncs,
-    /// The price.
+    /// The shop is waiting for the price.
     Reads,
 }
 
 impl Shop {
-    /// What it is waiting for.
+    /// The shop's current phase.
     pub fn phase(&self) -> Phase {
         self.requests.pending().unwrap_or_default()
     }
@@ -344,7 +345,7 @@ impl Shop {
             Event::Receive { message: Message::Event, .. } => {
                 explain!(out, "receives a notification, which doesn’t include the new price");
                 self.told += 1;
-                // After a sync it reads anyway.
+                // A pending sync is followed by a read anyway.
                 if self.phase() != Phase::Syncs {
                     self.ask(Phase::Reads, out);
                 }
@@ -361,20 +362,20 @@ impl Shop {
                 );
                 self.ask(Phase::Reads, out);
             }
-            // Answers that it no longer waits for.
+            // Ignore responses that the shop is no longer waiting for.
             Event::Receive { .. } => {}
         }
     }
 }
 
-/// What each kind of node has on its disk.
+/// The durable state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Disk {
-    /// A server: all changes.
+    /// A server's log of changes.
     Server(Vec<u32>),
-    /// The office: how often it has raised the price.
+    /// The number of times that the office has raised the price.
     Office(u32),
-    /// The shop: the number of its latest request.
+    /// The number of the shop's latest request.
     Shop(u32),
 }
 
@@ -403,7 +404,7 @@ impl Process for Node {
             (_, Disk::Shop(serial)) => {
                 Self::Shop(Shop { requests: Requests::after(*serial), ..Shop::default() })
             }
-            // Only servers have such a disk.
+            // Only servers have this kind of disk.
             (_, Disk::Server(_)) => self.clone(),
         }
     }

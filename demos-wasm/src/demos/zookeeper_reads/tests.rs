@@ -1,4 +1,4 @@
-//! What only this demo claims; what holds for every demo is in `tests/every_demo.rs`.
+//! Tests specific to this demo. The tests shared by all demos are in `tests/every_demo.rs`.
 
 use super::node::{FOLLOWER, OFFICE, SHOP};
 use super::{Options, RAISE, ZooKeeperReads};
@@ -11,7 +11,7 @@ use crate::sim::Intervention;
 #[test]
 fn each_question_has_the_answer_that_its_rules_give() {
     for (scenario, off, right, share) in [
-        // Whether the follower is slow enough, and the second change quick enough, is up to the network.
+        // Network delays determine whether the follower is slow enough and the second change is fast enough.
         ("old-price", "", 1, 30),
         ("synced", "", 0, 50),
         ("synced", "sync", 1, 30),

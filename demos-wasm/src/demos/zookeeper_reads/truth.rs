@@ -1,24 +1,25 @@
-//! What the invariants remember, and no node can see: what there was to be read when the shop asked for it.
+//! Ghost state for the invariants, which no node can see: the state that was current when the shop made each request.
 
 use super::node::{LEADER, Message, Node, OFFICE, Phase, SHOP, Shop, Zxid};
 use crate::sim::{Change, World};
 
-/// What the shop has read, and what it should have.
+/// The shop's reads, compared with the values that they should have returned.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Truth {
-    /// The latest change that the office knew to be done when the shop asked for the price.
+    /// The latest change that had been acknowledged to the office when the shop requested the price.
     pub(super) confirmed: Zxid,
-    /// The latest change that there was when the shop asked for a sync; none where its next read comes without one.
+    /// The latest change at the time of the shop's sync request, or `None` if the next read has no sync.
     synced: Option<Zxid>,
-    /// The first read of a state older than what was confirmed: that one, and what was.
+    /// The first stale read: the zxid that it returned and the zxid that had been acknowledged.
     pub old: Option<(Zxid, Zxid)>,
-    /// The last read after a sync, or the first that was too old for it: what it got, and what there was.
+    /// The last read after a sync, or the first such read that was stale: the zxid that it returned and the latest zxid
+    /// at the time of the sync.
     pub after_sync: Option<(Zxid, Zxid)>,
     /// The first change whose price the shop has never read.
     pub skipped: Option<Zxid>,
 }
 
-/// The latest change there is.
+/// The leader's latest change.
 pub fn latest(world: &World<Node>) -> Zxid {
     world.node(LEADER).process.server().map_or(0, super::node::Server::zxid)
 }
@@ -37,9 +38,9 @@ pub(super) fn lag(world: &World<Node>) -> Option<String> {
 }
 
 impl Truth {
-    /// Takes note of a step.
+    /// Records a step.
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
-        // What it had asked for before a crash, it has forgotten.
+        // A crash discards the shop's pending request.
         if !world.is_up(SHOP) {
             self.synced = None;
         }

@@ -5,16 +5,16 @@ use crate::demos::clocks::sheet::Drawing;
 use crate::demos::frame::{FIT_WIDTH, Frame};
 use crate::view::geometry::{Point, letters};
 
-/// Left of the first mark of time, and right of the last event.
+/// The space before the first time mark and after the last event.
 pub(super) const MARGIN: i64 = 24;
 /// The axis.
 pub(super) const TOP: i64 = 26;
-/// From the top of a lane to its line, and from the line to the first clock under it.
+/// The distances from the top of a lane to its line, and from the line to the first timestamp below it.
 const ABOVE: i64 = 34;
 pub(super) const BELOW: i64 = 25;
-/// From one clock under an event to the next.
+/// The distance between rows of timestamps below an event.
 pub(super) const ROW: i64 = 19;
-/// Events that are all drawn, however little of them can be seen.
+/// The maximum number of events for which the whole diagram is rendered, regardless of the viewport.
 const WHOLE_MAX: usize = 200;
 /// The shortest time that a diagram spans, in milliseconds.
 const SPAN_MIN: i64 = 400;
@@ -28,7 +28,7 @@ pub(in crate::demos::clocks) struct Grid {
     pub(super) from: Millis,
     /// Pixels for a hundred milliseconds.
     pub(super) unit: i64,
-    /// Milliseconds from one time that a pointer can mean to the next.
+    /// The interval to which pointer positions snap, in milliseconds.
     step: i64,
     /// For each process, the y coordinate of its line and the extent of its lane; `None` if it is hidden.
     pub(super) rows: Vec<Option<(i64, std::ops::Range<i64>)>>,
@@ -127,7 +127,7 @@ impl Grid {
         MARGIN + (i64::from(at) - i64::from(self.from)) * self.unit / 100
     }
 
-    /// What time a place is, in steps of ten milliseconds, of one in a log; never before the left edge.
+    /// The time at an x coordinate, rounded to 10 ms, or to 1 ms for a log. It is never before the left edge.
     pub(in crate::demos::clocks) fn time(&self, x: i64) -> Millis {
         let per_unit = 100 / self.step;
         let steps = ((x - MARGIN).max(0) * per_unit + self.unit / 2) / self.unit;
@@ -146,7 +146,7 @@ impl Grid {
             .map(ProcessId::at)
     }
 
-    /// Whether anything between two places is drawn.
+    /// Whether any part of this horizontal range is rendered.
     pub(super) fn shows(&self, from: i64, to: i64) -> bool {
         from.max(to) >= self.drawn.0 && from.min(to) <= self.drawn.1
     }
@@ -157,7 +157,7 @@ impl Grid {
 }
 
 impl Drawing {
-    /// What is drawn: all of it, or where there is too much, what is seen and as much on either side.
+    /// The horizontal range to render: everything, or for a large diagram, the viewport plus its width on each side.
     fn drawn(&self) -> (i64, i64) {
         if self.diagram().len() <= WHOLE_MAX {
             return (i64::MIN, i64::MAX);

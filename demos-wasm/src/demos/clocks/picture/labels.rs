@@ -10,12 +10,12 @@ use crate::put;
 use crate::view::Html;
 use crate::view::geometry::letters;
 
-/// How wide a character of 12 px is, at most, on the average of what is written here; in tenths.
+/// An upper bound on the average width of a 12 px character in these labels, in tenths of a pixel.
 const LETTER: i64 = 66;
 
 impl Drawing {
-    /// The clocks that stand under events: places among the options. None while an answer is awaited that they would give
-    /// away.
+    /// The clocks shown below events, as option indexes. Empty while they would give away the answer to an open
+    /// question.
     pub(in crate::demos::clocks) fn labels(&self) -> Vec<usize> {
         let gives_away = |asked: &Asked| {
             asked.given.is_none() && matches!(asked.question, Question::Order(..) | Question::Concurrent(..))
@@ -27,7 +27,7 @@ impl Drawing {
         (0..4).filter(|&clock| self.shows[clock] && self.has_clock(clock)).filter(fits).collect()
     }
 
-    /// Whether a clock, by its place among the options, can be read here: of a log nobody knows what time it was.
+    /// Whether the clock with this option index is available. Logs have no physical times.
     pub(in crate::demos::clocks) fn has_clock(&self, clock: usize) -> bool {
         matches!(clock, 1 | 2) || !self.diagram().is_log()
     }
@@ -56,7 +56,7 @@ impl Drawing {
         widest
     }
 
-    /// An event for those who don't see it: its name, what it does, its clocks, how it stands to the one chosen.
+    /// Describes an event for screen readers: its name, action, timestamps, and relation to the selected event.
     pub(in crate::demos::clocks) fn told(&self, event: EventId, relations: &[Relation]) -> String {
         let mut text = format!("event {}", words::event(self.diagram(), event));
         if let Some(said) = self.log.as_ref().and_then(|log| log.texts.get(event.index())) {

@@ -12,9 +12,9 @@ use crate::view::Html;
 use crate::view::geometry::Point;
 
 impl Drawing {
-    /// Messages, and what came by way of hosts that are hidden.
+    /// Draws the messages, and the causal edges that pass through hidden hosts.
     pub(super) fn arrows(&self, html: &mut Html, grid: &Grid, relations: &[Relation]) {
-        // A question about vectors is to be answered from them alone.
+        // A question about vectors must be answered from the vectors alone.
         let gives_away = |asked: &Asked| matches!(asked.question, Question::Vectors(..));
         if self.is_asking() && self.quiz.as_ref().is_some_and(gives_away) {
             return;
@@ -77,7 +77,7 @@ impl Drawing {
     }
 }
 
-/// A line with a head, from the rim of one event's sign to the rim of another's.
+/// Draws an arrow from the edge of one event's marker to the edge of another's.
 pub(super) fn shaft(html: &mut Html, from: Point, to: Point) {
     arrow(html, from.step(to, SIGN + 1), to.step(from, SIGN + 2));
 }

@@ -1,8 +1,9 @@
-//! The drawing as a space-time diagram: a line a process, time to the right, messages across (Lamport 1978, figure 1).
+//! Renders a space-time diagram, with one line per process, time running to the right, and messages between the lines
+//! (Lamport 1978, figure 1).
 //!
-//! Three layers lie over each other: the names of the lines, which stay when the rest scrolls; what has happened; and what
-//! the reader is doing with it, a drag or a cut, so that a drag redraws little. A diagram is scaled to its box; one with too many
-//! events for that is drawn in pixels and scrolls.
+//! There are three layers: the process names, which don't scroll; the events and messages; and the current drag or cut,
+//! so that dragging redraws little. A diagram is scaled to fit its container. If it has too many events for that, it is
+//! drawn at a fixed scale and scrolls.
 
 mod events;
 mod grid;
@@ -20,7 +21,7 @@ use crate::view::Html;
 pub(super) use grid::Grid;
 use grid::{MARGIN, TOP};
 
-/// Entries of a vector that still fit under an event.
+/// The maximum number of vector entries that fit below an event.
 const ENTRIES_MAX: usize = 6;
 /// Radius of an event's sign.
 const SIGN: i64 = 7;
@@ -64,7 +65,7 @@ impl Drawing {
             words::describe(self.diagram())
         );
         if live && grid.drawn.0 > i64::MIN {
-            // Where the page may scroll to before it asks for more.
+            // The range in which the page can scroll before it must request more content.
             let (left, right) = self.seen;
             let half = (right - left) / 2;
             put!(html, " data-drawn=\"{} {}\"", left - half, right + half);

@@ -37,7 +37,8 @@ impl Drawing {
         put!(html, "</svg>");
     }
 
-    /// Where a cut goes through a line: half-way between the last event in it and the first outside.
+    /// The x coordinate at which a cut crosses a line, halfway between the last event inside the cut and the first
+    /// outside it.
     fn frontier(&self, grid: &Grid, process: ProcessId, count: u32) -> i64 {
         let events = self.diagram().line(process).map_or(&[][..], |line| line.events());
         let count = usize::try_from(count).unwrap_or(0);

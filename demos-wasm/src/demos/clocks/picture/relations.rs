@@ -95,7 +95,7 @@ impl Drawing {
         put!(html, "<text class=\"tag\" x=\"{}\" y=\"{}\">concurrent</text></g>", label.x, label.y);
     }
 
-    /// The part of a line that lies in the causal past of the event chosen, and the part in its future.
+    /// Highlights the parts of a line that are in the selected event's causal past and future.
     pub(super) fn cone(
         &self,
         html: &mut Html,

@@ -6,7 +6,7 @@ use crate::editor::{self, Editor, Key, Layout, Opening};
 use crate::figure::{Info, OptionSpec, ScenarioInfo, Values};
 use crate::lesson::{Choices, MissionInfo, QuestionInfo};
 
-/// The demo `clocks`.
+/// The `clocks` demo.
 #[derive(Debug)]
 pub struct Clocks;
 
@@ -67,7 +67,7 @@ impl Editor for Clocks {
     }
 }
 
-/// An example as the shell knows it.
+/// Converts an example to an opening for the player.
 fn opening(example: &Example) -> Opening {
     let Example { id, title, options, .. } = *example;
     let info = ScenarioInfo { id, title, questions: Vec::new() };

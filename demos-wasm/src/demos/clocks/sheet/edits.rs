@@ -23,7 +23,7 @@ impl Drawing {
         }
     }
 
-    /// As [`Drawing::edit`]; what is added last is the event that keys act on.
+    /// Like [`Drawing::edit`], but also focuses the last event added.
     pub(super) fn add(&mut self, edit: Edit) -> Reply {
         let before = self.diagram().ids();
         let reply = self.edit(edit);
@@ -33,13 +33,13 @@ impl Drawing {
         reply
     }
 
-    /// The smallest distance that keys and pointers make: ten milliseconds, or one where events stand ten apart.
+    /// The smallest step for the keyboard and pointer: 10 ms, or 1 ms in a log, whose events are 10 ms apart.
     fn step(&self) -> Millis {
         if self.diagram().is_log() { 1 } else { 10 }
     }
 
-    /// A free time on a line, ten steps after everything else on it, or after a given time; half-way to the next event where
-    /// that is nearer.
+    /// A free time on a line, ten steps after its last event or after the given time. If the point halfway to the next
+    /// event is closer, that is used instead.
     pub(super) fn after(&self, process: ProcessId, at: Option<Millis>) -> Millis {
         let (mut last, mut gap) = (self.from, 10 * self.step());
         for &event in self.diagram().line(process).map_or(&[][..], |line| line.events()) {
@@ -83,7 +83,7 @@ impl Drawing {
         self.edit(Edit::SetClock(process, LocalClock { ..clock }))
     }
 
-    /// Sets the clock of a process by so many milliseconds.
+    /// Shifts a process's clock by a number of milliseconds.
     pub(super) fn skew(&mut self, word: &str, by: &str) -> Reply {
         let (Some(line), Some(by)) = (self.diagram().line(process(word)), by.parse::<i32>().ok()) else {
             return Reply::Quiet;
@@ -129,7 +129,7 @@ impl Drawing {
         )
     }
 
-    /// A message from the event chosen to a new one on a line.
+    /// Adds a message from the selected event to a new event on a line.
     pub(super) fn send(&mut self, word: &str) -> Reply {
         let place = self.first.and_then(|first| Some((first, self.diagram().place(first)?)));
         let Some((first, place)) = place else { return Reply::Quiet };
@@ -145,11 +145,11 @@ impl Drawing {
         *own = count;
         let cut = Cut::new(self.diagram(), &counts);
         self.cut = Some(cut);
-        // The sentence on the cut stands beside it, and is read from there.
+        // The description beside the cut is already announced.
         if is_over { said("") } else { Reply::Quiet }
     }
 
-    /// Shows a cut through the middle of the drawing, or none.
+    /// Toggles a cut through the middle of the drawing.
     pub(super) fn switch_cut(&mut self) -> Reply {
         self.cut = match self.cut {
             Some(_) => None,

@@ -1,4 +1,4 @@
-//! How a drawing is stored in a link.
+//! The encoding of a drawing in a link.
 
 use super::Drawing;
 use crate::demos::clocks::cut::Cut;

@@ -1,4 +1,5 @@
-//! Logs of programs in the place of a drawing: taken apart by the reader's regular expression, drawn or refused with a reason.
+//! Imports a program's log in place of the drawing. The log is parsed with the reader's regular expression, then drawn
+//! or rejected with a reason.
 
 use super::{Drawing, said};
 use crate::demos::clocks::capture::Reading;
@@ -8,15 +9,15 @@ use crate::demos::clocks::import::{
 use crate::demos::clocks::words;
 use crate::editor::{Document, Reply};
 
-/// What a log says beside its diagram.
+/// The data from a log that isn't part of its diagram.
 pub(in crate::demos::clocks) struct Log {
-    /// What happened, by event.
+    /// The description of each event.
     pub(in crate::demos::clocks) texts: Vec<String>,
-    /// Its line, by event.
+    /// The line number of each event.
     pub(in crate::demos::clocks) lines: Vec<u32>,
-    /// Events that the clocks know of and the log doesn't have.
+    /// The number of events that the clocks imply but the log lacks.
     pub(in crate::demos::clocks) gaps: u32,
-    /// Lines that aren't blank and that the expression doesn't match.
+    /// The nonblank lines that the expression doesn't match.
     pub(in crate::demos::clocks) left_out: Vec<u32>,
 }
 
@@ -37,7 +38,8 @@ impl Drawing {
         Reply::Quiet
     }
 
-    /// The log as it was pasted, and the expression that takes it apart: its own, if it begins with one.
+    /// Returns the expression, the body of the pasted log, and the number of header lines. An expression in the log's
+    /// header takes precedence.
     fn pasted(&self) -> (&str, &str, u32) {
         let (expression, log, _) = &self.fields;
         let (own, rest, lines_before) = header(log);
@@ -46,7 +48,7 @@ impl Drawing {
         (own.or_else(detected).unwrap_or(expression), rest, lines_before)
     }
 
-    /// Begins to read the log. A short one is drawn at once.
+    /// Starts parsing the log. A short log is drawn immediately.
     fn draw_log(&mut self) -> Reply {
         let (expression, ..) = self.pasted();
         let flaw = match missing_group(expression) {
@@ -64,7 +66,7 @@ impl Drawing {
         self.refuse(flaw)
     }
 
-    /// Reads the next slice of it, and draws it once there is no more.
+    /// Parses the next slice of the log, and draws the log after the last slice.
     pub(super) fn read_on(&mut self) -> Reply {
         let Some(mut reading) = self.reading.take() else { return Reply::Quiet };
         let (_, log, lines_before) = self.pasted();

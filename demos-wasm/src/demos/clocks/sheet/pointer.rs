@@ -1,4 +1,4 @@
-//! What a pointer drags over the drawing: events along their lines, messages from line to line, and the cut.
+//! Drag gestures: moving events along their lines, drawing messages between lines, and moving the cut.
 
 use super::{Drawing, process};
 use crate::demos::clocks::diagram::{EventId, Millis, Place, ProcessId};
@@ -6,18 +6,18 @@ use crate::demos::clocks::edit::{Edit, End};
 use crate::demos::clocks::picture::Grid;
 use crate::editor::Reply;
 
-/// What a pointer drags, and where to.
+/// The subject and destination of a drag.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::demos::clocks) enum Pulled {
-    /// An event along its line.
+    /// An event that is dragged along its line.
     Move(EventId, Millis),
-    /// A message, to what is under the pointer.
+    /// A message that is dragged to the target under the pointer.
     Message(End, End),
-    /// A message that points at no line: to this place of the drawing.
+    /// A message that is dragged to a point that isn't on any line.
     Nowhere(End, (i64, i64)),
 }
 
-/// Where a pointer is, and where it went down.
+/// The pointer's current position and the position at which it was pressed.
 pub(super) type Pointer = ((i64, i64), (i64, i64));
 
 pub(super) fn pointer(value: &str) -> Option<Pointer> {
@@ -28,7 +28,7 @@ pub(super) fn pointer(value: &str) -> Option<Pointer> {
 }
 
 impl Drawing {
-    /// What a drag means that began at something: `e3` an event, `p1` a line.
+    /// Interprets a drag that started at `what`: an event such as `e3`, or a line such as `p1`.
     fn pull(&self, what: &str, ((x, y), (start_x, _)): Pointer) -> Option<Pulled> {
         let grid = Grid::of(self);
         let (kind, number) = what.split_at_checked(1)?;
@@ -74,7 +74,7 @@ impl Drawing {
         }
     }
 
-    /// How many events of a line are left of a place in the drawing.
+    /// The number of a line's events to the left of an x coordinate.
     fn events_by(&self, process: ProcessId, x: i64) -> u32 {
         let grid = Grid::of(self);
         let mut count = 0;
@@ -86,7 +86,7 @@ impl Drawing {
         count
     }
 
-    /// What stands where for a drag that goes on.
+    /// The position of a message's end during a drag.
     pub(in crate::demos::clocks) fn place_of(&self, end: End) -> Option<Place> {
         match end {
             End::Event(event) => self.diagram().place(event),

@@ -17,7 +17,7 @@ impl Drawing {
         }
     }
 
-    /// The message between the two events chosen, whichever way.
+    /// The message between the two selected events, in either direction.
     pub(in crate::demos::clocks) fn joining(&self) -> Option<Message> {
         let (first, second) = (self.first?, self.second?);
         let is_it = |message: &&Message| {
@@ -51,7 +51,7 @@ impl Drawing {
         self.focus = to.or(Some(event));
     }
 
-    /// The event of a line that is nearest to a time.
+    /// The event on a line that is nearest to a time.
     pub(in crate::demos::clocks) fn nearest(&self, process: ProcessId, at: Millis) -> Option<EventId> {
         let mut best: Option<(Millis, EventId)> = None;
         for &event in self.diagram().line(process)?.events() {
@@ -63,7 +63,7 @@ impl Drawing {
         best.map(|(_, event)| event)
     }
 
-    /// Shows one clock and no other, or none; anything else changes nothing.
+    /// Shows only the given clock, or none. Any other value is ignored.
     pub(super) fn show_only(&mut self, word: &str) {
         if word == "none" || word.parse::<usize>().is_ok_and(|clock| clock < self.shows.len()) {
             self.shows = [0, 1, 2, 3].map(|clock: usize| word.parse() == Ok(clock));

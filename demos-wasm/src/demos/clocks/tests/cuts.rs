@@ -1,4 +1,4 @@
-//! Cuts against brute force over all cuts of small diagrams.
+//! Checks cuts against a brute-force enumeration of all cuts of small diagrams.
 
 use super::super::{Cut, Diagram, EventId, Stamps, words};
 use super::{diagram, reachability, small};
@@ -73,7 +73,7 @@ fn the_cuts_within_and_around_are_the_largest_and_the_smallest_of_all() {
             not_nearest += usize::from(far(&mended) > nearest);
         }
     }
-    // Taking out and in at once is nearer now and then; the docs say so.
+    // As documented, both removing and adding events occasionally gives a closer cut.
     assert!(not_nearest > 0 && not_nearest * 10 < inconsistent, "{not_nearest} of {inconsistent}");
 }
 

@@ -1,4 +1,4 @@
-//! Editing: what always holds still holds, refusals change nothing, undo goes back, and links keep everything.
+//! Tests of editing: invariants are preserved, rejected edits change nothing, undo works, and links are lossless.
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -14,7 +14,7 @@ use super::{diagram, event, reachability, small};
 use crate::conformance::depth;
 use crate::sim::Rng;
 
-/// What the module `diagram` says always holds; the first thing that doesn't.
+/// Describes the first violated invariant of the `diagram` module, if any.
 fn flaw(diagram: &Diagram, is_drawn: bool) -> Option<String> {
     let at = |event: EventId| diagram.place(event).map(|place| place.at);
     for (index, line) in diagram.lines().iter().enumerate() {
@@ -49,13 +49,13 @@ fn flaw(diagram: &Diagram, is_drawn: bool) -> Option<String> {
     (is_drawn && ends.len() < all).then(|| "an event has two messages".to_owned())
 }
 
-/// A message between two events that are there.
+/// An edit that adds a message between two existing events.
 fn join(message: Message) -> Edit {
     Edit::Draw(End::Event(message.send), End::Event(message.receive))
 }
 
 fn an_edit() -> impl Strategy<Value = Edit> {
-    // Narrow ranges, so that edits meet each other.
+    // Use narrow ranges so that edits interact.
     let process = || (0_u8..7).prop_map(ProcessId);
     let event = || (0_u16..24).prop_map(EventId);
     let time = || prop_oneof![0_u32..30, Just(TIME_MAX), Just(TIME_MAX + 1)];
@@ -323,7 +323,7 @@ fn every_example_is_a_drawing_and_its_answer_is_true() {
                 let lamport = |letter| stamps.lamport(event(letter));
                 assert_eq!((lamport('a'), lamport('b'), lamport('c')), (1, 2, 1));
             }
-            // `every_editor` sees to it that they can be done, and aren't done from the first.
+            // `every_editor` checks that these missions can be completed and aren't complete from the start.
             "uncaused-order" | "lying-clock" | "impossible-state" => {}
             other => panic!("nothing checks `{other}`"),
         }

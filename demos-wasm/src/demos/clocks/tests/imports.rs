@@ -1,11 +1,11 @@
-//! What a log may be, and what is said when it can't be one. Logs of real threads are in `tests/shiviz`.
+//! Tests of valid logs and of the errors for invalid ones. Logs from real threads are in `tests/shiviz`.
 
 use super::super::import::{Captured, EXPRESSION, ImportError, header, import, missing_group};
 use super::super::text::{parse, text};
 use super::super::{Diagram, Message, Stamps, words};
 use super::event;
 
-/// Events as `host clock`, one a line.
+/// Builds one event per line from `host clock` pairs.
 fn captured(log: &[(&str, &str)]) -> Vec<Captured> {
     let capture = |(line, (host, clock)): (u32, &(&str, &str))| Captured {
         event: format!("event {line}"),
@@ -28,7 +28,7 @@ fn refused(log: &[(&str, &str)]) -> String {
 
 #[test]
 fn a_message_is_drawn_where_knowledge_grows_and_only_from_who_told_it() {
-    // a tells b, b tells c: c knows of a, but not by a message from it.
+    // a sends to b, and b sends to c, so c knows of a without a direct message.
     let log = [("a", r#"{"a":1}"#), ("b", r#"{"a":1,"b":1}"#), ("c", r#"{"a":1,"b":1,"c":1}"#)];
     let imported = import(captured(&log)).unwrap();
     let message = |send, receive| Message { send: event(send), receive: event(receive) };
@@ -49,7 +49,7 @@ fn lines_may_come_in_any_order() {
 
 #[test]
 fn what_was_not_logged_is_bridged() {
-    // a's 2nd and 3rd event and all of x are missing: b heard of a's 3rd by way of x.
+    // The second and third events of a, and all events of x, are missing. b learned of a's third event through x.
     let log = [("a", r#"{"a":1}"#), ("a", r#"{"a":4}"#), ("b", r#"{"a":3,"b":1,"x":2}"#)];
     let imported = import(captured(&log)).unwrap();
     assert_eq!(imported.diagram.messages(), [Message { send: event('a'), receive: event('c') }]);
@@ -122,7 +122,7 @@ fn names_may_be_escaped() {
     let log = [("a\"\u{e9}", r#" { "a\"\u00e9" : 1 , "/\\" : 2 } "#)];
     let drawn = import(captured(&log)).unwrap().diagram;
     assert_eq!(hosts(&drawn), ["a\"\u{e9}"]);
-    // And a link carries them.
+    // The names also survive in a link.
     let written = text(&drawn).unwrap();
     assert!(written.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-'), "{written}");
     assert_eq!(parse(&written).unwrap(), drawn);
@@ -168,7 +168,7 @@ fn limits_are_said() {
     assert_eq!(import(hosts[..64].to_vec()).unwrap().diagram.lines().len(), 64);
     let (what, _) = words::import_error(&import(hosts).unwrap_err());
     assert_eq!(what, "line 65: this is host number 65, and at most 64 can be drawn");
-    // Hosts that only clocks name: by one clock, and by all of them together.
+    // Hosts that appear only in clocks exceed the limit, both in a single clock and across all clocks.
     let clock = |from: usize, to: usize| {
         let others: String = (from..to).map(|host| format!(",\"x{host}\":1")).collect();
         format!("{{\"a\":{}{others}}}", from + 1)

@@ -1,4 +1,4 @@
-//! The laws of the four clocks.
+//! Tests the properties of the four clocks.
 
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
@@ -13,16 +13,16 @@ use super::{by_reachability, diagram, event, reachability, small};
 use crate::conformance::depth;
 use crate::sim::Rng;
 
-/// What the pairs of one diagram came to, so that a test can say that it met enough of each.
+/// Counts the kinds of event pair encountered, so that a test can assert that it covered enough of each.
 #[derive(Default)]
 struct Met {
     before: u64,
     concurrent: u64,
-    /// Pairs that Lamport's clock puts in order although they are concurrent.
+    /// Concurrent pairs that Lamport timestamps order anyway.
     ordered_for_nothing: u64,
     /// Pairs that physical clocks put in the wrong order.
     effect_before_cause: u64,
-    /// Events whose hybrid time is ahead of their own clock.
+    /// Events whose hybrid time is ahead of their local clock.
     ahead: u64,
 }
 
@@ -50,7 +50,8 @@ fn check_pairs(diagram: &Diagram, met: &mut Met) {
     }
 }
 
-/// l is the largest physical time in the causal past, and c counts no more than those in the past that share it.
+/// Checks that l is the largest physical time in the causal past, and that c is at most the number of past events that
+/// share it.
 fn check_hybrid(diagram: &Diagram, met: &mut Met) {
     let stamps = Stamps::of(diagram);
     let reached = reachability(diagram);
@@ -84,7 +85,7 @@ fn vector_order_is_reachability_and_lamport_and_hybrid_follow_it_on_100_000_rand
     assert!(all.iter().zip(least).all(|(met, least)| *met > least), "{all:?}");
 }
 
-/// The same clocks, built with the `crdts` crate's `VClock` by the textbook's rules.
+/// The same vector clocks, computed with the `crdts` crate's `VClock` using the textbook rules.
 fn by_crdts(diagram: &Diagram) -> Vec<VClock<u8>> {
     let mut lines: Vec<VClock<u8>> = vec![VClock::new(); diagram.lines().len()];
     let mut clocks: Vec<VClock<u8>> = vec![VClock::new(); diagram.ids()];
@@ -122,7 +123,7 @@ fn vectors_and_their_order_are_those_of_the_crdts_crate_on_20_000_random_diagram
     }
 }
 
-/// What reaches what along the lines that are shown, messages between them, and `bridges`.
+/// The reachable pairs of events, using only the visible lines, the messages between them, and `bridges`.
 fn reached_by(
     diagram: &Diagram,
     is_shown: &dyn Fn(ProcessId) -> bool,
@@ -159,7 +160,7 @@ fn bridges_over_hidden_lines_keep_the_order_of_what_is_shown_and_none_is_too_muc
         let diagram = random(&mut Rng::new(seed), shape);
         let stamps = Stamps::of(&diagram);
         let lines = u64::try_from(diagram.lines().len()).unwrap();
-        // Some line is hidden, which ones depends on the seed.
+        // Hide at least one line, chosen by the seed.
         let hidden = 1 + seed / 4 % ((1 << lines) - 1);
         let is_shown = |process: ProcessId| hidden >> process.0 & 1 == 0;
         let found = bridges(&diagram, &stamps, &is_shown);
@@ -184,7 +185,8 @@ fn bridges_over_hidden_lines_keep_the_order_of_what_is_shown_and_none_is_too_muc
     assert_eq!(needless, 0);
 }
 
-/// The fewest messages from one event to all others, by relaxing every edge until nothing changes.
+/// The minimum number of messages from one event to each other event, computed by relaxing every edge until nothing
+/// changes.
 fn fewest_messages(diagram: &Diagram, from: EventId) -> Vec<Option<u32>> {
     let mut fewest = vec![None; diagram.ids()];
     fewest[from.index()] = Some(0_u32);

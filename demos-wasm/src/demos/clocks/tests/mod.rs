@@ -1,4 +1,4 @@
-//! The clocks against the definitions they are to keep, on random diagrams and on some made by hand.
+//! Tests the clocks against their definitions, on random and predefined diagrams.
 
 mod cuts;
 mod edits;
@@ -12,7 +12,7 @@ use super::random::{Shape, random};
 use super::{Diagram, EventId, text};
 use crate::sim::Rng;
 
-/// The event with this one letter.
+/// The event with this single-letter name.
 fn event(letter: char) -> EventId {
     EventId(u16::try_from(u32::from(letter) - u32::from('a')).unwrap())
 }
@@ -21,7 +21,7 @@ fn diagram(written: &str) -> Diagram {
     text::parse(written).unwrap()
 }
 
-/// A small diagram, of another shape for each seed; clocks are wrong and fast or slow.
+/// A small diagram whose shape depends on the seed. Its clocks have offsets and drift.
 fn small(seed: u64) -> Diagram {
     let mut generator = Rng::new(seed);
     let mut draw = |low, high| u16::try_from(generator.within(&(low..=high))).unwrap();
@@ -35,7 +35,7 @@ fn small(seed: u64) -> Diagram {
     random(&mut generator, shape)
 }
 
-/// The definition of → for all pairs, by id.
+/// The relation → for all pairs, computed from its definition and indexed by ID.
 fn reachability(diagram: &Diagram) -> Vec<Vec<bool>> {
     (0..diagram.ids()).map(|id| reachable_from(diagram, EventId::at(id))).collect()
 }

@@ -1,4 +1,4 @@
-//! The quiz: every answer is the definition's, and no kind of question is always answered alike.
+//! Tests that quiz answers match the definitions, and that no kind of question always has the same answer.
 
 use super::super::quiz::{Answer, Kind, Question, answer, question};
 use super::super::random::{Shape, random};

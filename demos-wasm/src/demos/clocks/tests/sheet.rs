@@ -1,4 +1,4 @@
-//! What readers do on the sheet, by mouse and by keyboard, and what they are shown and told.
+//! Tests the editor's mouse and keyboard commands, and its output.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,7 @@ use crate::view::Html;
 fn sheet(scenario: &str) -> Box<dyn Widget> {
     let settings = Settings { scenario: Some(scenario.to_owned()), ..Settings::default() };
     let mut sheet = open(DemoEntry::Editor(&Clocks), "c", settings, None).unwrap();
-    // Where most of what is tested here stands.
+    // Most of the controls under test are in the lab.
     sheet.handle("lab", "");
     sheet
 }
@@ -26,13 +26,13 @@ fn part(sheet: &dyn Widget, name: &str) -> String {
     html.into_string()
 }
 
-/// What the link says of the drawing.
+/// The encoded drawing in the link.
 fn drawing(sheet: &dyn Widget) -> String {
     let fragment = sheet.fragment();
     fragment.split(';').find_map(|part| part.strip_prefix("d=")).unwrap().to_owned()
 }
 
-/// Does things one after the other; a value follows a command after a blank.
+/// Executes commands in order. A space separates a command from its value.
 fn act(sheet: &mut dyn Widget, commands: &[&str]) {
     for command in commands {
         let (command, value) = command.split_once(' ').unwrap_or((command, ""));
@@ -46,7 +46,7 @@ fn says(sheet: &dyn Widget, name: &str, expected: &str) {
     assert!(text.contains(expected), "`{expected}` isn’t in {name}: {}", &text[..text.len().min(600)]);
 }
 
-/// Where an event stands in the drawing.
+/// The coordinates of an event in the drawing.
 fn place(sheet: &dyn Widget, event: u16) -> (i64, i64) {
     let text = part(sheet, "drawing");
     let key = format!("data-key=\"{event}\"");
@@ -91,7 +91,7 @@ fn the_past_and_the_future_of_an_event_are_told_by_shape_and_name() {
 fn dragging_moves_an_event_within_its_room_and_no_further() {
     let mut sheet = sheet("order");
     let (x, y) = place(&*sheet, 1);
-    // b sends to e at 300 ms, and a is before it at 100 ms.
+    // b sends to e at 300 ms, and a precedes b at 100 ms.
     for (to, at) in [(x + 28, "250"), (x + 4_000, "299"), (0, "101")] {
         let value = format!("{to} {y} {x} {y}");
         sheet.handle("pull:e1", &value);
@@ -106,20 +106,20 @@ fn dragging_moves_an_event_within_its_room_and_no_further() {
 fn dragging_to_another_line_sends_a_message_to_what_is_there_or_to_something_new() {
     let mut sheet = sheet("converse");
     let ((ax, ay), (cx, cy)) = (place(&*sheet, 0), place(&*sheet, 2));
-    // To the event c.
+    // Drag to the event c.
     act(&mut *sheet, &[&format!("drop:e0 {} {} {ax} {ay}", cx + 9, cy - 9)]);
     says(&*sheet, "said", "Added a message from event a to event c.");
     act(&mut *sheet, &["undo"]);
-    // To where nothing is yet: one gesture, one step of undo.
+    // Drag to an empty spot. One gesture is one undo step.
     let before = drawing(&*sheet);
     act(&mut *sheet, &[&format!("drop:e0 {} {cy} {ax} {ay}", ax + 374)]);
     says(&*sheet, "said", "Added a message from event a to event f.");
     act(&mut *sheet, &["undo"]);
     assert_eq!(drawing(&*sheet), before);
-    // From an empty place of a line.
+    // Drag from an empty spot on a line.
     act(&mut *sheet, &[&format!("drop:p0 600 {cy} 400 {ay}")]);
     says(&*sheet, "said", "Added a message from event f to event g.");
-    // To no line at all, and against time.
+    // Drag to a point on no line, and backward in time.
     let before = drawing(&*sheet);
     act(&mut *sheet, &["drop:e0 200 2 10 10", "drop:e0"]);
     assert_eq!(drawing(&*sheet), before);
@@ -173,7 +173,7 @@ fn everything_is_drawn_by_keyboard_too() {
 #[test]
 fn a_deleted_event_takes_along_the_messages_that_it_had_and_no_others() {
     let mut sheet = sheet("order");
-    // a stands alone; e receives what b sent.
+    // a has no messages, and e receives the message that b sent.
     for (event, said) in [(0, "Deleted event a."), (4, "Deleted event e and its message.")] {
         act(&mut *sheet, &[&format!("pick:{event}"), "delete"]);
         says(&*sheet, "said", &format!(">{said}<"));
@@ -221,7 +221,7 @@ fn a_verdict_outlasts_edits_and_its_explanation_follows_them() {
         "story",
         "<strong>Correct.</strong> No path of lines and arrows leads from event c to event h.",
     );
-    // What it says to try next.
+    // Follow the suggestion for what to try next.
     act(&mut *sheet, &["pick:2", "send:2"]);
     says(
         &*sheet,
@@ -360,7 +360,7 @@ fn the_quiz_asks_hides_what_would_tell_counts_and_explains() {
     assert_eq!(part(&*sheet, "quiz"), "");
 }
 
-/// Has a log drawn, however long that takes.
+/// Imports a log and waits until it is drawn.
 fn draw(sheet: &mut dyn Widget, log: &str) {
     act(sheet, &[&format!("log {log}"), "draw"]);
     while sheet.is_busy() {
@@ -368,7 +368,7 @@ fn draw(sheet: &mut dyn Widget, log: &str) {
     }
 }
 
-/// Three hosts of which two talk.
+/// A log with three hosts, two of which exchange messages.
 const TALK: &str = "asks\nshop {\"shop\":1}\nlooks up\nstock {\"shop\":1,\"stock\":1}\ncounts\nweb {\"web\":1}\nhears\nshop {\"shop\":2,\"stock\":1}\n";
 
 #[test]
@@ -421,7 +421,7 @@ fn lines_of_a_log_that_match_nothing_are_named_and_counted() {
     let mut sheet = sheet("order");
     draw(&mut *sheet, TALK);
     assert!(!part(&*sheet, "log").contains("skipped"), "all of it is drawn");
-    // With a header of two lines, and a trace between two events.
+    // Add a two-line header, and a stack trace between two events.
     let log = format!("{EXPRESSION}\n\n{TALK}\npanic!\n  at shop\n\nretries\n");
     draw(&mut *sheet, &log);
     let told = "3 lines don’t match the expression and were skipped: 12 to 13, 15.";
@@ -457,14 +457,14 @@ fn a_log_is_edited_like_a_drawing_and_a_link_keeps_its_hosts() {
     let mut sheet = sheet("order");
     draw(&mut *sheet, TALK);
     let logged = drawing(&*sheet);
-    // What if stock had never answered? Events of a log stand ten apart, so a key moves one by one.
+    // Remove the reply from stock. Events in a log are 10 ms apart, so a key press moves an event by 1 ms.
     act(&mut *sheet, &["pick:1", "pick:3", "part"]);
     says(&*sheet, "said", "Deleted the message from event b to event d.");
     act(&mut *sheet, &["let-go", "pick:3"]);
     says(&*sheet, "why", "1 event happened before d, 0 after it, and 2 are concurrent.");
     act(&mut *sheet, &["later"]);
     says(&*sheet, "said", "Moved event d. The causal order is unchanged.");
-    // Between two neighbours there is room for one more.
+    // There is room for another event between two neighbors.
     act(&mut *sheet, &["let-go", "pick:0", "after"]);
     says(&*sheet, "said", "Added event e to shop.");
     let ((a, _), (e, _), (d, _)) = (place(&*sheet, 0), place(&*sheet, 4), place(&*sheet, 3));
@@ -504,7 +504,7 @@ fn what_is_wrong_with_a_log_or_an_expression_is_said_with_its_line() {
     says(&*sheet, "log", "not imported: line 3: event 1 of “shop” appears both here and on line 1;");
     draw(&mut *sheet, "asks");
     says(&*sheet, "log", "the expression matches nothing in this log");
-    // A file for ShiViz begins with its own expression, and lines are counted from the file's first.
+    // A ShiViz file starts with its own expression, and line numbers count from the start of the file.
     let own = format!("(?<event>.*)\\n(?<host>\\S*) (?<clock>{{.*}})\n\n{broken}");
     draw(&mut *sheet, &own);
     says(&*sheet, "log", "line 5: event 1 of “shop” appears both here and on line 3;");
@@ -527,7 +527,7 @@ fn a_long_log_is_read_in_slices_and_can_be_left() {
     says(&*sheet, "said", "3 processes, 4 events, 2 messages. 200000 lines don’t match");
 }
 
-/// A token that goes round among ten hosts.
+/// A log of a token circulating among ten hosts.
 fn rounds(events: usize) -> String {
     let (mut log, mut clock) = (String::new(), [0_u32; 10]);
     for number in 0..events {
@@ -539,7 +539,7 @@ fn rounds(events: usize) -> String {
     log
 }
 
-/// The ids of the events that are drawn.
+/// The IDs of the rendered events.
 fn events(sheet: &dyn Widget) -> BTreeSet<u16> {
     let text = part(sheet, "drawing");
     let tags = text.split("<g class=\"event ").skip(1);
@@ -556,7 +556,7 @@ fn a_log_of_2_000_events_is_drawn_where_it_is_seen_and_one_that_is_larger_says_s
     let drawing = part(&*sheet, "drawing");
     let width = drawing.split_once("width=\"").unwrap().1.split_once('"').unwrap().0;
     let width: i64 = width.parse().unwrap();
-    // Where the page shows the last place that it may show, it hears of more: nothing is ever missing in the window.
+    // The page requests more content when it scrolls to its limit, so no event is ever missing from the viewport.
     let (mut met, mut left) = (BTreeSet::new(), 0);
     while left < width {
         act(&mut *sheet, &[&format!("seen {left} {}", left + 800)]);
@@ -648,7 +648,7 @@ fn processes_come_and_go_from_two_to_six() {
     assert!(!part(&*sheet, "draw").contains("Remove P"));
 }
 
-/// What a reader who presses this and that is told and shown.
+/// Checks the text and markup that a variety of commands produce.
 #[test]
 fn what_it_says_and_shows_was_reviewed() {
     const LETTERS: &[&str] = &[
@@ -698,11 +698,11 @@ fn what_it_says_and_shows_was_reviewed() {
                 };
                 let value = ["90", "-40", "300", "1000"][below(&mut generator, 4)];
                 sheet.handle(&command, value);
-                // Links are too many, and tested elsewhere.
+                // There are too many distinct links, and they are tested elsewhere.
                 let parts = (0..).map_while(|place| sheet.part(place)).filter(|part| part.name != "share");
                 for part in parts {
                     let html = self::part(&*sheet, part.name);
-                    // A label says one thing after the other, in all combinations.
+                    // A label is a list of phrases that occur in every combination, so record the phrases separately.
                     let (labels, rest): (Vec<&str>, Vec<&str>) =
                         html.split('"').partition(|piece| piece.starts_with("event "));
                     labels.iter().flat_map(|label| label.split(", ")).for_each(|one| said.hear("label", one));

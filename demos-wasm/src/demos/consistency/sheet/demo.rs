@@ -6,7 +6,7 @@ use crate::editor::{self, Editor, Key, Layout, Opening};
 use crate::figure::{Info, OptionSpec, ScenarioInfo, Values};
 use crate::lesson::{Choices, MissionInfo, QuestionInfo};
 
-/// The demo `consistency`.
+/// The `consistency` demo.
 #[derive(Debug)]
 pub struct Consistency;
 
@@ -61,7 +61,7 @@ impl Editor for Consistency {
     }
 }
 
-/// An example as the shell knows it.
+/// Converts an example to an opening for the player.
 fn opening(example: &Example) -> Opening {
     let Example { id, title, .. } = *example;
     let info = ScenarioInfo { id, title, questions: Vec::new() };

@@ -7,7 +7,7 @@ use crate::editor::{Document as _, Reply};
 use crate::sim::Rng;
 
 impl Drawing {
-    /// Puts another history in the place of this one, unless something is wrong with it.
+    /// Replaces the history, unless the new one is invalid.
     fn change(&mut self, history: History, is_another: bool) -> Result<(), String> {
         self.dragged = None;
         let flaw = history.flaw();
@@ -20,7 +20,7 @@ impl Drawing {
         flaw.map_or(Ok(()), Err)
     }
 
-    /// Changes one call, and says what it is now.
+    /// Edits one operation and announces the result.
     pub(super) fn edit(&mut self, place: usize, edit: impl FnOnce(&mut History)) -> Reply {
         let mut history = self.now.0.clone();
         edit(&mut history);
@@ -34,7 +34,7 @@ impl Drawing {
         }
     }
 
-    /// One more call of a client, near a time or after all others.
+    /// Adds an operation for a client, near the given time or after the client's other operations.
     pub(super) fn add(&mut self, client: &str, is_write: bool, at: Option<u16>) -> Reply {
         let history = &self.now.0;
         let Some(client) = client.parse().ok().filter(|client| *client < history.clients.len()) else {
@@ -43,7 +43,7 @@ impl Drawing {
         let own = history.operations.iter().filter(|one| one.client == client);
         let after = own.map(|one| one.to + 2).max().unwrap_or(1);
         let Some(from) = history.room(client, LENGTH, at.unwrap_or(after), None) else { return Reply::Quiet };
-        // What one copy would give, to begin with.
+        // Start with the value that a single copy would return.
         let writes = history.operations.iter().filter(|one| one.is_write && one.item == 0 && one.to < from);
         let latest = writes.max_by_key(|one| one.to).and_then(|one| one.value);
         let value = if is_write { Some(history.fresh(0)) } else { latest };
@@ -52,7 +52,7 @@ impl Drawing {
         self.edit(place, |history| history.operations.push(call))
     }
 
-    /// Makes the chosen call something else: another answer, another item, a write or a read.
+    /// Changes the selected operation's result, item or kind.
     pub(super) fn alter(&mut self, verb: &str, word: &str) -> Reply {
         let is_write = |place: &usize| self.now.0.operations[*place].is_write;
         let Some(place) = self.chosen.filter(|place| verb != "see" || !is_write(place)) else {
@@ -85,7 +85,7 @@ impl Drawing {
         })
     }
 
-    /// Moves the last call behind all others, for those who don’t drag.
+    /// Moves the last operation after all the others, as an alternative to dragging.
     pub(super) fn move_last(&mut self) -> Reply {
         let Some((last, others)) = self.now.0.operations.split_last() else { return Reply::Quiet };
         let (place, from) = (others.len(), others.iter().map(|one| one.to + 3).max().unwrap_or(0));
@@ -105,7 +105,7 @@ impl Drawing {
         self.focus = next.unwrap_or(focus);
     }
 
-    /// A few calls out of a seed, each answer one that somebody has written, or nothing.
+    /// Generates a short history from the next seed. Each read returns a written value or nothing.
     pub(super) fn random(&mut self) -> Reply {
         self.seed += 1;
         let mut generator = Rng::new(self.seed);

@@ -1,4 +1,4 @@
-//! How a history is stored in a link.
+//! The encoding of a history in a link.
 
 use super::Drawing;
 use crate::demos::consistency::history::{History, decode_names, encode_names, parse};

@@ -7,7 +7,7 @@ use crate::put;
 use crate::view::{Flag, Html};
 
 impl Drawing {
-    /// What is explained, or can be done with the call that is chosen.
+    /// Renders the explanation of the selected model, or the details of the selected operation.
     pub(super) fn why(&self, html: &mut Html) {
         put!(html, "<div class=\"why\" aria-live=\"polite\">");
         if let Some(model) = self.model.filter(|_| self.is_revealed()) {

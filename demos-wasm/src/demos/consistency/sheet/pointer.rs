@@ -5,14 +5,15 @@ use crate::demos::consistency::history::Operation;
 use crate::demos::consistency::picture::line;
 use crate::editor::Reply;
 
-/// Where a pointer is.
+/// Parses the pointer's coordinates.
 pub(super) fn pointer(value: &str) -> Option<(i64, i64)> {
     let mut numbers = value.split(' ').map(|number| number.parse().ok());
     Some((numbers.next()??, numbers.next()??))
 }
 
 impl Drawing {
-    /// A call follows the pointer along its line, and the models with it; a write that is pulled onto a read is what that has seen.
+    /// Drags an operation along its line, updating the verdicts as it moves. Dragging a write onto a read makes the
+    /// read return that write's value.
     pub(super) fn drag(&mut self, is_over: bool, what: &str, value: &str) -> Reply {
         self.dragged = None;
         let place = what.strip_prefix('e').and_then(|place| place.parse::<usize>().ok());

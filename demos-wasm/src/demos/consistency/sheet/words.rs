@@ -5,7 +5,7 @@ use crate::demos::consistency::history::client_text;
 use crate::demos::consistency::model::{Model, contradiction, explain, has};
 use crate::lesson::Judgement;
 
-/// What people call a model.
+/// The display name of a model.
 pub(in crate::demos::consistency) const fn name(model: Model) -> &'static str {
     match model {
         Model::Linearizable => "Linearizable",
@@ -98,7 +98,8 @@ impl Drawing {
         format!("{} holds. {}", property(model), told.join(" "))
     }
 
-    /// Which of the models that can be marked are out, why the weakest of those is, and why the next one isn’t.
+    /// Judges which of the markable models are violated. Explains why the weakest of those fails and why the next
+    /// weaker model holds.
     pub(super) fn gone_out(&self) -> Judgement {
         let out = self.fits[..MARKED.len()].iter().filter(|fits| !**fits).count();
         let around = Model::ALL[out.saturating_sub(1)..=out].iter();

@@ -1,4 +1,4 @@
-//! The models against their definitions, tried with all orders; and what readers do with a history.
+//! Tests the models against their definitions by brute force, and tests the editor's commands.
 
 mod imports;
 mod verdicts;
@@ -15,7 +15,7 @@ use crate::player::{Widget, open};
 use crate::sim::Rng;
 use crate::view::Html;
 
-/// A few calls of two or three clients, answers drawn from what somebody writes.
+/// A short history with two or three clients. Reads return randomly chosen written values.
 fn small(seed: u64) -> History {
     let mut generator = Rng::new(seed);
     let mut draw = |below: u64| usize::try_from(generator.within(&(0..=below - 1))).unwrap();
@@ -41,7 +41,7 @@ fn small(seed: u64) -> History {
     history
 }
 
-/// Calls `is_it` with all orders of these places, until it says yes.
+/// Calls `is_it` with every permutation of these indexes until it returns true.
 fn any_order(places: &mut Vec<usize>, from: usize, is_it: &mut dyn FnMut(&[usize]) -> bool) -> bool {
     if from == places.len() {
         return is_it(places);
@@ -54,7 +54,7 @@ fn any_order(places: &mut Vec<usize>, from: usize, is_it: &mut dyn FnMut(&[usize
     })
 }
 
-/// Whether each read has seen the latest write to its item before it.
+/// Whether each read returns the latest preceding write to its item.
 fn is_legal(history: &History, order: &[usize]) -> bool {
     order.iter().enumerate().all(|(at, &place)| {
         let read = &history.operations[place];
@@ -64,7 +64,7 @@ fn is_legal(history: &History, order: &[usize]) -> bool {
     })
 }
 
-/// What is a cause of what: one's own earlier calls, the write that a read has seen, and causes of causes.
+/// The causal order: the transitive closure of program order and the reads-from relation.
 fn causes(history: &History) -> Vec<Vec<bool>> {
     let all = &history.operations;
     let is_step = |a: usize, b: usize| {
@@ -85,7 +85,7 @@ fn causes(history: &History) -> Vec<Vec<bool>> {
     }
 }
 
-/// The definitions, written down pair by pair, and all orders tried.
+/// Checks a model by applying its definition to each pair of operations in every possible order.
 fn by_brute_force(history: &History, model: Model) -> bool {
     let count = history.operations.len();
     let causes = if model == Model::Causal { causes(history) } else { Vec::new() };
@@ -146,7 +146,7 @@ fn linearizable_is_what_the_checker_of_the_other_demos_says() {
         let history = small(seed);
         let mut events: Vec<(u16, bool, usize)> = Vec::new();
         for (place, one) in history.operations.iter().enumerate() {
-            // What ends when another begins was at the same time.
+            // An operation that ends exactly when another starts is concurrent with it.
             events.extend([(one.from, false, place), (one.to, true, place)]);
         }
         events.sort_unstable();
@@ -187,7 +187,7 @@ fn a_witness_explains_and_a_contradiction_can_not_be_smaller() {
             assert!(!by_brute_force(&part(&history, calls), model), "{model:?}: {history}");
             for fewer in (0..all).filter(|fewer| fewer.count_ones() < calls.count_ones()) {
                 let smaller = part(&history, fewer);
-                // Without the write that a read has seen it is no history.
+                // A history is invalid if it lacks the write that one of its reads observed.
                 assert!(smaller.flaw().is_some() || by_brute_force(&smaller, model), "{model:?}: {history}");
             }
         }
@@ -213,7 +213,7 @@ fn links_and_logs_restore_histories() {
     }
     let log = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n2 :invoke :write 2\n1 :ok :read nil\n2 :info :write 2\n";
     let history = import(log).unwrap();
-    // Nobody has read 2, of which nobody knows whether it was written.
+    // The write of 2 has an unknown outcome and was never read.
     assert_eq!(history.to_string(), "0w0.1.1.8-1r0.n.15.22");
     assert!(contradiction(&history, Model::Linearizable).is_some());
     assert_eq!(contradiction(&history, Model::Sequential), None);
@@ -244,7 +244,7 @@ fn the_map_follows_a_call_while_it_is_dragged() {
         part(&*sheet, "models").contains("✗ Not linearizable")
             && part(&*sheet, "models").contains("✓ Sequential")
     );
-    // To the left, beside the write, and not yet let go.
+    // Drag left to overlap the write, without releasing.
     sheet.handle("pull:e1", "70 120");
     assert!(part(&*sheet, "models").contains("✓ Linearizable"));
     assert!(
@@ -253,7 +253,7 @@ fn the_map_follows_a_call_while_it_is_dragged() {
     );
     sheet.handle("drop:e1", "");
     assert!(part(&*sheet, "models").contains("✗ Not linearizable"), "it was let go nowhere");
-    // A write onto a read: that is what it has seen.
+    // Dropping a write onto a read makes the read return its value.
     sheet.handle("drop:e0", "230 120");
     assert!(part(&*sheet, "drawing").contains("cart reads paid = 1"));
     assert!(part(&*sheet, "models").contains("✓ Linearizable"));

@@ -1,4 +1,5 @@
-//! Verdicts on all small histories, on random ones, on known ones, and what the largest ones cost.
+//! Tests verdicts on all small histories, random histories and published examples, and the cost of the largest
+//! histories.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +10,7 @@ use super::{by_brute_force, is_legal};
 use crate::conformance::depth;
 use crate::sim::Rng;
 
-/// No call yet, and as many clients and items as there can be.
+/// An empty history with the maximum numbers of clients and items.
 fn empty() -> History {
     let names = |letter: char, count: usize| (0..count).map(|place| format!("{letter}{place}")).collect();
     History { clients: names('c', CLIENTS_MAX), items: names('x', ITEMS_MAX), operations: Vec::new() }
@@ -19,14 +20,14 @@ fn holds(history: &History, model: Model) -> bool {
     explain(history, model, (1 << history.operations.len()) - 1).is_some()
 }
 
-/// All lists of this length; `next` says what can follow a beginning.
+/// All lists of this length. `next` returns the elements that can follow a prefix.
 fn lists(length: usize, next: impl Fn(&[usize]) -> Vec<usize>) -> Vec<Vec<usize>> {
     let longer = |list: Vec<usize>| next(&list).into_iter().map(move |one| [&list[..], &[one]].concat());
     (0..length).fold(vec![Vec::new()], |all, _| all.into_iter().flat_map(longer).collect())
 }
 
-/// Calls one after the other, each of its own client. A call is its own source where it writes; a read names its write, and has seen
-/// nothing where that is no write to its item.
+/// Builds consecutive operations, each with its own client. An operation that is its own source is a write. A read's
+/// source is the write that it observed; if the source isn't a write to its item, the read returns nothing.
 fn calls(items: &[usize], sources: &[usize]) -> Vec<Operation> {
     let call = |place: usize| {
         let (item, source, from) = (items[place], sources[place], u16::try_from(2 * place).unwrap());
@@ -37,8 +38,8 @@ fn calls(items: &[usize], sources: &[usize]) -> Vec<Operation> {
     (0..items.len()).map(call).collect()
 }
 
-/// Everything that so many calls can do, up to the names of items and values: each writes or reads one of three items, and a read has
-/// seen nothing or any write to its item, even a later one.
+/// All combinations of `count` operations, up to renaming items and values. Each writes or reads one of three items,
+/// and a read returns nothing or the value of any write to its item, even a later one.
 fn contents(count: usize) -> Vec<History> {
     let known_or_new =
         |items: &[usize]| (0..items.iter().max().map_or(1, |most| most + 2).min(ITEMS_MAX)).collect();
@@ -56,7 +57,7 @@ fn contents(count: usize) -> Vec<History> {
     all
 }
 
-/// Only each client’s own order counts for these, so one client’s calls can all stand before the next one’s.
+/// These models depend only on program order, so all of one client's operations can precede the next client's.
 #[test]
 fn seven_models_equal_brute_force_on_all_histories_of_up_to_five_calls() {
     let mut judged = 0;
@@ -79,7 +80,8 @@ fn seven_models_equal_brute_force_on_all_histories_of_up_to_five_calls() {
     assert_eq!(judged, depth(4_610, 83_922));
 }
 
-/// Only what was over before what counts for it, and not who called. So calls begin in order, and each ends after any later beginning.
+/// Linearizability depends only on real-time order, not on clients. Operations therefore start in order, and each ends
+/// after its own start or any later one.
 #[test]
 fn linearizable_equals_brute_force_on_all_histories_of_up_to_five_calls() {
     let (model, mut judged) = (Model::Linearizable, 0);
@@ -102,7 +104,8 @@ fn draw(generator: &mut Rng, below: usize) -> usize {
     usize::try_from(generator.within(&(0..=below as u64 - 1))).unwrap()
 }
 
-/// Calls that overlap. A read sees the latest write, or one in `odd` of them anything.
+/// Generates overlapping operations. A read returns the latest write, except that one read in `odd` returns a random
+/// value.
 fn random(generator: &mut Rng, count: usize, odd: usize) -> History {
     let (clients, items) = (2 + draw(generator, CLIENTS_MAX - 1), 1 + draw(generator, ITEMS_MAX));
     let (mut history, mut free) = (empty(), [0; CLIENTS_MAX]);
@@ -164,8 +167,9 @@ fn strongest(link: &str) -> Option<Model> {
     Model::ALL.into_iter().find(|model| holds(&history, *model))
 }
 
-/// As github.com/mwhittaker/linearizability redraws them. A writes 0; while B writes 1, A reads 1 and then C writes 0, which is 2 here
-/// because each write needs a value of its own. At last B reads C’s value in H5, and its own in H6.
+/// These follow the diagrams at github.com/mwhittaker/linearizability. A writes 0. While B writes 1, A reads 1 and then
+/// C writes 0, which is 2 here because each write needs a unique value. Finally, B reads C's value in H5, and its own
+/// in H6.
 #[test]
 fn of_herlihy_and_wings_register_histories_h5_is_linearizable_and_h6_is_not() {
     let both = "0w0.0.1.2-1w0.1.3.8-0r0.1.4.5-2w0.2.6.7";
@@ -173,15 +177,16 @@ fn of_herlihy_and_wings_register_histories_h5_is_linearizable_and_h6_is_not() {
     assert_eq!(strongest(&format!("{both}-1r0.1.9.10")), Some(Model::Sequential));
 }
 
-/// Ahamad and others (1995) place it there. These are the usual examples for that, and weren’t compared with the paper’s figures.
+/// Ahamad and others (1995) establish this ordering. These are the usual examples, and they haven't been compared with
+/// the paper's figures.
 #[test]
 fn causal_memory_lies_strictly_between_sequential_and_pram() {
-    // Two writes, seen in both orders.
+    // Two writes are observed in both orders.
     let readers = "2r0.1.5.6-2r0.2.7.8-3r0.2.5.6-3r0.1.7.8";
     assert_eq!(strongest(&format!("0w0.1.1.2-1w0.2.3.4-{readers}")), Some(Model::Causal));
-    // The same, but who wrote the second had read the first (Wikipedia, “PRAM consistency”).
+    // As above, but the second writer had read the first write (Wikipedia, “PRAM consistency”).
     assert_eq!(strongest(&format!("0w0.1.1.2-1r0.1.1.2-1w0.2.3.4-{readers}")), Some(Model::Pram));
-    // Each writes one item, and misses the other’s.
+    // Each client writes one item and misses the other's write.
     assert_eq!(strongest("0w0.1.1.2-0r1.n.3.4-1w1.1.1.2-1r0.n.3.4"), Some(Model::Causal));
 }
 

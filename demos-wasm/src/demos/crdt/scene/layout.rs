@@ -1,4 +1,4 @@
-//! Where the devices, the merge, and the outcome go.
+//! The positions of the devices, the merge and the outcome.
 
 use crate::scene::drawing::{Actor, Arrangement, Drawing, Point, Rect, Side, Silhouette};
 use crate::sim::NodeId;

@@ -1,4 +1,4 @@
-//! With each rule taken away, the law that breaks, and where it breaks first.
+//! Tests which law each disabled rule violates, and the shortest history that shows it.
 
 use super::super::counterexample::{Law, Move, smallest};
 use super::{Element, Kind, Rules, Update};
@@ -19,7 +19,7 @@ fn with_all_rules_no_small_history_breaks_a_law() {
     }
 }
 
-/// The law that breaks first, after how many moves.
+/// The first law that is violated, and the number of steps needed.
 fn first(kind: Kind, breach: Breach, replication: Replication) -> (Law, usize) {
     let found = smallest(Rules::of(kind).without(breach), replication, 6);
     let counterexample = found
@@ -68,7 +68,7 @@ fn each_missing_rule_breaks_the_law_it_is_there_for() {
     for (kind, breach, replication, law) in expected {
         assert_eq!(first(kind, breach, replication), law, "{kind:?} with {breach:?} by {replication:?}");
     }
-    // And these are all that concern anything.
+    // The list covers every combination in which a rule applies.
     for kind in Kind::ALL {
         for breach in Breach::ALL {
             for replication in [State, Operation] {

@@ -1,7 +1,7 @@
-//! The same histories in the crate `crdts` (a port of Riak's types), for the six types that both have.
+//! Runs the same histories on the `crdts` crate, a port of Riak's types, for the six types that both implement.
 //!
-//! After every step every replica must read the same value in both. `crdts` has no 2P-Set and no LWW-set; what we call an
-//! MV-register's value is a set there too, with one entry a write, so equal values written concurrently count once here.
+//! After every step, every replica must have the same value in both implementations. `crdts` has no 2P-Set or LWW-set.
+//! Its MV-register keeps one entry per write, so equal values written concurrently are counted once for the comparison.
 
 use crdts::lwwreg::LWWReg;
 use crdts::{CmRDT, CvRDT, GCounter, GSet, MVReg, Orswot, PNCounter};
@@ -11,7 +11,7 @@ use crate::conformance::depth;
 use crate::demos::crdt::{Request, Value};
 use crate::sim::Rng;
 
-/// One replica of `crdts`.
+/// A replica implemented with `crdts`.
 #[derive(Debug, Clone)]
 enum Theirs {
     GCounter(GCounter<u8>),
@@ -19,7 +19,7 @@ enum Theirs {
     GSet(GSet<u32>),
     OrSet(Orswot<u32, u8>),
     MvRegister(MVReg<u32, u8>),
-    /// The marker is the stamp: time, replica, number. It starts with no value, which is 0.
+    /// The marker is the timestamp: time, replica and number. The initial value 0 means that the register is empty.
     LwwRegister(LWWReg<u32, (u64, u8, u32)>),
 }
 

@@ -1,4 +1,4 @@
-//! The guided runs tell what they promise, whatever the network's delays, and the page names what breaks.
+//! Tests that guided runs match their narration for any network delays, and that the page reports violations.
 
 use super::super::figure::Crdt;
 use super::super::{Breach, Kind, Replication};
@@ -120,7 +120,8 @@ fn deltas_are_shorter_than_states_and_the_page_says_what_a_wrong_clock_lost() {
     assert!(bench.contains("class=\"proof\""), "{bench}");
 }
 
-/// What the page says was sent: messages, bytes, and bytes if whole states were sent; the last only where they are not.
+/// The traffic that the page reports: messages, bytes, and bytes if whole states were sent. The last is omitted for
+/// state-based replication.
 fn tally(run: &DemoRun) -> Vec<u32> {
     let mut html = Html::new();
     run.panel(run.now().0 * 1_000, None, true, &mut html);
@@ -138,7 +139,7 @@ fn of_a_set_that_has_six_elements_deltas_are_shorter_than_states_with_every_seed
             let run = guided("bytes", options, seed);
             let [_, bytes, as_states] = tally(&run)[..] else { panic!("{kind}, seed {seed}") };
             assert!(bytes < as_states, "{kind}, {replicas} replicas, seed {seed}: {bytes}, {as_states}");
-            // What S2 sends says nothing of the six.
+            // S2's message doesn't mention the six existing elements.
             let told = notes(&run)[1];
             assert!(told.starts_with("The phone sends the delta {"), "{kind}, seed {seed}: {told}");
             assert!(!told.contains("milk") && !told.contains("Laptop"), "{kind}, seed {seed}: {told}");
@@ -159,7 +160,7 @@ fn while_nobody_writes_states_are_sent_and_deltas_are_not_and_a_lost_acknowledge
         }
         let mut run = guided("bytes", Vec::new(), seed);
         let at_end = tally(&run)[0];
-        // Back to the first acknowledgement of the seventh element, which gets lost.
+        // Seek back to the first acknowledgment of the seventh element, and drop it.
         let (place, flight) = run
             .flights()
             .iter()
@@ -200,7 +201,7 @@ fn a_scenario_is_played_with_the_types_that_it_speaks_of_and_no_others() {
             }
         }
     }
-    // On the page without the marks of the command line.
+    // The page's message has no backticks, unlike the command line's.
     let mut shell = Player::new(FIGURE, "f", settings("skewed-clock", Vec::new(), 1), None).unwrap();
     shell.handle("option:type", "or-set");
     let now = shell.region("story").into_string();
@@ -215,7 +216,7 @@ fn every_cue_that_has_something_to_say_is_heard_with_two_replicas_too() {
                 let options =
                     vec![text("replication", replication), ("replicas".to_owned(), Value::Integer(2))];
                 let run = guided(scenario, options, seed);
-                // Operations are sent at once, so what is said of the sending is said with the update.
+                // Operations are sent immediately, so the note about sending is merged with the update's note.
                 let expected = count - if scenario == "skewed-clock" { 0 } else { folded };
                 assert_eq!(notes(&run).len(), expected, "{scenario} by {replication}, seed {seed}");
             }
@@ -226,7 +227,7 @@ fn every_cue_that_has_something_to_say_is_heard_with_two_replicas_too() {
 #[test]
 fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
     for seed in 0..20 {
-        // S1’s clock put forward at the beginning, its removal wins; else S2’s addition at the same instant.
+        // If S1's clock is advanced at the start, its removal wins. Otherwise, S2's simultaneous addition wins.
         let options = vec![text("type", "lww-set")];
         assert!(
             notes(&guided("add-and-remove", options.clone(), seed))
@@ -245,7 +246,7 @@ fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
             notes(&run)
         );
 
-        // S2’s writes count again two seconds after S1’s, which comes 60 ms after the opening.
+        // S2's writes take effect again two seconds after S1's write, which occurs 60 ms after the opening.
         let mut run = guided("skewed-clock", Vec::new(), seed);
         for (until, value) in [(2_050, "Phone: reads 12 Old Street."), (2_070, "Phone: reads 7 New Road.")] {
             while run.next_at().unwrap().0 < until {
@@ -255,7 +256,7 @@ fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
             assert!(run.cluster().describe().contains(value), "seed {seed}: {}", run.cluster().describe());
         }
 
-        // Operations that are not dropped the second time count twice.
+        // Without deduplication, operations count twice.
         let options = vec![text("replication", "operation"), ("once".to_owned(), Value::Flag(false))];
         let run = guided("duplicates", options, seed);
         assert!(broken(&run).is_some(), "seed {seed}");
@@ -276,7 +277,7 @@ fn with_a_rule_taken_away_the_page_names_a_law_and_shows_the_smallest_history() 
                 let shell = Player::new(FIGURE, "f", settings("duplicates", options, 1), None).unwrap();
                 let bench = shell.region("bench").into_string();
                 let is_shown = bench.contains("class=\"proof\"");
-                // What comes of clocks alone is what a guided run asks, so it isn't told before it has happened.
+                // A guided run asks about the effect of raw clock timestamps, so the page doesn't reveal it in advance.
                 let is_told = breach.concerns(kind, replication) && breach != Breach::ClockAlone;
                 assert_eq!(is_shown, is_told, "{name} by {how} without {}", rule.name);
             }

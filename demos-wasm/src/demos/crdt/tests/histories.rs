@@ -1,4 +1,4 @@
-//! Random histories under every fault: loss, duplication, reordering, partitions, crashes, wrong clocks.
+//! Random histories under every fault: loss, duplication, reordering, partitions, crashes and clock skew.
 
 use super::{Element, Kind, Rules};
 use crate::conformance::depth;
@@ -6,7 +6,7 @@ use crate::demos::crdt::safety::{GhostState, LAWS};
 use crate::demos::crdt::{Breach, Config, Replica, Replication};
 use crate::sim::{Action, Change, CommandId, MessageId, NodeId, Rng, StepContext, TimerId, World};
 
-/// A world without a scheduler: the test itself chooses what happens, so that a history costs microseconds.
+/// A world without a scheduler. The test chooses each action itself, so a history takes only microseconds.
 struct Torment {
     world: World<Replica>,
     ghost: GhostState,
@@ -16,7 +16,7 @@ struct Torment {
     kind: Kind,
 }
 
-/// A law that broke, and how.
+/// The name of a violated law, and the evidence.
 type Breakage = (&'static str, String);
 
 impl Torment {
@@ -62,7 +62,7 @@ impl Torment {
         self.judge(Action::Request(who, CommandId::USUAL), change)
     }
 
-    /// A message arrives; across a partition it is lost instead.
+    /// Delivers a message, or drops it if it crosses a partition.
     fn deliver(&mut self, message: MessageId) -> Result<(), Breakage> {
         let Some(flight) = self.world.flight(message) else { return Ok(()) };
         let meet = self.sides[flight.from.index()] == self.sides[flight.to.index()];
@@ -99,7 +99,7 @@ impl Torment {
         }
     }
 
-    /// Everything is mended; after how many rounds of gossip all replicas have seen everything.
+    /// Heals all faults, and returns the number of gossip rounds until all replicas have seen every update.
     fn settle(&mut self) -> Result<usize, Breakage> {
         self.sides = [0; 3];
         for id in NodeId::all(3) {

@@ -1,4 +1,4 @@
-//! The laws of merging, on payloads that can exist side by side.
+//! Tests the merge laws on payloads that can coexist.
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -12,7 +12,7 @@ fn kinds() -> impl Strategy<Value = Kind> {
     (0..Kind::ALL.len()).prop_map(|place| Kind::ALL[place])
 }
 
-/// A history of up to thirty steps, with clocks that tie and go backwards.
+/// A history of up to thirty steps, with clocks that tie and go backward.
 fn company() -> impl Strategy<Value = Company> {
     let step = (any::<u8>(), any::<u8>(), any::<u8>(), 0..4_u64);
     (kinds(), proptest::collection::vec(step, 0..30)).prop_map(|(kind, steps)| {

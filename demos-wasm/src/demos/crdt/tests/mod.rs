@@ -1,4 +1,5 @@
-//! The types against their laws, against all orders, random faults and another library, and with each rule taken away.
+//! Tests the types against their laws, all delivery orders, random faults and another library, and with each rule
+//! disabled.
 
 mod breaches;
 mod differential;
@@ -17,7 +18,7 @@ use crate::sim::NodeId;
 
 const REPLICAS: u8 = 3;
 
-/// Three replicas without a network: whoever asks may merge any with any.
+/// Three replicas without a network. A test can merge any replica into any other.
 #[derive(Debug, Clone)]
 struct Company {
     rules: Rules,
@@ -42,7 +43,7 @@ impl Company {
         }
     }
 
-    /// Asks a replica for the `choice`-th of its updates; false where it refuses.
+    /// Requests the update with index `choice` at a replica. Returns false if the replica rejects it.
     fn ask(&mut self, replica: usize, choice: usize, clock: u64) -> bool {
         let updates = self.rules.kind.updates(&[Element(1), Element(2)]);
         let request = Request { update: updates[choice % updates.len()], clock };
@@ -69,7 +70,7 @@ impl Company {
         self.seen[into].join(&seen);
     }
 
-    /// One step of a random history; three numbers decide.
+    /// Takes one step of a random history, determined by three numbers.
     fn wander(&mut self, (what, who, whom): (u8, u8, u8), time: u64) {
         let (who, whom) = (usize::from(who % REPLICAS), usize::from(whom % REPLICAS));
         if what.is_multiple_of(3) {

@@ -1,11 +1,11 @@
-//! Every order in which up to six updates can arrive.
+//! Tests every delivery order of up to six updates.
 
 use super::{Company, Kind, Payload};
 use crate::demos::crdt::broadcast::{Broadcast, Log, Promises};
 use crate::demos::crdt::{Element, Rules};
 use crate::sim::Rng;
 
-/// Calls `visit` with every order of `items`; by Heap's algorithm.
+/// Calls `visit` with every permutation of `items`, using Heap's algorithm.
 pub(crate) fn permutations<T>(items: &mut [T], visit: &mut impl FnMut(&[T])) {
     fn swap_through<T>(items: &mut [T], count: usize, visit: &mut impl FnMut(&[T])) {
         if count <= 1 {
@@ -21,7 +21,7 @@ pub(crate) fn permutations<T>(items: &mut [T], visit: &mut impl FnMut(&[T])) {
     swap_through(items, count, visit);
 }
 
-/// All histories of exactly this many updates that come from `choose`; each step is an update, after merges.
+/// One random history per seed, each with exactly `length` updates and with merges between them.
 fn histories(kind: Kind, length: usize, seeds: u64) -> Vec<Company> {
     let draw = |seed: u64| {
         let mut fate = Rng::new(seed);
@@ -39,7 +39,8 @@ fn histories(kind: Kind, length: usize, seeds: u64) -> Vec<Company> {
     (0..seeds).map(draw).collect()
 }
 
-/// All histories of so many updates, with every choice of who merges whom before each: small, but nothing is left out.
+/// All histories of `length` updates, with every choice of merge before each update. This is exhaustive, so `length`
+/// must be small.
 fn all_histories(kind: Kind, length: usize) -> Vec<Company> {
     let mut all = vec![Company::of(kind)];
     let choices = kind.updates(&[Element(1), Element(2)]).len();
@@ -81,7 +82,8 @@ fn by_operations(company: &Company, order: &[usize], rules: Rules) -> Payload {
     payload
 }
 
-/// Every order, of operations and of deltas, the latter with one of them a second time: one result each.
+/// Asserts that all orders of the operations give one result, and that all orders of the deltas do too, even with one
+/// delta duplicated.
 fn one_result_in_all_orders(company: &Company) -> usize {
     let rules = company.rules;
     let mut order: Vec<usize> = (0..company.operations.len()).collect();

@@ -1,4 +1,4 @@
-//! What one replica does with one event, and what a few of them do together.
+//! Tests how one replica handles an event, and how several replicas interact.
 
 use super::super::message::Message;
 use super::super::safety::{GhostState, LAWS, value_is_meant};
@@ -17,7 +17,7 @@ fn config(kind: Kind, replication: Replication) -> Config {
     Config { replicas: 3, rules: Rules::of(kind), replication, gossip: 100..=100 }
 }
 
-/// A world in which messages go only where the test says.
+/// A world in which the test controls message delivery.
 struct Script {
     world: World<Replica>,
     ghost: GhostState,
@@ -161,7 +161,7 @@ fn of_two_writes_that_did_not_know_of_each_other_one_is_lost_and_an_mv_register_
         assert_eq!(script.value(S1), value);
         let lost = lost_writes(script.ghost.records(), script.ghost.seen(S1).unwrap());
         assert!(!lost[0].was_later);
-        // A later write, by someone who has seen them, overwrites knowingly.
+        // A later write by a replica that has seen both writes supersedes them.
         script.ask(S1, Update::Write(Element(3)), 30);
         assert_eq!(script.value(S1), elements(&[3]));
     }
@@ -244,7 +244,7 @@ fn a_delta_is_not_sent_back_to_where_it_came_from() {
     let to: Vec<NodeId> = script.world.flights().iter().map(|flight| flight.to).collect();
     assert_eq!(to, [S3], "S1 has what it sent");
     script.drop_all();
-    // What S2 adds goes to both; S1 is told of that alone, and then nobody keeps anything.
+    // S2's addition goes to both peers. S1 receives only that delta, and then all buffers are empty.
     script.ask(S2, Update::Add(Element(2)), 0);
     script.gossip(S2);
     let length = |to| script.world.flight(script.first(S2, to)).unwrap().message.bytes();
@@ -296,7 +296,8 @@ fn what_a_replica_recovers_is_what_it_had() {
     }
 }
 
-/// What is sent until all three have a set of so many elements, each added alone and told at once.
+/// The bytes sent until all three replicas have a set of `additions` elements, each added separately and propagated
+/// immediately.
 fn bytes(replication: Replication, additions: u32) -> u64 {
     let mut script = Script::new(Kind::OrSet, replication);
     for number in 0..additions {
@@ -325,7 +326,7 @@ fn a_replica_that_forgets_how_far_it_has_counted_breaks_the_laws() {
     script.act(Action::Crash(S1));
     script.act(Action::Wipe(S1));
     script.act(Action::Restart(S1));
-    // The same dot again, for another element: S2 takes it for what it has removed.
+    // S1 reuses the dot for another element, and S2 mistakes it for the element that it removed.
     script.ask(S1, Update::Add(Element(2)), 0);
     let broken = LAWS.iter().find_map(|law| (law.broken)(&script.world, &script.ghost, Some(S1)));
     assert!(broken.is_some(), "and the laws notice");

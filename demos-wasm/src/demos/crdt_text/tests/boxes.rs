@@ -1,4 +1,4 @@
-//! From boxes to keys, and keys to numbers.
+//! Tests the conversion of text box changes to keystrokes, and of keystrokes to numbers.
 
 use std::rc::Rc;
 
@@ -25,7 +25,7 @@ fn press(replica: &mut Replica, asks: &[CommandId]) {
     }
 }
 
-/// What is pressed for a box that changes from one text to the other.
+/// The keystrokes for a text box that changes from one text to another.
 fn keys(from: &str, to: &str, caret: usize) -> Vec<Stroke> {
     typed(&replica(from), to, caret, false).0.into_iter().map(|ask| stroke(ask, 1).unwrap()).collect()
 }
@@ -73,7 +73,7 @@ fn the_caret_tells_which_of_equal_letters_was_typed() {
     let at = |at| Stroke { at: Some(at), key: Key::Letter('a') };
     assert_eq!(keys("aa", "aaa", 1), [at(0)]);
     assert_eq!(keys("aa", "aaa", 2), [at(1)]);
-    // The replica's own caret is there.
+    // The replica's caret is already there.
     assert_eq!(keys("aa", "aaa", 3), [Stroke { at: None, key: Key::Letter('a') }]);
 }
 
@@ -136,7 +136,7 @@ fn the_caret_stays_with_its_character_whatever_others_type() {
     assert!(here.text().contains("abc"), "{}", here.text());
 }
 
-/// Strokes of a key until a gesture is taken back, or done again.
+/// Presses a key until one gesture is undone or redone.
 fn gesture(replica: &mut Replica, key: Key) -> bool {
     let strokes = if key == Key::Undo { replica.undoable() } else { replica.redoable() };
     press(replica, &vec![ask(Stroke { at: None, key }); strokes]);
@@ -169,7 +169,7 @@ proptest! {
             }
             prop_assert_eq!((&shown, &replica.text()), (&Vec::new(), last));
         }
-        // What is typed after something was taken back can't be followed by what was.
+        // Typing after an undo discards the redo history.
         for _ in 0..returns {
             gesture(&mut replica, Key::Undo);
         }
@@ -178,7 +178,7 @@ proptest! {
     }
 }
 
-/// Whatever one sends the other receives.
+/// Delivers every message in `effects` to a replica.
 fn tell(to: &mut Replica, effects: crate::sim::Effects<Replica>) {
     for effect in effects {
         if let crate::sim::Effect::Send { message, .. } = effect {

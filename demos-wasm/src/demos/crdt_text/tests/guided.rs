@@ -1,4 +1,4 @@
-//! The guided runs: how they end, with many seeds.
+//! Tests the outcomes of the guided runs with many seeds.
 
 use crate::demos::crdt_text::figure::CrdtText;
 use crate::demos::crdt_text::{Key, Stroke, edit};
@@ -8,7 +8,7 @@ use crate::figure::{Demo, Settings, Value};
 use crate::player::Player;
 use crate::sim::{CommandId, Intervention, NodeId, Rng};
 
-/// What the replicas show at the end of a guided run: Fugue's order and RGA's, replica by replica.
+/// Each replica's text at the end of a guided run, in Fugue order and in RGA order.
 fn end(scenario: &str, seed: u64, options: &[(&str, Value)]) -> Vec<String> {
     let options = options.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect();
     let settings = Settings { seed, scenario: Some(scenario.to_owned()), options };
@@ -21,7 +21,7 @@ fn end(scenario: &str, seed: u64, options: &[(&str, Value)]) -> Vec<String> {
     texts(shell.region("state").as_str())
 }
 
-/// The texts in the table of states, without marks.
+/// The texts in the state table, without markup.
 fn texts(table: &str) -> Vec<String> {
     let cells = table.split("<span class=\"text\">").skip(1).map(|cell| cell.split("</td>").next().unwrap());
     cells

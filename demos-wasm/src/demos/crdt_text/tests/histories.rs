@@ -12,18 +12,18 @@ use crate::demos::crdt_text::replica::{Config, Key, Message, Replica, Stroke};
 use crate::demos::crdt_text::safety::{GhostState, LAWS};
 use crate::sim::{Action, Change, Event, MessageId, NodeId, Process, Rng, TimerId, World};
 
-/// A world without a scheduler: the test itself chooses what happens, so that a history costs microseconds.
+/// A world without a scheduler. The test chooses each action itself, so a history takes only microseconds.
 struct Torment {
     world: World<Replica>,
     ghost: GhostState,
-    /// Everything announced.
+    /// All broadcast operations.
     operations: Vec<Operation<Edit>>,
     fate: Rng,
     /// The side of the partition that each replica is on.
     sides: [u8; 3],
 }
 
-/// A law that broke, and how.
+/// The name of a violated invariant, and the evidence.
 type Breakage = (&'static str, String);
 
 impl Torment {
@@ -89,7 +89,7 @@ impl Torment {
         self.judge(Action::Request(who, ask(stroke)), change)
     }
 
-    /// A message arrives; across a partition it is lost instead.
+    /// Delivers a message, or drops it if it crosses a partition.
     fn deliver(&mut self, message: MessageId) -> Result<(), Breakage> {
         let Some(flight) = self.world.flight(message) else { return Ok(()) };
         let meet = self.sides[flight.from.index()] == self.sides[flight.to.index()];
@@ -127,7 +127,7 @@ impl Torment {
         }
     }
 
-    /// So many random steps, and then a quiet network until everybody has everything.
+    /// Takes `steps` random steps, then runs without faults until all replicas have every operation.
     fn run(&mut self, steps: usize) -> Result<(), Breakage> {
         for id in NodeId::all(3) {
             self.apply(Action::Start(id))?;
@@ -200,10 +200,10 @@ fn three_letters_are_enough_to_be_interleaved_by_rga() {
     assert_eq!(torment.world.node(NodeId(0)).process.text(), "aXc");
 }
 
-/// A replica that says from the beginning that it has applied an operation, and has never seen it.
+/// A replica that falsely claims, from the start, to have applied an operation.
 fn liar(id: NodeId, config: &Rc<Config>, claimed: Dot) -> Replica {
     let mut replica = Replica::new(id, config.clone());
-    // To undo what nobody did changes no document.
+    // Undoing a nonexistent operation leaves the document unchanged.
     let body = Edit::Undo { operation: Dot { number: 1_000, ..claimed }, length: 1 };
     let operation = Operation { dot: claimed, past: Context::default(), body };
     replica.react(Event::Receive { from: claimed.replica, message: Message::Operation(operation) });
@@ -211,7 +211,8 @@ fn liar(id: NodeId, config: &Rc<Config>, claimed: Dot) -> Replica {
     replica
 }
 
-/// The replicas themselves notice nothing: one ignores what it says it has, the other waits for what will never come.
+/// The replicas can't detect this themselves: one ignores an operation that it claims to have, and the other waits for
+/// one that never arrives.
 #[test]
 fn an_operation_that_is_lost_by_a_lie_turns_a_lamp_red() {
     let typed = Dot { replica: NodeId(0), number: 1 };

@@ -1,9 +1,9 @@
-//! Fugue against `diamond-types`, a library in use.
+//! Compares Fugue with `diamond-types`, a production library.
 //!
-//! That puts characters in the order of Yjs as its author mended it, which is the order of FugueMax (Weidner and Kleppmann 2023).
-//! FugueMax differs from Fugue where characters hang on the right of the same one and were typed before different ones: it
-//! looks at what followed before it looks at ids. Histories in which that happens are told apart by the tree and left out; in
-//! all others the texts must be the same, at every replica and at every moment, not only at the end.
+//! The library uses its author's corrected Yjs order, which equals that of FugueMax (Weidner and Kleppmann 2023).
+//! FugueMax differs from Fugue only if right children of the same parent were typed before different characters,
+//! because it compares those characters before IDs. Such histories are detected from the tree and skipped. In all
+//! others, the texts must match at every replica after every step.
 
 use diamond_types::list::OpLog;
 
@@ -13,11 +13,11 @@ use crate::conformance::depth;
 use crate::demos::crdt_text::document::{Algorithm, Edit, Side};
 use crate::sim::Rng;
 
-/// A history, told to the library as well.
+/// A history that is applied to both implementations.
 struct Twice {
     company: Company,
     log: OpLog,
-    /// The library's number of each operation, and what followed the character when it was typed.
+    /// The library's number for each operation, and the character's right origin.
     known: Vec<(Dot, usize, Option<Dot>)>,
 }
 
@@ -34,7 +34,7 @@ impl Twice {
         twice
     }
 
-    /// Tells the library of the latest operation, if there is a new one.
+    /// Applies the latest operation to the library, if there is a new one.
     fn tell(&mut self, before: &Company) {
         if self.company.operations.len() == before.operations.len() {
             return;
@@ -63,7 +63,7 @@ impl Twice {
         self.known.push((dot, time, right));
     }
 
-    /// The latest operations of a set: those that none of the others knew of.
+    /// The operations in a set that aren't in the causal past of any other.
     fn frontier(&self, applied: &Context) -> Vec<usize> {
         let operations = || self.company.operations.iter().filter(|it| applied.contains(it.dot));
         let is_latest = |dot: Dot| operations().all(|it| !it.past.contains(dot));
@@ -71,7 +71,7 @@ impl Twice {
         known.map(|(_, time, _)| *time).collect()
     }
 
-    /// Whether Fugue and FugueMax agree: what hangs on the right of the same character was typed before the same one.
+    /// Whether Fugue and FugueMax agree, because all right children of each character have the same right origin.
     fn is_comparable(&self) -> bool {
         let all = typed(&self.company.operations);
         let right = |id: Dot| self.known.iter().find(|(dot, ..)| *dot == id).unwrap().2;

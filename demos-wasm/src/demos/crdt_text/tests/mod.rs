@@ -1,4 +1,5 @@
-//! The two algorithms against all orders of delivery, dumb ones, another library and random faults; undo; the box; the guided runs.
+//! Tests both algorithms against all delivery orders, naive implementations, another library and random faults. Also
+//! tests undo, the text box and the guided runs.
 
 mod boxes;
 mod guided;
@@ -17,7 +18,7 @@ use crate::sim::{NodeId, Rng};
 
 const BOTH: [Algorithm; 2] = [Algorithm::Fugue, Algorithm::Rga];
 
-/// Replicas without a network: whoever asks may hand any operation to any, as long as it knows those before.
+/// Replicas without a network. A test can deliver any operation to any replica that has its dependencies.
 #[derive(Debug, Clone)]
 struct Company {
     algorithm: Algorithm,
@@ -50,7 +51,7 @@ impl Company {
         dot
     }
 
-    /// Types a letter after so many visible ones.
+    /// Types a character after `at` visible characters.
     fn type_at(&mut self, who: usize, at: usize, letter: char) -> Dot {
         let left = at.checked_sub(1).map(|last| self.visible(who, last));
         let edit = self.documents[who].insert_after(left, letter);
@@ -65,7 +66,7 @@ impl Company {
         self.announce(who, Edit::Delete(self.visible(who, place)));
     }
 
-    /// Hands over what the other lacks, up to so many operations.
+    /// Delivers up to `most` operations that the receiver lacks.
     fn deliver(&mut self, from: usize, to: usize, most: usize) {
         let known = self.applied[from].clone();
         let mut left = most;
@@ -86,7 +87,7 @@ impl Company {
         }
     }
 
-    /// One thing drawn at random. Carets like to stay near where something was done, or there would be no runs.
+    /// Takes one random action. The caret tends to stay near recent edits, because otherwise there would be no runs.
     fn wander(&mut self, fate: &mut Rng) {
         let who = below(fate, self.documents.len());
         let count = self.documents[who].visible(self.algorithm).count();
@@ -109,7 +110,7 @@ impl Company {
         }
     }
 
-    /// Somebody undoes or redoes something, whoever did it.
+    /// Makes a random replica undo or redo an operation, regardless of its author.
     fn undo(&mut self, fate: &mut Rng) {
         let who = below(fate, self.documents.len());
         let is_known = |it: &&Operation<Edit>| {

@@ -1,11 +1,11 @@
-//! The same texts computed in another way, from the set of all operations: in order by walking the trees of the papers, and without
-//! what is undone or deleted by asking of each operation who knew of which.
+//! An independent computation of the text from the set of all operations. The order comes from traversing the trees in
+//! the papers, and undone or deleted characters are determined from each operation's causal past.
 
 use super::{BOTH, Company, Context, Dot, Operation};
 use crate::conformance::depth;
 use crate::demos::crdt_text::document::{Algorithm, Edit, Insertion, Side};
 
-/// A character as its operation says.
+/// A character's ID and insertion.
 pub(super) type Typed = (Dot, Insertion);
 
 pub(super) fn typed(operations: &[Operation<Edit>]) -> Vec<Typed> {
@@ -16,7 +16,7 @@ pub(super) fn typed(operations: &[Operation<Edit>]) -> Vec<Typed> {
     operations.iter().filter_map(|operation| Some((operation.dot, insertion(&operation.body)?))).collect()
 }
 
-/// What somebody shows who knows of these operations and no others.
+/// The text of a replica that has seen exactly these operations.
 pub(super) fn text(operations: &[Operation<Edit>], known: &Context, algorithm: Algorithm) -> String {
     let known: Vec<_> = operations.iter().filter(|it| known.contains(it.dot)).cloned().collect();
     let all = typed(&known);
@@ -30,8 +30,8 @@ pub(super) fn text(operations: &[Operation<Edit>], known: &Context, algorithm: A
     order.iter().map(|id| all.iter().find(|(typed, _)| typed == id).unwrap().1.letter).collect()
 }
 
-/// Whether an operation is done, after all that was undone and redone. Whoever undoes or redoes it answers the last one who did so of
-/// whom they know; those who answer the same one do the same.
+/// Whether an operation is in effect after all undos and redos. Each undo or redo reverses the latest one in its causal
+/// past, and those that reverse the same one count as one.
 fn is_in_force(known: &[Operation<Edit>], of: Dot) -> bool {
     fn answers(known: &[Operation<Edit>], of: Dot, past: &Context) -> usize {
         let is_undo =
@@ -44,7 +44,7 @@ fn is_in_force(known: &[Operation<Edit>], of: Dot) -> bool {
     answers(known, of, &all).is_multiple_of(2)
 }
 
-/// In order: the left children by id, the node, the right children by id.
+/// Visits the left children by ID, then the node, then the right children by ID.
 fn fugue(all: &[Typed], node: Option<Dot>, order: &mut Vec<Dot>) {
     let children = |side: Side| {
         let mut children: Vec<Dot> =
@@ -61,7 +61,7 @@ fn fugue(all: &[Typed], node: Option<Dot>, order: &mut Vec<Dot>) {
     }
 }
 
-/// In order: the node, then its children, the latest first.
+/// Visits the node, then its children, newest first.
 fn rga(all: &[Typed], node: Option<Dot>, order: &mut Vec<Dot>) {
     order.extend(node);
     let mut children: Vec<&Typed> = all.iter().filter(|(_, it)| it.left == node).collect();

@@ -1,11 +1,11 @@
-//! Every order in which a network can deliver up to six operations.
+//! Tests every delivery order of up to six operations.
 
 use super::{BOTH, Company};
 use crate::conformance::depth;
 use crate::demos::crdt::broadcast::{Broadcast, Log, Operation, Promises};
 use crate::demos::crdt_text::document::{Document, Edit};
 
-/// All orders of a list (Heap's algorithm).
+/// Visits all permutations of a list, using Heap's algorithm.
 fn orders<T: Clone>(list: &mut Vec<T>, count: usize, each: &mut dyn FnMut(&[T])) {
     if count <= 1 {
         return each(list);
@@ -16,7 +16,7 @@ fn orders<T: Clone>(list: &mut Vec<T>, count: usize, each: &mut dyn FnMut(&[T]))
     }
 }
 
-/// What a replica that types nothing itself makes of operations that arrive in this order.
+/// The document of a passive replica that receives the operations in this order.
 fn received(arriving: &[Operation<Edit>]) -> Document {
     let mut broadcast = Broadcast::new(4, Promises::KEPT, Log::default());
     let mut document = Document::default();

@@ -1,4 +1,4 @@
-//! Runs typed in one go by several replicas at once: which algorithm keeps them whole.
+//! Tests which algorithms keep concurrently typed runs contiguous.
 
 use super::{BOTH, Company, below};
 use crate::conformance::depth;
@@ -11,7 +11,7 @@ enum Direction {
     Backwards,
 }
 
-/// Everybody types a run of a letter of their own at the same place of the same text, without hearing of the others.
+/// Makes each replica concurrently type a run of its own letter at the same position in the same text.
 fn concurrent(algorithm: Algorithm, runs: &[(Direction, usize)], at: usize, base: &str) -> String {
     let mut company = Company::of(runs.len(), algorithm);
     for (place, letter) in base.chars().enumerate() {
@@ -32,7 +32,7 @@ fn concurrent(algorithm: Algorithm, runs: &[(Direction, usize)], at: usize, base
     company.text(0)
 }
 
-/// How many pieces the runs are in.
+/// The number of contiguous pieces that the runs form.
 fn pieces(text: &str) -> usize {
     let letters: Vec<char> = text.chars().filter(char::is_ascii_uppercase).collect();
     letters.chunk_by(|one, other| one == other).count()
@@ -82,7 +82,7 @@ fn an_insertion_after_a_deleted_character_stands_where_that_was() {
         company.type_at(1, 2, 'r');
         company.meet();
         assert_eq!([company.text(0), company.text(1)], ["crt", "crt"]);
-        // And beside the tombstone once it is known.
+        // Also insert next to the tombstone after the deletion is known.
         company.type_at(0, 1, 'a');
         company.meet();
         assert_eq!(company.text(1), "cart");

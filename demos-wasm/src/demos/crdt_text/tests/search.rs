@@ -1,4 +1,4 @@
-//! Searches: everything within bounds, and random schedules, with Fugue's order and with RGA's.
+//! Exhaustive and random searches, with Fugue and with RGA.
 
 use crate::demos::find_run;
 use crate::explore::{Counterexample, CounterexampleSearch, Phase};

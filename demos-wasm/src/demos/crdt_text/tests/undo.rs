@@ -1,4 +1,4 @@
-//! A character that comes back is the one that went, whoever types, deletes, undoes and redoes at the same time.
+//! Tests that a restored character keeps its identity under concurrent insertions, deletions, undos and redos.
 
 #![expect(
     clippy::disallowed_types,
@@ -18,7 +18,7 @@ use crate::demos::find_run;
 use crate::figure::Settings;
 use crate::sim::{Effect, Event, Intervention, NodeId, Process};
 
-/// Editors whose messages arrive when the test says so.
+/// Editors whose message delivery the test controls.
 #[derive(Debug, Clone)]
 struct Editors {
     replicas: Vec<Replica>,
@@ -26,7 +26,7 @@ struct Editors {
 }
 
 impl Editors {
-    /// Two who both have a text that the first one typed.
+    /// Creates two editors that share a text typed by the first.
     fn on(base: &str, algorithm: Algorithm) -> Self {
         let config = Rc::new(Config { replicas: 2, algorithm, gossip: 1..=1 });
         let replicas = NodeId::all(2).map(|id| Replica::new(id, config.clone())).collect();
@@ -38,7 +38,7 @@ impl Editors {
         editors
     }
 
-    /// Whether there was something to do.
+    /// Presses a key, and returns whether it produced an operation.
     fn press(&mut self, who: usize, at: Option<usize>, key: Key) -> bool {
         let before = self.operations.len();
         for effect in self.replicas[who].react(Event::Command(Stroke { at, key })) {
@@ -49,7 +49,7 @@ impl Editors {
         self.operations.len() > before
     }
 
-    /// Hands over the next operation that somebody lacks, if there is one.
+    /// Delivers the next operation that a replica lacks, if there is one.
     fn deliver(&mut self, to: usize) -> bool {
         let is_new = |it: &&Operation<Edit>| !self.replicas[to].applied().contains(it.dot);
         let Some(operation) = self.operations.iter().find(is_new).cloned() else { return false };
@@ -67,18 +67,18 @@ impl Editors {
     }
 }
 
-/// What happens in a case.
+/// A step in a test case.
 #[derive(Debug, Clone, Copy)]
 enum Step {
-    /// Somebody puts the caret after so many characters, or leaves it, and presses a key so often.
+    /// An editor optionally moves its caret to a position, then presses a key a number of times.
     Press(usize, Option<usize>, Key, usize),
-    /// Everything arrives everywhere.
+    /// All operations are delivered to all replicas.
     Meet,
 }
 
 use Step::{Meet, Press};
 
-/// What is claimed, the text that both begin with, what they do, and what both show once all has arrived.
+/// Each case has a claim, the initial text, the steps, and the expected text after all operations are delivered.
 const CASES: &[(&str, &str, &[Step], &str)] = &[
     (
         "a deletion undone brings back the letter that was typed, so its typing can be undone",
@@ -202,7 +202,7 @@ fn undo_keeps_the_identity_of_every_character() {
     }
 }
 
-/// What is tried in each of the two editors.
+/// The keystrokes to try in each of the two editors.
 const KEYS: [(Option<usize>, Key); 5] = [
     (Some(1), Key::Letter('x')),
     (Some(0), Key::Delete),
@@ -211,7 +211,8 @@ const KEYS: [(Option<usize>, Key); 5] = [
     (None, Key::Redo),
 ];
 
-/// Tries everything that can happen with so many more operations: either takes the next message, or a key.
+/// Explores every execution with up to `left` more operations. At each step, either editor receives the next message or
+/// handles a key.
 fn try_all(editors: &Editors, algorithm: Algorithm, left: usize, seen: &mut HashSet<Vec<Replica>>) {
     let keys = if left > 0 { &KEYS[..] } else { &[] };
     for who in 0..2 {

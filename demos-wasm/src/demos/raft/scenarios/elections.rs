@@ -1,4 +1,5 @@
-//! Elections: cold start, equal timeouts, a crash, a lonely server, a deaf leader.
+//! Election scenarios: a cold start, equal timeouts, a crash, an isolated server, and a leader that receives no
+//! messages.
 
 use super::{
     Choices, Cue, Intervention, Judgement, NowOf, ONE_ENTRY, Question, Raft, Role, Scenario, ScenarioOf,

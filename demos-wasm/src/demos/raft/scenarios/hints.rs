@@ -115,7 +115,7 @@ fn write_to_new_leader(now: &NowOf<'_, Raft>, links: &Links, old: NodeId) -> Str
     }
 }
 
-/// How to get a client's read to the deposed leader before that server learns of the new term.
+/// The hint for getting a client's read to the deposed leader before that server learns of the new term.
 fn read_from(now: &NowOf<'_, Raft>, links: &Links, old: NodeId) -> String {
     let others: Vec<NodeId> = up(now).filter(|&id| id != old).collect();
     let asks_first = |id: NodeId| now.world.node(id).process.client().is_some_and(|it| it.leader == old);

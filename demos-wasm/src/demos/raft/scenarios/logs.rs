@@ -1,4 +1,4 @@
-//! The log: a write, a partition, figures 7 and 8 of the paper, stale reads, retries.
+//! Log scenarios: a write, a partition, figures 7 and 8 of the paper, stale reads, and retries.
 
 use super::{
     C1, C2, Choices, Cue, Intervention, Judgement, LogIndex, NowOf, ONE_ENTRY, Question, Raft, S1, S1_LEADS,
@@ -107,8 +107,8 @@ pub(super) const PARTITION: ScenarioOf<Raft> = Scenario {
     ],
 };
 
-/// Figure 8 of the paper, brought about by crashes, cut links and impatience alone. Timeouts are long, so that nobody
-/// stands for election who isn't told to.
+/// Reproduces figure 8 of the paper using only crashes, link failures, and forced timeouts. The timeouts are long, so a
+/// server starts an election only when the scenario forces it to.
 pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
     id: "figure-8",
     title: "Figure 8: an entry from an earlier term",
@@ -455,7 +455,7 @@ pub(super) const FIGURE_7: ScenarioOf<Raft> = Scenario {
     ],
 };
 
-/// The answer that the last operation of a client got.
+/// The response to a client's last operation.
 fn last_answer(now: &NowOf<'_, Raft>, client: NodeId) -> Option<Outcome> {
     let operations = now.ghost.operations().operations();
     let last = operations.iter().rev().find(|operation| operation.process == u32::from(client.0))?;

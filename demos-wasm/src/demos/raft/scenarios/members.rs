@@ -1,4 +1,4 @@
-//! Membership: a learner, two changes at once, joint consensus, a snapshot.
+//! Membership scenarios: a learner, two concurrent changes, joint consensus, and a snapshot.
 
 use super::super::configuration::{Reconfiguration, Servers};
 use super::{
@@ -9,9 +9,10 @@ use super::{
 use crate::demos::raft::message::Message;
 use crate::sim::NodeId;
 
-/// Nobody stands for election who isn't told to.
+/// A long timeout, so that a server starts an election only when the scenario forces it to.
 const CALM: (&str, i64) = options::TIMEOUT.is(3_000);
-/// Who hears a leader disregards candidates (§6): servers that were removed hear none, and would depose one after the other.
+/// Makes servers that hear from a leader ignore candidates (§6). Removed servers hear from no leader, and would
+/// otherwise depose one leader after another.
 const STEADY: (&str, i64) = options::CHECK_QUORUM.on();
 
 fn change(reconfiguration: Reconfiguration) -> Intervention {
@@ -100,7 +101,7 @@ pub(super) const LEARNER: ScenarioOf<Raft> = Scenario {
     ],
 };
 
-/// Announced by Ongaro on raft-dev in 2015.
+/// The bug that Ongaro announced on raft-dev in 2015.
 pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
     id: "two-changes",
     title: "Two leaders, two membership changes",

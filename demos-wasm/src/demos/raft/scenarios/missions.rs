@@ -1,4 +1,4 @@
-//! What readers can try to bring about with a Raft cluster.
+//! The missions for the Raft demos.
 
 use super::rules::{BROKEN_PROMISE, COMMITTED_AND_LOST, FAST_CLOCKS, FORGOTTEN_VOTE, OTHER_PAST, TWO_VOTES};
 use super::{
@@ -16,22 +16,22 @@ use crate::lesson::{MissionStatus, Solution};
 use crate::order::in_order;
 use crate::sim::{EventKind, Links, NodeId, Record};
 
-/// A cluster at work: a leader, and one write that all have.
+/// A running cluster with a leader and one write that is replicated to every server.
 pub(super) const AT_WORK: ScenarioOf<Raft> =
     Scenario { opening: opened_with_one_entry, cues: &[ONE_ENTRY], ..Scenario::new("", "") };
 
-/// C1 writes as soon as all follow somebody.
+/// Makes C1 write as soon as all servers follow a leader.
 pub(super) const C1_WRITES: CueOf<Raft> =
     Cue { when: settled, act: |_| vec![Intervention::Request(C1, asks::WRITE)], say: |_| String::new() };
 
-/// The same, seen by clients: one write of C1 is done, and C1 knows it.
+/// A running cluster with clients, in which C1 has received the response to one write.
 pub(super) const SERVING: ScenarioOf<Raft> = Scenario {
     opening: |now| now.cues_given() >= 2 && answers(now) >= 1 && applied_everywhere(now, 1),
     cues: &[S1_LEADS, C1_WRITES],
     ..AT_WORK
 };
 
-/// Those of `raft-election`.
+/// The missions for `raft-election`.
 pub(in crate::demos::raft) const ELECTION: &[MissionOf<Raft>] = &[
     TWO_LEADERS,
     STOP_WRITES,
@@ -43,17 +43,17 @@ pub(in crate::demos::raft) const ELECTION: &[MissionOf<Raft>] = &[
     OTHER_PAST,
     COMMITTED_AND_LOST,
 ];
-/// Those of `raft-log`.
+/// The missions for `raft-log`.
 pub(in crate::demos::raft) const LOG: &[MissionOf<Raft>] =
     &[DONE_UNKNOWN, OLD_VALUE, DONE_TWICE, FAST_CLOCKS, BROKEN_PROMISE];
-/// Those of `raft-membership`.
+/// The missions for `raft-membership`.
 pub(in crate::demos::raft) const MEMBERSHIP: &[MissionOf<Raft>] = &[NEWCOMER, TWO_CLUSTERS];
 
 pub(super) fn open(text: String) -> MissionStatus {
     MissionStatus::Open(text)
 }
 
-/// Servers that are up and reach each other and this one, itself included.
+/// The running servers that are connected to this server in both directions, including the server itself.
 pub(super) fn reach(now: &NowOf<'_, Raft>, links: &Links, id: NodeId) -> Vec<NodeId> {
     up(now).filter(|&other| other == id || links.get(id, other).up && links.get(other, id).up).collect()
 }
@@ -62,7 +62,7 @@ pub(super) fn majority(now: &NowOf<'_, Raft>) -> usize {
     ids(now).count() / 2 + 1
 }
 
-/// Who leads now, in the order of their terms.
+/// The running servers that consider themselves leaders, in order of term.
 pub(super) fn leading(now: &NowOf<'_, Raft>) -> Vec<NodeId> {
     in_order(up(now).filter(|&id| server(now, id).is_leader()), |&id| server(now, id).term())
 }
@@ -232,18 +232,18 @@ const ONE_TERM: MissionOf<Raft> = Mission {
     ),
 };
 
-/// The client whose operations have this number in the history.
+/// The client that has this process number in the history.
 fn client(now: &NowOf<'_, Raft>, process: u32) -> Option<NodeId> {
     now.world.ids().find(|id| id.is_client() && u32::from(id.0) == process)
 }
 
-/// Whether a client waits for an answer.
+/// Whether a client is waiting for a response.
 pub(super) fn waits(now: &NowOf<'_, Raft>, id: NodeId) -> bool {
     now.world.is_up(id)
         && now.world.node(id).process.client().is_some_and(|client| client.requests.pending().is_some())
 }
 
-/// What clients asked for and was committed, in that order; what was asked for twice may be there twice.
+/// The committed client requests, in commit order. A retried request may appear twice.
 pub(super) fn requests(now: &NowOf<'_, Raft>) -> Vec<Request> {
     let committed = now.ghost.committed().iter();
     let requests = committed.filter_map(|committed| match committed.entry.payload {
@@ -326,7 +326,7 @@ const DONE_TWICE: MissionOf<Raft> = Mission {
     standing: |now, links, _| {
         let done = requests(now);
         let is_write = |request: &Request| matches!(request.operation.kind, Kind::Write(_));
-        // Whose write came between the two times that this one was done.
+        // Find the client whose write came between the two executions of this request.
         let replaced = |last: usize| {
             let again = done[last];
             let first = done[..last].iter().position(|request| *request == again && is_write(request))?;

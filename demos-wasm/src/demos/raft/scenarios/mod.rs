@@ -1,4 +1,5 @@
-//! The guided runs. They cut links, crash servers and ask as a reader would; what the cluster makes of it is Raft's own doing.
+//! The guided runs. They disconnect links, crash servers, and send requests as a reader would. The protocol alone
+//! determines the outcome.
 
 mod elections;
 mod hints;
@@ -21,7 +22,7 @@ pub(super) use missions::{
     ELECTION as ELECTION_MISSIONS, LOG as LOG_MISSIONS, MEMBERSHIP as MEMBERSHIP_MISSIONS,
 };
 
-/// Those of `raft-election`.
+/// The scenarios for `raft-election`.
 pub(super) const ELECTION: &[ScenarioOf<Raft>] = &[
     elections::ELECTION,
     elections::SPLIT_VOTE,
@@ -31,10 +32,10 @@ pub(super) const ELECTION: &[ScenarioOf<Raft>] = &[
     elections::ONE_WAY,
     logs::FIGURE_8,
 ];
-/// Those of `raft-log`.
+/// The scenarios for `raft-log`.
 pub(super) const LOG: &[ScenarioOf<Raft>] =
     &[logs::WRITE, quorum::MAJORITY, logs::FIGURE_7, logs::FIGURE_8, logs::STALE_READ, logs::RETRY];
-/// Those of `raft-membership`.
+/// The scenarios for `raft-membership`.
 pub(super) const MEMBERSHIP: &[ScenarioOf<Raft>] =
     &[members::LEARNER, members::TWO_CHANGES, members::JOINT, members::SNAPSHOT];
 
@@ -48,7 +49,7 @@ const C2: NodeId = NodeId::client(1);
 
 fn server<'a>(now: &'a NowOf<'_, Raft>, id: NodeId) -> &'a Server {
     let found = now.world.node(id).process.server();
-    // Every server is one.
+    // The fallback is never needed, because every server ID refers to a server.
     found
         .or_else(|| now.world.nodes().iter().find_map(|node| node.process.server()))
         .unwrap_or_else(|| unreachable!())
@@ -74,7 +75,7 @@ fn all_started(now: &NowOf<'_, Raft>) -> bool {
     ids(now).all(|id| now.world.node(id).timers().next().is_some() || !server(now, id).may_stand())
 }
 
-/// No message is under way.
+/// Whether no message is in flight.
 fn is_quiet(now: &NowOf<'_, Raft>) -> bool {
     now.world.flights().is_empty()
 }
@@ -83,14 +84,14 @@ fn follows(now: &NowOf<'_, Raft>, id: NodeId, leader: NodeId) -> bool {
     matches!(server(now, id).role, Role::Follower { leader: Some(known) } if known == leader)
 }
 
-/// Every voter who is up follows one leader.
+/// Whether every running voter follows the same leader.
 fn settled(now: &NowOf<'_, Raft>) -> bool {
     leader(now).is_some_and(|leader| {
         up(now).all(|id| id == leader || follows(now, id, leader) || !server(now, id).may_stand())
     })
 }
 
-/// Every voter who is up has applied this many entries.
+/// Whether every running voter has applied this many entries.
 fn applied_everywhere(now: &NowOf<'_, Raft>, entries: u32) -> bool {
     up(now).all(|id| server(now, id).commit_index.0 >= entries || !server(now, id).may_stand())
 }
@@ -99,18 +100,18 @@ fn opened_with_one_entry(now: &NowOf<'_, Raft>) -> bool {
     now.cues_given() >= 1 && applied_everywhere(now, 1)
 }
 
-/// One entry, committed everywhere: a cluster in its everyday state, to which something can then happen.
+/// Commits one entry on every server, which gives scenarios a normal state to start from.
 const ONE_ENTRY: CueOf<Raft> = Cue {
     when: settled,
     act: |now| vec![Intervention::Request(leader_or_first(now), asks::WRITE)],
     say: |_| String::new(),
 };
 
-/// S1 leads, in term 1 as a rule.
+/// Makes S1 the leader, usually in term 1.
 const S1_LEADS: CueOf<Raft> =
     Cue { when: all_started, act: |_| vec![Intervention::fire_timer(S1, None)], say: |_| String::new() };
 
-/// One side of a cut: these servers and clients against all others.
+/// Partitions these servers and clients from all other nodes.
 fn cut_off(now: &NowOf<'_, Raft>, group: &[NodeId]) -> Intervention {
     let roster = now.world.roster();
     let with = |groups: Groups, id: &NodeId| groups.with(roster.position(*id), 1);
@@ -121,7 +122,7 @@ fn next_to(now: &NowOf<'_, Raft>, id: NodeId) -> NodeId {
     NodeId((id.0 + 1) % now.world.roster().servers)
 }
 
-/// `leader` and as many of the servers after it as stay short of a majority.
+/// The largest minority that consists of `leader` and the servers after it.
 fn minority(now: &NowOf<'_, Raft>, leader: NodeId) -> Vec<NodeId> {
     let count = now.world.roster().servers;
     (0..(count - 1) / 2).map(|place| NodeId((leader.0 + place) % count)).collect()
@@ -176,14 +177,14 @@ fn is_known_to_match(now: &NowOf<'_, Raft>, leader: NodeId, follower: NodeId, in
     progress.is_some_and(|progress| progress.match_index >= LogIndex(index))
 }
 
-/// Who was elected last, and what became of the others’ patience.
+/// Judges which server won the last election, and explains what happened to the other servers' timeouts.
 fn race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -> Judgement {
     let Some(winner) = now.ghost.leaders().last().map(|elected| elected.id) else {
         return Judgement { right: None, because: "No server has won an election yet.".to_owned() };
     };
     let right = Some(Choice::Server(winner));
     let is_leading = |record: &Record| record.lane.as_ref().is_some_and(|lane| lane.class == "leader");
-    // A leader has a timer, too: for its heartbeats.
+    // Exclude leaders, whose timeouts are heartbeats.
     let stands = |id: NodeId, record: &Record| {
         record.node == Some(id) && record.happening == EventKind::Timeout && !is_leading(record)
     };
@@ -193,7 +194,7 @@ fn race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -> Judgement {
             because: format!("{winner} received a leadership transfer and won a majority."),
         };
     };
-    // The race began when nobody led any more, and was over when somebody led again.
+    // The race began when the cluster lost its leader and ended when a new one was elected.
     let began = past[..stood].iter().rposition(is_leading).unwrap_or(0);
     let over = past[stood..].iter().position(is_leading).map_or(past.len(), |steps| stood + steps);
     let has_stood = |id: NodeId| past[began..over].iter().any(|record| stands(id, record));
@@ -226,7 +227,7 @@ fn race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -> Judgement {
     Judgement { right, because }
 }
 
-/// How many operations of clients have ended with an answer.
+/// The number of client operations that have received a response.
 fn answers(now: &NowOf<'_, Raft>) -> usize {
     let operations = now.ghost.operations().operations();
     operations.iter().filter(|operation| operation.returned.is_some()).count()

@@ -1,5 +1,5 @@
-//! Missions in which one of Raft's rules is off. Each begins where little is left to do, and ends when what the rule prevents has happened.
-//! `missions` has those for the rules that readers miss most.
+//! Missions in which one of Raft's rules is disabled. Each starts a few steps from the goal and ends with the violation
+//! that the rule prevents. The missions for the rules of most interest to readers are in `missions`.
 
 use super::missions::{AT_WORK, C1_WRITES, OLD_VALUE, SERVING, open};
 use super::{
@@ -11,7 +11,7 @@ use crate::demos::raft::safety::{Breach, Property};
 use crate::lesson::{MissionStatus, Solution};
 use crate::sim::NodeId;
 
-/// Two elections won in one term; none as long as there aren't two.
+/// The mission's status once two elections have been won in one term, or `None` until then.
 fn elected_twice(now: &NowOf<'_, Raft>) -> Option<MissionStatus> {
     let Breach::TwoLeaders { term, first, second } = now.ghost.breach(Property::ElectionSafety)? else {
         return None;
@@ -29,13 +29,13 @@ fn elected_twice(now: &NowOf<'_, Raft>) -> Option<MissionStatus> {
     Some(MissionStatus::Done { because, evidence })
 }
 
-/// Holds back what is under way from one server to another.
+/// Holds the messages in flight from one server to another.
 fn hold_back(now: &NowOf<'_, Raft>, from: NodeId, to: NodeId) -> Vec<Intervention> {
     let flights = now.world.flights().iter().filter(|flight| (flight.from, flight.to) == (from, to));
     flights.map(|flight| Intervention::Hold(Some(flight.id))).collect()
 }
 
-/// Who stands for election at the moment.
+/// Describes the current candidates.
 fn candidates(now: &NowOf<'_, Raft>) -> String {
     let stands = |id: &NodeId| matches!(server(now, *id).role, Role::Candidate { .. });
     let candidates: Vec<NodeId> = up(now).filter(stands).collect();
@@ -57,7 +57,7 @@ pub(super) const TWO_VOTES: MissionOf<Raft> = Mission {
         id: "two-votes",
         title: "Vote twice in one term",
         options: &[options::ONE_VOTE.off()],
-        // Left to themselves, two could be elected in term 1, before the reader has done anything.
+        // Without these cues, two leaders could be elected in term 1 before the reader has done anything.
         cues: &[S1_LEADS, ONE_ENTRY],
         ..AT_WORK
     },
@@ -125,8 +125,8 @@ pub(super) const OTHER_PAST: MissionOf<Raft> = Mission {
     solution: Solution::Run("seed=0;do=27.319.t2,w3,57.678.w1"),
 };
 
-/// The paper's figure 8, with three servers: two old leaders have an entry each that nobody else has, and one of them is down. Nobody
-/// stands for election soon who isn't told to.
+/// Figure 8 of the paper, with three servers. Two former leaders each have an entry that no other server has, and one
+/// of them is down. For a while, a server starts an election only when forced to.
 const TWO_OLD_ENTRIES: ScenarioOf<Raft> = Scenario {
     requires: &[
         options::NODES.is(3),
@@ -155,7 +155,7 @@ const TWO_OLD_ENTRIES: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| leads(now, S3, 2),
-            // S1 is up again soon, and what is under way to it would arrive.
+            // S1 restarts soon, so messages in flight to it would be delivered.
             act: |_| {
                 vec![
                     Intervention::Cut(S3, S1),

@@ -39,7 +39,7 @@ use seats::Seats;
 
 pub(super) use facts::facts;
 
-/// What the drawing emphasizes.
+/// The subject that the drawing emphasizes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Focus {
     /// The votes, until the logs matter.
@@ -52,7 +52,7 @@ pub(super) enum Focus {
     Membership,
 }
 
-/// What a scene is computed from.
+/// The inputs from which a scene is computed.
 #[derive(Clone, Copy)]
 pub(super) struct Cluster<'a> {
     pub(super) world: &'a World<Member>,

@@ -117,7 +117,7 @@ fn is_invited(cluster: Cluster<'_>, server: &Server) -> bool {
     cluster.leader().is_some_and(|leader| leader.configuration.members().has(server.id))
 }
 
-/// What sets a server apart from the others. An ordinary follower needs no words.
+/// The caption that distinguishes a server from the others. An ordinary follower has none.
 fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
     let term = Token::text(format!("term {}", server.term())).color(tokens::term_color(server.term()));
     let name = role_name(cluster, server);

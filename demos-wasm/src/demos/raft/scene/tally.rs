@@ -1,4 +1,4 @@
-//! What a candidate or a leader has collected toward a majority.
+//! The votes or acknowledgments that a candidate or leader has collected toward a majority.
 
 use super::{Cluster, Focus, facts, tokens};
 use crate::demos::raft::configuration::Servers;
@@ -6,7 +6,7 @@ use crate::demos::raft::server::{Progress, Role, Server};
 use crate::scene::drawing::Token;
 use crate::sim::NodeId;
 
-/// What a server collects.
+/// The kind of response that a server is collecting.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
     PreVotes,
@@ -33,7 +33,7 @@ pub(super) fn confirmed_by(server: &Server, condition: impl Fn(&Progress) -> boo
 }
 
 impl<'a> Tally<'a> {
-    /// What a running server is waiting for, or else the majority behind its latest success.
+    /// The tally that a running server is waiting to complete, or else the majority behind its latest success.
     pub(super) fn of(cluster: Cluster<'_>, server: &'a Server) -> Option<Self> {
         let tally = |kind, members| Some(Self { server, kind, members });
         let leader = match &server.role {

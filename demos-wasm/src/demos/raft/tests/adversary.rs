@@ -1,4 +1,4 @@
-//! Random walks by an adversary who decides who hears whom: rare orders of events come up more often.
+//! Random walks in which an adversary controls connectivity, which makes rare event orderings more likely.
 
 use super::walk::Walk;
 use crate::check::linearizability::{Key, Value};
@@ -9,23 +9,24 @@ use crate::demos::raft::store::Operation;
 use crate::sim::world::place_of;
 use crate::sim::{Action, NodeId};
 
-/// An adversary that still plays dice: a run is a sequence of epochs, in each of which only the nodes of a random group
-/// hear each other, one of them may lose patience, something may be asked of them, and few messages arrive. Chances in percent.
+/// The parameters of a randomized adversary. A run is a sequence of epochs. In each epoch, only the nodes in a random
+/// group can communicate, one of them may time out, they may receive requests, and few messages are delivered.
+/// Probabilities are in percent.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Epochs {
-    /// One server of the group stands for election.
+    /// The probability that a server in the group starts an election.
     pub(super) elect: u8,
-    /// A client of the group asks for something.
+    /// The probability that a client in the group sends a request.
     pub(super) operate: u8,
-    /// Somebody beside the group's leader writes.
+    /// The probability that a local client of the group's leader writes.
     pub(super) operate_beside: u8,
-    /// The group's leader is asked for another configuration.
+    /// The probability that the group's leader is asked to change the configuration.
     pub(super) reconfigure: u8,
-    /// A leader crashes at the end, and everybody who is down restarts.
+    /// The probability that a leader crashes at the end of the epoch and all stopped nodes restart.
     pub(super) crash_leader: u8,
-    /// Everything under way is lost at the end.
+    /// The probability that all in-flight messages are lost at the end of the epoch.
     pub(super) lose_all: u8,
-    /// Messages that arrive after each thing asked, at most.
+    /// The maximum number of messages delivered after each request.
     pub(super) deliveries: u32,
 }
 
@@ -53,7 +54,7 @@ impl Walk {
         (self.side >> place) & 1 == 1
     }
 
-    /// Plays one epoch, and gives the first breach there is.
+    /// Runs one epoch and returns the first violation, if any.
     pub(super) fn epoch(&mut self, epochs: &Epochs) -> Option<Breach> {
         self.cut_at_random();
         if self.dice.chance(epochs.elect) {
@@ -107,7 +108,7 @@ impl Walk {
     }
 }
 
-/// Plays epochs until something breaks, and gives the number of the epoch with it.
+/// Runs epochs until a property is violated, and returns the epoch number and the violation.
 pub(super) fn adversary(
     config: Config,
     clients: u8,

@@ -1,4 +1,4 @@
-//! Claims about clients, sessions and reads (dissertation chapter 6).
+//! Tests of clients, sessions, and reads (dissertation chapter 6).
 
 use super::*;
 use crate::check::linearizability::Outcome;
@@ -80,7 +80,7 @@ fn reads(reads: Reads) -> Config {
     Config { reads, additions, ..Config::new(5) }
 }
 
-/// What S1 answers to a read.
+/// The outcomes in S1's responses to clients.
 fn answers(effects: &[Effect<Member>]) -> Vec<Outcome> {
     let answers = sent(effects).into_iter().filter_map(|(_, message)| match message {
         Message::Response { outcome, .. } => Some(outcome),
@@ -89,7 +89,7 @@ fn answers(effects: &[Effect<Member>]) -> Vec<Outcome> {
     answers.collect()
 }
 
-/// S1 leading term 2 with everything committed: two old entries and its no-op. Its round is 1.
+/// S1 as the leader of term 2, in round 1. Two older entries and its no-op are committed.
 fn ready(config: Config) -> Member {
     let mut member = leader(config, &[1, 1], 1);
     for follower in [S2, S3] {
@@ -201,7 +201,7 @@ fn a_lamp_says_that_clients_answers_are_not_decided_where_too_much_was_open_at_o
         shell.handle("lab", "");
         let lamps = shell.region("lamps").into_string();
         assert!(lamps.contains("Linearizability") && !lamps.contains("decided"), "{lamps}");
-        // Beside every server; all but the leader refuse.
+        // Submit writes directly to every server. Only the leader accepts them.
         for server in 1..=3 {
             for _ in 0..writes {
                 shell.handle(&format!("write:{server}"), "");

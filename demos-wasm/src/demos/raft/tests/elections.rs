@@ -1,4 +1,4 @@
-//! Claims about elections (§5.2, §5.4.1; dissertation §3.10, §4.2.3, §6.2, §9.6).
+//! Tests of elections (§5.2, §5.4.1; dissertation §3.10, §4.2.3, §6.2, §9.6).
 
 use super::*;
 use crate::demos::raft::config::{Additions, Reads, Rules};
@@ -208,7 +208,7 @@ fn a_late_timeout_now_of_an_older_term_moves_nobody() {
     assert_eq!(raft(&member).term(), Term(4));
 }
 
-/// Everything by which a server can learn of term 2 while it hears the leader of term 1, but for another leader.
+/// Every message that can reveal term 2 to a follower of the term 1 leader, except messages from another leader.
 fn news_of_a_later_term() -> Vec<Message> {
     let (term, round) = (Term(2), Round(1));
     let agreement = Agreement::Conflicts { term: None, first_index: LogIndex(1) };

@@ -1,4 +1,4 @@
-//! The demos made of Raft: every guided run, with every rule.
+//! Tests of the Raft demos: every guided run, with every rule.
 
 use crate::demos::raft::config::Reads;
 use crate::demos::raft::figures::{RaftElection, RaftLog, RaftMembership};
@@ -53,12 +53,13 @@ fn every_guided_run_that_takes_other_clusters_reaches_its_end_in_them() {
     }
 }
 
-/// Every flag turned over, every choice taken, and numbers at their ends that change who is there and what is asked.
+/// The alternative option values: every flag inverted, every choice, and the extremes of the numbers that affect the
+/// nodes and requests.
 fn other_values(figure: &dyn Figure) -> Vec<(&'static str, Value)> {
     let mut others = Vec::new();
     for spec in figure.options() {
         match spec.kind {
-            // Without a rule of Raft's own, anything may happen.
+            // Disabling one of Raft's own rules can cause any outcome.
             OptionKind::Flag { default: true } => {}
             OptionKind::Flag { default: false } => others.push((spec.name, Value::Flag(true))),
             OptionKind::Choice { values } => {
@@ -67,7 +68,7 @@ fn other_values(figure: &dyn Figure) -> Vec<(&'static str, Value)> {
             OptionKind::Integer { min, max, .. }
                 if ["nodes", "members", "clients", "snapshot", "tries"].contains(&spec.name) =>
             {
-                // A client that asks only once may never find the leader.
+                // A client that makes only one attempt may never find the leader.
                 let least = if spec.name == "tries" { 2 } else { min };
                 others.extend((least..=max.min(min + 8)).map(|value| (spec.name, Value::Integer(value))));
             }
@@ -90,7 +91,7 @@ fn every_guided_run_reaches_its_end_with_every_setting_that_it_takes() {
                     scenario: Some(scenario.id.to_owned()),
                     options: vec![(option.to_owned(), value.clone())],
                 };
-                // Where there is no server that could join, it says so.
+                // If no spare server can join, the scenario reports that instead.
                 let nobody_joins =
                     scenario.id == "learner" && (option, &value) == ("nodes", &Value::Integer(3));
                 if figure.validate(&settings(0)).is_err() || nobody_joins {
@@ -114,7 +115,7 @@ fn every_guided_run_reaches_its_end_with_every_setting_that_it_takes() {
     assert!(stuck.is_empty(), "{} stop:\n{}", stuck.len(), stuck.join("\n"));
 }
 
-/// The properties that a guided run breaks with a rule switched off, in the order in which it breaks them.
+/// The properties that a guided run violates when a rule is disabled, in order of violation.
 fn broken_without(figure: &dyn Figure, scenario: &str, rule: &str, seed: u64) -> Vec<&'static str> {
     let run = play_in(figure, scenario, seed, &[(rule, Value::Flag(false))]);
     let verdicts = run.verdicts();
@@ -163,7 +164,7 @@ fn figure_8_without_the_commit_rule_breaks_leader_completeness() {
             .map(|verdict| verdict.name)
             .collect();
         assert_eq!(broken[0], "Leader Completeness", "seed {seed}");
-        // What S1 committed is overwritten, and the others apply something else in its place.
+        // The entry that S1 committed is overwritten, and the other servers apply a different one at that index.
         let last = run.cluster().violations().last().map(|found| run.verdicts()[found.invariant].name);
         assert!(broken.len() == 1 || last == Some("State Machine Safety"), "seed {seed}: {broken:?}");
     }
@@ -186,7 +187,7 @@ fn equal_timeouts_never_elect_and_a_spread_does() {
     assert!(!said.contains("same millisecond") && said.contains("leader of term"), "{said}");
 }
 
-/// What stands in a column of the table of states, a row a server.
+/// The cells in one column of the state table, one for each server.
 fn column(run: &DemoRun, column: usize) -> Vec<String> {
     let mut html = Html::new();
     run.state(&mut html);
@@ -311,7 +312,7 @@ fn what_raft_says_and_shows_was_reviewed() {
     );
 }
 
-/// What stands between two texts, once for each time that the first one is found.
+/// The text between each occurrence of `before` and the next `after`.
 fn between<'t>(text: &'t str, before: &'t str, after: &'t str) -> Vec<&'t str> {
     text.split(before).skip(1).filter_map(|rest| rest.split(after).next()).collect()
 }
@@ -333,7 +334,7 @@ fn boxes_of_a_log_say_what_is_in_it_and_what_is_committed() {
                 row.contains("class=\"log") && entries == 0,
                 "{row}"
             );
-            // Term, vote, log, role: the commit index is the fifth.
+            // The commit index is the fifth column, after term, vote, log, and role.
             let commit = row.split("<td").nth(5).and_then(|cell| between(cell, ">", "<").first().copied());
             let Some(commit) = commit.and_then(|commit| commit.parse::<usize>().ok()) else { continue };
             judged += 1;
@@ -381,7 +382,7 @@ fn a_client_has_no_disk_to_wipe() {
     assert!(run.intervene(run.now(), Intervention::Wipe(NodeId(0))));
 }
 
-/// The end of a run that a link tells: its state, but for version and position.
+/// Replays a run from a link's state, which omits the version and position, and returns the finished run.
 fn played(figure: &dyn Figure, state: &str, until: u64) -> DemoRun {
     let mut run = figure.open(&crate::player::parse_settings(state)).unwrap();
     let deeds = state.split(";do=").nth(1).unwrap();
@@ -403,7 +404,7 @@ fn says(run: &DemoRun, part: &str) -> bool {
     run.records().iter().any(|record| record.sentence.contains(part))
 }
 
-/// S2 has just answered S4, its leader, learns of term 3 from a refusal, and is then asked for its vote.
+/// S2 has just responded to its leader, S4. It then learns of term 3 from a rejection and receives a vote request.
 #[test]
 fn a_lease_holds_when_a_voter_learns_the_term_from_a_refusal() {
     let figure = &Registered::<RaftLog>::NEW;

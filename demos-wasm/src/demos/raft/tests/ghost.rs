@@ -1,4 +1,4 @@
-//! Claims about what judges: it finds a breach in the very step that makes it.
+//! Tests that the ghost state detects a violation in the step that causes it.
 
 use super::adversary::Epochs;
 use super::*;
@@ -9,7 +9,8 @@ use crate::demos::raft::safety::{Breach, GhostState, Property};
 use crate::demos::raft::tests::walk::{Walk, Weights};
 use crate::sim::{Action, Change, Effects, World};
 
-/// The server whose step broke this property, the first of all, before and after it.
+/// The server whose step caused the first violation, before and after that step. Returns `None` unless this property
+/// was the one violated.
 fn culprit(walk: &Walk, property: Property) -> Option<(Server, Server)> {
     let (before, after) = walk.culprit.as_ref()?;
     let found = walk.ghost.breaches().first()?.property();
@@ -62,7 +63,7 @@ fn quorums_that_stop_overlapping_are_noted_when_what_a_server_decides_by_changes
     }
 }
 
-/// Lets the ghost see these servers after a step in which the server at `place` came from `before`.
+/// Shows these servers to the ghost state, as if the last step had changed the server at `place` from `before`.
 fn observe(ghost: &mut GhostState, servers: &[Server], place: usize, before: Server) {
     let mut world = World::new(servers.iter().cloned().map(Member::Server));
     for id in world.ids() {
@@ -72,13 +73,13 @@ fn observe(ghost: &mut GhostState, servers: &[Server], place: usize, before: Ser
     ghost.observe(&world, &Change { node, before: Some(Member::Server(before)), ..Change::default() });
 }
 
-/// Servers of this configuration in the first term, with empty logs.
+/// The servers of this configuration in their initial term, with empty logs.
 fn blank(config: Config) -> Vec<Server> {
     let (count, config) = (config.servers, Rc::new(config));
     NodeId::all(count).map(|id| Server::new(id, config.clone())).collect()
 }
 
-/// A server with these entries, of which it has committed so many.
+/// A server with these entries, the first `committed` of which are committed.
 fn holding(server: &Server, entries: &[Entry], committed: u32) -> Server {
     let mut server = server.clone();
     server.persistent.log = entries.iter().copied().collect();
@@ -124,7 +125,7 @@ fn a_leader_that_lacks_what_another_one_commits_after_its_election_is_noted() {
     servers[0] = raft(&leader(Config::new(3), &[], 2)).clone();
     let mut ghost = GhostState::default();
     observe(&mut ghost, &servers, 0, before);
-    // It need not be there any more when the other one commits.
+    // The violation counts even if the leader steps down before the other one commits.
     servers[0].become_follower(None, &mut Effects::default());
     let before = holding(&servers[1], &[no_op(2)], 0);
     servers[1] = holding(&before, &[no_op(2)], 1);
@@ -140,7 +141,7 @@ fn a_leader_may_lack_what_was_committed_in_its_own_term_but_not_before_it() {
         servers[0] = raft(&leader(Config::new(3), &[], elected)).clone();
         let mut ghost = GhostState::default();
         observe(&mut ghost, &servers, 0, before);
-        // Two who lead one term are another property's business.
+        // Two leaders in one term violate a different property.
         let before = holding(&servers[1], &[no_op(2)], 0);
         servers[1] = holding(&before, &[no_op(2)], 1);
         observe(&mut ghost, &servers, 1, before);
@@ -190,11 +191,11 @@ fn who_leads_decides_with_those_who_follow_it_whatever_they_would_vote() {
         servers[place].persistent.log = log(&terms);
         servers[place].configuration = Configuration::of(Servers(voters));
     }
-    // With its empty log S1 couldn't win S2's vote again, but S2 follows it.
+    // S1 couldn't win S2's vote again with its empty log, but S2 still follows it.
     let mut ghost = GhostState::default();
     observe(&mut ghost, &servers, 0, before.clone());
     assert_eq!(ghost.breaches(), [Breach::Apart { one: S1, other: S3 }]);
-    // Unless S2 knows of a later term.
+    // S2 stops following once it knows of a later term.
     servers[1].persistent.current_term = Term(6);
     let mut ghost = GhostState::default();
     observe(&mut ghost, &servers, 0, before);
@@ -212,12 +213,12 @@ fn a_server_that_may_not_stand_decides_nothing() {
         let entries = [Entry { term: Term(1), payload }];
         holding(server, &entries, 0).recover(&holding(server, &entries, 0).persistent)
     };
-    // S4 belongs to neither: it only knows of S5 and S6.
+    // S4 is in neither configuration. Its own lists only S5 and S6.
     let before = servers[3].clone();
     servers[3] = change(&before);
     observe(&mut ghost, &servers, 3, before);
     assert_eq!(ghost.breaches(), []);
-    // S5 does, and together with S6 it can win an election.
+    // S5 is a member and can win an election with S6's vote.
     let before = servers[4].clone();
     servers[4] = change(&before);
     observe(&mut ghost, &servers, 4, before);

@@ -2,7 +2,7 @@
 
 use crate::parts::testing::follow_hints;
 
-/// A hint, and the controls that it tells the reader to use.
+/// A hint, and the controls that it asks the reader to use.
 type Step = (&'static str, &'static [&'static str]);
 
 const ISOLATE_S1: &[&str] = &["tool:cut", "select:1"];

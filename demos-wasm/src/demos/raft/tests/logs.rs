@@ -1,4 +1,4 @@
-//! Claims about replication, the commit rule and snapshots (§5.3, §5.4.2, §7).
+//! Tests of replication, the commit rule, and snapshots (§5.3, §5.4.2, §7).
 
 use super::*;
 use crate::demos::raft::config::Additions;
@@ -16,7 +16,7 @@ fn a_refusal_names_the_conflicting_term_and_its_first_index_or_the_end_of_the_lo
     assert_eq!(raft(&follower).log(), &log(&[1, 4, 4, 4]), "a refusal changes nothing");
 }
 
-/// What a leader with a log of these terms sends next to a follower that answers so.
+/// The index from which a leader with these log terms resumes after this response from a follower.
 fn next_after(log_terms: &[u32], agreement: Agreement) -> Option<LogIndex> {
     let term = *log_terms.last().unwrap();
     let mut member = leader(Config::new(5), log_terms, term);
@@ -28,7 +28,7 @@ fn next_after(log_terms: &[u32], agreement: Agreement) -> Option<LogIndex> {
     })
 }
 
-/// The end of §5.3: one message for each conflicting term, not one for each entry.
+/// End of §5.3: the leader needs one message per conflicting term rather than one per entry.
 #[test]
 fn a_leader_backs_up_over_a_whole_term_at_once() {
     let conflict =
@@ -57,7 +57,7 @@ fn an_acknowledgement_of_an_older_term_counts_for_nothing() {
     assert_eq!(raft(&member).leader().unwrap().progress[1].match_index, LogIndex(0));
 }
 
-/// Figure 7: what followers may look like when a leader of term 8 comes to power, (a) to (f).
+/// Figure 7, (a) to (f): possible follower logs when the leader of term 8 is elected.
 #[test]
 fn every_follower_of_figure_7_ends_with_the_leaders_log() {
     let leaders_log = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
@@ -104,7 +104,8 @@ fn a_late_message_with_older_entries_removes_nothing() {
 #[test]
 fn a_follower_commits_only_what_it_knows_to_agree() {
     let mut follower = server(Config::new(5), &[1, 1, 1], 2);
-    // The leader has committed 3 entries, but this message vouches for the first only: 2 and 3 may be an old leader's.
+    // The leader has committed 3 entries, but this message confirms only the first. Entries 2 and 3 may be from an old
+    // leader.
     receive(&mut follower, S2, append(2, (1, 1), &[], 3));
     assert_eq!(raft(&follower).commit_index, LogIndex(1));
 }
@@ -140,7 +141,7 @@ fn a_no_op_commits_the_entries_of_older_terms() {
     assert_eq!(raft(&member).commit_index, LogIndex(3));
 }
 
-/// S1 with three entries committed and in a snapshot.
+/// S1 with three committed entries, compacted into a snapshot.
 fn compacted() -> Member {
     let mut member = server(Config::new(5), &[1, 1, 1], 1);
     receive(&mut member, S2, append(1, (3, 1), &[], 3));
@@ -198,7 +199,7 @@ fn a_follower_that_lacks_compacted_entries_gets_the_snapshot() {
 }
 
 /// §7: "If instead the follower receives a snapshot that describes a prefix of its log, entries following the snapshot
-/// are still valid"; otherwise its whole log goes.
+/// are still valid". Otherwise, the whole log is discarded.
 #[test]
 fn a_snapshot_keeps_what_follows_it_only_if_the_log_agrees_at_its_end() {
     let snapshot = raft(&compacted()).log().snapshot().unwrap().clone();
@@ -223,7 +224,7 @@ fn a_late_snapshot_takes_nothing_back() {
     assert_eq!(raft(&follower).log().base_index(), LogIndex(0));
 }
 
-/// Entries 4 to 6 of these terms, after a snapshot up to 3 whose last term is 2.
+/// A log with entries 4 to 6 in these terms, after a snapshot whose last index is 3 and whose last term is 2.
 fn after_snapshot(log_terms: [u32; 3]) -> Log {
     let [one, two, three] = log_terms;
     let mut log = log(&[1, 2, 2, one, two, three]);

@@ -1,4 +1,4 @@
-//! Claims about changes of membership (§6; dissertation chapter 4).
+//! Tests of membership changes (§6; dissertation chapter 4).
 
 use super::*;
 use crate::demos::raft::config::{Rules, Transition};
@@ -8,13 +8,13 @@ use crate::demos::raft::server::Role;
 
 const S4: NodeId = NodeId(3);
 
-/// S1 to S3, and S4 and S5 in reserve.
+/// A cluster with S1 to S3 as voters, and S4 and S5 in reserve.
 fn three_of_five(transition: Transition) -> Config {
     let first_configuration = Configuration::of(Servers::first(3));
     Config { servers: 5, first_configuration, transition, ..Config::new(3) }
 }
 
-/// S1 leading term 2 with an entry of it committed, at index 2.
+/// S1 as the leader of term 2, with an entry from that term committed at index 2.
 fn ready(transition: Transition) -> Member {
     let mut member = leader(three_of_five(transition), &[1], 1);
     step(&mut member, Event::Command(Command::Operate(Operation::write(X, Value(2)))));
@@ -34,7 +34,7 @@ fn refusal(member: &mut Member, asked: Reconfiguration) -> Option<Refusal> {
     }
 }
 
-/// Ongaro's correction of 2015.
+/// Ongaro's 2015 correction.
 #[test]
 fn a_leader_changes_nothing_before_it_has_committed_an_entry_of_its_term() {
     let mut member = leader(three_of_five(Transition::SingleServer), &[1], 1);

@@ -1,4 +1,4 @@
-//! Raft against its paper, against random faults, and with each of its rules taken away.
+//! Tests Raft against the paper, under random faults, and with each rule disabled.
 
 mod adversary;
 mod clients;
@@ -33,13 +33,13 @@ const S2: NodeId = NodeId(1);
 const S3: NodeId = NodeId(2);
 const X: Key = Key(0);
 
-/// An entry of a term that writes a value to `x`, outside any session.
+/// An entry in this term that writes a value to `x`, outside any session.
 fn entry(term: u32, value: u32) -> Entry {
     let operation = Operation::write(X, Value(value));
     Entry { term: Term(term), payload: Payload::Request(Request { client: S1, serial: 0, operation }) }
 }
 
-/// Entries of these terms; the one at index `i` writes `i`.
+/// A log with these terms, in which the entry at index `i` writes `i`.
 fn log(terms: &[u32]) -> Log {
     terms.iter().zip(1..).map(|(term, value)| entry(*term, value)).collect()
 }
@@ -48,7 +48,7 @@ fn terms(log: &Log) -> Vec<u32> {
     log.entries().iter().map(|entry| entry.term.0).collect()
 }
 
-/// S1 with a log of these terms, restarted.
+/// S1 after a restart, with a log of these terms.
 fn server(config: Config, log_terms: &[u32], term: u32) -> Member {
     let blank = Member::Server(Server::new(S1, Rc::new(config)));
     let mut disk = blank.disk();
@@ -59,7 +59,7 @@ fn server(config: Config, log_terms: &[u32], term: u32) -> Member {
     blank.recover(&disk)
 }
 
-/// S1 as the leader of the term after `term`, elected by S2 and S3 (and everybody, where there are more).
+/// S1 as the leader of the term after `term`, with the votes of all other servers.
 fn leader(config: Config, log_terms: &[u32], term: u32) -> Member {
     let voters = config.servers;
     let mut member = server(config, log_terms, term);

@@ -1,5 +1,5 @@
-//! The mutation gate: with any one rule taken away, a random search finds the property that it protects broken. With all
-//! of them, the same searches find nothing.
+//! Mutation tests. When any one rule is disabled, a random search finds a violation of the property that the rule
+//! protects. With all rules enabled, the same searches find nothing.
 
 use super::adversary::{Epochs, adversary};
 use super::walk::{Weights, walk};
@@ -8,19 +8,20 @@ use crate::demos::raft::config::{Config, Reads, Rules};
 use crate::demos::raft::configuration::{Configuration, Servers};
 use crate::demos::raft::safety::{Breach, Property};
 
-/// How to look for a breach: how many voters and spare servers, and what is done to them.
+/// The parameters of a search for a violation: the numbers of voters and spare servers, and the strategy.
 struct Search {
     voters: u8,
     spares: u8,
-    /// Those by index bring the empty entry of a new leader with them, which keeps older ones from being counted alone.
+    /// The read mode. Read-index reads make a new leader append an empty entry, which prevents older entries from being
+    /// counted on their own.
     reads: Reads,
     way: Way,
 }
 
 enum Way {
-    /// So many steps of a walk.
+    /// A random walk with this many steps.
     Walk(Weights, usize),
-    /// So many epochs of an adversary.
+    /// An adversary with this many epochs.
     Adversary(Epochs, usize),
 }
 
@@ -41,7 +42,8 @@ impl Search {
     }
 }
 
-/// A search that ends within `seeds` with the property broken, and finds nothing when no rule is missing.
+/// Asserts that the search finds a violation of the property within `seeds` seeds, and finds none with all rules
+/// enabled.
 fn assert_caught(search: &Search, rules: Rules, property: Property, seeds: u64) {
     let caught = |seed: &u64| search.run(rules, *seed).is_some_and(|breach| breach.property() == property);
     let first = (0..seeds).find(caught);

@@ -1,8 +1,8 @@
-//! Progress, once faults have stopped: somebody leads, goes on leading, and requests end (§5.4, at its end; §9.3; dissertation
-//! §4.2.3, §6.2, §9.6).
+//! Tests of progress after faults stop: a leader is elected, it remains the leader, and requests complete (end of §5.4;
+//! §9.3; dissertation §4.2.3, §6.2, §9.6).
 //!
-//! Each run is one of a demo with its own options and network. After some seconds of faults a majority is up and connected both ways;
-//! what is wrong with the links of the others stays wrong.
+//! Each run uses a demo's own options and network. After a few seconds of faults, a majority is running and connected
+//! in both directions. Faults on the other servers' links persist.
 
 use crate::conformance::depth;
 use crate::demo_cluster::DemoCluster;
@@ -16,7 +16,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::network::LinkFault;
 use crate::sim::{Groups, Intervention, NodeId, Rng, Roster, Scheduler, Tick};
 
-/// How long there are faults, in milliseconds.
+/// The duration of the faults, in milliseconds.
 const FAULTS: u64 = 3_000;
 
 struct Run<S: Subject> {
@@ -30,7 +30,7 @@ impl<S: Subject> Run<S> {
         let given: Vec<(String, Value)> =
             options.iter().map(|&(name, on)| (name.to_owned(), Value::Flag(on))).collect();
         let scenario: &'static Scenario<_, _> = &S::SCENARIOS[0];
-        // The timeouts of the demo, not those of its guided runs.
+        // Use the demo's timeouts rather than those of its guided runs.
         let theirs = scenario.options.iter().filter(|(name, _)| *name != "timeout");
         let theirs: Vec<(&'static str, i64)> = theirs.copied().collect();
         let values = Values::resolve(S::OPTIONS, &theirs, &given).unwrap();
@@ -68,7 +68,7 @@ impl<S: Subject> Run<S> {
         self.roster().at(u8::try_from(place).unwrap())
     }
 
-    /// Somebody asks a node for something that can be asked of it.
+    /// Sends a node a random request from those that it accepts.
     fn request(&mut self, at: u64, node: NodeId) {
         let asks = self.stage.asks(node);
         let place = self.below(asks.len());
@@ -97,7 +97,8 @@ impl<S: Subject> Run<S> {
         self.act(at, what);
     }
 
-    /// A majority of servers by the latest configuration of each, drawn at random; all of them where that is hard to meet.
+    /// A random set of servers that is a majority in every server's latest configuration. Falls back to all servers if
+    /// no such set is found quickly.
     fn majority(&mut self) -> Servers {
         let count = self.config().servers;
         for _ in 0..20 {
@@ -115,7 +116,8 @@ impl<S: Subject> Run<S> {
         Servers::first(count)
     }
 
-    /// Faults stop: this majority is up, and it and the clients reach each other. Links of the others may stay cut.
+    /// Ends the faults, so that this majority is running and connected internally and to the clients. The other
+    /// servers' links may stay down.
     fn calm(&mut self, at: u64, majority: Servers) {
         self.act(at, Intervention::Heal);
         let ids: Vec<NodeId> = self.roster().ids().collect();
@@ -134,7 +136,7 @@ impl<S: Subject> Run<S> {
         }
     }
 
-    /// A leader that those who decide follow, and its term.
+    /// A leader that a quorum follows, and its term.
     fn leader(&self) -> Option<(NodeId, u32)> {
         let world = self.stage.world();
         let id = acting_leader(world)?;
@@ -148,7 +150,8 @@ impl<S: Subject> Run<S> {
         leader.configuration.decides(following).then_some((id, leader.term().0))
     }
 
-    /// After faults, how long it takes until somebody leads, in milliseconds; none after ten election timeouts.
+    /// Injects faults, then measures the time until there is a leader, in milliseconds. Returns `None` after ten
+    /// election timeouts.
     fn recover(&mut self) -> Option<u64> {
         let mut at = 0;
         while at < FAULTS {
@@ -192,13 +195,13 @@ fn once_faults_stop_somebody_leads_within_ten_election_timeouts() {
     somebody_leads::<Membership>(1_400..depth(1_500, 2_000));
 }
 
-/// Requests of all clients, and of the leader for a client beside it, while somebody leads.
+/// Checks that the leader stays in place and serves requests from all clients, including its local client.
 fn leads_on_and_answers<S: Subject>(seed: u64) {
     let what = format!("{}, seed {seed}", S::INFO.id);
     let mut run = Run::<S>::new(seed, &BOTH);
     assert!(run.recover().is_some(), "{what}: nobody leads");
     let mut at = run.scheduler.now().0;
-    // Whoever comes back with a later term is heard once.
+    // A server that returns with a later term can disrupt the leader once.
     at += 10 * run.config().election_timeout.end();
     run.advance(at);
     let leader = run.leader();
@@ -225,7 +228,7 @@ fn leads_on_and_answers<S: Subject>(seed: u64) {
     }
     let operations = &run.stage.ghost().operations().operations()[asked_from..];
     assert!(!operations.is_empty(), "{what}: {} requests", operations.len());
-    // Only a client gives up while somebody leads: where it can't reach the leader.
+    // While there is a leader, a request is abandoned only if its client can't reach the leader.
     let is_answered = operations.iter().all(|operation| operation.returned.is_some());
     assert!(is_answered || run.roster().clients > 0, "{what}: not answered");
 }

@@ -1,4 +1,5 @@
-//! Leases hold as long as clocks keep to the bound: runs with a virtual clock for every node, fast and slow ones.
+//! Tests that leases are safe while clock drift stays within the bound. Each node has its own virtual clock, which may
+//! run fast or slow.
 
 use crate::conformance::depth;
 use crate::demos::raft::config::{Additions, Config, Reads, Rules};
@@ -14,16 +15,16 @@ enum Occasion {
     Ring(NodeId, TimerId),
 }
 
-/// A walk in which things happen when their time has come.
+/// A walk in which events occur at scheduled times.
 struct Timed {
     walk: Walk,
-    /// In microseconds.
+    /// The current time, in microseconds.
     now: u64,
     due: Vec<(u64, u32, Occasion)>,
     order: u32,
-    /// How fast each server's clock runs, in percent.
+    /// The rate of each server's clock, in percent.
     rates: Vec<u64>,
-    /// Messages, in percent, that take up to some election timeouts, whoever else is on the way.
+    /// The percentage of messages that are delayed by up to several election timeouts, independently of other messages.
     late: u8,
 }
 
@@ -32,7 +33,7 @@ impl Timed {
         let bound = config.clock_drift_bound;
         let servers = config.servers;
         let mut walk = Walk::asleep(config, 3, seed);
-        // As bad as the bound allows, for most of them.
+        // Most clocks run at one extreme of the bound.
         let rates = (0..servers).map(|_| match walk.below(5) {
             0 | 1 => 100,
             2 | 3 => bound,
@@ -94,7 +95,7 @@ impl Timed {
                 None
             }
             1..=2 => {
-                // The leader alone, with whatever clients fall on its side.
+                // Isolate the leader with a random subset of the clients.
                 let leader = self.walk.leader();
                 self.walk.cut_off(leader);
                 None
@@ -108,7 +109,7 @@ impl Timed {
                 self.ask(leader, Command::Transfer(target))
             }
             6 => {
-                // Down and up at once, so that it may forget whom it has just heard.
+                // Crash and restart immediately, so that the server may forget the leader that it just heard from.
                 let id = self.walk.server();
                 self.perform(Action::Crash(id)).or_else(|| self.perform(Action::Restart(id)))
             }
@@ -165,7 +166,7 @@ fn run(rules: Rules, seed: u64) -> Option<Breach> {
     Timed::new(config(rules, seed), seed, 0).run(800_000)
 }
 
-/// The same for longer, with messages that come a heartbeat, an election timeout or some terms late.
+/// A longer run in which messages are delayed by a heartbeat, an election timeout, or several terms.
 fn run_late(rules: Rules, seed: u64) -> Option<Breach> {
     Timed::new(config(rules, seed), seed, 20).run(1_500_000)
 }

@@ -1,4 +1,4 @@
-//! Nothing breaks, whatever happens.
+//! Stress tests that check the safety properties under arbitrary faults.
 
 use super::adversary::{Epochs, adversary};
 use super::walk::{Tally, Walk, Weights, walk};
@@ -7,7 +7,8 @@ use crate::demos::raft::config::{Additions, Config, Reads, Transition};
 use crate::demos::raft::configuration::{Configuration, Servers};
 use crate::demos::raft::log::Payload;
 
-/// A cluster with two spare servers, and every combination of additions, reads and snapshots in turn.
+/// A cluster with two spare servers. The seed cycles through every combination of extensions, read modes, and
+/// snapshots.
 fn config(voters: u8, transition: Transition, seed: u64) -> Config {
     Config {
         servers: voters + 2,
@@ -69,7 +70,7 @@ fn nothing_breaks_while_seven_change_by_joint_consensus() {
     torment(7, Transition::JointConsensus);
 }
 
-/// Few messages arrive in each epoch, and late ones from terms long gone.
+/// Each epoch delivers only a few messages, including some from much older terms.
 #[test]
 fn nothing_breaks_when_an_adversary_decides_who_hears_whom() {
     let epochs = Epochs {
@@ -119,7 +120,7 @@ fn a_million_walks_break_nothing() {
     assert_eq!(tally.steps, 1_500_000_000);
 }
 
-/// Walks in which nothing happens would break nothing either.
+/// Checks that walks make progress, because an idle walk would be trivially safe.
 #[test]
 fn walks_elect_commit_change_read_and_install() {
     let (mut leaders, mut committed, mut configurations, mut ended, mut installed, mut joint) =

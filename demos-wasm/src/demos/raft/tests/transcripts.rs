@@ -1,6 +1,7 @@
-//! Subtle cases as transcripts that people can read, in `demos-wasm/tests/transcripts`.
+//! Records subtle cases as readable transcripts in `demos-wasm/tests/transcripts`.
 //!
-//! After a change on purpose: `UPDATE_TRANSCRIPTS=1 cargo test -p demos-wasm --lib transcripts`, and review what changed.
+//! After an intentional change, run `UPDATE_TRANSCRIPTS=1 cargo test -p demos-wasm --lib transcripts` and review the
+//! diff.
 
 use std::collections::VecDeque;
 use std::fmt::Write;
@@ -17,12 +18,12 @@ use crate::sim::{Action, Change, World};
 
 const C1: NodeId = NodeId::client(0);
 
-/// A cluster that writes down what happens to it.
+/// A cluster that records its events in a transcript.
 struct Stage {
     world: World<Member>,
     ghost: GhostState,
     text: String,
-    /// Nodes that nobody hears and that hear nobody.
+    /// The nodes that are partitioned from the rest.
     cut_off: Vec<NodeId>,
 }
 
@@ -85,8 +86,8 @@ impl Stage {
         self.ask(id, Command::Operate(Operation::write(X, Value(value))));
     }
 
-    /// Delivers everything, oldest first, until nothing is under way. What crosses the cut is lost, and what is for a
-    /// crashed server.
+    /// Delivers messages, oldest first, until none are in flight. Messages across the partition or to a crashed server
+    /// are lost.
     fn settle(&mut self) {
         while let Some(flight) = self.world.flights().first().cloned() {
             let is_lost = !self.world.is_up(flight.to)
@@ -99,7 +100,7 @@ impl Stage {
         }
     }
 
-    /// Loses what is under way to a node.
+    /// Drops all in-flight messages to a node.
     fn lose_all_to(&mut self, to: NodeId) {
         let lost: VecDeque<_> =
             self.world.flights().iter().filter(|flight| flight.to == to).cloned().collect();
@@ -151,7 +152,7 @@ impl Stage {
     }
 }
 
-/// What a transcript tells of a server, one thing a line.
+/// The aspects of a server that a transcript reports, one per line.
 fn aspects(server: &Server) -> [String; 4] {
     let role = match &server.role {
         Role::Follower { leader: Some(leader) } => format!("follows {leader} in term {}", server.term()),
@@ -188,7 +189,7 @@ fn configuration_name(configuration: Configuration) -> String {
     name
 }
 
-/// `term:what`.
+/// Formats an entry as `term:what`.
 fn entry_name(entry: &Entry) -> String {
     let what = match entry.payload {
         Payload::NoOp => "-".to_owned(),
@@ -321,7 +322,7 @@ fn figure_7_a_to_f_are_repaired() {
     let config = Rc::new(Config::new(7));
     let servers = NodeId::all(7).zip(logs).map(|(id, log_terms)| {
         let mut server = Server::new(id, config.clone());
-        // In a term, a leader gives an index to one entry only.
+        // A leader creates at most one entry per index in its term.
         server.persistent.log =
             log_terms.iter().zip(1..).map(|(&term, index)| entry(term, index * 10 + term)).collect();
         server.persistent.current_term = Term(7);
@@ -339,7 +340,8 @@ fn figure_7_a_to_f_are_repaired() {
     stage.compare("figure_7_a_to_f_are_repaired");
 }
 
-/// Figure 8, (a) to (c) and (e): S5 could have won in the place of (e), so the entry must not count as committed in (c).
+/// Figure 8, (a) to (c) and (e). S5 could have won an election instead of (e), so the entry must not count as committed
+/// in (c).
 #[test]
 fn an_old_entry_on_a_majority_is_not_committed() {
     let (s4, s5) = (NodeId(3), NodeId(4));

@@ -1,4 +1,4 @@
-//! Random walks over everything that can happen to a cluster, with every property judged after each action.
+//! Random walks over all possible cluster events, with every property checked after each action.
 
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ use crate::demos::raft::store::Operation;
 use crate::sim::world::place_of;
 use crate::sim::{Action, Change, MessageId, NodeId, Rng, World};
 
-/// How often each kind of thing is tried, in relation to the others.
+/// The relative frequency with which each kind of action is attempted.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Weights {
     pub(super) deliver: u32,
@@ -82,10 +82,10 @@ impl Weights {
     }
 }
 
-/// What happened in walks: only what could happen and did.
+/// Counts of the events that actually occurred in one or more walks.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Tally {
-    /// Tries of one thing; where it wasn't possible, nothing happened.
+    /// The number of attempted actions, including those that were impossible and had no effect.
     pub(super) steps: u64,
     pub(super) deliveries: u64,
     pub(super) timeouts: u64,
@@ -114,7 +114,7 @@ impl Tally {
         } += 1;
     }
 
-    /// Adds what happened in another walk.
+    /// Adds the counts from another walk.
     pub(super) fn add(&mut self, other: &Self) {
         self.steps += other.steps;
         self.deliveries += other.deliveries;
@@ -129,30 +129,30 @@ impl Tally {
         self.partitions += other.partitions;
     }
 
-    /// Everything that happened, but for partitions, which only keep things from happening.
+    /// The total number of events. Partitions are excluded because they only prevent other events.
     pub(super) fn events(&self) -> u64 {
         let faults = self.crashes + self.power_failures + self.losses + self.duplicates;
         self.deliveries + self.timeouts + self.restarts + self.flushes + self.requests + faults
     }
 }
 
-/// A cluster under way.
+/// A cluster in a random walk.
 pub(super) struct Walk {
     pub(super) tally: Tally,
-    /// The node whose step broke the first property, before and after it.
+    /// The node whose step caused the first violation, before and after that step.
     pub(super) culprit: Option<(Member, Member)>,
     pub(super) world: World<Member>,
     pub(super) ghost: GhostState,
     pub(super) dice: Rng,
     pub(super) config: Rc<Config>,
     clients: u8,
-    /// Which nodes are on the other side of a partition, servers by bit.
+    /// A bit mask of the nodes on the far side of the partition, with one bit per server.
     pub(super) side: u32,
     pub(super) last_value: u32,
 }
 
 impl Walk {
-    /// A cluster whose nodes have started.
+    /// Creates a cluster and starts its nodes.
     pub(super) fn new(config: Config, clients: u8, seed: u64) -> Self {
         let mut walk = Self::asleep(config, clients, seed);
         let ids: Vec<NodeId> = walk.world.ids().collect();
@@ -162,7 +162,7 @@ impl Walk {
         walk
     }
 
-    /// A cluster whose nodes haven't started yet.
+    /// Creates a cluster without starting its nodes.
     pub(super) fn asleep(config: Config, clients: u8, seed: u64) -> Self {
         let config = Rc::new(config);
         let servers = NodeId::all(config.servers).map(|id| Member::Server(Server::new(id, config.clone())));
@@ -185,7 +185,7 @@ impl Walk {
         self.side = u32::try_from(self.dice.bits() & 0xffff_ffff).unwrap();
     }
 
-    /// Cuts one server off from the others, with a random part of the clients.
+    /// Isolates one server together with a random subset of the clients.
     pub(super) fn cut_off(&mut self, server: NodeId) {
         self.side = (u32::try_from(self.dice.bits() & 0xffff).unwrap() << 16) | 1 << server.0;
     }
@@ -228,13 +228,13 @@ impl Walk {
         NodeId(u8::try_from(self.below(count)).unwrap())
     }
 
-    /// A server or, now and then, a client.
+    /// Picks a random server or, occasionally, a client.
     fn anybody(&mut self) -> NodeId {
         let client = if self.below(5) == 0 { self.client() } else { None };
         client.unwrap_or_else(|| self.server())
     }
 
-    /// A leader that is up, or any server.
+    /// Picks a running leader, or a random server if there is none.
     pub(super) fn leader(&mut self) -> NodeId {
         let somebody = self.server();
         let count = self.config.servers;
@@ -259,7 +259,7 @@ impl Walk {
         side(from) != side(to)
     }
 
-    /// A message that can arrive now, any one.
+    /// Picks a random message that can be delivered now.
     pub(super) fn deliverable(&mut self) -> Option<MessageId> {
         let count = self.world.flights().len();
         let start = self.below(u32::try_from(count).unwrap()) as usize;
@@ -316,9 +316,9 @@ impl Walk {
         }
     }
 
-    /// Lets a message arrive; where none can, lets a timer run out, so that something does.
+    /// Delivers a message. If none is deliverable, fires a timer instead so that the walk makes progress.
     fn deliver(&mut self) -> Option<Breach> {
-        // What nobody lets through is lost one day.
+        // Messages that are never delivered are eventually lost.
         if self.world.flights().len() > 60 {
             let oldest = self.world.flights()[0].id;
             self.apply(Action::Lose(oldest));
@@ -343,7 +343,7 @@ impl Walk {
         }
     }
 
-    /// Tries one thing, and gives the first breach there is.
+    /// Attempts one action and returns the first violation, if any.
     pub(super) fn step(&mut self, weights: &Weights) -> Option<Breach> {
         self.tally.steps += 1;
         let weights = weights.list();
@@ -425,7 +425,7 @@ impl Walk {
     }
 }
 
-/// Walks until something breaks, and gives the number of the step with it.
+/// Walks until a property is violated, and returns the step number and the violation.
 pub(super) fn walk(
     config: Config,
     clients: u8,

@@ -21,7 +21,7 @@ pub(super) struct Attempt<'a> {
     pub(super) closed: Option<(usize, bool)>,
 }
 
-/// What Payment did with a request.
+/// The result of a request at the payment service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Effect {
     None,

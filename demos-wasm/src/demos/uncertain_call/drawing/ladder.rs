@@ -10,7 +10,7 @@ use crate::demos::uncertain_call::truth::{paid, shop};
 use crate::scene::drawing::{Actor, Color, Drawing, Fate, Icon, Rect, Side, Silhouette, Style, Token, Wire};
 use crate::sim::world::place_of;
 
-/// Where the rows are, and how much they show.
+/// The position and level of detail of the rows.
 struct Rows {
     shop: Rect,
     ledger: Rect,
@@ -89,7 +89,7 @@ fn wires(drawing: &mut Drawing) {
     }
 }
 
-/// The customer, with the lamp that stays dashed until an order is confirmed.
+/// Draws the customer, with a lamp that stays dashed until an order is confirmed.
 fn customer(drawing: &mut Drawing, moment: &View<'_>, is_single_order: bool) {
     let tone = if is_single_order { Color::Gold } else { Color::Gray };
     let actor = Actor::new(BUYER, Silhouette::Person, drawing.pick((70, 84), (180, 28)))

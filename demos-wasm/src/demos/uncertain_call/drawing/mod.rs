@@ -79,7 +79,7 @@ fn is_awaited(moment: &View<'_>, buyer: Buyer) -> bool {
         && shop(moment.world).is_some_and(|shop| shop.waits_for().any(|other| other == buyer))
 }
 
-/// Draws the shop’s messages to its customers. The ledger already shows what Payment tells them.
+/// Draws the shop's messages to its customers. The payment service's messages to them are already shown in the ledger.
 fn results(drawing: &mut Drawing, moment: &View<'_>, traces: usize) {
     let is_shown = |fate| traces > 0 || matches!(fate, Fate::InFlight(_));
     let messages = moment

@@ -1,4 +1,4 @@
-//! What devices show, and when the missions count as won.
+//! Tests of what devices display and when missions are complete.
 
 use super::super::VersionVectors;
 use super::super::mechanism::{Item, Mechanism};

@@ -1,4 +1,4 @@
-//! The guided runs come out as they are told, whatever the network's delays, and with every mechanism.
+//! Tests that the guided runs match their narration for every mechanism, regardless of network delays.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use crate::figure::{Demo, Entry, Figure, Settings, Value};
 use crate::run::DemoRun;
 use crate::sim::{Intervention, NodeId};
 
-/// Each mechanism, with the entries that it keeps.
+/// Each mechanism, with its limit on vector entries.
 const MECHANISMS: [(&str, i64); 5] =
     [("per-server", 0), ("per-object", 0), ("per-client", 0), ("per-client", 1), ("dotted", 0)];
 
@@ -29,13 +29,14 @@ fn broken(run: &DemoRun) -> Option<&'static str> {
     run.verdicts().iter().find(|verdict| verdict.broken.is_some()).map(|verdict| verdict.name)
 }
 
-/// What is said of S1.
+/// The description of S1's state.
 fn s1(run: &DemoRun) -> String {
     let said = run.cluster().describe();
     said.strip_prefix("Server A: ").unwrap().split(". ").next().unwrap().to_owned()
 }
 
-/// How a guided run ends with each mechanism: what S1 has, and which invariants were broken. It is the same with forty seeds.
+/// Checks how a guided run ends with each mechanism: S1's versions and the violated invariants. The result must be the
+/// same for 40 seeds.
 fn check(scenario: &str, expected: &str) {
     let mut ends = BTreeSet::new();
     for (mechanism, entries) in MECHANISMS {
@@ -196,7 +197,8 @@ fn every_guided_run_as_it_is_embedded_tells_all_of_itself_with_three_hundred_see
     }
 }
 
-/// The end of a guided run, and then what its reader is told to try: each by a client's button, and its answer awaited.
+/// Plays a guided run to its end, then follows its suggestion to the reader by pressing each client button and awaiting
+/// the response.
 fn then_try(scenario: &str, mechanism: &str, buttons: &[(u8, &str)]) -> DemoRun {
     let options = vec![("mechanism".to_owned(), Value::Text(mechanism.to_owned()))];
     let mut run = guided(scenario, options, 3);
@@ -230,7 +232,7 @@ fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
     }
     let run = then_try("sibling-explosion", "per-object", &[(0, "Read from A"), (0, "Add milk via A")]);
     assert!(s1(&run).starts_with("one version: "), "{}", s1(&run));
-    // Two entries are not enough for three clients; three are, until somebody prunes by hand.
+    // Two entries are not enough for three clients. Three are enough until the vectors are pruned manually.
     for (entries, end) in
         [(2, "2 siblings: nothing | bread"), (3, "one version: bread"), (0, "one version: bread")]
     {
@@ -238,7 +240,7 @@ fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
         assert_eq!(s1(&run), end, "{entries}");
         press(&mut run, NodeId(0), "Prune vectors");
     }
-    // Who reads before it goes on loses nothing, whoever counts.
+    // A client that reads before it continues loses nothing, with any mechanism.
     for (mechanism, _) in MECHANISMS {
         let options = vec![("mechanism".to_owned(), Value::Text(mechanism.to_owned()))];
         let settings = Settings { seed: 3, scenario: Some("forgetful-client".to_owned()), options };

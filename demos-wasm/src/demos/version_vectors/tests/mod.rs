@@ -1,4 +1,5 @@
-//! The four mechanisms against the truth, each free of what it claims to be free of and caught at what it isn't.
+//! Checks the four mechanisms against the ghost state. Each must avoid the anomalies that it claims to avoid and
+//! exhibit the others.
 
 mod devices;
 mod guided;
@@ -91,7 +92,7 @@ fn pruning_one_entry_on_both_sides_can_make_a_conflict_look_like_an_ancestor() {
     assert_eq!(left.compare(&right), Order::After);
 }
 
-/// A few nodes whose messages arrive when they are told to.
+/// A few nodes whose messages are delivered manually.
 struct Shop {
     world: World<Node>,
     ghost: GhostState,
@@ -109,7 +110,7 @@ impl Shop {
         }
     }
 
-    /// A client, or a server, does something through S1; later ones have a later clock.
+    /// Makes a client or server perform an action through S1. Each action has a later timestamp than the last.
     fn ask(&mut self, id: NodeId, deed: Deed) {
         self.requests += 1;
         let context = StepContext { clock: u64::from(self.requests), ..StepContext::default() };
@@ -118,7 +119,7 @@ impl Shop {
         self.ghost.observe(&self.world, Action::Request(id, CommandId::USUAL), &change);
     }
 
-    /// Delivers everything but what is for this node, which is lost.
+    /// Delivers all messages except those to this node, which are lost.
     fn deliver(&mut self, except: Option<NodeId>) {
         while let Some(flight) = self.world.flights().first() {
             let is_lost = Some(flight.to) == except;
@@ -126,7 +127,7 @@ impl Shop {
         }
     }
 
-    /// A server tells all it has.
+    /// Makes a server send all of its versions to the others.
     fn tell(&mut self, id: NodeId) {
         self.act(Action::Start(id));
         self.act(Action::Fire(id, TimerId(0)));
@@ -139,7 +140,7 @@ impl Shop {
         self.act(Action::Restart(id));
     }
 
-    /// What S1 has.
+    /// A description of S1's versions.
     fn s1(&self) -> String {
         siblings(&self.world, S1).to_string()
     }
@@ -160,7 +161,7 @@ fn a_server_pruned_by_hand_takes_back_what_a_later_version_had_replaced() {
     assert_eq!(siblings(&shop.world, S1).versions[0].past.to_string(), "{C2:1}");
     shop.tell(S2);
     assert_eq!(shop.s1(), "2 siblings: milk | milk, bread", "and now it doesn't know that it has");
-    // The last entry stays.
+    // The last entry is never pruned.
     shop.ask(S1, Deed::Prune);
     assert!(siblings(&shop.world, S1).versions.iter().all(|version| version.past.len() == 1));
 }
@@ -178,13 +179,14 @@ fn a_write_is_on_disk_before_anybody_hears_of_it() {
     let arrives = || Event::Receive { from: C1, message: message.clone() };
     let effects = server.react(arrives());
     assert!(matches!(effects.as_slice(), [Effect::Persist(_), Effect::Send { .. }]), "{effects:?}");
-    // The same message once more is no second write.
+    // A duplicate message doesn't cause a second write.
     let effects = server.react(arrives());
     assert!(matches!(effects.as_slice(), [Effect::Send { message: Message::Stored(_), .. }]), "{effects:?}");
     assert_eq!(server.state.siblings().versions.len(), 1);
 }
 
-/// Its disk is replaced; then it takes the bread of C2, who has read nothing, and meets S2 again.
+/// The server's disk is replaced. It then accepts a write of bread from C2, which has read nothing, and syncs with S2
+/// again.
 #[test]
 fn a_server_that_forgets_gives_a_dot_twice_and_only_entries_per_client_do_not_mind() {
     let expected = [
@@ -205,7 +207,7 @@ fn a_server_that_forgets_gives_a_dot_twice_and_only_entries_per_client_do_not_mi
     }
 }
 
-/// To the server its next write looks like one that it has had. The client is told that it is stored.
+/// The server mistakes the client's next write for a duplicate and acknowledges it as stored.
 #[test]
 fn a_client_that_loses_count_loses_a_write_and_that_is_seen() {
     let mut shop = Shop::new(Mechanism::Dotted);

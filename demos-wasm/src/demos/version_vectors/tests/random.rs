@@ -1,4 +1,4 @@
-//! Random histories with every fault, judged by the truth.
+//! Random histories with every kind of fault, checked against the ghost state.
 
 use std::collections::BTreeSet;
 
@@ -10,14 +10,14 @@ use super::{siblings, world};
 use crate::conformance::depth;
 use crate::sim::{Action, Change, CommandId, NodeId, Rng, StepContext, TimerId, World};
 
-/// What may happen beside reads, writes and messages lost, doubled, late and out of order.
+/// The faults to inject in addition to lost, duplicated, delayed, and reordered messages.
 #[derive(Clone, Copy)]
 struct Faults {
-    /// Clients write without a context, or forget theirs.
+    /// Clients write without a context or forget their context.
     forgetting: bool,
-    /// Disks of servers are replaced.
+    /// Servers' disks are replaced.
     wiping: bool,
-    /// The clocks of every other client stand still.
+    /// Every second client has a stopped clock.
     skewed: bool,
 }
 
@@ -26,7 +26,7 @@ const FORGETTING: Faults = Faults { forgetting: true, ..NETWORK_AND_CRASHES };
 const WIPING: Faults = Faults { wiping: true, ..FORGETTING };
 const SKEWED: Faults = Faults { skewed: true, ..NETWORK_AND_CRASHES };
 
-/// The laws, in the order of what [`history`] gives.
+/// The names of the invariants, in the order that [`history`] reports them.
 const LAWS: [&str; 3] = ["lost", "false", "misordered"];
 
 struct Run {
@@ -34,9 +34,9 @@ struct Run {
     ghost: GhostState,
     generator: Rng,
     requests: u32,
-    /// The most versions that a server had at once.
+    /// The maximum number of versions that a server held at once.
     siblings_max: usize,
-    /// By sender and receiver: whatever is sent is lost.
+    /// The links that drop every message, as pairs of sender and receiver.
     cuts: BTreeSet<(NodeId, NodeId)>,
 }
 
@@ -134,7 +134,7 @@ impl Run {
         }
     }
 
-    /// Everybody up, the network whole, and as many rounds of anti-entropy as it takes.
+    /// Restarts all nodes, heals the network, and runs anti-entropy to completion.
     fn settle(&mut self) {
         self.cuts.clear();
         let ids: Vec<NodeId> = self.world.ids().collect();
@@ -151,7 +151,7 @@ impl Run {
         [&self.ghost.lost, &self.ghost.kept, &self.ghost.misordered]
     }
 
-    /// The stored writes that no other such write has seen: what is left when all servers know all.
+    /// The stored writes that no other stored write has seen. These should remain once all servers have converged.
     fn latest(&self) -> BTreeSet<Mark> {
         let stored = &self.ghost.stored;
         let is_seen = |write| stored.iter().any(|&other| other != write && self.ghost.has_seen(other, write));
@@ -163,7 +163,8 @@ fn writes(siblings: &Siblings) -> Vec<WriteId> {
     siblings.versions.iter().map(|version| version.write).collect()
 }
 
-/// Plays a history to its end and settles it. Which laws were broken, and whether all servers ended with what is right.
+/// Plays a history to its end and lets it settle. Returns which invariants were violated, whether all servers ended
+/// with the correct versions, and the run.
 fn history(mechanism: Mechanism, faults: Faults, seed: u64) -> ([bool; 3], bool, Run) {
     let mut run = Run::new(mechanism, seed);
     for clock in 0..120 {
@@ -177,7 +178,7 @@ fn history(mechanism: Mechanism, faults: Faults, seed: u64) -> ([bool; 3], bool,
     (run.breaches().map(Option::is_some), is_right, run)
 }
 
-/// The law that a mechanism keeps, over so many histories.
+/// Asserts that a mechanism maintains every invariant in the history for each seed.
 fn keeps_all(mechanism: Mechanism, faults: Faults, seeds: std::ops::Range<u64>) {
     let (mut writes, mut most, mut conflicts) = (0, 0, 0);
     let count = seeds.end - seeds.start;
@@ -192,7 +193,7 @@ fn keeps_all(mechanism: Mechanism, faults: Faults, seeds: std::ops::Range<u64>) 
     assert!(writes > count * 8 && most >= 4 && conflicts > count / 3, "{writes} {most} {conflicts}");
 }
 
-/// How many of so many histories break each law, and how many end wrong.
+/// Counts how many of `count` histories violate each invariant, and how many end in an incorrect state.
 fn broken(mechanism: Mechanism, faults: Faults, count: u64) -> ([u64; 3], u64) {
     let (mut laws, mut wrong) = ([0; 3], 0);
     for seed in 0..count {
@@ -262,8 +263,8 @@ fn a_server_that_loses_its_disk_gives_dots_twice() {
     assert!(lost > 50 && misordered > 50, "{lost} {misordered}");
 }
 
-/// Replicas that write with full knowledge of their own and merge: there all mechanisms that compare versions agree, and
-/// with them the `crdts` crate's multi-value register.
+/// When replicas write with full knowledge of their own state and then merge, all mechanisms that compare versions
+/// agree with each other and with the `crdts` crate's multi-value register.
 #[test]
 fn where_every_writer_is_a_replica_all_agree_with_the_crdts_crates_register() {
     use crdts::{CmRDT, CvRDT, MVReg};
@@ -307,7 +308,7 @@ fn where_every_writer_is_a_replica_all_agree_with_the_crdts_crates_register() {
     assert!(conflicts > depth(1_000, 20_000), "{conflicts}");
 }
 
-/// Two servers that both believe to know all there is, and don't have the same.
+/// Two servers can each appear to be up to date while holding different versions.
 #[test]
 fn one_vector_for_all_can_leave_replicas_apart_for_good() {
     let mut apart = 0;
@@ -321,7 +322,7 @@ fn one_vector_for_all_can_leave_replicas_apart_for_good() {
     assert!(apart > 2, "{apart}");
 }
 
-/// In any order, any number of times, the same comes out: what replication by anti-entropy needs.
+/// Anti-entropy requires that the result not depend on the order or number of merges.
 #[test]
 fn joining_is_commutative_associative_and_idempotent() {
     for mechanism in [Mechanism::PER_CLIENT, Mechanism::Dotted] {
