@@ -36,7 +36,7 @@ pub(crate) fn list(workspace: &Path, out: &Path, has_exercises: bool) -> Result<
     Ok(list + "]")
 }
 
-/// The features of the page's crate that stand for a family of demos: those that say how they are played.
+/// The features of the page crate that represent demo families. These are the ones that enable `runs` or `sheets`.
 fn families(manifest: &str) -> impl Iterator<Item = &str> {
     manifest.lines().filter_map(|line| {
         let (name, value) = line.split_once(" = ")?;
@@ -94,11 +94,11 @@ fn target_folder(workspace: &Path, out: &Path) -> PathBuf {
         .map_or_else(|| out.join("target"), |folder| workspace.join(folder))
 }
 
-/// Cargo with a target folder of its own: it holds the other one while this runs.
+/// A Cargo command with its own target directory, because the outer Cargo process has the usual one locked.
 fn cargo(workspace: &Path, target: &Path) -> Result<Command, env::VarError> {
     let mut command = Command::new(env::var("CARGO")?);
     command.current_dir(workspace).env("CARGO_TARGET_DIR", target);
-    // What this build was called with may be for another machine.
+    // The outer build's settings may be for a different target.
     for name in ["RUSTFLAGS", "CARGO_ENCODED_RUSTFLAGS", "CARGO_BUILD_TARGET", "RUSTC_WORKSPACE_WRAPPER"] {
         command.env_remove(name);
     }

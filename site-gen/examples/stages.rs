@@ -1,6 +1,8 @@
-//! Where the time of a build goes: processor seconds of each stage, of a cold build and of one more after it.
+//! Reports the CPU time of each build stage, for a cold build and for a second build after it.
 //!
-//!     cargo run --release -p site-gen --example stages -- site.toml
+//! ```sh
+//! cargo run --release -p site-gen --example stages -- site.toml
+//! ```
 
 use std::sync::Mutex;
 
@@ -9,7 +11,7 @@ use site_gen::{BuildOptions, Builder, DemoMode, Progress};
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// Processor seconds of this process, as Linux counts them; 0 elsewhere.
+/// The CPU time used by this process, in seconds, as reported by Linux. Returns 0 on other systems.
 fn used() -> f64 {
     let stat = std::fs::read_to_string("/proc/self/stat").unwrap_or_default();
     let fields = stat.rsplit(')').next().unwrap_or_default().split_whitespace();

@@ -21,10 +21,12 @@ use crate::demos::packs::{Loader, Purpose};
 use crate::site::cache::Cache;
 use crate::{BuildDate, BuildOptions, Error, Progress};
 
-/// Generates the site and, unless it has errors, replaces the output folder in one step. Does nothing if no input has changed.
+/// Generates the site and, unless it has errors, replaces the output folder in one step. Does nothing if no input has
+/// changed.
 ///
 /// # Errors
-/// If the environment is broken, or the output folder was not made by `site-gen`. Problems of the content are in the report.
+/// If the environment is broken, or the output folder was not created by `site-gen`. Content problems are in the
+/// report.
 pub fn build(options: &BuildOptions, progress: &dyn Progress) -> Result<BuildReport, Error> {
     Ok(Build::new(options).run(progress)?.report)
 }
@@ -80,7 +82,7 @@ impl<'a> Build<'a> {
         Ok(outcome)
     }
 
-    /// Reports what [`Build::run`] would, and writes nothing.
+    /// Reports the same diagnostics as [`Build::run`], but writes nothing.
     ///
     /// # Errors
     /// If the environment is broken.

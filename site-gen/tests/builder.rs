@@ -1,4 +1,4 @@
-//! Building again and again: the same bytes as from nothing, and only what changed is made anew.
+//! Tests that incremental builds match clean builds byte for byte, and regenerate only what changed.
 
 #![allow(clippy::unwrap_used, reason = "a fixture that cannot be made fails its test")]
 
@@ -38,7 +38,7 @@ impl Site {
         BuildOptions { demos: DemoMode::None, ..BuildOptions::new(config) }
     }
 
-    /// Builds with what is kept, and checks that building from nothing gives the same.
+    /// Builds incrementally, and checks that a clean build gives the same result.
     fn build(&mut self) -> Made {
         let options = self.options();
         let warm: Generated = self.builder.generate(&options, &Silent).unwrap();
@@ -101,14 +101,14 @@ fn a_change_of_the_configuration_reaches_pages_that_did_not_change() {
     assert_eq!(site.build().pages, 3);
 }
 
-/// A number below another, from a generator that is its own last number.
+/// Returns a pseudorandom number below `most`, and advances the generator state in `random`.
 fn below(most: usize, random: &mut u64) -> usize {
     *random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
     usize::try_from(*random >> 33).unwrap() % most
 }
 
-/// One edit, as an author makes them: text, titles, links, code, boxes, formulas, translations, pages that come, go and move, their
-/// order, settings, templates.
+/// Makes one realistic edit to text, titles, links, code, admonitions, formulas, translations, page order, settings or
+/// templates, or adds, removes or moves a page.
 fn edit(site: &Site, random: &mut u64) {
     let pages = [
         "README.md",
@@ -167,7 +167,7 @@ fn edit(site: &Site, random: &mut u64) {
     }
 }
 
-/// 500 were tried once, with `EDITS=500`.
+/// Set `EDITS=500` for a longer run.
 #[test]
 fn whatever_is_edited_a_warm_build_has_the_bytes_of_a_cold_one() {
     let edits = std::env::var("EDITS").ok().and_then(|edits| edits.parse().ok()).unwrap_or(40);
@@ -176,7 +176,7 @@ fn whatever_is_edited_a_warm_build_has_the_bytes_of_a_cold_one() {
     for _ in 0..edits {
         edit(&site, &mut random);
         site.build();
-        // The same from run to run, where the output folder is what is kept.
+        // The same holds across separate runs, where the output folder is reused.
         let report = build(&site);
         if !report.failed(false) {
             let expected = site.builder.generate(&site.options(), &Silent).unwrap().output;
@@ -188,7 +188,7 @@ fn whatever_is_edited_a_warm_build_has_the_bytes_of_a_cold_one() {
     }
 }
 
-/// Builds into `dist`, with a cache on disk beside it.
+/// Builds into `dist`, with a disk cache beside it.
 fn build(site: &Site) -> BuildReport {
     let cache = Some(site.folder.path().join("cache"));
     site_gen::build(&BuildOptions { cache, ..site.options() }, &Silent).unwrap()
@@ -283,7 +283,7 @@ fn a_search_of_several_segments_with_equal_texts_follows_every_edit() {
     (0..127).for_each(|number| write(number, "Old"));
     let cold = BuildOptions { config_required: false, ..BuildOptions::new(root.path().join("site.toml")) };
     let warm = BuildOptions { cache: Some(root.path().join("cache")), ..cold.clone() };
-    // The last one makes a third segment.
+    // The last edit adds a third segment.
     for number in [0, 100, 127] {
         write(number, "New");
         site_gen::build(&warm, &Silent).unwrap();

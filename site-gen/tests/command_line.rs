@@ -1,4 +1,4 @@
-//! The command line: what others script against.
+//! Tests the command-line interface that scripts depend on.
 
 #![allow(clippy::unwrap_used, reason = "a fixture that cannot be made fails its test")]
 

@@ -1,4 +1,4 @@
-//! Fast modules are used only on request. Shell scripts stand in for the toolchain, so nothing is compiled.
+//! Tests that fast modules are used only on request. Shell scripts replace the toolchain, so nothing is compiled.
 
 #![cfg(unix)]
 #![allow(clippy::unwrap_used, reason = "a test fails by panicking")]

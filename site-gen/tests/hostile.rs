@@ -1,5 +1,5 @@
-//! Inputs that once ended the program, took over a page, or made work and output grow with their square. Work is counted by
-//! what it leaves, never by the clock.
+//! Regression tests for inputs that could crash the program, take over a page, or cause quadratic work or output. Work
+//! is measured by its results, never by elapsed time.
 
 #![allow(clippy::unwrap_used, reason = "a fixture that cannot be made fails its test")]
 
@@ -8,7 +8,7 @@ use std::fs;
 use site_gen::{BuildOptions, DemoMode, Diagnostic, Generated, Silent, generate};
 use tempfile::TempDir;
 
-/// A site of some files, by their names in `content/`.
+/// Builds a site from files, given by their names in `content/`.
 fn built(files: &[(&str, &str)]) -> Generated {
     built_with("", files)
 }
@@ -76,7 +76,7 @@ fn no_way_into_a_page_leads_past_what_html_can_hold() {
     assert!(
         html.contains("<p>\u{fffd} \u{fffd} <code>\u{fffd}</code> <b title=\"\u{fffd}\">\u{fffd}</b></p>")
     );
-    // What looks like a box in code is code, and nothing of how boxes are marked is seen.
+    // Admonition syntax in code stays code, and internal container markers don't leak into the output.
     assert!(html.contains("<code>!!! a") && html.contains("::: tip d</code>"), "{html}");
     assert!(!html.contains("&lt;!--") && html.matches("<pre").count() == 3, "{html}");
 }
@@ -136,7 +136,7 @@ fn thousands_of_problems_on_one_line_keep_no_copies_of_it() {
 
 #[test]
 fn what_stands_there_tens_of_thousands_of_times_is_read_once_each() {
-    // So many that whatever reads the rest again for each of them wouldn't end today.
+    // The counts are large enough that a quadratic scan would effectively never finish.
     let many = |count: usize, part: &dyn Fn(usize) -> String| (0..count).map(part).collect::<String>();
     let notes =
         many(30_000, &|note| format!("a[^{note}]\n")) + &many(30_000, &|note| format!("\n[^{note}]: b\n"));
@@ -230,7 +230,7 @@ fn a_formula_brings_nothing_but_a_formula_into_its_page() {
     let site = built(&[("README.md", sound)]);
     assert_eq!(site.report.diagnostics, []);
     assert!(page(&site, "index.html").contains("assets/formula-"));
-    // The policy would refuse a style, and the columns wouldn't line up.
+    // The content security policy would block an inline style, and the columns wouldn't line up.
     let html = String::from_utf8_lossy(&site.output.files["index.html"]);
     assert!(
         !html.contains(" style=") && html.contains("m-right m-flush-right") && html.contains("mathcolor=\"#"),
@@ -298,7 +298,7 @@ fn what_is_imported_once_and_used_often_stays_small() {
     }
 }
 
-/// A project without a configuration of ours, from its files and its symbolic links.
+/// Builds a project without `site.toml` from its files and symbolic links.
 #[cfg(unix)]
 fn project(files: &[(&str, &str)], links: &[(&str, &str)]) -> Generated {
     let folder = TempDir::new().unwrap();

@@ -1,4 +1,4 @@
-//! `site-gen serve` as an author runs it: the program, its messages, its answers, its end.
+//! End-to-end tests of `site-gen serve`: its messages, responses and shutdown.
 
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 
@@ -14,7 +14,7 @@ use tempfile::TempDir;
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// A site of two pages in a folder of its own.
+/// Creates a two-page site in a temporary folder.
 fn book() -> TempDir {
     let folder = TempDir::new().unwrap();
     let content = folder.path().join("content");
@@ -32,7 +32,7 @@ fn command(book: &Path) -> Command {
     command
 }
 
-/// A running `site-gen serve`; ended with the test.
+/// A running `site-gen serve`, which is killed when dropped.
 struct Served {
     program: Child,
     messages: Receiver<String>,
@@ -59,7 +59,7 @@ impl Served {
         served
     }
 
-    /// The next message that contains a text.
+    /// Waits for the next message that contains `text`.
     fn wait_for(&mut self, text: &str) -> String {
         let deadline = Instant::now() + PATIENCE;
         loop {
@@ -81,7 +81,7 @@ impl Served {
         }
     }
 
-    /// Sends a request as it stands and reads the answer to its end.
+    /// Sends a request verbatim and reads the whole response.
     fn ask(&self, method: &str, path: &str) -> Answer {
         self.ask_with(method, path, "Host: localhost")
     }
@@ -102,7 +102,7 @@ impl Served {
         self.ask("GET", path)
     }
 
-    /// The lines of the event stream, as they come.
+    /// Returns the lines of the event stream as they arrive.
     fn events(&self) -> impl Iterator<Item = String> + use<> {
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port)).unwrap();
         stream.set_read_timeout(Some(PATIENCE)).unwrap();
@@ -127,7 +127,7 @@ impl Served {
 
 impl Drop for Served {
     fn drop(&mut self) {
-        // It may have ended by itself.
+        // The process may have exited already.
         let _ = self.program.kill();
         let _ = self.program.wait();
     }
@@ -407,7 +407,7 @@ fn a_mistake_keeps_the_last_good_site_and_is_told_with_its_place_until_it_is_men
         "{data}"
     );
 
-    // Mended without a difference to what is served: the pages still have to hear of it.
+    // The fix doesn't change the served output, but open pages must still be notified.
     fs::write(book.path().join("content/other.md"), "# The other\n\nSome text.\n").unwrap();
     events.find(|line| line == "event: built").unwrap();
 }
@@ -467,7 +467,7 @@ fn a_second_ctrl_c_ends_it_at_once_while_it_builds() {
     let mut program = command(book.path()).args(["--port", "0"]).spawn().unwrap();
     let mut lines = BufReader::new(program.stderr.take().unwrap()).lines().map_while(Result::ok);
     assert!(lines.any(|line| line.contains("watching")));
-    // The next build reads this, which opens it for us, and reading never ends.
+    // The next build opens this pipe, which unblocks the test, and then reads from it forever.
     let (pipe, endless) = (book.path().join("pipe"), book.path().join("site.toml"));
     assert!(Command::new("mkfifo").arg(&pipe).status().unwrap().success());
     fs::rename(pipe, &endless).unwrap();

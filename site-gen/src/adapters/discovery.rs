@@ -27,7 +27,7 @@ const CONTENT_FOLDERS: [(&str, &str); 3] =
 #[derive(Debug)]
 pub(crate) struct Discovery {
     pub(crate) project: Project,
-    /// What decides which files are published.
+    /// The rules that decide which files are published.
     pub(crate) rules: Rules,
     /// The content folder.
     pub(crate) content: PathBuf,
@@ -114,7 +114,7 @@ fn detect<'a>(folder: &'a Folder<'_>) -> impl Iterator<Item = Detection> + 'a {
     ADAPTERS.iter().map(|adapter| adapter.detect(folder))
 }
 
-/// Whether a folder has the configuration of a tool.
+/// Whether a folder contains a tool's configuration.
 fn is_site(folder: &Folder<'_>) -> bool {
     detect(folder).any(|found| found.config.is_some() && !found.is_ambiguous)
 }

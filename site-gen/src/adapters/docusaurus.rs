@@ -31,7 +31,7 @@ use crate::site::source::has_pages;
 
 const FILES: &[&str] = &["docusaurus.config", "website/docusaurus.config", "sidebars", "website/sidebars"];
 
-/// Where the versions of a language are, below `i18n/<language>/`.
+/// The folder below `i18n/<language>/` that holds a language's versions.
 const TRANSLATED_DOCS: &str = "docusaurus-plugin-content-docs";
 
 /// Parts of the names of plugins that we read, or that are known not to hide pages.
@@ -249,7 +249,7 @@ fn report_unread_folders(
     project.links.absent.extend(routes.into_iter().map(|route| (format!("{route}/"), Absence::Reported)));
 }
 
-/// Where old versions are published: under their names, or where the configuration says.
+/// The routes of old versions: their names, or the paths that the configuration sets.
 fn version_routes(main: &Script) -> Vec<String> {
     let (_, versions) = main.group("versions").unwrap_or_default();
     let old = javascript::properties(versions).filter(|(name, _)| *name != "current");

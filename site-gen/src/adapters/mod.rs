@@ -50,7 +50,7 @@ trait Adapter {
     fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<(Project, Generator)>;
 }
 
-/// What a tool's files in a folder say about the location of the content.
+/// The location of the content, according to a tool's files in a folder.
 #[derive(Debug, Default)]
 struct Detection {
     /// The main configuration file, if the folder has one.
@@ -63,7 +63,7 @@ struct Detection {
     named_content: Option<String>,
     /// Whether the pages are in this very folder, unless the configuration names another.
     has_pages_here: bool,
-    /// Where the tool keeps its content by default. The first folder that exists counts.
+    /// The tool's default content folders. The first one that exists is used.
     default_content: &'static [&'static str],
 }
 

@@ -24,7 +24,7 @@ use crate::{Diagnostic, Severity};
 
 const BACKUP: &str = "it is an editor's backup";
 
-/// What decides which files of a project are published.
+/// The rules that decide which files of a project are published.
 #[derive(Debug, Default)]
 pub(crate) struct Rules {
     /// The first one gives the pages their original URLs. Each can withhold a file.
@@ -185,7 +185,7 @@ fn forbids_indexing(source: &Source<'_>) -> bool {
         || guard::tried(|| has_noindex_tag(source.text())) == Some(true)
 }
 
-/// What one generator does with each source.
+/// One generator's verdict for each source.
 fn generator_verdicts(generator: &Generator, sources: &[Source<'_>], context: &mut Context<'_>) -> Verdicts {
     let (mut verdicts, mut visible) = (Verdicts::new(), Vec::new());
     for source in sources {

@@ -222,7 +222,7 @@ pub(crate) struct Blocked {
 }
 
 impl Blocked {
-    /// What to change in the configuration.
+    /// Describes the configuration change that would allow the resource.
     pub(crate) fn remedy(&self) -> String {
         format!("add \"{}\" to `allow.{}` in `site.toml`", self.origin.entry(), self.resource.key())
     }

@@ -18,7 +18,7 @@ pub(crate) trait Provider: Send + Sync {
     fn validate(&self, request: &Request) -> Result<Validation, Failure>;
     /// Renders the static preview.
     fn preview(&self, request: &Request) -> Result<Preview, Failure>;
-    /// The playing time in seconds, or `None` if the reader decides when the demo is over.
+    /// The playing time in seconds, or `None` if the reader decides when the demo ends.
     fn duration(&self, request: &Request) -> Result<Option<u64>, Failure>;
     /// Looks for nondeterminism and layout mistakes in the run. It finds none where the provider doesn't look.
     fn inspect(&self, request: &Request) -> Result<Inspection, Failure>;

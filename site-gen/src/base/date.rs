@@ -65,8 +65,10 @@ impl Clock {
         now.unwrap_or(Timestamp::UNIX_EPOCH)
     }
 
+    /// Checks that the build date is valid.
+    ///
     /// # Errors
-    /// If the date was needed, and `SOURCE_DATE_EPOCH` is invalid.
+    /// Returns an error if the date was needed and `SOURCE_DATE_EPOCH` is invalid.
     pub(crate) fn check(&self) -> Result<(), Error> {
         match self.now.get() {
             Some(None) => {

@@ -1,43 +1,43 @@
-//! Results kept on disk for other runs of this program, each in a file of its own, named by a hash of everything that it was made
-//! from, and checked by a hash of itself. Whatever goes wrong here means that something is made again, and nothing else.
+//! A disk cache shared between runs of this program. Each result is a separate file that is named by a hash of its
+//! inputs and verified by a checksum. Any failure here only causes the result to be recomputed.
 
 use std::fs;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-/// Where a result is kept, or will be.
+/// The location of a cache entry, which may not exist yet.
 pub(crate) struct Kept {
     path: PathBuf,
-    /// How many files its folder holds at most.
+    /// The maximum number of files in the entry's folder.
     most: usize,
 }
 
 impl Kept {
-    /// A place in a folder that may not be there yet.
+    /// Locates an entry in a folder, which need not exist yet.
     pub(crate) fn new(folder: &Path, name: &str, most: usize) -> Self {
         Self { path: folder.join(name), most }
     }
 
-    /// Where it is.
+    /// The entry's path.
     #[cfg(test)]
     pub(crate) fn path(&self) -> &Path {
         &self.path
     }
 
-    /// What is kept here, if it is whole.
+    /// Reads the entry, if it exists and is intact.
     pub(crate) fn read(&self) -> Option<Vec<u8>> {
         let mut bytes = fs::read(&self.path).ok()?;
         let (sum, rest) = bytes.split_first_chunk::<32>()?;
         if blake3::hash(rest) != *sum {
             return None;
         }
-        // So that what is asked for is among the latest.
+        // Update the modification time, so that recently used entries are evicted last.
         let _ = fs::File::options().append(true).open(&self.path).and_then(|file| file.set_modified(now()));
         bytes.drain(..32);
         Some(bytes)
     }
 
-    /// Keeps a result, and lets go of the oldest ones. Without it the next run takes longer, and that is all.
+    /// Stores a result and evicts the oldest entries. Errors are ignored because they only slow down the next run.
     pub(crate) fn write(&self, bytes: &[u8]) {
         let _ = self.try_write(bytes);
     }
@@ -45,7 +45,7 @@ impl Kept {
     fn try_write(&self, bytes: &[u8]) -> io::Result<()> {
         let folder = self.path.parent().unwrap_or(Path::new("."));
         fs::create_dir_all(folder)?;
-        // Two programs may do so at once; each file appears whole.
+        // Two processes may write at once, so each file must appear atomically.
         let mut file = tempfile::NamedTempFile::new_in(folder)?;
         file.write_all(blake3::hash(bytes).as_bytes())?;
         file.write_all(bytes)?;
@@ -55,7 +55,7 @@ impl Kept {
     }
 }
 
-/// Removes the oldest files of a folder that has more than so many.
+/// Removes a folder's oldest files until at most `most` remain.
 pub(crate) fn keep_latest(folder: &Path, most: usize) {
     let entries = fs::read_dir(folder).into_iter().flatten().filter_map(Result::ok);
     let mut kept: Vec<_> =
@@ -63,7 +63,7 @@ pub(crate) fn keep_latest(folder: &Path, most: usize) {
     kept.sort_unstable();
     let too_many = kept.len().saturating_sub(most);
     for (_, path) in kept.iter().take(too_many) {
-        // What can't be removed takes room, and that is all.
+        // Cleanup is best effort.
         let _ = fs::remove_file(path);
     }
 }
@@ -72,8 +72,8 @@ fn now() -> std::time::SystemTime {
     std::time::SystemTime::now()
 }
 
-/// The folder of this program's results, as the system has it for everybody's; none where it has none, or where the variable
-/// `SITE_GEN_CACHE` is there and empty. With a path in it, that is the folder.
+/// The cache folder. This is the path in `SITE_GEN_CACHE` if that variable is set, and otherwise a folder in the
+/// system's cache location. Returns `None` if the variable is empty or the system has no such location.
 #[must_use]
 pub fn folder() -> Option<PathBuf> {
     let variable = |name: &str| std::env::var_os(name).map(PathBuf::from);
@@ -116,7 +116,7 @@ mod tests {
         for number in 0..9 {
             let name = number.to_string();
             Kept::new(folder.path(), &name, 6).write(b"x");
-            // File systems tell times apart by milliseconds at best.
+            // File timestamps may have only millisecond resolution.
             let time = std::time::UNIX_EPOCH + std::time::Duration::from_secs(number + 1);
             fs::File::options()
                 .write(true)

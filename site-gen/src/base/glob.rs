@@ -15,7 +15,7 @@ const BYTES_MAX: usize = 1_024;
 /// Stands for `**` inside a name while `globset` translates the rest.
 const ANYTHING: &str = "\u{1}";
 
-/// How patterns are written.
+/// The syntax in which patterns are written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum PatternSyntax {
     /// The lines of a `.gitignore`, with `!` to include a file again.

@@ -1,8 +1,8 @@
-//! The one guard around everything that reads what authors write: a panic costs a page or a block, and never the program,
-//! so that the other pages are still checked, and `serve` lives on.
+//! The panic guard around all code that processes authors' input. A panic affects only one page or block, so the other
+//! pages are still checked and `serve` keeps running.
 //!
-//! A panic can be caught; work without end can't. So who hands a text to a library asks for its size first: see
-//! [`highlight`](crate::render::highlight) and `render/mermaid/` for their limits.
+//! The guard can catch a panic but not an infinite loop, so callers must check the size of a text before passing it to
+//! a library. See [`highlight`](crate::render::highlight) and `render/mermaid/` for their limits.
 
 use std::any::Any;
 use std::cell::RefCell;
@@ -13,12 +13,12 @@ use std::thread;
 use crate::Diagnostic;
 
 thread_local! {
-    /// Within a guard: where the last panic was, once there is one.
+    /// Set while a guard is active. Holds the location of the last panic, once there has been one.
     static GUARDED: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// Does some work for a file. Nothing half done can be seen afterwards: all of it is in what is returned, or in caches that
-/// only take finished values.
+/// Runs `make` for a file and converts a panic into a diagnostic. No partial state is visible afterward, because all
+/// results are either returned or stored in caches that accept only complete values.
 pub(crate) fn guarded<T>(file: &str, make: impl FnOnce() -> T) -> Result<T, Box<Diagnostic>> {
     caught(make).map_err(|said| {
         let problem =
@@ -27,19 +27,19 @@ pub(crate) fn guarded<T>(file: &str, make: impl FnOnce() -> T) -> Result<T, Box<
     })
 }
 
-/// What a library makes of an author's text; none where it panics.
+/// Runs a library call on an author's text. Returns `None` if it panics.
 pub(crate) fn tried<T>(make: impl FnOnce() -> T) -> Option<T> {
     caught(make).ok()
 }
 
-/// As [`tried`], with a stack of so many bytes: a stack that overflows ends the program.
+/// Like [`tried`], but with a stack of `bytes` bytes, because a stack overflow aborts the program.
 pub(crate) fn tried_on_stack<T: Send>(bytes: usize, make: impl FnOnce() -> T + Send) -> Option<T> {
     thread::scope(|scope| {
         thread::Builder::new().stack_size(bytes).spawn_scoped(scope, || tried(make)).ok()?.join().ok()?
     })
 }
 
-/// Catches a panic without a word on the terminal; what it says, and where, is the error.
+/// Catches a panic without printing it. The error contains the panic's message and location.
 fn caught<T>(make: impl FnOnce() -> T) -> Result<T, String> {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| {
@@ -67,13 +67,14 @@ fn caught<T>(make: impl FnOnce() -> T) -> Result<T, String> {
     })
 }
 
-/// What a panic says, if it says it in words.
+/// A panic's message, if its payload is a string.
 fn said(cause: &(dyn Any + Send)) -> &str {
     let text = cause.downcast_ref::<&str>().copied();
     text.or_else(|| cause.downcast_ref::<String>().map(String::as_str)).unwrap_or("no reason given")
 }
 
-/// Reads YAML. As in most tools the last of a key counts, and aliases of aliases don't multiply a few lines.
+/// Parses YAML. As in most tools, the last of any duplicate keys wins. Alias expansion is limited so that nested
+/// aliases can't inflate a small input.
 pub(crate) fn yaml<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, Box<serde_saphyr::Error>> {
     let options = serde_saphyr::options! {
         duplicate_keys: serde_saphyr::DuplicateKeyPolicy::LastWins,

@@ -2,10 +2,10 @@
 
 use std::sync::LazyLock;
 
-/// A hash of everything that a result was made from.
+/// A hash of all of a result's inputs.
 pub type Key = [u8; 32];
 
-/// A hash of some parts that no other parts have.
+/// Hashes a sequence of parts unambiguously.
 pub(crate) fn key(parts: &[&str]) -> Key {
     let mut all = Parts::default();
     for part in parts {
@@ -14,14 +14,14 @@ pub(crate) fn key(parts: &[&str]) -> Key {
     all.key()
 }
 
-/// The parts that something is made from.
+/// An incremental hash of a result's inputs.
 #[derive(Default)]
 pub(crate) struct Parts(blake3::Hasher);
 
 impl Parts {
     pub(crate) fn add(&mut self, part: impl AsRef<[u8]>) -> &mut Self {
         let part = part.as_ref();
-        // With its length, so that `ab`, `c` isn't `a`, `bc`.
+        // Include the length, so that `ab`, `c` differs from `a`, `bc`.
         self.0.update(&(part.len() as u64).to_le_bytes());
         self.0.update(part);
         self
@@ -32,7 +32,7 @@ impl Parts {
     }
 }
 
-/// Path, size and date of this very program: what another one made may not be what this one would.
+/// The path, size, and modification time of this executable. A different executable may produce different results.
 pub(crate) fn program() -> Option<&'static str> {
     static PROGRAM: LazyLock<Option<String>> = LazyLock::new(|| {
         let path = std::env::current_exe().ok()?;
@@ -45,7 +45,7 @@ pub(crate) fn program() -> Option<&'static str> {
 /// The number of hexadecimal digits in an asset's name.
 pub(crate) const HASH_DIGITS: usize = 12;
 
-/// `a/style.css` and its bytes → `assets/a/style-0123456789ab.css`.
+/// Returns the content-hashed path of an asset. For example, `a/style.css` becomes `assets/a/style-0123456789ab.css`.
 #[must_use]
 pub fn hashed_name(name: &str, bytes: &[u8]) -> String {
     let hash = blake3::hash(bytes).to_hex();

@@ -1,42 +1,44 @@
-//! Pictures that lie in the project, but not where a link in the content leads: above the content folder, or in the folders that
-//! other tools publish at the root of a site.
+//! Images that are in the project but that a link doesn't reach within the content. They are above the content folder,
+//! or in folders that other tools publish at the site root.
 
 use std::path::{Path, PathBuf};
 
 use crate::base::path::linked_path;
 
-/// How the names of pictures end, still or moving.
+/// The file extensions of images and videos.
 const ENDINGS: [&str; 9] = ["avif", "gif", "jpeg", "jpg", "mp4", "png", "svg", "webm", "webp"];
 
-/// What stands around a path in a text.
+/// The characters that delimit a path in text.
 const GAPS: [char; 11] = [' ', '\n', '\r', '(', ')', '<', '>', '"', '\'', '#', '?'];
 
-/// The most bytes of such a path.
+/// The maximum length of such a path, in bytes.
 const PATH_MAX: usize = 512;
 
-/// How a link begins, and the folders that it then means: Docusaurus' alias, the root of the site, and for a relative link, Hugo's.
+/// Link prefixes and the folders that they can refer to: the Docusaurus alias, the site root, and Hugo's folders for
+/// relative links.
 const SHARED: [(&str, &[&str]); 3] = [
     ("@site/", &["", "website"]),
     ("/", &["static", "public", "assets", "website/static", "docs/public"]),
     ("", &["assets", "static"]),
 ];
 
-/// The folder of the site for pictures that lie in the project, but outside its content.
+/// The output folder for images that are in the project but outside its content.
 pub(crate) const OUTSIDE: &str = "_project/";
 
-/// Where such a picture is published, by its path from the content folder; none for a path that stays inside.
+/// The URL of an image outside the content, given its path relative to the content folder. Returns `None` for a path
+/// inside the content.
 pub(crate) fn outside_url(path: &str) -> Option<String> {
     let rest = path.strip_prefix("../")?.trim_start_matches("../");
-    // The steps up tell `../a.png` from `../../a.png`.
+    // The number of parent steps distinguishes `../a.png` from `../../a.png`.
     Some(format!("{OUTSIDE}{}/{rest}", path.matches("../").count()))
 }
 
-/// Where a picture from a folder that all pages share is published, by the path in its link.
+/// The URL of an image from a shared folder, given the path in its link.
 pub(crate) fn shared_url(written: &str) -> String {
     format!("{OUTSIDE}{}", linked_path("", written).trim_start_matches("../"))
 }
 
-/// The files that a link may mean by one of those folders, the likeliest first.
+/// The files in shared folders that a link may refer to, most likely first.
 pub(crate) fn shared_files(project: &Path, written: &str) -> Vec<PathBuf> {
     if let Some(aliased) = aliased(project, written).filter(|_| !written.starts_with("@site/")) {
         return aliased.to_vec();
@@ -47,11 +49,11 @@ pub(crate) fn shared_files(project: &Path, written: &str) -> Vec<PathBuf> {
     if path.starts_with("..") {
         return Vec::new();
     }
-    // A site that is published below `/name/` has that in its links, too.
+    // A site that is published below `/name/` includes that prefix in its links.
     let below = path.match_indices('/').take(2).map(|(slash, _)| &path[slash + 1..]);
     let below = below.filter(|below| written.starts_with('/') && below.contains('/'));
     let paths = std::iter::once(path.as_str()).chain(below);
-    // Bundlers take a picture among the sources from the project's root.
+    // Bundlers resolve images among the sources from the project root.
     let source = ((written.starts_with("/src/") || written.starts_with("/public/"))
         && is_picture(Path::new(&path)))
     .then(|| project.join(&path));
@@ -61,13 +63,14 @@ pub(crate) fn shared_files(project: &Path, written: &str) -> Vec<PathBuf> {
         .collect()
 }
 
-/// The files that `@code/a.rs` or `~/code/a.rs` may mean: projects call a folder at their top or in `src/` so. None for other paths.
+/// The files that `@code/a.rs` or `~/code/a.rs` may refer to. Projects use such aliases for a folder at the root or in
+/// `src/`. Returns `None` for other paths.
 pub(crate) fn aliased(project: &Path, written: &str) -> Option<[PathBuf; 2]> {
     let path = linked_path("", written.strip_prefix(['@', '~'])?);
     (!path.starts_with("..")).then(|| [project.join("src").join(&path), project.join(&path)])
 }
 
-/// Whatever looks like the path of a picture. The site forgets those that turn out to be no link.
+/// Finds everything in a text that looks like an image path. The site later discards matches that aren't links.
 pub(crate) fn named_in(text: &str) -> impl Iterator<Item = &str> {
     memchr::memchr_iter(b'.', text.as_bytes()).filter_map(|dot| {
         let length = text[dot + 1..].bytes().take_while(u8::is_ascii_alphanumeric).count();
@@ -78,9 +81,9 @@ pub(crate) fn named_in(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// The paths of links from the root to files that aren't pages, such as `/files/paper.pdf`.
+/// The paths of root-relative links to files other than pages, such as `/files/paper.pdf`.
 pub(crate) fn downloads_in(text: &str) -> impl Iterator<Item = &str> {
-    // The last two are how Hugo's `ref` to the root ends.
+    // The last two patterns match the end of a Hugo `ref` to the root.
     let signs = ["](/", "]: /", "=\"/", "\"/\" %}}", "\"/\" >}}"];
     signs.into_iter().flat_map(|sign| text.match_indices(sign)).filter_map(|(at, sign)| {
         let rest = &text[at + sign.trim_end_matches('/').len()..];
@@ -90,7 +93,7 @@ pub(crate) fn downloads_in(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Whether a file is called as pictures are.
+/// Whether a file has an image extension.
 pub(crate) fn is_picture(file: &Path) -> bool {
     file.extension().is_some_and(|ending| ENDINGS.iter().any(|known| ending.eq_ignore_ascii_case(known)))
 }

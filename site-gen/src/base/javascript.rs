@@ -1,23 +1,24 @@
-//! JavaScript and TypeScript as a tree of tokens: enough to read the lists and texts that stand in a configuration. Nothing is run.
+//! Parses JavaScript and TypeScript into a token tree, which is enough to read the lists and strings in a
+//! configuration. No code is executed.
 //!
-//! A parser of the whole language would take longer to compile than a newcomer waits for all the rest.
+//! A full parser would take longer to compile than everything else that a new user has to build.
 
-/// A token, or what stands between two brackets.
+/// A token or a bracketed group.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Node {
     /// A string, without its quotes.
     Text(String),
-    /// A name, a keyword or a number.
+    /// An identifier, a keyword, or a number.
     Name(String),
     Sign(char),
-    /// With its opening bracket.
+    /// A bracketed group, with its opening bracket.
     Group(char, Vec<Node>),
 }
 
-/// Brackets that lie deeper are signs.
+/// The maximum nesting depth. Deeper brackets are treated as plain punctuation.
 const DEPTH_MAX: usize = 64;
 
-/// Reads any text; comments and regular expressions are left out.
+/// Parses any text, skipping comments and regular expressions.
 pub(crate) fn parse(mut text: &str) -> Vec<Node> {
     let mut nodes = Vec::new();
     while !text.is_empty() {
@@ -26,7 +27,7 @@ pub(crate) fn parse(mut text: &str) -> Vec<Node> {
     nodes
 }
 
-/// Reads up to and with a closing bracket.
+/// Parses up to and including a closing bracket.
 fn group(rest: &mut &str, depth: usize) -> Vec<Node> {
     let is_letter = |c: char| c.is_alphanumeric() || matches!(c, '_' | '$');
     let mut nodes = Vec::new();
@@ -53,7 +54,7 @@ fn group(rest: &mut &str, depth: usize) -> Vec<Node> {
     nodes
 }
 
-/// Reads up to and with a closing quote. Only a template goes on behind its line.
+/// Reads up to and including a closing quote. Only a template literal can span lines.
 fn quoted(rest: &mut &str, quote: char) -> String {
     let (mut characters, mut text) = (rest.chars(), String::new());
     while let Some(next) = characters.next().filter(|next| *next != quote && (*next != '\n' || quote == '`'))
@@ -69,12 +70,12 @@ fn quoted(rest: &mut &str, quote: char) -> String {
     text
 }
 
-/// What stands between the commas of a group.
+/// The comma-separated items of a group.
 pub(crate) fn items(nodes: &[Node]) -> impl Iterator<Item = &[Node]> {
     nodes.split(|node| *node == Node::Sign(','))
 }
 
-/// Keys and values of an object.
+/// The keys and values of an object.
 pub(crate) fn properties(object: &[Node]) -> impl Iterator<Item = (&str, &[Node])> {
     items(object).filter_map(|item| match item {
         [Node::Name(key) | Node::Text(key), Node::Sign(':'), value @ ..] => Some((key.as_str(), value)),
@@ -83,7 +84,7 @@ pub(crate) fn properties(object: &[Node]) -> impl Iterator<Item = (&str, &[Node]
     })
 }
 
-/// What an object takes over from others: `...other`.
+/// The expressions that an object spreads, as in `...other`.
 pub(crate) fn spreads(object: &[Node]) -> impl Iterator<Item = &[Node]> {
     items(object).filter_map(|item| item.strip_prefix(&[Node::Sign('.'), Node::Sign('.'), Node::Sign('.')]))
 }
@@ -93,7 +94,7 @@ pub(crate) fn property<'a>(object: &'a [Node], key: &str) -> Option<&'a [Node]> 
     properties(object).find_map(|(other, value)| (other == key).then_some(value))
 }
 
-/// The string under a path of keys, such as `link.id`.
+/// The string at a key path, such as `link.id`.
 pub(crate) fn text<'a>(object: &'a [Node], path: &str) -> Option<&'a str> {
     let (key, rest) = path.split_once('.').unwrap_or((path, ""));
     match (property(object, key)?, rest) {
@@ -103,7 +104,7 @@ pub(crate) fn text<'a>(object: &'a [Node], path: &str) -> Option<&'a str> {
     }
 }
 
-/// All that stands in braces, the outermost first.
+/// The contents of all groups in braces, outermost first.
 pub(crate) fn objects(nodes: &[Node]) -> impl Iterator<Item = &[Node]> {
     let mut waiting = std::collections::VecDeque::from_iter(nodes);
     std::iter::from_fn(move || {
@@ -118,7 +119,8 @@ pub(crate) fn objects(nodes: &[Node]) -> impl Iterator<Item = &[Node]> {
     })
 }
 
-/// The value of each variable of a file, and what each function returns. What the file itself exports is called `default`.
+/// The value of each variable in a file and the return value of each function. The file's own export is named
+/// `default`.
 pub(crate) fn declarations(file: &[Node]) -> impl Iterator<Item = (&str, &[Node])> {
     let is_word =
         |node: &Node, words: &[&str]| matches!(node, Node::Name(name) if words.contains(&name.as_str()));
@@ -139,11 +141,11 @@ pub(crate) fn declarations(file: &[Node]) -> impl Iterator<Item = (&str, &[Node]
     })
 }
 
-/// The object that a file configures its tool with: what a function of some name is called with, else what the file exports.
+/// A file's configuration object: the argument passed to `function`, or else the file's export.
 pub(crate) fn configuration<'a>(file: &'a [Node], function: &str) -> Option<&'a [Node]> {
     let declared: foldhash::HashMap<_, _> = declarations(file).collect();
     let mut value = arguments(file, function).or_else(|| declared.get("default").copied())?;
-    // Through calls such as `define(config)`, and variables.
+    // Follow variables and calls such as `define(config)`.
     for _ in 0..DEPTH_MAX {
         value = match value {
             [Node::Group('{', object), ..] => return Some(object),
@@ -155,7 +157,7 @@ pub(crate) fn configuration<'a>(file: &'a [Node], function: &str) -> Option<&'a 
     None
 }
 
-/// What a function is first called with, at any depth.
+/// The arguments of the first call to a function, at any depth.
 fn arguments<'a>(nodes: &'a [Node], function: &str) -> Option<&'a [Node]> {
     nodes.iter().enumerate().find_map(|(place, node)| match (&nodes[..place], node) {
         ([.., Node::Name(name)], Node::Group('(', inside)) if name == function => Some(inside.as_slice()),
@@ -164,7 +166,7 @@ fn arguments<'a>(nodes: &'a [Node], function: &str) -> Option<&'a [Node]> {
     })
 }
 
-/// What a file imports: its name there, its name in the other file (`*` for all of it), and that file as it is written.
+/// A file's imports, each as the local name, the exported name (`*` for the whole module), and the module specifier.
 pub(crate) fn imports(file: &[Node]) -> Vec<(&str, &str, &str)> {
     let mut imports = Vec::new();
     for statement in file.split(|node| matches!(node, Node::Name(word) if word == "import")).skip(1) {

@@ -1,8 +1,8 @@
-//! Languages by their tags, such as `uk` or `pt-BR`.
+//! Language tags, such as `uk` or `pt-BR`.
 
 use super::diagnostic::{Diagnostic, Rule};
 
-/// Languages that people write documentation in: their tag, and what they call themselves.
+/// The tags and native names of languages commonly used for documentation.
 const KNOWN: [(&str, &str); 49] = [
     ("ar", "العربية"),
     ("be", "Беларуская"),
@@ -59,7 +59,7 @@ const KNOWN: [(&str, &str); 49] = [
 const RTL_SCRIPTS: [&str; 9] = ["arab", "hebr", "thaa", "syrc", "nkoo", "adlm", "rohg", "samr", "mand"];
 const RTL: [&str; 12] = ["ar", "arc", "ckb", "dv", "fa", "he", "iw", "ps", "sd", "ug", "ur", "yi"];
 
-/// What a language calls itself, with its region where the tag has one; the tag where nobody told us.
+/// A language's native name, followed by its region if the tag has one. Returns the tag itself for an unknown language.
 #[must_use]
 pub fn name(tag: &str) -> String {
     let (first, rest) = tag.split_once(['-', '_']).unwrap_or((tag, ""));
@@ -70,7 +70,7 @@ pub fn name(tag: &str) -> String {
     }
 }
 
-/// Whether a word is the tag of a language that we know, perhaps with a script or a region: `uk`, `pt-br`, `zh_CN`.
+/// Whether a word is a known language tag, optionally with a script or region, such as `uk`, `pt-br`, or `zh_CN`.
 #[must_use]
 pub fn is_tag(word: &str) -> bool {
     let (first, rest) = word.split_once(['-', '_']).unwrap_or((word, ""));
@@ -79,11 +79,11 @@ pub fn is_tag(word: &str) -> bool {
         && (rest.is_empty() && !word.contains(['-', '_']) || is_region)
 }
 
-/// Countries that are often written for their languages.
+/// Country codes that are often used in place of language codes.
 const COUNTRIES: [(&str, &str); 5] = [("cn", "zh"), ("cz", "cs"), ("jp", "ja"), ("kr", "ko"), ("ua", "uk")];
 
-/// The tag of a language that a configuration declares by a name, and perhaps says more of. None for what is no language: some
-/// projects declare their versions so.
+/// The tag of a language that a configuration declares with a name and an optional explicit tag. Returns `None` if the
+/// name is not a language, because some projects declare versions this way.
 pub(crate) fn declared(name: &str, said: Option<&str>) -> Option<String> {
     let tag = said.filter(|_| !is_tag(name)).unwrap_or(name);
     let tag = COUNTRIES.iter().find(|(country, _)| *country == tag).map_or(tag, |(_, tag)| tag);
@@ -116,9 +116,9 @@ pub(crate) fn check(tag: &str, rule: Rule, file: &str) -> Option<Diagnostic> {
     Some(Diagnostic::warning(rule, file, message).hint(hint))
 }
 
-/// The language of most of some texts, where its letters give it away.
+/// Guesses the main language of some texts, if their script identifies it.
 pub(crate) fn by_letters<'a>(texts: impl Iterator<Item = &'a str>) -> Option<&'static str> {
-    // Japanese has Chinese letters, too.
+    // Check Japanese first, because it also uses Chinese characters.
     let scripts = [
         ("ja", 'ぁ'..='ゖ'),
         ("ko", '가'..='힣'),
@@ -135,7 +135,7 @@ pub(crate) fn by_letters<'a>(texts: impl Iterator<Item = &'a str>) -> Option<&'s
     })
 }
 
-/// `rtl` where a language is written from right to left, by its script if that is said, as in `az-Arab`.
+/// Returns `rtl` for a right-to-left language. An explicit script, as in `az-Arab`, takes precedence.
 #[must_use]
 pub fn direction(tag: &str) -> Option<&'static str> {
     let tag = tag.to_lowercase();
@@ -146,27 +146,29 @@ pub fn direction(tag: &str) -> Option<&'static str> {
     is_rtl.then_some("rtl")
 }
 
-/// Whether words of this character's script aren't parted by blanks, or in Korean carry others in them. `search-engine.js`
-/// has the same ranges.
+/// Whether this character's script doesn't separate words with spaces, or is Korean, in which one word can contain
+/// others. `search-engine.js` uses the same ranges.
 #[must_use]
 pub fn is_unspaced(character: char) -> bool {
     is_ideograph(character)
         || matches!(character, '\u{e00}'..='\u{eff}' | '\u{1000}'..='\u{109f}' | '\u{1780}'..='\u{17ff}' | '\u{ac00}'..='\u{d7a3}')
 }
 
-/// As [`char::is_alphanumeric`]. That searches a table, and most of what isn't ASCII is in a few plain blocks.
+/// Like [`char::is_alphanumeric`], but avoids its table search for the few uniform blocks that contain most non-ASCII
+/// text.
 #[must_use]
 pub fn is_letter(character: char) -> bool {
     match character {
         '\0'..='\x7f' => character.is_ascii_alphanumeric(),
         '\u{400}'..='\u{481}' => true,
-        // Dashes and quotes, arrows, lines and shapes.
+        // Dashes, quotes, arrows, lines, and shapes.
         '\u{2000}'..='\u{206f}' | '\u{2190}'..='\u{23ff}' | '\u{2500}'..='\u{2775}' => false,
         _ => character.is_alphanumeric(),
     }
 }
 
-/// Whether a character is Chinese or Japanese, where a line may end anywhere and begins without a blank.
+/// Whether a character is Chinese or Japanese. In these scripts, a line can break anywhere, and the break doesn't imply
+/// a space.
 #[must_use]
 pub fn is_ideograph(character: char) -> bool {
     matches!(character,

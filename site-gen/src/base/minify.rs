@@ -1,7 +1,7 @@
-//! Scripts and style sheets without what only their authors read: comments and indentation.
+//! Removes comments and indentation from scripts and style sheets.
 
-/// A script without its indentation and the lines that are only a comment. For our own scripts: in a template literal of
-/// several lines either could mean something.
+/// Removes indentation and comment-only lines from a script. Use this only for our own scripts, because either can be
+/// significant in a multiline template literal.
 #[must_use]
 pub(crate) fn script(script: &str) -> String {
     let mut text = String::new();
@@ -19,8 +19,8 @@ pub(crate) fn script(script: &str) -> String {
     text
 }
 
-/// A style sheet of the same meaning. Strings and unquoted addresses stay as they are, and so do comments that begin
-/// with `/*!`, as licences do.
+/// Minifies a style sheet without changing its meaning. Strings, unquoted URLs, and comments that begin with `/*!`,
+/// such as licenses, are preserved.
 #[must_use]
 pub(crate) fn css(sheet: &str) -> String {
     let mut text = String::with_capacity(sheet.len());
@@ -33,7 +33,7 @@ pub(crate) fn css(sheet: &str) -> String {
             if after.starts_with('!') {
                 rest = keep(&mut text, rest, end);
             } else {
-                // What parts two words, as a blank would, stays the shortest comment there is.
+                // A comment that separates two words is replaced with an empty comment.
                 let parts = |letter: char| !letter.is_whitespace() && !is_edge(letter);
                 let next = rest[end..].chars().next();
                 if text.chars().next_back().is_some_and(parts) && next.is_some_and(parts) {
@@ -52,7 +52,7 @@ pub(crate) fn css(sheet: &str) -> String {
         } else if first == '\\' {
             rest = keep(&mut text, rest, escape_end(rest));
         } else {
-            // A blank that is escaped is part of a name.
+            // An escaped space is part of a name.
             if is_edge(first) && text.ends_with(' ') && !text.ends_with("\\ ") {
                 text.pop();
             }
@@ -62,7 +62,7 @@ pub(crate) fn css(sheet: &str) -> String {
     text
 }
 
-/// What needs no blank on either side.
+/// Whether a character needs no space on either side.
 fn is_edge(letter: char) -> bool {
     matches!(letter, '{' | '}' | ';' | ',')
 }
@@ -73,7 +73,8 @@ fn keep<'a>(text: &mut String, rest: &'a str, length: usize) -> &'a str {
     after
 }
 
-/// Where the escape that begins `text` ends. Blanks behind a number belong to it: the first ends it, another parts words.
+/// The end offset of the escape at the start of `text`. It includes the spaces after a hexadecimal escape: the first
+/// one ends the escape, and a second one separates words.
 fn escape_end(text: &str) -> usize {
     let digits = text[1..].bytes().take(6).take_while(u8::is_ascii_hexdigit).count();
     if digits == 0 {
@@ -82,7 +83,7 @@ fn escape_end(text: &str) -> usize {
     text.len() - text[1 + digits..].trim_start().len()
 }
 
-/// Where the string that begins `text` ends, its quote included.
+/// The end offset of the string at the start of `text`, including its closing quote.
 fn string_end(text: &str, quote: char) -> usize {
     let mut is_escaped = false;
     for (place, letter) in text.char_indices().skip(1) {

@@ -1,48 +1,49 @@
-//! What to build, from where and to where.
+//! The options for a build, including its input and output locations.
 
 use std::path::{Path, PathBuf};
 
-/// How the demos' bundle is made.
+/// The method for building the demo bundle.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub enum DemoMode {
-    /// `wasm-pack` when it is installed, else the built-in way.
+    /// Uses `wasm-pack` if it is installed, and the built-in method otherwise.
     #[default]
     Auto,
-    /// `wasm-pack`, or fail.
+    /// Uses `wasm-pack`, and fails if it is unavailable.
     WasmPack,
-    /// In-process.
+    /// Uses the built-in method.
     BuiltIn,
-    /// No bundle: figures stay stills.
+    /// Builds no bundle, so figures remain static previews.
     None,
 }
 
-/// One build, said in full.
+/// The complete options for one build.
 #[derive(Debug, Clone)]
 pub struct BuildOptions {
-    /// The configuration; its folder is the root, beside which `templates/`, `static/` and the defaults below lie.
+    /// The configuration file. Its folder is the project root, which contains `templates/`, `static/`, and the default
+    /// folders below.
     pub config: PathBuf,
-    /// Whether `config` was asked for: then it must exist.
+    /// Whether `config` was specified explicitly, in which case it must exist.
     pub config_required: bool,
-    /// The Markdown; what the configuration says when none, or the usual folder beside it.
+    /// The content folder. Defaults to the configured folder, or else the conventional one next to the configuration.
     pub content: Option<PathBuf>,
-    /// A folder with `templates/` and `static/`, in place of the one that the configuration names.
+    /// A folder with `templates/` and `static/` that overrides the configured theme.
     pub theme: Option<PathBuf>,
-    /// The output folder; `dist` beside the configuration when none.
+    /// The output folder. Defaults to `dist` next to the configuration.
     pub out: Option<PathBuf>,
-    /// How the demos' bundle is made.
+    /// The method for building the demo bundle.
     pub demos: DemoMode,
     /// Whether warnings fail the build.
     pub strict: bool,
-    /// Where the site will be published, in place of what the configuration says.
+    /// The URL at which the site will be published, which overrides the configured one.
     pub base_url: Option<String>,
-    /// Whether drafts are pages, too.
+    /// Whether drafts are included as pages.
     pub drafts: bool,
-    /// A folder for what other builds can use again; none for nothing. It changes no byte of a site.
+    /// The cache folder, or `None` to disable caching. The cache never affects the output.
     pub cache: Option<PathBuf>,
 }
 
 impl BuildOptions {
-    /// Defaults around a configuration file, which must exist.
+    /// Creates default options for a configuration file, which must exist.
     #[must_use]
     pub fn new(config: impl Into<PathBuf>) -> Self {
         Self {
@@ -59,7 +60,7 @@ impl BuildOptions {
         }
     }
 
-    /// The folder of the configuration; `.` for a bare file name.
+    /// The folder that contains the configuration, or `.` for a bare file name.
     #[must_use]
     pub fn root(&self) -> &Path {
         match self.config.parent() {
@@ -74,7 +75,7 @@ impl BuildOptions {
         self.out.clone().unwrap_or_else(|| self.beside("dist"))
     }
 
-    /// A path beside the configuration, without a leading `./`.
+    /// A path next to the configuration, without a leading `./`.
     #[must_use]
     pub fn beside(&self, name: &str) -> PathBuf {
         if self.root() == Path::new(".") { PathBuf::from(name) } else { self.root().join(name) }

@@ -1,7 +1,8 @@
-//! One growing file of texts by a hash of what they were made from: documents, blocks and counted words that another build may need.
+//! An append-only cache file of records that are keyed by a hash of their inputs. It holds the documents, blocks, and
+//! word counts that another build may need.
 //!
-//! New ones are written at its end. Each has a sum of its own, so that one that was damaged is made anew, and the others stay. A
-//! file that is mostly of no use any more is begun anew; who else builds at the same time only reads.
+//! Each record has its own checksum, so a corrupted record is regenerated without affecting the others. The file is
+//! reset when most of it is unused. While one build writes to the file, concurrent builds only read it.
 
 use std::fs::{self, File};
 use std::io::{self, BufReader, Read as _, Seek as _, SeekFrom, Write as _};
@@ -13,18 +14,20 @@ use foldhash::HashMap;
 
 use crate::base::hash::Key;
 
-/// So large the file may become, and one text more: of a larger site, the rest is made each time.
+/// The maximum file size in bytes, which one final record may exceed. For a larger site, the remaining results are
+/// recomputed in every build.
 const BYTES_MAX: u64 = 512 << 20;
-/// So many bytes, and twice what a build has used, may lie there for others: for another branch, or for an edit that is taken back.
+/// The file may hold this many bytes plus twice the amount that a build used. The extra records can serve another
+/// branch or a reverted edit.
 const SPARE: u64 = 64 << 20;
 
-/// So many bytes are gathered before they are written: most texts are too short for a call to the system.
+/// The size of the write buffer in bytes. Most records are too short to justify a system call.
 const GATHERED: usize = 256 << 10;
 
-/// Key, sum and length stand before each text.
+/// The size of a record's header, which contains its key, checksum, and length.
 const HEAD: usize = 32 + 8 + 8;
 
-/// Texts on disk.
+/// A cache of records in one file.
 #[derive(Debug)]
 pub(crate) struct Pack {
     open: Mutex<Open>,
@@ -34,18 +37,18 @@ pub(crate) struct Pack {
 struct Open {
     file: File,
     places: HashMap<Key, Place>,
-    /// Where the file ends; none where somebody else writes.
+    /// The end offset of the file, or `None` if another process is the writer.
     end: Option<u64>,
-    /// What will be written there.
+    /// The buffered bytes to append.
     gathered: Vec<u8>,
 }
 
 impl Open {
-    /// What can't be written isn't found later.
+    /// Writes the buffer. Records that can't be written become cache misses.
     fn flush(&mut self) {
         let Some(end) = self.end else { return };
         let written = self.file.seek(SeekFrom::Start(end)).and_then(|_| self.file.write_all(&self.gathered));
-        // A disk that is full stays so: nothing more is tried.
+        // Stop writing after a failure, because a full disk is likely to stay full.
         self.end = written.is_ok().then_some(end + self.gathered.len() as u64);
         self.gathered.clear();
     }
@@ -57,25 +60,25 @@ impl Drop for Open {
     }
 }
 
-/// Where a text lies.
+/// The location of a record in the file.
 #[derive(Debug)]
 struct Place {
     start: u64,
     length: usize,
     sum: [u8; 8],
-    /// Whether the current build has asked for it, or made it.
+    /// Whether the current build has read or written the record.
     is_used: bool,
 }
 
 impl Pack {
-    /// Opens a file, or begins one; none where that can't be done.
+    /// Opens or creates a cache file. Returns `None` on failure.
     pub(crate) fn open(path: &Path) -> Option<Self> {
         fs::create_dir_all(path.parent()?).ok()?;
         let file = File::options().read(true).write(true).create(true).truncate(false).open(path).ok()?;
         Self::of(file).ok()
     }
 
-    /// One that goes with this program.
+    /// Creates a temporary cache that is deleted when this process exits.
     pub(crate) fn temporary() -> Option<Self> {
         Self::of(tempfile::tempfile().ok()?).ok()
     }
@@ -83,7 +86,7 @@ impl Pack {
     fn of(file: File) -> io::Result<Self> {
         let is_ours = file.try_lock().is_ok();
         if is_ours {
-            // The latest files are kept.
+            // Update the modification time, because eviction keeps the most recent files.
             file.set_modified(SystemTime::now())?;
         }
         let length = file.metadata()?.len();
@@ -94,7 +97,7 @@ impl Pack {
         while reader.read_exact(&mut head).is_ok() {
             let (key, sum, size) = parts(&head);
             let next = end.saturating_add(HEAD as u64).saturating_add(size);
-            // What follows a text that was cut off belongs to nothing.
+            // Nothing after a truncated record is valid.
             let Ok(bytes) = usize::try_from(size) else { break };
             let start = end + HEAD as u64;
             if next > length {
@@ -110,7 +113,7 @@ impl Pack {
         })
     }
 
-    /// A text, if it is there and whole.
+    /// Reads a record, if it exists and is intact.
     pub(crate) fn get(&self, key: &Key) -> Option<Vec<u8>> {
         let mut open = self.lock();
         let place = open.places.get_mut(key)?;
@@ -126,7 +129,7 @@ impl Pack {
         (sum_of(&bytes) == sum).then_some(bytes)
     }
 
-    /// Keeps a text; returns whether it could.
+    /// Stores a record and returns whether that succeeded.
     pub(crate) fn add(&self, key: Key, text: &[u8]) -> bool {
         let sum = sum_of(text);
         let mut open = self.lock();
@@ -142,7 +145,8 @@ impl Pack {
         open.end.is_some()
     }
 
-    /// Whether it has reached its size: what is left over would be too much for memory, too.
+    /// Whether the file has reached its maximum size. In that case, the remaining results would also be too large to
+    /// keep in memory.
     pub(crate) fn is_full(&self) -> bool {
         self.lock().end.is_some_and(|end| end >= BYTES_MAX)
     }
@@ -162,7 +166,7 @@ impl Pack {
         }
     }
 
-    // Whoever panicked in here had written whole texts, or none that is known.
+    // Poisoning is harmless, because a panicking thread leaves each record either complete or unindexed.
     fn lock(&self) -> std::sync::MutexGuard<'_, Open> {
         self.open.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -197,7 +201,7 @@ mod tests {
         drop(pack);
         let mut bytes = fs::read(&path).unwrap();
         bytes[HEAD + 3] ^= 1;
-        // The last one was cut off by a sudden end.
+        // Truncate the last record, as a crash would.
         bytes.pop();
         fs::write(&path, &bytes).unwrap();
         let pack = Pack::open(&path).unwrap();

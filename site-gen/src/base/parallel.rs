@@ -1,11 +1,11 @@
-//! Work on all cores. All of it goes through one function that isn't generic: each parallel iterator of rayon is compiled anew, which
-//! was a tenth of this crate's compile time.
+//! Parallel work on all cores. Everything goes through one nongeneric function, because each of Rayon's parallel
+//! iterators is compiled separately, which would account for a tenth of this crate's compile time.
 
 use std::sync::{Mutex, PoisonError};
 
 use rayon::prelude::*;
 
-/// The results of `work` for all items, in their order.
+/// Applies `work` to all items in parallel and returns the results in order.
 pub(crate) fn map<T: Send, R: Send>(
     items: impl IntoIterator<Item = T>,
     work: impl Fn(T) -> R + Sync,
@@ -18,7 +18,7 @@ pub(crate) fn map<T: Send, R: Send>(
     slots.into_iter().filter_map(|slot| slot.into_inner().ok()?.1).collect()
 }
 
-/// For work that mostly waits for the disk: on more threads than there are cores.
+/// Runs I/O-bound work on more threads than there are cores.
 pub(crate) fn waiting<T: Sync>(items: &[T], work: impl Fn(&T) + Sync) {
     const THREADS: usize = 16;
     const SHARE_MIN: usize = 8;
@@ -33,7 +33,7 @@ pub(crate) fn waiting<T: Sync>(items: &[T], work: impl Fn(&T) + Sync) {
 }
 
 fn each(count: usize, work: &(dyn Fn(usize) + Sync)) {
-    // One by one, because one page may take as long as a hundred others.
+    // Schedule items individually, because one page may take as long as a hundred others.
     (0..count).into_par_iter().with_max_len(1).for_each(work);
 }
 

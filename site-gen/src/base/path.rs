@@ -7,12 +7,13 @@ use serde::{Deserialize, Serialize};
 
 use super::url::decoded;
 
-/// A file's path relative to the content folder, with `/` on every system. Never absolute, never with `..`.
+/// A file's path relative to the content folder, with `/` as the separator on every system. It is never absolute and
+/// never contains `..`.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct SourcePath(String);
 
 impl SourcePath {
-    /// Wraps a path that is already relative and normal.
+    /// Wraps a path that is already relative and normalized.
     #[must_use]
     pub fn new(path: impl Into<String>) -> Self {
         Self(path.into())
@@ -24,7 +25,7 @@ impl SourcePath {
         &self.0
     }
 
-    /// The folder it lies in; empty for the root.
+    /// The containing folder, which is empty for the root.
     #[must_use]
     pub fn folder(&self) -> &str {
         self.0.rsplit_once('/').map_or("", |(folder, _)| folder)
@@ -42,14 +43,14 @@ impl SourcePath {
         self.name().rsplit_once('.').map_or(self.name(), |(stem, _)| stem)
     }
 
-    /// Whether this is Markdown, and so a page.
+    /// Whether this is a Markdown file, and therefore a page.
     #[must_use]
     pub fn is_markdown(&self) -> bool {
         let extension = self.name().rsplit_once('.').map_or("", |(_, extension)| extension);
         ["md", "markdown", "mdx"].iter().any(|known| extension.eq_ignore_ascii_case(known))
     }
 
-    /// Whether this page stands for its folder: `README.md`, in any case, `index.md` or Hugo's `_index.md`.
+    /// Whether this is its folder's index page: `README.md`, `index.md`, or Hugo's `_index.md`, ignoring case.
     #[must_use]
     pub fn is_index(&self) -> bool {
         self.is_markdown()
@@ -63,7 +64,8 @@ impl fmt::Display for SourcePath {
     }
 }
 
-/// Whether something lies in a folder and isn't hidden there, as a secret would be. Both paths are canonical.
+/// Whether a path is inside a folder and has no hidden component there, which could indicate a secret. Both paths must
+/// be canonical.
 pub(crate) fn is_open(folder: &Path, path: &Path) -> bool {
     path.strip_prefix(folder).is_ok_and(|inside| !inside.iter().any(is_hidden))
 }
@@ -104,12 +106,13 @@ pub(crate) fn is_backup(path: &str) -> bool {
         || EXTENSIONS.iter().any(|known| known.eq_ignore_ascii_case(extension))
 }
 
-/// The path from the content folder that a relative link in a folder names.
+/// Resolves a relative link in a folder to a path relative to the content folder.
 pub(crate) fn linked_path(folder: &str, written: &str) -> String {
     normal(folder, &decoded(written))
 }
 
-/// A path from the content folder, without `.` and inner `..`; what leads out keeps its leading `..`.
+/// Normalizes a path relative to the content folder by removing `.` and inner `..` components. A path that leaves the
+/// folder keeps its leading `..`.
 pub(crate) fn normal(folder: &str, path: &str) -> String {
     let mut parts: Vec<&str> = folder.split('/').filter(|part| !part.is_empty()).collect();
     for part in path.split('/') {

@@ -1,18 +1,18 @@
-//! What a build says while it runs.
+//! Progress reporting for builds.
 
-/// Told each stage as it begins. The program shows a line where a stage takes longer than a second.
+/// Receives a notification when each stage begins. The CLI prints a line for stages that take longer than a second.
 pub trait Progress: Sync {
-    /// A stage begins; the one before it is over. Lower case, such as `reading content`.
+    /// Reports the start of a stage, which ends the previous one. The name is lowercase, such as `reading content`.
     fn stage(&self, name: &str);
-    /// The last stage is over, and no other follows for now.
+    /// Reports that the last stage has ended and no other follows for now.
     fn rest(&self) {}
-    /// Something worth a line of its own, such as which tool made the demos.
+    /// Reports information that deserves its own line, such as which tool built the demos.
     fn note(&self, text: &str) {
         let _ = text;
     }
 }
 
-/// Says nothing.
+/// A progress reporter that prints nothing.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Silent;
 

@@ -7,7 +7,7 @@ use encoding_rs::{DecoderResult, Encoding};
 
 use super::diagnostic::{Diagnostic, Place};
 
-/// How many bytes are examined to guess an encoding.
+/// The maximum number of bytes examined to guess an encoding.
 const SAMPLE_MAX: usize = 64 << 10;
 
 /// Why a file has no text.

@@ -1,20 +1,21 @@
-//! Quotes, apostrophes, dashes and ellipses as printers set them, from those that keyboards have.
+//! Converts ASCII punctuation to typographic quotes, apostrophes, dashes, and ellipses.
 //!
-//! Markdown is written with `"`, `'`, `--`, `---` and `...`. Readers get the marks of the site's language. Code is never
-//! touched, nor what only looks like punctuation: `--flag`, `5'10"`, `'90s`, `../path`.
+//! Authors write `"`, `'`, `--`, `---`, and `...`, and readers see the marks of the site's language. Code is never
+//! changed, and neither is text that only looks like punctuation: `--flag`, `5'10"`, `'90s`, `../path`.
 
 use pulldown_cmark::{CowStr, Event, Tag, TagEnd};
 
-/// The marks of one language.
+/// The quotation marks of one language.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Typography {
-    /// Around what is quoted.
+    /// The opening and closing marks of a quotation.
     double: [&'static str; 2],
-    /// Around what is quoted within that.
+    /// The opening and closing marks of a nested quotation.
     single: [&'static str; 2],
 }
 
-/// Where quotes differ from English, by the first part of the language's tag. French has thin blanks inside that don't break.
+/// The languages whose quotation marks differ from English, by primary language subtag. French has narrow no-break
+/// spaces inside its marks.
 const QUOTES: [(&str, [&str; 2], [&str; 2]); 12] = [
     ("bg", ["„", "“"], ["’", "’"]),
     ("cs", ["„", "“"], ["‚", "‘"]),
@@ -30,11 +31,11 @@ const QUOTES: [(&str, [&str; 2], [&str; 2]); 12] = [
     ("uk", ["«", "»"], ["„", "“"]),
 ];
 
-/// Elements within which text is as it was typed.
+/// The elements whose text is left unchanged.
 const VERBATIM: [&str; 7] = ["code", "kbd", "pre", "samp", "script", "style", "var"];
 
 impl Typography {
-    /// The marks of a language, by its tag such as `en` or `de-CH`; those of English where no others are known.
+    /// The marks for a language tag, such as `en` or `de-CH`. Falls back to English.
     pub fn of(language: &str) -> Self {
         let first = language.split(['-', '_']).next().unwrap_or_default();
         let known = QUOTES.iter().find(|(tag, ..)| tag.eq_ignore_ascii_case(first));
@@ -43,13 +44,13 @@ impl Typography {
         Self { double, single }
     }
 
-    /// A text that stands by itself, such as a title.
+    /// Converts a standalone text, such as a title.
     #[must_use]
     pub fn text(self, text: &str) -> String {
         Setter::new(self).set(text, None)
     }
 
-    /// Sets all that is text in a page's events. What is quoted ends with its paragraph, cell or heading.
+    /// Converts all text in a page's events. A quotation ends at the end of its paragraph, cell, or heading.
     pub fn events(self, events: &mut [Event<'_>]) {
         let mut setter = Setter::new(self);
         let mut verbatim = 0usize;
@@ -71,7 +72,7 @@ impl Typography {
                     Some((name, is_end)) if VERBATIM.contains(&name) => {
                         verbatim = if is_end { verbatim.saturating_sub(1) } else { verbatim + 1 };
                     }
-                    // What our own writer puts around cells, and what breaks a line.
+                    // Reset at the tags that our own writer puts around cells, and at tags that break a line.
                     Some(("td" | "th" | "br" | "summary" | "li" | "p" | "div", _)) => setter.begin(),
                     _ => {}
                 },
@@ -83,7 +84,8 @@ impl Typography {
     }
 }
 
-/// What a line goes on with, where an event isn't its end: a letter stands for all that begins with something to read.
+/// The character with which an event continues the line, or `None` if it ends the line. Nontext content is represented
+/// by a letter.
 fn first_character(event: &Event<'_>) -> Option<char> {
     match event {
         Event::Text(text) => text.chars().next(),
@@ -92,7 +94,7 @@ fn first_character(event: &Event<'_>) -> Option<char> {
     }
 }
 
-/// The name of the element that a tag opens or closes, and whether it closes it.
+/// The name of the element in a tag, and whether it is a closing tag.
 fn element(html: &str) -> Option<(&str, bool)> {
     let tag = html.strip_prefix('<')?;
     let (tag, is_end) = tag.strip_prefix('/').map_or((tag, false), |tag| (tag, true));
@@ -100,10 +102,10 @@ fn element(html: &str) -> Option<(&str, bool)> {
     (end > 0).then(|| (&tag[..end], is_end))
 }
 
-/// Goes through a text, and knows what it has passed.
+/// Converts text while tracking the preceding context.
 struct Setter {
     marks: Typography,
-    /// The character before; a blank where a text begins.
+    /// The previous character, or a space at the start of a text.
     before: char,
     /// Whether a double quote is open.
     is_quoted: bool,
@@ -118,7 +120,7 @@ impl Setter {
         (self.before, self.is_quoted) = (' ', false);
     }
 
-    /// Sets a text that goes on with `after`.
+    /// Converts a text that is followed by the character `after`.
     fn set(&mut self, text: &str, after: Option<char>) -> String {
         let mut set = String::with_capacity(text.len() + 8);
         let mut rest = text;
@@ -145,7 +147,7 @@ impl Setter {
             };
             set.push_str(mark.unwrap_or(&rest[..taken]));
             self.before = match (character, mark) {
-                // A mark counts as the bracket that it is like, whatever the language makes of it.
+                // Treat an opening quote like an opening bracket, whichever glyph the language uses.
                 ('"' | '\'', Some(mark)) if mark == self.marks.double[0] || mark == self.marks.single[0] => {
                     '('
                 }
@@ -157,7 +159,7 @@ impl Setter {
         set
     }
 
-    /// Whether a quote that stands here opens what follows.
+    /// Whether a quote at this position is an opening quote.
     fn opens(&self) -> bool {
         self.before.is_whitespace() || "([{<–—-/=\"'".contains(self.before)
     }
@@ -167,7 +169,7 @@ impl Setter {
             self.is_quoted = true;
             return Some(self.marks.double[0]);
         }
-        // Inches, unless something is still open.
+        // After a digit, this is an inch mark unless a quotation is open.
         if !self.is_quoted && self.before.is_ascii_digit() {
             return None;
         }
@@ -178,21 +180,21 @@ impl Setter {
     fn single(&self, follows: Option<char>) -> Option<&'static str> {
         let is_in_word = self.before.is_alphanumeric() && follows.is_some_and(char::is_alphanumeric);
         match follows {
-            // Feet: 5'10".
+            // A foot mark, as in 5'10".
             Some(digit) if self.before.is_ascii_digit() && digit.is_ascii_digit() => None,
             _ if is_in_word => Some("’"),
             // A year without its century.
             Some(digit) if self.opens() && digit.is_ascii_digit() => Some("’"),
             Some(letter) if self.opens() && !letter.is_whitespace() => Some(self.marks.single[0]),
-            // With nothing before and nothing after, it is the mark itself that is spoken of.
+            // An isolated quote refers to the character itself.
             _ if self.opens() => None,
             _ if self.marks.single[1] == "’" || self.before.is_whitespace() => Some("’"),
             _ => Some(self.marks.single[1]),
         }
     }
 
-    /// Two hyphens between blanks or digits are a dash, three are one anywhere but before a word; all else is an option's
-    /// name or a drawing.
+    /// Converts a run of hyphens. Two become an en dash between spaces or digits, and three become an em dash between
+    /// spaces or letters. Anything else is an option name or ASCII art.
     fn dash(&self, run: usize, follows: Option<char>) -> Option<&'static str> {
         let stands_free = self.before.is_whitespace() && follows.is_some_and(char::is_whitespace);
         let is_range = self.before.is_ascii_digit() && follows.is_some_and(|next| next.is_ascii_digit());

@@ -1,6 +1,6 @@
 //! URLs.
 
-/// Whether something can be the address of a site.
+/// Whether a string can be a site's URL.
 #[must_use]
 pub fn is_address(url: &str) -> bool {
     url.starts_with("https://") || url.starts_with("http://")

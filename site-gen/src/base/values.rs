@@ -16,7 +16,7 @@ pub(crate) enum Format {
 /// Parses the text of `file`, whose top level must be a table or empty.
 ///
 /// # Errors
-/// Returns a `config` error with the line and column of the mistake.
+/// Returns a `config` error with the line and column of the problem.
 pub(crate) fn parse(file: &str, text: &str, format: Format) -> Result<Map<String, Value>, Box<Diagnostic>> {
     let parsed = match format {
         Format::Toml => toml::from_str(text)

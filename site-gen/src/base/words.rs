@@ -1,7 +1,8 @@
-//! The interface's words in the language of a page.
+//! Translations of the interface text into a page's language.
 //!
-//! Templates and scripts hold them in English. `templates/words/uk.toml` says what each is in Ukrainian; what a table
-//! doesn't have stays English, and a file of that name in a site's own `templates/` adds a language.
+//! Templates and scripts contain the English strings. For example, `templates/words/uk.toml` maps them to Ukrainian.
+//! Strings that are missing from a table stay in English. A site can add a language by putting such a file in its own
+//! `templates/`.
 
 mod aliases;
 
@@ -9,20 +10,20 @@ use std::collections::BTreeMap;
 
 use self::aliases::ALIASES;
 
-/// English → another language; empty for English.
+/// A map from English strings to their translations. It is empty for English.
 pub type Words = BTreeMap<String, String>;
 
-/// Every table there is, by language.
+/// All translation tables, by language.
 #[derive(Debug, Clone, Default)]
 pub struct Tables(BTreeMap<String, Words>);
 
 static ENGLISH: Words = Words::new();
 
 impl Tables {
-    /// Reads the table of a language.
+    /// Parses and adds a language's table.
     ///
     /// # Errors
-    /// What is wrong with it, and where.
+    /// Returns the parse error and its location if the table is invalid.
     pub fn add(&mut self, language: &str, text: &str) -> Result<(), toml::de::Error> {
         let mut words: Words = toml::from_str(text)?;
         for (former, current) in ALIASES {
@@ -34,7 +35,7 @@ impl Tables {
         Ok(())
     }
 
-    /// The words of a language, by its tag such as `uk` or `pt-BR`; English where there are none.
+    /// The translations for a language tag, such as `uk` or `pt-BR`. Falls back to English.
     #[must_use]
     pub fn of(&self, language: &str) -> &Words {
         let tag = language.to_lowercase().replace('_', "-");
@@ -43,7 +44,7 @@ impl Tables {
     }
 }
 
-/// A word of the interface.
+/// Translates an interface string.
 #[must_use]
 pub fn say<'a>(words: &'a Words, english: &'a str) -> &'a str {
     let by_alias = || words.get(ALIASES.iter().find(|(former, _)| *former == english)?.1);

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use demos::pack::provider::{Manifest, OptionValues};
 use serde_json::{Value, json};
 
-/// Every demo with its options and scenarios, as text.
+/// Lists every demo with its options and scenarios, as text.
 pub(crate) fn for_people(demos: &[Manifest]) -> String {
     let mut text = String::new();
     for info in demos {
@@ -27,7 +27,7 @@ pub(crate) fn for_people(demos: &[Manifest]) -> String {
     text
 }
 
-/// Every demo as one JSON object a line.
+/// Lists every demo as JSON, with one object per line.
 pub(crate) fn for_programs(demos: &[Manifest]) -> String {
     demos.iter().map(|demo| format!("{}\n", object(demo))).collect()
 }

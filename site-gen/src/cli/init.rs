@@ -10,10 +10,10 @@ use super::workflow::{self, Origin};
 
 static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/first-site");
 
-/// Writes the site into a folder, and returns a report for the author.
+/// Writes the site into a folder and returns a report for the author.
 ///
 /// # Errors
-/// When a file cannot be written.
+/// Returns an error if a file cannot be written.
 pub(super) fn write(folder: &Path, origin: &Origin) -> Result<String, Error> {
     let mut report = String::new();
     for file in files(&FILES) {

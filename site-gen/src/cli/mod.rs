@@ -1,4 +1,4 @@
-//! Arguments → command → diagnostics → exit code.
+//! Parses the arguments, runs the command, reports diagnostics, and returns the exit code.
 
 mod demo_list;
 mod file_list;
@@ -17,14 +17,14 @@ use site_gen::{Build, BuildDate, BuildOptions, DemoMode, Error, ModuleTime, Outc
 
 use progress_line::ProgressLine;
 
-/// The content has errors, or warnings with `--strict`.
+/// The exit code when the content has errors, or has warnings with `--strict`.
 const CONTENT_FAULT: u8 = 1;
-/// The arguments or the environment are at fault.
+/// The exit code when the arguments or the environment are invalid.
 const ENVIRONMENT_FAULT: u8 = 2;
 
 const DEFAULT_CONFIG: &str = "site.toml";
 
-/// So many modules are listed for people with the time that they take.
+/// The maximum number of modules listed with their times in human-readable output.
 const TIMES_SHOWN: usize = 12;
 
 /// Build a static site with interactive demos from a folder of Markdown files. The default command is `build`.
@@ -272,7 +272,7 @@ fn list_files(options: &BuildOptions, date: Option<BuildDate>, format: Format) -
     Ok(ExitCode::SUCCESS)
 }
 
-/// Shows a report, with the times of modules if they are asked for, and says how the program ends.
+/// Prints a report, including module times if requested, and returns the exit code.
 fn shown(built: &Outcome, format: Format, strict: bool, outcome: &str) -> Result<ExitCode, Error> {
     let Outcome { report, withheld, times, .. } = built;
     match format {
@@ -378,7 +378,7 @@ fn print_completions(shell: clap_complete::Shell) -> Result<ExitCode, Error> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Prints to standard output. A reader that has had enough, such as `head`, is no error.
+/// Prints to standard output. A pipe closed by a reader such as `head` is not an error.
 fn printed(text: &str) -> Result<(), Error> {
     match std::io::stdout().write_all(text.as_bytes()) {
         Err(error) if error.kind() != std::io::ErrorKind::BrokenPipe => {

@@ -1,4 +1,4 @@
-//! The progress line: a word about what is going on, where it takes longer than a second.
+//! The progress line, which names any stage that takes longer than a second.
 
 use std::sync::mpsc::{self, RecvTimeoutError, Sender};
 use std::sync::{Mutex, PoisonError};
@@ -12,7 +12,7 @@ const PATIENCE: Duration = Duration::from_secs(1);
 /// Names a stage on standard error once it has taken longer than a second.
 #[derive(Debug, Default)]
 pub(crate) struct ProgressLine {
-    /// Dropped when the stage is over, which ends its timer.
+    /// A sender that is dropped when the stage ends, which cancels the stage's timer.
     running: Mutex<Option<Sender<()>>>,
 }
 

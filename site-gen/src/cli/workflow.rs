@@ -5,7 +5,7 @@ use clap::Args;
 /// The workflow's path within a site.
 pub(super) const PATH: &str = ".github/workflows/pages.yml";
 
-/// Where the workflow gets the generator from.
+/// The source from which the workflow installs the generator.
 #[derive(Debug, Args)]
 pub(super) struct Origin {
     /// Git repository from which the workflow installs site-gen [default: the one it was built from]

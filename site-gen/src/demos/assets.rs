@@ -10,31 +10,31 @@ use super::Wanted;
 use super::compile::Compiled;
 use crate::base::hash::hashed_name;
 
-/// The files that make demos live, and what each is for. Empty names where there is no bundle.
+/// The files that make demos interactive, and their roles. The names are empty if there is no bundle.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Bundle {
-    /// File name in `assets/` → bytes.
+    /// The contents of each file, by its name in `assets/`.
     pub files: BTreeMap<String, Vec<u8>>,
     /// The script that finds figures and fetches the rest.
     pub loader: String,
-    /// What each family of demos needs, by its name; a page fetches what its figures need.
+    /// The files for each demo family, by family name. A page fetches only those that its figures need.
     pub families: BTreeMap<&'static str, Module>,
-    /// Which tool made it, for the progress line.
+    /// The tool that built the bundle, for the progress line.
     pub made_by: String,
 }
 
 /// The files of one family of demos, as names in `assets/`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Module {
-    /// What `wasm-bindgen` made, and the demos' own script; declares `<family>_bindgen`.
+    /// The `wasm-bindgen` glue and the demos' own script. It declares `<family>_bindgen`.
     pub glue: String,
-    /// The module.
+    /// The WebAssembly module.
     pub wasm: String,
     /// The module as a classic script that sets `<family>WasmBase64`, for pages opened from disk.
     pub wasm_base64: String,
 }
 
-/// Names every file after its content, so that a page never meets a file of another build.
+/// Names every file by a hash of its content, so that a page never loads a file from another build.
 pub(super) fn name(compiled: &Compiled, is_wanted: Wanted<'_>, loader: Vec<u8>) -> Bundle {
     let mut bundle = Bundle { made_by: compiled.made_by.clone(), ..Bundle::default() };
     let mut add = |name: &str, bytes: Vec<u8>| {

@@ -27,7 +27,7 @@ type Bound = (Vec<u8>, Vec<u8>);
 /// which is always optimized.
 ///
 /// # Errors
-/// As [`bundle`](super::bundle).
+/// Returns the same errors as [`bundle`](super::bundle).
 pub fn compile_anew(workspace: &Path, family: &Family, mode: DemoMode) -> Result<(Vec<u8>, Vec<u8>), Error> {
     match wasm_pack_version(mode, &crate::Silent)? {
         Some(_) => with_wasm_pack(workspace, family, Profile::Optimized),
@@ -75,7 +75,7 @@ pub(super) fn compile_all(
     })
 }
 
-/// The tools, by name and version.
+/// The names and versions of the tools.
 pub(super) fn made_by(wasm_pack: Option<&str>) -> String {
     match wasm_pack {
         Some(version) => format!("wasm-pack {version} with wasm-bindgen {WASM_BINDGEN}"),
@@ -83,7 +83,7 @@ pub(super) fn made_by(wasm_pack: Option<&str>) -> String {
     }
 }
 
-/// The version of the `wasm-pack` to use; none for the built-in way.
+/// The version of `wasm-pack` to use, or `None` for the built-in method.
 pub(super) fn wasm_pack_version(mode: DemoMode, progress: &dyn Progress) -> Result<Option<String>, Error> {
     let version = match mode {
         DemoMode::None | DemoMode::BuiltIn => return Ok(None),
@@ -116,7 +116,7 @@ pub(super) fn wasm_pack_version(mode: DemoMode, progress: &dyn Progress) -> Resu
     }
 }
 
-/// `wasm-pack` in a folder of its own, forbidden to download anything.
+/// Runs `wasm-pack` with a temporary output folder and downloads disabled.
 fn with_wasm_pack(workspace: &Path, family: &Family, profile: Profile) -> Result<Bound, Error> {
     let folder = temporary_folder()?;
     let mut command = Command::new("wasm-pack");

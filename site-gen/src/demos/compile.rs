@@ -17,9 +17,9 @@ use super::workspace::fingerprint;
 use crate::base::minify;
 use crate::{DemoMode, Error, Progress};
 
-/// What the demos do in plain script, beside the crate; it joins the glue, so that nothing more is fetched.
+/// The demos' plain JavaScript, stored next to the crate. It is appended to the glue to avoid another request.
 const PAGE_SIDE: &str = "demos-wasm/page/src/patch.js";
-/// What those do besides that are drawn.
+/// The additional JavaScript for editor demos.
 const SHEET_SIDE: &str = "demos-wasm/page/src/sheet.js";
 
 /// Whether a wanted family has not been compiled, which an empty module stands for.
@@ -30,7 +30,7 @@ pub(super) fn lacks(modules: &Modules, is_wanted: Wanted<'_>) -> bool {
 /// The last result for each workspace, mode, and profile, with the sources it was made of.
 type Memory = BTreeMap<(PathBuf, DemoMode, Profile), (blake3::Hash, Compiled)>;
 
-/// Compiles, unless this process has done so from the same sources.
+/// Compiles the demos, unless this process has already compiled the same sources.
 pub(super) fn remembered(
     workspace: &Path,
     mode: DemoMode,
@@ -42,7 +42,8 @@ pub(super) fn remembered(
 
     let sources = fingerprint(workspace)?;
     let key = (workspace.to_path_buf(), mode, profile);
-    // Held while compiling, so that two builds at once don't do the work twice; a panic in one leaves the memory whole.
+    // Hold the lock while compiling so that concurrent builds don't duplicate the work. A panic in one build leaves the
+    // cache intact.
     let mut memory = MEMORY.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
     if let Some((known, compiled)) = memory.get(&key)
         && *known == sources
@@ -55,7 +56,7 @@ pub(super) fn remembered(
     Ok(compiled)
 }
 
-/// What one of the two ways left behind.
+/// The output of either compilation method.
 #[derive(Debug, Clone)]
 pub(super) struct Compiled {
     /// Script and module of each of [`FAMILIES`]. The module is empty if it has not been needed yet.
@@ -104,12 +105,12 @@ fn compile(
     Ok(Compiled { modules, made_by })
 }
 
-/// What a tool made, with the demos' own script.
+/// Combines a tool's output with the demos' own script.
 pub(super) fn finished(modules: Modules, page_side: &str, sheet_side: &str) -> Modules {
     let finish = |(family, (glue, wasm)): (&Family, (Vec<u8>, Vec<u8>))| {
         let glue = String::from_utf8_lossy(&glue);
         let sheet_side = if family.is_drawn() { sheet_side } else { "" };
-        // Several can be on one page, so each keeps its names to itself.
+        // A page can load several families, so each one gets its own scope.
         let glue = minify::script(&format!(
             "var {}_bindgen=(()=>{{\n{glue}\n{page_side}\n{sheet_side}\n{TAKE_OVER}\n\
              return withTakeOver(wasm_bindgen)}})();\n",

@@ -7,19 +7,19 @@ use super::{FAMILIES, Modules};
 /// Compressed script and module by family, and the two modules of exercises; empty in a checkout.
 static MODULES: &[(&str, [&[u8]; 2])] = include!(concat!(env!("OUT_DIR"), "/modules.rs"));
 
-/// What the demos do in plain script.
+/// The demos' plain JavaScript.
 pub(super) const PAGE_SIDE: &str =
     include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/patch.js"));
-/// As above, for those that are drawn.
+/// The additional JavaScript for editor demos.
 pub(super) const SHEET_SIDE: &str =
     include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/sheet.js"));
 
-/// Whether this program has any.
+/// Whether this program has embedded modules.
 pub(super) fn are_there() -> bool {
     !MODULES.is_empty()
 }
 
-/// Script and module of each family; none where this program has none.
+/// The script and module of each family, or `None` if this program has no embedded modules.
 pub(super) fn modules() -> Option<Modules> {
     let unpacked = FAMILIES.iter().map(|family| {
         let (_, [glue, module]) = MODULES.iter().find(|(name, _)| *name == family.name)?;

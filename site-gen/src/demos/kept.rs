@@ -1,8 +1,8 @@
-//! What compiling the demos gave, kept on disk for the next run of this program, beside what cargo keeps. Cargo itself
-//! would link a module anew each time, because the families are one package with different features.
+//! A disk cache of compiled demos, stored next to Cargo's own artifacts. Cargo alone would relink each module every
+//! time, because the families are one package with different features.
 //!
-//! A kept result is found by a hash of everything that it was made from, and checked by a hash of itself. Whatever goes
-//! wrong here means that the demos are compiled again, and nothing else.
+//! An entry is keyed by a hash of its inputs and verified by a checksum. Any failure here only causes the demos to be
+//! recompiled.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -10,18 +10,18 @@ use std::process::Command;
 use super::profile::Profile;
 use crate::base::disk_cache;
 
-/// Script and module of each family, as a tool made them.
+/// The script and module of each family, as a tool produced them.
 pub(super) type Modules = Vec<(Vec<u8>, Vec<u8>)>;
 
-/// How many results are kept: both ways to make them, for a few states of the sources.
+/// The maximum number of cached results, which covers both build methods for a few versions of the sources.
 const KEPT_MAX: usize = 6;
 
-/// A place for one result.
+/// One cache entry.
 pub(super) struct Kept(disk_cache::Kept);
 
 impl Kept {
-    /// The place for what these sources give, made in this way with the compiler of the workspace; none when there is no
-    /// compiler to ask for its version.
+    /// The entry for these sources, built with this tool and the workspace's compiler. Returns `None` if the compiler's
+    /// version can't be determined.
     pub(super) fn place(
         workspace: &Path,
         sources: &blake3::Hash,
@@ -46,7 +46,7 @@ impl Kept {
         )))
     }
 
-    /// What is kept here, if it is whole.
+    /// Reads the entry, if it exists and is intact.
     pub(super) fn read(&self) -> Option<Modules> {
         let bytes = self.0.read()?;
         let mut rest = bytes.as_slice();
@@ -60,7 +60,7 @@ impl Kept {
         Some(modules)
     }
 
-    /// Keeps a result, and lets go of the oldest ones.
+    /// Stores a result and evicts the oldest entries.
     pub(super) fn write(&self, modules: &Modules) {
         let mut bytes = Vec::new();
         for piece in modules.iter().flat_map(|(glue, module)| [glue, module]) {
@@ -71,7 +71,7 @@ impl Kept {
     }
 }
 
-/// A piece that its length stands before, and what follows.
+/// Splits off a length-prefixed chunk, and returns it with the remaining bytes.
 fn piece(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
     let (length, rest) = bytes.split_first_chunk::<8>()?;
     rest.split_at_checked(usize::try_from(u64::from_le_bytes(*length)).ok()?)

@@ -41,20 +41,20 @@ use self::workspace::fingerprint;
 pub use self::workspace::workspace;
 use crate::{BuildOptions, DemoMode, Error, Progress};
 
-/// The version of `wasm-bindgen` on both sides of the page; `Cargo.toml` pins it.
+/// The version of `wasm-bindgen` used for both the module and its glue. `Cargo.toml` pins it.
 pub const WASM_BINDGEN: &str = "0.2.128";
 
-/// Used where the site has no `static/demo-loader.js` of its own.
+/// The default loader, used if the site has no `static/demo-loader.js`.
 const LOADER: &str = include_str!(concat!(env!("INCLUDE_ROOT"), "/static/demo-loader.js"));
 
-/// Makes the bundle; with [`DemoMode::None`], an empty one.
+/// Builds the bundle, which is empty with [`DemoMode::None`].
 ///
-/// Asked again in the same process while the demos' sources are what they were, it answers from memory.
+/// Later calls in the same process reuse the result while the demos' sources are unchanged.
 ///
 /// The modules are optimized, unless the environment variable `SITE_GEN_FAST_DEMOS` is `1`.
 ///
 /// # Errors
-/// When there is no `demos-wasm` to compile, a tool for it is missing, or it does not compile.
+/// Returns an error if there is no `demos-wasm` to compile, a required tool is missing, or compilation fails.
 pub fn bundle(options: &BuildOptions, progress: &dyn Progress) -> Result<Bundle, Error> {
     let statics = options.config.exists().then(|| options.beside("static"));
     bundle_of(&|_| true, options, statics.as_deref(), progress)
@@ -85,7 +85,7 @@ fn bundle_of(
     Ok(assets::name(&compiled, is_wanted, loader))
 }
 
-/// Whether the site lies in a checkout whose demos aren't compiled as they are now.
+/// Whether the site is in a checkout whose current demo sources have not been compiled.
 pub(crate) fn need_compiling(options: &BuildOptions) -> bool {
     let kept = || {
         let workspace = workspace(options.root()).ok()?;
@@ -97,7 +97,8 @@ pub(crate) fn need_compiling(options: &BuildOptions) -> bool {
         && kept().is_none_or(|modules| lacks(&modules, &|_| true))
 }
 
-/// Whether the demos that an installed program brings are the newest there are: none lie beside the site.
+/// Whether the site has no demo sources of its own, so that an installed program's embedded demos are the newest
+/// available.
 fn is_alone(options: &BuildOptions) -> bool {
     !options.root().join("demos-wasm/Cargo.toml").is_file()
 }
@@ -107,7 +108,7 @@ pub(crate) fn are_embedded(options: &BuildOptions) -> bool {
     is_alone(options) && installed::are_there()
 }
 
-/// All that decides what [`bundle`] gives, as a text; none where there is nothing to compile, or no compiler.
+/// A string that identifies all inputs to [`bundle`]. Returns `None` if there is nothing to compile or no compiler.
 pub(crate) fn state(options: &BuildOptions, statics: Option<&Path>) -> Option<String> {
     if options.demos == DemoMode::None {
         return Some(String::new());
@@ -122,7 +123,7 @@ pub(crate) fn state(options: &BuildOptions, statics: Option<&Path>) -> Option<St
     Some(format!("{sources} {profile} {loader} {}", String::from_utf8_lossy(&compiler.stdout)))
 }
 
-/// The site's own loader, else the one that came with the program.
+/// The site's own loader, or else the built-in one.
 fn loader(statics: Option<&Path>) -> Result<Vec<u8>, Error> {
     let Some(statics) = statics else { return Ok(LOADER.as_bytes().to_vec()) };
     let path = statics.join("demo-loader.js");

@@ -29,7 +29,7 @@ pub(crate) struct PackAssets {
     pub(crate) family: String,
     /// The names of its files.
     pub(crate) module: Module,
-    /// File name in `assets/` → bytes.
+    /// The contents of each file, by its name in `assets/`.
     pub(crate) files: BTreeMap<String, Vec<u8>>,
 }
 

@@ -9,7 +9,7 @@ use crate::Error;
 /// Selects [`Profile::Fast`] when it is `1`. `cargo book` sets it.
 const VARIABLE: &str = "SITE_GEN_FAST_DEMOS";
 
-/// How the built-in demos are compiled. A demo behaves the same in both profiles.
+/// The profile for compiling the built-in demos. A demo behaves the same in both profiles.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Profile {
     /// Small and reproducible, for publishing.
@@ -57,7 +57,7 @@ impl Profile {
         }
     }
 
-    /// What the user should know before publishing the output.
+    /// A warning to show before the user publishes the output, if one applies.
     pub(super) fn caveat(self) -> Option<String> {
         (self == Self::Fast).then(|| {
             format!("these demos are large and not optimized; to publish, run `site-gen build` without `{VARIABLE}`")

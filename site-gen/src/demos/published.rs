@@ -49,7 +49,7 @@ impl SiteDemos {
     /// The loader and the modules that run the `published` demos. Other built-in modules are not compiled.
     ///
     /// # Errors
-    /// As [`bundle`](super::bundle).
+    /// Returns the same errors as [`bundle`](super::bundle).
     pub(crate) fn bundle(
         &self,
         published: &[Demo],

@@ -35,7 +35,7 @@ pub(super) fn match_files_in(checkout: &Path) -> bool {
 /// Writes the engine as a standalone crate. Unchanged files are left alone, so that Cargo does not recompile them.
 ///
 /// # Errors
-/// When a file cannot be written or removed.
+/// Returns an error if a file cannot be written or removed.
 pub fn write_engine(folder: &Path) -> Result<(), Error> {
     let files = || FILES.iter().filter_map(|(path, contents)| Some((path.strip_prefix(ENGINE)?, *contents)));
     for (path, contents) in files() {

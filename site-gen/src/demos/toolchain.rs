@@ -7,7 +7,7 @@ use std::process::{Command, Output};
 pub(super) use super::recipe::{TARGET, cargo_home, reproducible};
 use crate::{Error, Progress};
 
-/// What `<tool> --version` says after the tool's name; none when it cannot be run.
+/// The version that `<tool> --version` prints after the tool's name, or `None` if the tool cannot be run.
 pub(super) fn tool_version(tool: &str) -> Option<String> {
     let output =
         Command::new(tool).arg("--version").output().ok().filter(|output| output.status.success())?;
@@ -18,7 +18,7 @@ pub(super) fn temporary_folder() -> Result<tempfile::TempDir, Error> {
     tempfile::tempdir().map_err(Error::io("create a folder in", &std::env::temp_dir()))
 }
 
-/// Adds the target when the toolchain lacks it.
+/// Installs the target if the toolchain lacks it.
 pub(super) fn ensure_target(workspace: &Path, progress: &dyn Progress) -> Result<(), Error> {
     let mut probe = Command::new("rustc");
     probe.args(["--print", "target-libdir", "--target", TARGET]).current_dir(workspace);
@@ -37,7 +37,7 @@ pub(super) fn ensure_target(workspace: &Path, progress: &dyn Progress) -> Result
     Ok(())
 }
 
-/// Runs a tool with its output kept back; shown only when the tool fails.
+/// Runs a tool and captures its output, which is shown only if the tool fails.
 pub(super) fn run(command: &mut Command, failed: &str) -> Result<Output, Error> {
     let tool = command.get_program().to_string_lossy().into_owned();
     let output = command.output().map_err(|error| match error.kind() {

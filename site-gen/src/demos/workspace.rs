@@ -9,11 +9,11 @@ use crate::base::disk_cache;
 
 /// Returns the folder whose `demos-wasm` is compiled for a site in `root`.
 ///
-/// That is the site's own folder if it has a `demos-wasm`, or else the checkout that this program was built in, as long
-/// as its demos are unchanged. Otherwise the program writes the sources that it includes to the cache folder.
+/// This is the site's own folder if it has a `demos-wasm`, or else the checkout that this program was built in, as long
+/// as its demos are unchanged. Otherwise, the program writes its embedded sources to the cache folder.
 ///
 /// # Errors
-/// When the sources cannot be written.
+/// Returns an error if the sources cannot be written.
 pub fn workspace(root: &Path) -> Result<PathBuf, Error> {
     let checkout = Path::new(env!("INCLUDE_ROOT"));
     let folder = if root.join("demos-wasm/Cargo.toml").is_file() {
@@ -35,7 +35,7 @@ pub fn workspace(root: &Path) -> Result<PathBuf, Error> {
     folder.canonicalize().map_err(Error::io("find", &folder))
 }
 
-/// Everything that decides what the module is, short of the toolchain: those of the demos' sources that cargo reads.
+/// Hashes the demo sources that Cargo reads. Together with the toolchain, they determine the module.
 pub(super) fn fingerprint(workspace: &Path) -> Result<blake3::Hash, Error> {
     let mut hasher = blake3::Hasher::new();
     let crate_files = walkdir::WalkDir::new(workspace.join("demos-wasm")).sort_by_file_name().into_iter();

@@ -1,4 +1,5 @@
-//! `<!-- site-gen: allow dead-link -->` silences rules on its own line, or on the next when it stands alone.
+//! `<!-- site-gen: allow dead-link -->` silences rules on its own line, or on the next line if the comment is alone on
+//! its line.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,20 +9,20 @@ use foldhash::HashMap;
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
 
-/// What a comment for this program begins with.
+/// The prefix of a comment addressed to this program.
 const MARK: &str = "site-gen:";
 
-/// The pages that [`unsilenced`] needs: those with such a comment.
+/// The pages that contain such a comment, which are the only ones that [`unsilenced`] needs.
 #[must_use]
 pub fn silencing(pages: &BTreeMap<SourcePath, Arc<str>>) -> BTreeMap<SourcePath, String> {
     let pages = pages.iter().filter(|(_, text)| text.contains(MARK));
     pages.map(|(path, text)| (path.clone(), text.to_string())).collect()
 }
 
-/// Drops what an author has allowed. File names are still relative to the content folder.
+/// Removes the diagnostics that an author has allowed. File names must still be relative to the content folder.
 #[must_use]
 pub fn unsilenced(diagnostics: Vec<Diagnostic>, pages: &BTreeMap<SourcePath, String>) -> Vec<Diagnostic> {
-    // The comments of each file that has a problem, by the lines that they speak for.
+    // The comments in each file that has a diagnostic, by line number.
     let mut comments: HashMap<String, HashMap<usize, &str>> = HashMap::default();
     let mut is_silenced = |diagnostic: &Diagnostic| {
         let Some(place) = &diagnostic.place else { return false };
@@ -38,7 +39,7 @@ pub fn unsilenced(diagnostics: Vec<Diagnostic>, pages: &BTreeMap<SourcePath, Str
     diagnostics.into_iter().filter(|diagnostic| !is_silenced(diagnostic)).collect()
 }
 
-/// The lines of a text that allow something, by their number.
+/// The lines of a text that contain an allow comment, by line number.
 fn speaking(text: &str) -> HashMap<usize, &str> {
     (1..).zip(text.lines()).filter(|(_, line)| line.contains(MARK)).collect()
 }

@@ -1,4 +1,4 @@
-//! `dead-anchor`: a link's `#part` names no heading of its page.
+//! `dead-anchor`: a link's `#part` matches no heading on the target page.
 
 use std::cell::LazyCell;
 
@@ -10,7 +10,7 @@ use crate::markdown::{Document, Link};
 use crate::site::COMMON_CAUSE_MIN;
 use crate::site::{Anchor, AnchorState, Page, PageIndex, Site, Target, letters, relative_url};
 
-/// So many bytes behind an address are looked through for the end of its link.
+/// The maximum number of bytes after a URL to search for the end of its link.
 const BEHIND_MAX: usize = 100;
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
@@ -28,7 +28,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let title = &target.title;
             let (message, hint) = match &anchor.state {
                 AnchorState::Found => continue,
-                // The cause is told, once.
+                // The underlying cause is already reported once.
                 AnchorState::Dead if target.document.as_ref().is_some_and(|target| target.is_incomplete) => {
                     continue;
                 }
@@ -53,7 +53,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let original = site.original_url(target);
             let is_bare = hint.is_none() && link.destination.starts_with('#');
             let owner = is_bare.then(|| *owners.get(&(home, letters(&anchor.id)))?).flatten();
-            // Far away, a heading of that name is chance; but a preprocessor looks everywhere.
+            // A matching heading on a distant page is a coincidence, except that a preprocessor searches every page.
             let is_text = written.contains(' ');
             let owner = owner.filter(|(page, id)| {
                 is_text || site.pages[*page].folder == *folder && id.eq_ignore_ascii_case(&anchor.id)
@@ -61,7 +61,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let owner =
                 owner.map(|(page, id)| (relative_url(document.path.as_str(), site.pages[page].file()), id));
             let cause = match missed.get(original).map_or(0, HashSet::len) {
-                // Only a preprocessor takes a heading's text for its anchor, and looks for it in the whole book.
+                // Only a preprocessor accepts a heading's text as its anchor, and it searches the whole book.
                 count if owner.is_some() && count < COMMON_CAUSE_MIN || !is_advice && is_text => {
                     "links to headings on other pages".to_owned()
                 }
@@ -81,7 +81,8 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     found
 }
 
-/// By language and letters, the page and the id of each heading; none where several pages have it.
+/// The page and ID of each heading, keyed by language and the ID's letters. The value is `None` if several pages have
+/// that heading.
 fn owners(site: &Site) -> HashMap<(&str, String), Option<(PageIndex, &str)>> {
     let mut owners = HashMap::default();
     for (index, page) in site.pages.iter().enumerate() {
@@ -94,9 +95,9 @@ fn owners(site: &Site) -> HashMap<(&str, String), Option<(PageIndex, &str)>> {
     owners
 }
 
-/// Whether a link in HTML is only there to give a symbol its title, as in tables of contributors.
+/// Whether an HTML link exists only to give a symbol a tooltip, as in tables of contributors.
 fn is_placeholder(document: &Document, link: &Link) -> bool {
-    // Of what was brought in, only the title is known.
+    // For included content, only the link's title is known.
     if link.span.is_empty() {
         return link.destination.starts_with('#') && !link.title.is_empty();
     }
@@ -107,7 +108,7 @@ fn is_placeholder(document: &Document, link: &Link) -> bool {
     })
 }
 
-/// The anchors that are missed on each page and its translations, by the URL of the original.
+/// The missing anchors of each page and its translations, by the URL of the original.
 fn missed(site: &Site) -> HashMap<&str, HashSet<&str>> {
     let mut missed: HashMap<_, HashSet<_>> = HashMap::default();
     for target in site.pages.iter().flat_map(|page| &page.targets) {
@@ -118,7 +119,8 @@ fn missed(site: &Site) -> HashMap<&str, HashSet<&str>> {
     missed
 }
 
-/// The file of a page; of a translation, that of its original with a word that says so.
+/// A page's file name for a message. For a translation, this is the original's file with a note that mentions
+/// translations.
 fn name(site: &Site, page: &Page) -> String {
     match site.original(page) {
         Some(original) => format!("`{}` or a translation", site.pages[original].file()),
@@ -126,14 +128,16 @@ fn name(site: &Site, page: &Page) -> String {
     }
 }
 
-/// Whether one id is a slip for another, or has only more words. `client-options` is not `server-options`.
+/// Whether one ID is a typo of another or differs only by extra words. For example, `client-options` doesn't match
+/// `server-options`.
 fn is_alike(written: &str, other: &str) -> bool {
     let has_all = |whole: &str, part: &str| {
         let words: HashSet<&str> = whole.split('-').collect();
         part.split('-').all(|word| words.contains(word))
     };
     let written = written.to_lowercase();
-    // Word by word: long headings on two topics share most of their letters, and in a short word one letter is all.
+    // Compare word by word, because long headings on different topics share most of their letters, and one letter can
+    // change a short word entirely.
     let is_slip = |(left, right): (&str, &str)| {
         left == right
             || left.len().min(right.len()) > 4 && strsim::normalized_damerau_levenshtein(left, right) >= 0.75

@@ -1,4 +1,4 @@
-//! `dead-link`: a link or image leads to nothing.
+//! `dead-link`: the target of a link or image doesn't exist.
 
 use std::cell::LazyCell;
 
@@ -11,18 +11,18 @@ use crate::markdown::{Document, Link, link_definition};
 use crate::site::project::Absence;
 use crate::site::{MissingTargets, Site, Target, relative_url};
 
-/// So many anchors of a page are looked through for a hint.
+/// The maximum number of a page's anchors to search for a hint.
 const ANCHORS_MAX: usize = 500;
 
 const ELSEWHERE: &str = "if it is published on another site, add its URL to `[external]` in `site.toml`";
 
-/// Schemes without `//` that browsers, or programs on a reader's machine, answer.
+/// The schemes without `//` that browsers or other programs on a reader's machine handle.
 const SCHEMES: &str = "about bitcoin blob callto chrome cid cursor data did doi edge ethereum facetime fax feed file ftp ftps geo \
     git gopher http https im intent irc ircs itms jabber javascript ldap magnet mailto maps market matrix monero mumble news nntp nostr \
     obsidian openpgp4fpr otpauth sftp sgnl sip sips skype slack sms spotify ssh steam svn tel telnet tg urn view-source vscode \
     vscode-insiders vscodium webcal whatsapp xmpp zoommtg";
 
-/// How the names of hosts end, and those of files don't.
+/// Top-level domains that aren't also used as file extensions.
 const DOMAINS: [&str; 9] = ["ai", "app", "com", "dev", "edu", "gov", "io", "net", "org"];
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
@@ -62,10 +62,10 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                 .hint(hint)
                 .one_of(format!("links to `{}`", link.destination));
         }
-        // A page that is only called alike doesn't mean itself.
+        // Don't suggest the current page just because its name is similar.
         let is_other = |file: &str| file != document.path.as_str() || path.ends_with(document.path.name());
         let nearest = files.nearest(path).filter(|file| is_other(file) && can_be_meant(site, link, file));
-        // The macro in it is told, or that its target is left out.
+        // The macro in the link, or the exclusion of its target, has already been reported.
         let is_advice = link.destination.contains("{{") || site.absence(path) == Some(Absence::Reported);
         let problem = Diagnostic { is_advice, ..told(site, document, link, path, nearest) };
         let problem = match missed
@@ -86,7 +86,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     found.chain(odd).collect()
 }
 
-/// What is told of an address whose scheme few readers have a program for.
+/// The diagnostic for a URL whose scheme few readers can open.
 fn odd_scheme(document: &Document, link: &Link, address: &str) -> Option<Diagnostic> {
     let (scheme, rest) = address.split_once(':')?;
     if scheme.len() == 1 && rest.starts_with(['\\', '/']) {
@@ -108,11 +108,11 @@ fn odd_scheme(document: &Document, link: &Link, address: &str) -> Option<Diagnos
         .warning("dead-link", link.span.clone(), message)
         .hint("if another generator's plugin rewrites these links, use the resulting URL instead")
         .one_of("links with unknown schemes");
-    // That is how an application is opened, in any site.
+    // Such links are a normal way to open an application from any site.
     Some(if rest.starts_with("//") { problem.note() } else { problem })
 }
 
-/// The labels that a page defines addresses for, in small letters.
+/// The labels of a page's link reference definitions, in lowercase.
 fn labels(document: &Document) -> HashSet<String> {
     document.text.lines().filter_map(|line| Some(link_definition(line)?.0)).collect()
 }
@@ -124,7 +124,7 @@ fn backslashes(document: &Document, link: &Link) -> Option<String> {
         .then(|| r"separate folders with `/`, not with a backslash (`\`)".to_owned())
 }
 
-/// The hint for a link that isn't meant as a path at all.
+/// The hint for a link destination that wasn't intended as a path.
 fn slip(link: &Link, labels: &HashSet<String>) -> Option<String> {
     let written = link.destination.as_str();
     if labels.contains(&written.to_lowercase()) {
@@ -173,7 +173,8 @@ fn generated(document: &Document, link: &Link) -> Diagnostic {
     problem.hint(format!("create a page at this URL or, {ELSEWHERE}"))
 }
 
-/// Whether a file fits a link: no page is a picture, and a page without the heading that the link names is another one.
+/// Whether a file is a plausible target for a link. A page is not plausible for an image, or if it lacks the heading
+/// that the link names.
 fn can_be_meant(site: &Site, link: &Link, file: &str) -> bool {
     let Some(page) = site.page_of(&SourcePath::new(file)) else { return true };
     let part = link

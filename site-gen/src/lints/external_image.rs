@@ -1,4 +1,4 @@
-//! `external-image`: an image lies on another site, where the pages' policy doesn't let them fetch it.
+//! `external-image`: an image is on another site, and the pages' content security policy blocks it.
 
 use std::cell::LazyCell;
 
@@ -9,7 +9,7 @@ use crate::base::allow_list::{AllowList, Resource};
 use crate::markdown::{Document, Piece, Value};
 use crate::site::{Site, Target};
 
-/// What the addresses of badges and buttons have in them.
+/// Substrings that identify the URLs of badges and buttons.
 const BADGES: [&str; 10] = [
     "shields.io/",
     "badge",
@@ -23,10 +23,10 @@ const BADGES: [&str; 10] = [
     "get-it-on",
 ];
 
-/// Likewise, those of pictures that only stand for a name.
+/// Substrings that identify the URLs of images that only represent a name, such as avatars and logos.
 const EMBLEMS: [&str; 4] = ["//avatars", "/favicon", "/icon", "logo"];
 
-/// The most pixels of an icon's side.
+/// The maximum width or height of an icon, in pixels.
 const ICON_MAX: u32 = 48;
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
@@ -71,15 +71,15 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     found
 }
 
-/// Why a reader can do without a file.
+/// The reason that a file is not essential to readers.
 enum Role {
-    /// An icon; or it stands in a link, is most likely a button, and still leads where it did.
+    /// The file is an icon, or it is inside a link, where it is probably a button and the link works without it.
     Small,
-    /// A poster, or one of several files for an element that has another.
+    /// The file is a poster, or one of several alternative sources for an element.
     Source,
 }
 
-/// By the number of their link.
+/// The roles of a document's nonessential files, by link index.
 fn roles(document: &Document) -> HashMap<usize, Role> {
     let (mut roles, mut links) = (HashMap::default(), 0usize);
     for piece in document.pieces() {

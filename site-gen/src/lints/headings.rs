@@ -1,4 +1,4 @@
-//! `duplicate-heading` and `skipped-level`: an outline that a reader cannot find their way in.
+//! `duplicate-heading` and `skipped-level`: problems that make a page's outline hard to navigate.
 
 use foldhash::HashSet;
 
@@ -12,7 +12,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
 
 fn outline(document: &Document) -> Vec<Diagnostic> {
     let mut found = Vec::new();
-    // The headings above the current one, and every way down to a heading so far.
+    // The ancestors of the current heading, and the path to every heading seen so far.
     let mut above: Vec<(u8, &str)> = Vec::new();
     let mut seen = HashSet::default();
     let mut repeated = Vec::new();
@@ -33,14 +33,15 @@ fn outline(document: &Document) -> Vec<Diagnostic> {
             found.push(document.warning("skipped-level", heading.span.clone(), message).hint(hint));
         }
         above.push((heading.level, &heading.text));
-        // Siblings only: every question of a quiz may have an `Answer`. Deeper headings aren't in the outline.
+        // Compare only siblings, because every question in a quiz may have an `Answer`. Deeper headings aren't in the
+        // outline.
         if heading.level <= 3 && !seen.insert(above.clone()) {
             let message = format!("duplicate heading `{}` in the same section", heading.text);
             let hint = format!("its anchor is `#{}`; give the heading a unique name", heading.id);
             repeated.push(document.warning("duplicate-heading", heading.span.clone(), message).hint(hint));
         }
     }
-    // One is a slip. Several are how the page is made, as with the overloads in a generated reference.
+    // One duplicate is probably a mistake. Several are probably by design, as with overloads in a generated reference.
     if repeated.len() == 1 {
         found.append(&mut repeated);
     }

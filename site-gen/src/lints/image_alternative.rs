@@ -1,4 +1,4 @@
-//! `image-alternative`: an image that says nothing to readers who can't see it.
+//! `image-alternative`: an image has no alternative text for readers who can't see it.
 
 use crate::Diagnostic;
 use crate::markdown::{Document, Piece};
@@ -19,7 +19,7 @@ fn images(document: &Document) -> Vec<Diagnostic> {
         }
         _ => None,
     });
-    // In HTML, an empty `alt` is a decision: the image is decoration.
+    // In HTML, an empty `alt` is intentional and marks the image as decorative.
     let forgotten = silent.filter(|link| document.text[..link.span.start].ends_with("]("));
     let diagnostics = forgotten.map(|link| {
         let message = format!("image `{}` has no alt text", link.destination);

@@ -32,7 +32,7 @@ use crate::base::parallel;
 use crate::site::Site;
 use crate::site::cache::Cache;
 
-/// Runs every rule over a site, but for `promised-time`, which [`times`] finds while it measures.
+/// Runs every rule on a site except `promised-time`, which [`times`] checks while it measures modules.
 #[must_use]
 pub fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
     let rules = [

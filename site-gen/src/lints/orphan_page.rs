@@ -1,12 +1,12 @@
-//! `orphan-page`: no other page links to this one, so that only the navigation knows it. Told where that is
-//! the exception; many authors leave all of it to the navigation.
+//! `orphan-page`: no other page links to this one, so it is reachable only through the navigation. This is reported
+//! only if such pages are the exception, because many authors rely on the navigation alone.
 
 use foldhash::HashSet;
 
 use crate::Diagnostic;
 use crate::site::{PageIndex, PageKind, Site, Target};
 
-/// Files that people look for by their names.
+/// Conventional files that people look for by name.
 const CUSTOMARY: [&str; 9] = [
     "AGENTS",
     "AUTHORS",
@@ -20,14 +20,14 @@ const CUSTOMARY: [&str; 9] = [
 ];
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
-    // Hugo lists the pages of a section by itself, so its authors link none.
+    // Hugo lists a section's pages automatically, so its authors don't link to them.
     if site.sources().any(|path| path.stem() == "_index") {
         return Vec::new();
     }
     let linked = linked(site);
     let root = site.folders.get("").map(|folder| folder.index);
     let orphans = site.pages.iter().enumerate().filter(|(index, _)| {
-        // A module that a written index leaves out is told as that.
+        // A module that is missing from a handwritten index is reported as an unlisted module instead.
         !linked.contains(index) && Some(*index) != root && !is_unlisted_module(site, *index)
     });
     let orphans: Vec<_> = orphans.filter(|(_, page)| page.document.is_some() && !page.is_borrowed).collect();
@@ -37,7 +37,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let diagnostics = orphans
         .into_iter()
         .filter(|(index, _)| !site.in_navigation.contains(index))
-        // The switch of languages leads to the first page of each.
+        // The language switcher links to each language's home page.
         .filter(|(_, page)| !(page.is_index() && site.homes.contains_key(&page.folder)))
         .filter_map(|(_, page)| {
             let document =
@@ -76,7 +76,7 @@ fn is_unlisted_module(site: &Site, index: PageIndex) -> bool {
     page.kind == PageKind::Module && has_index
 }
 
-/// The folder whose index should link a page: its own, and for an index the one above.
+/// The folder whose index should link to a page: the page's own folder, or the parent folder for an index page.
 fn index_folder(folder: &str, is_index: bool) -> &str {
     if is_index { folder.rsplit_once('/').map_or("", |(above, _)| above) } else { folder }
 }

@@ -1,5 +1,5 @@
-//! `portable-name`: a file whose name not every system can have. What is published must be what was written, wherever it is
-//! built, checked out or served from.
+//! `portable-name`: a file's name is not valid on every system. The published files must match the sources wherever the
+//! site is built, checked out, or served.
 
 use foldhash::HashMap;
 use unicode_normalization::UnicodeNormalization as _;
@@ -7,7 +7,7 @@ use unicode_normalization::UnicodeNormalization as _;
 use crate::Diagnostic;
 use crate::site::{Page, Site};
 
-/// What Windows keeps for devices, whatever the ending.
+/// The names that Windows reserves for devices, with any extension.
 const DEVICES: [&str; 4] = ["con", "prn", "aux", "nul"];
 const NUMBERED_DEVICES: [&str; 2] = ["com", "lpt"];
 
@@ -80,7 +80,7 @@ fn folded(path: &str) -> String {
     if path.is_ascii() { path.to_ascii_lowercase() } else { path.to_lowercase().nfc().collect() }
 }
 
-/// Why Windows can't have a file or folder of this name.
+/// The reason that Windows rejects a file or folder name, if it does.
 fn unwritable(name: &str) -> Option<String> {
     let stem = name.split('.').next().unwrap_or(name).trim_end().to_lowercase();
     let numbered = NUMBERED_DEVICES.iter().filter_map(|device| stem.strip_prefix(device));

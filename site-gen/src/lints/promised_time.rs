@@ -1,8 +1,10 @@
-//! `promised-time`: what a module or a fold says of its own time isn't true.
+//! `promised-time`: the time stated by a module or collapsible section is inaccurate.
 //!
-//! A module's time is for what stands open. Folds go deeper and say their own, and so do exercises, which can't be measured. Where
-//! folds do, the author has marked the way through the module, and its time has to be true. Elsewhere nobody knows what was counted:
-//! a promise is broken where what stands open takes longer, or where all that there is doesn't fill a third of it.
+//! A module's time covers the content that is visible by default. Collapsible sections go into more depth and state
+//! their own times, as do exercises, which can't be measured. If the sections state their times, the author has marked
+//! the main path through the module, and the module's time must be accurate. Otherwise, it is unclear what the time
+//! includes, so it is reported only if the visible content takes longer, or if all of the content takes less than a
+//! third of it.
 
 use std::fmt;
 
@@ -13,14 +15,14 @@ use crate::markdown::{Document, Field, Fold, Work, minutes, way};
 use crate::site::cache::Cache;
 use crate::site::{Page, PageKind, Site, Time};
 
-/// A module that says at its head how long it takes.
+/// A module that states its duration at the top.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ModuleTime {
-    /// Its file.
+    /// The module's file.
     pub file: String,
-    /// The least and the most minutes that it promises.
+    /// The minimum and maximum stated times, in minutes.
     pub promised: (usize, usize),
-    /// What stands open on it.
+    /// The time needed for the content that is visible by default.
     pub open: Time,
 }
 
@@ -31,7 +33,8 @@ impl fmt::Display for ModuleTime {
     }
 }
 
-/// Measures all modules that promise a time, and finds what isn't true. File names are relative to the content folder.
+/// Measures all modules that state a time, and reports the inaccurate times. File names are relative to the content
+/// folder.
 #[must_use]
 pub fn times(site: &Site, cache: &Cache) -> (Vec<ModuleTime>, Vec<Diagnostic>) {
     let pages = site.pages.iter().filter(|page| !page.is_borrowed);
@@ -58,12 +61,13 @@ fn measured(page: &Page, document: &Document, cache: &Cache) -> (Option<ModuleTi
     (module, problems)
 }
 
-/// For what is counted in a document. A heading that has become its title is no longer among its words.
+/// The cache key for a document's counts. It includes the title's ID, because a heading that has become the title is no
+/// longer counted.
 fn key(what: &str, document: &Document) -> Key {
     Parts::default().add(what).add(document.key).add(&document.title_id).key()
 }
 
-/// The field that promises a time, and the least and the most minutes of it.
+/// The metadata field that states a time, with its minimum and maximum in minutes.
 fn promise(document: &Document) -> Option<(&Field, (usize, usize))> {
     document.metadata.iter().find_map(|field| {
         let label = field.label.to_lowercase();
@@ -108,7 +112,7 @@ fn broken(
     Some(if shortest.minutes() > most || longest.minutes() < least { finding } else { finding.note() })
 }
 
-/// A fold is short, so what it says is true within a minute.
+/// Checks a collapsible section's stated time. Such sections are short, so the tolerance is one minute.
 fn untrue(fold: &Fold, document: &Document, cache: &Cache) -> Option<Diagnostic> {
     let (least, most) = fold.minutes()?;
     let time = Time::of(&fold.work, document, cache);
@@ -135,7 +139,7 @@ fn extremes(time: Time) -> (Time, Time) {
     (Time { demos: 0, ..time }, Time { demos: 3 * time.demos, ..time })
 }
 
-/// `25 to 30 minutes`, `1 minute`.
+/// Formats a range of minutes, such as `25 to 30 minutes` or `1 minute`.
 fn said((least, most): (usize, usize)) -> String {
     match (least, most) {
         (1, 1) => "1 minute".to_owned(),

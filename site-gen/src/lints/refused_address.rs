@@ -1,4 +1,4 @@
-//! `raw-html`: a link's address would run script.
+//! `raw-html`: a link's URL would run a script.
 
 use crate::Diagnostic;
 use crate::site::{Site, Target};
@@ -10,7 +10,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         let refused =
             document.links.iter().zip(&page.targets).filter(|(_, target)| **target == Target::Refused);
         for (link, _) in refused {
-            // Its text stays, and no browser would follow it from a site.
+            // The link's text is retained, and no browser would follow the link from a site anyway.
             if !link.is_image && link.destination.starts_with("file:") {
                 let message = format!(
                     "`{}` is not shown as a link because it refers to a local file",

@@ -1,4 +1,4 @@
-//! What an author may have meant by a name that isn't there.
+//! Suggestions for names that don't exist.
 
 use foldhash::HashMap;
 
@@ -7,52 +7,52 @@ use crate::base::images::OUTSIDE;
 use crate::base::path::SourcePath;
 use crate::site::Site;
 
-/// How many short names are compared letter by letter for one rule. A folder that was moved leaves thousands of dead links, and
-/// nobody reads thousands of guesses: past this, only what can be looked up is suggested.
+/// The maximum number of short names compared by edit distance for one rule. Moving a folder can leave thousands of
+/// dead links, and that many suggestions aren't useful. Past this limit, only direct lookups are used.
 const COMPARED_MAX: usize = 1_000_000;
 
-/// Names that say nothing of a file: every folder has one, or every package.
+/// Names that don't identify a file, because every folder or package has one.
 const COMMON: [&str; 5] = ["README", "index", "_index", "LICENSE", "LICENCE"];
 
-/// Names that are compared, until enough were.
+/// Compares names until the comparison budget is spent.
 #[derive(Debug, Default)]
 pub(super) struct Guesses {
     compared: usize,
 }
 
 impl Guesses {
-    /// The nearest name, where one is near enough.
+    /// The most similar name, if any is similar enough.
     pub(super) fn nearest<'a>(
         &mut self,
         written: &str,
         names: impl IntoIterator<Item = &'a str>,
     ) -> Option<&'a str> {
-        // Comparing takes as long as the square of the length.
+        // The cost of a comparison is quadratic in the length.
         let cost = 1 + written.len().saturating_pow(2) / 2_048;
         let left = COMPARED_MAX.saturating_sub(self.compared) / cost;
-        // All of them or none, so that what is suggested is the nearest.
+        // Compare either all of the names or none, so that any suggestion is the closest one.
         let names: Vec<&str> = names.into_iter().take(left + 1).collect();
         self.compared += if left == 0 { 0 } else { names.len() * cost };
         if names.len() > left { None } else { nearest(written, names) }
     }
 }
 
-/// Every file that a link can lead to.
+/// Every file that a link can point to.
 pub(super) struct Files<'a> {
     all: Vec<&'a str>,
-    /// By path in lower case.
+    /// The files by lowercase path.
     by_letters: HashMap<String, &'a str>,
-    /// By the folder of their language, and the file's name alone.
+    /// The files by language folder and file name.
     by_name: HashMap<(&'a str, &'a str), &'a str>,
     site: &'a Site,
-    /// What was found for paths so far: one page that is gone is missed by many.
+    /// The cached result for each path, because many links can point to the same missing page.
     known: HashMap<String, Option<&'a str>>,
     guesses: Guesses,
 }
 
 impl<'a> Files<'a> {
     pub(super) fn of(site: &'a Site) -> Self {
-        // No author can link to where we publish what lies outside the content.
+        // Authors can't link to the folder in which files from outside the content are published.
         let files = site.files.keys().map(String::as_str).filter(|file| !file.starts_with(OUTSIDE));
         let all: Vec<&str> = site.sources().map(SourcePath::as_str).chain(files).collect();
         let (mut by_letters, mut by_name) = (HashMap::default(), HashMap::default());
@@ -64,19 +64,20 @@ impl<'a> Files<'a> {
         Self { all, by_letters, by_name, site, known: HashMap::default(), guesses: Guesses::default() }
     }
 
-    /// The file that a path may have meant: a page that was moved keeps its name; one that was renamed, its folder.
+    /// The file that a path was probably meant to refer to. A moved page keeps its name, and a renamed page keeps its
+    /// folder.
     pub(super) fn nearest(&mut self, path: &str) -> Option<&'a str> {
         if let Some(known) = self.known.get(path) {
             return *known;
         }
         let moved = self.by_name.get(&(self.site.home(path), name(path))).copied();
         let found = self.by_letters.get(&path.to_lowercase()).copied().or(moved);
-        // Else a long folder would make `cli.md` and `api.md` look alike.
+        // Without this check, a long folder name would make `cli.md` and `api.md` look similar.
         let is_alike = |other: &&str| {
             let is_beside = SourcePath::new(path).folder() == SourcePath::new(*other).folder();
             let is_slip =
                 strsim::normalized_damerau_levenshtein(without_ending(path), without_ending(other)) > 0.85;
-            // Another date or number is another page.
+            // A different date or number indicates a different page.
             let has_letters = stem(path).contains(char::is_alphabetic);
             has_letters
                 && (is_beside || is_slip && self.site.home(path) == self.site.home(other))
@@ -90,7 +91,7 @@ impl<'a> Files<'a> {
     }
 }
 
-/// The folders of a path that are called as versions are: `v2`, `1.4`.
+/// The folders in a path that are named like versions, such as `v2` or `1.4`.
 fn versions(path: &str) -> impl Iterator<Item = &str> {
     path.rsplit('/').skip(1).filter(|name| {
         let number = name.trim_start_matches('v');

@@ -1,4 +1,4 @@
-//! `unknown-language`: a code block's label names no language we can highlight.
+//! `unknown-language`: a code block's label doesn't name a language that can be highlighted.
 
 use foldhash::HashMap;
 
@@ -18,7 +18,7 @@ pub(super) fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
             if fence.is_demo() || label == tokens::LABEL {
                 continue;
             }
-            // Kept, so that a build without new code needn't load the grammars.
+            // Cache the result, so that a build with no new code needn't load the grammars.
             let known = || cache.result(key(&["label", label]), || hint(label));
             let Some(hint) = hints.entry(label).or_insert_with(known) else { continue };
             let message = format!("syntax highlighting is not available for `{label}`");
@@ -29,7 +29,7 @@ pub(super) fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
     found
 }
 
-/// The advice for a label; none for one that is known.
+/// The hint for an unknown label, or `None` for a known one.
 fn hint(label: &str) -> Option<String> {
     (!highlight::knows(label)).then(|| match highlight::nearest_label(label) {
         _ if label == WIDGET => "to show a widget, enable it with `[widgets.NAME]` in `site.toml`".to_owned(),

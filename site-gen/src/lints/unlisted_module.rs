@@ -1,4 +1,4 @@
-//! `unlisted-module`: the index of a track doesn't link one of its modules.
+//! `unlisted-module`: a track's index doesn't link to one of its modules.
 
 use foldhash::HashSet;
 

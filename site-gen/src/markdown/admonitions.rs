@@ -13,46 +13,46 @@
 use super::AlertKind;
 use super::html::{self, Token};
 
-/// What a line begins.
+/// The kind of container that a line opens.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum BoxKind {
-    /// A box with one of the five looks. The name is its title where the author gave none.
+    /// An admonition in one of the five styles. The name is its default title.
     Alert(AlertKind, String),
-    /// A `<details>`, open or not.
+    /// A `<details>` element, and whether it is initially open.
     Fold(String, bool),
-    /// One of several that lie on each other.
+    /// One tab in a group of tabs.
     Tab,
     /// The tab that is selected at first.
     SelectedTab,
-    /// Every code block in it is a tab.
+    /// A container in which every code block is a tab.
     CodeTabs,
-    /// Nothing that can be seen: what it holds stands for itself.
+    /// An invisible container whose content is rendered normally.
     Group,
 }
 
-/// How a box ends.
+/// The way in which a container ends.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum End {
-    /// With the text that is indented under its line.
+    /// It ends after the text that is indented under its opening line.
     Indented,
-    /// With a line of these signs alone.
+    /// It ends at a line that contains only these characters.
     Line(&'static str),
-    /// With `</name>` or `{{< /name >}}`.
+    /// It ends at `</name>` or `{{< /name >}}`.
     Named(String),
-    /// With the next tab, or with all of them.
+    /// It ends at the next tab or at the end of the group.
     NextTab,
 }
 
-/// A line that begins a box.
+/// A line that opens a container.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Opening<'a> {
     pub(super) kind: BoxKind,
-    /// Markdown; empty for none.
+    /// The title as Markdown, or an empty string if there is none.
     pub(super) title: &'a str,
     pub(super) end: End,
 }
 
-/// A box that a line begins, without its indentation.
+/// Parses the container that a line opens. The line's indentation must already be removed.
 pub(super) fn opening(line: &str) -> Option<Opening<'_>> {
     match line.as_bytes().first()? {
         b'!' | b'?' | b'=' => indented(line),
@@ -66,7 +66,7 @@ pub(super) fn opening(line: &str) -> Option<Opening<'_>> {
     }
 }
 
-/// Whether a line ends a box that ends so.
+/// Whether a line closes a container with this kind of ending.
 pub(super) fn closes(line: &str, end: &End) -> bool {
     match end {
         End::Indented | End::NextTab => false,
@@ -82,7 +82,7 @@ pub(super) fn closes(line: &str, end: &End) -> bool {
     }
 }
 
-/// The look of a box by its name in any of the tools.
+/// The admonition style for a name used by any of the supported tools.
 pub(super) fn look(name: &str) -> Option<AlertKind> {
     Some(match name.to_ascii_lowercase().as_str() {
         "note" | "info" | "todo" | "abstract" | "summary" | "tldr" | "example" | "quote" | "cite"
@@ -99,7 +99,8 @@ pub(super) fn look(name: &str) -> Option<AlertKind> {
     })
 }
 
-/// The look of a `<div>` that a tool's style sheet makes a box of: `class="warning"`, `class="admonition tip"`, `class="alert alert-info"`.
+/// The admonition style of a `<div>` that a tool's style sheet displays as one, such as `class="warning"`,
+/// `class="admonition tip"`, or `class="alert alert-info"`.
 pub(super) fn look_of_classes(classes: &[&str]) -> Option<AlertKind> {
     match classes {
         [name @ ("note" | "tip" | "warning")] | ["admonition", name] => look(name),
@@ -108,7 +109,7 @@ pub(super) fn look_of_classes(classes: &[&str]) -> Option<AlertKind> {
     }
 }
 
-/// A name as a title: `note` → `Note`.
+/// Capitalizes a name for use as a title, so that `note` becomes `Note`.
 pub(super) fn as_title(name: &str) -> String {
     let (first, rest) = name.split_at(name.ceil_char_boundary(1));
     first.to_ascii_uppercase() + &rest.to_ascii_lowercase()
@@ -127,10 +128,10 @@ fn named(name: &str) -> Option<BoxKind> {
     })
 }
 
-/// Python-Markdown's: names without quotes, then a title in quotes.
+/// Parses Python-Markdown's syntax: unquoted names followed by a quoted title.
 fn indented(line: &str) -> Option<Opening<'_>> {
     let (signs, rest) = line.split_at(line.find(|c| !"!?=+".contains(c))?);
-    // Without a blank, only a name that is known tells it from an outcry.
+    // Without a space, only a known name distinguishes an admonition from an exclamation.
     let is_known = || look(rest.split([' ', '"']).next().unwrap_or_default()).is_some();
     let rest = (rest.starts_with([' ', '\t', '"']) || is_known()).then(|| rest.trim())?;
     let quoted = rest.split_once('"').and_then(|(_, title)| Some(title.rsplit_once('"')?.0));
@@ -144,7 +145,7 @@ fn indented(line: &str) -> Option<Opening<'_>> {
     }
     let mut names = rest.split('"').next()?.split_whitespace();
     let first = names.clone().next().filter(|name| name.starts_with(|c: char| c.is_ascii_alphabetic()));
-    // Whatever an author calls a box of their own, it is one.
+    // A custom admonition is accepted under any name.
     let (look, name) = names
         .find_map(|name| Some((look(name)?, name)))
         .or_else(|| Some((AlertKind::Note, first.or(quoted.and(Some("")))?)))?;
@@ -165,7 +166,7 @@ fn fenced<'a>(line: &'a str, signs: &'static str) -> Option<Opening<'a>> {
     let length = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '-').unwrap_or(rest.len());
     let (name, behind) = rest.split_at(length);
     let mut title = behind.trim_start_matches('}').trim().trim_start_matches('|').trim();
-    // What stands in braces at the end is for a style sheet.
+    // Trailing attributes in braces are for a style sheet.
     let mut is_open = false;
     if let Some((before, attributes)) = title.rsplit_once('{').filter(|_| title.ends_with('}'))
         && (before.is_empty() || attributes.contains(['.', '#', '=', ':']) || attributes.contains("open"))
@@ -187,7 +188,7 @@ fn fenced<'a>(line: &'a str, signs: &'static str) -> Option<Opening<'a>> {
         }
         kind => kind,
     };
-    // All of it stands on one line.
+    // The whole container may be on one line.
     Some(match title.strip_suffix(signs) {
         Some(title) => Opening { kind, title: title.trim_end_matches(':').trim(), end: End::Indented },
         None => Opening { kind, title, end: End::Line(signs) },
@@ -240,18 +241,18 @@ fn component(line: &str) -> Option<Opening<'_>> {
     Some(Opening { kind, title, end: End::Named(name.to_owned()) })
 }
 
-/// What stands in `{{< … >}}` or `{{% … %}}`, where that is the whole line.
+/// The content of `{{< … >}}` or `{{% … %}}`, if that is the whole line.
 pub(super) fn shortcode_inside(line: &str) -> Option<&str> {
     let inside = line.trim().strip_prefix("{{")?.strip_suffix("}}")?;
     let inside = inside
         .strip_prefix('<')
         .and_then(|inside| inside.strip_suffix('>'))
         .or_else(|| inside.strip_prefix('%')?.strip_suffix('%'))?;
-    // Two on a line aren't one.
+    // Don't mistake two shortcodes on a line for one.
     (!inside.contains("}}")).then(|| inside.trim())
 }
 
-/// Likewise in `{{# … }}` or `{% … %}`.
+/// The content of `{{# … }}` or `{% … %}`, if that is the whole line.
 fn statement_inside(line: &str) -> Option<&str> {
     let inside = |start: &str, end: &str| line.trim().strip_prefix(start)?.strip_suffix(end);
     let directive = super::include::directive(line.trim()).and_then(|rest| rest.strip_suffix("}}"));
@@ -285,7 +286,7 @@ fn shortcode(line: &str) -> Option<Opening<'_>> {
     Some(Opening { kind, title: title.unwrap_or_default(), end: End::Named(name.to_owned()) })
 }
 
-/// The arguments of a shortcode: keys, empty for those without, and values without their quotes.
+/// The arguments of a shortcode, as keys and unquoted values. Positional arguments have an empty key.
 pub(super) fn arguments(text: &str) -> Vec<(&str, &str)> {
     let mut arguments = Vec::new();
     let mut rest = text.trim_start();

@@ -1,4 +1,4 @@
-//! What stands in a text and isn't read as it is: lists of attributes, bare addresses, emoji by their names.
+//! Special syntax within text: attribute lists, bare URLs, and emoji shortcodes.
 
 use std::ops::Range;
 
@@ -7,13 +7,13 @@ use linkify::{LinkFinder, LinkKind};
 /// The only attribute without a value that we know. It keeps content out of the search index.
 pub(super) const SEARCH_EXCLUDE: &str = "data-search-exclude";
 
-/// Whether a paragraph is only a list of attributes for the one beside it, as kramdown, Python-Markdown and Hugo have them.
+/// Whether a paragraph is only an attribute list for the adjacent block, as in kramdown, Python-Markdown, and Hugo.
 pub(super) fn is_list(paragraph: &str) -> bool {
     let paragraph = paragraph.trim();
     (paragraph.starts_with("{:") || paragraph.starts_with("{.")) && length(paragraph) == paragraph.len()
 }
 
-/// The bytes of a list of attributes that a text begins with, as in `![a](b.png){ width="300" }`.
+/// The length in bytes of the attribute list at the start of a text, as in `![a](b.png){ width="300" }`.
 pub(super) fn length(text: &str) -> usize {
     let Some(inside) = text.strip_prefix('{').and_then(|rest| rest.split_once('}')).map(|(inside, _)| inside)
     else {
@@ -36,19 +36,19 @@ fn is_name(name: &str) -> bool {
     !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || "-_:".contains(c))
 }
 
-/// Whether a line under some text is only the list of its attributes.
+/// Whether a line contains only an attribute list for the text above it.
 pub(super) fn is_line(line: &str) -> bool {
     let first = line.trim_start_matches(['{', ' ']);
     length(line) == line.len() && (first.starts_with([':', '#', '.']) || first.starts_with(SEARCH_EXCLUDE))
 }
 
-/// The id in a list of attributes.
+/// The ID in an attribute list.
 pub(super) fn id(list: &str) -> Option<&str> {
     let words = quoted_words(list.trim_matches(['{', '}', ':', ' ']));
     words.into_iter().find_map(|word| word.strip_prefix('#')).filter(|id| id.split('.').all(is_name))
 }
 
-/// Words apart by blanks that aren't in quotes.
+/// Splits a text into words at unquoted whitespace.
 fn quoted_words(text: &str) -> Vec<&str> {
     let mut is_quoted = false;
     let words = text.split(|c: char| {
@@ -65,14 +65,14 @@ pub(super) fn pairs(list: &str) -> Vec<(&str, &str)> {
     pairs.map(|(name, value)| (name, value.trim_matches(['"', '\'']))).collect()
 }
 
-/// The title of a code block: `js [config.js]`, `js title="config.js"`.
+/// The title of a code block, as in `js [config.js]` or `js title="config.js"`.
 pub(super) fn title(info: &str) -> Option<&str> {
     let label = info.split_once("tab={\"label\":").and_then(|(_, rest)| rest.split('"').nth(1));
     let named = label.or_else(|| ["tab", "title", "filename"].into_iter().find_map(|key| value(info, key)));
     named.or_else(|| Some(info.split_once(" [")?.1.rsplit_once(']')?.0)).filter(|title| !title.is_empty())
 }
 
-/// The value of a key in a fence's info string, with quotes or without.
+/// The quoted or unquoted value of a key in a fence's info string.
 pub(super) fn value<'a>(info: &'a str, key: &str) -> Option<&'a str> {
     let rest = info.match_indices(key).find_map(|(at, _)| info[at + key.len()..].strip_prefix('='))?;
     match rest.chars().next()? {
@@ -81,7 +81,7 @@ pub(super) fn value<'a>(info: &'a str, key: &str) -> Option<&'a str> {
     }
 }
 
-/// Addresses in a text that GitHub makes links of, and where each leads.
+/// The bare URLs that GitHub would autolink in a text, with their destinations.
 pub(super) fn addresses(text: &str) -> Vec<(Range<usize>, String)> {
     if !["@", "://", "www."].iter().any(|sign| text.contains(sign)) {
         return Vec::new();
@@ -90,11 +90,11 @@ pub(super) fn addresses(text: &str) -> Vec<(Range<usize>, String)> {
     finder.url_must_have_scheme(false);
     let mut found = Vec::new();
     let mut at = 0;
-    // Where no blanks part words, punctuation ends an address.
+    // In scripts without spaces between words, punctuation ends a URL.
     for stretch in text.split_inclusive(is_wide_punctuation) {
         for link in finder.links(stretch.trim_end_matches(is_wide_punctuation)) {
             let (written, start) = (link.as_str(), at + link.start());
-            // `<https://…` was meant as something else, and failed.
+            // `<https://…` is a failed attempt at other syntax.
             if text[..start].ends_with('<') || !written.starts_with(char::is_alphanumeric) {
                 continue;
             }
@@ -111,16 +111,16 @@ pub(super) fn addresses(text: &str) -> Vec<(Range<usize>, String)> {
     found
 }
 
-/// Punctuation of East Asia, which is as wide as its letters.
+/// Whether a character is full-width East Asian punctuation.
 fn is_wide_punctuation(letter: char) -> bool {
     matches!(letter, '\u{3000}'..='\u{3003}' | '\u{3008}'..='\u{3011}' | '\u{3014}'..='\u{301f}'
         | '！'..='／' | '：'..='＠' | '［'..='｀' | '｛'..='･')
 }
 
-/// How the names of the icons of Material for MkDocs begin.
+/// The prefixes of icon names in Material for MkDocs.
 const ICONS: [&str; 5] = ["material-", "octicons-", "fontawesome-", "simple-", "lucide-"];
 
-/// A text without icons such as `:material-web:{ .lg }`; none where it has none.
+/// Removes icons such as `:material-web:{ .lg }` from a text. Returns `None` if there are none.
 pub(super) fn without_icons(text: &str) -> Option<String> {
     let (mut without, mut at) = (String::new(), 0);
     for (start, _) in text.match_indices(':') {
@@ -138,14 +138,14 @@ pub(super) fn without_icons(text: &str) -> Option<String> {
         return None;
     }
     without += &text[at..];
-    // Alone, as in a cell of a table, it says yes or no.
+    // An icon on its own, as in a table cell, often means yes or no.
     let mut signs =
         [("check", "✓"), ("xmark", "✗"), ("close", "✗"), ("-x-", "✗"), ("alert", "⚠")].into_iter();
     let sign = signs.find(|(name, _)| without.trim().is_empty() && text.contains(name));
     Some(sign.map_or(without, |(_, sign)| sign.to_owned()))
 }
 
-/// A text with the emoji that it names, such as `:tada:`.
+/// Replaces emoji shortcodes, such as `:tada:`, with their emoji.
 pub(super) fn with_emoji(text: &str) -> String {
     let mut rest = text;
     let mut with = String::with_capacity(text.len());

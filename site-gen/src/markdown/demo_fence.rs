@@ -12,20 +12,20 @@ use toml::de::{DeTable, DeValue};
 use crate::base::catalog::{Catalog, Demo, Failure};
 use crate::base::diagnostic::{Severity, alternatives, nearest};
 
-/// A demo a page asks for, known to be sound.
+/// A page's validated request for a demo.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DemoFence {
-    /// Its id in the registry.
+    /// The demo's ID in the registry.
     pub id: String,
     /// Seed, scenario and options. A fence's `compare` is among the options, under [`COMPARISON_KEY`].
     pub settings: Settings,
-    /// Which of the demo's own questions is asked.
+    /// The demo's built-in question to ask.
     pub ask: Option<String>,
-    /// What the reader is asked before it plays, in the author's own words; nobody judges the answer.
+    /// The author's own question, which the reader sees before the demo plays. The answer is not graded.
     pub predict: Option<String>,
     /// The state of a [saved run](demos::player::share::SavedRun), which includes the settings.
     pub run: Option<String>,
-    /// The caption; the demo's own summary when none.
+    /// The caption. Defaults to the demo's summary.
     pub caption: Option<String>,
 }
 
@@ -69,7 +69,7 @@ impl DemoFence {
 /// A problem with a fence.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Fault {
-    /// Byte range in the fence's text; none for the fence as a whole.
+    /// The byte range in the fence's text, or `None` for the whole fence.
     pub(super) place: Option<Range<usize>>,
     pub(super) message: String,
     pub(super) hint: Option<String>,
@@ -315,7 +315,7 @@ fn value_place(table: &DeTable<'_>, key: &str) -> Option<Range<usize>> {
     table.get(key).map(Spanned::span)
 }
 
-/// The nearest name, else all of them.
+/// Suggests the most similar name, or else lists all of them.
 fn suggestion<'a, Names: Iterator<Item = &'a str>>(
     written: &str,
     names: impl Fn() -> Names,

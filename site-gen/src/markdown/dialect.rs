@@ -1,25 +1,26 @@
-//! Syntax that is plain text in CommonMark, and so is read only where the project's own tool is set up for it.
+//! Syntax that is plain text in CommonMark, and is therefore parsed only if the project's original tool is configured
+//! for it.
 
 use super::{MARKS, Syntax};
 
-/// The syntax that a project has switched on; by default, none.
+/// The syntax extensions that a project has enabled. The default is none.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Dialect {
     /// The features of the tool that the project was written for; `None` if there is no such tool.
     pub tool: Option<Syntax>,
-    /// Which of Python-Markdown's pairs of signs around words it has.
+    /// The enabled inline delimiter pairs from Python-Markdown.
     pub marks: [bool; MARKS.len()],
-    /// How formulas in brackets are written, if there are any.
+    /// The syntax of bracket-delimited formulas, if they are enabled.
     pub brackets: Option<Brackets>,
-    /// Whether dollar signs are meant as formulas, in doubt.
+    /// Whether ambiguous dollar signs are treated as formula delimiters.
     pub has_formulas: bool,
-    /// Whether a program fills in `{{ name }}` or `<SOME_NAME>`.
+    /// Whether a tool expands macros such as `{{ name }}` or `<SOME_NAME>`.
     pub has_macros: bool,
-    /// Whether `[text][name]` may name something that the page doesn't define.
+    /// Whether `[text][name]` may use a reference that is defined outside the page.
     pub has_shared_references: bool,
-    /// Whether a tag that HTML doesn't know is a component on every page, and never a placeholder.
+    /// Whether a non-HTML tag is always a component rather than a placeholder, on every page.
     pub has_components: bool,
-    /// Whether shortcodes are called in code, too.
+    /// Whether shortcodes are also expanded in code.
     pub has_shortcodes: bool,
 }
 
@@ -28,15 +29,16 @@ pub struct Dialect {
 pub enum Brackets {
     /// `\(x\)` and `\[x\]`, as in MkDocs and Hugo.
     Plain,
-    /// `\\(x\\)` and `\\[x\\]`, as in mdBook, where Markdown is read first.
+    /// `\\(x\\)` and `\\[x\\]`, as in mdBook, which parses Markdown first.
     Escaped,
 }
 
-/// The most bytes of a formula: a page may have thousands of brackets that never close.
+/// The maximum length of a formula, in bytes. A page may have thousands of unclosed brackets.
 const FORMULA_MAX: usize = 2_048;
 
 impl Brackets {
-    /// The formula that `text` begins with: its bytes, and the same between dollar signs, on one line. `before` is the start of its line.
+    /// Parses the formula at the start of `text`. Returns its length in bytes and an equivalent one-line formula
+    /// between dollar signs. `before` is the preceding text on its line.
     pub(super) fn formula(self, before: &str, text: &str) -> Option<(usize, String)> {
         let backslash = if self == Self::Plain { "\\" } else { "\\\\" };
         let opened = text.strip_prefix(backslash)?;
@@ -45,7 +47,7 @@ impl Brackets {
         let (inside, _) = rest[..rest.floor_char_boundary(FORMULA_MAX)].split_once(&closing)?;
         let behind = rest[inside.len() + closing.len()..].trim_start_matches([' ', '\r']);
         let is_last = behind.is_empty() || behind.starts_with('\n');
-        // In a sentence, `\[1\]` is how to write brackets that are no link.
+        // Within a sentence, `\[1\]` escapes brackets that aren't a link.
         let is_alone = is_last && before.chars().all(|c| c.is_whitespace() || c == '>');
         let is_like_tex = inside.contains(['\\', '^', '=']) && !inside.contains("](");
         let is_prose = is_block && !is_alone && self == Self::Plain && !is_like_tex;
@@ -56,7 +58,7 @@ impl Brackets {
         let tex = on_one_line(inside, before.trim_start().starts_with('>'));
         let tex = if self == Self::Plain { tex } else { unescaped(&tex) };
         let dollars = if is_block { format!("$${tex}$$") } else { format!("$`{tex}`$") };
-        // Left by itself, the end of its last line would be read as a blank line.
+        // Consume the end of the formula's last line, which would otherwise be parsed as a blank line.
         Some(match behind.strip_prefix('\n').filter(|_| inside.contains('\n')) {
             Some(next) => (text.len() - next.len(), dollars + "\n"),
             None => (inside.len() + 2 * closing.len(), dollars),
@@ -64,7 +66,7 @@ impl Brackets {
     }
 }
 
-/// TeX without line breaks, at which Markdown would find lists and headings, and so without its comments.
+/// Joins TeX into one line, so that Markdown doesn't find lists or headings in it. This requires removing its comments.
 fn on_one_line(tex: &str, is_quoted: bool) -> String {
     let lines = tex.lines().enumerate().map(|(number, line)| {
         let line = if is_quoted && number > 0 { line.trim_start_matches(['>', ' ']) } else { line };
@@ -74,7 +76,7 @@ fn on_one_line(tex: &str, is_quoted: bool) -> String {
     lines.collect::<Vec<_>>().join(" ")
 }
 
-/// A text without the backslashes that Markdown takes away.
+/// Removes Markdown's backslash escapes from a text.
 fn unescaped(text: &str) -> String {
     let mut characters = text.chars().peekable();
     let mut plain = String::new();
@@ -92,7 +94,8 @@ impl Dialect {
         self.tool.unwrap_or_default()
     }
 
-    /// As [`Brackets::formula`], between dollar signs: Markdown would find a heading above a line `=`, and MDX an expression in braces.
+    /// Like [`Brackets::formula`], for a formula between dollar signs. Markdown would otherwise find a heading above a
+    /// line that contains only `=`, and MDX would find an expression in braces.
     pub(super) fn formula(self, before: &str, text: &str) -> Option<(usize, String)> {
         let signs = if text.starts_with("$$") { "$$" } else { self.has_formulas.then_some("$")? };
         let (inside, behind) = text[signs.len()..].split_once(signs)?;
@@ -110,7 +113,7 @@ impl Dialect {
         } else {
             inside.to_owned()
         };
-        // A backslash at the end stood before a blank.
+        // A trailing backslash escaped a space that has been trimmed.
         let dollars = format!(
             "{signs}{}{signs}",
             if is_tight { &tex } else { tex.trim().trim_end_matches('\\').trim_end() }
@@ -124,7 +127,7 @@ impl Dialect {
         )
     }
 
-    /// Likewise for a paragraph from `\begin{…}` to `\end{…}`, which needs no signs around it.
+    /// Parses a paragraph from `\begin{…}` to `\end{…}` as a formula. It needs no delimiters.
     pub(super) fn environment(self, text: &str) -> Option<(usize, String)> {
         let text = text.starts_with(r"\begin{").then(|| &text[..text.floor_char_boundary(FORMULA_MAX)])?;
         let paragraph = text.split("\n\n").next()?.trim_end();
@@ -133,13 +136,13 @@ impl Dialect {
             .then(|| (paragraph.len(), format!("$${}$$", on_one_line(paragraph, false))))
     }
 
-    /// The first macro in some prose, and what its kind is called. `{% … %}` is one in every project.
+    /// The first macro in some prose, and the name of its kind. `{% … %}` counts as a macro in every project.
     pub(super) fn first_macro(self, text: &str) -> Option<(&str, &'static str)> {
         let between = |opening: &str, closing: &str| {
             let rest = &text[text.find(opening)?..];
             Some(&rest[..rest.find(closing)? + closing.len()])
         };
-        // Hugo's shortcodes only get here where they are shown on purpose.
+        // Hugo shortcodes reach this point only if they are displayed on purpose.
         if memchr::memchr2(b'{', b'<', text.as_bytes()).is_none()
             || text.contains("{{%")
             || text.contains("{{<")
@@ -150,7 +153,7 @@ impl Dialect {
             .or(Some("{%").filter(|start| text.trim() == *start))
             .map(|found| (found, "{% … %}"));
         if !self.has_macros {
-            // What a preprocessor of mdBook fills in.
+            // Look for a directive that an mdBook preprocessor would expand.
             let name = between("{{#", "}}").or_else(|| between("{{ #", "}}")).filter(|name| {
                 self.syntax().preprocessor_directives
                     && !name.contains("include")
@@ -159,7 +162,7 @@ impl Dialect {
             });
             return statement.or(name.map(|found| (found, "{{ … }}")));
         }
-        // A template of Go is what the page is about.
+        // A Go template is the subject of the page rather than a macro.
         let is_no_go = |found: &&str| !found.trim_start_matches(['{', '-', ' ']).starts_with('.');
         let is_constant = |tag: &&str| {
             tag.contains('_')

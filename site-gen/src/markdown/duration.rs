@@ -1,6 +1,7 @@
-//! A time as authors write it, in minutes.
+//! Parses human-written durations and converts them to minutes.
 
-/// `25-30 min`, `~1.5 hours`, `1 h 30 min`, `45 minutes to 1 hour` → least and most minutes; none for anything else.
+/// Parses a duration such as `25-30 min`, `~1.5 hours`, `1 h 30 min`, or `45 minutes to 1 hour` into minimum and
+/// maximum minutes. Returns `None` for any other text.
 #[must_use]
 pub fn minutes(text: &str) -> Option<(usize, usize)> {
     let text = text.to_lowercase().replace(['–', '—'], "-").replace(" to ", "-");
@@ -10,7 +11,7 @@ pub fn minutes(text: &str) -> Option<(usize, usize)> {
         [first, last] => (first, last),
         _ => return None,
     };
-    // In `25-30 min` the unit of the second number is the first one's, too.
+    // In `25-30 min`, the second number's unit also applies to the first.
     let unit = last.last()?.unit?;
     let total = |amounts: &[Amount]| -> Option<usize> {
         let tenths: usize = amounts.iter().map(|amount| amount.tenths * amount.unit.unwrap_or(unit)).sum();
@@ -20,21 +21,21 @@ pub fn minutes(text: &str) -> Option<(usize, usize)> {
     (least <= most && most > 0).then_some((least, most))
 }
 
-/// The time that a heading or a summary ends with: `With Python (12 minutes)`.
+/// The duration at the end of a heading or summary, as in `With Python (12 minutes)`.
 pub(super) fn minutes_at_end(text: &str) -> Option<(usize, usize)> {
     let (_, time) = text.trim_end().strip_suffix(')')?.rsplit_once('(')?;
-    // `(longer than 5 min)` says something else.
+    // Text such as `(longer than 5 min)` has a different meaning.
     minutes(time).filter(|_| time.starts_with(|first: char| first.is_ascii_digit() || first == '~'))
 }
 
-/// A number and how many minutes its unit has.
+/// A number and the length of its unit in minutes.
 #[derive(Debug, Clone, Copy)]
 struct Amount {
     tenths: usize,
     unit: Option<usize>,
 }
 
-/// The amounts in one half of a range; none when a unit is longer than an hour.
+/// The amounts on one side of a range. Returns `None` if a unit is longer than an hour.
 fn amounts(text: &str) -> Option<Vec<Amount>> {
     let mut amounts: Vec<Amount> = Vec::new();
     let mut rest = text;
@@ -56,7 +57,8 @@ fn amounts(text: &str) -> Option<Vec<Amount>> {
     Some(amounts)
 }
 
-/// Minutes of a unit: `Some(None)` for a word that is none, none for days and weeks.
+/// The length of a unit in minutes. Returns `Some(None)` for a word that isn't a unit, and `None` for days and longer
+/// units.
 fn unit(word: &str) -> Option<Option<usize>> {
     match word {
         "m" | "min" | "mins" | "minute" | "minutes" => Some(Some(1)),

@@ -1,17 +1,19 @@
-//! Emphasis in text without blanks between words.
+//! Emphasis in scripts that have no spaces between words.
 //!
-//! CommonMark asks for a blank or a mark outside of `**「重要」**`, and Chinese, Japanese and Korean have neither. As others
-//! do, a mark of these scripts counts like a letter, and a letter like a mark. The library doesn't know that rule; but an
-//! unseen mark beside the asterisks has the same effect, and `unhinged` takes it out of what was parsed.
+//! CommonMark requires a space or punctuation outside `**「重要」**`, but Chinese, Japanese, and Korean text has neither
+//! there. As in other implementations, punctuation in these scripts is treated like a letter, and a letter like
+//! punctuation. The parser doesn't support that rule, but an invisible punctuation mark next to the asterisks has the
+//! same effect. `unhinged` removes the mark after parsing.
 
 use std::ops::Range;
 
 use pulldown_cmark::{CowStr, Event, Tag};
 
-/// A mark of cuneiform that no text of today has, and that is shown nowhere.
+/// A cuneiform punctuation mark that doesn't occur in modern text and is never displayed.
 const HINGE: char = '\u{12474}';
 
-/// Whether a character is of a script that puts no blanks between words, or of Korean, whose particles follow closely.
+/// Whether a character belongs to a script without spaces between words, or to Korean, whose particles attach directly
+/// to words.
 fn is_east_asian(character: char) -> bool {
     matches!(character,
         '\u{1100}'..='\u{11ff}' | '\u{2e80}'..='\u{312f}' | '\u{3130}'..='\u{4dbf}' | '\u{4e00}'..='\u{9fff}'
@@ -19,7 +21,7 @@ fn is_east_asian(character: char) -> bool {
         | '\u{ff00}'..='\u{ffef}' | '\u{1b000}'..='\u{1b16f}' | '\u{20000}'..='\u{3ffff}')
 }
 
-/// Where a line needs a hinge: empty ranges, and what goes there.
+/// The positions at which a line needs the invisible mark, as empty ranges with the text to insert.
 pub(super) fn hinges(line: &str) -> Vec<(Range<usize>, String)> {
     if line.is_ascii() || line.contains(HINGE) {
         return Vec::new();
@@ -47,7 +49,7 @@ pub(super) fn hinges(line: &str) -> Vec<(Range<usize>, String)> {
     hinges
 }
 
-/// An event without hinges.
+/// Removes the invisible marks from an event.
 pub(super) fn unhinged(event: Event<'static>) -> Event<'static> {
     let without = |text: CowStr<'static>| match text.contains(HINGE) {
         true => text.replace(HINGE, "").into(),

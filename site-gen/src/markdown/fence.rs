@@ -1,4 +1,4 @@
-//! Code blocks: their label, their text, and the way from a place in the text to the place in the file.
+//! Code blocks: their label, their text, and the mapping from offsets in the text to offsets in the file.
 
 use std::ops::Range;
 
@@ -17,18 +17,18 @@ use crate::base::path::SourcePath;
 /// A code block.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Fence {
-    /// The first word of the info string; empty for none and for indented code.
+    /// The first word of the info string. Empty if there is none, as in indented code.
     pub label: String,
-    /// Its caption, such as a file's name; empty for none.
+    /// The caption, such as a file name. Empty if there is none.
     pub title: String,
-    /// The element around each line that the author points at, by its number from 1.
+    /// The element that wraps each highlighted line, by 1-based line number.
     pub marks: Marks,
     text: Stretched,
-    /// The whole block.
+    /// The span of the whole block.
     pub span: Range<usize>,
-    /// The label.
+    /// The span of the label.
     pub label_span: Range<usize>,
-    /// The demo, when the label is `demo` and the settings are sound.
+    /// The demo, if the label is `demo` and the settings are valid.
     #[serde(skip)]
     pub demo: Option<DemoFence>,
     #[serde(skip)]
@@ -47,7 +47,7 @@ pub struct Fence {
 }
 
 impl Fence {
-    /// A block with this info string and text.
+    /// Creates a block from its info string and text.
     pub(super) fn new(info: &str, span: Range<usize>, source: &str, text: Stretched) -> Self {
         let label = label(info).to_owned();
         let label_start =
@@ -55,7 +55,7 @@ impl Fence {
         let label_span = label_start..label_start + label.len();
         let (demo, demo_faults, provided) = (None, Vec::new(), None);
         let mut marks = marked_lines::by_number(info, &text.text);
-        // In Markdown such a comment is an example of one.
+        // In a Markdown sample, a highlighting comment is part of the example.
         let is_example = matches!(label.as_str(), "md" | "mdx" | "markdown");
         let text = if is_example { text } else { marked_lines::by_comment(text, &mut marks) };
         Self {
@@ -90,32 +90,32 @@ impl Fence {
         Some((fence, provided.or_else(|| Catalog::built_in().find(&fence.id))?))
     }
 
-    /// The text, without indentation that belongs to lists and quotes.
+    /// Returns the text, without the indentation of enclosing lists and quotes.
     #[must_use]
     pub fn code(&self) -> &str {
         &self.text.text
     }
 
-    /// Where the first occurrence of a word of the text stands in the file.
+    /// Returns the span in the file of the first occurrence of `word`.
     #[must_use]
     pub fn place_of(&self, word: &str) -> Range<usize> {
         let start = self.text.text.find(word).unwrap_or(0);
         self.text.in_file(&(start..start + word.len()))
     }
 
-    /// Where a range of the text stands in the file.
+    /// Maps a range of the text to a range of the file.
     #[must_use]
     pub fn in_file(&self, range: &Range<usize>) -> Range<usize> {
         self.text.in_file(range)
     }
 
-    /// Whether this fence asks for a demo, sound or not.
+    /// Whether this block is labeled as a demo, even if its settings are invalid.
     #[must_use]
     pub fn is_demo(&self) -> bool {
         self.label == "demo"
     }
 
-    /// What is wrong with a demo's settings, at their places in the file.
+    /// Returns diagnostics for a demo's settings, with their locations in the file.
     pub(super) fn problems(
         &self,
         path: &SourcePath,
@@ -137,10 +137,10 @@ impl Fence {
 pub(super) fn label(info: &str) -> &str {
     match info.split([' ', '\t', ',', '{', '}', ':', '\n']).find(|word| !word.is_empty()).unwrap_or_default()
     {
-        // How rustdoc and mdBook are told to test it.
+        // Test attributes of rustdoc and mdBook.
         "no_run" | "should_panic" | "compile_fail" | "ignore" | "edition2018" | "edition2021"
         | "edition2024" => "rust",
-        // Titles and numbers of lines say nothing of a language.
+        // Titles and line numbers don't name a language.
         word if word.contains(['=', '[']) || word.chars().all(|c| c.is_ascii_digit() || c == '-') => "",
         word => word,
     }

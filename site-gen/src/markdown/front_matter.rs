@@ -1,4 +1,4 @@
-//! Front matter: YAML between `---` lines or TOML between `+++` lines, at the very top. Optional.
+//! Optional front matter at the top of a file: YAML between `---` lines or TOML between `+++` lines.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -9,40 +9,40 @@ use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::base::values::colon_hint;
 
-/// What an author said about a page above its text.
+/// The metadata declared at the top of a page.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct FrontMatter {
-    /// In place of the first H1's text.
+    /// The title, which overrides the text of the first H1.
     pub title: Option<String>,
-    /// In place of the first paragraph's beginning.
+    /// The description, which overrides the start of the first paragraph.
     pub description: Option<String>,
-    /// Place among its siblings, before any number in the file's name.
+    /// The position among sibling pages. Takes precedence over a number in the file name.
     pub order: Option<f64>,
-    /// In place of the title in the navigation.
+    /// The label that replaces the title in the navigation.
     pub label: Option<String>,
-    /// Left out of the site.
+    /// Whether the page is excluded from the site.
     pub draft: bool,
-    /// Whether that is said either way, and so holds against what Hugo's sections hand down.
+    /// Whether `draft` is set explicitly, and so overrides a value inherited from a Hugo section.
     pub says_draft: bool,
-    /// Left out of the navigation only.
+    /// Whether the page is excluded from the navigation only.
     pub is_hidden: bool,
-    /// The language of the text, where it isn't that of the pages around it.
+    /// The language of the text, if it differs from that of the surrounding pages.
     pub language: Option<String>,
-    /// In place of the file's name in the URL; with a `/`, in place of the whole path.
+    /// Replaces the file name in the URL, or the whole path if it contains a `/`.
     pub slug: Option<String>,
-    /// Whether it asks for the address of the site itself, by `slug: /`.
+    /// Whether the page requests the site's root URL with `slug: /`.
     pub is_front_page: bool,
-    /// Old URLs that lead here.
+    /// Old URLs that redirect to this page.
     pub aliases: Vec<String>,
-    /// Everything else, for templates.
+    /// All other keys, for use in templates.
     pub extra: BTreeMap<String, Value>,
 }
 
-/// The most bytes of a value that a page's text can show: it may do so thousands of times.
+/// The maximum length, in bytes, of a value that a page can interpolate. A page may do so thousands of times.
 const SHOWN_MAX: usize = 1_024;
 
 impl FrontMatter {
-    /// The value of a key such as `title` or `author.name` on one line; none for a list or a table.
+    /// Returns the value of a key such as `title` or `author.name` on one line, or `None` for a list or table.
     pub(super) fn shown(&self, key: &str) -> Option<String> {
         let on_one_line = |text: &str| {
             (text.len() <= SHOWN_MAX).then(|| text.split_whitespace().collect::<Vec<_>>().join(" "))
@@ -58,7 +58,7 @@ impl FrontMatter {
         match key {
             "title" => on_one_line(self.title.as_ref()?),
             "description" => on_one_line(self.description.as_ref()?),
-            // Hugo keeps an author's own keys in a table.
+            // Hugo keeps custom keys in the `params` table.
             _ => match within(None::<&str>).or_else(|| within(Some("params")))? {
                 Value::String(text) => on_one_line(text),
                 value @ (Value::Number(_) | Value::Bool(_)) => Some(value.to_string()),
@@ -67,7 +67,7 @@ impl FrontMatter {
         }
     }
 
-    /// What the authors of other tools say of a page's place in the navigation.
+    /// Reads the navigation settings of other generators.
     fn read_sidebar(&mut self) {
         let said = |keys: &[&str]| {
             keys.iter().find_map(|key| match key.split_once('.') {
@@ -77,7 +77,7 @@ impl FrontMatter {
         };
         let order = said(&["sidebar.order", "sidebar_position", "weight", "nav_order"]);
         let label = said(&["sidebar.label", "sidebar_label", "linkTitle", "nav_title"]);
-        // Hugo's weight of 0 is none.
+        // In Hugo, a weight of 0 means unset.
         let order =
             order.and_then(Value::as_f64).filter(|order| *order != 0.0 || !self.extra.contains_key("weight"));
         // A page may be in several of Hugo's menus.
@@ -92,7 +92,7 @@ impl FrontMatter {
     }
 }
 
-/// The keys by which tools and their themes keep a page out of the navigation.
+/// The keys that generators and their themes use to hide a page from the navigation.
 const HIDDEN: [&str; 10] = [
     "hidden",
     "bookHidden",
@@ -106,7 +106,7 @@ const HIDDEN: [&str; 10] = [
     "sidebar.exclude",
 ];
 
-/// Folders and files that a build makes beside the pages.
+/// Folders and files that the build generates alongside the pages.
 const OURS: &[&str] = &["404.html", "assets", "cards", "embed", "robots.txt", "sitemap.xml"];
 
 /// Splits a text into its front matter and the offset where its Markdown begins.
@@ -132,7 +132,7 @@ pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<D
                 None => problem,
             };
             let problem = crate::base::lookalikes::explain(problem, text);
-            // A pattern for new pages, which a program fills in, must not stop a whole site.
+            // A template for new pages contains placeholders, and must not fail the whole build.
             let is_pattern = source.contains("{{");
             let severity = if is_pattern { crate::Severity::Warning } else { problem.severity };
             (FrontMatter::default(), end, vec![Diagnostic { severity, ..problem }])
@@ -149,9 +149,9 @@ pub(crate) fn values(text: &str) -> Option<BTreeMap<String, Value>> {
 /// The keys that distinguish JSON front matter from a page that starts with a brace.
 const TELLTALE_KEYS: [&str; 2] = ["title", "draft"];
 
-/// The fence's mark, the range between the fences, and the offset behind them.
+/// Returns the delimiter, the range between the delimiters, and the offset after the closing one.
 fn locate(text: &str) -> Option<(&'static str, Range<usize>, usize)> {
-    // Hugo reads JSON, too, which is YAML.
+    // Hugo also accepts JSON, which is valid YAML.
     if text.starts_with('{') {
         let mut objects = serde_json::Deserializer::from_str(text).into_iter::<serde::de::IgnoredAny>();
         let strict = objects.next().and_then(Result::ok).map(|_| objects.byte_offset());
@@ -162,7 +162,7 @@ fn locate(text: &str) -> Option<(&'static str, Range<usize>, usize)> {
     }
     let blank = text.len() - text.trim_start().len();
     let mark = ["---", "+++"].into_iter().find(|mark| text[blank..].starts_with(mark))?;
-    // TOML may begin on the line of its mark.
+    // TOML may start on the same line as its delimiter.
     let is_begun = text.starts_with("+++ ") && text.lines().next()?.contains('=');
     let start = if is_begun { mark.len() } else { blank + text[blank..].find('\n')? + 1 };
     // Hugo allows blank lines above it. For other tools that is a thematic break, which no `title` or `draft` key follows.
@@ -180,19 +180,20 @@ fn locate(text: &str) -> Option<(&'static str, Range<usize>, usize)> {
     let mut offset = start;
     for line in text[start..].split_inclusive('\n') {
         if line.trim_end() == mark {
-            // Two rules with prose between them aren't front matter: its first line has a key.
+            // Two horizontal rules with prose between them aren't front matter, whose first line has a key.
             let first = text[start..offset].lines().find(|line| !line.trim().is_empty());
             let has_key = first.is_none_or(|line| line.contains([':', '=', '#', '[']));
             return has_key.then_some((mark, start..offset, offset + line.len()));
         }
         offset += line.len();
     }
-    // A front page of VitePress may be nothing but front matter, and then needs no end. To YAML a heading is a comment.
+    // A VitePress home page may consist only of front matter, and then needs no closing delimiter. YAML would parse a
+    // heading as a comment.
     let is_all = text.contains("\nlayout:") && !text.contains("\n#") && yaml(&text[start..]).is_ok();
     (is_all && mark == "---").then_some((mark, start..offset, offset))
 }
 
-/// A rule at the very top with a key right under it is front matter whose end was forgotten.
+/// Reports unclosed front matter: a delimiter on the first line, followed directly by a key.
 fn unclosed(path: &SourcePath, text: &str) -> Option<Diagnostic> {
     let mut lines = text.lines();
     let (mark, first) = (lines.next()?.trim_end(), lines.next()?);
@@ -233,7 +234,7 @@ fn yaml(source: &str) -> Result<Values, Failure> {
         });
         let message = error.without_snippet().to_string();
         let message = message.lines().next().unwrap_or_default();
-        // Its own position counts from the front matter's first line, and is told as the place.
+        // The parser's position is relative to the front matter, and the diagnostic already has a location.
         let message = message.split(" at line ").next().unwrap_or_default();
         let message = message.split_once(": line ").map_or(message, |(before, _)| before).to_owned();
         (format!("invalid YAML in front matter: {message}"), place..place + 1)
@@ -280,7 +281,7 @@ impl Reader<'_> {
         }
     }
 
-    /// An address below the site's root, without `/` at its ends: it becomes a folder of the output.
+    /// Reads the slug: a path below the site root, without leading or trailing `/`. It becomes a folder in the output.
     fn slug(&mut self, values: &mut Values) -> Option<String> {
         let slug = self.text(values, "slug")?;
         let path = slug.trim().trim_matches('/');
@@ -310,7 +311,7 @@ impl Reader<'_> {
             behind.trim_start().strip_prefix([':', '=']).and_then(|value| value.split_whitespace().next());
         self.take(values, key, "a string", |value| match value {
             Value::String(text) => Some(text.clone()),
-            // `1.10` and `on` are titles, too.
+            // `1.10` and `on` are valid titles too.
             Value::Number(_) | Value::Bool(_) => {
                 Some(written.map_or_else(|| value.to_string(), str::to_owned))
             }
@@ -347,14 +348,14 @@ impl Reader<'_> {
     }
 }
 
-/// Whether a path leads down from the site's root and nowhere else, and can be written as a URL and as a file on every
-/// system. Hidden files are no content, and our marker is one.
+/// Whether a path stays below the site root and is valid both as a URL and as a file name on every system. Hidden
+/// files, which include our marker file, are not content.
 pub(crate) fn is_plain(path: &str) -> bool {
     path.split('/').all(|part| !part.is_empty() && !part.starts_with('.') && part.trim() == part)
         && !path.contains(|c: char| matches!(c, ':' | '?' | '#' | '\\') || c.is_control())
 }
 
-/// Titles are plain text, wherever they stand.
+/// Removes paired backticks, because titles are always displayed as plain text.
 fn without_backticks(text: String) -> String {
     if text.matches('`').count().is_multiple_of(2) { text.replace('`', "") } else { text }
 }

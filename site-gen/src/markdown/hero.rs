@@ -1,18 +1,18 @@
-//! Front pages of VitePress and Starlight, which stand in front matter, as the Markdown that they mean.
+//! Converts VitePress and Starlight home pages, which are defined in front matter, to Markdown.
 
 use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-/// Widths in pixels. Logos are mostly drawings without a size, which would fill the page.
+/// Image widths, in pixels. Most logos are vector images without a size, which would fill the page.
 const HERO_WIDTH: usize = 160;
 const ICON_WIDTH: usize = 24;
 
-/// What such a front page says before its text; empty for any other page.
+/// Returns the Markdown that precedes a home page's body. Empty for other pages.
 pub(super) fn markdown(extra: &BTreeMap<String, Value>) -> String {
     let mut text = String::new();
     let hero = extra.get("hero").filter(|hero| hero.is_object());
-    // In Starlight it stands over the page, which keeps its title everywhere else.
+    // Starlight shows this as the page's heading, and uses the page's title everywhere else.
     if let Some(title) = hero.and_then(|hero| said(hero, "title")) {
         text.push_str(&format!("# {title}\n\n"));
     }
@@ -40,7 +40,7 @@ pub(super) fn markdown(extra: &BTreeMap<String, Value>) -> String {
     for feature in features {
         let Some(title) = said(feature, "title") else { continue };
         let details = said(feature, "details").map_or(String::new(), |details| format!(": {details}"));
-        // At the start of an item, a tag could make all of it raw HTML.
+        // A tag at the start of a list item could turn the whole item into raw HTML.
         let icon = picture(feature, "icon", ICON_WIDTH).map(|icon| {
             if icon.starts_with('<') {
                 format!("<span>{}</span> ", icon.replace("<svg ", "<svg aria-hidden=\"true\" "))
@@ -57,13 +57,14 @@ pub(super) fn markdown(extra: &BTreeMap<String, Value>) -> String {
     text
 }
 
-/// The text of a key, on one line, whatever the author's YAML makes of it.
+/// Returns the string value of a key on one line, however it is wrapped in the YAML.
 fn said(value: &Value, key: &str) -> Option<String> {
     let said = value.get(key)?.as_str()?.split_whitespace().collect::<Vec<_>>().join(" ");
     (!said.is_empty()).then_some(said)
 }
 
-/// The picture under a key: a path, an emoji, HTML, or a table with one of them. Of two for light and dark, the light one.
+/// Returns the image for a key: a path, an emoji, HTML, or a table that contains one of these. A light variant is
+/// preferred to a dark one.
 fn picture(value: &Value, key: &str, width: usize) -> Option<String> {
     let outer = value.get(key)?;
     let table = outer.get("light").filter(|light| light.is_object()).unwrap_or(outer);
@@ -76,7 +77,7 @@ fn picture(value: &Value, key: &str, width: usize) -> Option<String> {
     Some(format!("![{alternative}](<{source}>){{ width={width} }}"))
 }
 
-/// What such a front page is called.
+/// Returns the title of a home page.
 pub(super) fn title(extra: &BTreeMap<String, Value>) -> Option<String> {
     extra.get("hero")?.get("name")?.as_str().map(str::to_owned)
 }

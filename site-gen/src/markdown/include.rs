@@ -1,5 +1,6 @@
-//! Files that a page brings in: `{{#include x.rs:part}}` of mdBook, `--8<-- "x.rs:part"` of MkDocs, `<<< @/x.rs{1,3}` and
-//! `<!--@include: x.md-->` of VitePress, `{* x.py *}` and `{!x.md!}` of others, shortcodes of Hugo's themes, and the Markdown or raw text that MDX imports.
+//! File includes: mdBook's `{{#include x.rs:part}}`, MkDocs' `--8<-- "x.rs:part"`, VitePress's `<<< @/x.rs{1,3}` and
+//! `<!--@include: x.md-->`, `{* x.py *}` and `{!x.md!}` from other tools, shortcodes of Hugo themes, and Markdown or
+//! raw text imported by MDX.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -7,52 +8,53 @@ use std::ops::Range;
 use super::shortcode::Shortcode;
 use crate::base::path::SourcePath;
 
-/// What a page's lines bring in, by the file's name as it is written there. What such a file brings in itself has that file's name and
-/// a line break before its own.
+/// The contents of a page's included files, keyed by file name as written. The key of a nested include is prefixed with
+/// the including file's name and a line break.
 pub type Included = BTreeMap<String, String>;
 
-/// The name there of the site's macros for formulas. No file can be asked for by it.
+/// The key of the site's math macros in `Included`. It can't collide with a file name.
 pub(crate) const MACROS: &str = ":macros";
 
-/// Likewise, of the definitions of links that the project has for all its pages, as far as this one names them.
+/// The key of the project-wide link definitions that this page refers to.
 pub(crate) const DEFINITIONS: &str = ":definitions";
 
-/// The name there of the folder that a file of Markdown lies in, from the content folder.
+/// Returns the key under which an included Markdown file's folder is stored, relative to the content folder.
 pub(crate) fn folder_of(file: &str) -> String {
     format!(":folder {file}")
 }
 
-/// The most bytes of an imported file's name, which is copied to wherever it is used.
+/// The maximum length of an imported file's name, in bytes. The name is copied at every use.
 const NAME_MAX: usize = 255;
 
-/// A line that brings in a file.
+/// A line that includes a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Include<'a> {
-    /// The file, as its author names it.
+    /// The file name, as written.
     pub(crate) file: &'a str,
-    /// A part of it: its name, a first and a last line, or stretches as in `ln[1:3,7` and `ln:1-3,7`; empty for all.
+    /// The part to include: a name, a first and last line, or ranges such as `ln[1:3,7` and `ln:1-3,7`. Empty for the
+    /// whole file.
     pub(super) part: &'a str,
-    /// Whether it stands for a block of code, and not only for what is in one.
+    /// Whether the line produces a whole code block, not just the contents of one.
     pub(super) is_block: bool,
     /// Whether numbers in `part` are slices, as in `--8<--`: `5` is line 5 to the end, and `1:2,5:6` is two ranges.
     has_slices: bool,
 }
 
-/// So many stretches of a file one line can bring in.
+/// The maximum number of line ranges in one include.
 const STRETCHES_MAX: usize = 32;
 
-/// How the lines begin and end that part a file, each before the part's name.
+/// The start and end markers of a named part of a file. The name follows the marker.
 const MARKS: [(&str, &str); 3] =
     [("ANCHOR:", "ANCHOR_END:"), ("--8<-- [start:", "--8<-- [end:"), ("#region", "#endregion")];
 
-/// Every line that [`include()`] reads has one of these.
+/// Every line that [`include()`] recognizes contains one of these strings.
 const INCLUDING: [&str; 10] =
     ["block:", ") lines:", "import ", "@include:", "{%", "{{", "-8<-", "<<<", "{*", "{!"];
 
-/// What stands above and under a list of files in MkDocs: those of snippets, and of codeinclude.
+/// The lines that delimit a list of files in MkDocs' snippets and codeinclude extensions.
 pub(super) const LIST_EDGES: [&str; 3] = ["--8<--", "<!--codeinclude-->", "<!--/codeinclude-->"];
 
-/// All files that a text may bring in.
+/// Returns all files that a text may include.
 pub(crate) fn includes(text: &str) -> impl Iterator<Item = Include<'_>> {
     let lines = INCLUDING.iter().flat_map(|sign| lines_with(text, sign)).filter_map(include);
     let mut is_list = false;
@@ -65,7 +67,7 @@ pub(crate) fn includes(text: &str) -> impl Iterator<Item = Include<'_>> {
     lines.chain(inside.filter_map(|line| listed(line.trim())))
 }
 
-/// The file that a line of such a list names.
+/// Parses an entry in a list of included files.
 pub(super) fn listed(line: &str) -> Option<Include<'_>> {
     match line.strip_prefix('[') {
         Some(link) => named(link.split_once("](")?.1.strip_suffix(')')?, true),
@@ -73,7 +75,7 @@ pub(super) fn listed(line: &str) -> Option<Include<'_>> {
     }
 }
 
-/// The lines of a text that hold a sign. Every build looks through every page so, and few lines do.
+/// Returns the lines that contain `sign`. Every build scans every page this way, and few lines match.
 fn lines_with<'a>(mut text: &'a str, sign: &str) -> impl Iterator<Item = &'a str> {
     std::iter::from_fn(move || {
         let at = memchr::memmem::find(text.as_bytes(), sign.as_bytes())?;
@@ -84,7 +86,7 @@ fn lines_with<'a>(mut text: &'a str, sign: &str) -> impl Iterator<Item = &'a str
     })
 }
 
-/// The file that a line brings in.
+/// Parses a line that includes a file.
 pub(crate) fn include(line: &str) -> Option<Include<'_>> {
     let line = line.trim();
     let inside = |start: &str, end: &str| line.strip_prefix(start)?.strip_suffix(end).map(str::trim);
@@ -126,7 +128,7 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
         }
         (file, false)
     } else if let Some(file) = inside("{%", "%}") {
-        // One with options brings in only a part.
+        // A directive with options includes only part of the file.
         (
             file.strip_prefix("include-markdown ")
                 .or_else(|| file.strip_prefix("include "))?
@@ -184,7 +186,7 @@ fn snippet(written: &str) -> Option<Include<'_>> {
     Some(Include { has_slices: true, ..named(written, false)? })
 }
 
-/// A file by its name, with that of a part behind it.
+/// Parses a file name, optionally followed by the name of a part.
 fn named(written: &str, is_block: bool) -> Option<Include<'_>> {
     let (file, part) = written.split_once([':', '#']).unwrap_or((written, ""));
     (!file.is_empty() && !written.contains("://")).then_some(Include {
@@ -195,7 +197,7 @@ fn named(written: &str, is_block: bool) -> Option<Include<'_>> {
     })
 }
 
-/// Name and file of a line `import name from "file"`.
+/// Returns the name and file of an `import name from "file"` line.
 pub(super) fn import(line: &str) -> Option<(&str, &str)> {
     let (name, file) = line.strip_prefix("import ")?.split_once(" from ")?;
     // `{ Content as Part }`, `Part, { toc }`
@@ -210,7 +212,7 @@ pub(super) fn import(line: &str) -> Option<(&str, &str)> {
     ))
 }
 
-/// What an imported file brings in where the page uses it; none for a program.
+/// Returns the include that an imported file produces where the page uses it, or `None` for a script.
 pub(super) fn imported(written: &str) -> Option<Include<'_>> {
     let raw =
         written.trim_start_matches('!').strip_prefix("raw-loader!").or_else(|| written.strip_suffix("?raw"));
@@ -224,12 +226,12 @@ pub(super) fn imported(written: &str) -> Option<Include<'_>> {
 }
 
 impl Include<'_> {
-    /// What stands in the place of the line; none where the file has no such part.
+    /// Returns the text that replaces the line, or `None` if the file has no such part.
     pub(super) fn text(&self, file: &str) -> Option<String> {
         let lines: Vec<&str> = file.lines().collect();
         let chosen = self.slices(&lines, file.ends_with('\n')).or_else(|| self.stretches(&lines));
         let chosen = chosen.or_else(|| Some(self.chosen(&lines)?.to_vec()))?;
-        // The marks of other parts are for the tool.
+        // The markers of other parts are not content.
         let may_have_marks = MARKS.iter().any(|(start, end)| file.contains(start) || file.contains(end));
         let is_mark = |line: &str| {
             MARKS.iter().any(|(start, end)| [start, end].into_iter().any(|mark| has(line, mark)))
@@ -247,7 +249,7 @@ impl Include<'_> {
             return Some(text);
         }
         let ending = self.file.rsplit_once('.').map_or("", |(_, ending)| ending);
-        // To us that label asks for a demo.
+        // The `demo` label would turn the block into a demo.
         Some(fenced(if ending == "demo" { "text" } else { ending }, &text))
     }
 
@@ -273,7 +275,8 @@ impl Include<'_> {
         Some(chosen)
     }
 
-    /// The lines of several stretches, each once and in the order of the file; none for a part of another kind.
+    /// Returns the lines in a list of ranges, without duplicates and in file order, or `None` if the part is not such a
+    /// list.
     fn stretches<'t>(&self, lines: &[&'t str]) -> Option<Vec<&'t str>> {
         let stretch = |written: &str| {
             let (first, last) = written.split_once([':', '-']).unwrap_or((written, written));
@@ -311,7 +314,8 @@ impl Include<'_> {
     }
 }
 
-/// From the first line with a word and an opening brace to the line that closes it.
+/// Returns the lines from the first one that contains `word` and an opening brace to the one with the matching closing
+/// brace.
 fn braced<'t>(lines: &'t [&'t str], word: &str) -> Option<&'t [&'t str]> {
     let first = lines.iter().position(|line| line.contains(word) && line.contains('{'))?;
     let mut depth = 0;
@@ -322,19 +326,19 @@ fn braced<'t>(lines: &'t [&'t str], word: &str) -> Option<&'t [&'t str]> {
     Some(&lines[first..=first + length])
 }
 
-/// Whole lines of code in a fence that none of them closes.
+/// Wraps whole lines of code in a fence that none of them can close.
 pub(super) fn fenced(label: &str, code: &str) -> String {
     let fence = "~".repeat(3 + code.split(|c| c != '~').map(str::len).max().unwrap_or(0));
     format!("{fence}{label}\n{code}{fence}\n")
 }
 
-/// Whether a line has a mark, and not only a word such as `#regions`.
+/// Whether a line contains the marker itself, not a longer word such as `#regions`.
 fn has(line: &str, mark: &str) -> bool {
     line.split_once(mark)
         .is_some_and(|(_, rest)| mark.ends_with(':') || rest.is_empty() || rest.starts_with(' '))
 }
 
-/// Whether a line has a mark with exactly this part's name behind it.
+/// Whether a line contains the marker followed by exactly this part's name.
 fn names(line: &str, mark: &str, part: &str) -> bool {
     let name = line.split_once(mark).and_then(|(_, rest)| rest.trim_start().strip_prefix(part));
     name.is_some_and(|rest| !rest.starts_with(|next: char| next.is_alphanumeric() || "-_".contains(next)))

@@ -1,5 +1,6 @@
-//! Signs that the library takes for more than authors mean: the `$` of `[a.$x](…) and [a.$y](…)` begins no formula, and the `:` of
-//! `:tada:` no definition. A text that has one is read again with a backslash before it.
+//! Literal characters that the parser mistakes for markup. The `$` in `[a.$x](…) and [a.$y](…)` doesn't start a
+//! formula, and the `:` in `:tada:` doesn't start a definition. Such characters are escaped, and the text is parsed
+//! again.
 
 use std::ops::Range;
 
@@ -8,10 +9,12 @@ use pulldown_cmark::{BrokenLink, Event, LinkType, Options, Parser, Tag};
 use super::metadata::Located;
 use super::{Dialect, math};
 
-/// How often a text is read again. Each time halves the dollar signs that can still be paired wrongly.
+/// The maximum number of times that a text is reparsed. Each pass halves the number of dollar signs that can still be
+/// mispaired.
 const AGAIN_MAX: usize = 6;
 
-/// GFM, without alerts: ours may have titles and any case, and are read from the quote's first line.
+/// GFM without alerts. Our alerts allow titles and any letter case, so they are parsed from the quote's first line
+/// instead.
 const OPTIONS: Options = Options::ENABLE_TABLES
     .union(Options::ENABLE_FOOTNOTES)
     .union(Options::ENABLE_STRIKETHROUGH)
@@ -20,7 +23,7 @@ const OPTIONS: Options = Options::ENABLE_TABLES
     .union(Options::ENABLE_MATH)
     .union(Options::ENABLE_DEFINITION_LIST);
 
-/// The events of a text, with their ranges in it.
+/// Parses a text into events and their ranges.
 pub(super) fn events(markdown: &str, dialect: Dialect) -> Vec<Located> {
     read(markdown, dialect, AGAIN_MAX)
 }
@@ -52,7 +55,7 @@ fn read(markdown: &str, dialect: Dialect, again: usize) -> Vec<Located> {
         .collect()
 }
 
-/// Whether brackets that name nothing on the page were meant as a link, unlike `[note]` and `rows[i][j]`.
+/// Whether brackets without a matching definition were meant as a link, unlike `[note]` and `rows[i][j]`.
 fn is_reference(markdown: &str, link: &BrokenLink<'_>) -> bool {
     matches!(link.link_type, LinkType::Reference | LinkType::Collapsed)
         && link.reference.contains(char::is_alphabetic)
@@ -60,14 +63,14 @@ fn is_reference(markdown: &str, link: &BrokenLink<'_>) -> bool {
         && !markdown[..link.span.start].ends_with(|last: char| last.is_ascii_alphanumeric() || last == ']')
 }
 
-/// The offset of the sign that began an event, where it was meant as text.
+/// Returns the offset of the character that started an event, if that character was meant literally.
 fn mistaken(markdown: &str, event: &Event<'_>, range: &Range<usize>, dialect: Dialect) -> Option<usize> {
     match event {
         Event::Start(Tag::DefinitionListDefinition) => {
             let colon = range.start + markdown.get(range.clone())?.find(':')?;
             markdown[colon + 1..].starts_with(|next: char| !next.is_whitespace()).then_some(colon)
         }
-        // Without markup between the two signs nothing is torn apart.
+        // If there is no markup between the two dollar signs, pairing them breaks nothing.
         Event::InlineMath(tex) if !math::is_marked(tex) && tex.contains(['[', ']', '*', '_', '`', '<']) => {
             let ends_link = tex.split_once("](").is_some_and(|(before, _)| !before.contains('['));
             (ends_link || !math::is_formula(tex, markdown.get(range.end..)?, dialect)).then_some(range.start)

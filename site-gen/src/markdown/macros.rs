@@ -1,13 +1,14 @@
-//! TeX's macros: those that a page or its site defines, and those of MathJax and KaTeX that the converter lacks.
+//! TeX macros: those defined by a page or site, and the MathJax and KaTeX macros that the converter lacks.
 //!
-//! The converter has macros of its own, but no `\newcommand`, and none that stands for a row of a table.
+//! The converter has its own macros, but it doesn't support the `newcommand` command or macros that expand to a table
+//! row.
 
 use foldhash::HashMap;
 
-/// The most bytes that macros may add to the formulas of a page, and to one of them.
+/// The maximum number of bytes that macro expansion may add per page and per formula.
 const PAGE_MAX: usize = 1 << 19;
 const FORMULA_MAX: usize = 20_000;
-/// The most letters of a command's name.
+/// The maximum length of a command name, in letters.
 const NAME_MAX: usize = 40;
 
 const BUILT_IN: &str = r"
@@ -17,17 +18,18 @@ const BUILT_IN: &str = r"
 \def\textnormal{\textrm} \def\smash#1{{#1}}
 \def\TeX{\text{TeX}} \def\LaTeX{\text{LaTeX}} \def\KaTeX{\text{KaTeX}}";
 
-/// What is defined so far on a page.
+/// The macros defined so far on a page.
 #[derive(Debug)]
 pub(super) struct Macros {
-    /// By name, with its backslash: how many arguments each takes, and what it stands for.
+    /// The argument count and replacement text of each macro, keyed by its name including the backslash.
     defined: HashMap<String, (usize, String)>,
-    /// How many bytes they may still add.
+    /// The number of bytes that expansion may still add.
     left: usize,
 }
 
 impl Macros {
-    /// With the definitions of a site: in TeX, or a line `\name:meaning` each, as mdbook-katex has them.
+    /// Loads a site's definitions, written either in TeX or as one `name:meaning` per line with a backslash before the
+    /// name, as in mdbook-katex.
     pub(super) fn new(definitions: &str) -> Self {
         let mut macros = Self { defined: HashMap::default(), left: PAGE_MAX };
         macros.expanded(BUILT_IN);
@@ -40,13 +42,14 @@ impl Macros {
         macros
     }
 
-    /// A formula without its definitions, which hold from here on, and without macros. None where they have no end.
+    /// Expands the macros in a formula and removes its definitions, which stay in effect for later formulas. Returns
+    /// `None` if expansion exceeds its limit.
     pub(super) fn expanded(&mut self, tex: &str) -> Option<String> {
         let (mut input, mut plain) = (Input(tex.chars().rev().collect()), String::new());
         let least = self.left.saturating_sub(FORMULA_MAX);
         let (mut labels, has_rows) = (String::new(), tex.contains(r"\begin"));
         while let Some(token) = input.token().or_else(|| input.go_on_with(&std::mem::take(&mut labels))) {
-            // A label without brackets stands behind the formula, or behind the row that it ends.
+            // A label without parentheses goes after the formula, or after the row that it ends.
             if token == r"\tag" && input.0.pop_if(|next| *next == '*').is_some() {
                 let label = format!("\n\\qquad\\text{{{}}}", input.argument());
                 match has_rows && !plain.trim().is_empty() {
@@ -73,7 +76,7 @@ impl Macros {
         )
     }
 
-    /// What has to be read in the place of a token and its arguments; none where it stands for itself.
+    /// Returns the expansion of a token and its arguments, or `None` if the token is not a macro.
     fn meaning(&self, token: &str, input: &mut Input) -> Option<String> {
         let (count, meaning) = self.defined.get(token)?;
         let arguments: Vec<_> = (0..*count).map(|_| input.argument()).collect();
@@ -85,11 +88,11 @@ impl Macros {
             append(&mut filled, argument.map_or("#", String::as_str));
             append(&mut filled, &part[usize::from(argument.is_some())..]);
         }
-        // A blank means nothing in a formula.
+        // Spaces are insignificant in a formula.
         Some(filled + " ")
     }
 
-    /// What the converter gets for a token that is no macro.
+    /// Returns the converter's input for a token that is not a macro.
     fn command(&mut self, token: String, input: &mut Input) -> String {
         match token.as_str() {
             r"\newcommand"
@@ -111,7 +114,7 @@ impl Macros {
                 self.defined.insert(name, (count as usize, meaning));
                 return String::new();
             }
-            // The room below a row, which would be taken for the start of the next.
+            // Drop the row spacing, which would be parsed as the start of the next row.
             r"\\" if input.has_length() => drop((input.up_to(']'), input.token())),
             r"\hline" if input.ahead().trim_start().starts_with(r"\hline") => return String::new(),
             "%" => return token + &input.up_to('\n'),
@@ -123,10 +126,11 @@ impl Macros {
     }
 }
 
-/// With braces around what `\displaystyle` and its like hold for: the converter lets them swallow the end of a table's row.
+/// Wraps the scope of `\displaystyle` and similar switches in braces. Otherwise the converter lets them consume the end
+/// of a table row.
 fn with_switches_grouped(tex: &str) -> String {
     let (mut input, mut grouped) = (Input(tex.chars().rev().collect()), String::new());
-    // For each group that is open, whether it was put in here.
+    // For each open group, whether this function inserted it.
     let mut open = Vec::new();
     while let Some(token) = input.token() {
         let is_end = matches!(&*token, "}" | r"\end" | r"\right");
@@ -147,7 +151,7 @@ fn with_switches_grouped(tex: &str) -> String {
     grouped
 }
 
-/// Adds TeX, so that its letters don't join the name of a command before them.
+/// Appends TeX, adding a space if its letters would otherwise extend the preceding command name.
 fn append(tex: &mut String, more: &str) {
     let name = tex.bytes().rev().take(NAME_MAX).take_while(u8::is_ascii_alphabetic).count();
     if name > 0
@@ -159,7 +163,7 @@ fn append(tex: &mut String, more: &str) {
     tex.push_str(more);
 }
 
-/// Text up to the first formula in it, which is read next.
+/// Returns the text up to the first embedded formula, and pushes the rest back onto the input.
 fn text(command: &str, input: &mut Input) -> String {
     let all = input.argument();
     let words = match all.splitn(3, '$').collect::<Vec<_>>()[..] {
@@ -172,11 +176,11 @@ fn text(command: &str, input: &mut Input) -> String {
     words.replace(r"\_", "_").replace('_', r"\_")
 }
 
-/// What is still to be read, the next character last.
+/// The remaining input, in reverse order.
 struct Input(Vec<char>);
 
 impl Input {
-    /// A command or a character.
+    /// Reads a command or a single character.
     fn token(&mut self) -> Option<String> {
         let mut token = String::from(self.0.pop()?);
         if token == "\\" {
@@ -187,13 +191,13 @@ impl Input {
         Some(token)
     }
 
-    /// The first token of some more TeX, whose rest is read next.
+    /// Pushes `tex` onto the input and reads its first token.
     fn go_on_with(&mut self, tex: &str) -> Option<String> {
         self.0.extend(tex.chars().rev());
         self.token()
     }
 
-    /// A token, or what stands in a pair of braces.
+    /// Reads a token or the contents of a pair of braces.
     fn argument(&mut self) -> String {
         while self.0.pop_if(|next| next.is_whitespace()).is_some() {}
         if self.0.pop_if(|next| *next == '{').is_none() {
@@ -211,12 +215,12 @@ impl Input {
         std::iter::from_fn(|| self.0.pop_if(|next| *next != end)).collect()
     }
 
-    /// The next few characters.
+    /// Peeks at the next few characters.
     fn ahead(&self) -> String {
         self.0.iter().rev().take(16).collect()
     }
 
-    /// Whether something like `[1.5ex]` comes next.
+    /// Whether a length such as `[1.5ex]` comes next.
     fn has_length(&self) -> bool {
         let ahead = self.ahead();
         let unit = ahead

@@ -1,33 +1,33 @@
-//! Text gathered from several stretches of a file, and the way back.
+//! Text assembled from several ranges of a file, with a mapping back to file offsets.
 
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-/// A text whose parts lie apart in the file, as code in a list does.
+/// Text whose parts are not contiguous in the file, such as code in a list.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct Stretched {
     /// The text.
     pub(super) text: String,
-    /// (offset in `text`, offset in the file) of each part.
+    /// Each part's offset in `text` and offset in the file.
     parts: Vec<(usize, usize)>,
-    /// The offset that no part of it lies behind, where that is known.
+    /// The upper bound on file offsets, if known.
     end: Option<usize>,
 }
 
 impl Stretched {
-    /// Adds a part that begins at an offset of the file.
+    /// Appends a part that starts at `offset` in the file.
     pub(super) fn push(&mut self, text: &str, offset: usize) {
         self.parts.push((self.text.len(), offset));
         self.text.push_str(text);
     }
 
-    /// The same, for a text that stands for a range of the file, and may be longer: what was brought in has no room there.
+    /// Clamps file offsets to the end of `range`. Included text may be longer than the range that it replaces.
     pub(super) fn within(self, range: &Range<usize>) -> Self {
         Self { end: Some(range.end), ..self }
     }
 
-    /// Where an offset of the text lies in the file; 0 for an empty text.
+    /// Maps an offset in the text to an offset in the file. Returns 0 for an empty text.
     pub(super) fn offset_in_file(&self, at: usize) -> usize {
         let next = self.parts.partition_point(|(text, _)| *text <= at);
         next.checked_sub(1).map_or(0, |index| {
@@ -36,7 +36,7 @@ impl Stretched {
         })
     }
 
-    /// Where a range of the text lies in the file.
+    /// Maps a range of the text to a range of the file.
     pub(super) fn in_file(&self, range: &Range<usize>) -> Range<usize> {
         let start = self.offset_in_file(range.start);
         let end = if range.is_empty() { start } else { self.offset_in_file(range.end - 1) + 1 };

@@ -1,21 +1,21 @@
-//! Lines of code that an author points at: by number behind the fence (`{1,3-5}`, `ins={2}`, `hl_lines="1 3"`), or by a comment, which
-//! isn't shown (`// highlight-next-line`, `// [!code --]`).
+//! Highlighted lines of code, selected by number in the info string (`{1,3-5}`, `ins={2}`, `hl_lines="1 3"`) or by a
+//! comment that is removed from the output (`// highlight-next-line`, `// [!code --]`).
 
 use std::collections::BTreeMap;
 
 use super::mapped_text::Stretched;
 
-/// The element around each marked line, by its number from 1: `mark`, `ins` or `del`.
+/// The element (`mark`, `ins` or `del`) that wraps each highlighted line, by 1-based line number.
 pub(super) type Marks = BTreeMap<usize, String>;
 
-/// How comments begin, and how they end.
+/// The opening and closing delimiters of comments.
 const COMMENTS: [(&str, &str); 6] =
     [("{/*", "*/}"), ("/*", "*/"), ("<!--", "-->"), ("//", ""), ("#", ""), ("--", "")];
 
-/// The most ranges that are read behind one fence.
+/// The maximum number of ranges read from one info string.
 const RANGES_MAX: usize = 100;
 
-/// The marks that an info string asks for.
+/// Returns the marks specified in an info string.
 pub(super) fn by_number(info: &str, code: &str) -> Marks {
     let braces = info.split_inclusive('}').filter_map(|part| {
         let (before, list) = part.strip_suffix('}')?.rsplit_once('{')?;
@@ -40,7 +40,7 @@ pub(super) fn by_number(info: &str, code: &str) -> Marks {
     ranges.take(RANGES_MAX).flatten().collect()
 }
 
-/// The code without the comments that mark lines; those are added to the marks.
+/// Removes highlighting comments from the code and adds the lines that they select to `marks`.
 pub(super) fn by_comment(code: Stretched, marks: &mut Marks) -> Stretched {
     if !code.text.contains("highlight-") && !code.text.contains("[!code ") {
         return code;
@@ -70,7 +70,8 @@ pub(super) fn by_comment(code: Stretched, marks: &mut Marks) -> Stretched {
     shown
 }
 
-/// Of a line that ends with such a comment: the code before it, the element, and for how many lines.
+/// Parses a line that ends with a highlighting comment. Returns the preceding code, the element and the number of lines
+/// to mark.
 fn comment(line: &str) -> Option<(&str, (&'static str, usize))> {
     COMMENTS.iter().find_map(|(start, end)| {
         let line = line.trim_end().strip_suffix(end)?.trim_end();

@@ -1,4 +1,5 @@
-//! Pairs of signs around words that extensions of Python-Markdown read: `==marked==`, `^^inserted^^`, `x^2^`, `H~2~O`, `++ctrl+c++`.
+//! Paired inline delimiters from Python-Markdown extensions: `==marked==`, `^^inserted^^`, `x^2^`, `H~2~O`,
+//! `++ctrl+c++`.
 
 use std::ops::Range;
 
@@ -7,10 +8,10 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 use super::Dialect;
 use super::metadata::Located;
 
-/// One such pair.
+/// A pair of delimiters.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Mark {
-    /// What switches it on.
+    /// The extension that enables it.
     pub(crate) extension: &'static str,
     signs: [&'static str; 2],
     element: &'static str,
@@ -20,7 +21,7 @@ const fn mark(extension: &'static str, signs: [&'static str; 2], element: &'stat
     Mark { extension, signs, element }
 }
 
-/// Of two that begin alike, the longer comes first.
+/// The supported pairs. If two share a prefix, the longer comes first.
 pub(crate) const MARKS: [Mark; 8] = [
     mark("pymdownx.critic", ["{++", "++}"], "ins"),
     mark("pymdownx.critic", ["{--", "--}"], "del"),
@@ -32,10 +33,10 @@ pub(crate) const MARKS: [Mark; 8] = [
     mark("pymdownx.tilde", ["~", "~"], "sub"),
 ];
 
-/// The signs of a pair in a text: the number of its event, its bytes there, and the tag that it stands for.
+/// A delimiter in a text: the index of its event, its byte range in that event, and the tag that replaces it.
 type Sign = (usize, Range<usize>, String);
 
-/// The same events, with tags in the place of pairs.
+/// Replaces paired delimiters in the events with HTML tags.
 pub(super) fn with_marks(events: Vec<Located>, dialect: Dialect) -> Vec<Located> {
     let marks: Vec<&Mark> =
         MARKS.iter().zip(dialect.marks).filter(|(_, is_on)| *is_on).map(|(mark, _)| mark).collect();
@@ -60,7 +61,7 @@ pub(super) fn with_marks(events: Vec<Located>, dialect: Dialect) -> Vec<Located>
     marked
 }
 
-/// All signs that have a partner, in order.
+/// Returns all matched delimiters, in order.
 fn pairs(events: &[Located], marks: &[&Mark]) -> Vec<Sign> {
     let (mut signs, mut open, mut is_code) = (Vec::new(), None::<(&Mark, Sign)>, false);
     for (number, (event, _)) in events.iter().enumerate() {
@@ -110,7 +111,7 @@ impl Mark {
         matches!(self.element, "sup" | "sub" | "kbd")
     }
 
-    /// Whether it begins between two texts: not in `a == b`, `C++` or `=====`.
+    /// Whether the mark opens between `before` and `rest`. It doesn't in `a == b`, `C++` or `=====`.
     fn begins(&self, before: &str, rest: &str) -> bool {
         let Some(behind) = rest.strip_prefix(self.signs[0]) else { return false };
         let sign = &self.signs[0][..1];

@@ -1,4 +1,4 @@
-//! TeX → MathML, which browsers draw by themselves.
+//! Converts TeX to MathML, which browsers render natively.
 
 use math_core::{LatexToMathML, MathDisplay};
 
@@ -14,18 +14,19 @@ pub(super) struct Converter {
     library: LatexToMathML,
 }
 
-/// The most bytes of a formula.
+/// The maximum length of a formula, in bytes.
 const LONGEST: usize = 10_000;
-/// The library calls itself for each level of a formula, and a level takes a byte at least. So much stack it gets for each.
+/// The stack size per byte of a formula. The library recurses once per nesting level, and each level takes at least one
+/// byte.
 const STACK_A_BYTE: usize = 32 << 10;
 
-/// The elements and attributes that formulas are made of.
+/// The elements and attributes allowed in formulas.
 const ELEMENTS: &str = "math menclose merror mfrac mi mmultiscripts mn mo mover mpadded mphantom mprescripts mroot mrow mspace msqrt msub \
     msubsup msup mtable mtd mtext mtr munder munderover a b code em i s span u";
 const ATTRIBUTES: &str = "accent accentunder depth display displaystyle form height largeop linethickness lspace mathvariant maxsize \
     minsize movablelimits notation rspace scriptlevel stretchy symmetric voffset width";
 
-/// How the library's declarations begin, and their classes.
+/// Prefixes of the library's CSS declarations, and the classes that replace them.
 const STYLES: [(&str, &str); 12] = [
     ("text-align: left", "m-left"),
     ("text-align: right", "m-right"),
@@ -75,8 +76,8 @@ impl Converter {
     }
 }
 
-/// With every tag spelled anew, if it is a formula and nothing else. The library writes the names of operators, labels and addresses
-/// as it gets them.
+/// Reserializes every tag, or returns `None` if the markup contains anything but a formula. The library doesn't escape
+/// operator names, labels or URLs.
 fn rewritten(mathml: &str) -> Option<String> {
     let (mut written, mut open) = (String::new(), Vec::new());
     for (token, _) in html::tokens(mathml) {
@@ -87,7 +88,7 @@ fn rewritten(mathml: &str) -> Option<String> {
             {
                 let attributes: Option<String> =
                     tag.attributes.iter().map(|(name, value)| attribute(name, value)).collect();
-                // Only MathML's elements can close themselves.
+                // Only MathML elements can be self-closing.
                 let is_closed = tag.source.ends_with("/>") && tag.name.starts_with('m');
                 written += &format!("<{}{}{}>", tag.name, attributes?, if is_closed { "/" } else { "" });
                 open.extend((!is_closed).then_some(tag.name));
@@ -99,10 +100,10 @@ fn rewritten(mathml: &str) -> Option<String> {
     open.is_empty().then_some(written)
 }
 
-/// A formula in plain characters: `O(n²)`, `a_i`, `1/2`.
+/// Converts a formula to plain text, such as `O(n²)`, `a_i` or `1/2`.
 pub(super) fn plain(mathml: &str) -> String {
     let mut text = String::new();
-    // Each open element, and how many have begun in it.
+    // Each open element and its number of children so far.
     let mut open: Vec<(String, usize)> = Vec::new();
     for (token, _) in html::tokens(mathml) {
         match token {
@@ -118,7 +119,7 @@ pub(super) fn plain(mathml: &str) -> String {
                         _ => "",
                     });
                 }
-                // A group of several signs is one thing only between brackets.
+                // A group of several symbols needs parentheses to read as a unit.
                 let is_in_fraction = open.last().is_some_and(|(around, _)| around == "mfrac");
                 let is_group = tag.name == "mrow" && (is_in_fraction || text.ends_with(['^', '_', '√']));
                 text.push_str(if is_group {
@@ -147,19 +148,20 @@ pub(super) fn plain(mathml: &str) -> String {
             Token::Comment | Token::RawText(_) => {}
         }
     }
-    // U+2061 stands behind the name of a function.
+    // U+2061 follows a function name.
     [("&lt;", "<"), ("&gt;", ">"), ("&amp;", "&"), ("\u{2061}", " "), (" (", "(")]
         .iter()
         .fold(text, |text, (from, to)| text.replace(from, to))
 }
 
-/// An attribute as a page may have it, behind a blank.
+/// Returns the sanitized form of an attribute, with a leading space.
 fn attribute(name: &str, value: &str) -> Option<String> {
     let declared = |property: &str| value.strip_prefix(property)?.split(';').next();
     let (name, value) = match name {
         "href" if ["#", "https://", "http://"].iter().any(|start| value.starts_with(start)) => (name, value),
         "id" if !value.starts_with(['_', '&']) => (name, value),
-        // The pages' policy refuses `style`. MathML has attributes for some of it, and `formula.css` knows the rest.
+        // The content security policy forbids `style`. MathML attributes cover some properties, and `formula.css`
+        // covers the rest.
         "style" => match (declared("color:"), declared("font-size:")) {
             (Some(color), _) => ("mathcolor", color),
             (_, Some(size)) => ("mathsize", size),
@@ -177,7 +179,7 @@ fn attribute(name: &str, value: &str) -> Option<String> {
     (!value.contains(['"', '<'])).then(|| format!(" {name}=\"{value}\""))
 }
 
-/// The attribute with the classes that do what a style says; empty where none does.
+/// Returns a `class` attribute equivalent to an inline style, or an empty string if no class applies.
 fn classes(style: &str) -> String {
     let known =
         STYLES.iter().filter(|(start, _)| style.split(';').any(|said| said.trim().starts_with(start)));
@@ -189,8 +191,8 @@ fn is_among(names: &str, name: &str) -> bool {
     names.split(' ').any(|known| known == name)
 }
 
-/// Whether what stands between two `$` is a formula, and not what lies between two prices or two variables of a shell. `behind` is
-/// what follows; in a project with formulas, that may be the rest of a word.
+/// Whether the text between two `$` is a formula, rather than text between two prices or shell variables. `behind` is
+/// the following text, which may be the rest of a word in a project that uses formulas.
 pub(super) fn is_formula(tex: &str, behind: &str, dialect: Dialect) -> bool {
     if dialect.has_formulas
         && !behind.starts_with(|next: char| next.is_ascii_digit() || next.is_ascii_uppercase())
@@ -209,7 +211,7 @@ pub(super) fn is_formula(tex: &str, behind: &str, dialect: Dialect) -> bool {
     has_sign || !(begins_with_number && words.next().is_some() || words.count() > 1)
 }
 
-/// Whether a formula has backticks inside its dollar signs, which is GitHub's way to leave no doubt.
+/// Whether a formula has backticks inside its dollar signs, which is GitHub's unambiguous math syntax.
 pub(super) fn is_marked(tex: &str) -> bool {
     tex.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).is_some_and(|inside| !inside.contains('`'))
 }

@@ -1,7 +1,8 @@
-//! The line under a module's title: complexity, time, prerequisites, in the five shapes that authors use.
+//! The metadata under a module's title, such as complexity, time and prerequisites.
 //!
-//! A quote with one bold field a line, a quote or a bold paragraph with `|` between fields, headings, a table. A block
-//! counts only when one of its fields is a complexity or a time; everything else stays prose.
+//! Five formats are recognized: a quote with one bold field per line, a quote or a bold paragraph with `|` between
+//! fields, headings, and a table. A block is metadata only if one of its fields is a complexity or a time; anything
+//! else remains prose.
 
 use std::ops::Range;
 
@@ -9,10 +10,10 @@ use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
 
 use super::plain_text;
 
-/// An event and where it stands in the file.
+/// An event and its span in the file.
 pub(super) type Located = (Event<'static>, Range<usize>);
 
-/// A field before its value is made into pieces.
+/// A field whose value has not yet been converted to pieces.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct RawField {
     pub(super) label: String,
@@ -37,7 +38,7 @@ const LABELS: &[&str] = &[
 const DECISIVE: &[&str] = &["complexity", "difficulty", "time", "duration"];
 const LONGEST: usize = 1_200;
 
-/// The metadata that begins at an event, and the events it takes up.
+/// Returns the metadata that starts at an event, and the range of events that it covers.
 pub(super) fn find(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize>)> {
     let start = start + usize::from(matches!(events.get(start), Some((Event::Rule, _))));
     let (segments, end) = match &events.get(start)?.0 {
@@ -61,11 +62,11 @@ pub(super) fn find(events: &[Located], start: usize) -> Option<(Vec<RawField>, R
     accepted(&fields).then_some((fields, start..end))
 }
 
-/// The events of one field, before label and value are told apart.
+/// The events of one field, before they are split into label and value.
 #[derive(Debug, Default)]
 struct Segment {
     events: Vec<Located>,
-    /// Whether it follows a mere line break, and so may belong to the field before it.
+    /// Whether the segment follows only a line break, and so may continue the previous field.
     continues: bool,
 }
 
@@ -141,13 +142,14 @@ fn table(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize
             head.iter().zip(values).map(|(head, value)| named(label(head), value)).collect()
         }
         rows if rows.iter().all(|row| row.len() == 2) => {
-            // The head may only say what the columns are. Every other row is kept, or else the table is.
+            // The header row may just name the columns. Every other row must become a field, or the table stays as it
+            // is.
             let rows = &rows[usize::from(!is_known(&label(&rows.first()?[0])))..];
             rows.iter().map(|row| named(label(&row[0]), &row[1])).collect()
         }
         _ => return None,
     };
-    // A list of modules has such columns, too; but it links them, and numbers or describes them.
+    // A list of modules has similar columns, but it also links to the modules and numbers or describes them.
     let known = fields.iter().filter(|field| is_known(&field.label)).count();
     let labels_known = if rows.len() > 2 { known * 2 > fields.len() } else { known == fields.len() };
     let lists_modules = fields.iter().any(|field| {
@@ -189,7 +191,7 @@ fn split(events: &[Located]) -> Vec<Segment> {
     segments
 }
 
-/// Label and value of a segment; none for an empty one.
+/// Splits a segment into label and value. Returns `None` for an empty segment.
 fn field(segment: &Segment) -> Option<RawField> {
     if text(&segment.events).trim().is_empty() {
         return None;
@@ -237,7 +239,7 @@ fn is_known(label: &str) -> bool {
     has_word(label, LABELS)
 }
 
-/// Whether a label has one of some words, or its plural. A lifetime is no time.
+/// Whether a label contains one of `words`, or its plural, as a whole word: "lifetime" doesn't match "time".
 fn has_word(label: &str, words: &[&str]) -> bool {
     let label = label.to_lowercase();
     label

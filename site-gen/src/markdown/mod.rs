@@ -1,8 +1,9 @@
-//! One text → one [`Document`] and its diagnostics.
+//! Parses a text into a [`Document`] and its diagnostics.
 //!
-//! Three steps: `front_matter` is split off; `prepare` puts blank lines where authors forget them, so that Markdown
-//! inside `<details>` is Markdown; `body` turns pulldown-cmark's events into [`Piece`]s, in which headings, links
-//! and fences are numbered, raw HTML is clean and balanced, and metadata has been taken out.
+//! There are three steps. `front_matter` splits off the front matter. `prepare` inserts blank lines that authors omit,
+//! so that Markdown inside `<details>` is parsed as Markdown. `body` converts pulldown-cmark's events to [`Piece`]s, in
+//! which headings, links and fences are numbered, raw HTML is sanitized and balanced, and metadata is extracted.
+//!
 //! Every span is a byte range of the original text.
 
 mod admonitions;
@@ -80,27 +81,29 @@ use crate::base::hash::{Key, Parts};
 use crate::base::path::SourcePath;
 use crate::{Diagnostic, Severity};
 
-/// So deep elements, boxes and alerts may lie in each other; what begins deeper is text. Each looks at all that are around it.
+/// The maximum nesting depth of elements, containers and alerts. Anything deeper is treated as text, because each level
+/// inspects all its ancestors.
 const DEPTH_MAX: usize = 100;
 
-/// A page with fewer words is only there to be filled by something else.
+/// A page with fewer words than this is a stub whose content comes from elsewhere.
 const WORDS_OF_A_STUB: usize = 30;
 
-/// A page as its author wrote it, understood but not yet placed in a site.
+/// A parsed page that has not yet been placed in a site.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Document {
-    /// Where it lies.
+    /// The path of the source file.
     pub path: SourcePath,
-    /// Title for people: front matter, else the first H1, else the file's name.
+    /// The display title, taken from the front matter, the first H1 or the file name, in that order.
     pub title: String,
-    /// What stands over the page: the contents of the heading that is its title; the title where there is none.
+    /// The heading shown above the page: the contents of the title heading, or the title if there is no such heading.
     pub title_pieces: Vec<Piece>,
-    /// Anchor of that heading, the first H1 or one that says the title again; empty where there is none.
+    /// The anchor of the title heading, which is the first H1 or a heading that repeats the title. Empty if there is
+    /// none.
     pub title_id: String,
-    /// One or two sentences: front matter, else the first paragraph's beginning.
+    /// One or two sentences, taken from the front matter or else from the start of the first paragraph.
     pub description: String,
     body: Packed,
-    /// What it asks its reader, in order.
+    /// The page's questions, in order.
     pub questions: Vec<Asked>,
     /// The ids that the author gave to questions.
     pub(crate) question_ids: Vec<QuestionId>,
@@ -110,7 +113,7 @@ pub struct Document {
     pub links: Vec<Link>,
     /// Every code block, in order.
     pub fences: Vec<Fence>,
-    /// Complexity, time, prerequisites …, as the author labelled them.
+    /// Fields such as complexity, time and prerequisites, with the author's labels.
     pub metadata: Vec<Field>,
     /// Ids of raw HTML elements: anchors that aren't headings.
     pub ids: Vec<String>,
@@ -120,53 +123,54 @@ pub struct Document {
     pub(crate) unsearchable: Vec<usize>,
     /// The comments and hidden shortcodes in `text`, which the Markdown copy omits.
     pub(crate) hidden: Vec<Range<usize>>,
-    /// Where each `<summary>` stands, in order.
+    /// The span of each `<summary>`, in order.
     pub summaries: Vec<Range<usize>>,
-    /// Words of prose; code doesn't count.
+    /// The number of words of prose, excluding code.
     pub words: usize,
-    /// Whether another tool would add sections to it, whose anchors we can't know.
+    /// Whether another generator would add sections whose anchors we can't know.
     pub is_incomplete: bool,
-    /// Whether the pages of its folder are listed under it.
+    /// Whether the page ends with a list of the pages in its folder.
     pub lists_pages: bool,
-    /// Whether it shows a formula.
+    /// Whether the page contains a formula.
     pub has_formula: bool,
-    /// What stood above the Markdown.
+    /// The page's front matter.
     #[serde(skip)]
     pub front_matter: FrontMatter,
-    /// What is wrong with it. File names are relative to the content folder.
+    /// The page's diagnostics. File names are relative to the content folder.
     pub problems: Vec<Diagnostic>,
-    /// The file's text, for showing the line of a problem.
+    /// The file's text, used to show source lines in diagnostics.
     #[serde(skip)]
     pub text: Arc<str>,
-    /// Where its lines begin, once a problem has asked.
+    /// The line offsets, computed when a diagnostic first needs them.
     #[serde(skip)]
     lines: OnceLock<Lines>,
-    /// Where its Markdown begins, behind the front matter.
+    /// The offset where the Markdown starts, after the front matter.
     pub start: usize,
-    /// A hash of all that it was made from: what is made from the document alone can be found by it.
+    /// A hash of all the document's inputs. It is the cache key for anything derived from the document alone.
     pub key: Key,
 }
 
 impl Document {
-    /// The body without its title and metadata. It is unpacked at each call.
+    /// Returns the body without its title and metadata. The body is decoded on every call.
     #[must_use]
     pub fn pieces(&self) -> Vec<Piece> {
         self.body.pieces()
     }
 
-    /// Whether it can be kept on disk. A demo's settings can't: they are checked against the demo whenever they are read.
+    /// Whether the document can be cached on disk. Demo settings can't be, because they are validated against the demo
+    /// on every read.
     pub(crate) fn can_be_kept(&self) -> bool {
         !self.fences.iter().any(Fence::is_demo)
     }
 
-    /// Completes a document from the disk with the text that it was parsed from.
+    /// Restores the source text of a document loaded from the disk cache.
     pub(crate) fn with_text(self, text: &Arc<str>) -> Self {
         let (front_matter, ..) = front_matter::split(&self.path, text);
         Self { front_matter, text: Arc::clone(text), ..self }
     }
 
-    /// The page in a site whose author calls it `listed`, which is its title where else only its file's name says something. A heading
-    /// that only says the title again is the title from then on, or a reader would see it twice.
+    /// Applies `listed`, the page's name in the site's navigation, as the title if the page is otherwise titled by its
+    /// file name. A heading that repeats the title becomes the title heading, so that it isn't shown twice.
     #[must_use]
     pub(crate) fn called(self: Arc<Self>, listed: Option<&str>) -> Arc<Self> {
         let is_by_file = self.is_called_by_file();
@@ -193,15 +197,15 @@ impl Document {
         Arc::new(document)
     }
 
-    /// Whether its author gave it no title.
+    /// Whether the title comes from the file name because the author gave none.
     fn is_called_by_file(&self) -> bool {
         self.front_matter.title.is_none()
             && self.title_id.is_empty()
             && self.title == title_of_file(&self.path)
     }
 
-    /// The page with its first heading for a title, where it has none, no prose stands before that heading, and all others lie
-    /// under it, or beside it where it `may_have_peers`.
+    /// Uses the first heading as the title of an untitled page, if no prose precedes it and all other headings are at a
+    /// deeper level (or at the same level, if `may_have_peers` is set).
     #[must_use]
     pub(crate) fn called_by_heading(self: Arc<Self>, may_have_peers: bool) -> Arc<Self> {
         let first = self.headings.first().filter(|_| self.is_called_by_file());
@@ -231,7 +235,7 @@ impl Document {
         Arc::new(Self { title, title_id, title_pieces, body: Packed::of(&body), ..Self::clone(&self) })
     }
 
-    /// A warning at a place of this page.
+    /// Creates a warning for a span of this page.
     #[must_use]
     pub fn warning(&self, rule: &'static str, span: Range<usize>, message: String) -> Diagnostic {
         let lines = self.lines.get_or_init(|| Lines::of(&self.text));
@@ -242,20 +246,20 @@ impl Document {
 /// The [`Piece::Html`] that ends the title of the tab that is selected at first. It is never written.
 pub(crate) const SELECTED_TAB: &str = "<!--selected tab-->";
 
-/// A stretch of a body, ready to be written.
+/// A part of a body, ready to be rendered.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum Piece {
-    /// An event that needs nothing but pulldown-cmark's own writer.
+    /// An event that pulldown-cmark's own writer can render.
     Markdown(#[serde(deserialize_with = "packed::event")] Event<'static>),
-    /// Clean HTML.
+    /// Sanitized HTML.
     Html(String),
-    /// A heading begins: index into [`Document::headings`].
+    /// The start of a heading, as an index into [`Document::headings`].
     HeadingStart(usize),
-    /// That heading ends.
+    /// The end of a heading.
     HeadingEnd(usize),
-    /// A link begins: index into [`Document::links`].
+    /// The start of a link, as an index into [`Document::links`].
     LinkStart(usize),
-    /// The innermost link ends.
+    /// The end of the innermost link.
     LinkEnd,
     /// An image, with its text alternative.
     Image {
@@ -263,62 +267,62 @@ pub enum Piece {
         link: usize,
         /// Text alternative; may be empty.
         alternative: String,
-        /// More attributes, clean, each with a blank before it; may be empty.
+        /// Additional sanitized attributes, each with a leading space. May be empty.
         attributes: String,
     },
     /// A code block, box drawing or demo: index into [`Document::fences`].
     Fence(usize),
-    /// A table begins; the label says what its columns are.
+    /// The start of a table, with a label that names its columns.
     TableStart {
         /// Alignment of each column.
         alignments: Vec<Alignment>,
         /// The header cells' text.
         label: String,
     },
-    /// An element that shows files.
+    /// An element that embeds files.
     Media {
-        /// Its name.
+        /// The element's name.
         name: String,
-        /// Its attributes, which are clean.
+        /// The sanitized attributes.
         attributes: Vec<(String, Value)>,
     },
-    /// The text of a link that is an address, as it was written.
+    /// Link text that is itself a URL, as written.
     Address(String),
-    /// A word that the author didn't write, in English: pages say it in their own language.
+    /// A generated word, in English. It is translated into the page's language when rendered.
     Word(String),
     /// A formula.
     Math {
-        /// As it was written.
+        /// The TeX source.
         tex: String,
-        /// For browsers.
+        /// The MathML for browsers.
         mathml: String,
-        /// Whether it stands by itself.
+        /// Whether the formula is displayed as a block.
         is_block: bool,
     },
-    /// A note, tip, warning … begins; its title follows.
+    /// The start of an alert, such as a note, tip or warning. Its title follows.
     AlertStart(AlertKind),
-    /// It ends.
+    /// The end of an alert.
     AlertEnd,
-    /// Tabs begin.
+    /// The start of a tab group.
     TabsStart,
-    /// One of them begins, with its title.
+    /// The start of a tab. Its title follows.
     TabStart,
-    /// Its title ends.
+    /// The end of a tab's title.
     TabTitleEnd,
-    /// It ends.
+    /// The end of a tab.
     TabEnd,
-    /// All tabs end.
+    /// The end of a tab group.
     TabsEnd,
-    /// What the pieces around it mean in a track; adds nothing to read.
+    /// A mark that gives the surrounding pieces a role in a track. It adds no text.
     Structure(Mark),
 }
 
 /// The value of an attribute.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Value {
-    /// As it is.
+    /// A literal value.
     Text(String),
-    /// Indexes into [`Document::links`], each with what the author says of its size; may be empty.
+    /// Indexes into [`Document::links`], each with a size descriptor that may be empty.
     Files(Vec<(usize, String)>),
 }
 
@@ -338,7 +342,7 @@ pub enum AlertKind {
 }
 
 impl AlertKind {
-    /// Its name.
+    /// Returns the display name.
     #[must_use]
     pub fn title(self) -> &'static str {
         match self {
@@ -354,28 +358,29 @@ impl AlertKind {
 /// A heading.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Heading {
-    /// 1 to 6.
+    /// The level, from 1 to 6.
     pub level: u8,
-    /// Its text, without markup.
+    /// The text, without markup.
     pub text: String,
-    /// Its anchor: GitHub's slug, unique on the page.
+    /// The anchor: a GitHub-style slug that is unique on the page.
     pub id: String,
-    /// Where it stands.
+    /// The span in the file.
     pub span: Range<usize>,
 }
 
 /// A link or an image.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Link {
-    /// What the author wrote as target, decoded from Markdown but not from `%20`.
+    /// The target as written, with Markdown escapes decoded but percent-encoding such as `%20` intact.
     pub destination: String,
     /// The title in quotes; may be empty.
     pub title: String,
     /// Whether it is an image.
     pub is_image: bool,
-    /// Where its destination stands.
+    /// The span of the destination.
     pub span: Range<usize>,
-    /// The folder of the file that it was brought in with, from the content folder; none for the page's own.
+    /// The folder of the included file that contains the link, relative to the content folder. `None` for the page's
+    /// own links.
     pub folder: Option<String>,
 }
 
@@ -388,26 +393,26 @@ pub struct Field {
     pub value: String,
     /// The value with its links and code.
     pub pieces: Vec<Piece>,
-    /// Where the value stands; empty for an empty value.
+    /// The span of the value. Empty if the value is empty.
     pub span: Range<usize>,
 }
 
-/// What parsing needs to know beside the text.
+/// Options for parsing a page.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct ParseOptions {
     /// Whether raw HTML may run script and set styles.
     pub trust_raw_html: bool,
-    /// The syntax that the project's own tool is set up to read.
+    /// The syntax that the project's original generator is configured to accept.
     pub dialect: Dialect,
 }
 
-/// Parses one page. Never fails: what is wrong is among the document's problems.
+/// Parses one page. Never fails: errors are recorded in the document's problems.
 #[must_use]
 pub fn parse(path: &SourcePath, text: &str, options: ParseOptions) -> Document {
     parse_with(path, &text.into(), options, &Included::new())
 }
 
-/// As [`parse`], with the files that the page brings in.
+/// Like [`parse`], but with the files that the page includes.
 #[must_use]
 pub fn parse_with(
     path: &SourcePath,
@@ -438,10 +443,10 @@ pub(crate) fn parse_for_site(
 ) -> Document {
     let (front_matter, markdown_start, mut problems) = front_matter::split(path, text);
     let is_mdx = path.name().ends_with(".mdx") || prepare::imports(&text[markdown_start..]);
-    // Themes of Hugo have keys of the same names, and mean other things by them.
+    // Hugo themes use the same keys with different meanings.
     let is_for_theme = options.dialect.syntax().theme_front_matter;
     let opening = if is_for_theme { String::new() } else { hero::markdown(&front_matter.extra) };
-    // Hugo's page of a section often has nothing but a title.
+    // A Hugo section page often has only a title.
     let is_empty = || opening.is_empty() && text[markdown_start..].trim().is_empty();
     let lists_pages = path.is_index() && (is_empty() || text.lines().any(foreign::asks_for_pages));
     let mut page = prepare::Prepared::of(text, is_mdx, lists_pages, options.dialect);
@@ -525,7 +530,8 @@ fn locate_hero_links(links: &mut [Link], front_matter: &str) {
     }
 }
 
-/// What is told of a page whose front matter asks for a template of MkDocs. `is_much` says that this makes most of it.
+/// Reports a page whose front matter selects an MkDocs template. `is_much` means that the template provides most of the
+/// page.
 fn own_template(front_matter: &str, is_much: bool) -> Option<Problem> {
     let start = front_matter.find("\ntemplate:")? + 1;
     let message =
@@ -535,7 +541,7 @@ fn own_template(front_matter: &str, is_much: bool) -> Option<Problem> {
     Some(if is_much { problem } else { problem.note() })
 }
 
-/// A hash of all that a document is made from.
+/// Hashes all the inputs of a document.
 #[must_use]
 pub(crate) fn key(
     path: &SourcePath,
@@ -556,7 +562,7 @@ pub(crate) fn key(
     parts.key()
 }
 
-/// A problem found while reading the body, before the file has a name.
+/// A problem found while parsing the body, not yet associated with a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Problem {
     severity: Severity,
@@ -564,7 +570,7 @@ struct Problem {
     span: Range<usize>,
     message: String,
     hint: Option<String>,
-    /// As in a [`Diagnostic`].
+    /// The cause, as in a [`Diagnostic`].
     cause: Option<String>,
     is_advice: bool,
 }
@@ -578,7 +584,7 @@ impl Problem {
         Self { cause: Some(cause.to_owned()), ..self }
     }
 
-    /// The same, where no text is lost.
+    /// Downgrades the problem to a note, for cases where no text is lost.
     fn note(self) -> Self {
         Self { severity: Severity::Note, ..self }
     }
@@ -609,7 +615,7 @@ fn title_of_file(path: &SourcePath) -> String {
     title_of_name(stem)
 }
 
-/// A file's or folder's name as a title.
+/// Converts a file or folder name to a title.
 #[must_use]
 pub fn title_of_name(name: &str) -> String {
     if let Some((number, rest)) = name.strip_prefix("module-").and_then(|rest| rest.split_once('-'))
@@ -625,7 +631,7 @@ pub fn title_of_name(name: &str) -> String {
     }
 }
 
-/// The label in lower case, and what follows it, of a line such as `[Label]: address`.
+/// Parses a line such as `[Label]: address` into the lowercase label and the rest of the line.
 pub(crate) fn link_definition(line: &str) -> Option<(String, &str)> {
     let (label, rest) = line.trim_start().strip_prefix('[')?.split_once("]:")?;
     Some((label.to_lowercase(), rest.trim()))
@@ -644,7 +650,7 @@ fn plain_text<'a>(events: impl IntoIterator<Item = &'a Event<'static>>) -> Strin
     plain
 }
 
-/// As [`plain_text`], without badges, and what images say to those who can't see them: no part of a name.
+/// Like [`plain_text`], but omits badges and the alt text of images, which are not part of a name.
 fn name<'a>(events: impl IntoIterator<Item = &'a Event<'static>>) -> String {
     let mut images = 0usize;
     plain_text(events.into_iter().filter(|event| {

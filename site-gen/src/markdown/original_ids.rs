@@ -6,7 +6,7 @@ use unicode_normalization::char::is_combining_mark;
 
 use super::{Heading, slug};
 
-/// How a generator derives an id from the text of a heading.
+/// A generator's algorithm for deriving an id from a heading's text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum IdStyle {
     /// Punctuation is dropped, and repeats end in `_1`.

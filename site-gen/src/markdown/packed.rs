@@ -1,4 +1,5 @@
-//! A document's body as bytes. As [`Piece`]s it is several times as large as its text, and a build needs those of one page at a time.
+//! A document's body, encoded as bytes. As [`Piece`]s, a body is several times larger than its text, and a build needs
+//! the pieces of only one page at a time.
 
 use bytes::Bytes;
 use pulldown_cmark::Event;
@@ -13,7 +14,7 @@ pub(super) struct Packed(Bytes);
 impl Packed {
     pub(super) fn of(pieces: &[Piece]) -> Self {
         let bytes = postcard::to_allocvec(pieces).expect("pieces are plain data");
-        // A copy has no spare room.
+        // Copying drops the spare capacity.
         Self(Bytes::copy_from_slice(&bytes))
     }
 
@@ -22,7 +23,7 @@ impl Packed {
     }
 }
 
-/// Reads an event that doesn't borrow from the bytes.
+/// Deserializes an event that doesn't borrow from the bytes.
 pub(super) fn event<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Event<'static>, D::Error> {
     Event::deserialize(deserializer).map(Event::into_static)
 }

@@ -1,4 +1,4 @@
-//! Raw HTML in a body: cleaned, balanced, and with Markdown where authors mean Markdown.
+//! Sanitizes and balances raw HTML in a body, and parses its text as Markdown where the author intends that.
 
 use std::ops::Range;
 
@@ -15,25 +15,25 @@ use super::{DEPTH_MAX, Piece, Problem, Value, attributes, authors_id, embeds, fo
 use crate::base::allow_list::Resource;
 use crate::base::url::is_address;
 
-/// What a box of another dialect is called among open elements.
+/// The name that represents another dialect's container on the stack of open elements.
 const BOX: &str = "\u{1}";
 
-/// As [`BOX`], where each code block is a tab.
+/// Like [`BOX`], for a container in which each code block is a tab.
 const CODE_TABS: &str = "\u{1}tabs";
 
-/// Elements of raw HTML that are open, and what is being left out.
+/// The state of raw HTML processing: open elements and content being dropped.
 #[derive(Debug, Default)]
 pub(super) struct RawHtml {
     open: Vec<Open>,
-    /// How many Markdown containers are open around the current event.
+    /// The number of Markdown containers open around the current event.
     depth: usize,
-    /// The dropped element whose contents are left out.
+    /// The dropped element whose contents are being skipped.
     swallowing: Option<String>,
-    /// Components that were left out: their ends are, too.
+    /// The names of omitted components, whose end tags are omitted too.
     components: HashSet<String>,
-    /// Whether a `<p>` that begins here holds paragraphs of its own, which HTML doesn't allow.
+    /// Whether a `<p>` that starts here contains nested paragraphs, which HTML doesn't allow.
     holds_paragraphs: bool,
-    /// Whether a tag of this block has said that its text is Markdown.
+    /// Whether a tag in this block has declared that its text is Markdown.
     holds_markdown: bool,
 }
 
@@ -42,24 +42,24 @@ struct Open {
     name: String,
     depth: usize,
     span: Range<usize>,
-    /// What closes it.
+    /// The pieces that close the element.
     end: Vec<Piece>,
 }
 
 impl RawHtml {
-    /// A Markdown container begins.
+    /// Records the start of a Markdown container.
     pub(super) fn enter(&mut self) {
         self.depth += 1;
     }
 
-    /// Whether text is being left out with the element around it.
+    /// Whether text is being skipped because its enclosing element was dropped.
     pub(super) fn is_swallowing(&self) -> bool {
         self.swallowing.is_some()
     }
 }
 
 impl Walker<'_> {
-    /// A Markdown container ends: what was opened inside it ends with it.
+    /// Ends a Markdown container and closes all elements opened inside it.
     pub(super) fn close_html(&mut self) {
         let depth = self.html.depth;
         while let Some(open) = self.html.open.pop_if(|open| open.depth >= depth) {
@@ -67,7 +67,7 @@ impl Walker<'_> {
                 let message = format!("`<{}>` is never closed", open.name);
                 let problem = Problem::warning("unbalanced-tag", open.span.clone(), message);
                 let problem = problem.hint("add a closing tag at the same indentation as the opening tag");
-                // Browsers mend the others as we do, but a fold hides all that follows.
+                // Browsers repair other elements as we do, but an unclosed `<details>` hides everything after it.
                 self.body.problems.push(if open.name == "details" { problem } else { problem.advice() });
             }
             self.body.pieces.extend(open.end);
@@ -76,7 +76,7 @@ impl Walker<'_> {
         self.html.depth = depth.saturating_sub(1);
     }
 
-    /// Adds raw HTML; as a block it may hold whole lines of text.
+    /// Adds raw HTML. A block may contain whole lines of text.
     pub(super) fn raw_html(&mut self, raw: &Stretched, is_block: bool) {
         if let Some(number) = prepare::mark(raw.text.trim()) {
             return self.mark(number, raw.in_file(&(0..raw.text.len())));
@@ -91,7 +91,7 @@ impl Walker<'_> {
             Token::Text(_) | Token::RawText(_) | Token::Comment => Some("p"),
         });
         if is_block && first_tag.is_some_and(|name| html::verdict(name) == Verdict::Text) {
-            // A line that begins with a placeholder is prose; escaped, it is parsed as such.
+            // A line that starts with a placeholder is prose, and escaping the placeholder makes it parse as prose.
             let indent = raw.text.len() - raw.text.trim_start().len();
             let escaped = format!("\\{}", &raw.text[indent..]);
             let unescaped = |at: usize| at.saturating_sub(1) + indent;
@@ -152,12 +152,12 @@ impl Walker<'_> {
         is_mdx || self.html.holds_markdown || self.is_inside("summary")
     }
 
-    /// Whether an element or a box of this name is open.
+    /// Whether an element or container with this name is open.
     pub(super) fn is_inside(&self, name: &str) -> bool {
         self.html.open.iter().any(|open| open.name == name)
     }
 
-    /// Whether an element or a box around here says that braces are meant as they are.
+    /// Whether an enclosing element or container makes braces literal.
     pub(super) fn is_verbatim(&self) -> bool {
         self.html.open.iter().any(|open| {
             let start = self.source.get(open.span.start..).unwrap_or_default();
@@ -169,12 +169,12 @@ impl Walker<'_> {
         })
     }
 
-    /// Whether a code block that stands here is a tab.
+    /// Whether a code block at this position is a tab.
     pub(super) fn is_code_tab(&self) -> bool {
         self.html.open.last().is_some_and(|open| open.name == CODE_TABS)
     }
 
-    /// Begins or ends a box of another dialect.
+    /// Starts or ends another dialect's container.
     fn mark(&mut self, number: usize, span: Range<usize>) {
         let boxes = self.boxes;
         match boxes.get(number) {
@@ -194,7 +194,7 @@ impl Walker<'_> {
         }
     }
 
-    /// Gives headings in HTML the ids that GitHub and mdBook give them, so that links find them.
+    /// Gives HTML headings the same ids as GitHub and mdBook do, so that links to them resolve.
     pub(super) fn name_raw_headings(&mut self) {
         let mut open: Option<(usize, String)> = None;
         for place in 0..self.body.pieces.len() {
@@ -239,7 +239,7 @@ impl Walker<'_> {
 
     fn open_tag(&mut self, tag: &Tag<'_>, span: Range<usize>, is_block: bool) {
         self.html.holds_markdown |= tag.holds_markdown();
-        // `<Video />` is no `<video>`, though `<VIDEO>` and `<Br/>` are HTML.
+        // `<Video />` is not `<video>`, although `<VIDEO>` and `<Br/>` are HTML.
         let has_small_letter = tag.source[1..=tag.name.len()].contains(char::is_lowercase);
         if self.is_component(tag)
             && has_small_letter
@@ -262,7 +262,7 @@ impl Walker<'_> {
                 self.body.words += 1;
                 self.piece(Piece::Markdown(Event::Text(tag.source.to_owned().into())));
             }
-            // A slot of a component, whose text is shown like the rest of what that holds.
+            // A component slot. Its text is rendered like the rest of the component's content.
             Verdict::Drop if tag.name == "template" && self.options.dialect.has_components => {}
             Verdict::Drop => self.drop(tag, span),
             Verdict::Keep => self.keep(tag, span),
@@ -270,7 +270,8 @@ impl Walker<'_> {
         }
     }
 
-    /// Whether a tag calls a part of the author's own site: a capital or a dash, and what no placeholder has.
+    /// Whether a tag is a site-specific component: its name is capitalized or hyphenated, and it doesn't look like a
+    /// placeholder.
     fn is_component(&self, tag: &Tag<'_>) -> bool {
         let is_capital = tag.source[1..].starts_with(|first: char| first.is_ascii_uppercase());
         let has_value = tag.attributes.iter().any(|(_, value)| !value.is_empty());
@@ -286,7 +287,7 @@ impl Walker<'_> {
                 && (is_sure || !tag.attributes.is_empty() || tag.source.ends_with("/>"))
     }
 
-    /// What a component says in its attributes is shown, as far as it says something.
+    /// Renders any readable text in a component's attributes.
     fn component(&mut self, tag: &Tag<'_>, span: Range<usize>, is_block: bool) {
         self.html.components.insert(tag.name.clone());
         let words = foreign::words(tag);
@@ -306,7 +307,7 @@ impl Walker<'_> {
         match address {
             _ if self.embed_frame(tag, &span) => {}
             Some(address) => self.link_to(address, tag.attribute("title"), &span),
-            // It only imports components, and those are told where they stand.
+            // The script only imports components, which are reported where they are used.
             None if tag.name == "script" && tag.attribute("setup").is_some() => {}
             None if html::is_document_structure(&tag.name) => {}
             None => {
@@ -316,7 +317,7 @@ impl Walker<'_> {
                     tag,
                 );
                 let has_other_way = self.written(&(0..span.start)).trim_end().ends_with("</noscript>");
-                // A script there only serves components, which are told where they stand.
+                // Such a script only supports components, which are reported where they are used.
                 let is_look = html::is_presentation(tag)
                     || tag.name == "script" && (self.options.dialect.has_components || has_other_way);
                 self.body.problems.push(if is_look { problem.note() } else { problem });
@@ -337,7 +338,7 @@ impl Walker<'_> {
         self.piece(Piece::LinkEnd);
     }
 
-    /// Ends the elements that a browser would end where one of this name begins.
+    /// Closes the elements that a browser would implicitly close at a start tag with this name.
     pub(super) fn make_way_for(&mut self, name: &str) {
         let depth = self.html.depth;
         let is_ended = |open: &mut Open| open.depth == depth && html::ends(name, &open.name);
@@ -348,7 +349,7 @@ impl Walker<'_> {
 
     fn keep(&mut self, tag: &Tag<'_>, span: Range<usize>) {
         self.make_way_for(&tag.name);
-        // A browser would end the outer one, and take its end for that of whatever lies around it.
+        // A browser would close the outer heading, and then match its end tag to an enclosing element.
         if html::is_heading(&tag.name) && self.html.open.iter().any(|open| html::is_heading(&open.name)) {
             return;
         }
@@ -365,7 +366,7 @@ impl Walker<'_> {
         let address = address.filter(|address| html::is_harmless_address(&html::unescaped(address)));
         let mut end = vec![Piece::Html(format!("</{}>", tag.name))];
         match (tag.name.as_str(), address) {
-            // Nobody knows where it leads, and that is told already.
+            // The target is unknown, which has already been reported.
             ("a" | "img", Some(address)) if address.contains(foreign::GAP) => {
                 let alternative = html::unescaped(tag.attribute("alt").unwrap_or_default());
                 self.piece(Piece::Markdown(Event::Text(alternative.into())));
@@ -379,7 +380,7 @@ impl Walker<'_> {
             ("img", Some(address)) => self.image(tag, address, &span),
             ("video" | "audio", _) if self.links_to_film(tag, &span) => return,
             ("video" | "audio" | "source" | "track", _) => self.media(tag, &span),
-            // Style sheets lay a summary out with its marker: its words have to be one thing.
+            // Style sheets lay out a summary beside its marker, so its text must be a single element.
             ("summary", _) => {
                 self.piece(Piece::Html(written + "<span>"));
                 end = vec![Piece::Html("</span></summary>".to_owned())];
@@ -392,7 +393,7 @@ impl Walker<'_> {
                 self.piece(Piece::Html(format!("<div data-raw{}", &written["<p".len()..])));
                 end = vec![Piece::Html("</div>".to_owned())];
             }
-            // The tool's own style sheet makes a box of it.
+            // The original generator's style sheet renders this as an admonition.
             ("div", _)
                 if self.options.dialect.tool.is_some()
                     && tag.attributes.iter().all(|(name, _)| name != "id")
@@ -401,7 +402,7 @@ impl Walker<'_> {
                 self.piece(Piece::AlertStart(look));
                 end = vec![Piece::AlertEnd];
             }
-            // Style sheets can't tell it from a box of ours.
+            // Without the attribute, style sheets can't distinguish it from our own containers.
             ("div" | "section" | "center" | "article" | "aside", _) => {
                 let (start, rest) = written.split_at(1 + tag.name.len());
                 self.piece(Piece::Html(format!("{start} data-raw{rest}")));
@@ -415,9 +416,10 @@ impl Walker<'_> {
         }
     }
 
-    /// Tells what an element loses of its attributes, and an icon that only a style sheet draws.
+    /// Reports an element's removed attributes, and icons that only a style sheet draws.
     fn tell_dress(&mut self, tag: &Tag<'_>, refused: &[String], classes: &[&str], span: &Range<usize>) {
-        // Vue's only says that this is plain HTML. Several on one tag are mostly one mistake with quotes.
+        // Vue's `v-pre` only marks plain HTML. Several rejected attributes on one tag usually come from a single
+        // quoting mistake.
         for attribute in refused.iter().filter(|name| *name != "v-pre").take(3) {
             let message =
                 format!("the attribute `{attribute}` of `<{}>` is not allowed and was removed", tag.name);
@@ -437,7 +439,7 @@ impl Walker<'_> {
         }
     }
 
-    /// Puts a link in the place of a player whose film lies on another site. False for any other.
+    /// Replaces a player for an external video with a link. Returns `false` for any other player.
     fn links_to_film(&mut self, tag: &Tag<'_>, span: &Range<usize>) -> bool {
         const HELD_MAX: usize = 2_048;
         let behind = self.source.get(span.end..).unwrap_or_default();
@@ -476,7 +478,7 @@ impl Walker<'_> {
         self.link(&html::unescaped(address), &title, tag.name == "img", span)
     }
 
-    /// An element with files of its own, which are links like any other.
+    /// Adds a media element, whose files are treated like any other links.
     fn media(&mut self, tag: &Tag<'_>, span: &Range<usize>) {
         let mut attributes = Vec::new();
         for (name, value) in html::allowed_attributes(tag).0 {
@@ -496,7 +498,7 @@ impl Walker<'_> {
             };
             attributes.push((name.to_owned(), value));
         }
-        // It doesn't start by itself here.
+        // Autoplay is removed, so the player needs controls.
         if tag.attribute("autoplay").is_some() && tag.attribute("controls").is_none() {
             attributes.push(("controls".to_owned(), Value::Text(String::new())));
         }

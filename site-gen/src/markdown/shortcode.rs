@@ -1,44 +1,45 @@
-//! Hugo's `{{< name key="value" >}}` and `{{% name %}}`. Those that are boxes are in `boxes`.
+//! Hugo shortcodes: `{{< name key="value" >}}` and `{{% name %}}`. Container shortcodes are handled in `admonitions`.
 
 use super::admonitions::arguments;
 use crate::base::images::is_picture;
 
-/// The most bytes of a shortcode, and between it and its end: a page may have thousands that never end.
+/// The maximum length of a shortcode and the maximum distance to its closing shortcode, in bytes. A page may have
+/// thousands that are never closed.
 const LONGEST: usize = 8_192;
 
-/// The keys of arguments that say how something looks, and nothing to read.
+/// The keys of arguments that affect only appearance and contain no readable text.
 const LAYOUT: [&str; 13] = [
     "align", "class", "color", "cols", "columns", "gap", "height", "justify", "margin", "padding", "size",
     "style", "width",
 ];
 
-/// What a box says of the tabs in it, as Docsy's `tabpane` does.
+/// The content type that a container such as Docsy's `tabpane` declares for its tabs.
 #[derive(Debug)]
 pub(super) enum Pane {
-    /// Nothing: each tab speaks for itself.
+    /// Unspecified: each tab declares its own type.
     Silent,
-    /// They hold text, whatever their language.
+    /// The tabs contain text, regardless of their language.
     Text,
-    /// They hold code, in this language unless they name another.
+    /// The tabs contain code in this language, unless they name another.
     Code(String),
-    /// They hold code in the language of their title.
+    /// Each tab contains code in the language that its title names.
     CodeByTitle,
 }
 
-/// The most bytes of a language's name, which every tab of a pane repeats.
+/// The maximum length of a language name, in bytes. The name is repeated for every tab of a pane.
 const LANGUAGE_MAX: usize = 40;
 
 /// One shortcode.
 pub(super) struct Shortcode<'a> {
-    /// All of it, with its braces.
+    /// The full source, including the braces.
     pub(super) written: &'a str,
-    /// With a slash before it where it ends another.
+    /// The name, with a leading slash in a closing shortcode.
     pub(super) name: &'a str,
     arguments: &'a str,
 }
 
 impl<'a> Shortcode<'a> {
-    /// The one that a text begins with.
+    /// Parses the shortcode at the start of `text`.
     pub(super) fn at(text: &'a str) -> Option<Self> {
         let rest = text.strip_prefix("{{")?.strip_prefix(['<', '%'])?;
         let (inside, _) = rest[..rest.floor_char_boundary(LONGEST)].split_once("}}")?;
@@ -48,7 +49,7 @@ impl<'a> Shortcode<'a> {
         Some(Self { written, name, arguments })
     }
 
-    /// The value of the first of some keys that it has; an empty key is an argument without one.
+    /// Returns the value of the first of `keys` that is present. An empty key matches a positional argument.
     pub(super) fn said(&self, keys: &[&str]) -> Option<&'a str> {
         let arguments = arguments(self.arguments);
         keys.iter().find_map(|wanted| Some(arguments.iter().find(|(key, _)| key == wanted)?.1))
@@ -65,12 +66,12 @@ impl<'a> Shortcode<'a> {
         self.written.trim_end_matches(['}', '>', '%', ' ']).ends_with('/')
     }
 
-    /// Whether it is an entry of a tree of files, which becomes a list.
+    /// Whether this is an entry in a file tree, which is rendered as a list.
     pub(super) fn is_item(&self) -> bool {
         matches!(self.name, "filetree/folder" | "filetree/file")
     }
 
-    /// The file that it brings in. Every theme has its own name for that.
+    /// Returns the file that the shortcode includes. The shortcode's name varies by theme.
     pub(super) fn file(&self) -> Option<&'a str> {
         let name = self.name.to_ascii_lowercase();
         let is_one = ["include", "readfile", "code", "snippet"].iter().any(|part| name.contains(part));
@@ -78,14 +79,14 @@ impl<'a> Shortcode<'a> {
             .filter(|file| is_one && file.contains('.') && !file.contains("://"))
     }
 
-    /// The language of what it holds, where that is code.
+    /// Returns the language of the content, if the content is code.
     pub(super) fn language(&self) -> Option<&'a str> {
         match self.name {
             _ if self.written.ends_with("/>}}") => None,
             "highlight" | "code" => Some(self.said(&["lang", "language", "type", ""]).unwrap_or_default()),
             "mermaid" => Some("mermaid"),
             "katex" => Some("math"),
-            // A theme's own, by its name and by the language that it is told.
+            // Recognize a theme-specific shortcode by its name and language argument.
             name if name.to_ascii_lowercase().contains("code") || name.contains("highlight") => self
                 .said(&["lang", "language"])
                 .or((name.starts_with("code") && !name.contains("tab") && !name.contains("group"))
@@ -94,7 +95,7 @@ impl<'a> Shortcode<'a> {
         }
     }
 
-    /// What it says of the tabs that it holds.
+    /// Returns the content type that the shortcode declares for its tabs.
     pub(super) fn pane(&self) -> Pane {
         match self.said(&["lang"]) {
             _ if self.name != "tabpane" => Pane::Silent,
@@ -105,13 +106,13 @@ impl<'a> Shortcode<'a> {
         }
     }
 
-    /// Whether a tab or a pane holds text and not code, if it says so.
+    /// Whether a tab or pane contains text rather than code, if it specifies either.
     fn holds_text(&self) -> Option<bool> {
         let text = self.said(&["text"]).map(|text| text == "true");
         text.or_else(|| self.said(&["code"]).map(|code| code == "false"))
     }
 
-    /// The language of a tab that holds code. Between `%` signs it holds Markdown.
+    /// Returns the language of a tab that contains code. A tab with `%` delimiters contains Markdown.
     pub(super) fn tab_language(&self, pane: &Pane, title: &str) -> Option<String> {
         let holds_text = self.holds_text().unwrap_or(matches!(pane, Pane::Text));
         if self.name != "tab" || holds_text || !self.written.starts_with("{{<") {
@@ -126,25 +127,25 @@ impl<'a> Shortcode<'a> {
         Some(language.split_whitespace().next().unwrap_or_default().to_lowercase())
     }
 
-    /// Whether it holds some of the text that follows it, if it ends at all.
+    /// Whether the shortcode encloses some of the following text, assuming that it is closed.
     pub(super) fn holds(&self, following: &str) -> bool {
         !self.written.ends_with("/>}}")
             && end(following, self.name).is_none_or(|end| !following[..end].trim().is_empty())
     }
 
-    /// Whether its arguments, if it has any, only say how it looks.
+    /// Whether all arguments, if any, affect only appearance.
     pub(super) fn is_layout(&self) -> bool {
         arguments(self.arguments).iter().all(|(key, _)| LAYOUT.contains(key))
     }
 
-    /// The same as Markdown; none where only the author's theme knows.
+    /// Returns the equivalent Markdown, or `None` for a theme-specific shortcode.
     pub(super) fn meant(&self) -> Option<String> {
         match self.name.to_ascii_lowercase().as_str() {
             name if name.starts_with("/*") => Some(unescaped(self.written).replace('<', "&lt;")),
             name if name.is_empty() || name.starts_with('/') || name == "filetree/container" => {
                 Some(String::new())
             }
-            // They only lay out the text that they hold.
+            // These only lay out the text that they contain.
             "blocks/lead"
             | "blocks/section"
             | "hextra/feature-grid"
@@ -155,15 +156,15 @@ impl<'a> Shortcode<'a> {
             "badge" if self.said(&["value"]).is_none() => {
                 Some(self.words()).filter(|words| !words.is_empty())
             }
-            // Every page has its outline beside it, and no reader misses a picture beside a word.
+            // Every page already has an outline, and icons are decorative.
             "toc" | "table_of_contents" | "icon" | "blocks/link-down" => Some(String::new()),
-            // A tab that holds nothing is a label for the others.
+            // An empty tab is a label for the other tabs.
             "tab" if self.written.ends_with("/>}}") => self.said(&["header"]).map(str::to_owned),
-            // They only load a script.
+            // These only load a script.
             "math" if self.arguments.is_empty() => Some(String::new()),
             "katex" if self.written.ends_with("/>}}") => Some(String::new()),
             "ref" | "relref" | "absurl" | "relurl" => self.said(&["", "path"]).map(str::to_owned),
-            // A part of a name, which only the theme can complete.
+            // A partial file name, which only the theme can resolve.
             "imgproc" if self.said(&[""]).is_some_and(|name| !name.contains('.')) => None,
             "figure" | "img" | "image" | "imgproc" => self.figure(),
             _ if let Some(file) = self.said(&["src", ""]).filter(|file| is_picture(file.as_ref())) => {
@@ -208,7 +209,8 @@ impl<'a> Shortcode<'a> {
         Some(lines.into_iter().flatten().collect::<Vec<_>>().join("<br>"))
     }
 
-    /// A link or a formula that `text` begins with and ends on the same line: its bytes, and the same as Markdown.
+    /// Parses a link or formula that starts `text` and closes on the same line. Returns its length in bytes and the
+    /// equivalent Markdown.
     pub(super) fn pair(&self, text: &str) -> Option<(usize, String)> {
         let rest = &text[self.written.len()..];
         let line = rest[..rest.floor_char_boundary(LONGEST)].lines().next()?;
@@ -225,12 +227,12 @@ impl<'a> Shortcode<'a> {
         Some((self.written.len() + inside.len() + last.written.len(), meant))
     }
 
-    /// The term that it explains or links to, by the name of its argument.
+    /// Returns the term that the shortcode explains or links to, identified by the argument's name.
     pub(super) fn subject(&self) -> Option<&'a str> {
         self.said(&["term", "term_id", "label", "name"])
     }
 
-    /// The text in its arguments, as Markdown; may be empty.
+    /// Returns the readable text in the arguments, as Markdown. May be empty.
     pub(super) fn words(&self) -> String {
         let bare = || {
             self.said(&[""])
@@ -249,12 +251,12 @@ impl<'a> Shortcode<'a> {
     }
 }
 
-/// Where the first shortcode begins that ends one of this name.
+/// Returns the offset of the first closing shortcode with this name.
 pub(super) fn end(text: &str, name: &str) -> Option<usize> {
     ends(&text[..text.floor_char_boundary(LONGEST)], name).next()
 }
 
-/// Where each shortcode begins that ends one of this name, however far away.
+/// Returns the offsets of all closing shortcodes with this name, at any distance.
 pub(super) fn ends(text: &str, name: &str) -> impl Iterator<Item = usize> {
     text.match_indices('/').filter_map(move |(at, _)| {
         let behind = text[at + 1..].trim_start_matches(' ').strip_prefix(name)?;
@@ -263,7 +265,7 @@ pub(super) fn ends(text: &str, name: &str) -> impl Iterator<Item = usize> {
     })
 }
 
-/// `{{</* x */>}}` → `{{< x >}}`: how authors show a shortcode without calling it.
+/// Converts `{{</* x */>}}` to `{{< x >}}`. Authors use this escape to show a shortcode without calling it.
 pub(super) fn unescaped(text: &str) -> String {
     text.replace("{{</*", "{{<").replace("*/>}}", ">}}").replace("{{%/*", "{{%").replace("*/%}}", "%}}")
 }

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use foldhash::HashMap;
 use onig::Regex;
 
-// GitHub runs this expression in Ruby, whose engine is the one we link.
+// GitHub runs this expression in Ruby, and we link the same regex engine.
 static DROPPED: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r"[^\p{Word}\- ]").ok());
 
 /// The slug of one heading: lower case, punctuation dropped except `-` and `_`, spaces to `-`.
@@ -19,7 +19,8 @@ pub fn slug(text: &str) -> String {
     kept.replace(' ', "-")
 }
 
-/// An author's id as it stands in a page. Those that begin with one `_` are the page's own: its scripts find their parts by them.
+/// Escapes an author's id for use in a page. Ids with a single leading `_` are reserved for the page's own elements,
+/// which its scripts look up.
 #[must_use]
 pub fn authors_id(id: &str) -> String {
     let is_ours = id.starts_with('_') && !id.starts_with("__");
@@ -33,11 +34,11 @@ pub(super) struct Slugs {
 }
 
 impl Slugs {
-    /// The anchor for the next heading with this text.
+    /// Returns the anchor for the next heading with this text.
     pub(super) fn next(&mut self, text: &str) -> String {
         let mut base = authors_id(&slug(text));
         if base.is_empty() {
-            // An id has to have a letter: a heading of signs alone, or of nothing.
+            // An id can't be empty, but a heading can be empty or consist only of punctuation.
             base.push_str("section");
         }
         let mut candidate = base.clone();
@@ -50,12 +51,12 @@ impl Slugs {
         candidate
     }
 
-    /// Whether something has this anchor already.
+    /// Whether this anchor is already in use.
     pub(super) fn has(&self, id: &str) -> bool {
         self.seen.contains_key(id)
     }
 
-    /// The anchor that an author gave a heading, as it is; numbered, where it is there already.
+    /// Returns the anchor for an explicit heading id, with a number appended if it is already in use.
     pub(super) fn said(&mut self, id: &str) -> String {
         let id = authors_id(id);
         let mut candidate = id.clone();

@@ -1,24 +1,24 @@
-//! Values that a text asks for by name: `{{< param version >}}` and `{{< version >}}` of Hugo, `{{ version }}` of MkDocs' macros,
-//! `{{ $frontmatter.version }}` of VitePress.
+//! Named values interpolated into a text: Hugo's `{{< param version >}}` and `{{< version >}}`, MkDocs macros such as
+//! `{{ version }}`, and VitePress's `{{ $frontmatter.version }}`.
 
 use super::html::{self, Token};
 use super::prepare::Prepared;
 use super::shortcode::Shortcode;
 
-/// What is asked for.
+/// A reference to a value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Wanted<'a> {
-    /// A value of the page's front matter or of the tool's configuration, by its path of keys.
+    /// A value in the page's front matter or the generator's configuration, by its key path.
     Value(&'a str),
-    /// What a shortcode of the project's own says, by its name.
+    /// The output of a project-defined shortcode, by name.
     Shortcode(&'a str),
 }
 
-/// The most bytes between the braces.
+/// The maximum length of a reference, in bytes.
 const WRITTEN_MAX: usize = 100;
 
 impl<'a> Wanted<'a> {
-    /// The one that a text begins with, and its bytes.
+    /// Parses the reference at the start of `text`, and returns it with its length in bytes.
     fn at(text: &'a str) -> Option<(Self, usize)> {
         let text = &text[..text.floor_char_boundary(WRITTEN_MAX)];
         if let Some(shortcode) = Shortcode::at(text) {
@@ -33,36 +33,37 @@ impl<'a> Wanted<'a> {
         Some((Self::Value(name), inside.len() + "{{}}".len()))
     }
 
-    /// All that a text asks for.
+    /// Returns all references in a text.
     pub(crate) fn all_in(text: &'a str) -> impl Iterator<Item = Self> {
         memchr::memmem::find_iter(text.as_bytes(), "{{").filter_map(|at| Some(Self::at(&text[at..])?.0))
     }
 
-    /// Its name among what a page brings in. No file can be asked for by it.
+    /// Returns the value's key among a page's includes. It can't collide with a file name.
     pub(crate) fn name(self) -> String {
         format!(":{self:?}")
     }
 }
 
-/// A value in the place of some bytes.
+/// A value that replaces `length` bytes of the source.
 pub(super) struct Filled {
     pub(super) length: usize,
     pub(super) text: String,
-    /// Whether markup in it is meant as such.
+    /// Whether the value is markup rather than literal text.
     pub(super) is_markup: bool,
 }
 
-/// The most bytes of all values in a page: a short name may stand for a long text thousands of times.
+/// The maximum total size of a page's interpolated values, in bytes. A short name may expand to a long text thousands
+/// of times.
 const FILLED_MAX: usize = 1 << 20;
 
 impl Prepared<'_> {
-    /// Counts a value that is put into the page. False where there were enough.
+    /// Counts a value against the page's limit. Returns `false` once the limit is exceeded.
     pub(super) fn has_room_for(&self, value: &str) -> bool {
         self.filled.set(self.filled.get() + value.len());
         self.filled.get() <= FILLED_MAX
     }
 
-    /// The value that a text begins by asking for, if the page or its project has it.
+    /// Resolves the reference at the start of `text`, if the page or its project defines the value.
     pub(super) fn filled(&self, text: &str) -> Option<Filled> {
         let (wanted, length) = Wanted::at(text)?;
         let is_read = self.dialect.has_macros || text[2..].starts_with(['<', '%']);
@@ -77,14 +78,14 @@ impl Prepared<'_> {
         Some(Filled { length, text: value, is_markup })
     }
 
-    /// Those in some code, each with where it begins.
+    /// Resolves the references in `code`, and returns each with its offset.
     pub(super) fn filled_in(&self, code: &str) -> Vec<(usize, Filled)> {
         let mut end = 0;
         let found = code.match_indices("{{").filter_map(|(at, _)| {
-            // `${{ … }}` is an expression of GitHub's workflows.
+            // `${{ … }}` is a GitHub Actions expression.
             let filled = self.filled(&code[at..]).filter(|_| at >= end && !code[..at].ends_with('$'))?;
             end = at + filled.length;
-            // In code, the tags of a shortcode only colour it.
+            // In code, a shortcode's HTML tags only add color.
             let texts = html::tokens(&filled.text).into_iter().filter_map(|(token, _)| match token {
                 Token::Text(text) | Token::RawText(text) => Some(html::unescaped(text)),
                 _ => None,

@@ -11,14 +11,14 @@ use crate::base::output::Manifest;
 use crate::base::parallel;
 use crate::{BuildOptions, BuildReport, Diagnostic, Outcome, demos};
 
-/// How many output folders are remembered.
+/// The maximum number of output folders with a saved record.
 const KEPT_MAX: usize = 40;
 
-/// The last build into an output folder, and what the current one reads.
+/// The record of the last build into an output folder, and the inputs of the current build.
 pub(super) struct Record {
     kept: Kept,
     last: Done,
-    /// None where it can't be known whether the inputs are the same.
+    /// A hash of the current inputs, or `None` if changes to them can't be detected.
     inputs: Option<Key>,
 }
 
@@ -32,7 +32,7 @@ struct Done {
 }
 
 impl Record {
-    /// Reads the record of the options' output folder; none where they name no cache.
+    /// Reads the record for the configured output folder. Returns `None` if no cache is configured.
     pub(super) fn of(options: &BuildOptions, inputs: &Inputs) -> Option<Self> {
         let out = std::path::absolute(options.out_dir()).ok()?;
         let name = Parts::default().add(program()?).add(out.as_os_str().as_encoded_bytes()).key();
@@ -46,7 +46,7 @@ impl Record {
         let mut parts = Parts::default();
         parts.add(format!("{options:?}")).add(format!("{:?}", inputs.context.config));
         parts.add(format!("{:?}", inputs.context.folders));
-        // With the problems, whose files are named as the person will see them.
+        // Include the diagnostics, whose file names appear as the user will see them.
         parts.add(format!("{:?}{:?}", inputs.context.problems.content, inputs.context.problems.elsewhere));
         parts.add(format!("{:?}", inputs.context.theme.words));
         for (name, text) in &inputs.context.theme.templates {
@@ -77,7 +77,7 @@ impl Record {
         Some(parts.key())
     }
 
-    /// What the last build said, if it read the same and its site still stands in the output folder.
+    /// Returns the outcome of the last build, if it had the same inputs and its output is still intact.
     pub(super) fn unchanged_outcome(&self, out: &Path) -> Option<Outcome> {
         let Done { inputs, pages, withheld, files, said } = &self.last;
         if (*inputs)? != self.inputs? || !files.describes(out) {
@@ -87,12 +87,13 @@ impl Record {
         Some(Outcome { report, withheld: *withheld, times: Vec::new() })
     }
 
-    /// The files that the last build wrote.
+    /// Takes the list of files that the last build wrote.
     pub(super) fn take_files(&mut self) -> Manifest {
         std::mem::take(&mut self.last.files)
     }
 
-    /// Remembers a build whose site was written. `is_final` is false where the same inputs may give another site next time.
+    /// Records a build whose site was written. `is_final` is false if the same inputs may produce a different site next
+    /// time.
     pub(super) fn keep(&self, files: Manifest, outcome: &Outcome, is_final: bool) {
         let (said, pages, withheld) =
             (outcome.report.diagnostics.clone(), outcome.report.pages, outcome.withheld);

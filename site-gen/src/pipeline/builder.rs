@@ -13,7 +13,7 @@ use crate::{BuildOptions, Error, Output, Progress};
 /// Generates the site in memory and writes nothing.
 ///
 /// # Errors
-/// If the environment is broken. Problems of the content are in the report.
+/// If the environment is broken. Content problems are in the report.
 pub fn generate(options: &BuildOptions, progress: &dyn Progress) -> Result<Generated, Error> {
     Builder::default().run(discover(options)?, options, progress, |_| {}, |_, _| {})
 }
@@ -35,7 +35,7 @@ impl Builder {
         Self { packs: Loader::new(Purpose::Serve), texts: Some(PageTexts::default()), ..Self::default() }
     }
 
-    /// Like [`generate`]. The bytes are the same whatever was built before.
+    /// Like [`generate`]. The output doesn't depend on earlier builds.
     ///
     /// # Errors
     /// If the environment is broken.
@@ -83,7 +83,7 @@ impl Builder {
         Ok(Generated { output, report, times: checked.times })
     }
 
-    /// What the last build did not find in the cache.
+    /// Returns the cache misses of the last build.
     #[must_use]
     pub fn made(&self) -> Made {
         self.made

@@ -13,7 +13,7 @@ use crate::{BuildDate, BuildOptions, Diagnostic, Error, Severity};
 pub(crate) struct Found {
     pub(crate) config: Config,
     pub(crate) folders: Folders,
-    /// What decides which files are published.
+    /// The rules that decide which files are published.
     pub(crate) rules: Rules,
     /// The date of the build, if the caller has set one.
     pub(crate) date: Option<BuildDate>,
@@ -37,7 +37,7 @@ pub(crate) struct Folders {
     pub(crate) statics: Option<PathBuf>,
     /// A further folder with `templates/` and `static/`.
     pub(crate) theme: Option<PathBuf>,
-    /// What is not content, even inside the content folder.
+    /// Paths that are not content, even inside the content folder.
     pub(crate) not_content: Vec<PathBuf>,
 }
 

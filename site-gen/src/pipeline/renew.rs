@@ -19,9 +19,9 @@ use crate::{BuildOptions, Error, Progress};
 /// An outdated saved run, and whether it was updated.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Renewal {
-    /// The page.
+    /// The page's source file.
     pub file: PathBuf,
-    /// Counted from 1.
+    /// The 1-based line number.
     pub line: usize,
     /// The demo's id.
     pub demo: String,
@@ -32,7 +32,7 @@ pub struct Renewal {
 /// Replaces the link of every outdated saved run with a current one. Nothing else in a page changes.
 ///
 /// # Errors
-/// When the configuration or the content can't be read, a pack fails, or a page can't be written.
+/// If the configuration or the content can't be read, a pack fails, or a page can't be written.
 pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Renewal>, Error> {
     // Saved runs in drafts are updated too.
     let options = &BuildOptions { drafts: true, ..options.clone() };

@@ -1,32 +1,32 @@
-//! What a build returns.
+//! The results of a build.
 
 use crate::{Diagnostic, ModuleTime, Output, Severity};
 
-/// What a build did.
+/// A summary of a build.
 #[derive(Debug, Clone, Default)]
 pub struct BuildReport {
-    /// Pages of the site, generated indexes included.
+    /// The number of pages, including generated indexes.
     pub pages: usize,
-    /// Everything wrong with the content, by file and place.
+    /// All diagnostics for the content, ordered by file and position.
     pub diagnostics: Vec<Diagnostic>,
-    /// Files written; 0 where the build failed or only checked.
+    /// The number of files written, which is 0 for a failed build or a check.
     pub files_written: usize,
 }
 
 impl BuildReport {
-    /// How many diagnostics are errors.
+    /// Returns the number of errors.
     #[must_use]
     pub fn errors(&self) -> usize {
         self.count(Severity::Error)
     }
 
-    /// How many diagnostics are warnings.
+    /// Returns the number of warnings.
     #[must_use]
     pub fn warnings(&self) -> usize {
         self.count(Severity::Warning)
     }
 
-    /// Whether the content is at fault; with `strict`, warnings are faults too.
+    /// Whether the content has errors. With `strict`, warnings count too.
     #[must_use]
     pub fn failed(&self, strict: bool) -> bool {
         self.errors() > 0 || (strict && self.warnings() > 0)
@@ -49,22 +49,22 @@ pub struct Outcome {
     pub times: Vec<ModuleTime>,
 }
 
-/// A site in memory, and what was found on the way.
+/// A site in memory, with its build report.
 #[derive(Debug, Clone, Default)]
 pub struct Generated {
     /// The files; complete only when the report has no errors.
     pub output: Output,
-    /// As a build would report it, with no files written yet.
+    /// The build report, with no files written yet.
     pub report: BuildReport,
-    /// How long each module takes that promises a time.
+    /// The estimated duration of each module that declares one.
     pub times: Vec<ModuleTime>,
 }
 
-/// What a build did not find in the cache.
+/// The cache misses of a build.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Made {
-    /// Pages parsed.
+    /// The number of pages parsed.
     pub pages: usize,
-    /// Code blocks highlighted, diagrams and demos drawn.
+    /// The number of code blocks highlighted and diagrams and demos drawn.
     pub blocks: usize,
 }

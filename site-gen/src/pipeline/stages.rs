@@ -28,7 +28,7 @@ use crate::site::static_files::StaticFile;
 use crate::site::{self, Site, active_content, branding, history, last_updated};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, ModuleTime, Progress, Severity, lints, render};
 
-/// What every stage passes on to the next.
+/// The state that each stage passes to the next.
 pub(super) struct Context {
     pub(super) config: Config,
     pub(super) folders: Folders,
@@ -37,11 +37,11 @@ pub(super) struct Context {
     pub(super) problems: Problems,
     /// The date of each page's last commit, until the site takes them.
     pub(super) dates: last_updated::Dates,
-    /// What the project publishes, until the site takes it.
+    /// The project's selection of files to publish, until it moves into the site.
     pub(super) selection: Selection,
     /// The files of the project's static folders, until the site takes them.
     pub(super) static_files: Vec<StaticFile>,
-    /// What became of each source file, once the site is linked.
+    /// The status of each source file, available once the site is linked.
     inventory: Vec<FileEntry>,
     /// Whether the configuration does not say for certain what may be published, so that no page was read.
     is_incomplete: bool,
@@ -234,7 +234,7 @@ impl Context {
 }
 
 impl Linked {
-    /// What becomes of each source file.
+    /// Returns the status of each source file.
     pub(super) fn into_file_list(self) -> FileList {
         let Self { mut context, mut site } = self;
         context.add_static_files(&mut site);

@@ -1,4 +1,4 @@
-//! Static files under names with a hash of their content, so that they can be cached for ever.
+//! Static files with a content hash in their names, so that they can be cached indefinitely.
 
 use std::collections::BTreeMap;
 
@@ -7,14 +7,14 @@ pub use crate::base::hash::hashed_name;
 use crate::base::minify;
 use crate::site::{relative_url, source};
 
-/// Logical name (path in `static/`) → URL from the site's root.
+/// A map from logical names (paths in `static/`) to URLs relative to the site root.
 pub type AssetUrls = BTreeMap<String, String>;
 
 /// Style sheets that are appended to `demo.css`, so that a page with a demo needs only one request for its styles.
 const DEMO_SHEET_PARTS: [&str; 2] = ["drawing.css", "clocks.css"];
 
-/// Adds static files to an output, style sheets and our own scripts without their comments. Addresses in style sheets are
-/// rewritten to the hashed names.
+/// Adds static files to the output. Comments are stripped from style sheets and built-in scripts, and URLs in style
+/// sheets are rewritten to the hashed names.
 pub fn add(statics: &BTreeMap<String, Vec<u8>>, output: &mut Output) -> AssetUrls {
     let mut assets = Assets { statics, urls: AssetUrls::new(), output };
     for name in statics.keys().filter(|name| !DEMO_SHEET_PARTS.contains(&name.as_str())) {
@@ -48,13 +48,14 @@ struct Assets<'a> {
 }
 
 impl Assets<'_> {
-    /// Places a file, and before it whatever its style sheet refers to. `open` are the style sheets being placed.
+    /// Adds a file, after any files that it refers to if it is a style sheet. `open` lists the style sheets in
+    /// progress.
     fn place(&mut self, name: &str, open: &mut Vec<String>) -> Option<String> {
         if let Some(url) = self.urls.get(name) {
             return Some(url.clone());
         }
         let original = self.statics.get(name)?;
-        // Style sheets that import each other in a circle keep one unhashed reference.
+        // In a cycle of style sheet imports, one reference stays unhashed.
         if open.iter().any(|other| other == name) {
             return None;
         }

@@ -1,4 +1,4 @@
-//! A document's pieces → HTML.
+//! Renders a document's pieces as HTML.
 
 use std::sync::Arc;
 
@@ -15,33 +15,34 @@ use crate::markdown::{AlertKind, Document, Fence, Link, Mark, Piece, SELECTED_TA
 use crate::site::cache::Cache;
 use crate::site::{AnchorState, Page, Site, Target, module_number, relative_url};
 
-/// What pieces are written on.
+/// The context for rendering pieces.
 #[derive(Clone, Copy)]
 pub(super) struct Sheet<'a> {
     /// The site, for links.
     pub(super) site: &'a Site,
     /// The page.
     pub(super) page: &'a Page,
-    /// The page's document, which the pieces are of.
+    /// The document that the pieces belong to.
     pub(super) document: &'a Document,
-    /// Blocks that were made before.
+    /// The cache of rendered blocks.
     pub(super) cache: &'a Cache,
-    /// What the style sheet declares.
+    /// The design tokens that the style sheet declares.
     pub(super) tokens: &'a Tokens,
-    /// The marks of the site's language; none where the author's stay.
+    /// The typography rules of the site's language, or `None` to keep the author's punctuation.
     pub(super) marks: Option<Typography>,
-    /// The interface's words in the language around the text.
+    /// The interface strings, in the language of the surrounding page.
     pub(super) words: &'a Words,
-    /// The style sheet of demos, from the site's root; none where it is there already.
+    /// The URL of the demo style sheet, relative to the site root, or `None` if it is already linked.
     ///
-    /// It is linked before the first demo and not in the head: nothing above waits for it, and what is below is never seen without.
+    /// It is linked before the first demo rather than in the head, so it doesn't block the content above, and the
+    /// content below is never shown unstyled.
     pub(super) demo_style: Option<&'a str>,
     /// The same style sheet, which an exercise loads when it first needs its stage.
     pub(super) stage_style: Option<&'a str>,
 }
 
 impl<'a> Sheet<'a> {
-    /// The HTML of some of the document's pieces.
+    /// Renders some of the document's pieces as HTML.
     #[must_use]
     pub(super) fn html(self, pieces: &'a [Piece]) -> String {
         let mut writer = Writer {
@@ -103,22 +104,22 @@ fn selected_tab(pieces: &[Piece]) -> Option<usize> {
 struct Writer<'a> {
     sheet: Sheet<'a>,
     events: Vec<Event<'a>>,
-    /// How each open link ends.
+    /// The end tag of each open link.
     links: Vec<&'static str>,
-    /// Groups of tabs so far.
+    /// The number of tab groups so far.
     tabs: usize,
     open_tabs: Vec<TabGroup>,
     tasks: usize,
     task_label_open: bool,
-    /// Of the columns of the current table.
+    /// The column alignments of the current table.
     alignments: Vec<Alignment>,
     is_table_head: bool,
     column: usize,
-    /// How many tables had each label so far.
+    /// The number of tables with each label so far.
     table_labels: HashMap<&'a str, usize>,
-    /// Whether the open cell is a header: an empty one isn't.
+    /// Whether the open cell is a header. An empty cell never is.
     is_header: bool,
-    /// The number of the question that the next list item is.
+    /// The question number of the next list item, if it is a question.
     question_item: Option<usize>,
     /// Whether the next `<details>` is a question's answer.
     is_answer: bool,
@@ -126,12 +127,12 @@ struct Writer<'a> {
     has_widget: bool,
     /// The same for exercises.
     has_exercise: bool,
-    /// Ids taken on this page.
+    /// The demo ids already used on this page.
     demo_ids: HashSet<String>,
 }
 
 impl<'a> Writer<'a> {
-    /// Writes a piece. Returns how many of the following ones went with it.
+    /// Writes a piece, and returns the number of following pieces that it consumed.
     fn piece(&mut self, piece: &'a Piece, following: &'a [Piece]) -> usize {
         match piece {
             Piece::Markdown(event) => self.event(event, following),
@@ -160,7 +161,7 @@ impl<'a> Writer<'a> {
             Piece::Math { mathml, is_block: true, .. } => {
                 self.inline(format!("<span class=\"formula\" tabindex=\"0\">{mathml}</span>"));
             }
-            // It can't break, and may be wider than a phone.
+            // A long formula can't wrap, and may be wider than a phone screen.
             Piece::Math { mathml, tex, .. } if tex.len() > 30 => {
                 self.inline(format!("<span class=\"formula inline\">{mathml}</span>"))
             }
@@ -185,7 +186,7 @@ impl<'a> Writer<'a> {
         0
     }
 
-    /// A table in a region of its own; regions need names that tell them apart.
+    /// Starts a table in its own ARIA region. Each region needs a unique name.
     fn table(&mut self, alignments: &[Alignment], label: &'a str) {
         let label = if label.is_empty() { say(self.sheet.words, "Table") } else { label };
         let count = self.table_labels.entry(label).or_default();
@@ -203,7 +204,7 @@ impl<'a> Writer<'a> {
         let answer = html.strip_prefix("<details").filter(|_| std::mem::take(&mut self.is_answer));
         self.inline(match answer {
             None => html.to_owned(),
-            // The author's own class stays beside ours.
+            // Keep the author's class alongside ours.
             Some(rest) if rest.contains(" class=\"") => {
                 format!("<details{}", rest.replacen(" class=\"", " class=\"answer ", 1))
             }
@@ -316,7 +317,8 @@ impl<'a> Writer<'a> {
         }
     }
 
-    /// Aligned by a class: pulldown-cmark's own writer would use a `style`, which the policy refuses.
+    /// Starts a cell, aligned by a class. pulldown-cmark's writer would use a `style` attribute, which the content
+    /// security policy forbids.
     fn cell(&mut self) {
         let class = match self.alignments.get(self.column) {
             Some(Alignment::Left) => " class=\"align-left\"",
@@ -369,7 +371,7 @@ impl<'a> Writer<'a> {
             Url::Outside(url) | Url::Blocked(url) => {
                 (format!("<a class=\"external\" href=\"{}\" rel=\"external\"{title}>", escaped(&url)), "</a>")
             }
-            // A link that leads nowhere can be read but not followed.
+            // A broken link is shown as text.
             Url::Nowhere => (format!("<span class=\"dead-link\"{title}>"), "</span>"),
         };
         self.links.push(end);
@@ -392,7 +394,7 @@ impl<'a> Writer<'a> {
             }
             Url::Blocked(url) => {
                 let words = if alternative.trim().is_empty() { escaped(&url) } else { alternative };
-                // A badge stands in a link of its own already.
+                // A badge is already inside a link.
                 match self.links.is_empty() {
                     true => format!(
                         "<a class=\"external{scheme}\" href=\"{}\" rel=\"external\"{title}>{words}</a>",
@@ -437,7 +439,7 @@ impl<'a> Writer<'a> {
                 let href = relative_url(&self.sheet.page.url, url);
                 format!("<link rel=\"stylesheet\" href=\"{}\">\n", escaped(&href))
             });
-            // Demos speak English.
+            // Demos are in English.
             let figure = match self.sheet.page.language.split('-').next() {
                 Some("en") => figure.to_string(),
                 _ => figure.replacen("<figure ", "<figure lang=\"en\" dir=\"ltr\" ", 1),
@@ -458,7 +460,7 @@ impl<'a> Writer<'a> {
             return self.block(self.sheet.tokens.list(fence.code()));
         }
         let mut html = self.with_module_links(&code(fence, cache));
-        // Drawings are made once for all languages.
+        // Diagrams are rendered once for all languages, so the label is translated here.
         if let Some(word) = self.sheet.words.get("As text") {
             html = html.replace("<summary>As text<", &format!("<summary>{}<", escaped(word)));
         }
@@ -479,7 +481,7 @@ impl<'a> Writer<'a> {
         self.block(widget::end(fence));
     }
 
-    /// A drawing whose frames lead to the modules they name, where those lie beside this page.
+    /// Links the frames of a diagram to the modules that they name, if those are siblings of this page.
     fn with_module_links(&self, code: &str) -> String {
         if !code.contains(" data-module=\"") {
             return code.to_owned();
@@ -513,7 +515,7 @@ impl<'a> Writer<'a> {
         self.block(format!("<div class=\"markdown-alert-{name}\" role=\"note\">\n"));
     }
 
-    /// A tab is chosen with a radio button, so that it needs no script.
+    /// Starts a tab. Tabs use radio buttons, so they work without JavaScript.
     fn tab(&mut self) {
         let Some(open) = self.open_tabs.last_mut() else { return };
         open.count += 1;
@@ -524,7 +526,7 @@ impl<'a> Writer<'a> {
         ));
     }
 
-    /// An element with files. One that may not be loaded isn't asked for.
+    /// Writes a media element. Files that are not allowed to load are not requested.
     fn media(&mut self, name: &str, attributes: &[(String, Value)]) {
         let mut html = format!("<{name}");
         for (name, value) in attributes {
@@ -552,7 +554,8 @@ impl<'a> Writer<'a> {
         self.inline(html + ">");
     }
 
-    /// A box and a label for the rest of its line: a reader can tick it, a screen reader says what it ticks.
+    /// Writes a checkbox and a label for the rest of its line, so that it is clickable and has a name for screen
+    /// readers.
     fn task(&mut self, done: bool) {
         self.tasks += 1;
         let number = self.tasks;
@@ -570,7 +573,7 @@ impl<'a> Writer<'a> {
     }
 }
 
-/// A drawing where it is one, else code.
+/// Renders a fence as a diagram if it is one, and as code otherwise.
 fn code(fence: &Fence, cache: &Cache) -> Arc<str> {
     let (label, code) = (fence.label.as_str(), fence.code());
     cache.block(&["code", label, code, &fence.title, &format!("{:?}", fence.marks)], || {
@@ -596,10 +599,10 @@ fn is_mermaid(fence: &Fence) -> bool {
     fence.label.eq_ignore_ascii_case(mermaid::LABEL)
 }
 
-/// `diagram`: a fence that asks for a drawing and stays its source.
+/// Reports `diagram` for each diagram fence that can't be drawn and is shown as source.
 pub(super) fn undrawn(document: &Document, cache: &Cache) -> Vec<Diagnostic> {
     let fences = document.fences.iter().filter(|fence| is_mermaid(fence));
-    // What was drawn is known already; why something wasn't is found out again.
+    // Drawn diagrams are cached. Failed ones are rendered again to get the error.
     let undrawn = fences.filter(|fence| !code(fence, cache).starts_with("<figure"));
     let fault = |fence: &Fence| {
         let fault = mermaid::figure(fence.code()).err()?;
@@ -610,7 +613,7 @@ pub(super) fn undrawn(document: &Document, cache: &Cache) -> Vec<Diagnostic> {
     undrawn.filter_map(fault).collect()
 }
 
-/// The class of a picture that is meant for one colour scheme, as MkDocs' and GitHub's authors say behind its address.
+/// Returns the class of an image for one color scheme, which MkDocs and GitHub specify in the URL fragment.
 fn scheme(destination: &str) -> Option<&'static str> {
     match destination.split_once('#')?.1 {
         "only-light" | "gh-light-mode-only" => Some("only-light"),
@@ -635,7 +638,7 @@ fn is_task(item: &[Piece]) -> bool {
     matches!(inside.first(), Some(Piece::Markdown(Event::TaskListMarker(_))))
 }
 
-/// Whether one of the items of the list that these pieces follow is a task.
+/// Whether the list that starts with these pieces has a task item.
 fn has_task(list: &[Piece]) -> bool {
     let mut depth = 0usize;
     for (index, piece) in list.iter().enumerate() {
@@ -652,7 +655,7 @@ fn has_task(list: &[Piece]) -> bool {
     false
 }
 
-/// Links from a footnote back to where it was referred to.
+/// Returns the backlinks from a footnote to its references.
 fn note_back(note: usize, references: usize, back: &str) -> String {
     let links = (1..=references).map(|nth| {
         let which = if references == 1 { String::new() } else { format!(" ({nth})") };

@@ -1,6 +1,6 @@
-//! The picture that a shared link shows: a page's title in the theme's own letters and colours, as PNG.
+//! Social preview cards: PNG images of a page's title in the theme's fonts and colors.
 //!
-//! In plain arithmetic and without fonts of the machine, so that every machine draws the same bytes.
+//! Rendering uses only basic arithmetic and no system fonts, so every machine produces the same bytes.
 
 mod sheet;
 
@@ -12,37 +12,37 @@ use super::tokens::Tokens;
 use crate::site::source::Theme;
 
 const LEFT: f32 = 84.0;
-/// What a title may take; the cluster stands beside it.
+/// The width available to a title beside the cluster illustration.
 const TITLE_WIDTH: f32 = 660.0;
 const LINES_MAX: usize = 4;
-/// Sizes of a title, the largest that fits is taken.
+/// The font sizes for a title. The largest that fits is used.
 const TITLE_SIZES: [f32; 4] = [84.0, 74.0, 64.0, 54.0];
-/// More bytes of a title never fit.
+/// The maximum length of a title, in bytes. A longer one never fits.
 const TITLE_MAX: usize = 400;
 const LEADING: f32 = 1.14;
 
-/// What stands on a card.
+/// The text on a card.
 pub(super) struct Words<'a> {
     /// The site's title.
     pub(super) site: &'a str,
-    /// What the page is called, perhaps with the number of a module in front.
+    /// The page's title, which may start with a module number.
     pub(super) title: &'a str,
 }
 
-/// A theme's letters and colours.
+/// Draws cards in a theme's fonts and colors.
 pub(super) struct Painter {
-    /// Whether the theme has a cluster beside the title of its first page, and so on its cards.
+    /// Whether the theme shows a cluster illustration beside the home page's title, and therefore on its cards.
     has_cluster: bool,
-    /// A hash of all that follows.
+    /// A hash of the fonts and colors.
     key: String,
     serif: Vec<u8>,
     sans: Vec<u8>,
-    /// One for each of [`TOKENS`].
+    /// One color for each of [`TOKENS`].
     colours: Vec<Rgb>,
 }
 
 impl Painter {
-    /// None for a theme that lacks our fonts or one of our colours.
+    /// Creates a painter, or returns `None` if the theme lacks the built-in fonts or a required color.
     #[must_use]
     pub(super) fn new(theme: &Theme, tokens: &Tokens) -> Option<Self> {
         let font = |name: &str| wuff::decompress_woff2(theme.statics.get(name)?).ok();
@@ -64,13 +64,14 @@ impl Painter {
         })
     }
 
-    /// What every card of this painter depends on.
+    /// Returns a hash of the inputs shared by all of this painter's cards.
     #[must_use]
     pub(super) fn key(&self) -> &str {
         &self.key
     }
 
-    /// The card as PNG. Where the fonts lack letters of the title it has the site's; none where they lack those, too, or can't be read.
+    /// Draws the card as a PNG. If the fonts lack characters of the page's title, the site's title is used. Returns
+    /// `None` if they lack those too, or can't be read.
     #[must_use]
     pub(super) fn draw(&self, words: &Words<'_>) -> Option<Vec<u8>> {
         let mut sheet = Sheet::new();
@@ -101,7 +102,7 @@ impl Painter {
         sheet.png(&self.colours)
     }
 
-    /// The book's mark: a leader and its four followers, their places those of a regular pentagon.
+    /// Draws the book's logo: a leader and four followers at the corners of a regular pentagon.
     fn cluster(sheet: &mut Sheet) {
         const CENTRE: (f32, f32) = (964.0, 330.0);
         const RADIUS: f32 = 184.0;
@@ -128,7 +129,7 @@ impl Painter {
             link.move_to(leader_x, leader_y);
             link.line_to(x, y);
             sheet.stroke(link.finish(), Ink::Line, &wide(1.5));
-            // A heartbeat, most of the way there.
+            // A heartbeat in flight, a little past halfway.
             let beat = (leader_x + (x - leader_x) * 0.6, leader_y + (y - leader_y) * 0.6);
             sheet.fill(circle(beat, 8.0), Ink::Accent);
             sheet.fill(circle((x, y), 34.0), Ink::Paper);
@@ -140,7 +141,7 @@ impl Painter {
     }
 }
 
-/// `Module 5.1: A title` as number and title, as the templates part them.
+/// Splits `Module 5.1: A title` into number and title, as the templates do.
 fn numbered(title: &str) -> (Option<&str>, &str) {
     match title.split_once(": ") {
         Some((number, rest)) if number.starts_with("Module ") => (Some(number), rest),
@@ -148,7 +149,7 @@ fn numbered(title: &str) -> (Option<&str>, &str) {
     }
 }
 
-/// The first colour of `light-dark(#rrggbb, #rrggbb)`, or `#rrggbb`.
+/// Parses `#rrggbb`, or the first color of `light-dark(#rrggbb, #rrggbb)`.
 fn light(value: &str) -> Option<Rgb> {
     let hex = value.strip_prefix("light-dark(").unwrap_or(value).strip_prefix('#')?;
     let part = |at: usize| u8::from_str_radix(hex.get(at..at + 2)?, 16).ok();
@@ -167,7 +168,7 @@ struct Letters<'a> {
 impl<'a> Letters<'a> {
     fn new(font: &'a [u8], weight: f32) -> Option<Self> {
         let mut face = Face::parse(font, 0).ok()?;
-        // A font without this axis has one weight, which will do.
+        // A font without this axis has a single weight, which is acceptable.
         let _ = face.set_variation(Tag::from_bytes(b"wght"), weight);
         Some(Self { face })
     }
@@ -179,7 +180,7 @@ impl<'a> Letters<'a> {
     }
 
     fn glyphs(&self, text: &str) -> impl Iterator<Item = GlyphId> {
-        // A sign that the font lacks is left out: a box would say less.
+        // Omit characters that the font lacks, because a replacement box would only distract.
         text.chars().filter_map(|character| self.face.glyph_index(character))
     }
 
@@ -192,7 +193,7 @@ impl<'a> Letters<'a> {
         self.glyphs(text).map(|glyph| self.advance(glyph, size)).sum()
     }
 
-    /// A text in lines, broken between words.
+    /// Wraps text into lines at word boundaries.
     fn broken(&self, text: &str, size: f32, width: f32) -> Vec<String> {
         let mut lines: Vec<String> = Vec::new();
         for word in text.split_whitespace() {
@@ -207,12 +208,12 @@ impl<'a> Letters<'a> {
         lines
     }
 
-    /// The outlines of a line whose first letter stands at `x`, on `y`.
+    /// Returns the glyph outlines of a line that starts at `x`, on the baseline `y`.
     fn line(&self, text: &str, x: f32, y: f32, size: f32) -> Option<Path> {
         let scale = size / f32::from(self.face.units_per_em());
         let mut pen = Pen { path: PathBuilder::new(), x, y, scale };
         for glyph in self.glyphs(text) {
-            // A blank has no outline.
+            // A space has no outline.
             let _ = self.face.outline_glyph(glyph, &mut pen);
             pen.x += self.advance(glyph, size);
             if pen.x > WIDTH.into() {
@@ -223,7 +224,7 @@ impl<'a> Letters<'a> {
     }
 }
 
-/// Glyphs, whose y grows upwards, onto the sheet, whose y grows downwards.
+/// Maps glyph outlines, whose y axis points up, onto the canvas, whose y axis points down.
 struct Pen {
     path: PathBuilder,
     x: f32,
@@ -273,7 +274,7 @@ mod tests {
         Painter::new(&theme, &Tokens::read(&css)).unwrap()
     }
 
-    /// Rows of pixels.
+    /// Renders a card and returns its rows of pixels.
     fn pixels(title: &str) -> Vec<Vec<Rgb>> {
         let png = painter().draw(&Words { site: "A Book", title }).unwrap();
         let mut decoder = png::Decoder::new(std::io::Cursor::new(png));
@@ -282,7 +283,7 @@ mod tests {
         std::iter::from_fn(|| Some(reader.next_row().unwrap()?.data().as_chunks().0.to_vec())).collect()
     }
 
-    /// How many pixels of the title's place aren't paper.
+    /// Counts the pixels in the title area that differ from the background.
     fn written(sheet: &[Vec<Rgb>]) -> usize {
         let paper = sheet[2][2];
         let places = (230..580).flat_map(|y| (80..740).map(move |x| (x, y)));

@@ -1,4 +1,4 @@
-//! A demo's figure: first frame and story, which mean something without script.
+//! A demo's figure: its first frame and story, which are useful without JavaScript.
 
 use demos::figure::{Settings, Value};
 
@@ -30,7 +30,7 @@ pub(super) fn figure(demo: &DemoFence, provided: &Demo, id: &str) -> String {
     )
 }
 
-/// `seed=7;nodes=5;scenario=split-vote`: the seed, options by name, the scenario.
+/// Formats the seed, the options by name, and the scenario, as in `seed=7;nodes=5;scenario=split-vote`.
 fn settings_text(settings: &Settings) -> String {
     let mut parts = vec![format!("seed={}", settings.seed)];
     parts.extend(settings.options.iter().map(|(name, value)| match value {

@@ -44,7 +44,7 @@ const PLAIN: &[&str] = &[
     "tree",
 ];
 
-/// Labels authors use for languages the grammars know by another name.
+/// Common labels for languages that the grammars list under another name.
 const ALIASES: &[(&str, &str)] = &[
     ("shell", "bash"),
     ("console", "bash"),
@@ -83,7 +83,7 @@ const ALIASES: &[(&str, &str)] = &[
     ("markdoc", "md"),
 ];
 
-/// Scope prefixes and their classes; the first that fits wins.
+/// Scope prefixes and their classes. The first match wins.
 const CLASSES: &[(&str, char)] = &[
     ("comment", 'c'),
     ("punctuation.definition.comment", 'c'),
@@ -120,7 +120,7 @@ static SCOPES: LazyLock<Vec<(Scope, char)>> = LazyLock::new(|| {
     CLASSES.iter().filter_map(|(prefix, class)| Some((Scope::new(prefix).ok()?, *class))).collect()
 });
 
-/// Whether a label names a language, or says that there is none.
+/// Whether a label names a known language or plain text.
 #[must_use]
 pub fn knows(label: &str) -> bool {
     is_plain(label) || language(label).is_some()
@@ -164,7 +164,8 @@ pub(crate) fn first_skipped_line(label: &str, code: &str) -> Option<usize> {
         .filter(|_| !is_plain(label) && matches!(language(label), Some(Language::Grammar(_))))
 }
 
-/// The code as HTML: escaped, tokens in `<span class="k">`, neighbours of one class in one span.
+/// Returns the code as escaped HTML, with tokens in spans such as `<span class="k">`. Adjacent tokens of the same class
+/// share a span.
 #[must_use]
 pub fn highlight(label: &str, code: &str) -> String {
     let Some(language) = language(label).filter(|_| !is_plain(label)) else { return escaped(code) };
@@ -177,13 +178,13 @@ pub fn highlight(label: &str, code: &str) -> String {
     writer.finish()
 }
 
-/// Highlighted code with an element around some lines, by their numbers from 1.
+/// Wraps the marked lines of highlighted code in their elements. Line numbers are 1-based.
 pub(super) fn marked(html: String, marks: &BTreeMap<usize, String>) -> String {
     if marks.is_empty() {
         return html;
     }
     let mut marked = String::new();
-    // A token of several lines is closed and opened again, so that elements nest.
+    // A multiline token is closed and reopened on each line, so that elements nest properly.
     let mut open = "";
     for (number, line) in (1..).zip(html.lines()) {
         let start = open;
@@ -220,9 +221,9 @@ fn language(label: &str) -> Option<Language> {
 }
 
 fn syntax(label: &str) -> Option<&'static SyntaxReference> {
-    // Pygments names a template after the language that it makes, and so does VitePress.
+    // Pygments and VitePress name a template language after the language that it generates.
     let label = label.strip_suffix("+jinja").or(label.strip_suffix("-vue")).unwrap_or(label);
-    // The library goes through all of its languages each time.
+    // Cache lookups, because the library scans all its languages each time.
     static KNOWN: Mutex<Option<HashMap<String, Option<&'static SyntaxReference>>>> = Mutex::new(None);
     let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
     let known = known.get_or_insert_default();
@@ -237,7 +238,7 @@ fn syntax(label: &str) -> Option<&'static SyntaxReference> {
 fn looked_up(label: &str) -> Option<&'static SyntaxReference> {
     let lower = label.to_lowercase();
     let name = ALIASES.iter().find(|(alias, _)| *alias == lower).map_or(lower.as_str(), |(_, name)| name);
-    // A file's name says it, too: `pyproject.toml`.
+    // A file name such as `pyproject.toml` also identifies a language.
     let ending = || SYNTAXES.find_syntax_by_extension(name.rsplit_once('.')?.1);
     SYNTAXES.find_syntax_by_token(name).or_else(ending)
 }
@@ -252,7 +253,7 @@ impl Writer {
         if text.is_empty() {
             return;
         }
-        // Blanks have no colour: they stay in whatever span is open.
+        // Whitespace has no color, so it stays in the open span.
         if class != self.open && !text.trim_start().is_empty() {
             self.close();
             if let Some(class) = class {
@@ -267,7 +268,7 @@ impl Writer {
 
     fn close(&mut self) {
         if self.open.take().is_some() {
-            // Blanks at the end go outside, so that the span ends where its token does.
+            // Move trailing whitespace outside, so that the span ends with its token.
             let end = self.html.trim_end().len();
             self.html.insert_str(end, "</span>");
         }

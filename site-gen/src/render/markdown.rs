@@ -1,4 +1,4 @@
-//! Pages for programs that read: each as Markdown beside its HTML, a list of them in `llms.txt`, and all of them in
+//! Machine-readable pages: a Markdown copy beside each HTML page, a list of pages in `llms.txt`, and their full text in
 //! `llms-full.txt`.
 
 use std::ops::Range;
@@ -12,7 +12,7 @@ use crate::site::config::Config;
 use crate::site::publication::Visibility;
 use crate::site::{AnchorState, Page, Site, Target, relative_url};
 
-/// Where the Markdown of a page lies.
+/// Returns the URL of a page's Markdown copy.
 pub(super) fn url(page: &Page) -> String {
     format!("{}.md", page.url.trim_end_matches(".html"))
 }
@@ -22,7 +22,7 @@ fn has_copy(site: &Site, page: &Page) -> bool {
     page.document.is_some() && !page.is_borrowed && site.visibility(page) != Visibility::Unlisted
 }
 
-/// Adds them. What the author wrote by hand stays.
+/// Adds the Markdown copies and lists. The author's own files take precedence.
 pub(crate) fn add(site: &Site, config: &Config, destination: &dyn Destination) {
     let is_free = |name: &str| !site.files.contains_key(name);
     let mut head = format!("# {}\n", config.title);
@@ -32,7 +32,7 @@ pub(crate) fn add(site: &Site, config: &Config, destination: &dyn Destination) {
     let pages = site.pages.iter().filter(|page| has_copy(site, page));
     let copies: Vec<_> =
         parallel::map(pages, |page| PageCopy::of(site, config, page)).into_iter().flatten().collect();
-    // The format has its lists of files under headings of the second level.
+    // The `llms.txt` format puts file lists under level 2 headings.
     let mut list = format!("{head}\n## Pages\n\n");
     let mut all = Parts::default();
     let searchable = || copies.iter().filter(|copy| copy.is_searchable);
@@ -58,14 +58,14 @@ pub(crate) fn add(site: &Site, config: &Config, destination: &dyn Destination) {
     }
 }
 
-/// A page as Markdown in its new place.
+/// The Markdown copy of a page, at its output location.
 struct PageCopy<'a> {
     title: &'a str,
     document: &'a Document,
     url: String,
     /// Whether the lists include it.
     is_searchable: bool,
-    /// How the lists name it.
+    /// The URL used in the lists.
     address: String,
     /// The ranges of the source that are replaced, in order.
     edits: Vec<(Range<usize>, String)>,
@@ -93,7 +93,7 @@ impl<'a> PageCopy<'a> {
         })
     }
 
-    /// A hash of all that its text is made from.
+    /// Hashes all inputs of the copy's text.
     fn key(&self) -> Key {
         let Document { key, title, title_id, .. } = self.document;
         Parts::default().add(key).add(title).add(title_id).add(format!("{:?}", self.edits)).key()
@@ -139,7 +139,7 @@ fn exercise_text(site: &Site, page: &Page, fence: &ExerciseFence, url: &str) -> 
     format!("{text}\n\n{delimiter}js\n{code}\n{delimiter}")
 }
 
-/// Where a document's links stand, and what they have to say at `url`.
+/// Returns the span of each link in a document and its new destination, relative to `url`.
 fn moved_links(site: &Site, page: &Page, document: &Document, url: &str) -> Vec<(Range<usize>, String)> {
     let mut links: Vec<(Range<usize>, String)> = Vec::new();
     for (link, target) in document.links.iter().zip(&page.targets) {
@@ -154,7 +154,7 @@ fn moved_links(site: &Site, page: &Page, document: &Document, url: &str) -> Vec<
             Target::File(path) => relative_url(url, path),
             _ => continue,
         };
-        // A link by reference has its address elsewhere, and stays.
+        // A reference link has its URL elsewhere, and is left unchanged.
         if document.text.get(link.span.clone()) == Some(&link.destination) {
             links.push((link.span.clone(), to));
         }

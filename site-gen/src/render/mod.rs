@@ -1,4 +1,4 @@
-//! `Site → Output`: every page through its template, in parallel.
+//! Renders a `Site` to an `Output`, passing every page through its template in parallel.
 
 mod absolute_urls;
 pub mod assets;
@@ -52,14 +52,14 @@ use playground::Playground;
 use templates::Templates;
 use tokens::Tokens;
 
-/// The template of a track on one page. Nobody has to have the blocks it fills who doesn't want such a page.
+/// The template for a whole track on one page. A theme needs the blocks that it fills only if the site has such pages.
 const WHOLE: &str = "whole.html";
 
-/// The bytes of a card's name, at most.
+/// The maximum length of a card's file name, in bytes.
 const CARD_NAME: usize = 120;
 
-/// Renders every page. `templates` is where a person would look for a template that is wrong; `cache` has
-/// blocks that were made before, and gets those that weren't.
+/// Renders every page. `templates` is the folder that template diagnostics refer to. `cache` supplies previously
+/// rendered blocks and receives new ones.
 #[must_use]
 pub(crate) fn render(
     site: &Site,
@@ -108,7 +108,7 @@ pub(crate) fn render(
     output.add_to(destination);
     let card = |index: usize| cards.get(index)?.as_ref().map(|(name, _)| name.as_str());
     let surroundings = surroundings(site, config, theme, &assets, bundle);
-    // Of two pages with one address, which is reported, the later one stays.
+    // If two pages have the same URL, which is reported, the later one wins.
     let pages: BTreeMap<&str, usize> = site.pages.iter().map(|page| page.url.as_str()).zip(0..).collect();
     let is_respelled: BTreeSet<usize> = site.other_spellings.values().copied().collect();
     let respelled = Mutex::new(BTreeMap::new());
@@ -142,14 +142,15 @@ pub(crate) fn render(
     site_files::add_old_urls(site, config, &respelled, destination);
     rendered.extend(own_pages(&shared, live.map_or(&[], |live| &live.demos), theme, &templates, destination));
     rendered.extend(playgrounds.iter().flat_map(|it| playground_pages(&shared, it, &templates, destination)));
-    // The search needs the room.
+    // Free memory for the search index.
     highlight::forget();
     let mut mistakes = mistakes(rendered);
     mistakes.content.extend(taken);
     mistakes
 }
 
-/// Adds the authors' files. One that is called as a script or a style sheet of ours would run in every page: it is an error.
+/// Adds the authors' files. A file with the name of a built-in script or style sheet is an error, because every page
+/// would load it.
 fn add_files(site: &Site, output: &mut Output) -> Vec<Diagnostic> {
     let mut taken = Vec::new();
     for (name, bytes) in &site.files {
@@ -167,7 +168,7 @@ fn add_files(site: &Site, output: &mut Output) -> Vec<Diagnostic> {
     taken
 }
 
-/// The pages that nobody wrote: each track as a whole, the one for missing addresses, and each demo alone.
+/// Renders the generated pages: single-page tracks, the 404 page and standalone demos.
 fn own_pages(
     shared: &Shared<'_>,
     embedded: &[Demo],
@@ -187,7 +188,7 @@ fn own_pages(
     if theme.templates.contains_key("404.html") && !site.files.contains_key("404.html") {
         rendered.push(Ok(add("404.html", "404.html", shared.not_found(), &config.language)));
     }
-    // For an `iframe` on somebody else's page.
+    // These pages are for embedding in an `iframe` on another site.
     if theme.templates.contains_key("demo.html") {
         rendered.extend(parallel::map(embedded, |demo| {
             let url = format!("{EMBEDDED}{}/index.html", demo.id());
@@ -219,13 +220,14 @@ fn playground_pages(
     rendered
 }
 
-/// How a page came out: the outer error is a crash or a problem in the content, the inner one a mistake of a template.
+/// The result of rendering a page. The outer error is a panic or a content problem, and the inner one is a template
+/// error.
 type Rendered = Result<Result<(), Box<Diagnostic>>, Box<Diagnostic>>;
 
-/// Gathers why pages couldn't be made.
+/// Collects the errors of pages that failed to render.
 fn mistakes(rendered: Vec<Rendered>) -> Mistakes {
     let mut mistakes = Mistakes::default();
-    // One mistake in a template breaks every page: it is told once.
+    // One template error breaks every page, so it is reported only once.
     let mut problems: BTreeMap<(String, String), Diagnostic> = BTreeMap::new();
     for result in rendered {
         match result {
@@ -240,7 +242,7 @@ fn mistakes(rendered: Vec<Rendered>) -> Mistakes {
     mistakes
 }
 
-/// The interface's words for scripts, in each language that isn't English.
+/// Adds the interface strings that scripts need, for each language other than English.
 fn add_words(site: &Site, theme: &Theme, output: &mut Output, assets: &mut assets::AssetUrls) {
     let languages: BTreeSet<&str> = site.pages.iter().map(|page| site.language(page)).collect();
     let is_own_script = |(name, bytes): (&String, &Vec<u8>)| {
@@ -261,7 +263,7 @@ fn add_words(site: &Site, theme: &Theme, output: &mut Output, assets: &mut asset
     }
 }
 
-/// A hash of what every page depends on.
+/// Hashes the inputs that all pages share.
 fn surroundings(
     site: &Site,
     config: &Config,
@@ -280,12 +282,12 @@ fn surroundings(
     parts.key()
 }
 
-/// What was found wrong while rendering.
+/// The problems found while rendering.
 #[derive(Debug, Clone, Default)]
 pub struct Mistakes {
-    /// In pages. File names are relative to the content folder.
+    /// Problems in pages. File names are relative to the content folder.
     pub content: Vec<Diagnostic>,
-    /// In templates.
+    /// Problems in templates.
     pub templates: Vec<Diagnostic>,
 }
 
@@ -295,8 +297,8 @@ fn tokens_of(theme: &Theme) -> Tokens {
     Tokens::read(&sheets.filter_map(|css| std::str::from_utf8(css).ok()).collect::<String>())
 }
 
-/// Each page's card: its file and its bytes. None at all where nobody said where the site will be published, because a
-/// card's address has to be whole.
+/// Returns the file name and bytes of each page's card. There are no cards without a base URL, because a card's URL
+/// must be absolute.
 fn cards(
     site: &Site,
     config: &Config,
@@ -311,20 +313,20 @@ fn cards(
         let parts = ["card", painter.key(), words.site, words.title];
         let bytes = Bytes::from(cache.result(crate::base::hash::key(&parts), || painter.draw(&words))?);
         let name = page.url.trim_end_matches("index.html").trim_end_matches('/').replace('/', "-");
-        // Systems take names of 255 bytes; the hash tells the pages apart.
+        // File systems limit names to 255 bytes. The hash keeps truncated names unique.
         let name = if name.is_empty() { "front" } else { &name[..name.floor_char_boundary(CARD_NAME)] };
         Some((assets::hashed_name(&format!("cards/{name}.png"), &bytes), bytes))
     })
 }
 
-/// `diagram`: every fence that asks for a drawing and stays its source.
+/// Reports `diagram` for each diagram fence that can't be drawn and is shown as source.
 #[must_use]
 pub fn undrawn(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
     let documents = site.pages.iter().filter_map(|page| page.document.as_deref());
     parallel::map(documents, |document| body::undrawn(document, cache)).concat()
 }
 
-/// `style-token`: a fence shows a token that the style sheet doesn't have.
+/// Reports `style-token` for each fence that shows a token that the style sheet doesn't define.
 #[must_use]
 pub fn unknown_tokens(site: &Site, theme: &Theme) -> Vec<Diagnostic> {
     let tokens = tokens_of(theme);

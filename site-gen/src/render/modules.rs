@@ -1,4 +1,4 @@
-//! The module list of an index: a table in which every row links a module beside it becomes a list of cards.
+//! The module list of an index page. A table in which every row links to a sibling module becomes a list of cards.
 
 use foldhash::HashSet;
 use pulldown_cmark::{Event, Tag, TagEnd};
@@ -8,14 +8,14 @@ use super::text::escaped;
 use crate::markdown::Piece;
 use crate::site::{Page, PageIndex, PageKind, Site, Target, module_number, relative_url};
 
-/// A table's cells: rows, the header first, each a stretch of pieces per column.
+/// A table's cells by row, starting with the header. Each cell is a slice of pieces.
 struct Table<'a> {
     rows: Vec<Vec<&'a [Piece]>>,
-    /// How many pieces it takes, from behind its start to its end.
+    /// The number of pieces after the table's start, through its end.
     length: usize,
 }
 
-/// What a column tells of a module.
+/// The property of a module that a column contains.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Column {
     Number,
@@ -43,8 +43,8 @@ impl Column {
     }
 }
 
-/// The cards for the table that `following` continues, and how many of those pieces it takes. None when it is a table
-/// like any other.
+/// Renders the table that continues in `following` as cards, and returns them with the number of pieces consumed.
+/// Returns `None` for an ordinary table.
 #[must_use]
 pub(super) fn cards(sheet: Sheet<'_>, following: &[Piece]) -> Option<(String, usize)> {
     let Sheet { site, page, .. } = sheet;
@@ -67,7 +67,7 @@ pub(super) fn cards(sheet: Sheet<'_>, following: &[Piece]) -> Option<(String, us
     (!rows.is_empty()).then(|| (html + "</ul>\n", table.length))
 }
 
-/// Splits the pieces behind a table's start into cells.
+/// Splits the pieces after a table's start into cells.
 fn table(following: &[Piece]) -> Option<Table<'_>> {
     let mut rows: Vec<Vec<&[Piece]>> = Vec::new();
     let mut cell_start = 0;
@@ -85,7 +85,8 @@ fn table(following: &[Piece]) -> Option<Table<'_>> {
     None
 }
 
-/// The cell that links a module of the page's own folder, and which module. Of several such cells, the one that says most.
+/// Returns the cell that links to a module in the page's folder, and that module. If there are several, the cell with
+/// the most text wins.
 fn title_cell(site: &Site, page: &Page, row: &[&[Piece]]) -> Option<(usize, PageIndex)> {
     let linking = row.iter().enumerate().filter_map(|(column, cell)| {
         let module = cell.iter().find_map(|piece| match piece {
@@ -140,7 +141,7 @@ impl Card<'_> {
         html + "</li>\n"
     }
 
-    /// Cells of one kind that say something, by their column; never the title.
+    /// Returns the nonempty cells of one kind with their column indexes, excluding the title.
     fn cells(&self, kind: Column) -> impl Iterator<Item = (usize, &[Piece])> {
         let cells = self.row.iter().copied().enumerate();
         cells.filter(move |(index, cell)| {
@@ -149,7 +150,7 @@ impl Card<'_> {
         })
     }
 
-    /// The number column, else the number in the file's name unless the title says it.
+    /// Renders the number column, or else the number in the file name unless the title already contains it.
     fn number(&self) -> String {
         let written: String = self
             .cells(Column::Number)
@@ -166,7 +167,7 @@ impl Card<'_> {
             .map_or_else(String::new, |number| format!("<span class=\"number\">{}</span>\n", escaped(number)))
     }
 
-    /// The link alone as the title; a cell that says more than the link keeps it inside.
+    /// Renders the title: just the link, or the whole cell if it contains other text too.
     fn title(&self) -> String {
         let cell = self.row[self.title];
         let start = cell.iter().position(|piece| matches!(piece, Piece::LinkStart(_)));
@@ -195,7 +196,7 @@ impl Card<'_> {
         self.sheet.html(pieces).trim().to_owned()
     }
 
-    /// `[MEDIUM]` as `MEDIUM`, in code or not.
+    /// Renders `[MEDIUM]` as `MEDIUM`, whether or not it is formatted as code.
     fn unbracketed(&self, column: usize, cell: &[Piece]) -> String {
         let text = plain(self.row[column]);
         match text.trim().strip_prefix('[').and_then(|text| text.strip_suffix(']')) {

@@ -1,14 +1,14 @@
-//! The navigation: rendered once per folder, finished per page.
+//! The navigation, which is rendered once per folder and completed for each page.
 //!
-//! A folder's navigation shows the way down to it, with everything beside that way, and the folder's own pages; other
-//! folders stay closed. Pages of one folder differ only in where links start and which one is the current page, so
-//! the folder's text is kept in parts between those.
+//! A folder's navigation shows its ancestors, their siblings and its own pages; other folders stay collapsed. Pages in
+//! the same folder differ only in their relative links and in which entry is current, so the folder's HTML is stored as
+//! fragments between those parts.
 //!
-//! Of a folder with hundreds of pages, each shows those around it: or every page would grow with the site, and the site with
-//! its square.
+//! In a folder with hundreds of pages, each page lists only nearby pages. Otherwise page size would grow linearly with
+//! the site, and the total size quadratically.
 //!
-//! Where an author has written the navigation, every page has that, nested as it was written. Of a long one, a page shows the
-//! way to itself, and what stands beside that way.
+//! If the author has defined the navigation, every page shows it with the author's nesting. If it is long, a page shows
+//! only the path to itself and the siblings along that path.
 
 use std::ops::Range;
 
@@ -23,19 +23,20 @@ use crate::base::url::is_address;
 use crate::base::words::{Tables, say};
 use crate::site::{Listed, Page, PageIndex, Site, numbered, relative_url, trail};
 
-/// The most entries that a list has. A longer one is cut into stretches of so many, of which a page shows its own.
+/// The maximum number of entries in a list. A longer list is split into chunks of this size, and a page shows its own
+/// chunk.
 const LISTED_MAX: usize = 100;
 
-/// The most entries of a navigation written by its author that all stand open.
+/// The maximum number of entries for which an author-defined navigation is fully expanded.
 const OPEN_MAX: usize = 300;
 
-/// The navigation of every folder, as seen from each stretch of its pages.
+/// The navigation of every folder, for each chunk of its pages.
 #[derive(Debug, Default)]
 pub(super) struct Navigation {
     folders: HashMap<String, Vec<Stretch>>,
     /// For each page, a hash of what other pages can show about it.
     names: Vec<Key>,
-    /// A hash of what each folder's pages are called.
+    /// For each folder, a hash of its pages' names.
     beside: HashMap<String, Key>,
     /// The URL and title of each language's playground, by the language's folder.
     playgrounds: HashMap<String, (String, String)>,
@@ -67,7 +68,7 @@ enum Part {
     Html(String),
     /// The attributes of an entry for a page.
     Entry(PageIndex),
-    /// The address of a page.
+    /// The URL of a page.
     Address(PageIndex),
 }
 
@@ -106,7 +107,7 @@ impl Navigation {
         }
     }
 
-    /// A hash of what the pages of a folder are called.
+    /// Returns a hash of the names of a folder's pages.
     #[must_use]
     pub(super) fn beside(&self, folder: &str) -> Key {
         self.beside.get(folder).copied().unwrap_or_default()
@@ -132,7 +133,8 @@ impl Navigation {
         parts.key()
     }
 
-    /// The navigation as seen from a page, which has or belongs to a place in the reading order.
+    /// Renders the navigation for a page. `index` is the page's position in the reading order, or that of the page that
+    /// it belongs to.
     #[must_use]
     pub(super) fn html(&self, site: &Site, page: &Page, index: PageIndex) -> String {
         let html = self.pages(site, page, index);
@@ -173,13 +175,13 @@ impl Navigation {
     }
 }
 
-/// The attributes of an entry for a page, as seen from another.
+/// Returns the attributes of a link from one page to another.
 fn address(from: &Page, to: &Page) -> String {
     let current = if from.url == to.url { " aria-current=\"page\"" } else { "" };
     [" href=\"", &escaped(&relative_url(&from.url, &to.url)), "\"", current].concat()
 }
 
-/// What an entry says.
+/// Renders the text of an entry.
 fn title(page: &Page) -> String {
     let title = page.label.as_ref().unwrap_or(&page.title);
     match numbered(title) {
@@ -192,7 +194,7 @@ fn title(page: &Page) -> String {
     }
 }
 
-/// The navigation that the author wrote, below the first page of its language.
+/// Renders the author-defined navigation, below the home page of its language.
 fn listed(site: &Site, from: &Page, index: PageIndex) -> String {
     let listed = site.listed(from);
     let entry = |to: &Page| {
@@ -206,9 +208,9 @@ fn listed(site: &Site, from: &Page, index: PageIndex) -> String {
     let home = site.first_page(from).unwrap_or_default();
     let mut html = format!("<ul>{}", entry(&site.pages[home]));
     let way = trail(listed, index);
-    // Of the last entry whose own entries aren't shown.
+    // The depth of the last collapsed entry.
     let mut closed = usize::MAX;
-    // Of the entry before, which is still open.
+    // The depth of the previous entry, which is still open.
     let mut depth = None;
     for (place, Listed { page, name, address: elsewhere, section, depth: own, .. }) in
         listed.iter().enumerate()
@@ -223,7 +225,7 @@ fn listed(site: &Site, from: &Page, index: PageIndex) -> String {
         depth = Some(*own);
         let is_closed = listed.len() > OPEN_MAX && !way.contains(&place);
         closed = if is_closed { *own } else { usize::MAX };
-        // What has no page of its own is opened by its first one.
+        // An entry without its own page links to the first page under it.
         let mut below = listed[place + 1..].iter().take_while(|below| below.depth > *own);
         let first = below.find_map(|below| below.page).filter(|_| is_closed);
         html += &match (page, first) {
@@ -256,9 +258,9 @@ fn listed(site: &Site, from: &Page, index: PageIndex) -> String {
 struct Writer<'a> {
     site: &'a Site,
     words: &'a Tables,
-    /// The folder whose navigation this is.
+    /// The folder whose navigation is being written.
     folder: &'a str,
-    /// The first of the folder's own pages that are shown.
+    /// The index of the first of the folder's own pages to show.
     own: usize,
     parts: Vec<Part>,
 }
@@ -296,7 +298,8 @@ impl Writer<'_> {
         self.html("</li>");
     }
 
-    /// Which entries of an open folder are listed: all, or those around the way to the current folder or page.
+    /// Returns the range of an open folder's entries to list: all of them, or the chunk on the path to the current
+    /// folder or page.
     fn shown(&self, folder: &str, children: &[PageIndex]) -> Range<usize> {
         let first = match folder == self.folder {
             true => self.own,
@@ -309,7 +312,7 @@ impl Writer<'_> {
         first..(first + LISTED_MAX).min(children.len())
     }
 
-    /// Whether a folder lies on the way to the current one.
+    /// Whether a folder is on the path to the current one.
     fn is_open(&self, folder: &str) -> bool {
         folder.is_empty()
             || self.folder.strip_prefix(folder).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))

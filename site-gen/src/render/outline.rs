@@ -1,20 +1,20 @@
-//! A page's contents: its headings as a tree.
+//! A page's table of contents: its headings as a tree.
 
 use serde::Serialize;
 
 use crate::markdown::Document;
 use crate::site::config::Config;
 
-/// A heading and what stands under it.
+/// A heading and its subheadings.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub(super) struct Entry {
-    /// 1 to 6.
+    /// The level, from 1 to 6.
     pub(super) level: u8,
     /// The heading's text.
     pub(super) text: String,
-    /// Its anchor.
+    /// The heading's anchor.
     pub(super) id: String,
-    /// What stands under it.
+    /// The subheadings.
     pub(super) children: Vec<Entry>,
 }
 

@@ -30,11 +30,11 @@ use crate::site::config::Config;
 use crate::site::publication::Visibility;
 use crate::site::{Page, PageIndex, PageKind, Site, Target, relative_url};
 
-/// No inline script or style, nothing from elsewhere.
+/// The default policy, which allows no inline scripts or styles and no external resources.
 pub const CONTENT_SECURITY_POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; \
      style-src 'self'; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'none'";
 
-/// The policy where `trust_raw_html` lets authors have script, styles, frames and pictures of their own.
+/// The policy used with `trust_raw_html`, which lets authors add their own scripts, styles, frames and images.
 pub const TRUSTING_POLICY: &str = "default-src 'self'; script-src 'self' 'unsafe-inline' 'wasm-unsafe-eval'; \
      style-src 'self' 'unsafe-inline'; img-src 'self' data: https:; media-src 'self' https:; \
      frame-src 'self' https:; object-src 'none'; base-uri 'none'; form-action 'none'";
@@ -43,21 +43,21 @@ pub const TRUSTING_POLICY: &str = "default-src 'self'; script-src 'self' 'unsafe
 pub(super) struct Shared<'a> {
     /// The site.
     pub(super) site: &'a Site,
-    /// What `site.toml` says.
+    /// The configuration from `site.toml`.
     pub(super) config: &'a Config,
-    /// Where static files are.
+    /// The URLs of static files.
     pub(super) assets: &'a AssetUrls,
     /// The navigation of every folder.
     pub(super) navigation: &'a Navigation,
-    /// The demos' files; none when there is no bundle.
+    /// The demos' files, or `None` if there is no bundle.
     pub(super) bundle: Option<&'a Bundle>,
-    /// Blocks that were made before.
+    /// The cache of rendered blocks.
     pub(super) cache: &'a Cache,
-    /// Whether there is anything that a reader could finish.
+    /// Whether the site has any modules for a reader to complete.
     pub(super) has_modules: bool,
-    /// What the style sheet declares.
+    /// The design tokens that the style sheet declares.
     pub(super) tokens: &'a Tokens,
-    /// The interface's words.
+    /// The interface strings.
     pub(super) tables: &'a Tables,
 }
 
@@ -67,13 +67,13 @@ struct Translation {
     language: String,
     name: String,
     url: String,
-    /// For search engines; none without the site's address.
+    /// The canonical URL for search engines, or `None` without a base URL.
     canonical: Option<String>,
     is_current: bool,
     is_borrowed: bool,
-    /// Where the language has no such page at all: what this page says to those who ask for it.
+    /// The notice shown to readers who request this language, if the page doesn't exist in it.
     notice: Option<String>,
-    /// The first page of the language.
+    /// The language's home page.
     home: String,
 }
 
@@ -83,26 +83,26 @@ struct LinkTo<'a> {
     url: String,
 }
 
-/// A question of a track, or a mission of one of its demos: what a reader can be offered again.
+/// A track's question or demo mission, which a reader can be offered for review.
 #[derive(Debug, Serialize)]
 struct Offer {
-    /// What the module's progress is kept under.
+    /// The key under which the module's progress is saved.
     page: String,
-    /// What names it there.
+    /// The identifier within the module.
     name: String,
     /// The question's stable id.
     id: Option<String>,
     /// Where its answers were stored before it had an id.
     was: Option<String>,
-    /// The demo whose mission it is.
+    /// The demo that the mission belongs to.
     demo: Option<String>,
     text: String,
     url: String,
 }
 
 impl Shared<'_> {
-    /// A hash of all that the HTML of a page is made from: its own text, the surroundings of every page, and what it can say
-    /// of others.
+    /// Hashes all inputs of a page's HTML: its own text, the inputs shared by all pages, and the information that it
+    /// can show about other pages.
     #[must_use]
     pub(super) fn key(&self, index: PageIndex, card: Option<&str>, surroundings: &Key) -> Key {
         let site = self.site;
@@ -136,7 +136,7 @@ impl Shared<'_> {
         parts.key()
     }
 
-    /// The context of a page. `card` is the file of its card, if it has one.
+    /// Returns the template context of a page. `card` is the file of its card, if it has one.
     #[must_use]
     pub(super) fn page(&self, index: PageIndex, card: Option<&str>, nav: &str) -> Context {
         let page = &self.site.pages[index];
@@ -147,7 +147,7 @@ impl Shared<'_> {
         let crumbs =
             self.site.breadcrumbs(page).into_iter().map(|(index, title)| LinkTo { title, ..link(index) });
         context.insert("breadcrumbs", &crumbs.collect::<Vec<_>>());
-        // Each language is read by itself.
+        // Each language has its own reading order.
         let home = self.site.home(&page.folder);
         let goes_on = |index: &PageIndex| self.site.home(&self.site.pages[*index].folder) == home;
         let [previous, next] = self.site.neighbours(index).map(|near| near.filter(goes_on).map(link));
@@ -171,7 +171,7 @@ impl Shared<'_> {
             .filter_map(|page| Some((page, page.document.as_deref()?)))
     }
 
-    /// A page's metadata; `html` has the last word on its values.
+    /// Returns a page's metadata, with `html` applied to each rendered value.
     fn metadata(&self, page: &Page, html: impl Fn(&str) -> String) -> Vec<Value> {
         let document = page.document.as_deref();
         let fields = document
@@ -188,7 +188,7 @@ impl Shared<'_> {
         values.collect()
     }
 
-    /// The context of the page for missing addresses. With a base URL its links are absolute, because a host serves it
+    /// Returns the template context of the 404 page. With a base URL, its links are absolute, because a host serves it
     /// at any depth.
     #[must_use]
     pub(super) fn not_found(&self) -> Context {
@@ -212,7 +212,7 @@ impl Shared<'_> {
         context
     }
 
-    /// The context of a page that shows a demo alone, as it begins when nobody sets anything.
+    /// Returns the template context of a standalone demo page, with the demo's default settings.
     #[must_use]
     pub(super) fn demo(&self, url: &str, demo: &Demo, language: &str) -> Context {
         let root = "../".repeat(url.matches('/').count());
@@ -224,7 +224,7 @@ impl Shared<'_> {
         context
     }
 
-    /// The page in every language of the site; empty where there is one.
+    /// Returns the page in every language of the site. Empty if the site has only one language.
     fn translations(&self, page: &Page) -> Vec<Translation> {
         let homes = self.site.homes.iter();
         let translations = homes.map(|(home, tag)| {
@@ -258,7 +258,7 @@ impl Shared<'_> {
         translations.collect()
     }
 
-    /// The first page of a page's language.
+    /// Returns the URL of a language's home page.
     fn home_url(&self, language: &str) -> String {
         let home =
             self.site.homes.iter().find(|(_, tag)| *tag == language).map_or("", |(home, _)| home.as_str());
@@ -290,7 +290,7 @@ impl Shared<'_> {
         context.insert("asset", &urls);
         let demos = self.bundle.map(|bundle| {
             let file = |name: &str| Value::from(relative_url(url, &format!("assets/{name}")));
-            // A list, because a template goes through a map in no order.
+            // Use a list, because templates iterate over maps in no defined order.
             let families = bundle.families.iter().map(|(name, module)| {
                 object(vec![
                     ("name", Value::from(*name)),
@@ -411,7 +411,7 @@ impl Shared<'_> {
         self.assets.get("demo.css").map(String::as_str)
     }
 
-    /// A page's first words, or what is said of a generated index.
+    /// Returns a page's description, or the introduction of a generated index.
     fn description(&self, page: &Page) -> String {
         let document = page.document.as_ref();
         self.config.set(&page.language, document.map_or(&page.introduction, |document| &document.description))
@@ -422,7 +422,7 @@ impl Shared<'_> {
         LinkTo { title: &target.title, url: relative_url(&page.url, &target.url) }
     }
 
-    /// The questions and missions of a track's modules; none for any other page.
+    /// Returns the questions and missions of a track's modules. Empty for any other page.
     fn offers(&self, track: &Page) -> Vec<Offer> {
         let mut offers = Vec::new();
         for (module, document) in self.modules(track) {
@@ -456,14 +456,14 @@ impl Shared<'_> {
     }
 }
 
-/// A value with named parts.
+/// Builds a template object from named values.
 fn object(parts: Vec<(&'static str, Value)>) -> Value {
     Value::from(BTreeMap::from_iter(parts))
 }
 
 /// A hash of what other pages can show about this one, apart from what an index lists.
 pub(super) fn name_key(page: &Page) -> Key {
-    // In full, so that a new field has to be thought of here.
+    // Destructure exhaustively, so that a new field causes a compile error here.
     let Page {
         url,
         title,

@@ -19,7 +19,7 @@ pub(super) const TITLE: &str = "Playground";
 pub(super) struct Playground<'a> {
     /// The folder of the language; empty for the root.
     pub(super) home: &'a str,
-    /// The first page of the language.
+    /// The language's home page.
     pub(super) home_page: PageIndex,
     /// In the order in which a reader meets them.
     pub(super) demos: Vec<UsedDemo<'a>>,

@@ -1,11 +1,11 @@
-//! A whole track on one page: its modules one after the other, with ids that are unique and links that stay within.
+//! A whole track on one page: its modules in sequence, with unique ids and links that stay on the page.
 
 use foldhash::HashMap;
 use percent_encoding::percent_decode_str;
 
 use crate::site::relative_url;
 
-/// Attributes that name ids of the same page, parted by blanks.
+/// Attributes that contain space-separated ids of elements on the same page.
 const NAMES_OF_IDS: &[&str] = &[
     "aria-controls",
     "aria-describedby",
@@ -18,20 +18,20 @@ const NAMES_OF_IDS: &[&str] = &[
     "popovertarget",
 ];
 
-/// How a page's HTML moves to another page, where other HTML has the same ids.
+/// Rewrites a page's HTML for inclusion in another page, where other HTML may use the same ids.
 pub(super) struct Move<'a> {
-    /// The page it comes from.
+    /// The source page.
     pub(super) from: &'a str,
-    /// The page it goes to.
+    /// The destination page.
     pub(super) to: &'a str,
-    /// What its ids get in front, without the hyphen behind it.
+    /// The prefix for the page's ids, without the trailing hyphen.
     pub(super) prefix: &'a str,
-    /// The pages that go with it, by URL, each with its own prefix.
+    /// The prefix of each page that moves to the same destination, by URL.
     pub(super) prefixes: &'a HashMap<&'a str, String>,
 }
 
 impl Move<'_> {
-    /// The HTML as the other page needs it. Text is left alone: only tags are read.
+    /// Rewrites HTML for the destination page. Only tags are changed, never text.
     pub(super) fn html(&self, html: &str) -> String {
         let mut moved = String::with_capacity(html.len() + html.len() / 16);
         let mut rest = html;
@@ -48,14 +48,14 @@ impl Move<'_> {
         moved + rest
     }
 
-    /// An id on the other page.
+    /// Returns the id to use on the destination page.
     pub(super) fn id(&self, id: &str) -> String {
         format!("{}-{id}", self.prefix)
     }
 
     fn tag(&self, tag: &str, moved: &mut String) {
         let mut rest = tag;
-        // Values are in double quotes, as everything here writes them; others are left as they are.
+        // Generated values are always in double quotes. Other values are left unchanged.
         while let Some(start) = rest.find("=\"") {
             let (name, value) = rest.split_at(start);
             let value = &value[2..];
@@ -97,7 +97,7 @@ impl Move<'_> {
     }
 }
 
-/// Bytes of the tag, comment or lone `<` that a text begins with.
+/// Returns the length in bytes of the tag, comment or lone `<` at the start of `text`.
 fn tag_length(text: &str) -> usize {
     if text.starts_with("<!--") {
         return text.find("-->").map_or(text.len(), |end| end + "-->".len());
@@ -113,7 +113,7 @@ fn tag_length(text: &str) -> usize {
     text.len()
 }
 
-/// A relative path as seen from a page, from the site's root.
+/// Resolves a path relative to a page into a path from the site root.
 fn resolved(from: &str, path: &str) -> String {
     let mut parts: Vec<&str> = from.split('/').collect();
     parts.pop();

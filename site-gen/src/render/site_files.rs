@@ -1,4 +1,4 @@
-//! Files for machines: redirects from old addresses, `sitemap.xml`, `robots.txt`, `.nojekyll`.
+//! Machine-readable files: redirects from old URLs, `sitemap.xml`, `robots.txt` and `.nojekyll`.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use crate::base::{language, minify, parallel};
 use crate::site::config::Config;
 use crate::site::{Page, PageIndex, Site, relative_url};
 
-/// Where a page will be published; none when nobody said.
+/// Returns the absolute URL of a page, or `None` without a base URL.
 #[must_use]
 pub(super) fn canonical(config: &Config, page: &Page) -> Option<String> {
     let base = config.base_url.as_ref()?;
@@ -22,16 +22,16 @@ pub(super) fn canonical(config: &Config, page: &Page) -> Option<String> {
     Some(config.url_style.apply(&url).to_owned())
 }
 
-/// Where a file that isn't a page will be published; none when nobody said.
+/// Returns the absolute URL of a file that isn't a page, or `None` without a base URL.
 #[must_use]
 pub(super) fn published(config: &Config, file: &str) -> Option<String> {
     let base = config.base_url.as_ref()?;
     Some(config.url_style.apply(&format!("{base}{}", relative_url("index.html", file))).to_owned())
 }
 
-/// Adds them. What the author wrote by hand stays.
+/// Adds the machine-readable files. The author's own files take precedence.
 pub(super) fn add(site: &Site, config: &Config, output: &mut Output) {
-    // GitHub would leave out whatever begins with an underscore or a dot.
+    // Without this file, GitHub Pages omits paths that start with an underscore or a dot.
     output.files.entry(".nojekyll".to_owned()).or_default();
     let Some(base) = &config.base_url else { return };
     let mut add = |name: &str, text: String| {

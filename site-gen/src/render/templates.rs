@@ -1,4 +1,4 @@
-//! Templates: all of them compiled once, and their mistakes as diagnostics at their line.
+//! Compiles all templates once, and reports their errors as diagnostics with line numbers.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -13,17 +13,17 @@ use crate::site::source::Theme;
 
 /// Compiled templates.
 pub(super) struct Templates<'a> {
-    /// For each language, because each says the interface's words in its own way.
+    /// One engine per language, because each has its own interface strings.
     by_language: BTreeMap<&'a str, Tera>,
     theme: &'a Theme,
     folder: &'a Path,
 }
 
 impl<'a> Templates<'a> {
-    /// Compiles every template whose name is wanted. `folder` is where a person would look for them.
+    /// Compiles every template that `is_wanted` accepts. `folder` is the location that diagnostics refer to.
     ///
     /// # Errors
-    /// Mistakes, each at its line.
+    /// If templates are invalid. Each diagnostic has a line number.
     pub(super) fn compile(
         theme: &'a Theme,
         folder: &'a Path,
@@ -53,10 +53,10 @@ impl<'a> Templates<'a> {
         Ok(templates)
     }
 
-    /// Renders one template in a language that was asked for.
+    /// Renders a template in one of the compiled languages.
     ///
     /// # Errors
-    /// What the template got wrong, at its line.
+    /// If the template fails. The diagnostic has a line number.
     pub(super) fn render(
         &self,
         name: &str,
@@ -93,7 +93,7 @@ impl<'a> Templates<'a> {
         }
     }
 
-    /// What the library found in all templates at once, which it hands over as a text for a terminal.
+    /// Parses the library's combined report for all templates, which it provides only as terminal text.
     fn reported(&self, text: &str) -> Vec<Diagnostic> {
         let lines: Vec<&str> = text.lines().collect();
         let starts = (0..lines.len()).filter_map(|at| {
@@ -114,13 +114,13 @@ impl<'a> Templates<'a> {
         if !found.is_empty() {
             return found;
         }
-        // Said without a place: the file is the last template that it names.
+        // The message has no location, so use the last template that it names.
         let named = text.split('`').rfind(|word| self.theme.templates.contains_key(*word));
         vec![self.error(named.unwrap_or("base.html"), text)]
     }
 
     fn error(&self, name: &str, message: &str) -> Diagnostic {
-        // As our own messages begin, without a capital.
+        // Start with a lowercase letter, like our own messages.
         let mut letters = message.chars();
         let first = letters.next().into_iter().flat_map(char::to_lowercase);
         let message: String = first.chain(letters).collect();
@@ -135,14 +135,14 @@ impl<'a> Templates<'a> {
         self.theme.templates.keys().map(String::as_str)
     }
 
-    /// The bytes at a line, counted from 1, and a column, counted from 0.
+    /// Returns the byte range at a 1-based line and a 0-based column.
     fn range(&self, name: &str, line: usize, column: usize, length: usize) -> Range<usize> {
         let before = self.text(name).split_inclusive('\n').take(line.saturating_sub(1));
         let start = before.map(str::len).sum::<usize>() + column;
         start..start + length
     }
 
-    /// At the first tag of a kind.
+    /// Creates a diagnostic at the first occurrence of `tag`.
     fn at_tag(&self, name: &str, tag: &str, message: String) -> Diagnostic {
         let problem = self.error(name, &message);
         match self.text(name).find(tag) {
@@ -152,7 +152,7 @@ impl<'a> Templates<'a> {
     }
 }
 
-/// `, over `a.html``: the other templates of a circle.
+/// Formats the other templates in a cycle, as in "through `a.html`".
 fn over(chain: &[String], name: &str) -> String {
     let others: Vec<&str> = chain.iter().map(String::as_str).filter(|other| *other != name).collect();
     if others.is_empty() { String::new() } else { format!(" through `{}`", others.join("`, `")) }

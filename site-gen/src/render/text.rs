@@ -1,11 +1,11 @@
-//! Text into HTML.
+//! Escapes text for HTML.
 
 use demos::view::html::is_forbidden;
 
-/// A page without what HTML can't hold, which comes in by many ways: texts, entities, settings, names.
+/// Cleans a page of characters that HTML forbids. They can come from many sources: text, entities, settings and names.
 #[must_use]
 pub(super) fn sound(html: String) -> String {
-    // Every such character has one of these bytes, which can be looked for many at a time.
+    // Every forbidden character contains one of these bytes, and the search for them can be vectorized.
     let is_suspect =
         |byte: u8| (byte < b' ') & (byte != b'\n') | (byte == 0x7F) | (byte == 0xC2) | (byte >= 0xEF);
     let has_any = html.as_bytes().chunks(64).zip((0..).step_by(64)).any(|(bytes, start)| {
@@ -16,19 +16,19 @@ pub(super) fn sound(html: String) -> String {
     if has_any { html.replace(is_forbidden, "\u{FFFD}") } else { html }
 }
 
-/// Text with `&`, `<`, `>` and `"` escaped, for contents and for attributes in double quotes.
+/// Escapes `&`, `<`, `>` and `"`, for element content and double-quoted attributes.
 #[must_use]
 pub(super) fn escaped(text: &str) -> String {
     escape(text, "&quot;")
 }
 
-/// Text with `&`, `<` and `>` escaped, for contents only.
+/// Escapes `&`, `<` and `>`, for element content only.
 #[must_use]
 pub(super) fn escaped_text(text: &str) -> String {
     escape(text, "\"")
 }
 
-/// Adds a text with `&`, `<` and `>` escaped, for contents only.
+/// Appends text with `&`, `<` and `>` escaped, for element content only.
 pub(super) fn push_escaped(text: &str, html: &mut String) {
     push(text, "\"", html);
 }

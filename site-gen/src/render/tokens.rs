@@ -1,22 +1,23 @@
-//! The tokens of `style.css`, and the list that shows them on a page.
+//! The design tokens of `style.css`, and the list that shows them on a page.
 //!
-//! A fence `style-tokens` names tokens, one a line, each with what it is for. Values and swatches come from the style
-//! sheet itself: an attribute such as `fill="var(--ink)"` is no inline style, so the policy allows it.
+//! A `style-tokens` fence names one token per line, followed by its purpose. Values and swatches come from the style
+//! sheet itself. An attribute such as `fill="var(--ink)"` is not an inline style, so the content security policy allows
+//! it.
 
 use super::text::{escaped, escaped_text};
 
 /// The label of a fence that shows tokens.
 pub(crate) const LABEL: &str = "style-tokens";
 
-/// The custom properties that the style sheet declares for the whole page, in its order.
+/// The custom properties that the style sheet declares for the whole page, in declaration order.
 #[derive(Debug, Default)]
 pub(super) struct Tokens {
-    /// Name with its hyphens, and value.
+    /// Each token's name, including its leading hyphens, and its value.
     values: Vec<(String, String)>,
 }
 
 impl Tokens {
-    /// Reads a style sheet: what it declares at `:root`, the first time it does.
+    /// Reads the first `:root` declaration of each token in a style sheet.
     #[must_use]
     pub(super) fn read(css: &str) -> Self {
         let mut tokens = Self::default();
@@ -43,13 +44,13 @@ impl Tokens {
         self.values.iter().map(|(name, _)| name.as_str())
     }
 
-    /// The names in a fence that are no token's.
+    /// Returns the names in a fence that are not tokens.
     #[must_use]
     pub(super) fn unknown<'a>(&self, fence: &'a str) -> Vec<&'a str> {
         lines(fence).map(|(name, _)| name).filter(|name| self.value(name).is_none()).collect()
     }
 
-    /// The list that a fence asks for.
+    /// Renders the token list for a fence.
     #[must_use]
     pub(super) fn list(&self, fence: &str) -> String {
         let mut html = String::from("<ul class=\"tokens\">\n");
@@ -67,7 +68,7 @@ impl Tokens {
     }
 }
 
-/// What a token looks like in use.
+/// Renders a sample of a token in use.
 fn sample(name: &str, value: &str) -> String {
     let name = escaped(name);
     let drawn = if value.starts_with("light-dark(") || value.starts_with('#') {
@@ -77,7 +78,7 @@ fn sample(name: &str, value: &str) -> String {
     } else if value.contains("serif") || value.contains("monospace") {
         format!("<text x=\"50%\" y=\"72%\" text-anchor=\"middle\" font-family=\"var({name})\">Ag</text>")
     } else {
-        // As wide as the token says, about its middle.
+        // A centered line whose width is the token's value.
         format!(
             "<line class=\"length\" x1=\"50%\" x2=\"50%\" y1=\"30%\" y2=\"70%\" stroke-width=\"var({name})\"/>"
         )
@@ -85,13 +86,13 @@ fn sample(name: &str, value: &str) -> String {
     format!("<svg aria-hidden=\"true\">{drawn}</svg>")
 }
 
-/// `light-dark(#111111, #eeeeee)` as its two colours; anything else as it stands.
+/// Formats `light-dark(#111111, #eeeeee)` as its two colors, and leaves other values unchanged.
 fn shown(value: &str) -> String {
     let pair = value.strip_prefix("light-dark(").and_then(|rest| rest.strip_suffix(')'));
     pair.map_or_else(|| value.to_owned(), |pair| pair.replace(", ", " · "))
 }
 
-/// A fence's lines: a name, and what it is for.
+/// Splits each line of a fence into a token name and its purpose.
 fn lines(fence: &str) -> impl Iterator<Item = (&str, &str)> {
     let lines = fence.lines().map(str::trim).filter(|line| !line.is_empty());
     lines.map(|line| {

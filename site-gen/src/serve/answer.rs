@@ -1,29 +1,29 @@
-//! A request's path → what lies there in the output.
+//! Resolves a request path to a file in the output.
 //!
-//! The output is a map in memory, so a path can only name one of its files; nothing here touches the disk.
+//! The output is an in-memory map, so a path can only name one of its files. This module never accesses the disk.
 
 use percent_encoding::{AsciiSet, CONTROLS, percent_decode_str, utf8_percent_encode};
 
 use crate::Output;
 
-/// What is answered to a path.
+/// The response to a request path.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Answer<'a> {
     /// A file of the output.
     File {
-        /// Its name in the output.
+        /// The file's name in the output.
         name: &'a str,
-        /// What it holds.
+        /// The file's contents.
         bytes: &'a [u8],
     },
-    /// A folder that was asked for without its final slash, with which relative links would go astray. The path is
-    /// from the site's root, without a leading slash, encoded.
+    /// A redirect for a folder requested without its trailing slash, which would break relative links. The path is
+    /// encoded and relative to the site root, without a leading slash.
     Redirect(String),
     /// No such file.
     Missing,
 }
 
-/// Finds the answer to an encoded path, which is taken from the site's root.
+/// Resolves an encoded path that is relative to the site root.
 #[must_use]
 pub fn answer<'a>(output: &'a Output, path: &str) -> Answer<'a> {
     let Some(name) = clean(path) else { return Answer::Missing };
@@ -43,8 +43,8 @@ pub fn answer<'a>(output: &'a Output, path: &str) -> Answer<'a> {
     }
 }
 
-/// The path as a name in the output: decoded, without empty and `.` segments. None for what can be no such name: a
-/// way up, a backslash, a NUL, text that isn't UTF-8.
+/// Converts a path to an output file name by decoding it and removing empty and `.` segments. Returns `None` if it
+/// contains `..`, a backslash, NUL or invalid UTF-8.
 fn clean(path: &str) -> Option<String> {
     let path = percent_decode_str(path).decode_utf8().ok()?;
     let mut segments = path.split('/').filter(|segment| !segment.is_empty() && *segment != ".");
@@ -56,14 +56,14 @@ fn clean(path: &str) -> Option<String> {
     })
 }
 
-/// A name as a relative path in a header or an attribute.
+/// Encodes a name as a relative path for a header or an attribute.
 fn encode(name: &str) -> String {
     const KEPT_OUT: &AsciiSet =
         &CONTROLS.add(b' ').add(b'"').add(b'#').add(b'%').add(b'<').add(b'>').add(b'?');
     utf8_percent_encode(name, KEPT_OUT).to_string()
 }
 
-/// The `Content-Type` for a name, by its ending.
+/// Returns the `Content-Type` for a file name, based on its extension.
 pub(super) fn content_type(name: &str) -> &'static str {
     match name.rsplit_once('.').map_or("", |(_, ending)| ending) {
         "html" => "text/html; charset=utf-8",
@@ -117,7 +117,7 @@ mod tests {
     fn a_folder_without_its_slash_is_redirected_within_the_site() {
         let output = site(&["a b/c/index.html", "evil.example/index.html"]);
         assert_eq!(answer(&output, "/a%20b/c"), Answer::Redirect("a%20b/c/".to_owned()));
-        // Two slashes in front would lead to another host, if they were kept.
+        // Keeping the two leading slashes would redirect to another host.
         assert_eq!(answer(&output, "//evil.example"), Answer::Redirect("evil.example/".to_owned()));
     }
 

@@ -1,7 +1,7 @@
-//! Two builds → what the open pages have to do.
+//! Compares two builds to determine how open pages must update.
 //!
-//! Assets carry a hash in their names, so a changed stylesheet changes every page that names it. Such a page doesn't
-//! need to be loaded again: the new stylesheet takes the place of the old one.
+//! Asset names contain a hash, so a changed style sheet changes every page that links to it. Such a page doesn't need a
+//! reload: the new style sheet is swapped in.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,17 +9,17 @@ use bytes::Bytes;
 
 use crate::Output;
 
-/// Where the search index lies.
+/// The folder of the search index.
 const SEARCH: &str = "assets/search/";
 
-/// How a build differs from the one before.
+/// The differences between a build and the previous one.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Changes {
-    /// Pages, by name in the output, that an open browser has to load again.
+    /// The pages that a browser must reload, by output name.
     pub reload: BTreeSet<String>,
-    /// Stylesheets that took another name: old → new.
+    /// A map from old to new names of style sheets.
     pub stylesheets: BTreeMap<String, String>,
-    /// How many files are new, gone or different, not counting the search index and what only programs read.
+    /// The number of added, removed or changed files, excluding the search index and other machine-readable files.
     pub files: usize,
 }
 
@@ -28,13 +28,13 @@ impl Changes {
     #[must_use]
     pub fn between(old: &Output, new: &Output) -> Self {
         let stylesheets = renamed_stylesheets(old, new);
-        // A page asks for the search index when it is needed, and every edit changes it: no page looks different for that.
-        // Nor for its Markdown, whose name, `index.md`, stands in every page.
+        // Every edit changes the search index, but pages load it on demand, so it never requires a reload. Neither does
+        // a Markdown copy, although its name, `index.md`, appears in every page.
         let is_shown = |name: &&String| !is_for_programs(name);
         let names: BTreeSet<&String> = old.files.keys().chain(new.files.keys()).filter(is_shown).collect();
         let differing: Vec<&String> =
             names.into_iter().filter(|name| !is_same(old.files.get(*name), new.files.get(*name))).collect();
-        // Files that kept their name while their content changed, such as an image: the pages that show them.
+        // If a file such as an image changed but kept its name, reload the pages that show it.
         let replaced: Vec<&str> = differing
             .iter()
             .filter(|name| !is_page(name) && old.files.contains_key(**name) && new.files.contains_key(**name))
@@ -57,7 +57,7 @@ impl Changes {
         Self { reload, stylesheets, files: differing.len() }
     }
 
-    /// For the terminal: how many files changed, and what the open pages do.
+    /// Describes for the terminal how many files changed and how open pages update.
     #[must_use]
     pub fn describe(&self) -> String {
         let files = super::count(self.files, "file");
@@ -70,7 +70,7 @@ impl Changes {
     }
 }
 
-/// Most files of two builds share their bytes, which then needn't be compared.
+/// Compares file contents. Most files of two builds share a buffer, which makes a byte comparison unnecessary.
 fn is_same(old: Option<&Bytes>, new: Option<&Bytes>) -> bool {
     old.zip(new).is_some_and(|(old, new)| std::ptr::eq(&old[..], &new[..]) || old == new)
 }
@@ -79,12 +79,12 @@ fn is_page(name: &str) -> bool {
     name.ends_with(".html")
 }
 
-/// Whether it is the text of pages again, for the search or for other programs that read.
+/// Whether a file is a machine-readable copy of page text, for search or other programs.
 pub(super) fn is_for_programs(name: &str) -> bool {
     name.starts_with(SEARCH) || name.ends_with(".md") || matches!(name, "llms.txt" | "llms-full.txt")
 }
 
-/// Whether two versions of a page differ in nothing but the names of stylesheets.
+/// Whether two versions of a page differ only in the names of style sheets.
 fn only_renamed(old: Option<&Bytes>, new: Option<&Bytes>, stylesheets: &BTreeMap<String, String>) -> bool {
     let (Some(old), Some(new)) = (old, new) else { return false };
     let mut text = String::from_utf8_lossy(old).into_owned();
@@ -94,7 +94,7 @@ fn only_renamed(old: Option<&Bytes>, new: Option<&Bytes>, stylesheets: &BTreeMap
     text.as_bytes() == new
 }
 
-/// Stylesheets that are gone, each with the new one of the same name but for the hash.
+/// Maps each removed style sheet to the new one whose name differs only in the hash.
 fn renamed_stylesheets(old: &Output, new: &Output) -> BTreeMap<String, String> {
     let only_in = |here: &Output, there: &Output| -> BTreeMap<String, String> {
         let names =

@@ -1,4 +1,4 @@
-//! The site over HTTP, and events for the pages that are open.
+//! Serves the site over HTTP and sends events to open pages.
 
 use std::convert::Infallible;
 use std::future::Future;
@@ -21,34 +21,34 @@ use super::{Answer, Changes, answer, answer::content_type};
 use crate::base::url::decoded;
 use crate::{Diagnostic, Error, Output};
 
-/// The folder in the site's root that belongs to the server. A site has no such file: it starts with an underscore
-/// and this program's name.
+/// The folder at the site root that is reserved for the server. Its leading underscore and the program's name keep it
+/// from colliding with the site's files.
 const RESERVED: &str = "_site-gen/";
 const SCRIPT: &str = include_str!("live.js");
 const STYLE: &str = include_str!("live.css");
 
-/// Stands in for the site until there is one.
+/// The placeholder page served until the first successful build.
 const NOTHING_YET: &str = "<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\"><title>Nothing to show yet</title></head><body><p>The site has not been built yet.</p></body></html>";
 
-/// Events that wait for a slow page; one that misses more is told to load itself again.
+/// The number of events buffered for a slow page. A page that falls further behind is reloaded.
 const EVENTS_KEPT: usize = 16;
 
-/// Where in the host's paths the site lies, and whether its pages are kept up to date.
+/// The path at which the site is served, and whether live reload is enabled.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Mount {
-    /// Begins and ends with a slash.
+    /// The path prefix, which starts and ends with a slash.
     prefix: String,
     live: bool,
 }
 
 impl Mount {
-    /// At the root, with the script for live reload in every page.
+    /// Serves the site at the root, with the live reload script in every page.
     #[must_use]
     pub fn live() -> Self {
         Self { prefix: "/".to_owned(), live: true }
     }
 
-    /// Below a path such as `docs/v1`, its bytes untouched, as any host of static files would.
+    /// Serves the site unmodified under a path such as `docs/v1`, as a static host would.
     #[must_use]
     pub fn untouched(below: &str) -> Self {
         let below = below.trim_matches('/');
@@ -57,12 +57,12 @@ impl Mount {
     }
 }
 
-/// One thing wrong with a build, as the page shows it.
+/// A build problem, in the form shown on the page.
 #[derive(Debug, Clone)]
 pub struct Problem(Value);
 
 impl Problem {
-    /// A mistake in the content, with its place and its line.
+    /// Converts a content diagnostic, including its location and source line.
     #[must_use]
     pub fn of_diagnostic(diagnostic: &Diagnostic) -> Self {
         let place = diagnostic.place.as_ref();
@@ -80,21 +80,21 @@ impl Problem {
         }))
     }
 
-    /// A broken environment, such as demos that don't compile.
+    /// Converts an environment error, such as demos that don't compile.
     #[must_use]
     pub fn of_error(error: &Error) -> Self {
         Self(json!({ "severity": "error", "message": error.to_string() }))
     }
 }
 
-/// What is served at the moment.
+/// The state currently being served.
 #[derive(Debug, Default)]
 struct Shown {
-    /// None until there was a good build.
+    /// The site, or `None` until the first successful build.
     site: Option<Arc<Output>>,
-    /// How many builds were published; tells a page that was open meanwhile whether it is stale.
+    /// The number of published builds, which lets an open page detect that it is stale.
     builds: u64,
-    /// What is wrong with the newest sources; empty when the site is up to date.
+    /// The problems in the latest sources. Empty if the site is up to date.
     problems: Vec<Problem>,
     /// The path that the pages' URLs start with, without slashes at its ends; empty if they are relative.
     base_path: String,
@@ -103,7 +103,7 @@ struct Shown {
 #[derive(Debug)]
 struct Shared {
     mount: Mount,
-    /// Differs between two runs of the program, so that a page left open over a restart loads itself again.
+    /// An id for this run of the program, so that a page left open across a restart reloads.
     run: String,
     shown: RwLock<Shown>,
     events: broadcast::Sender<(&'static str, Value)>,
@@ -123,7 +123,7 @@ impl Shared {
     }
 }
 
-/// A running server; stops when dropped.
+/// A running server, which stops when dropped.
 #[derive(Debug)]
 pub struct Server {
     shared: Arc<Shared>,
@@ -132,10 +132,10 @@ pub struct Server {
 }
 
 impl Server {
-    /// Answers requests from now on, with nothing to show yet.
+    /// Starts serving requests, initially without a site.
     ///
     /// # Errors
-    /// When the system gives no threads or refuses the listener.
+    /// If the system can't create threads or use the listener.
     pub fn start(listener: TcpListener, mount: Mount) -> Result<Self, Error> {
         let cannot = |error: std::io::Error| Error::Environment(format!("cannot start the server: {error}"));
         let address = listener.local_addr().map_err(cannot)?;
@@ -151,25 +151,25 @@ impl Server {
             tokio::net::TcpListener::from_std(listener).map_err(cannot)?
         };
         runtime.spawn(async move {
-            // Ends only with the runtime; an error of one connection isn't one of the server.
+            // This ends only with the runtime. A connection error doesn't stop the server.
             let _ = axum::serve(listener, router).await;
         });
         Ok(Self { shared, address, runtime: Some(runtime) })
     }
 
-    /// The address of the site's root.
+    /// Returns the URL of the site root.
     #[must_use]
     pub fn url(&self) -> String {
         format!("http://{}{}", self.address, self.shared.mount.prefix)
     }
 
-    /// Whether there was a good build.
+    /// Whether any build has succeeded.
     #[must_use]
     pub fn has_site(&self) -> bool {
         self.shared.read(|shown| shown.site.is_some())
     }
 
-    /// Serves a new build from now on and tells the open pages. Returns how it differs from the one before.
+    /// Serves a new build and notifies open pages. Returns the differences from the previous build.
     pub fn publish(&self, output: impl Into<Arc<Output>>) -> Changes {
         let output = output.into();
         let (changes, version, was_failed) = self.shared.write(|shown| {
@@ -193,7 +193,8 @@ impl Server {
         changes
     }
 
-    /// Publishes new pages, with the search and the Markdown that were there before, until [`Server::complete`] brings the new ones.
+    /// Publishes new pages, keeping the old search index and Markdown copies until [`Server::complete`] supplies new
+    /// ones.
     pub(super) fn publish_pages(&self, mut pages: Output) -> Changes {
         let old = self.shared.read(|shown| shown.site.clone()).unwrap_or_default();
         for (name, bytes) in old.files.iter().filter(|(name, _)| super::changes::is_for_programs(name)) {
@@ -207,12 +208,12 @@ impl Server {
         self.shared.write(|shown| shown.base_path = decoded(path.trim_matches('/')));
     }
 
-    /// Serves the whole of a site whose pages are published already. No open page has to know.
+    /// Serves the complete output of a build whose pages are already published. Open pages don't need to be notified.
     pub(super) fn complete(&self, output: Output) {
         self.shared.write(|shown| shown.site = Some(Arc::new(output)));
     }
 
-    /// Keeps serving what there is, and shows over the open pages what is wrong.
+    /// Keeps serving the current site, and shows the problems in an overlay on open pages.
     pub fn fail(&self, problems: Vec<Problem>) {
         let value = json!({ "problems": problems.iter().map(|problem| &problem.0).collect::<Vec<_>>() });
         self.shared.write(|shown| shown.problems = problems);
@@ -224,14 +225,14 @@ impl Server {
         let _ = self.shared.events.send((event, value));
     }
 
-    /// Runs a task beside the server.
+    /// Spawns a task on the server's runtime.
     pub(super) fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
         if let Some(runtime) = &self.runtime {
             runtime.spawn(task);
         }
     }
 
-    /// Calls a function that needs the server's runtime around it.
+    /// Calls a function within the context of the server's runtime.
     pub(super) fn within<T>(&self, call: impl FnOnce() -> T) -> T {
         let _inside = self.runtime.as_ref().map(Runtime::enter);
         call()
@@ -240,7 +241,8 @@ impl Server {
 
 impl Drop for Server {
     fn drop(&mut self) {
-        // Not waiting, because pages hold their event streams open; and a test may drop it inside its own runtime.
+        // Don't wait, because pages hold their event streams open, and a test may drop the server inside its own
+        // runtime.
         if let Some(runtime) = self.runtime.take() {
             runtime.shutdown_background();
         }
@@ -272,7 +274,7 @@ async fn respond(State(shared): State<Arc<Shared>>, request: Request) -> Respons
             _ => plain(StatusCode::NOT_FOUND, "file not found"),
         };
     }
-    // One look: the page and its version belong to one build.
+    // Read both under one lock, so that the page and its version come from the same build.
     let (site, version) = shared.read(|shown| (shown.site.clone(), shared.version(shown)));
     let Some(site) = site else {
         let page = with_script(NOTHING_YET.as_bytes(), "", &version, &shared.mount);
@@ -286,7 +288,7 @@ async fn respond(State(shared): State<Arc<Shared>>, request: Request) -> Respons
         Answer::File { name, bytes } => part(request.headers(), name, bytes),
         Answer::Redirect(path) => redirect(&shared.mount, &path, request.uri().query()),
         Answer::Missing => match site.files.get("404.html") {
-            // No name: whatever is built next may be the page that was looked for.
+            // Pass no name, because any later build may add the missing page.
             Some(page) => {
                 file(StatusCode::NOT_FOUND, "404.html", with_script(page, "", &version, &shared.mount))
             }
@@ -301,8 +303,8 @@ fn without_base<'a>(path: &'a str, base: &str) -> &'a str {
     if !base.is_empty() && decoded(&path[..length]) == base { &path[length..] } else { path }
 }
 
-/// A page with the script for live reload at the end of its head. It is a file, because the pages' policy forbids
-/// inline script, and it is told which page this is and of which build.
+/// Inserts the live reload script at the end of a page's head, with the page's name and build version. The script is an
+/// external file because the content security policy forbids inline scripts.
 fn with_script(page: &[u8], name: &str, version: &str, mount: &Mount) -> Vec<u8> {
     if !mount.live {
         return page.to_vec();
@@ -327,7 +329,7 @@ fn file(status: StatusCode, name: &str, bytes: Vec<u8>) -> Response<Body> {
     (status, headers, bytes).into_response()
 }
 
-/// A file, or the part of it that was asked for: browsers load films so, and some nothing else.
+/// Responds with a file or the requested range of it. Browsers load videos by range, and some support no other way.
 fn part(asked: &HeaderMap, name: &str, bytes: &[u8]) -> Response<Body> {
     let range = asked.get(header::RANGE).and_then(|range| range.to_str().ok());
     let (mut response, place) = match range.and_then(|range| part_of(range, bytes.len())) {
@@ -348,8 +350,8 @@ fn part(asked: &HeaderMap, name: &str, bytes: &[u8]) -> Response<Body> {
     response
 }
 
-/// `bytes=2-5`, `bytes=2-` or `bytes=-5` of so many bytes; empty where there are none such. None for what isn't one range:
-/// the whole file answers that.
+/// Parses `bytes=2-5`, `bytes=2-` or `bytes=-5` for a file of `length` bytes. The range is empty if it can't be
+/// satisfied. Returns `None` for anything but a single range, in which case the whole file is sent.
 fn part_of(range: &str, length: usize) -> Option<Range<usize>> {
     let (first, last) = range.strip_prefix("bytes=")?.split_once('-')?;
     let number = |text: &str| text.trim().parse::<usize>().ok();
@@ -362,8 +364,8 @@ fn part_of(range: &str, length: usize) -> Option<Range<usize>> {
     Some(if part.start < part.end { part } else { 0..0 })
 }
 
-/// Whether a `Host` is a name of this machine. Any other led here by a name server: a page elsewhere could read the site
-/// before it is published.
+/// Whether a `Host` header names this machine. Any other name may be DNS rebinding, which would let another site read
+/// unpublished pages.
 fn is_this_machine(host: &str) -> bool {
     let name = match host.rsplit_once(':') {
         Some((name, port)) if port.bytes().all(|byte| byte.is_ascii_digit()) => name,
@@ -374,8 +376,8 @@ fn is_this_machine(host: &str) -> bool {
     name == "localhost" || name.ends_with(".localhost") || address.is_ok_and(|address| address.is_loopback())
 }
 
-/// Whether a request comes from a page of this server, from the address bar or from a link. Any other page can name this server in
-/// a tag of its own, and would read what isn't published yet.
+/// Whether a request comes from one of this server's pages, the address bar or a link. Otherwise another site could
+/// embed this server's files in its own tags and read unpublished content.
 fn is_asked_here(headers: &HeaderMap, host: Option<&str>) -> bool {
     let said = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
     let is_visit = said("sec-fetch-mode") == Some("navigate") && said("sec-fetch-dest") == Some("document");
@@ -398,9 +400,9 @@ fn redirect(mount: &Mount, path: &str, query: Option<&str>) -> Response<Body> {
     (StatusCode::TEMPORARY_REDIRECT, headers).into_response()
 }
 
-/// First how things stand, then what happens.
+/// Streams the current state, followed by later events.
 fn events(shared: &Arc<Shared>) -> Response<Body> {
-    // Subscribed before looking, so that nothing falls between.
+    // Subscribe before reading the state, so that no event is missed.
     let receiver = shared.events.subscribe();
     let now = shared.read(|shown| {
         let problems: Vec<&Value> = shown.problems.iter().map(|problem| &problem.0).collect();

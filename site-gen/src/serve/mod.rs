@@ -1,16 +1,16 @@
-//! The development server: builds, serves what it built, watches the sources, builds again and tells the open pages.
+//! The development server: it builds and serves the site, watches the sources, rebuilds, and notifies open pages.
 //!
-//! The main thread builds; a small runtime beside it answers requests from the last good [`Output`](crate::Output) in memory. So
-//! nothing but what was built can be asked for, whatever a path says, and no request sees half a build.
+//! The main thread builds, while a small runtime serves requests from the last successful [`Output`](crate::Output) in
+//! memory. As a result, no path can reach anything but built files, and no request sees a partial build.
 //!
-//! | File | One sentence |
+//! | File | Purpose |
 //! |---|---|
-//! | `answer.rs` | a request's path → the file, a redirect or nothing |
-//! | `changes.rs` | two builds → which pages to reload, which stylesheets to swap |
-//! | `http.rs` | the two above as a server, and events for the open pages |
-//! | `sources.rs` | a build's configuration → the paths whose changes matter |
-//! | `watch.rs` | what the author saved, once the disk is quiet |
-//! | `live.js`, `live.css` | the part in the page: reloads, keeps the place, shows errors |
+//! | `answer.rs` | Resolves a request path to a file, a redirect or nothing |
+//! | `changes.rs` | Compares two builds to find pages to reload and style sheets to swap |
+//! | `http.rs` | The server built on those two, and events for open pages |
+//! | `sources.rs` | Derives the paths to watch from a build's configuration |
+//! | `watch.rs` | Collects file changes and debounces them |
+//! | `live.js`, `live.css` | The client: reloads, keeps the reader's position and shows errors |
 
 use std::io::IsTerminal as _;
 use std::net::{Ipv4Addr, TcpListener};
@@ -38,31 +38,31 @@ pub use changes::Changes;
 pub use http::{Mount, Problem, Server};
 use watch::Batch;
 
-/// The port when none is asked for; the next free one when it is taken.
+/// The default port. If it is in use, the next free one is chosen.
 const PORT: u16 = 8000;
-/// How many ports are tried when none was asked for.
+/// The number of ports to try if none is specified.
 const PORTS_TRIED: u16 = 20;
 
-/// The exit code where a second Ctrl-C ended a build, as shells have it.
+/// The exit code when a second Ctrl-C aborts a build, following the shell convention.
 const INTERRUPTED: i32 = 130;
 
-/// What the main thread waits for.
+/// An event for the main thread.
 #[derive(Debug)]
 enum Event {
-    /// Something was saved.
+    /// A file changed.
     Changed(PathBuf),
     /// The system dropped events, so anything may have changed.
     Lost,
-    /// The person wants to stop.
+    /// The user asked to stop.
     Stop,
 }
 
-/// Builds, serves and watches until interrupted. Without a port, the first free one from 8000 on is taken; port 0 means
-/// any free one.
+/// Builds, serves and watches until interrupted. Without a port, the first free one from 8000 is used. Port 0 means any
+/// free port.
 ///
 /// # Errors
-/// When the given port is taken or the environment is broken. Mistakes in the content don't stop it: they are shown in
-/// the terminal and over the open pages until they are mended.
+/// If the given port is in use or the environment is broken. Content errors don't stop the server: they are shown in
+/// the terminal and on open pages until they are fixed.
 pub fn run(
     options: &BuildOptions,
     port: Option<u16>,
@@ -87,16 +87,16 @@ pub fn run_with_date(
     let mut watcher = watch::Watcher::new(options, sender.clone())?;
     let found = discover(options)?;
     output::refuse_foreign(&options.out_dir(), &[found.folders.content.clone(), options.config.clone()])?;
-    // First, so that a taken port is said before a minute of compiling.
+    // Bind first, so that a port conflict is reported before a minute of compiling.
     let listener = listen(port, progress)?;
     let server = Server::start(listener, Mount::live())?;
-    // Before the first build, so that what is saved during it isn't missed.
+    // Watch before the first build, so that changes made during it aren't missed.
     watcher.watch_project(&found, options)?;
     progress.note(&format!("watching {}", watcher.describe(options)));
     stop_on_interrupt(&server, sender.clone())?;
     demos::exercise_runtime::postpone_compiling();
 
-    // Compiling the demos takes a minute or two, in which the book can be read already.
+    // Compiling the demos takes a minute or two, so the book is served in the meantime.
     let has_to_wait =
         demos::need_compiling(options) || options.demos != DemoMode::None && watcher.has_crates();
     let stills = BuildOptions { demos: DemoMode::None, ..options.clone() };
@@ -129,16 +129,16 @@ pub fn run_with_date(
     Ok(())
 }
 
-/// One run of the server, between builds.
+/// The state that a server run keeps between builds.
 struct Session<'a> {
     options: &'a BuildOptions,
     date: Option<BuildDate>,
     progress: &'a dyn Progress,
     server: &'a Server,
-    /// Keeps what an edit doesn't touch.
+    /// The builder, which caches everything that an edit doesn't affect.
     builder: Builder,
     watcher: watch::Watcher,
-    /// What was said after the last build: said again, it would bury what is new.
+    /// The diagnostics printed after the last build. Repeating them would bury new ones.
     said: Vec<Diagnostic>,
 }
 
@@ -194,7 +194,8 @@ impl Session<'_> {
         }
     }
 
-    /// Writes and publishes a good build; shows what is wrong with a bad one. Returns the number of pages, and what changed.
+    /// Writes and publishes a successful build, or shows the problems of a failed one. Returns the number of pages and
+    /// the changes.
     fn build(&mut self, found: Found, options: &BuildOptions) -> Result<Option<(usize, Changes)>, Error> {
         let found = Found { date: self.date, ..found };
         let mut changes = Changes::default();
@@ -203,7 +204,7 @@ impl Session<'_> {
             // Only a source folder can fail, and `watch_project` has reported that.
             let _ = self.watcher.watch_files(requested);
         };
-        // First to the open pages, for which somebody waits.
+        // Update the open pages first, because the author is waiting for them.
         let publish = |pages, report: &BuildReport| {
             if !report.failed(options.strict) {
                 self.server.set_base_path(&base_path);
@@ -240,7 +241,7 @@ impl Session<'_> {
         Ok(Some((report.pages, changes)))
     }
 
-    /// Says what is newly wrong, and how much is as it was.
+    /// Prints new diagnostics and the number of unchanged ones.
     fn say(&mut self, diagnostics: &[Diagnostic]) {
         let color = std::io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none();
         let said: foldhash::HashSet<_> = self.said.iter().map(said).collect();
@@ -259,7 +260,7 @@ impl Session<'_> {
         self.said = diagnostics.to_vec();
     }
 
-    /// The changed files as the author knows them: beside the configuration, at most three by name.
+    /// Lists the changed files relative to the project root, naming at most three.
     fn describe(&self, Batch { paths: changed, has_lost_events }: &Batch) -> String {
         if *has_lost_events {
             return "more files than the watcher could report".to_owned();
@@ -285,7 +286,7 @@ fn faults(report: &BuildReport, strict: bool) -> Vec<&Diagnostic> {
     faults
 }
 
-/// What tells a problem from others, though it may have moved up or down with the text around it.
+/// Returns a key that identifies a diagnostic even if its line number changes.
 fn said(diagnostic: &Diagnostic) -> (&str, &str, &str, Option<&str>) {
     let text = diagnostic.place.as_ref().map(|place| place.text.as_str());
     (diagnostic.rule, &diagnostic.file, &diagnostic.message, text)
@@ -331,8 +332,7 @@ fn listen(port: Option<u16>, progress: &dyn Progress) -> Result<TcpListener, Err
     )))
 }
 
-/// Ctrl-C, and on Unix the polite request to end, stop the main thread once it has finished what it's at; a second one
-/// doesn't wait for that.
+/// Makes Ctrl-C, and `SIGTERM` on Unix, stop the main thread after its current work. A second signal exits immediately.
 fn stop_on_interrupt(server: &Server, sender: mpsc::Sender<Event>) -> Result<(), Error> {
     let cannot = |error| Error::Environment(format!("cannot install the Ctrl-C handler: {error}"));
     #[cfg(unix)]
@@ -353,7 +353,7 @@ fn stop_on_interrupt(server: &Server, sender: mpsc::Sender<Event>) -> Result<(),
             #[cfg(not(unix))]
             let _ = tokio::signal::ctrl_c().await;
             if is_first {
-                // Nobody listens any more when the main thread has ended by itself.
+                // The receiver is gone if the main thread has already finished.
                 let _ = sender.send(Event::Stop);
             }
         }
@@ -388,7 +388,7 @@ mod tests {
     #[test]
     fn without_a_port_a_taken_one_is_said_and_the_next_free_one_used() {
         let notes = Notes::default();
-        // Whoever has the default port, two servers cannot both get it.
+        // Whether or not the default port is free, two servers can't both bind it.
         let (one, two) = (listen(None, &notes).unwrap(), listen(None, &notes).unwrap());
         let ports = [one, two].map(|listener| listener.local_addr().unwrap().port());
         assert!(PORT <= ports[0] && ports[0] < ports[1], "{ports:?}");

@@ -25,7 +25,7 @@ pub(super) struct Sources {
     configured: BTreeSet<PathBuf>,
     /// Single files that were looked for while the content was read, such as includes. They need not exist.
     requested: BTreeSet<PathBuf>,
-    /// What a build writes. A change there must not start another build.
+    /// The paths that a build writes. Changes there must not trigger another build.
     outputs: Vec<PathBuf>,
     out: PathBuf,
     /// Whether the site has a pack or widget that is compiled from a crate.
@@ -136,7 +136,7 @@ impl Sources {
     }
 }
 
-/// Where each file is, and for a symbolic link also where it leads.
+/// Returns the real path of each file, and also the target of each symbolic link.
 fn resolved(files: &[PathBuf]) -> BTreeSet<PathBuf> {
     let mut folders: BTreeMap<&Path, PathBuf> = BTreeMap::new();
     let mut all = BTreeSet::new();

@@ -15,9 +15,9 @@ use crate::base::path::real_path;
 use crate::pipeline::discover::Found;
 use crate::{BuildOptions, Error, demos};
 
-/// How long no file must change before a build starts, because editors write a file in several steps.
+/// The debounce interval before a build starts. Editors write a file in several steps.
 const QUIET: Duration = Duration::from_millis(15);
-/// But no longer than this after the first change, however busy the disk is.
+/// The maximum delay after the first change, even if files keep changing.
 const PATIENCE: Duration = Duration::from_secs(1);
 
 /// The changes that start a build.
@@ -62,7 +62,7 @@ impl Watcher {
                 !matches!(event.kind, EventKind::Modify(kind) if !matches!(kind, ModifyKind::Name(_)));
             let sources = filter.read().unwrap_or_else(PoisonError::into_inner);
             for path in event.paths.into_iter().filter(|path| sources.are_affected_by(path, is_structural)) {
-                // Nobody listens any more when the server is stopping.
+                // The receiver is gone while the server is stopping.
                 let _ = changes.send(Event::Changed(path));
             }
         });
@@ -177,7 +177,7 @@ fn cannot_watch(error: &notify::Error) -> Error {
     Error::Environment(format!("cannot watch for changes: {error}"))
 }
 
-/// Whether a file's content or name can have changed; reading a file is an event as well.
+/// Whether an event may have changed a file's content or name. Reads also produce events.
 fn writes(kind: EventKind) -> bool {
     match kind {
         EventKind::Create(_) | EventKind::Remove(_) | EventKind::Any => true,

@@ -1,17 +1,17 @@
-//! Files that are published as they are, and could run script on the site's address: HTML and SVG.
+//! Detects HTML and SVG files that are published unchanged and could run scripts on the site's origin.
 //!
-//! They lie outside the policy that pages carry. So one that looks as if it ran script is only published where authors are trusted
-//! with that. It is looked at as a browser would at its most lenient, and what can't be read for sure counts as script: this is
-//! no cleaner of HTML.
+//! The pages' content security policy doesn't cover these files, so a file that appears to contain script is published
+//! only if authors are trusted. Files are interpreted as the most lenient browser would, and anything ambiguous counts
+//! as script. This is not an HTML sanitizer.
 
 use crate::Diagnostic;
 use crate::base::images::is_picture;
 use crate::site::source::SourceTree;
 
-/// Endings of what browsers show as a document of its own, with its scripts.
+/// The extensions of files that browsers open as documents, running their scripts.
 const ACTIVE: &[&str] = &["htm", "html", "mht", "mhtml", "shtml", "svg", "svgz", "xht", "xhtml", "xml"];
 
-/// Elements that run script, or show what does.
+/// Elements that run scripts or embed content that can.
 const ELEMENTS: [&str; 8] = ["script", "iframe", "frame", "object", "embed", "applet", "base", "handler"];
 
 /// Takes the files away that could run script, and says so.
@@ -35,16 +35,17 @@ pub(super) fn could_run_script(name: &str, bytes: &[u8]) -> bool {
     (is_guessed || is_xml(bytes) || is_active && !is_packed(name)) && runs_script(bytes)
 }
 
-/// Whether the last ending says that a file is no text, as in `a.svg.png`.
+/// Whether the last extension indicates a binary file, as in `a.svg.png`.
 fn is_packed(name: &str) -> bool {
     is_picture(name.as_ref()) && !name.to_lowercase().ends_with("svg")
         || name.ends_with(".zip")
         || name.ends_with(".pdf")
 }
 
-/// Whether a file may be XML with elements that a browser knows. Hosts send dozens of endings as XML, so the ending can't tell.
+/// Whether a file may be XML with elements that a browser recognizes. Hosts serve dozens of extensions as XML, so the
+/// extension is not a reliable guide.
 fn is_xml(bytes: &[u8]) -> bool {
-    // Without byte order marks, and the zeros of UTF-16.
+    // Skip byte order marks and the zero bytes of UTF-16.
     let is_sign = |byte: &u8| !byte.is_ascii_whitespace() && !b"\0\xEF\xBB\xBF\xFE\xFF".contains(byte);
     let mut signs = bytes.iter().copied().filter(is_sign);
     if signs.next() != Some(b'<') {
@@ -54,19 +55,19 @@ fn is_xml(bytes: &[u8]) -> bool {
     ["xmlns", "!ATTLIST", "!ENTITY", "?xml-stylesheet"].iter().any(|sign| text.contains(sign))
 }
 
-/// Whether a document may run script, whatever way it is written.
+/// Whether a document may run scripts, however they are encoded.
 fn runs_script(bytes: &[u8]) -> bool {
     let Ok(text) = std::str::from_utf8(bytes) else { return true };
     let written = text.to_lowercase();
     let text = with_characters(&written);
-    // What hides the rest: entities and attributes of its own, another encoding, a transformation.
+    // These can hide a script: custom entities and attributes, another encoding, or a transformation.
     if ["<!entity", "<!attlist", "<?xml-stylesheet", "\0"].iter().any(|sign| text.contains(sign))
         || has_odd_encoding(&text)
     {
         return true;
     }
     let squeezed: String = text.chars().filter(|c| !c.is_whitespace() && !c.is_control()).collect();
-    // Drawing programs put their fonts into the file.
+    // Drawing programs embed fonts in the file.
     let fonts = ["font-woff;", "font-woff2;", "x-font-woff;", "x-font-ttf;"];
     let squeezed =
         fonts.iter().fold(squeezed, |text, font| text.replace(&format!("data:application/{font}"), " "));
@@ -78,14 +79,14 @@ fn has_element(text: &str) -> bool {
     text.match_indices('<').any(|(at, _)| {
         let name =
             text[at + 1..].split(|c: char| c.is_ascii_whitespace() || matches!(c, '/' | '<' | '>')).next();
-        // With a prefix for its name space, as in `<svg:script>`.
+        // Allow for a namespace prefix, as in `<svg:script>`.
         let name = name.unwrap_or_default().rsplit(':').next().unwrap_or_default();
         ELEMENTS.contains(&name)
     })
 }
 
-/// Whether something may be an attribute such as `onload`. Behind a `>` there is none until a `<` or a quote: if it didn't end its tag,
-/// it stood in quotes, and those have to end first.
+/// Whether the text may contain an event handler attribute such as `onload`. None can occur between a `>` and the next
+/// `<` or quote: a `>` that doesn't end its tag is inside quotes, which must close first.
 fn has_handler(text: &str) -> bool {
     let mut tags = text.split('>').filter_map(|part| part.get(part.find(['<', '"', '\''])?..));
     tags.any(|text| {
@@ -109,7 +110,7 @@ fn has_odd_encoding(text: &str) -> bool {
     })
 }
 
-/// References such as `&#106;`, `&#x6a` and `&colon;` as their characters.
+/// Decodes character references such as `&#106;`, `&#x6a` and `&colon;`.
 fn with_characters(text: &str) -> String {
     let mut read = String::with_capacity(text.len());
     let mut parts = text.split('&');

@@ -1,7 +1,7 @@
-//! What one build may keep for the next: results by the content they depend on, and nothing else.
+//! A content-addressed cache of results between builds.
 //!
-//! A result is found by a hash of everything that it was made from, so a kept one and a fresh one are the same bytes, and
-//! nothing ever has to be declared stale. What a whole build didn't ask for is dropped at its end.
+//! Each result is keyed by a hash of all its inputs, so cached and fresh results are identical and no invalidation is
+//! needed. Entries that a full build doesn't use are dropped when it ends.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -17,24 +17,25 @@ use crate::base::pack_file::Pack;
 use crate::base::path::SourcePath;
 use crate::markdown::{self, Document, Included, ParseOptions, parse_for_site};
 
-/// How many sites have a file of their own.
+/// The maximum number of sites with a cache file.
 const PACKS_MAX: usize = 4;
 
-/// Parsed pages, and what was made of their parts: on disk once it is opened, else in memory.
+/// Parsed pages and the results derived from them. The cache is on disk once opened, and in memory otherwise.
 #[derive(Debug, Default)]
 pub struct Cache {
     documents: Store<Arc<Document>>,
     /// The key of each page's latest document, by a hash of its inputs other than the text.
     latest: Store<Key>,
     pack: Option<Pack>,
-    /// Encoded results that the disk didn't take.
+    /// Encoded results that couldn't be written to disk.
     unpacked: Store<Vec<u8>>,
     documents_made: AtomicUsize,
     blocks_made: AtomicUsize,
 }
 
 impl Cache {
-    /// Keeps results on disk: for other runs where the options name a folder, else as long as this cache is there.
+    /// Moves the cache to disk. It persists across runs if the options name a folder, and otherwise lasts as long as
+    /// this value.
     pub(crate) fn open(&mut self, options: &BuildOptions) {
         if self.pack.is_none() {
             let folder = options.cache.as_ref().map(|folder| folder.join("sites"));
@@ -49,7 +50,8 @@ impl Cache {
         }
     }
 
-    /// The result of `make`, which depends on what `key` is a hash of, and on nothing else. Two threads may both make it.
+    /// Returns the cached result for `key`, or computes it with `make`. `key` must hash all inputs of `make`. Two
+    /// threads may compute the same result.
     pub(crate) fn result<T: Serialize + DeserializeOwned>(&self, key: Key, make: impl FnOnce() -> T) -> T {
         if let Some(result) = self.known(key) {
             return result;
@@ -63,7 +65,7 @@ impl Cache {
         result
     }
 
-    /// A result, if it was made before.
+    /// Returns a cached result, if there is one.
     pub(crate) fn known<T: DeserializeOwned>(&self, key: Key) -> Option<T> {
         let bytes = self.pack.as_ref().and_then(|pack| pack.get(&key)).or_else(|| self.unpacked.get(&key))?;
         postcard::from_bytes(&bytes).ok()
@@ -113,7 +115,7 @@ impl Cache {
         })
     }
 
-    /// Keeps a new document for other runs.
+    /// Saves a new document for later runs.
     fn keep(&self, document: Document) -> Document {
         self.documents_made.fetch_add(1, Ordering::Relaxed);
         if let Some(pack) = self.pack.as_ref().filter(|_| document.can_be_kept())
@@ -124,7 +126,8 @@ impl Cache {
         document
     }
 
-    /// The HTML of a block: made from `parts`, and from nothing else, by `make`.
+    /// Returns the HTML of a block, computing it with `make` on a cache miss. `parts` must include all inputs of
+    /// `make`.
     #[must_use]
     pub(crate) fn block(&self, parts: &[&str], make: impl FnOnce() -> String) -> Arc<str> {
         let counted = || {
@@ -134,7 +137,7 @@ impl Cache {
         self.result(key(parts), counted).into()
     }
 
-    /// Ends a build: what it didn't use is forgotten.
+    /// Ends a build and evicts the entries that it didn't use.
     pub(crate) fn end_build(&mut self) {
         self.documents.forget_unused();
         self.latest.forget_unused();
@@ -145,18 +148,18 @@ impl Cache {
         }
     }
 
-    /// How many pages and blocks had to be made since the last build ended.
+    /// Returns the number of cache misses for pages and for blocks since the last build ended.
     #[must_use]
     pub(crate) fn made(&self) -> (usize, usize) {
         (self.documents_made.load(Ordering::Relaxed), self.blocks_made.load(Ordering::Relaxed))
     }
 }
 
-/// Values by key, and which of them the current build has used.
+/// A map that tracks which values the current build has used.
 #[derive(Debug)]
 struct Store<V>(Mutex<HashMap<Key, (V, Used)>>);
 
-/// Whether the current build has asked for a value.
+/// Whether the current build has requested a value.
 type Used = bool;
 
 impl<V> Default for Store<V> {
@@ -186,7 +189,7 @@ impl<V: Clone> Store<V> {
         self.lock().retain(|_, (_, used)| std::mem::take(used));
     }
 
-    // A thread that panicked while making a value held no lock.
+    // Poisoning can be ignored, because no lock is held while a value is computed.
     fn lock(&self) -> std::sync::MutexGuard<'_, HashMap<Key, (V, Used)>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }

@@ -9,7 +9,7 @@ use crate::base::glob::{PatternSyntax, Patterns};
 use crate::base::path::SourcePath;
 use crate::base::{language, values};
 
-/// How many entries of one cascade get their targets evaluated.
+/// The maximum number of entries in a cascade whose targets are evaluated.
 const RULES_MAX: usize = 200;
 
 /// The keys of a target that we can evaluate.

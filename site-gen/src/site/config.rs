@@ -22,28 +22,29 @@ use crate::base::{language, lookalikes};
 use crate::markdown::Dialect;
 use crate::{BuildOptions, Diagnostic};
 
-/// What `site.toml` says. Every field has a default, so that a tree builds without the file.
+/// The settings in `site.toml`. Every field has a default, so a project builds without the file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Config {
-    /// The site's title; empty for that of its first page.
+    /// The site's title. If empty, the title of the home page is used.
     pub title: String,
-    /// The folder of the Markdown, beside the file; none for the usual one.
+    /// The Markdown folder, relative to `site.toml`, or `None` for the default.
     pub content: Option<String>,
-    /// A folder beside the file with `templates/` and `static/` of the site's own, over those that lie there; none for none.
+    /// An optional theme folder, relative to `site.toml`. Its `templates/` and `static/` override those beside
+    /// `site.toml`.
     pub theme: Option<String>,
-    /// One sentence about it; may be empty.
+    /// A one-sentence description of the site. May be empty.
     pub description: String,
     /// Language tag of the pages, such as `en`.
     pub language: String,
-    /// Where the site will be published, ending with `/`; none when unknown.
+    /// The URL at which the site will be published, ending with `/`, if known.
     pub base_url: Option<String>,
-    /// How the URLs of pages are written, if there is a base URL.
+    /// The format of page URLs, used if there is a base URL.
     pub(crate) url_style: UrlStyle,
     /// Whether files for the host, such as `robots.txt` and `_headers`, are published.
     pub(crate) host_files: bool,
     /// Plain text at the foot of every page; may be empty.
     pub footer: String,
-    /// Where a page's source can be edited: its path is appended; none when nowhere.
+    /// The URL prefix for editing a page's source, if any. The page's path is appended.
     pub edit_url: Option<String>,
     /// Whether each track gets a page with all of its modules.
     pub one_page: bool,
@@ -65,23 +66,24 @@ pub struct Config {
     pub(crate) markdown_copies: bool,
     /// Whether raw HTML may run script and set styles.
     pub trust_raw_html: bool,
-    /// Whether quotes, dashes and ellipses are set as printers set them.
+    /// Whether quotes, dashes and ellipses are converted to their typographic forms.
     pub typography: bool,
-    /// Path prefixes relative to the content folder that aren't ours → where they are published. Both end with `/`.
+    /// A map from path prefixes outside this site, relative to the content folder, to the URLs where they are
+    /// published. Both end with `/`.
     pub external: BTreeMap<String, String>,
     /// Patterns of files that are never published, by the name of the setting that they replace, or any other name.
     pub(crate) withhold: BTreeMap<String, Patterns>,
-    /// Whether drafts are pages, too: asked for with a build, and no key.
+    /// Whether drafts are published. This is a build option, not a key.
     pub drafts: bool,
-    /// The order that another tool's configuration has: no key either.
+    /// The page order from another generator's configuration. This is not a key.
     pub contents: Contents,
-    /// What the adapters found out about the project. This is not a key.
+    /// The adapters' description of the project. This is not a key.
     pub(crate) project: Project,
-    /// Whether the pages were written for this generator, and so are told matters of taste, too: no key either.
+    /// Whether the pages were written for this generator, and so also get style advice. This is not a key.
     pub wants_advice: bool,
-    /// Whether somebody has said the language.
+    /// Whether the language was set explicitly.
     pub has_language: bool,
-    /// The syntax that another tool's configuration switches on: no key either.
+    /// The syntax that another generator's configuration enables. This is not a key.
     pub dialect: Dialect,
     /// The enabled widgets, by name.
     pub(crate) widgets: BTreeMap<String, super::widgets::Widget>,
@@ -91,7 +93,7 @@ pub struct Config {
     pub rules: BTreeMap<String, Level>,
 }
 
-/// What becomes of a rule's diagnostics.
+/// The configured severity of a rule's diagnostics.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Level {
     /// They fail the build.
@@ -177,13 +179,13 @@ const KEYS: &[&str] = &[
 ];
 
 impl Config {
-    /// A text that stands by itself, such as a title, with the marks of its language.
+    /// Applies a language's typography to standalone text, such as a title.
     #[must_use]
     pub fn set(&self, language: &str, text: &str) -> String {
         self.marks(language).map_or_else(|| text.to_owned(), |marks| marks.text(text))
     }
 
-    /// The marks of a language; none where authors want their own.
+    /// Returns a language's typography rules, or `None` if typography is disabled.
     #[must_use]
     pub fn marks(&self, language: &str) -> Option<Typography> {
         self.typography.then(|| Typography::of(language))
@@ -218,7 +220,7 @@ impl Config {
         }
     }
 
-    /// Reads the text of a configuration. What is wrong is reported, and its default stands in.
+    /// Parses a configuration. Invalid values are reported and replaced with their defaults.
     #[must_use]
     pub fn parse(file: &str, text: &str) -> (Self, Vec<Diagnostic>) {
         let mut reader = Reader { file, text, problems: Vec::new() };
@@ -236,13 +238,13 @@ impl Config {
         let others = reader.problems.split_off(syntax_errors);
         let others = Vec::from_iter(others.into_iter().filter(|problem| !reader.is_explained(problem)));
         reader.problems.extend(others);
-        // The parser hands out keys by name; people read from the top.
+        // The parser yields keys in alphabetical order, but diagnostics should be in file order.
         reader.problems.sort_by(|left, right| left.order().cmp(&right.order()));
         (config, reader.problems)
     }
 }
 
-/// An address with one slash at its end.
+/// Returns the URL with exactly one trailing slash.
 fn as_folder(url: &str) -> String {
     format!("{}/", url.trim_end_matches('/'))
 }

@@ -18,9 +18,9 @@ pub(super) struct FolderContents {
     pub(super) index: Option<Placed>,
     /// Further candidates for the index. Links to them lead to the index.
     pub(super) also: Vec<SourcePath>,
-    /// By file name.
+    /// The pages, by file name.
     pub(super) pages: BTreeMap<String, Placed>,
-    /// Names of the folders in it that hold pages.
+    /// The names of subfolders that contain pages.
     pub(super) folders: BTreeSet<String>,
     /// Its `_category_` file: `label`, `position` and `link`.
     pub(super) category: serde_json::Value,
@@ -32,7 +32,7 @@ pub(super) fn group_by_folder(
     problems: &mut Vec<Diagnostic>,
 ) -> BTreeMap<String, FolderContents> {
     let mut grouped: BTreeMap<String, FolderContents> = BTreeMap::new();
-    // Elsewhere a README beside an index is for those who read the repository.
+    // In other projects, a README beside an index is meant for readers of the repository.
     let has_readme_pages = config.project.pages.readme_beside_index;
     for placed in placed {
         let mut folder = placed.place.folder().to_owned();
@@ -86,7 +86,7 @@ fn duplicate_index(left: &SourcePath, kept: &SourcePath, config: &Config) -> Dia
         left.as_str(),
         format!("this folder already has an index page, `{kept}`"),
     );
-    // At the top of another tool's content, nobody meant it as a page.
+    // At the root of another generator's content, the README was not meant as a page.
     let is_advice = config.project.has_tool() && left.as_str().eq_ignore_ascii_case("readme.md");
     let problem = problem.hint("this page is not published; rename it to publish both");
     Diagnostic { is_advice, ..problem.one_of(format!("`{}` files next to `{}`", left.name(), kept.name())) }
@@ -170,7 +170,8 @@ impl Site {
             if config.project.navigation.theme_builds_menu {
                 self.hide_if_empty(child);
             }
-            // Another language isn't a part of this one; where each has a folder, the first page leads to all.
+            // A translation is not listed under the default language. If every language has a folder, the root page
+            // links to them all.
             let is_language =
                 path.is_empty() && self.homes.contains_key(&name) && self.homes.contains_key("");
             let is_listed = !is_language && !self.pages[child].is_hidden();
@@ -200,7 +201,7 @@ impl Site {
         said.or_else(|| self.homes.get(home).cloned()).unwrap_or_else(|| config.language.clone())
     }
 
-    /// Whether a page has others under it.
+    /// Whether a page has child pages.
     fn has_children(&self, page: &Page) -> bool {
         page.is_index() && self.folders.get(&page.folder).is_some_and(|folder| !folder.children.is_empty())
     }
@@ -222,7 +223,7 @@ impl Site {
         for page in self.pages.iter().filter(|page| !page.is_hidden()) {
             *totals.entry(self.home(&page.folder).to_owned()).or_default() += 1;
         }
-        // How many pages are listed under each. A folder comes after those in it.
+        // The number of pages listed under each page. A folder is counted after its subfolders.
         let mut sizes = vec![0; self.pages.len()];
         for path in self.folders.keys().rev().cloned().collect::<Vec<_>>() {
             let Folder { index, children, .. } = self.folders[&path].clone();

@@ -1,8 +1,8 @@
-//! Translations that are older than their originals, where they name the commit that they were made from.
+//! Detects outdated translations that name the commit they were translated from.
 //!
-//! `en_commit` in the front matter is what a translation of English pages says, and `l10n.sourceCommit` what MDN's say. The original's
-//! text there is compared with today's, so that it doesn't matter what was changed in between and taken back. Without git, or in a clone
-//! that hasn't the commit, nothing is said.
+//! Translations of English pages use `en_commit` in their front matter, and MDN's use `l10n.sourceCommit`. The
+//! original's text at that commit is compared with its current text, so reverted changes don't count. Nothing is
+//! reported without Git, or in a clone that lacks the commit.
 
 use std::io::{Read as _, Seek as _, Write as _};
 use std::path::Path;
@@ -14,8 +14,8 @@ use crate::markdown::FrontMatter;
 use crate::site::config::Config;
 use crate::site::{PageIndex, Site};
 
-/// Marks the pages whose original has changed since they were translated. Returns whether that is final: a commit never
-/// changes, but one that git lacks today may be fetched tomorrow.
+/// Marks the pages whose original has changed since they were translated. Returns whether the result is final: a commit
+/// never changes, but a missing one may be fetched later.
 pub(crate) fn mark_outdated(site: &mut Site, content: &Path, config: &Config) -> bool {
     let asked: Vec<Asked> = (0..site.pages.len()).filter_map(|page| asked(site, page, config)).collect();
     if asked.is_empty() {
@@ -35,7 +35,7 @@ struct Asked {
     page: PageIndex,
     commit: String,
     original: String,
-    /// The original's text as it is.
+    /// The original's current text.
     today: String,
 }
 
@@ -49,22 +49,22 @@ fn asked(site: &Site, page: PageIndex, config: &Config) -> Option<Asked> {
     Some(Asked { page, commit, original: original.path.as_str().to_owned(), today })
 }
 
-/// The commit that a page names, if it can be one.
+/// Returns the commit that a page names, if it is a plausible hash.
 fn commit(front_matter: &FrontMatter, language: &str) -> Option<String> {
     let extra = &front_matter.extra;
     let said = extra.get(&format!("{language}_commit")).or_else(|| extra.get("l10n")?.get("sourceCommit"))?;
     let commit = match said {
         Value::String(commit) => commit.clone(),
-        // Nothing but digits, as every tenth thousand is.
+        // A hash with only digits is parsed as a number.
         other => other.to_string(),
     };
     let is_hash = (7..=64).contains(&commit.len()) && commit.bytes().all(|byte| byte.is_ascii_hexdigit());
     is_hash.then_some(commit)
 }
 
-/// The files of these names, a line each, as git has them; none for one that it hasn't.
+/// Reads the objects in `names`, one per line, from Git. A missing object yields `None`.
 fn texts(folder: &Path, names: &str) -> Option<Vec<Option<String>>> {
-    // From a file, because git answers while it is asked.
+    // Pass the input as a file, because Git writes output while it reads, which could deadlock a pipe.
     let mut asked = tempfile::tempfile().ok()?;
     asked.write_all(names.as_bytes()).ok()?;
     asked.rewind().ok()?;
@@ -73,13 +73,14 @@ fn texts(folder: &Path, names: &str) -> Option<Vec<Option<String>>> {
     let mut git = git.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().ok()?;
     let mut said = Vec::new();
     let read = git.stdout.take()?.read_to_end(&mut said);
-    // Whatever it ends with, what it said can be read.
+    // The output is usable regardless of the exit status.
     let _ = git.wait();
     read.ok()?;
     Some(answers(&said))
 }
 
-/// `<hash> blob <length>`, a line break, the text and another; or one line for what isn't there.
+/// Parses Git's output. Each object is a `<hash> blob <length>` line followed by the text and a line break. A missing
+/// object is a single line.
 fn answers(said: &[u8]) -> Vec<Option<String>> {
     let mut answers = Vec::new();
     let mut rest = said;

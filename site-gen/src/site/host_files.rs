@@ -35,7 +35,7 @@ pub(crate) fn is_host_file(url: &str) -> bool {
         || url.split_once('/').is_some_and(|(first, _)| first == WELL_KNOWN)
 }
 
-/// Where a project may have host files.
+/// The folders in which a project may have host files.
 pub(crate) struct HostFolders<'a> {
     pub(crate) root: &'a Path,
     pub(crate) content: &'a Path,

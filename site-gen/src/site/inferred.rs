@@ -54,12 +54,12 @@ impl Config {
             documents.iter().filter(|document| !is_not_found(&document.path, &self)).min_by_key(|document| {
                 let place = summary.place(document.path.as_str()).unwrap_or(usize::MAX);
                 let path = &document.path;
-                // Notes that lie about in a project come behind the front page of its documentation.
+                // Prefer the documentation's home page to stray notes in the project.
                 let is_front = path.is_index() && matches!(path.folder(), "" | "docs" | "doc");
                 let is_readme = path.stem().eq_ignore_ascii_case("readme");
                 (path.name() == "SUMMARY.md", !is_front, depth(document), !path.is_index(), place, is_readme)
             });
-        // What a front page without a title is called is no name for a site.
+        // The fallback title of an untitled home page is not a name for the site.
         let named = first.filter(|document| document.title != crate::markdown::title_of_name(""));
         let project = self.project.metadata.project_name.as_deref().filter(|name| !is_generic(name));
         let named = named.filter(|document| project.is_none_or(|project| names_site(document, project)));
@@ -73,7 +73,7 @@ impl Config {
     }
 }
 
-/// Whether the title of a first page is a better name than its project's, and not only that of a section.
+/// Whether the home page's title is a better site name than the project's name, rather than just a section heading.
 fn names_site(document: &Document, project: &str) -> bool {
     let letters = |name: &str| name.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
     let heading = document.headings.iter().find(|heading| heading.id == document.title_id);
@@ -99,7 +99,7 @@ fn names_site(document: &Document, project: &str) -> bool {
         || words <= REMARK_WORDS_MAX && !is_generic(&document.title)
 }
 
-/// The name in a long title such as `Relay — messages that always arrive`.
+/// Extracts the name from a long title such as `Relay — messages that always arrive`.
 fn without_slogan(title: &str) -> &str {
     let end = [" — ", " – ", " - ", " | "].into_iter().filter_map(|sign| title.find(sign)).min();
     end.filter(|end| *end > 0 && title.chars().count() > NAME_MAX).map_or(title, |end| &title[..end])

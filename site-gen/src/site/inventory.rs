@@ -1,4 +1,4 @@
-//! What became of each source file of a finished site.
+//! The status of each source file of a finished site.
 
 use std::path::Path;
 

@@ -1,9 +1,10 @@
-//! Which language a page is in, and which pages say the same in others.
+//! Determines each page's language and its translations.
 //!
-//! A language has a folder at the top of the content (`uk/guide.md`), or its pages lie beside the originals
-//! (`guide.uk.md`); either way they are published in a folder of their own. A page that nobody has translated yet stands
-//! there in the site's own language, so that a reader never leaves theirs. A translation that has hardly begun gets no such
-//! copies, or six translated pages would double a site of seven hundred: there the original itself says that it isn't translated.
+//! A language either has a top-level folder in the content (`uk/guide.md`) or has its pages beside the originals
+//! (`guide.uk.md`). Either way, it is published in its own folder. An untranslated page is copied there in the site's
+//! default language, so that readers stay within their language's pages. A translation that has barely started gets no
+//! copies, because six translated pages would double a site of seven hundred. In that case, the original shows a notice
+//! that it isn't translated.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -18,9 +19,9 @@ use crate::site::publication::Selection;
 #[derive(Debug, Clone)]
 pub(super) struct Placed {
     pub(super) document: Arc<Document>,
-    /// Its path, with the folder of its language.
+    /// The path, including the language folder.
     pub(super) place: SourcePath,
-    /// Where a translation is missing, the folder of the language that it was taken from.
+    /// For a fallback page, the folder of the language that it was copied from.
     pub(super) borrowed: Option<String>,
 }
 
@@ -30,10 +31,11 @@ impl Placed {
     }
 }
 
-/// The languages of a site that has several: the folder that each begins at, empty for the content itself → its tag.
+/// The languages of a multilingual site, as a map from root folder to language tag. An empty key is the content folder
+/// itself.
 pub type Homes = BTreeMap<String, String>;
 
-/// Places every document, and says which languages there are.
+/// Places every document, and returns the site's languages.
 pub(super) fn placed(
     documents: Vec<Arc<Document>>,
     selection: &Selection,
@@ -44,12 +46,12 @@ pub(super) fn placed(
     folders.extend(paths.iter().filter_map(|path| content_folder_language(path)).map(str::to_owned));
     folders.extend(config.project.layout.translations.iter().map(|mount| mount.target.clone()));
     let declared = &config.project.metadata.locales;
-    // Docusaurus has its languages elsewhere, and one language alone makes no translation.
+    // Docusaurus keeps its translations elsewhere, and a single language is not a translation.
     if !config.project.pages.translations_are_mounted && declared.keys().any(|name| *name != config.language)
     {
         folders.extend(declared.keys().cloned());
     }
-    // Where each language has a folder, the site's own begins at the root: so its addresses need no prefix.
+    // If every language has a folder, the default language moves to the root, so that its URLs need no prefix.
     let is_inside = |document: &Arc<Document>| {
         plain(&document.path).split_once('/').is_some_and(|(folder, _)| folders.contains(folder))
     };
@@ -79,7 +81,7 @@ pub(super) fn placed(
     if homes.is_empty() {
         return (placed, homes);
     }
-    // The site's own language has a folder, too, or is all the rest.
+    // The default language either has its own folder or covers all remaining pages.
     let own = homes.keys().find(|folder| folder.eq_ignore_ascii_case(&config.language)).cloned();
     if own.is_none() {
         homes.insert(String::new(), config.language.clone());
@@ -103,7 +105,7 @@ fn key(path: &SourcePath) -> String {
     if path.is_index() { path.folder().to_owned() } else { super::join(path.folder(), path.stem()) }
 }
 
-/// `a.en.md` → `a.md`: to Hugo the site's own language is no part of a name, even without a translation beside it.
+/// Converts `a.en.md` to `a.md`. Hugo drops the default language's tag from a name, even if there is no translation.
 fn without_tag(path: SourcePath, tag: &str) -> SourcePath {
     match path.stem().rsplit_once('.').filter(|(name, last)| *last == tag && !name.is_empty()) {
         Some((name, _)) => {
@@ -113,28 +115,28 @@ fn without_tag(path: SourcePath, tag: &str) -> SourcePath {
     }
 }
 
-/// The language of `content.uk/guide.md`.
+/// Returns the language of a path such as `content.uk/guide.md`.
 fn content_folder_language(path: &str) -> Option<&str> {
     let (tag, _) = path.strip_prefix("content.")?.split_once('/')?;
     language::is_tag(tag).then_some(tag)
 }
 
-/// `content.uk/guide.md` → `uk/guide.md`; other paths stay.
+/// Converts `content.uk/guide.md` to `uk/guide.md`, and leaves other paths unchanged.
 fn plain(path: &SourcePath) -> &str {
     let path = path.as_str();
     path.strip_prefix("content.").filter(|_| content_folder_language(path).is_some()).unwrap_or(path)
 }
 
-/// A language has hardly begun when it has less than a tenth of the pages, and lacks more than this many.
+/// A translation has barely started if it has less than a tenth of the pages and lacks more than this many.
 const LACKING_MAX: usize = 100;
 
-/// Adds what each language lacks: from the site's own, else from whichever has it. A translation never stands in for a
-/// `withheld` page.
+/// Adds fallbacks for each language's missing pages, from the default language or else from any other. A translation
+/// never replaces a `withheld` page.
 fn borrow(placed: &mut Vec<Placed>, homes: &Homes, own: &str, withheld: &BTreeSet<String>) {
     let mut taken: BTreeSet<String> = placed.iter().map(|placed| key(&placed.place)).collect();
     let mut originals: Vec<(&str, Placed)> =
         placed.iter().map(|placed| (home_of(homes, placed.place.folder()), placed.clone())).collect();
-    // An index comes before the README beside it.
+    // An index takes precedence over the README beside it.
     originals.sort_by_key(|(home, placed)| (*home != own, placed.is_readme()));
     let count = |folder: &str| originals.iter().filter(|(home, _)| *home == folder).count();
     let has_hardly_begun = |folder: &str| count(own) > (10 * count(folder)).max(count(folder) + LACKING_MAX);
@@ -152,13 +154,13 @@ fn borrow(placed: &mut Vec<Placed>, homes: &Homes, own: &str, withheld: &BTreeSe
     }
 }
 
-/// The folder that the language of a folder begins at.
+/// Returns the root folder of the language that `folder` belongs to.
 pub(super) fn home_of<'a>(homes: &'a Homes, folder: &str) -> &'a str {
     let first = folder.split('/').next().unwrap_or_default();
     homes.get_key_value(first).map_or("", |(home, _)| home.as_str())
 }
 
-/// `a/x.uk.md` → `uk` and `a/x.md`, where another page has the same name but for its language.
+/// Splits `a/x.uk.md` into `uk` and `a/x.md`, if another page has the same name apart from its language.
 fn beside(path: &SourcePath, paths: &BTreeSet<&str>, declared: &Homes) -> Option<(String, String)> {
     let (stem, extension) = path.name().rsplit_once('.')?;
     let is_readme = stem
@@ -184,22 +186,23 @@ fn beside(path: &SourcePath, paths: &BTreeSet<&str>, declared: &Homes) -> Option
         .then(|| (tag.replace('_', "-"), format!("{start}{extension}")))
 }
 
-/// A path without its ending, which a translation needn't share.
+/// Removes a path's extension, which may differ in a translation.
 fn without_ending(path: &str) -> &str {
     path.rsplit_once('.').map_or(path, |(name, _)| name)
 }
 
-/// Whether most of some pages have letters in their titles that English hasn't.
+/// Whether most of the pages have non-ASCII letters in their titles.
 fn has_other_letters<'a>(pages: impl Iterator<Item = &'a Document>) -> bool {
     let is_other = |letter: char| letter.is_alphabetic() && !letter.is_ascii();
     pages.map(|page| if page.title.contains(is_other) { 1 } else { -1 }).sum::<isize>() > 0
 }
 
-/// So many pages with the name of another's are no accident, however many have none.
+/// The number of pages with matching names that rules out coincidence, however many pages have no match.
 const PAIRS_ENOUGH: usize = 3;
 
-/// Folders at the top that are a language's: a page in it says so, its pages have the names of others, or they are written in other
-/// letters than the rest. The name isn't enough: `cs` may be Czech, and computer science.
+/// Returns the top-level folders that hold a language: a page in the folder declares it, the pages' names match other
+/// pages, or they use different letters from the rest. The folder name isn't enough, since `cs` may mean Czech or
+/// computer science.
 fn folders(documents: &[Arc<Document>]) -> BTreeSet<String> {
     let paths: BTreeSet<&str> =
         documents.iter().map(|document| without_ending(document.path.as_str())).collect();
@@ -211,7 +214,7 @@ fn folders(documents: &[Arc<Document>]) -> BTreeSet<String> {
             inside.entry(folder).or_default().push((without_ending(rest), document));
         }
     }
-    // Nothing but languages: then there's no doubt.
+    // If the content has only language folders, there is no ambiguity.
     if inside.len() > 1 && inside.values().map(Vec::len).sum::<usize>() == documents.len() {
         return inside.into_keys().map(str::to_owned).collect();
     }

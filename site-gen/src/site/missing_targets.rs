@@ -1,4 +1,4 @@
-//! What dead links miss, and which of them have one cause.
+//! Groups the targets of dead links by common cause.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -12,15 +12,15 @@ use crate::site::config::Config;
 use crate::site::project::{Absence, Project};
 use crate::site::publication::{Selection, Verdict};
 
-/// Where so many files are missed in one folder, or headings on one page, that has one cause: they have moved together, or a program
-/// was to write them.
+/// The number of missing files in a folder, or headings on a page, that suggests a common cause: they moved together,
+/// or a program was meant to generate them.
 pub(crate) const COMMON_CAUSE_MIN: usize = 4;
 
 /// The paths of dead links, by their folders.
 pub(crate) struct MissingTargets<'a> {
     site: &'a Site,
     by_folder: HashMap<&'a str, HashSet<&'a str>>,
-    /// Folders that are missed as a whole, by the folder around them.
+    /// Folders that are missing entirely, by parent folder.
     gone: HashMap<&'a str, HashSet<&'a str>>,
 }
 
@@ -40,7 +40,7 @@ impl<'a> MissingTargets<'a> {
         Self { site, by_folder, gone }
     }
 
-    /// Whether links miss this path, or much in its folder.
+    /// Whether this path, or many paths in its folder, are targets of dead links.
     pub(super) fn has(&self, path: &str) -> bool {
         let paths = self.by_folder.get(folder(self.site, path).0);
         self.common(path).or_else(|| self.common(&format!("{path}/"))).is_some()
@@ -48,13 +48,13 @@ impl<'a> MissingTargets<'a> {
             || explained(self.site, path) == Some(Absence::Reported)
     }
 
-    /// The folder of a path that isn't there at all, where several links miss something in it.
+    /// Returns a path's folder if it is missing entirely and several dead links point into it.
     pub(crate) fn whole_folder(&self, path: &str) -> Option<&'a str> {
         let whole = format!("{path}/");
         [path, &whole].into_iter().find_map(|path| self.common(path).filter(|_| !folder(self.site, path).1))
     }
 
-    /// What a link to it is one of.
+    /// Returns the cause under which links to `path` are grouped.
     pub(crate) fn cause(&self, path: &str) -> String {
         if self.site.absence(path) == Some(Absence::Generated) {
             "links to such pages".to_owned()
@@ -67,10 +67,10 @@ impl<'a> MissingTargets<'a> {
         }
     }
 
-    /// The same by where it leads alone, for what may well be a slip.
+    /// Returns a cause based only on the target's location, for links that may be simple mistakes.
     pub(crate) fn place(&self, path: &str) -> String {
         let (folder, is_there) = folder(self.site, path);
-        // A program that was to fill a folder leaves several missing in it.
+        // If a program was meant to fill a folder, several of its subfolders are missing.
         let around = around_gone(folder, is_there)
             .or(is_there.then_some(folder))
             .filter(|around| self.gone.get(around).is_some_and(|gone| gone.len() > 1));
@@ -80,7 +80,7 @@ impl<'a> MissingTargets<'a> {
         }
     }
 
-    /// The folder of a path, where so much is missed in it that this has one cause.
+    /// Returns a path's folder if enough targets are missing from it to suggest a common cause.
     fn common(&self, path: &str) -> Option<&'a str> {
         let (folder, is_there) = folder(self.site, path);
         let (folder, paths) = self.by_folder.get_key_value(folder)?;
@@ -88,15 +88,15 @@ impl<'a> MissingTargets<'a> {
     }
 }
 
-/// The folder around one that isn't there, unless that is the root.
+/// Returns the parent of a missing folder, unless the parent is the root.
 fn around_gone(folder: &str, is_there: bool) -> Option<&str> {
     folder.rsplit_once('/').filter(|_| !is_there).map(|(around, _)| around)
 }
 
-/// So many folders of an address are looked up in what a tool has beside the content.
+/// The maximum number of folders in a URL that are looked up among a generator's files outside the content.
 pub(super) const DEPTH_MAX: usize = 8;
 
-/// What entries of the navigation are one of, where it is told already that their pages aren't read.
+/// The cause for navigation entries whose pages have already been reported as ignored.
 const UNREAD: &str = "entries for ignored pages";
 
 /// The URLs that have no page here: what the other tool has beside the content, and the pages that are withheld.
@@ -113,19 +113,19 @@ pub(super) fn beside(selection: &Selection, config: &Config) -> BTreeMap<String,
     names.chain(config.project.links.absent.clone()).collect()
 }
 
-/// Why there is no page at a path, by what lies beside the content.
+/// Explains a missing page from the generator's files outside the content.
 fn explained(site: &Site, path: &str) -> Option<Absence> {
     let at = |address: &Path| {
         let address = untranslated(site, address.to_str()?).trim_end_matches(".html");
         let whole = format!("{address}/");
         let folders = whole.match_indices('/').take(DEPTH_MAX).map(|(end, _)| &whole[..end]);
-        // In a folder of the content, it is a mistake after all.
+        // A missing page in a content folder is a real mistake.
         let mut folders = folders.filter(|folder| !site.folders.contains_key(*folder));
         let below = || folders.find_map(|folder| site.beside.get(&format!("{folder}/")));
         site.beside.get(address).or_else(below).copied()
     };
     let mut address = Path::new(path.trim_start_matches("../"));
-    // The tool may have a folder of its own, beside the content.
+    // The generator may have its own folder beside the content.
     let in_its_folder = || {
         let (_, rest) = path.strip_prefix("../")?.trim_start_matches("../").split_once('/')?;
         at(Path::new(rest)).filter(|absence| *absence == Absence::Reported)
@@ -136,13 +136,13 @@ fn explained(site: &Site, path: &str) -> Option<Absence> {
             at(address)
         })
     });
-    // No draft lies outside the content.
+    // Drafts are never outside the content.
     found
         .filter(|absence| !matches!(absence, Absence::Draft | Absence::Withheld) || !path.starts_with("../"))
         .or_else(in_its_folder)
 }
 
-/// The paths of dead links that are no slips.
+/// Returns the targets of dead links that are not the author's mistakes.
 pub(super) fn absent(site: &Site, project: &Project) -> BTreeMap<String, Absence> {
     const FEEDS: [&str; 4] = ["atom.xml", "feed.xml", "index.xml", "rss.xml"];
     let absence =
@@ -153,13 +153,13 @@ pub(super) fn absent(site: &Site, project: &Project) -> BTreeMap<String, Absence
     site.missed_files().into_iter().filter_map(|path| Some((path.to_owned(), absence(path)?))).collect()
 }
 
-/// The address by which links name a file, which may lie in a folder that a tool publishes at the root.
+/// Returns the URL that links use for a file, which may be in a folder that a generator publishes at the root.
 pub(crate) fn published_at(file: &str) -> &str {
     ["public/", OUTSIDE].iter().find_map(|folder| file.strip_prefix(folder)).unwrap_or(file)
 }
 
 impl Site {
-    /// `dead-link` for the navigation in another tool's configuration.
+    /// Reports `dead-link` for navigation entries in another generator's configuration.
     pub(crate) fn missing_entries(&self, contents: &Contents) -> Vec<Diagnostic> {
         let mut problems = contents.missing(self);
         for problem in &mut problems {
@@ -168,7 +168,7 @@ impl Site {
         problems
     }
 
-    /// Notes files of which it is told that they are left out.
+    /// Records the files that have been reported as omitted.
     pub(crate) fn mark_reported(&mut self, reported: &[Diagnostic]) {
         self.mark_reported_files(reported.iter().map(|problem| problem.file.as_str()));
     }
@@ -183,18 +183,18 @@ impl Site {
         self.absent.extend(paths.map(|path| (path.to_owned(), Absence::Reported)));
     }
 
-    /// Why the path of a dead link isn't there, where that is known.
+    /// Returns the reason that a dead link's target is missing, if known.
     pub(crate) fn absence(&self, path: &str) -> Option<Absence> {
         self.absent.get(path).copied()
     }
 }
 
-/// A path without the folder of its language.
+/// Strips the language folder from a path.
 fn untranslated<'a>(site: &Site, path: &'a str) -> &'a str {
     path[site.home(path).len()..].trim_start_matches('/')
 }
 
-/// A path without what only says where the site is published.
+/// Strips the route prefixes under which the site is published.
 fn below_routes<'a>(site: &Site, path: &'a str) -> &'a str {
     let routes = site.routes.iter().filter(|route| !site.folders.contains_key(*route));
     routes.fold(path, |path, route| {
@@ -202,12 +202,13 @@ fn below_routes<'a>(site: &Site, path: &'a str) -> &'a str {
     })
 }
 
-/// A path without either.
+/// Strips both the route prefixes and the language folder.
 fn inner<'a>(site: &Site, path: &'a str) -> &'a str {
     untranslated(site, below_routes(site, path))
 }
 
-/// The outermost folder of a path that has no pages, or else its own; and whether it has pages.
+/// Returns the outermost folder of a path that has no pages, or else the path's own folder, and whether that folder has
+/// pages.
 fn folder<'a>(site: &Site, path: &'a str) -> (&'a str, bool) {
     let path = below_routes(site, path);
     let mut folders = path.match_indices('/').map(|(end, _)| &path[..end]);

@@ -56,33 +56,33 @@ pub(crate) use unpublished::is_draft;
 use self::project::Absence;
 use crate::base::path::SourcePath;
 
-/// The folder of pages that show a demo alone.
+/// The folder of standalone demo pages.
 pub(crate) const EMBEDDED: &str = "embed/";
 
-/// The most bytes of a name from another tool that many pages repeat.
+/// The maximum length, in bytes, of a name from another generator that is repeated on many pages.
 pub(crate) const NAME_MAX: usize = 255;
 
-/// Everything there is to read, placed and connected.
+/// All pages and files of a site, with their URLs assigned and links resolved.
 #[derive(Debug, Clone, Default)]
 pub struct Site {
     /// Every page, generated indexes included, in reading order.
     pub pages: Vec<Page>,
     /// Every folder that holds pages at any depth, by path; the root is `""`.
     pub folders: BTreeMap<String, Folder>,
-    /// Files that are copied: path in the content folder, which is also their URL.
+    /// The files to copy, by their path in the content folder, which is also their URL.
     pub files: BTreeMap<String, bytes::Bytes>,
-    /// Old addresses: the URL of a file that only leads on → the page it leads to.
+    /// A map from the URL of each redirect file to its target page.
     pub redirects: BTreeMap<String, PageIndex>,
     /// Original URLs that differ from their page's only in case. A redirect would overwrite the page on some file systems, so the
     /// page itself is written to both.
     pub(crate) other_spellings: BTreeMap<String, PageIndex>,
-    /// What the project publishes.
+    /// The files that the project publishes.
     selection: publication::Selection,
     /// The URLs of the files that had to make way for a page, by their paths.
     moved_files: BTreeMap<String, String>,
     /// The URLs of the files that `public/` adds to the root.
     public_files: BTreeSet<String>,
-    /// Where each language begins; empty for a site in one.
+    /// The root folder of each language. Empty for a single-language site.
     pub homes: Homes,
     /// The author's own page for missing URLs. It is not one of `pages`.
     pub(crate) not_found: Option<Page>,
@@ -94,29 +94,29 @@ pub struct Site {
     pub(crate) widgets: widgets::Published,
     /// The files that exercises share.
     pub(crate) exercises: exercises::Published,
-    /// How the URLs of pages are written.
+    /// The format of page URLs.
     pub(crate) url_style: url_style::UrlStyle,
-    /// The navigation that the author wrote, by the folder that each language begins at.
+    /// The author-defined navigation, by each language's root folder.
     listed: BTreeMap<String, Vec<Listed>>,
-    /// The folder that the site's own language begins at.
+    /// The root folder of the default language.
     own_home: String,
-    /// Folders without pages that links lead to.
+    /// Linked folders that contain no pages.
     only_files: BTreeSet<String>,
-    /// What dead links miss through no mistake of their authors.
+    /// Targets of dead links that are missing through no fault of the author.
     absent: BTreeMap<String, Absence>,
-    /// What the other tool has beside the content, and the addresses of drafts.
+    /// The original generator's URLs outside the content, and the URLs of drafts.
     beside: BTreeMap<String, Absence>,
-    /// What links from the root may begin with, though no folder is called so.
+    /// Prefixes that absolute links may start with, although no folder has that name.
     routes: Vec<String>,
-    /// Whether the other tool would have refused dead links, so that it must have had their pages.
+    /// Whether the original generator rejects dead links, which implies that their targets existed there.
     rejects_dead_links: bool,
-    /// Folders whose own page is in HTML, and left out.
+    /// Folders whose index page is HTML and is omitted.
     unread_indexes: BTreeSet<String>,
-    /// Pages that the author's navigation names; all, where it can't be read.
+    /// The pages in the author-defined navigation, or all pages if it can't be read.
     pub in_navigation: BTreeSet<PageIndex>,
     /// Pages by the path of their Markdown.
     by_source: BTreeMap<SourcePath, PageIndex>,
-    /// Pages by their place without its ending, which translations share but for the folder of their language.
+    /// Pages by their path without the extension. Translations share this path, apart from the language folder.
     by_place: BTreeMap<String, PageIndex>,
 }
 
@@ -132,7 +132,7 @@ fn linked_files<'a>(pages: impl Iterator<Item = &'a Page>) -> BTreeSet<&'a str> 
 }
 
 impl Site {
-    /// The paths that dead links name.
+    /// Returns the target paths of dead links.
     pub(crate) fn missed_files(&self) -> BTreeSet<&str> {
         let targets = self.pages.iter().flat_map(|page| &page.targets);
         let dead = targets.filter_map(|target| match target {
@@ -165,7 +165,7 @@ impl Site {
         self.dates.get(&page.document.as_ref()?.path).map(String::as_str)
     }
 
-    /// The page written in this file. Letters with accents are the same, in one character or in two.
+    /// Returns the page for a source file. Composed and decomposed accented letters are treated as equal.
     #[must_use]
     pub fn page_of(&self, source: &SourcePath) -> Option<PageIndex> {
         let exact = self.by_source.get(source).copied();
@@ -176,7 +176,7 @@ impl Site {
         pages.find(|(path, _)| same_name(path.as_str(), source.as_str())).map(|(_, page)| *page)
     }
 
-    /// The file of this path, likewise.
+    /// Returns the file at this path. Composed and decomposed accented letters are treated as equal.
     #[must_use]
     pub fn file_of(&self, path: &str) -> Option<&str> {
         let exact = self.files.get_key_value(path).map(|(path, _)| path);
@@ -184,7 +184,7 @@ impl Site {
         exact.or_else(similar).map(String::as_str)
     }
 
-    /// Whether a file has given way to another that stands for its folder, or to our page for missing addresses.
+    /// Whether a file was superseded by another index of its folder or by the generated 404 page.
     pub(crate) fn has_left_out(&self, file: &str) -> bool {
         let path = SourcePath::new(file);
         self.by_source.get(&path).map_or(
@@ -195,7 +195,7 @@ impl Site {
         )
     }
 
-    /// Whether a file is a page or is published, or a link misses it for a reason that is told.
+    /// Whether a file is a page, is published, or is a missing link target with a known reason.
     pub(crate) fn is_named(&self, file: &str) -> bool {
         self.by_source.contains_key(&SourcePath::new(file))
             || self.files.contains_key(file)
@@ -207,25 +207,26 @@ impl Site {
         self.by_source.keys()
     }
 
-    /// The folder that a page's language begins at.
+    /// Returns the root folder of the language that `folder` belongs to.
     #[must_use]
     pub fn home(&self, folder: &str) -> &str {
         languages::home_of(&self.homes, folder)
     }
 
-    /// A URL from the root, moved into the folder of a page's language: translators copy slugs and aliases as they are.
+    /// Moves a root-relative URL into the folder of a page's language, because translators copy slugs and aliases
+    /// unchanged.
     fn in_language(&self, page: &Page, url: &str) -> String {
         let home = self.home(&page.folder);
         if self.home(url) == home { url.to_owned() } else { join(home, url) }
     }
 
-    /// The language of everything around a page's text.
+    /// Returns the language of the interface around a page's text.
     #[must_use]
     pub fn language<'a>(&'a self, page: &'a Page) -> &'a str {
         self.homes.get(self.home(&page.folder)).unwrap_or(&page.language)
     }
 
-    /// The same page in another language, by the folder that this begins at.
+    /// Returns the same page in the language whose root folder is `home`.
     #[must_use]
     pub fn translation(&self, page: &Page, home: &str) -> Option<PageIndex> {
         let below = |folder: &str| if folder.is_empty() { String::new() } else { format!("{folder}/") };
@@ -233,35 +234,35 @@ impl Site {
         self.by_place.get(&format!("{}{rest}", below(home))).copied()
     }
 
-    /// The same page in the site's own language.
+    /// Returns the same page in the default language.
     #[must_use]
     pub fn original(&self, page: &Page) -> Option<PageIndex> {
         self.translation(page, &self.own_home).filter(|_| !self.homes.is_empty())
     }
 
-    /// The URL of a page in the site's own language: what a reader has done holds in every language.
+    /// Returns a page's URL in the default language, so that a reader's progress applies to every language.
     #[must_use]
     pub fn original_url<'a>(&'a self, page: &'a Page) -> &'a str {
         self.original(page).map_or(page.url.as_str(), |index| self.pages[index].url.as_str())
     }
 
-    /// Whether the path of a dead link is a folder with files, and without pages.
+    /// Whether a dead link's target is a folder that has files but no pages.
     pub(crate) fn has_only_files(&self, path: &str) -> bool {
         self.only_files.contains(path)
     }
 }
 
-/// Whether two paths differ only in how their accents are written, as a Mac and a keyboard do.
+/// Whether two paths differ only in Unicode normalization, as macOS file names and typed text can.
 fn same_name(left: &str, right: &str) -> bool {
     !left.is_ascii() && left.nfc().eq(right.nfc())
 }
 
-/// A name in a folder; the root's is empty.
+/// Joins a folder and a name. The root folder is the empty string.
 fn join(folder: &str, name: &str) -> String {
     if folder.is_empty() { name.to_owned() } else { format!("{folder}/{name}") }
 }
 
-/// The folder a folder lies in; none for the root.
+/// Returns a folder's parent, or `None` for the root.
 fn parent(folder: &str) -> Option<&str> {
     (!folder.is_empty()).then(|| folder.rsplit_once('/').map_or("", |(parent, _)| parent))
 }

@@ -1,5 +1,6 @@
-//! Markdown of a plain repository that isn't written for its readers: other people's packages, patterns for new pages, data of
-//! tests, and notes for programs. And in another tool's project, what is only a part of other pages.
+//! Detects Markdown that isn't meant for readers. In a plain repository, that means third-party packages, page
+//! templates, test data and instructions for programs. In another generator's project, it means partials of other
+//! pages.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -25,13 +26,13 @@ const FOLDERS: [&str; 9] = [
     "vendor",
 ];
 
-/// Whether a file is such, by its path.
+/// Whether a file's path shows that it is not documentation.
 pub(crate) fn is_non_documentation(path: &str) -> bool {
     let (folders, name) = path.rsplit_once('/').unwrap_or(("", path));
     ["AGENTS.md", "CLAUDE.md"].contains(&name) || folders.split('/').any(|folder| FOLDERS.contains(&folder))
 }
 
-/// Takes those pages away that no link leads to from the others, and says so.
+/// Removes and reports non-documentation pages, unless other pages link to them.
 pub(crate) fn remove_non_documentation(documents: &mut Vec<Arc<Document>>) -> Vec<Diagnostic> {
     let (aside, mut waiting): (Vec<_>, Vec<_>) =
         documents.iter().cloned().partition(|document| is_non_documentation(document.path.as_str()));
@@ -52,7 +53,8 @@ pub(crate) fn remove_non_documentation(documents: &mut Vec<Arc<Document>>) -> Ve
     reported.map(|problem| problem.hint("to publish it, link to it from a page").note()).collect()
 }
 
-/// Takes away what pages have `brought` in, unless it is meant as a page, too. To mdBook only its summary can say so.
+/// Removes the included files listed in `brought`, unless they are also meant to be pages. In mdBook, only the summary
+/// can make them pages.
 pub(crate) fn remove_partials(
     documents: &mut Vec<Arc<Document>>,
     brought: &BTreeSet<SourcePath>,
@@ -64,7 +66,7 @@ pub(crate) fn remove_partials(
     let mut all = documents.clone();
     let contents = take_contents(&mut all, config);
     let is_book = config.project.pages.summary_defines_pages && all.len() < documents.len();
-    // Links aren't resolved yet. By names alone, a part may stay a page, and no page is lost.
+    // Links aren't resolved yet. Matching by name may keep a partial as a page, but never loses a page.
     let links = all.iter().flat_map(|document| &document.links).map(|link| link.destination.as_str());
     let mentions = config.project.navigation.mentions.iter().map(String::as_str);
     let named: HashSet<String> = links.chain(mentions).map(name_in).collect();
@@ -79,7 +81,7 @@ pub(crate) fn remove_partials(
         let message =
             "this file is not published as a separate page because it is only included by other pages";
         let problem = Diagnostic::warning("unsupported", part.path.as_str(), message).note();
-        // Nor would the other tool have published it.
+        // The original generator wouldn't have published it either.
         let is_advice = is_book || part.path.as_str().split('/').any(|name| name.starts_with('_'));
         Diagnostic { is_advice, ..problem.hint("to publish it, add it to the navigation") }
     });

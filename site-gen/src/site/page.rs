@@ -11,33 +11,33 @@ pub type PageIndex = usize;
 /// One page.
 #[derive(Debug, Clone)]
 pub struct Page {
-    /// File name from the site's root, such as `a/index.html`.
+    /// The output file's path from the site root, such as `a/index.html`.
     pub url: String,
-    /// Title for people.
+    /// The display title.
     pub title: String,
-    /// In place of the title in the navigation.
+    /// The label that replaces the title in the navigation.
     pub label: Option<String>,
-    /// What stands over the list of a generated index; mostly empty.
+    /// The text above the list of a generated index. Usually empty.
     pub introduction: String,
-    /// The language that its text is in.
+    /// The language of the page's text.
     pub language: String,
-    /// Whether it stands where a translation is missing, in the site's own language.
+    /// Whether the page is a fallback in the default language for a missing translation.
     pub is_borrowed: bool,
     /// Whether its original has changed since it was translated.
     pub is_outdated: bool,
-    /// What it is.
+    /// The kind of page.
     pub kind: PageKind,
-    /// The folder it lies in; an index lies in its own.
+    /// The folder that contains the page. For an index, this is the folder that it represents.
     pub folder: String,
-    /// Its path without the ending; an index has that of its folder, with a slash.
+    /// The path without its extension. For an index, this is the folder's path with a trailing slash.
     pub place: String,
-    /// Its text; none for a generated index.
+    /// The page's document, or `None` for a generated index.
     pub document: Option<Arc<Document>>,
-    /// Where each of the document's links leads.
+    /// The target of each of the document's links.
     pub targets: Vec<Target>,
 }
 
-/// What a page is, for templates.
+/// The kind of a page, for use in templates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum PageKind {
@@ -45,37 +45,37 @@ pub enum PageKind {
     Module,
     /// The index of a folder with modules.
     Track,
-    /// The index of a folder without.
+    /// The index of a folder without modules.
     Folder,
     /// Any other page.
     Page,
 }
 
-/// A folder: its index and what lies directly in it.
+/// A folder's index and direct children.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Folder {
-    /// The page that stands for it.
+    /// The folder's index page.
     pub index: PageIndex,
-    /// Its pages and the indexes of its folders, in reading order.
+    /// The folder's pages and the indexes of its subfolders, in reading order.
     pub children: Vec<PageIndex>,
-    /// The page that its name in a sidebar leads to, where Docusaurus is told one.
+    /// The page that the folder's sidebar entry links to, if one is configured in Docusaurus.
     pub opening: Option<PageIndex>,
 }
 
 impl Page {
-    /// Minutes to read it, at least one; 0 for a page without words.
+    /// Returns the reading time in minutes, rounded up. It is 0 only for a page without words.
     #[must_use]
     pub fn minutes(&self) -> usize {
         time::to_read(self.words())
     }
 
-    /// Words of prose.
+    /// Returns the number of words of prose.
     #[must_use]
     pub fn words(&self) -> usize {
         self.document.as_ref().map_or(0, |document| document.words)
     }
 
-    /// Everything on it that a link's `#part` can name.
+    /// Returns all anchors that a link's `#part` can refer to.
     pub fn anchors(&self) -> impl Iterator<Item = &str> {
         self.document.iter().flat_map(|document| {
             let headings = document.headings.iter().map(|heading| heading.id.as_str());
@@ -84,13 +84,13 @@ impl Page {
         })
     }
 
-    /// What it was made from: its Markdown, or the folder of a generated index.
+    /// Returns the page's source: its Markdown file, or the folder of a generated index.
     #[must_use]
     pub fn file(&self) -> &str {
         self.document.as_ref().map_or(self.folder.as_str(), |document| document.path.as_str())
     }
 
-    /// Whether its author keeps it out of the navigation.
+    /// Whether the author has hidden the page from the navigation.
     #[must_use]
     pub fn is_hidden(&self) -> bool {
         self.document.as_ref().is_some_and(|document| {
@@ -101,7 +101,7 @@ impl Page {
         })
     }
 
-    /// Whether the page stands for its folder.
+    /// Whether the page is its folder's index.
     #[must_use]
     pub fn is_index(&self) -> bool {
         matches!(self.kind, PageKind::Track | PageKind::Folder)

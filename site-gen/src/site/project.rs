@@ -58,7 +58,7 @@ impl Project {
 pub(crate) struct Mount {
     /// The path that it appears under; empty for the root.
     pub(crate) target: String,
-    /// Where it is on disk.
+    /// The path on disk.
     pub(crate) source: PathBuf,
 }
 
@@ -70,7 +70,7 @@ pub(crate) fn mounted<'a>(mounts: &'a [Mount], path: &'a str) -> impl Iterator<I
     })
 }
 
-/// Where a project's files are, beyond the content folder itself.
+/// The locations of a project's files outside the content folder.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Layout {
     /// The folder of the tool's configuration, if that is below the project's root.
@@ -113,7 +113,7 @@ impl Layout {
     }
 }
 
-/// What the project says about the site as a whole. `site.toml` takes precedence.
+/// The project's site-wide metadata. `site.toml` takes precedence.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Metadata {
     pub(crate) title: Option<String>,
@@ -125,7 +125,7 @@ pub(crate) struct Metadata {
     pub(crate) locales: BTreeMap<String, String>,
 }
 
-/// What pages can include, besides files that they name by a relative path.
+/// The sources that pages can include from, besides files named by a relative path.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct IncludeRules {
     /// Further folders to search for included files.
@@ -210,14 +210,14 @@ pub(crate) struct NavigationRules {
     pub(crate) groups_named_by_folder: bool,
 }
 
-/// What links may mean besides a file's path, because the tool resolved them that way.
+/// The generator's rules for resolving links that are not plain file paths.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct LinkPolicy {
     /// Prefixes that absolute links may start with, in this order, although no content folder has that name.
     pub(crate) routes: Vec<String>,
     /// URLs that the tool serves but we do not. A key that ends with `/` covers everything below it.
     pub(crate) absent: BTreeMap<String, Absence>,
-    /// How the tool turns file names into URL segments.
+    /// The generator's conversion of file names to URL segments.
     pub(crate) url_names: UrlNames,
     /// The tool publishes an untranslated page in every language, with the language before its URL.
     pub(crate) has_fallback_urls: bool,
@@ -251,7 +251,7 @@ pub(crate) struct LinkPolicy {
     pub(crate) relative_aliases: bool,
 }
 
-/// How file names become URL segments.
+/// A conversion of file names to URL segments.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum UrlNames {
     /// Unchanged, except for case and spaces.

@@ -1,10 +1,10 @@
-//! What a project publishes: one [`Verdict`] for each source file. A file without one is not published.
+//! Publication decisions: one [`Verdict`] for each source file. A file without one is not published.
 
 use std::collections::BTreeMap;
 
 use crate::base::path::SourcePath;
 
-/// Where a published page can be found.
+/// The listings in which a published page appears.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Visibility {
     #[default]
@@ -27,7 +27,7 @@ pub(crate) struct Publication {
     pub(crate) is_noindex: bool,
 }
 
-/// What becomes of a source file. A reason completes the sentence "It is withheld because …".
+/// The publication decision for a source file. A reason completes the sentence "It is withheld because …".
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Verdict {
     /// It becomes a page.
@@ -87,7 +87,7 @@ impl Selection {
         self.verdicts.get(path).is_some_and(|verdict| verdict.refusal().is_none())
     }
 
-    /// How the generator publishes a page.
+    /// Returns the generator's publication settings for a page.
     pub(crate) fn publication(&self, path: &SourcePath) -> Option<&Publication> {
         match self.verdicts.get(path)? {
             Verdict::Page(publication) => Some(publication),

@@ -11,7 +11,7 @@ use crate::markdown::{Document, is_plain};
 use crate::site::EMBEDDED;
 use crate::site::project::Project;
 
-/// Files that a build makes beside the pages.
+/// Files that the build generates alongside the pages.
 const OURS: &[&str] = &["404.html", "sitemap.xml", "robots.txt"];
 
 /// The only file in `assets/` whose name has no hash.
@@ -122,7 +122,7 @@ impl Site {
 
 /// The URLs that a site uses, compared as a case-insensitive file system would.
 pub(super) struct TakenUrls {
-    /// How many files have each URL.
+    /// The number of files with each URL.
     files: HashMap<String, usize>,
     folders: HashSet<String>,
 }
@@ -163,7 +163,7 @@ impl TakenUrls {
     }
 }
 
-/// An alias as a path from the root. To Hugo, one without a slash before it lies beside its page.
+/// Converts an alias to a path from the root. In Hugo, an alias without a leading slash is a sibling of its page.
 pub(super) fn from_root(page: &Page, alias: &str, project: &Project) -> String {
     let alias = alias.trim();
     if !project.links.relative_aliases || alias.is_empty() || alias.starts_with('/') {
@@ -180,7 +180,7 @@ fn problem(document: &Document, alias: &str, rule: &'static str, message: String
     }
 }
 
-/// The file that an old address names: `old/` and `old` and `old.md` are `old/index.html`.
+/// Returns the file for an old URL. `old/`, `old` and `old.md` all become `old/index.html`.
 fn url(alias: &str) -> Option<String> {
     let path = alias.trim().trim_matches('/');
     if !is_plain(path) {

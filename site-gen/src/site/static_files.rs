@@ -13,7 +13,7 @@ use crate::Diagnostic;
 /// A file of a static folder.
 #[derive(Debug)]
 pub(crate) struct StaticFile {
-    /// Where it is on disk.
+    /// The path on disk.
     pub(crate) source: PathBuf,
     /// Its URL from the site's root.
     pub(crate) url: String,

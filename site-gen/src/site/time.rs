@@ -1,4 +1,4 @@
-//! How long things take: the one place that says how fast people read, and how long they think.
+//! Time estimates. All assumptions about reading speed and thinking time are defined here.
 
 use std::fmt;
 
@@ -6,34 +6,34 @@ use crate::base::catalog::Demo;
 use crate::markdown::{DemoFence, Document, Work};
 use crate::site::cache::Cache;
 
-/// Words a reader takes in a minute.
+/// The reading speed, in words per minute.
 const WORDS_A_MINUTE: usize = 220;
-/// Seconds that a question takes, whether the text asks it or a demo.
+/// The time for one question in the text or in a demo, in seconds.
 const QUESTION: usize = 30;
-/// Seconds for a demo that comes to no answer by itself: a drawing, a mission, a run that somebody has kept. Only its reader says
-/// when it is over, so this can't be measured; it takes a minute to see what it is about and to try something.
+/// The time in seconds for a demo that doesn't reach an answer by itself: a drawing, a mission or a saved run. The
+/// reader decides when it ends, so it can't be measured. A minute is enough to understand it and try something.
 const WITHOUT_ANSWER: usize = 60;
 /// The most seconds that one demo counts for, so that no pack can overflow a sum.
 const DEMO_MAX: u64 = 24 * 60 * 60;
 
-/// Minutes to read so many words, at least one; 0 for none.
+/// Returns the reading time in minutes, rounded up.
 pub(super) fn to_read(words: usize) -> usize {
     words.div_ceil(WORDS_A_MINUTE)
 }
 
-/// How long some work takes, in seconds.
+/// The estimated time for a workload, in seconds.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Time {
-    /// To read its text.
+    /// The time to read the text.
     pub text: usize,
-    /// To play its demos, each at 1× up to its answer.
+    /// The time to play each demo at 1× until it reaches its answer.
     pub demos: usize,
-    /// To answer its questions, those of its demos included.
+    /// The time to answer the questions, including those in demos.
     pub questions: usize,
 }
 
 impl Time {
-    /// Measures some of a document's work. `cache` knows demos that were played before.
+    /// Estimates the time for part of a document. `cache` holds the durations of demos that have already been run.
     #[must_use]
     pub fn of(work: &Work, document: &Document, cache: &Cache) -> Self {
         let demos = work.demos.iter().filter_map(|fence| document.fences[*fence].shown_demo());
@@ -45,22 +45,22 @@ impl Time {
         }
     }
 
-    /// All of it, in seconds.
+    /// Returns the total, in seconds.
     #[must_use]
     pub fn seconds(self) -> usize {
         self.text + self.demos + self.questions
     }
 
-    /// All of it in whole minutes, at least one; 0 for no work.
+    /// Returns the total in whole minutes. It is 0 only if there is no work.
     #[must_use]
     pub fn minutes(self) -> usize {
         self.parts().iter().sum()
     }
 
-    /// Minutes for text, demos and questions. Each is rounded so that they add up to the whole.
+    /// Returns the minutes for text, demos and questions, rounded so that they add up to the total.
     #[must_use]
     pub fn parts(self) -> [usize; 3] {
-        // What is over in a moment is mostly its text.
+        // A very short workload is mostly text.
         if (1..30).contains(&self.seconds()) {
             return [1, 0, 0];
         }
@@ -75,7 +75,7 @@ impl Time {
 }
 
 impl fmt::Display for Time {
-    /// `text 14 min, demos 9 min, questions 4 min`, without what takes none.
+    /// Formats the time as `text 14 min, demos 9 min, questions 4 min`, omitting parts that are zero.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let parts = ["text", "demos", "questions"].into_iter().zip(self.parts());
         let said =
@@ -84,7 +84,7 @@ impl fmt::Display for Time {
     }
 }
 
-/// Seconds that a demo takes at 1× up to its answer.
+/// Returns the time in seconds for a demo to reach its answer at 1×.
 fn to_play(fence: &DemoFence, demo: &Demo, cache: &Cache) -> usize {
     if demo.manifest().is_editor || fence.run.is_some() {
         return WITHOUT_ANSWER;
@@ -122,7 +122,7 @@ mod tests {
         };
         let (crash, vote) =
             (demo("raft-election", Some("leader-crash")), demo("raft-election", Some("split-vote")));
-        // Calm before anything happens, and what matters is held, each for two seconds.
+        // Playback holds for two seconds before anything happens, and for two more on the key event.
         assert!(crash > 4 && vote > 4 && crash != vote, "{crash} {vote}");
         assert_eq!((demo("clocks", None), demo("latency", None)), (WITHOUT_ANSWER, WITHOUT_ANSWER));
     }

@@ -1,4 +1,4 @@
-//! What a page is called: over its text, and in the navigation.
+//! Determines a page's title and its label in the navigation.
 
 use std::sync::Arc;
 
@@ -10,15 +10,16 @@ use crate::base::guard::tried;
 use crate::markdown::{Document, title_of_name};
 use crate::site::config::Config;
 
-/// A document with the title that it has in its site.
+/// A document with its title in the site.
 pub(super) struct Titled {
     pub(super) document: Arc<Document>,
     pub(super) title: String,
-    /// In place of the title in the navigation, where somebody said so.
+    /// The label that replaces the title in the navigation, if one is set.
     pub(super) label: Option<String>,
 }
 
-/// A page without a title takes its name in the navigation, else the site's or its first heading's, else its file's.
+/// Determines a page's title. An untitled page falls back to its name in the navigation, then to the site's title or
+/// its first heading, then to its file name.
 pub(super) fn called(site: &Site, placed: &Placed, config: &Config, contents: &Contents) -> Titled {
     let Placed { document, place, .. } = placed;
     let home = site.home(place.folder());
@@ -41,10 +42,10 @@ pub(super) fn called(site: &Site, placed: &Placed, config: &Config, contents: &C
     {
         Some(name) => Arc::clone(document).called(Some(name)),
         None => {
-            // The name of a translation's file has its language in it.
+            // A translation's file name contains its language tag.
             let stem = if place.is_index() { place.folder().rsplit('/').next() } else { Some(place.stem()) };
             let untagged = stem.filter(|_| place.name() != document.path.name() && !document.path.is_index());
-            // Other tools' pages often begin with the first of several sections.
+            // In other generators' projects, the first heading is often just the first of several sections.
             let opened = Arc::clone(document).called_by_heading(!config.project.has_tool());
             opened.called(untagged.map(title_of_name).as_deref())
         }
@@ -55,13 +56,13 @@ pub(super) fn called(site: &Site, placed: &Placed, config: &Config, contents: &C
     let label = listed.map(str::to_owned).or_else(|| said.label.as_deref().filter(is_read).map(plain_title));
     let has_markup = config.project.has_tool() && said.title.is_some();
     let title = if has_markup { plain_title(&document.title) } else { document.title.clone() };
-    // All that is left of a heading with gaps to fill in.
+    // A heading made of placeholders may leave only dashes and spaces.
     let is_blank = title.trim_matches(['-', ' ']).is_empty() && !place.is_index();
     let label = label.or_else(|| is_blank.then(|| title_of_name(place.stem())));
     Titled { title, label, document }
 }
 
-/// Whether a name would fit a page or the folder of any project.
+/// Whether a name is generic enough to fit a page or folder in any project.
 pub(crate) fn is_generic(name: &str) -> bool {
     const NAMES: &str = "about,book,content,doc,docs,documentation,getting started,guide,home,index,installation,intro,\
                          introduction,overview,readme,site,src,website,welcome";
@@ -69,14 +70,15 @@ pub(crate) fn is_generic(name: &str) -> bool {
     NAMES.split(',').any(|generic| generic.eq_ignore_ascii_case(name))
 }
 
-/// A name without the HTML and Markdown that other tools allow in it. `<Suspense>` and `__init__` alone are names.
+/// Strips the HTML and Markdown that other generators allow in a name. `<Suspense>` and `__init__` on their own are
+/// kept as names.
 pub(crate) fn plain_title(name: &str) -> String {
     let has = |signs: &[&str]| signs.iter().any(|sign| name.contains(sign));
     let has_html = has(&["</", "<br", "<img "]);
     if !has_html && !has(&["](", "`", "**", "&nbsp;", "&amp;", "&lt;"]) {
         return name.to_owned();
     }
-    // Behind a word, nothing begins a list or a block of HTML.
+    // A leading word keeps the name from starting a list or an HTML block.
     let line = format!("x {}", name.replace(['\n', '\r'], " ").replace("__", "\u{1}"));
     let text = tried(|| {
         let (mut text, mut images) = (String::new(), 0usize);

@@ -62,7 +62,7 @@ impl Site {
         drafts.iter().filter_map(|draft| doubtful_draft(draft)).collect()
     }
 
-    /// How the project's generator publishes a page; `None` for a generated index.
+    /// Returns the generator's publication settings for a page, or `None` for a generated index.
     pub(crate) fn publication(&self, page: &Page) -> Option<&Publication> {
         self.selection.publication(&page.document.as_ref()?.path)
     }
@@ -72,7 +72,7 @@ impl Site {
         self.selection.verdict(file) == Some(&Verdict::IfLinked)
     }
 
-    /// Where a page can be found.
+    /// Returns the listings in which a page appears.
     pub(crate) fn visibility(&self, page: &Page) -> Visibility {
         self.publication(page).map_or(Visibility::Listed, |publication| publication.visibility)
     }
@@ -104,7 +104,7 @@ impl Site {
         self.mark_reported_files(paths.iter().map(|path| path.as_str()));
     }
 
-    /// Whether a generated index stands in for such a page, whose anchors are unknown.
+    /// Whether a generated index replaces an unconverted page, whose anchors are unknown.
     pub(super) fn stands_in(&self, page: &Page) -> bool {
         page.document.is_none()
             && (self.unread_indexes.contains(&page.folder)

@@ -1,4 +1,5 @@
-//! Pages, files and aliases that want one address: an error in a site of ours, and settled in any other project.
+//! Conflicts between pages, files and aliases with the same URL. They are errors in a native site, and are resolved
+//! automatically in any other project.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,16 +9,16 @@ use crate::base::path::SourcePath;
 use crate::site::EMBEDDED;
 use crate::site::project::Project;
 
-/// Folders that a build makes beside the pages', with anything in them.
+/// Folders that are reserved for generated files.
 const OUR_FOLDERS: [&str; 2] = ["assets/", EMBEDDED];
 
-/// The folders that a URL lies in.
+/// Returns the ancestor folders of a URL.
 fn folders_of(url: &str) -> impl Iterator<Item = &str> {
     url.match_indices('/').map(|(end, _)| &url[..end])
 }
 
 impl Site {
-    /// Gives aliases and the addresses that another tool has `moved` their files, and tells of all that clashes.
+    /// Assigns redirect files to aliases and to another generator's `moved` URLs, and reports all conflicts.
     pub(super) fn resolve_url_conflicts(
         &mut self,
         project: &Project,
@@ -28,7 +29,7 @@ impl Site {
         problems.extend(self.same_urls());
         let (aliases, taken) = redirects::aliases(self, project);
         self.redirects = aliases;
-        // In other tools, what is there wins over an alias.
+        // In other generators, an existing page or file takes precedence over an alias.
         problems.extend(taken.into_iter().map(|problem| match is_foreign {
             true => Diagnostic { is_advice: project.has_tool(), ..problem.one_of("such aliases").note() },
             false => problem,
@@ -41,8 +42,9 @@ impl Site {
         problems
     }
 
-    /// Gives pages that have one URL, or that of a file, the names of their files, or numbers. Other tools tell them apart by dates or endings, or let one
-    /// win: that is no reason to refuse a project.
+    /// Gives pages that share a URL with each other or with a file a unique URL, using their file names or numbers.
+    /// Other generators distinguish them by date or extension, or let one win, so this is no reason to reject a
+    /// project.
     pub(super) fn deduplicate_urls(&mut self) {
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         self.pages.iter().for_each(|page| *counts.entry(page.url.clone()).or_default() += 1);
@@ -62,7 +64,7 @@ impl Site {
         }
     }
 
-    /// Numbers the files that are still in the way of a page, such as `index.html` beside `README.md`.
+    /// Adds a number to the names of files that still conflict with a page, such as `index.html` beside `README.md`.
     fn move_files(&mut self) -> Vec<Diagnostic> {
         let urls = self.pages.iter().map(|page| page.url.as_str()).chain(OUR_FOLDERS);
         let mut taken: BTreeSet<_> =
@@ -103,7 +105,7 @@ impl Site {
         reported.collect()
     }
 
-    /// Forgets aliases that would have to be a folder, or lie in a file.
+    /// Drops aliases whose file would also have to be a folder, or would be inside another file.
     fn drop_blocked_aliases(&mut self) {
         let urls =
             self.pages.iter().map(|page| &page.url).chain(self.files.keys()).chain(self.redirects.keys());
@@ -115,7 +117,7 @@ impl Site {
         self.redirects = free.map(|(url, page)| (url.clone(), *page)).collect();
     }
 
-    /// Where a file would have to be a folder as well, such as `LICENSE` beside `LICENSE.md`.
+    /// Reports files that would also have to be folders, such as `LICENSE` beside `LICENSE.md`.
     fn files_as_folders(&self) -> Vec<Diagnostic> {
         let ours = OUR_FOLDERS.map(|folder| (folder, "", "the site's generated files".to_owned()));
         let pages =

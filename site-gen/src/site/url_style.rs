@@ -1,4 +1,4 @@
-//! How a page's URL is written, for hosts that remove `index.html` or the trailing slash.
+//! The format of page URLs, for hosts that remove `index.html` or the trailing slash.
 
 use std::path::Path;
 

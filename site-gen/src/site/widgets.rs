@@ -15,9 +15,9 @@ use crate::base::diagnostic::Place;
 pub(crate) struct Widget {
     /// A crate folder or a wasm-pack output folder, relative to `site.toml`.
     pub(crate) path: String,
-    /// What a crate is compiled for.
+    /// The target that a crate is compiled for.
     pub(crate) target: Target,
-    /// Where `path` is written.
+    /// The location of `path` in the configuration.
     pub(crate) place: Place,
 }
 

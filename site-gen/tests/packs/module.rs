@@ -7,7 +7,7 @@ const END: u8 = 0x0b;
 /// The address of the responses. Requests are written at address 0.
 const DATA: usize = 4_096;
 
-/// What a module does when it receives an operation.
+/// A module's response to an operation.
 #[derive(Clone)]
 pub(crate) enum Behavior {
     Respond(Vec<String>),

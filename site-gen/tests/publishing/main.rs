@@ -1,4 +1,4 @@
-//! What is published from another generator's project, and at which URLs.
+//! Tests which files of another generator's project are published, and at which URLs.
 
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 

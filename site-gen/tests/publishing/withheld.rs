@@ -1,4 +1,4 @@
-//! What a generator withholds appears nowhere in the output.
+//! Tests that content withheld by a generator appears nowhere in the output.
 
 use super::*;
 

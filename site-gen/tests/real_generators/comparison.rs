@@ -129,7 +129,7 @@ impl Project {
     }
 }
 
-/// What a comparison has covered and found.
+/// The coverage and findings of a comparison.
 #[derive(Default)]
 pub(crate) struct Counts {
     withheld: usize,

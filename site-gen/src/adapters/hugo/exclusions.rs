@@ -1,4 +1,4 @@
-//! What the configuration hides: `ignoreFiles`, the filters of mounts, and `cascade`.
+//! The settings that exclude files: `ignoreFiles`, mount filters, and `cascade`.
 
 use serde_json::{Value, json};
 

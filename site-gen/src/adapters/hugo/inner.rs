@@ -7,7 +7,7 @@ use crate::markdown::BodyVisibility::{self, Always, Conditional, Never, PreviewO
 /// The ends of the names that are false in a production build.
 const PREVIEW_FLAGS: [&str; 5] = [".IsServer", ".IsDevelopment", ".BuildDrafts", ".Draft", ".draft"];
 
-/// What the template's `.` refers to.
+/// The value that the template's `.` refers to.
 #[derive(Clone, Copy)]
 enum Dot {
     Shortcode,

@@ -111,7 +111,7 @@ fn is_named_hugo(file: &ConfigFile) -> bool {
     file.path.file_stem().is_some_and(|stem| stem == "hugo")
 }
 
-/// How Goldmark derives the ids of headings.
+/// The style in which Goldmark derives heading IDs.
 fn id_style(settings: &Settings) -> IdStyle {
     let keys = ["markup.goldmark.parser.autoIDType", "markup.goldmark.parser.autoHeadingIDType"];
     match settings.text(&keys).as_deref() {

@@ -15,7 +15,7 @@ const TEMPLATE_MAX: u64 = 1 << 18;
 /// The largest template whose output is used, in bytes.
 const CONSTANT_MAX: usize = 1_024;
 
-/// How a template refers to a parameter of the site.
+/// The prefixes with which a template refers to a site parameter.
 const PARAMETERS: [&str; 4] = [".Site.Params.", "site.Params.", "$.Site.Params.", ".Page.Site.Params."];
 
 /// Adds the shortcodes to a project whose variables are already set. The first of `layouts` is the project's own.

@@ -13,7 +13,7 @@ use crate::base::path::normal;
 use crate::base::values::member;
 use crate::site::cascade::Rule;
 
-/// What the URL of a page is made from.
+/// The inputs from which a page's URL is built.
 pub(super) struct Page<'a> {
     pub(super) entry: &'a Entry<'a>,
     pub(super) fields: &'a Fields<'a>,

@@ -226,7 +226,7 @@ fn has_file_urls(settings: &Settings) -> bool {
         || settings.get("use_directory_urls").is_some_and(|value| *value == false)
 }
 
-/// How the `toc` extension derives ids.
+/// The style in which the `toc` extension derives IDs.
 fn id_style(settings: &Settings) -> IdStyle {
     let options = extension(settings, "toc").or_else(|| extension(settings, "markdown.extensions.toc"));
     let separator = options.and_then(|options| options["separator"].as_str()?.chars().next()).unwrap_or('-');

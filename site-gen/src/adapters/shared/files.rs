@@ -18,7 +18,7 @@ use crate::markdown::is_plain;
 /// A configuration file. It is parsed on first use.
 #[derive(Debug)]
 pub(in crate::adapters) struct ConfigFile {
-    /// As a person would type it.
+    /// The path as a user would type it.
     pub(in crate::adapters) path: PathBuf,
     pub(in crate::adapters) text: String,
     /// Why the file could not be read. Its text is then empty.

@@ -42,7 +42,7 @@ impl Generator {
     }
 }
 
-/// What a publisher returns.
+/// A publisher's verdict for each source.
 pub(in crate::adapters) type Verdicts = BTreeMap<SourcePath, Verdict>;
 
 /// Decides what a generator does with the files of the content.
@@ -100,7 +100,7 @@ pub(in crate::adapters) fn lost_urls(file: impl Into<String>, what: &str) -> Dia
 pub(in crate::adapters) struct Source<'a> {
     /// Its path in the content.
     pub(in crate::adapters) path: SourcePath,
-    /// Where it is on disk.
+    /// The source's location on disk.
     pub(in crate::adapters) location: Location,
     /// Whether it is a translation from outside the content folder. Its path then starts with its language.
     pub(in crate::adapters) is_translation: bool,
@@ -141,7 +141,7 @@ impl Source<'_> {
 /// A file or folder on disk, in the spellings that are needed to compare it with others.
 #[derive(Debug, Clone)]
 pub(in crate::adapters) struct Location {
-    /// As a person would type it.
+    /// The path as a user would type it.
     pub(in crate::adapters) typed: PathBuf,
     absolute: PathBuf,
     /// Without symbolic links in its folders.

@@ -9,7 +9,8 @@ use super::script_values::Js;
 use super::scripts::EXTENSIONS;
 use crate::base::javascript::{self, Node};
 
-/// How many expressions are evaluated for one project. Variables can refer to each other.
+/// The maximum number of expressions evaluated for one project. The limit is needed because variables can refer to each
+/// other.
 const STEPS_MAX: usize = 20_000;
 const DEPTH_MAX: usize = 48;
 
@@ -46,7 +47,7 @@ impl<'a> Evaluator<'a> {
         }
     }
 
-    /// What a module exports under `name`, which may be `default`.
+    /// The value that a module exports under `name`, which may be `default`.
     pub(in crate::adapters) fn export(&mut self, file: &Rc<ConfigFile>, name: &str) -> Js {
         self.add(file);
         if let Some(value) = (name != "default").then(|| self.variable(file, name)).flatten() {
@@ -111,7 +112,7 @@ impl<'a> Evaluator<'a> {
         value
     }
 
-    /// What a function returns; `None` for any other expression.
+    /// The value that a function returns, or `None` for any other expression.
     fn function(&mut self, file: &Rc<ConfigFile>, code: &[Node]) -> Option<Js> {
         let code = if is(code.first()?, "async") { &code[1..] } else { code };
         let body = match split(code, "=>") {
@@ -417,7 +418,7 @@ fn declaration<'a>(code: &'a [Node], name: &str) -> Option<(&'a [Node], bool)> {
     Some((value, is_destructured))
 }
 
-/// How code changes a variable after its declaration.
+/// A change that code makes to a variable after its declaration.
 enum Change {
     /// It adds items to an array.
     Items,

@@ -1,4 +1,4 @@
-//! What is known about the value of a JavaScript expression without running it.
+//! Values of JavaScript expressions, as far as they can be determined without running the code.
 
 /// A value. A function stands for what it returns.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -24,7 +24,7 @@ pub(in crate::adapters) const TARGET_MAX: usize = 512;
 /// One script.
 #[derive(Debug)]
 pub(in crate::adapters) struct Script {
-    /// As a person would type it.
+    /// The path as a user would type it.
     pub(in crate::adapters) path: PathBuf,
     pub(in crate::adapters) file: Rc<ConfigFile>,
 }

@@ -10,7 +10,7 @@ use crate::markdown::title_of_name;
 use crate::site::navigation::{Sidebar, SidebarItem, SidebarLink, SourceFile};
 use crate::site::{NAME_MAX, plain_title};
 
-/// How deeply lists, and variables that refer to lists, are followed.
+/// The maximum depth to which lists, and variables that refer to lists, are followed.
 const DEPTH_MAX: usize = 64;
 
 /// The keys of a sidebar entry. Each is a dotted path, and the first one that has a string counts.
@@ -29,7 +29,7 @@ pub(in crate::adapters) struct Format {
 /// Returns the heading for a sidebar that follows another, given its key.
 pub(in crate::adapters) type Heading<'a> = &'a dyn Fn(&str) -> Option<String>;
 
-/// Where a value appears.
+/// The context in which a value appears.
 #[derive(Clone, Copy, Default)]
 pub(in crate::adapters) struct Context<'a> {
     /// The index of the script.
@@ -41,7 +41,7 @@ pub(in crate::adapters) struct Context<'a> {
     base: &'a str,
     /// The URL prefix that the current sidebar is for.
     scope: &'a str,
-    /// How many values enclose this one.
+    /// The number of values that enclose this one.
     depth: usize,
 }
 

@@ -49,7 +49,7 @@ pub(super) fn read(
     let named = Location::of(&base.join(config.get("srcDir").text().unwrap_or_default()));
     let source_folder =
         if content.below(&named).is_some() && !config.get("srcDir").is_unknown() { named } else { content };
-    // Where a package provides a part of the configuration, the project's own part still names its rewrites.
+    // Even if a package provides part of the configuration, the project's own part still defines its rewrites.
     let value = if evaluator.mention("rewrites").is_some() {
         evaluator.setting(&config, "rewrites")
     } else {

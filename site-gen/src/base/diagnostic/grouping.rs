@@ -34,7 +34,7 @@ pub(crate) fn most_common_first<'a>(
 
 /// The first diagnostic of each cause, and the size of its group.
 fn counted(all: Vec<Diagnostic>) -> Vec<(Diagnostic, usize)> {
-    // How many there are of each kind, and whether all say the same.
+    // Track the number of diagnostics of each kind, and whether they all have the same message.
     let mut kinds: HashMap<_, (usize, bool, &str)> = HashMap::default();
     for (found, kind) in all.iter().filter_map(|found| Some((found, kind(found)?))) {
         let (count, is_same, first) = kinds.entry(kind).or_insert((0, true, &found.message));

@@ -1,4 +1,4 @@
-//! What is wrong with the content: `Diagnostic`, where it is (`Place`), how bad (`Severity`), and how it is shown.
+//! Problems in the content (`Diagnostic`), their locations (`Place`) and severities (`Severity`), and their formatting.
 
 pub(crate) mod grouping;
 mod translations;
@@ -12,61 +12,63 @@ use serde::{Deserialize, Serialize};
 
 use super::rules::RuleId;
 
-/// How bad it is: an error fails the build, a warning only with `--strict`.
+/// The severity of a diagnostic. An error fails the build, and a warning fails it only with `--strict`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Severity {
-    /// The output would be wrong: nothing is written.
+    /// The output would be incorrect, so nothing is written.
     Error,
-    /// The output is usable, but the author will want to know.
+    /// The output is usable, but the author should know about the problem.
     Warning,
-    /// A style, an icon or the like is left out; the page says the same without it. To a track that is a warning.
+    /// A style, an icon, or a similar detail is omitted without changing the page's meaning. In a track, this is
+    /// reported as a warning.
     Note,
 }
 
-/// A stretch of one line of a text file, with that line, so that it can be shown without the file.
+/// A span within one line of a text file. It includes the line's text so that it can be displayed without the file.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Place {
-    /// Line, counted from 1.
+    /// The line number, starting at 1.
     pub line: usize,
-    /// Column in characters, counted from 1.
+    /// The column in characters, starting at 1.
     pub column: usize,
-    /// How many characters are meant; 0 is a point.
+    /// The length of the span in characters, or 0 for a single position.
     pub length: usize,
-    /// The line, without its end; of a long one, what stands around the place.
+    /// The line without its line ending. A long line is trimmed to the part around the span.
     pub text: String,
-    /// How many characters of the line stand before `text`.
+    /// The number of characters trimmed from the line before `text`.
     pub cut: usize,
 }
 
 impl Place {
-    /// The place of a byte range in a text. A range over several lines is cut at the end of its first; offsets
-    /// beyond the text or inside a character move down to the nearest valid one. For many places of one text, [`Lines`].
+    /// Locates a byte range in a text. A multiline range is truncated at the end of its first line. Offsets past the
+    /// end of the text or inside a character are rounded down to the nearest valid offset. To locate many ranges in one
+    /// text, use [`Lines`].
     #[must_use]
     pub fn of(text: &str, range: Range<usize>) -> Self {
         Lines::of(text).place(text, range)
     }
 }
 
-/// Bytes of a line that a place keeps, at most: ten thousand places may lie on one line.
+/// The maximum number of bytes of a line that a place stores. One line can have ten thousand places.
 const LINE_KEPT: usize = 400;
-/// Of those, what stands before the place.
+/// The number of those bytes that precede the span.
 const KEPT_BEFORE: usize = 120;
 
-/// Where the lines of a text begin: read once, however many places are asked for.
+/// An index of the lines in a text, built once for any number of lookups.
 #[derive(Debug, Clone, Default)]
 pub struct Lines {
     /// The offset of each line.
     starts: Box<[usize]>,
-    /// How many characters begin before each [`STEP`]th byte.
+    /// The number of characters that begin before every [`STEP`]th byte.
     characters: Vec<usize>,
 }
 
-/// Bytes between two counts of characters.
+/// The number of bytes between character counts.
 const STEP: usize = 512;
 
 impl Lines {
-    /// Reads a text.
+    /// Indexes a text.
     #[must_use]
     pub fn of(text: &str) -> Self {
         let newlines = memchr::memchr_iter(b'\n', text.as_bytes());
@@ -80,7 +82,7 @@ impl Lines {
         Self { starts: std::iter::once(0).chain(newlines.map(|at| at + 1)).collect(), characters }
     }
 
-    /// As [`Place::of`], in the text that was read.
+    /// Like [`Place::of`], for the text that was indexed.
     #[must_use]
     pub fn place(&self, text: &str, range: Range<usize>) -> Place {
         let start = text.floor_char_boundary(range.start);
@@ -110,34 +112,36 @@ impl Lines {
     }
 }
 
-/// How many characters begin in some bytes.
+/// The number of UTF-8 characters that begin in these bytes.
 fn characters(bytes: &[u8]) -> usize {
-    // In sums that fit into a byte, many are counted at a time.
+    // Sums that fit in a byte can be vectorized.
     let sum = |bytes: &[u8]| {
         bytes.iter().map(|byte| u8::from(byte & 0b1100_0000 != 0b1000_0000)).fold(0, u8::wrapping_add)
     };
     bytes.chunks(128).map(|bytes| usize::from(sum(bytes))).sum()
 }
 
-/// One problem of the content, with what to do about it.
+/// A problem in the content, with advice on how to fix it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Diagnostic {
-    /// How bad.
+    /// The severity of the problem.
     pub severity: Severity,
-    /// Name of the rule, such as `dead-link`; `site.toml` can set its severity.
+    /// The name of the rule, such as `dead-link`. `site.toml` can set its severity.
     #[serde(deserialize_with = "known_rule")]
     pub rule: Rule,
-    /// The file as a person would type it.
+    /// The file's path as a user would type it.
     pub file: String,
-    /// Where in the file; none where the whole file is meant.
+    /// The location in the file, or `None` if the diagnostic applies to the whole file.
     pub place: Option<Place>,
-    /// What is wrong: lower case, no final stop, the offender quoted.
+    /// A description of the problem, in lowercase, with the offending text quoted and no final period.
     pub message: String,
-    /// What to do next.
+    /// Advice on how to fix the problem.
     pub hint: Option<String>,
-    /// What all that have its cause are, such as ``links into `api/` ``: people are told only the first of them.
+    /// A description shared by all diagnostics with the same cause, such as ``links into `api/` ``. Human-readable
+    /// reports show only the first of them.
     pub cause: Option<String>,
-    /// Whether it is a matter of taste: the page loses nothing. Projects that were written for other tools hear of it only if they ask.
+    /// Whether this is only stylistic advice, and the page loses nothing. Projects written for other tools must opt in
+    /// to see it.
     pub is_advice: bool,
 }
 
@@ -151,7 +155,7 @@ fn known_rule<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Rule,
 }
 
 impl Diagnostic {
-    /// An error about a whole file; [`Diagnostic::at`] narrows it down.
+    /// Creates an error for a whole file. Use [`Diagnostic::at`] to add a location.
     #[must_use]
     pub fn error(rule: &'static str, file: impl Into<String>, message: impl Into<String>) -> Self {
         Self {
@@ -166,43 +170,43 @@ impl Diagnostic {
         }
     }
 
-    /// A warning about a whole file; [`Diagnostic::at`] narrows it down.
+    /// Creates a warning for a whole file. Use [`Diagnostic::at`] to add a location.
     #[must_use]
     pub fn warning(rule: &'static str, file: impl Into<String>, message: impl Into<String>) -> Self {
         Self { severity: Severity::Warning, ..Self::error(rule, file, message) }
     }
 
-    /// The same, at a byte range of the file's text.
+    /// Sets the location to a byte range in the file's text.
     #[must_use]
     pub fn at(self, text: &str, range: Range<usize>) -> Self {
         self.in_place(Place::of(text, range))
     }
 
-    /// The same, at a place of the file.
+    /// Sets the location to a place in the file.
     #[must_use]
     pub fn in_place(self, place: Place) -> Self {
         Self { place: Some(place), ..self }
     }
 
-    /// The same, with what to do.
+    /// Adds advice on how to fix the problem.
     #[must_use]
     pub fn hint(self, hint: impl Into<String>) -> Self {
         Self { hint: Some(hint.into()), ..self }
     }
 
-    /// The same, as one of several with one cause.
+    /// Groups this diagnostic with others that have the same cause.
     #[must_use]
     pub fn one_of(self, cause: impl Into<String>) -> Self {
         Self { cause: Some(cause.into()), ..self }
     }
 
-    /// The same, as a [`Severity::Note`].
+    /// Sets the severity to [`Severity::Note`].
     #[must_use]
     pub fn note(self) -> Self {
         Self { severity: Severity::Note, ..self }
     }
 
-    /// The same, with "did you mean" when one of `names` is close to what was written.
+    /// Adds a "did you mean" hint if one of `names` is similar to `written`.
     #[must_use]
     pub fn did_you_mean<'a>(self, written: &str, names: impl IntoIterator<Item = &'a str>) -> Self {
         match nearest(written, names) {
@@ -221,13 +225,13 @@ impl Diagnostic {
         self.rule_id() == Some(rule)
     }
 
-    /// Order in reports: by file, then by place, then by rule.
+    /// The sort key for reports: file, then location, then rule.
     #[must_use]
     pub fn order(&self) -> (&str, Option<&Place>, &str, &str) {
         (&self.file, self.place.as_ref(), self.rule, &self.message)
     }
 
-    /// For people: `file:line:column`, the source line, a caret and the hint.
+    /// Formats the diagnostic for people, with `file:line:column`, the source line, a caret, and the hint.
     #[must_use]
     pub fn to_text(&self, color: bool) -> String {
         let level = match self.severity {
@@ -235,7 +239,7 @@ impl Diagnostic {
             Severity::Warning => Level::WARNING,
             Severity::Note => Level::NOTE,
         };
-        // What an author has written begins no line of a log. Only a template's mistake takes several.
+        // An author's text must never start a new log line. Only template errors span several lines.
         let line = |text: &str| {
             if self.is(RuleId::Template) { text.to_owned() } else { text.replace(['\n', '\r'], " ") }
         };
@@ -249,7 +253,7 @@ impl Diagnostic {
                     .annotation(AnnotationKind::Primary.span(place.bytes()));
                 match place.cut {
                     0 => title.element(snippet.path(&file)),
-                    // The column in what is shown isn't the one in the file.
+                    // The line was trimmed, so the column in the snippet differs from the column in the file.
                     _ => title
                         .element(origin.line(place.line).char_column(place.column))
                         .element(snippet.path(None::<&str>)),
@@ -264,7 +268,7 @@ impl Diagnostic {
         renderer.decor_style(DecorStyle::Ascii).render(&[group])
     }
 
-    /// For programs: one JSON object on one line.
+    /// Formats the diagnostic for programs, as a JSON object on one line.
     #[must_use]
     pub fn to_json(&self) -> String {
         serde_json::json!({
@@ -280,13 +284,16 @@ impl Diagnostic {
     }
 }
 
-/// Of each rule's findings, so many are shown to people; errors stop a build, and more of them are.
+/// The number of diagnostics shown per rule in a human-readable report. More errors are shown because they fail the
+/// build.
 const SHOWN: [(Severity, usize); 2] = [(Severity::Warning, 3), (Severity::Error, 10)];
 
-/// So many further kinds of what is left out get a line each: nothing else tells an author of them.
+/// The maximum number of further kinds of omitted content that get a line each. Nothing else reports them to the
+/// author.
 const KINDS_LISTED: usize = 30;
 
-/// A report for people, each finding a text of its own: by rule, a few of each, errors last, where a terminal stays.
+/// Formats a human-readable report, with one string per finding. It shows a few diagnostics for each rule, and puts
+/// errors last so that they stay visible in a terminal.
 #[must_use]
 pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, color: bool) -> Vec<String> {
     let diagnostics = grouping::most_common_first(diagnostics);
@@ -308,7 +315,7 @@ pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, col
         for diagnostic in diagnostics.iter().filter(|diagnostic| diagnostic.severity == severity) {
             by_rule.entry(diagnostic.rule).or_default().push(diagnostic);
         }
-        // What there is most of comes first, so that it doesn't push the rest out of sight.
+        // List the most frequent rules first, so that they don't scroll the others out of view.
         let mut rules: Vec<_> = by_rule.into_iter().collect();
         rules.sort_by_key(|(_, found)| std::cmp::Reverse(found.len()));
         for (rule, found) in rules {
@@ -322,17 +329,17 @@ pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, col
     texts
 }
 
-/// A line for each, with a line break before it.
+/// Formats one line per diagnostic, each preceded by a line break.
 fn listed<'a>(found: impl Iterator<Item = &'a Diagnostic>) -> String {
     let lines = found.take(KINDS_LISTED).map(|Diagnostic { file, place, message, .. }| {
         let line = place.as_ref().map_or(String::new(), |place| format!(":{}", place.line));
-        // Authors' text must not steer the terminal.
+        // An author's text must not be able to send control sequences to the terminal.
         format!("\n  {}", format!("{file}{line}: {message}").replace(char::is_control, " "))
     });
     lines.collect()
 }
 
-/// `4438` → `4,438`.
+/// Formats a number with thousands separators, as in `4,438`.
 fn thousands(number: usize) -> String {
     let digits = number.to_string();
     let mut text = String::new();
@@ -355,7 +362,7 @@ impl Place {
     }
 }
 
-/// The name closest to what was written, if one is close enough to be meant.
+/// The name most similar to `written`, if any is similar enough to suggest.
 #[must_use]
 pub fn nearest<'a>(written: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let written = (written.len() <= COMPARED_BYTES_MAX).then(|| written.to_lowercase())?;
@@ -364,7 +371,7 @@ pub fn nearest<'a>(written: &str, names: impl IntoIterator<Item = &'a str>) -> O
     for name in names {
         let folded = name.to_lowercase();
         let least = best.map_or(LIKE_ENOUGH, |(likeness, _)| likeness);
-        // Comparing letter by letter takes a hundred times as long as counting them.
+        // Computing the edit distance takes a hundred times as long as counting letters.
         if letters.likeness_at_most(&Letters::of(&folded)) < least {
             continue;
         }
@@ -378,13 +385,14 @@ pub fn nearest<'a>(written: &str, names: impl IntoIterator<Item = &'a str>) -> O
     best.map(|(_, name)| name)
 }
 
-/// Nobody has mistyped what is longer, and comparing takes as long as the square of it.
+/// The maximum length of a name to compare, in bytes. Longer text is unlikely to be a typo, and comparison takes
+/// quadratic time.
 const COMPARED_BYTES_MAX: usize = 300;
 
-/// Of 1, for the same.
+/// The minimum similarity for a suggestion, where 1 means identical.
 const LIKE_ENOUGH: f64 = 0.6;
 
-/// How often each letter stands in a word; letters may share a place.
+/// A histogram of the letters in a word. Different letters may share a bucket.
 struct Letters {
     counts: [u8; 32],
     length: usize,
@@ -401,7 +409,8 @@ impl Letters {
         letters
     }
 
-    /// Two words can't be more alike than their letters: each edit adds, drops or replaces one.
+    /// An upper bound on the similarity of two words, based on the fact that each edit adds, removes, or replaces one
+    /// letter.
     fn likeness_at_most(&self, other: &Self) -> f64 {
         let counts = || self.counts.iter().zip(&other.counts);
         let more: usize = counts().map(|(one, other)| usize::from(one.saturating_sub(*other))).sum();
@@ -413,7 +422,7 @@ impl Letters {
     }
 }
 
-/// Names for a message: `` `a`, `b` or `c` ``.
+/// Formats a list of names for a message, as in `` `a`, `b` or `c` ``.
 #[must_use]
 pub fn alternatives<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let names: Vec<&str> = names.into_iter().collect();

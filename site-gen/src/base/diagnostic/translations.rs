@@ -6,7 +6,7 @@ use crate::Diagnostic;
 use crate::base::language;
 use crate::base::rules::RuleId;
 
-/// Rules whose messages quote the offender first.
+/// The rules whose messages quote the offending text first.
 const COPIED: [RuleId; 4] =
     [RuleId::DeadAnchor, RuleId::DeadLink, RuleId::ImageAlternative, RuleId::SkippedLevel];
 
@@ -22,7 +22,7 @@ pub(super) fn merge_copies(diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
             let page = without_language(&found.file);
             let index =
                 firsts.entry((found.rule, page.clone(), offender.to_owned())).or_insert(reported.len());
-            // A heading may be translated, but then tends to stay on its line.
+            // A translated heading has different text but usually stays on the same line.
             if found.is(RuleId::SkippedLevel) {
                 *index = *by_line.entry((page, place.line)).or_insert(*index);
             }
@@ -44,7 +44,7 @@ pub(super) fn merge_copies(diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
     with_others.collect()
 }
 
-/// What `a.md`, `uk/a.md` and `a.uk.md` have in common.
+/// The path without its language tag, which is the same for `a.md`, `uk/a.md`, and `a.uk.md`.
 fn without_language(file: &str) -> String {
     file.split(['/', '\\', '.']).filter(|part| !language::is_tag(part)).collect::<Vec<_>>().join("/")
 }

@@ -1,7 +1,8 @@
-//! Temporary folders that a build holds, so that other builds can tell them from those that a killed build left behind.
+//! Temporary folders that a build locks, so that other builds can distinguish them from those left behind by a killed
+//! build.
 //!
-//! The lock is on a file next to the folder. Windows and NFS cannot lock a folder, and Windows cannot rename one that contains an
-//! open file.
+//! The lock is on a file next to the folder. Windows and NFS cannot lock a folder, and Windows cannot rename one that
+//! contains an open file.
 
 use std::fs::{self, File, TryLockError};
 use std::io::ErrorKind;
@@ -30,7 +31,7 @@ impl Held {
         let name = folder.path().file_name().unwrap_or_default();
         let lock = tempfile::Builder::new().prefix(name).rand_bytes(0).suffix(".lock").tempfile_in(around);
         let lock = lock.map_err(Error::io("create a file in", around))?;
-        // Where locking fails, it also fails in `is_abandoned`, so the folder is safe.
+        // If locking fails here, it also fails in `is_abandoned`, so the folder is safe.
         let _ = lock.as_file().try_lock();
         Ok(Self { folder, _lock: lock })
     }
@@ -39,10 +40,10 @@ impl Held {
         self.folder.path()
     }
 
-    /// Removes it on many threads, which mostly wait for the disk: it may hold an old site of thousands of folders. What fails is tried
-    /// once more when it is dropped.
+    /// Removes the folder using many threads, because it may hold an old site with thousands of folders and the work is
+    /// I/O-bound. Failed removals are retried on drop.
     pub(super) fn clear(self) {
-        // Files on the way down, folders on the way back up.
+        // Remove files while descending, and then folders from the bottom up.
         let mut folders = vec![self.path().to_path_buf()];
         let mut levels = Vec::new();
         while !folders.is_empty() {
@@ -79,7 +80,7 @@ pub(super) fn is_abandoned(path: &Path) -> bool {
     age.is_ok_and(|age| age > LOCK_DELAY_MAX) && is_unlocked()
 }
 
-/// Temporary folders are private; a site is for everyone.
+/// Makes a folder world-readable. Temporary folders are private by default, but a site is public.
 fn open_to_readers(folder: &Path) -> Result<(), Error> {
     #[cfg(unix)]
     {

@@ -1,4 +1,4 @@
-//! A site that is built into memory, for `serve` and for `check`.
+//! A site that is built in memory, for `serve` and `check`.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -13,7 +13,7 @@ use crate::base::parallel;
 
 type Files = BTreeMap<String, (Key, Bytes)>;
 
-/// The files of the current build, and those of the one before it.
+/// The files of the current and previous builds.
 #[derive(Debug, Default)]
 pub(crate) struct Memory {
     before: Files,
@@ -22,18 +22,18 @@ pub(crate) struct Memory {
 }
 
 impl Memory {
-    /// The files so far. They share their bytes with this.
+    /// The files built so far. Their bytes are shared rather than copied.
     pub(crate) fn output(&self) -> Output {
         Output { files: self.now().iter().map(|(name, (_, bytes))| (name.clone(), bytes.clone())).collect() }
     }
 
-    /// Ends a build, and keeps its files for the next one.
+    /// Ends a build and retains its files for the next one.
     pub(crate) fn end_build(&mut self) {
         let now = std::mem::take(&mut *self.now());
         self.before = now;
     }
 
-    /// Writes the last build into the output folder, at once or not at all.
+    /// Writes the last build to the output folder atomically.
     pub(crate) fn write(&mut self, out: &Path) -> Result<(), Error> {
         let staged = Staged::begin(out, std::mem::take(&mut self.written))?;
         parallel::map(&self.before, |(name, (key, bytes))| {

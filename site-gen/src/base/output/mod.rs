@@ -1,11 +1,11 @@
-//! Where a site's files go: into memory, or onto the disk, of which this is the only writer.
+//! The destinations for a site's files: memory or disk. Only this module writes the site to disk.
 //!
-//! The site is written beside its place and then exchanged with what is there: in one step where the system has one, else
-//! by two renames, between which the place is empty for a moment. It never holds half of either site. Only a folder that
-//! carries our marker is ever replaced.
+//! The site is written next to the output folder and then swapped with it. The swap is atomic if the system supports
+//! that. Otherwise, it takes two renames, between which the folder is briefly absent. The folder never holds part of
+//! either site, and it is replaced only if it contains our marker file.
 //!
-//! A folder that can't be replaced (a mount point, or one in a folder that isn't ours to write) keeps its place: the site is
-//! written within it, and its entries are exchanged one by one.
+//! Some folders can't be replaced, such as a mount point or a folder whose parent is read-only. In that case, the site
+//! is staged inside the folder, and the entries are swapped one at a time.
 
 mod held;
 mod memory;
@@ -27,53 +27,55 @@ use crate::Error;
 use crate::base::hash::Key;
 use crate::base::parallel;
 
-/// Marks a folder as made by this program, which alone may replace it.
+/// The file that marks a folder as created by this program. Only marked folders are replaced.
 pub const MARKER: &str = ".site-gen";
 
-/// How the names begin of folders that a site is written into, or put away into, before and after its exchange.
+/// The name prefixes of the folders that hold the new site before a swap and the old site after it.
 const NEW: &str = ".site-gen-new-";
 const OLD: &str = ".site-gen-old-";
 
 const MARKER_TEXT: &str = "This folder is made by site-gen, which replaces it as a whole.\n";
 
-/// Every file of the site: path relative to the output folder, with `/`, → bytes.
+/// The contents of every file in the site, keyed by its `/`-separated path relative to the output folder.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Output {
-    /// The files, in order.
+    /// The files, sorted by path.
     pub files: BTreeMap<String, Bytes>,
 }
 
 impl Output {
-    /// Replaces the output folder with these files, at once or not at all. Returns how many were written.
+    /// Atomically replaces the output folder with these files, and returns the number of files written.
     ///
     /// # Errors
-    /// When the folder is not ours or cannot be written; the folder is then as it was.
+    /// Returns an error if the folder was not created by this program or cannot be written. The folder is then
+    /// unchanged.
     pub fn write(&self, out: &Path) -> Result<usize, Error> {
         let staged = Staged::begin(out, Manifest::default())?;
         self.add_to(&staged);
         Ok(staged.commit()?.len())
     }
 
-    /// Hands all files on.
+    /// Adds all files to a destination.
     pub(crate) fn add_to(&self, destination: &dyn Destination) {
         parallel::map(&self.files, |(name, bytes)| destination.add(name, bytes.clone()));
     }
 }
 
-/// Takes a site's files as they are made, from any thread. Of two with one name, the later one stays.
+/// Receives a site's files from any thread as they are generated. If two files have the same name, the later one wins.
 pub(crate) trait Destination: Sync {
-    /// Takes a file from the last build, if that made it from the same things; returns whether it did.
+    /// Reuses a file from the last build if it had the same inputs, and returns whether it did.
     fn reuse(&self, name: &str, key: Key) -> bool;
 
-    /// Takes a new file. `key` is a hash of all that it was made from.
+    /// Adds a new file. `key` is a hash of its inputs.
     fn put(&self, name: &str, key: Key, bytes: Bytes);
 
-    /// As [`Destination::put`], for a file that is as large as the whole site: on its way to a disk it is never in memory at once.
+    /// Like [`Destination::put`], for a file as large as the whole site. When it is written to disk, it is streamed
+    /// rather than held in memory.
     fn put_parts(&self, name: &str, key: Key, parts: &mut dyn Iterator<Item = String>) {
         self.put(name, key, parts.collect::<String>().into());
     }
 
-    /// Takes a file that is cheap to make each time.
+    /// Adds a file that is cheap to regenerate in every build.
     fn add(&self, name: &str, bytes: Bytes) {
         let key = blake3::hash(&bytes).into();
         if !self.reuse(name, key) {
@@ -82,16 +84,16 @@ pub(crate) trait Destination: Sync {
     }
 }
 
-/// Marks a folder as ours.
+/// Marks a folder as created by this program.
 fn mark(folder: &Path) -> Result<(), Error> {
     let marker = folder.join(MARKER);
     fs::write(&marker, MARKER_TEXT).map_err(Error::io("write", &marker))
 }
 
-/// Refuses an output folder before any work is done for it.
+/// Validates an output folder before the build does any work.
 ///
 /// # Errors
-/// When the folder is not ours, or holds what the site is made from.
+/// Returns an error if the folder was not created by this program, or if it contains the site's sources.
 pub fn refuse_foreign(out: &Path, sources: &[PathBuf]) -> Result<(), Error> {
     let place = Place::of(out)?;
     for source in sources {
@@ -103,7 +105,7 @@ pub fn refuse_foreign(out: &Path, sources: &[PathBuf]) -> Result<(), Error> {
     Ok(())
 }
 
-/// Where the output goes, known to be ours.
+/// An output location that is known to be safe to replace.
 struct Place {
     folder: PathBuf,
     parent: PathBuf,
@@ -111,7 +113,7 @@ struct Place {
 
 impl Place {
     fn of(out: &Path) -> Result<Self, Error> {
-        // A link to an output folder stays a link: what it points to is replaced.
+        // If the output folder is a symbolic link, keep the link and replace its target.
         let folder = match fs::canonicalize(out) {
             Ok(folder) => folder,
             Err(_) => std::path::absolute(out).map_err(Error::io("find", out))?,
@@ -127,20 +129,21 @@ impl Place {
         Ok(Self { folder, parent })
     }
 
-    /// An empty folder beside the place, removed again unless it takes the place.
+    /// Creates an empty staging folder next to the output folder. It is removed unless it replaces the output folder.
     fn fresh(&self) -> Result<Held, Error> {
         fs::create_dir_all(&self.parent).map_err(Error::io("create", &self.parent))?;
         Held::new(NEW, &self.parent)
     }
 
-    /// The same within the place, for one that can't be replaced.
+    /// Creates a staging folder inside an output folder that can't be replaced.
     fn fresh_within(&self) -> Result<Held, Error> {
-        // First, so that what is left after a sudden end is known as ours.
+        // Mark the folder first, so that it is still recognized after an interrupted build.
         mark(&self.folder)?;
         Held::new(NEW, &self.folder)
     }
 
-    /// A copy within the place of a site that was written beside it. That a folder is a mount point shows only when it won't move.
+    /// Copies a site that was staged next to the output folder into it. This is needed because a mount point is
+    /// detected only when it fails to move.
     fn copy_within(&self, beside: &Held) -> Result<Held, Error> {
         let within = self.fresh_within()?;
         for entry in WalkDir::new(beside.path()).min_depth(1) {
@@ -156,22 +159,22 @@ impl Place {
         Ok(within)
     }
 
-    /// Exchanges the entries one by one. What fails on the way is undone.
+    /// Swaps the entries one at a time, and rolls back on failure.
     fn exchange_within(&self, fresh: &Held) -> Result<(), Error> {
         let mut done = Vec::new();
         let exchanged = exchange_entries(fresh.path(), &self.folder, exchange_entry, &mut done);
         if exchanged.is_err() {
             for (one, other) in done.iter().rev() {
-                // Whatever happens now, the first error is the one to tell.
+                // Report the original error even if the rollback fails.
                 let _ = exchange_entry(one, other);
             }
         }
         exchanged
     }
 
-    /// Removes what builds left that came to a sudden end.
+    /// Removes the leftovers of interrupted builds.
     fn sweep(&self) {
-        // What was put away may be all there is of a site, unless one is in its place.
+        // If the output folder has no site, a folder that was set aside may hold the only copy.
         let has_site = self.folder.join(MARKER).is_file();
         let entries = [&self.parent, &self.folder].into_iter().filter_map(|around| fs::read_dir(around).ok());
         for entry in entries.flatten().filter_map(Result::ok) {
@@ -189,7 +192,7 @@ impl Place {
             return fs::rename(fresh.path(), &self.folder).map_err(Error::io("create", &self.folder));
         }
         if exchanged_at_once(fresh.path(), &self.folder) {
-            // What is in the fresh folder now is the old site, which goes with it.
+            // The staging folder now holds the old site, which is removed with it.
             return Ok(());
         }
         self.exchange_by_renames(fresh)
@@ -200,7 +203,7 @@ impl Place {
         let old_site = old.path().join("site");
         fs::rename(&self.folder, &old_site).map_err(Error::io("replace", &self.folder))?;
         if let Err(error) = fs::rename(fresh.path(), &self.folder) {
-            // Put the old site back; if even that fails, it is kept where it is rather than removed.
+            // Restore the old site. If that also fails, keep it where it is rather than removing it.
             if fs::rename(&old_site, &self.folder).is_err() {
                 let kept = old.keep();
                 return Err(Error::io("restore the previous site from", &kept)(error));
@@ -211,7 +214,7 @@ impl Place {
     }
 }
 
-/// Whether an error says that a folder can't be replaced where it is, though it may be written.
+/// Whether an error means that a folder can't be replaced, although it may still be writable.
 fn keeps_its_place(error: &Error) -> bool {
     matches!(error, Error::Io { source, .. } if is_immovable(source))
 }
@@ -230,8 +233,8 @@ fn is_immovable(error: &io::Error) -> bool {
         )
 }
 
-/// Puts every entry of a new site in the place of the old one's, which go into the folder of the new. `done` has the
-/// pairs that changed places. A folder that `exchange` cannot move stays, and its own entries are exchanged instead.
+/// Swaps each entry of the new site with that of the old site, whose entries end up in `new`. Records the swapped pairs
+/// in `done`. If `exchange` cannot move a folder, the folder's entries are swapped instead.
 fn exchange_entries(
     new: &Path,
     old: &Path,
@@ -263,7 +266,7 @@ fn exchange_entries(
     Ok(())
 }
 
-/// Exchanges two entries, either of which may not be there.
+/// Swaps two entries, either of which may be missing.
 fn exchange_entry(one: &Path, other: &Path) -> io::Result<()> {
     let is_there = |path: &Path| fs::symlink_metadata(path).is_ok();
     match (is_there(one), is_there(other)) {
@@ -283,7 +286,7 @@ fn exchange_entry(one: &Path, other: &Path) -> io::Result<()> {
     }
 }
 
-/// Exchanges two folders, so that no moment lies between them. Whether the system could: some file systems can't.
+/// Swaps two folders atomically. Returns whether this succeeded, because some file systems don't support it.
 #[cfg(target_os = "linux")]
 fn exchanged_at_once(one: &Path, other: &Path) -> bool {
     use rustix::fs::{CWD, RenameFlags, renameat_with};
@@ -366,7 +369,7 @@ mod tests {
         let out = around.path().join("dist");
         output(&[("a.html", "old")]).write(&out).unwrap();
         let staged = Staged::begin(&out, Manifest::default()).unwrap();
-        // The first becomes a link to the old file, and the second takes its name.
+        // The first file becomes a hard link to the old file, and the second replaces it.
         staged.add("a.html", "old".into());
         staged.add("a.html", "new".into());
         drop(staged);
@@ -374,7 +377,7 @@ mod tests {
         assert_eq!(names(around.path()), ["dist"]);
     }
 
-    /// An old site in its place, and a new one beside it.
+    /// An old site in the output folder, and a new one staged next to it.
     fn old_and_fresh(around: &Path) -> (Place, Held) {
         let out = around.join("dist");
         output(&[("old.html", "old")]).write(&out).unwrap();
@@ -398,7 +401,7 @@ mod tests {
     fn an_exchange_that_fails_half_way_puts_the_old_site_back() {
         let around = tempfile::tempdir().unwrap();
         let (place, fresh) = old_and_fresh(around.path());
-        // The new site vanishes between being written and taking its place.
+        // The new site disappears after it is written but before it is swapped in.
         fs::remove_dir_all(fresh.path()).unwrap();
         assert!(matches!(place.exchange(&fresh), Err(Error::Io { .. })));
         assert_eq!(names(&place.folder), [MARKER, "old.html"]);

@@ -1,4 +1,4 @@
-//! A site that is written file by file while it is built, so that it never has to fit into memory.
+//! A site that is written one file at a time during the build, so that it never has to fit in memory.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -16,11 +16,12 @@ use crate::Error;
 use crate::base::hash::Key;
 use crate::base::parallel;
 
-/// The files that a build has written: what each was made from, and how it looked on disk.
+/// The files that a build has written, with the hash of each file's inputs and its metadata on disk.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Manifest(BTreeMap<String, (Key, Stamp)>);
 
-/// A file's length in bytes and its last change. As for `make` and git, a file is the same while these are.
+/// A file's length in bytes and its modification time. As in `make` and Git, a file counts as unchanged while these
+/// are.
 type Stamp = (u64, SystemTime);
 
 fn stamp(path: &Path) -> io::Result<Stamp> {
@@ -28,13 +29,13 @@ fn stamp(path: &Path) -> io::Result<Stamp> {
     Ok((meta.len(), meta.modified()?))
 }
 
-/// Writes a file that isn't there yet.
+/// Writes a file that doesn't exist yet.
 fn written(path: &Path, parts: impl Iterator<Item = impl AsRef<[u8]>>) -> io::Result<Stamp> {
     let mut file = File::create_new(path)?;
     for part in parts {
         file.write_all(part.as_ref())?;
     }
-    // Some systems date a file when it is closed.
+    // Some systems set the modification time when the file is closed.
     drop(file);
     stamp(path)
 }
@@ -45,11 +46,11 @@ impl Manifest {
         self.0.len()
     }
 
-    /// Whether a folder holds these files, untouched, and no others.
+    /// Whether a folder contains exactly these files, unmodified.
     pub(crate) fn describes(&self, folder: &Path) -> bool {
         let entries = WalkDir::new(folder).min_depth(1).into_iter();
         let files = entries.filter(|entry| !entry.as_ref().is_ok_and(|entry| entry.file_type().is_dir()));
-        // The marker is none of the site's.
+        // The marker file isn't part of the site.
         files.count() == self.len() + 1
             && folder.join(MARKER).is_file()
             && !parallel::map(&self.0, |(name, (_, known))| stamp(&folder.join(name)).ok() == Some(*known))
@@ -57,25 +58,27 @@ impl Manifest {
     }
 }
 
-/// A new site in a folder of its own. It takes the old one's place with [`Staged::commit`], and is removed if it is dropped before.
+/// A new site in a staging folder. [`Staged::commit`] replaces the old site with it, and dropping it before then
+/// removes it.
 ///
-/// A file that the old site has already becomes a hard link to that one; they are one file only until the old site goes.
+/// Files that the old site already has are hard-linked. They are shared only until the old site is removed.
 pub(crate) struct Staged {
     place: Place,
     fresh: Held,
     before: Manifest,
     now: Mutex<Manifest>,
-    /// Two threads may bring the same file, and then take turns: by the first byte of its key.
+    /// Locks that serialize threads that write the same file, indexed by the first byte of its key.
     turns: [Mutex<()>; 256],
     /// The first write that failed.
     failure: OnceLock<Error>,
 }
 
 impl Staged {
-    /// Begins a site for the folder `out`. `before` is what is known of the site there, and may be empty or out of date.
+    /// Starts staging a site for the folder `out`. `before` describes the existing site, and may be empty or out of
+    /// date.
     ///
     /// # Errors
-    /// When the folder is not ours or cannot be written.
+    /// Returns an error if the folder was not created by this program or cannot be written.
     pub(crate) fn begin(out: &Path, before: Manifest) -> Result<Self, Error> {
         let place = Place::of(out)?;
         place.sweep();
@@ -93,10 +96,10 @@ impl Staged {
         })
     }
 
-    /// Puts the site in its place.
+    /// Moves the site into the output folder.
     ///
     /// # Errors
-    /// When a file could not be written or the folder can't be replaced; the folder is then as it was.
+    /// Returns an error if a file could not be written or the folder can't be replaced. The folder is then unchanged.
     pub(crate) fn commit(self) -> Result<Manifest, Error> {
         let Self { place, fresh, now, failure, .. } = self;
         if let Some(failure) = failure.into_inner() {
@@ -117,14 +120,15 @@ impl Staged {
         Ok(now.into_inner().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// Makes a file of the new site by `create`, which has to fail where there is one already, and says how the new one looks.
+    /// Creates a file in the new site by calling `create`, which must fail if the file already exists and otherwise
+    /// return its stamp.
     fn create(
         &self,
         name: &str,
         key: Key,
         mut create: impl FnMut(&Path) -> io::Result<Stamp>,
     ) -> Result<(), Error> {
-        // Whatever a name was made from: nothing outside the folder is ever written.
+        // Never write outside the folder, wherever the name came from.
         if !Path::new(name).components().all(|part| matches!(part, Component::Normal(_))) {
             return Err(Error::Environment(format!("refusing to write `{name}` outside the output folder")));
         }
@@ -133,7 +137,7 @@ impl Staged {
         let created = create(&path).or_else(|error| {
             match (error.kind(), path.parent()) {
                 (ErrorKind::NotFound, Some(parent)) => fs::create_dir_all(parent)?,
-                // It may be a link into the old site, which must stay as it is.
+                // The existing file may be a hard link into the old site, which must not be modified.
                 (ErrorKind::AlreadyExists, _) => fs::remove_file(&path)?,
                 _ => return Err(error),
             }
@@ -156,7 +160,7 @@ impl Destination for Staged {
     }
 
     fn put(&self, name: &str, key: Key, bytes: Bytes) {
-        // The same bytes keep their date, so that tools that upload a site leave them alone.
+        // Unchanged files keep their modification time, so that upload tools skip them.
         let old = self.place.folder.join(name);
         let link = |path: &Path| fs::hard_link(&old, path).and_then(|()| stamp(path));
         if is_same(&old, &bytes) && self.create(name, key, link).is_ok() {
@@ -174,7 +178,7 @@ impl Destination for Staged {
     }
 }
 
-/// Whether a file, with no symbolic link on the way to it, holds these bytes.
+/// Whether a file contains these bytes and has no symbolic link in its path.
 fn is_same(path: &Path, bytes: &[u8]) -> bool {
     let is_candidate = |meta: fs::Metadata| meta.is_file() && meta.len() == bytes.len() as u64;
     fs::symlink_metadata(path).is_ok_and(is_candidate)

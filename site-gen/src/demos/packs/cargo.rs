@@ -15,7 +15,7 @@ use crate::{BuildOptions, Diagnostic, Error, Progress};
 /// A copy of the engine, relative to the crate.
 const ENGINE_COPY: &str = "target/demos-engine";
 
-/// How a crate is compiled. Both profiles inherit from `release`, so a demo behaves the same in each.
+/// The profile for compiling a crate. Both profiles inherit from `release`, so a demo behaves the same in each.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Profile {
     /// As small as possible, for publishing.
@@ -45,10 +45,10 @@ impl Profile {
 /// The module, or the errors in the crate.
 pub(super) type Compiled = Result<Vec<u8>, Vec<Diagnostic>>;
 
-/// Compiles the library in `folder`, which is canonical. `engine` is where it expects the source of the engine.
+/// Compiles the library in `folder`, which must be canonical. `engine` is where the crate expects the engine's source.
 ///
 /// # Errors
-/// If the toolchain cannot be run.
+/// Returns an error if the toolchain cannot be run.
 pub(super) fn compile(
     pack: &PackConfig,
     folder: &Path,

@@ -17,7 +17,7 @@ const ENGINE_FOLDER: &str = ".engine";
 pub(crate) struct CrateSources {
     /// Canonical paths, starting with the crate itself. The engine is not included.
     crates: Vec<PathBuf>,
-    /// Where the crate expects the engine that this program provides.
+    /// The path at which the crate expects the engine that this program provides.
     pub(super) engine: Option<PathBuf>,
 }
 

@@ -27,7 +27,7 @@ use crate::{BuildOptions, DemoMode, Diagnostic, Error, Progress};
 /// The compiled module in a pack's crate folder, which authors commit.
 const COMMITTED: &str = "pack.wasm";
 
-/// What the packs are loaded for, which decides how crates are compiled.
+/// The purpose for which packs are loaded, which determines how crates are compiled.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum Purpose {
     /// A site in memory. Modules are optimized, but `pack.wasm` is not updated.
@@ -82,10 +82,10 @@ impl Loader {
         Self { purpose, ..Self::default() }
     }
 
-    /// Loads the packs of a site. Everything that is wrong with them is added to `problems`.
+    /// Loads the packs of a site and adds any problems with them to `problems`.
     ///
     /// # Errors
-    /// If the toolchain cannot be run, or a file cannot be written.
+    /// Returns an error if the toolchain cannot be run or a file cannot be written.
     pub(crate) fn load(
         &mut self,
         configs: &[PackConfig],

@@ -18,7 +18,7 @@ const MEMORY_MAX: usize = 256 * MIB;
 /// The largest response. A preview is typically a few tens of kilobytes.
 const RESPONSE_MAX: usize = 16 * MIB;
 const TABLE_ELEMENTS_MAX: usize = 100_000;
-/// How much of a panic message is shown, in bytes.
+/// The maximum length of a displayed panic message, in bytes.
 const PANIC_MESSAGE_MAX: usize = 1_000;
 
 /// Why a module could not be loaded, or a call did not return.
@@ -39,7 +39,7 @@ pub(super) enum Fault {
 }
 
 impl Fault {
-    /// What the author can do.
+    /// Advice for the author on how to fix the fault.
     pub(super) fn hint(&self) -> &'static str {
         const DEBUG: &str = "run `cargo test` in the pack's crate to debug it";
         match self {

@@ -1,10 +1,10 @@
 //! Widgets: `wasm-bindgen` crates that export `mount(element, options)`.
 //!
-//! Only `site.toml` decides what is compiled. Pages decide nothing but which of those widgets are published.
+//! Only `site.toml` determines which widgets are compiled. Pages determine only which of them are published.
 //!
 //! | File | Purpose |
 //! |---|---|
-//! | `package.rs` | Reads a wasm-pack output folder, and converts it to the files that are published |
+//! | `package.rs` | Reads a wasm-pack output folder and converts it to the files that are published |
 //! | `stamp.rs` | Records the sources that a crate's `pkg/` was built from |
 //! | `compile.rs` | Checks the tools and runs wasm-pack |
 //! | `compiler_errors.rs` | Converts the tools' output to diagnostics |
@@ -55,10 +55,10 @@ impl From<Error> for Failure {
     }
 }
 
-/// Compiles the enabled widgets that are out of date, and adds the files of those that pages show to the site.
+/// Compiles the enabled widgets that are out of date, and adds the files of the widgets that pages use to the site.
 ///
 /// # Errors
-/// If a tool is missing or has the wrong version, or a file cannot be read or written.
+/// Returns an error if a tool is missing or has the wrong version, or if a file cannot be read or written.
 pub(crate) fn add(
     site: &mut Site,
     theme: &mut Theme,

@@ -1,4 +1,5 @@
-//! Alerts, folds and tabs as pieces, whether a quote or another tool's box has begun them.
+//! Converts alerts, collapsible sections, and tabs into pieces, whether they come from a block quote or another tool's
+//! container syntax.
 
 use std::ops::Range;
 
@@ -10,8 +11,8 @@ use crate::markdown::metadata::Located;
 use crate::markdown::{AlertKind, DEPTH_MAX, Piece};
 
 impl Walker<'_> {
-    /// A quote whose first line is `[!kind] Title` is an alert, and so is one under `**Note**`; the line itself isn't part
-    /// of its text.
+    /// Handles a block quote, which is an alert if its first line is `[!kind] Title` or `**Note**`. That line isn't
+    /// part of the alert's text.
     pub(super) fn quote(&mut self, events: &[Located], span: &Range<usize>) -> usize {
         self.html.enter();
         let written = if self.quotes.len() < DEPTH_MAX { self.written(span) } else { "" };
@@ -47,7 +48,7 @@ impl Walker<'_> {
         self.piece(Piece::Html("</p>\n".to_owned()));
     }
 
-    /// The author's title, or the name of what it is.
+    /// Emits the author's title, or else the container's default name.
     fn box_title(&mut self, name: String, title: &str, title_at: usize) {
         if title.is_empty() {
             return self.piece(Piece::Word(name));
@@ -55,7 +56,7 @@ impl Walker<'_> {
         self.inline_fragment(title, title_at);
     }
 
-    /// Begins what a mark stands for. Returns how it ends.
+    /// Opens the container that a marker represents, and returns the pieces that close it.
     pub(in crate::markdown) fn box_start(
         &mut self,
         kind: &BoxKind,
@@ -89,7 +90,7 @@ impl Walker<'_> {
         }
     }
 
-    /// Begins a tab: beside the last one, where nothing stands between them.
+    /// Starts a tab. It joins the previous group of tabs if there is no content between them.
     pub(super) fn tab_start(&mut self) {
         let is_blank = |piece: &Piece| matches!(piece, Piece::Html(html) if html.trim().is_empty());
         let last = self.body.pieces.iter().rposition(|piece| !is_blank(piece));
@@ -101,11 +102,11 @@ impl Walker<'_> {
     }
 }
 
-/// `> [!note] Title` → its look, its name and its title. GitHub's first notes were `> **Note**`.
+/// Parses `> [!note] Title` into a style, a name, and a title. Also accepts GitHub's earlier syntax, `> **Note**`.
 fn alert(line: &str) -> Option<(AlertKind, String, &str)> {
     let line = line.trim_start_matches(['>', ' ', '\t']).trim_end();
     let (name, title) = match line.strip_prefix("[!") {
-        // Obsidian's can be folded.
+        // Obsidian's callouts can have a `-` or `+` that makes them collapsible.
         Some(marker) => {
             marker.split_once(']').map(|(name, title)| (name, title.trim_start_matches(['-', '+'])))?
         }

@@ -1,4 +1,4 @@
-//! Blocks of code, and the fences that stand for something else.
+//! Code blocks, and fences that represent other content.
 
 use std::ops::Range;
 
@@ -32,7 +32,7 @@ impl Walker<'_> {
                 _ => {}
             }
         }
-        // Indented code is never blank: this held nothing but the ends of boxes.
+        // Indented code is never blank, so this block contained only container end markers.
         if matches!(kind, CodeBlockKind::Indented) && text.text.trim().is_empty() {
             return;
         }
@@ -66,7 +66,8 @@ impl Walker<'_> {
         }
     }
 
-    /// Tells a fence that a plugin of another tool would draw or fill. True where it is no block of code.
+    /// Reports a fence that another tool's plugin would render or fill in. Returns `true` if the fence should not be
+    /// shown as a code block.
     fn is_for_plugin(&mut self, info: &str, code: &str, span: &Range<usize>) -> bool {
         let label = fence::label(info);
         let is_address = info.contains(" reference") && code.starts_with("https://") && !code.contains('\n');
@@ -79,7 +80,7 @@ impl Walker<'_> {
                     .to_owned()
             }
             _ if is_address => "code from another site is not fetched, so a link is shown instead".to_owned(),
-            // It only holds code for other fences.
+            // This fence only holds code for other fences to include.
             _ => return info.starts_with("twoslash include"),
         };
         let problem = Problem::warning("unsupported", span.clone(), message);
@@ -91,7 +92,8 @@ impl Walker<'_> {
     }
 }
 
-/// Rust without the lines behind `# `, which are there to be compiled and not to be read; `##` is how to write a `#` there.
+/// Emits Rust code without the hidden lines that start with `# `, which exist only to be compiled. A leading `##` is an
+/// escaped `#`.
 fn shown_rust(code: &str, offset: usize, text: &mut Stretched) {
     if !code.contains('#') {
         return text.push(code, offset);

@@ -37,7 +37,7 @@ use super::{
     shortcode,
 };
 
-/// Everything a page's Markdown holds.
+/// The parsed content of a page's Markdown.
 #[derive(Debug, Default)]
 pub(super) struct Body {
     pub(super) title_pieces: Vec<Piece>,
@@ -64,9 +64,9 @@ pub(super) struct Body {
 }
 
 impl Body {
-    /// Reads prepared Markdown.
+    /// Parses prepared Markdown.
     ///
-    /// If the page `has_title` already, only an H1 at its very start is taken as the title.
+    /// If `has_title` is set, an H1 is used as the title only when it is at the very start of the page.
     pub(super) fn parse(prepared: &Prepared<'_>, options: ParseOptions, has_title: bool) -> Self {
         let mut walker = Walker::new(prepared, options);
         let place = |range| prepared.original_range(&range);
@@ -79,7 +79,7 @@ impl Body {
                 }
             }
         }
-        // `&nbsp;` above the title is a trick to make Docusaurus show it.
+        // Authors put `&nbsp;` above the title to make Docusaurus display it.
         if let [(Event::Start(Tag::Paragraph), _), (Event::Text(text), _), (Event::End(_), _), ..] =
             events.as_slice()
             && text.trim().is_empty()
@@ -130,9 +130,9 @@ pub(super) struct Walker<'a> {
     pub(super) html: RawHtml,
     /// The markers in the prepared text.
     pub(super) boxes: &'a [(prepare::Marker, String)],
-    /// As in [`Prepared`].
+    /// The same as the corresponding field of [`Prepared`].
     parts: &'a BTreeMap<usize, &'a str>,
-    /// Whether components are part of the text.
+    /// Whether the text can contain components.
     pub(super) is_mdx: bool,
     /// The site's TeX macro definitions.
     definitions: &'a str,
@@ -146,9 +146,9 @@ pub(super) struct Walker<'a> {
     /// The prepared text, and the names of its end tags, computed on first use.
     text: &'a str,
     end_tags: OnceCell<HashSet<String>>,
-    /// How many links are open.
+    /// The number of open links.
     links: usize,
-    /// Labels of the footnotes so far, in lower case.
+    /// The labels of the footnotes seen so far, in lowercase.
     notes: HashSet<String>,
     /// The offsets of `{% raw %}` and `{% endraw %}`, computed on first use.
     raw_edges: OnceCell<Vec<usize>>,
@@ -234,7 +234,7 @@ impl<'a> Walker<'a> {
             Event::DisplayMath(tex) => self.math(tex, true, span),
             Event::Code(code) => {
                 self.body.words += words(code);
-                // In MkDocs, `#!python x` names its language.
+                // In MkDocs, `#!python x` specifies the language of inline code.
                 let named = code.strip_prefix("#!").and_then(|rest| rest.split_once(' '));
                 let named = named.filter(|(name, _)| {
                     self.options.dialect.syntax().code_language_prefix

@@ -1,4 +1,4 @@
-//! Components of React, Vue and Astro: the links, pictures, code and words in them are shown, and the rest is told.
+//! React, Vue and Astro components. Their links, images, code and text are rendered, and the rest is reported.
 
 use std::ops::Range;
 
@@ -23,14 +23,14 @@ fn code_as_markdown(before: &str, label: &str, code: &str) -> String {
 }
 
 impl<'a> Found<'a> {
-    /// A tag of MDX: one with a capital is a component, and another may have expressions among its attributes.
+    /// Handles an MDX tag. A capitalized tag is a component; other tags may have expressions in their attributes.
     pub(super) fn tag(&mut self, start: usize) -> Option<usize> {
         let rest = &self.text[start..];
         if rest.starts_with("<!--") {
             let line = rest[..rest.floor_char_boundary(LONGEST)].lines().next()?;
             return Some(start + line.find("-->")?);
         }
-        // On a page that was as likely written for GitHub, `<KEY>` is a placeholder.
+        // On a page that may have been written for GitHub, `<KEY>` is a placeholder.
         let is_component = |tag: &str| {
             let mut name = tag.chars().take_while(char::is_ascii_alphanumeric);
             name.next().is_some_and(char::is_uppercase)
@@ -85,12 +85,12 @@ impl<'a> Found<'a> {
             Some((Token::Open(tag), _)) => {
                 let is_empty = self.text[end..].trim_start().starts_with("</");
                 let lost = lost(tag, is_empty, start..start + 1 + tag.name.len());
-                // In a sentence, a reader should see that something is missing.
+                // Within a sentence, the reader should see that something is missing.
                 let is_hole = lost.is_some()
                     && (self.text.starts_with(char::is_alphabetic)
                         || self.text[..start].ends_with(['(', '*', '_']));
                 self.problems.extend(lost);
-                // In a sentence, what it holds are its words.
+                // Within a sentence, the component's children serve as its text.
                 let holds_words =
                     !tag.source.ends_with("/>") && !is_empty && self.text.starts_with(char::is_alphabetic);
                 Some(if holds_words { String::new() } else { words(tag) })
@@ -104,13 +104,13 @@ impl<'a> Found<'a> {
                 return Some(end);
             }
         };
-        // One that begins its line is a paragraph.
+        // A component at the start of a line becomes a paragraph.
         let is_block = self.text[..start].trim().is_empty() && !words.is_empty();
         self.change(start..end, words + if is_block { "\n" } else { "" });
         Some(end)
     }
 
-    /// A tag without attributes that have an expression as their value; numbers, texts and imported files are values like others.
+    /// Removes attributes whose value is an expression. Numbers, strings and imported files are kept as plain values.
     fn without_expressions(&mut self, tag: Range<usize>) -> String {
         let mut html = String::new();
         let mut rest = &self.text[tag.clone()];
@@ -142,7 +142,7 @@ impl<'a> Found<'a> {
         html + rest
     }
 
-    /// The text that an attribute's expression comes to, where nothing has to be run for it.
+    /// Evaluates an attribute's expression, if that is possible without running code.
     fn said(&self, expression: &'a str) -> Option<&'a str> {
         let called =
             ["require(", "useBaseUrl("].iter().find_map(|call| quoted(expression.strip_prefix(call)?));
@@ -153,7 +153,7 @@ impl<'a> Found<'a> {
         said.or_else(|| self.constant(expression)).filter(|text| !text.contains(['\n', '<', '{']))
     }
 
-    /// What a name in braces stands for: a text that the page exports, or a value of its front matter.
+    /// Resolves a name in braces to a string that the page exports or to a front matter value.
     pub(super) fn value(&self, name: &str) -> Option<String> {
         match name.strip_prefix("frontmatter.").or_else(|| name.strip_prefix("frontMatter.")) {
             Some(key) => self.page.front_matter?.shown(key).filter(|value| self.page.has_room_for(value)),
@@ -161,7 +161,7 @@ impl<'a> Found<'a> {
         }
     }
 
-    /// The text that the page exports by this name.
+    /// Returns the string that the page exports under this name.
     fn constant(&self, name: &str) -> Option<&'a str> {
         let source = self.page.source;
         let constants = self.page.constants.get_or_init(|| {
@@ -177,7 +177,8 @@ impl<'a> Found<'a> {
         constants.get(name).map(String::as_str).filter(|text| self.page.has_room_for(text))
     }
 
-    /// The code of ``<Code code={`…`} />`` or `<CodeBlock>…</CodeBlock>`: how many bytes behind the tag belong to it, its label, its text.
+    /// Parses ``<Code code={`…`} />`` or `<CodeBlock>…</CodeBlock>`. Returns the number of bytes consumed after the
+    /// tag, the label and the code.
     fn code(&self, tag: &'a str, behind: &'a str) -> Option<(usize, String, &'a str)> {
         let said = |value: &'a str| match value.strip_prefix('{') {
             Some(inside) => {
@@ -206,7 +207,8 @@ impl<'a> Found<'a> {
         Some((length, format!("{label}{title}"), code))
     }
 
-    /// `<Terms.Quorum />` mostly stands for a word of a sentence, so its name is better than a hole. The family is one kind.
+    /// Handles a tag such as `<Terms.Quorum />`. It usually represents a word in a sentence, so its name is better than
+    /// a gap. All members of a family share one warning.
     fn member(&mut self, range: Range<usize>, tag: &Tag<'_>, member: &str) {
         let family = &tag.source[1..=tag.name.len()];
         let message =
@@ -219,7 +221,8 @@ impl<'a> Found<'a> {
     }
 }
 
-/// A tag as CommonMark can read it: without Vue's signs, and on one line, or a `>` that begins one would be a quote.
+/// Rewrites a tag so that CommonMark can parse it: without Vue's shorthand, and on one line, because a leading `>`
+/// would start a quote.
 fn as_html(tag: &str) -> String {
     let html = tag
         .replace(['\n', '\r'], " ")
@@ -231,7 +234,8 @@ fn as_html(tag: &str) -> String {
     based.map(|(before, (path, behind))| format!("{before}src=\"{path}{behind}")).unwrap_or(html)
 }
 
-/// A component with an address around a few words: how many bytes behind its tag belong to it, and the link as Markdown.
+/// Converts a component that has a URL and wraps a short text. Returns the number of bytes consumed after the tag and
+/// the Markdown link.
 fn link(tag: &Tag<'_>, behind: &str) -> Option<(usize, String)> {
     let address = address(tag).filter(|_| !tag.source.ends_with("/>") && tag.attribute("title").is_none())?;
     let end = format!("</{}>", &tag.source[1..=tag.name.len()]);
@@ -241,7 +245,7 @@ fn link(tag: &Tag<'_>, behind: &str) -> Option<(usize, String)> {
     is_words.then(|| (inside.len() + end.len(), format!("[{words}](<{address}>)")))
 }
 
-/// A component that names a picture, as Markdown. `written` has its expressions, too.
+/// Converts a component that names an image to Markdown. `written` is the tag including its expressions.
 fn picture(tag: &Tag<'_>, written: &str) -> Option<String> {
     let is_for_pictures =
         ["image", "img", "picture", "figure", "screenshot"].iter().any(|word| tag.name.contains(word));
@@ -249,22 +253,22 @@ fn picture(tag: &Tag<'_>, written: &str) -> Option<String> {
     let files = named_in(tag.source)
         .chain(named_in(written))
         .filter(|file| is_for_pictures && file.starts_with(['.', '/', '@', '~']) && seen.insert(*file));
-    // Of one for light and one for dark, the first.
+    // If there are light and dark variants, use the first.
     let files = files.take(if written.contains("dark") { 1 } else { DEPTH_MAX });
     let alternative = literal(tag.attribute("alt").unwrap_or_default());
     let pictures: String = files.map(|file| format!("![{alternative}](<{file}>) ")).collect();
     (!pictures.is_empty()).then(|| pictures + &words(tag))
 }
 
-/// The warning for a component that would have drawn something itself; none for a link, a label, an icon or an outline.
-/// `is_empty` says that its end follows at once.
+/// Returns the warning for a component that would have rendered its own content, or `None` for a link, label, icon or
+/// outline. `is_empty` means that the end tag follows immediately.
 pub(in crate::markdown) fn lost(tag: &Tag<'_>, is_empty: bool, span: Range<usize>) -> Option<Problem> {
     let is_shown = address(tag).is_some() || tag.attribute("text").is_some() || tag.name == "tocinline";
     if is_shown || !(is_empty || tag.source.ends_with("/>")) || tag.name == "br" {
         return None;
     }
     let name = &tag.source[1..=tag.name.len()];
-    // Sets of icons have an element for each, such as `<mdi-check />` or `<FaHeart />`.
+    // Icon sets have one element per icon, such as `<mdi-check />` or `<FaHeart />`.
     let is_of_set = name.get(2..).is_some_and(|rest| {
         rest.starts_with(char::is_uppercase) && ICON_SETS.contains(&&name[..2])
             || rest.contains('-')
@@ -281,7 +285,7 @@ pub(in crate::markdown) fn lost(tag: &Tag<'_>, is_empty: bool, span: Range<usize
     Some(if is_ornament(name) { problem.note() } else { problem })
 }
 
-/// What the attributes of a component say to a reader, as Markdown: a title with its address, a text, a caption.
+/// Converts the readable attributes of a component to Markdown: a title with its URL, a text or a caption.
 pub(in crate::markdown) fn words(tag: &Tag<'_>) -> String {
     let said = |names: &[&str]| {
         names.iter().find_map(|name| tag.attribute(name)).map(str::trim).filter(|said| !said.is_empty())
@@ -306,7 +310,7 @@ pub(in crate::markdown) fn words(tag: &Tag<'_>) -> String {
     }
 }
 
-/// Where a component leads: to its `href`, or to the film that it would show.
+/// Returns a component's link target: its `href`, or the URL of the video that it would embed.
 fn address(tag: &Tag<'_>) -> Option<String> {
     let film = || {
         let id = tag
@@ -324,7 +328,7 @@ fn address(tag: &Tag<'_>) -> Option<String> {
     said.or_else(elsewhere).map(|address| address.trim().to_owned()).or_else(film)
 }
 
-/// `<A.B c>` → `<A c>`, which can be read as HTML, and `B`; that is empty for a name without a dot.
+/// Splits `<A.B c>` into `<A c>`, which parses as HTML, and the member `B`. The member is empty if the name has no dot.
 fn without_member(tag: &str) -> (String, &str) {
     let end = tag.find(|c: char| c.is_whitespace() || matches!(c, '/' | '>')).unwrap_or(tag.len());
     let (family, member) = tag[..end].split_once('.').unwrap_or((&tag[..end], ""));
@@ -337,5 +341,5 @@ fn inner_text(element: &str) -> Option<&str> {
     rest.strip_suffix(&format!("</{name}>"))
 }
 
-/// How the names of React's icons begin.
+/// The name prefixes of React icon sets.
 const ICON_SETS: [&str; 10] = ["Ai", "Bi", "Bs", "Fa", "Fi", "Hi", "Io", "Lu", "Md", "Tb"];

@@ -1,4 +1,4 @@
-//! What only the author's own tool understands: as it is meant where that can be shown, and told where it can't.
+//! Syntax specific to other generators. It is rendered as intended where possible, and reported otherwise.
 
 mod components;
 mod program;
@@ -15,16 +15,18 @@ use super::prepare::{Prepared, code_spans};
 use super::shortcode::Shortcode;
 use super::values::Filled;
 
-/// Stands in an address for a part that only another tool knows. It can't be seen, should the address turn out to be text.
+/// A placeholder for a part of a URL that only another generator can resolve. It is invisible, in case the URL is
+/// rendered as text.
 pub(super) const GAP: char = '\u{2063}';
 
-/// How a badge begins in a heading, of whose name it is no part.
+/// The start tag of a badge in a heading. Badges are not part of the heading's name.
 pub(super) const BADGE: &str = "<sup data-badge>";
 
-/// A range of a text and what stands there instead.
+/// A range of text and its replacement.
 pub(super) type Change = (Range<usize>, String);
 
-/// What changes in a line of the source, counted from its start. A component may go on behind the line.
+/// Returns the replacements for a source line, with ranges relative to its start. A component may extend past the end
+/// of the line.
 pub(super) fn changes(
     page: &Prepared<'_>,
     line: Range<usize>,
@@ -32,7 +34,7 @@ pub(super) fn changes(
 ) -> (Vec<Change>, Vec<Problem>) {
     let mut found =
         Found { text: &page.source[line.start..], page, is_first, changes: Vec::new(), problems: Vec::new() };
-    // Hugo's classes for the table above would be one more row of it.
+    // Hugo's class list for the preceding table would be parsed as another row.
     let content = page.source[line.clone()].trim_end();
     if content.starts_with("{.")
         && content.ends_with('}')
@@ -44,7 +46,7 @@ pub(super) fn changes(
     (found.changes, found.problems)
 }
 
-/// A line of MDX without the ends of spans of code that it shares with the line before, or with the next.
+/// Returns the range of an MDX line, excluding code spans that continue from the previous line or into the next.
 fn prose(page: &Prepared<'_>, line: Range<usize>, is_first: bool) -> Range<usize> {
     let text = &page.source[line.clone()];
     let is_odd =
@@ -58,10 +60,10 @@ fn prose(page: &Prepared<'_>, line: Range<usize>, is_first: bool) -> Range<usize
     from..text.rfind('`').filter(|_| goes_on).unwrap_or(text.len())
 }
 
-/// Lines that ask for a list of the page's headings, which every page has beside it.
+/// Lines that request a table of contents, which every page already has.
 const CONTENTS: [&str; 4] = ["[toc]", "[[toc]]", "[[_toc_]]", "{{< toc >}}"];
 
-/// Whether a line asks for a list of the pages in its folder, as Docusaurus and themes of Hugo let it.
+/// Whether a line requests a list of the pages in its folder, as supported by Docusaurus and Hugo themes.
 pub(super) fn asks_for_pages(line: &str) -> bool {
     let line = line.trim();
     let is_cards = line.starts_with("<DocCardList") && line.ends_with("/>") && !line.contains('[');
@@ -89,7 +91,7 @@ impl Found<'_> {
         if self.page.lists_pages && asks_for_pages(content) {
             return self.change(0..line.trim_end().len(), String::new());
         }
-        // What a browser's tab says, to mdBook, and where a column ends, to themes of Hugo.
+        // mdBook's page title directive, and the column separator of Hugo themes.
         if content == "<--->" || directive(content).is_some_and(|rest| rest.starts_with("title ")) {
             return self.change(0..line.trim_end().len(), String::new());
         }
@@ -104,7 +106,7 @@ impl Found<'_> {
                 "paste the included content into the page",
             );
         }
-        // What a preprocessor of mdBook would replace may take several lines.
+        // A directive for an mdBook preprocessor may span several lines.
         if content.starts_with("{{#")
             && let Some((call, _)) = self.text[..self.text.floor_char_boundary(LONGEST)].split_once("}}")
             && call.len() + "}}".len() >= line.trim_end().len()
@@ -126,14 +128,14 @@ impl Found<'_> {
         if is_mdx && import(line).is_some() && content.trim_end_matches(';').ends_with(['"', '\'']) {
             return self.change(0..line.trim_end().len(), String::new());
         }
-        // An id between the signs that some of VitePress's authors choose.
+        // A heading id with the custom delimiters that some VitePress sites use.
         if let Some((before, id)) =
             line.trim_end().strip_suffix("}%").and_then(|line| line.rsplit_once("%{#"))
             && content.starts_with('#')
         {
             return self.change(before.trim_end().len()..line.trim_end().len(), format!(" {{#{id}}}"));
         }
-        // MDX wants a backslash before the braces of an id, and formatters put some into it.
+        // MDX requires a backslash before the braces of an id, and formatters add backslashes inside it.
         if let Some((before, id)) = line.trim_end().strip_suffix('}').and_then(|line| line.rsplit_once("{#"))
             && content.starts_with('#')
             && (before.ends_with('\\') && is_mdx || id.contains('\\'))
@@ -141,7 +143,8 @@ impl Found<'_> {
             let start = before.trim_end_matches('\\').len();
             return self.change(start..line.trim_end().len(), format!("{{#{}}}", id.replace('\\', "")));
         }
-        // MkDocs' name for a heading in the contents. HTML in it would keep the braces from being read.
+        // MkDocs' label for a heading in the table of contents. HTML in the label would prevent the braces from being
+        // parsed.
         if let Some(start) =
             line.find("data-toc-label=").filter(|_| content.starts_with('#') && content.ends_with('}'))
         {
@@ -177,7 +180,7 @@ impl Found<'_> {
         }
     }
 
-    /// What begins at a `{`, a `<`, a `$` or a backslash; its end, where it was understood.
+    /// Handles the syntax that starts at a `{`, `<`, `$` or backslash. Returns its end offset if it was recognized.
     fn sign(&mut self, start: usize, is_mdx: bool) -> Option<usize> {
         let rest = &self.text[start..];
         if self.text[..start].ends_with('\\') {
@@ -224,7 +227,7 @@ impl Found<'_> {
         }
         if rest.starts_with("{/*") {
             let end = start + rest.find("*/}")? + 3;
-            // Docusaurus says ids of headings so.
+            // Docusaurus uses this syntax for heading ids.
             let said = rest[3..end - start - 3].trim();
             let id = if said.starts_with('#') && !said.contains(char::is_whitespace) {
                 format!("{{{said}}}")
@@ -237,7 +240,7 @@ impl Found<'_> {
         if rest.starts_with('{') {
             let end = start + braces(rest)?;
             let inside = self.text[start + 1..end - 1].trim();
-            // Lines of their own in a template are code for the component around them.
+            // A multiline template literal on its own lines is code for the enclosing component.
             let template =
                 inside.trim_end_matches(".trim()").strip_prefix('`').and_then(|rest| rest.strip_suffix('`'));
             if let Some(code) = template.filter(|code| start == 0 && code.contains('\n')) {
@@ -261,7 +264,7 @@ impl Found<'_> {
         self.tag(start)
     }
 
-    /// What is shown of a shortcode that only the author's theme knows, with a warning unless nothing is lost.
+    /// Returns the fallback text for a theme-specific shortcode, and warns unless no content is lost.
     fn unknown_shortcode(&mut self, range: Range<usize>, shortcode: &Shortcode<'_>) -> String {
         let holds_text = self.page.has_end(shortcode.name) && shortcode.holds(&self.text[range.end..]);
         if holds_text && shortcode.is_layout() {
@@ -279,11 +282,11 @@ impl Found<'_> {
             || is_ornament(shortcode.name)
             || shortcode.name.starts_with("page/");
         self.problems.push(if is_small { problem.note() } else { problem });
-        // In a sentence, what it is about is better than a hole.
+        // Within a sentence, the shortcode's subject is better than a gap.
         let is_hole =
             words.is_empty() && !holds_text && self.text[..range.start].contains(char::is_alphabetic);
         let words = shortcode.subject().filter(|_| is_hole).map_or(words, literal);
-        // A definition may have its address on the next line.
+        // The URL of a link definition may be on the next line.
         let is_below_name = matches!(self.text[..range.start].trim_start(), "" | "<")
             && self.page.source[..self.page.source.len() - self.text.len()].trim_end().ends_with("]:");
         if is_below_name || is_in_address(&self.text[..range.start]) { GAP.to_string() } else { words }
@@ -317,7 +320,7 @@ fn is_statement(line: &str) -> bool {
         && (line.contains(['"', '\'', '{', '=', '(', '*', ';']) || line.starts_with("export default"))
 }
 
-/// A text in which neither Markdown nor HTML finds markup.
+/// Escapes text so that neither Markdown nor HTML treats it as markup.
 fn literal(text: &str) -> String {
     let shown = |c: char| match c {
         '&' => "&amp;".to_owned(),
@@ -327,7 +330,7 @@ fn literal(text: &str) -> String {
     text.chars().map(shown).collect()
 }
 
-/// Whether the beginning of a line ends within the address of a link, of its definition, or of a tag.
+/// Whether a line prefix ends inside the URL of a link, link definition or tag.
 fn is_in_address(line: &str) -> bool {
     const ADDRESS_MAX: usize = 512;
     let line = line[line.floor_char_boundary(line.len().saturating_sub(ADDRESS_MAX))..].trim_start();
@@ -341,14 +344,14 @@ fn is_in_address(line: &str) -> bool {
         || defined.is_some_and(|(_, address)| !address.trim_start().contains(char::is_whitespace))
 }
 
-/// The bytes of the `{% raw %}` or `{% endraw %}` that a text begins with.
+/// Returns the length in bytes of the `{% raw %}` or `{% endraw %}` at the start of `text`.
 pub(super) fn raw_edge(text: &str) -> Option<usize> {
     let inside = text.strip_prefix("{%")?.trim_start_matches(['-', ' ']);
     let behind = inside.strip_prefix("end").unwrap_or(inside).strip_prefix("raw")?;
     Some(text.len() - behind.trim_start_matches(['-', ' ']).strip_prefix("%}")?.len())
 }
 
-/// The note for an icon that isn't shown.
+/// Returns the note for an omitted icon.
 pub(super) fn icon(span: Range<usize>) -> Problem {
     let problem = Problem::warning(
         "unsupported",
@@ -358,21 +361,21 @@ pub(super) fn icon(span: Range<usize>) -> Problem {
     problem.hint("if the icon conveys meaning, replace it with a word or an emoji").note()
 }
 
-/// The warning for a macro of some kind.
+/// Returns the warning for an unsupported macro syntax.
 pub(super) fn unfilled(kind: &str, span: Range<usize>) -> Problem {
     let message = format!("the macro syntax `{kind}` is not supported and is shown as plain text");
     Problem::warning("unsupported", span, message)
         .hint("replace it with the text that it produces, or format it as `code`")
 }
 
-/// Whether a line is a tag such as `<div markdown>`, under which blocks of Markdown begin without a blank line.
+/// Whether a line is a tag such as `<div markdown>`, after which Markdown blocks can start without a blank line.
 fn holds_blocks(line: &str) -> bool {
     line.starts_with('<')
         && line.contains(" markdown")
         && matches!(html::tokens(line).as_slice(), [(Token::Open(tag), _)] if tag.holds_markdown() && tag.name != "figure")
 }
 
-/// Whether a component or a shortcode, by a word of its name, only lays a page out, or is about the site and not about the page.
+/// Whether the name of a component or shortcode suggests layout or site-wide content rather than page content.
 fn is_ornament(name: &str) -> bool {
     const WORDS: [&str; 30] = [
         "popup",

@@ -1,13 +1,13 @@
-//! Where the pieces of JavaScript end that MDX has in its text.
+//! Finds the end of JavaScript fragments embedded in MDX.
 
 use crate::markdown::DEPTH_MAX;
 
-/// More than this, and a brace was never meant to be closed.
+/// The maximum length of an expression, in bytes. Beyond this, the brace is assumed to be unmatched.
 const EXPRESSION_MAX: usize = 32_768;
-/// Likewise for a tag, without its expressions.
+/// The maximum length of a tag, in bytes, excluding its expressions.
 pub(super) const LONGEST: usize = 4_096;
 
-/// The string that a program begins with, unless a part of it is computed.
+/// Returns the string literal at the start of `program`, unless it contains an interpolation.
 pub(super) fn quoted(program: &str) -> Option<&str> {
     let quote = program.chars().next().filter(|first| "`\"'".contains(*first))?;
     let (end, _) = program.match_indices(quote).skip(1).find(|(at, _)| !program[..*at].ends_with('\\'))?;
@@ -15,7 +15,8 @@ pub(super) fn quoted(program: &str) -> Option<&str> {
     text.match_indices("${").all(|(at, _)| text[..at].ends_with('\\')).then_some(text)
 }
 
-/// The bytes of the imports and exports that a text begins with: up to a blank line outside of brackets and templates.
+/// Returns the length in bytes of the imports and exports at the start of `text`. They end at a blank line outside
+/// brackets and template literals.
 pub(super) fn program(text: &str) -> usize {
     let (mut depth, mut is_template, mut at, mut first_blank) = (0usize, false, 0, None);
     for line in text.split_inclusive('\n') {
@@ -40,9 +41,9 @@ pub(super) fn program(text: &str) -> usize {
     first_blank.filter(|_| depth > 0 || is_template).unwrap_or(text.len())
 }
 
-/// The bytes of an expression in braces that a text begins with.
+/// Returns the length in bytes of the braced expression at the start of `text`.
 pub(super) fn braces(text: &str) -> Option<usize> {
-    // A string alone may hold any brace.
+    // A lone string literal may contain unbalanced braces.
     if let Some(quote) = text[1..].chars().next().filter(|first| matches!(first, '"' | '\''))
         && let Some((inside, behind)) = text[2..text.floor_char_boundary(LONGEST)].split_once(quote)
         && behind.starts_with('}')
@@ -64,7 +65,7 @@ pub(super) fn braces(text: &str) -> Option<usize> {
     None
 }
 
-/// The bytes of the tag that a text begins with, which may have expressions among its attributes.
+/// Returns the length in bytes of the tag at the start of `text`. Its attributes may contain expressions.
 pub(in crate::markdown) fn component(text: &str) -> Option<usize> {
     if !text[1..].starts_with(|first: char| first.is_ascii_alphabetic()) {
         return None;

@@ -1,8 +1,8 @@
-//! What the sanitizer knows about each HTML element.
+//! The sanitizer's classification of HTML elements.
 
 use super::Tag;
 
-/// What the sanitizer does with an element.
+/// The sanitizer's action for an element.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::markdown) enum Verdict {
     /// Known and harmless.

@@ -51,7 +51,7 @@ pub(in crate::markdown) fn requests(tag: &Tag<'_>) -> Vec<Request> {
     found
 }
 
-/// What a `<link>` loads, if anything.
+/// Returns the kind of resource that a `<link>` loads, if any.
 fn linked_resource(tag: &Tag<'_>) -> Option<Resource> {
     let relations = tag.attribute("rel")?.to_ascii_lowercase();
     relations.split_whitespace().find_map(|relation| match (relation, tag.attribute("as")) {

@@ -129,7 +129,7 @@ pub(in crate::markdown) fn allowed_attributes<'a>(tag: &'a Tag<'a>) -> (Vec<(&'a
             ("div" | "p" | "td" | "th", "style") if let Some(side) = alignment(value) => {
                 ("align", side.to_owned())
             }
-            // React's name for it.
+            // React's name for `class`.
             (_, "classname") => ("class", (*value).to_owned()),
             (_, name) => (name, (*value).to_owned()),
         };

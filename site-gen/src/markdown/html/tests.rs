@@ -51,7 +51,7 @@ fn names_and_ids_of_authors_are_none_of_the_page() {
 
 #[test]
 fn tags_without_an_end_are_read_once() {
-    // Each of them looked for its end through all of the text.
+    // An unclosed tag must not rescan the whole text for its end.
     let html = "<div>".to_owned() + &"<a b='\" ".repeat(200_000) + "\n>";
     assert!(tokens(&html).len() < 10);
 }

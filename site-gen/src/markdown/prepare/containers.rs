@@ -1,4 +1,5 @@
-//! Where containers (admonitions, collapsible sections and tabs) start and end. `admonitions` recognizes their opening lines.
+//! Finds where containers (admonitions, collapsible sections and tabs) start and end. `admonitions` recognizes their
+//! opening lines.
 
 use std::cell::OnceCell;
 use std::ops::Range;
@@ -39,10 +40,10 @@ pub(super) struct Open {
     place: Range<usize>,
     /// Whether a reader can see where it ends.
     has_visible_end: bool,
-    /// Whether it is `:::tabs`.
+    /// Whether the container is `:::tabs`.
     holds_tabs: bool,
     tabs: TabGroup,
-    /// How the content of its tabs is interpreted.
+    /// The content type of the container's tabs.
     pub(super) pane: Pane,
 }
 
@@ -155,7 +156,7 @@ impl<'a> Scanner<'a> {
     /// Recognizes `== Title` inside `:::tabs`, and closes the previous tab.
     fn next_tab<'b>(&mut self, prefix: &str, content: &'b str) -> Option<Opening<'b>> {
         let title = content.strip_prefix("==")?.trim_start_matches('=').strip_prefix(' ')?;
-        // A group of code blocks needs no end before the next tab.
+        // A code group doesn't have to be closed before the next tab.
         if let [.., tab, group] = &self.containers.open[..]
             && tab.end == End::NextTab
             && self.prepared.source[group.place.clone()].ends_with("code-group")
@@ -252,7 +253,7 @@ impl<'a> Scanner<'a> {
         true
     }
 
-    /// How many of the remaining `:::` lines close a container that is already open.
+    /// Returns the number of remaining `:::` lines that close a container that is already open.
     fn spare_ends(&self) -> usize {
         let ends = self.containers.spare_ends.get_or_init(|| spare_ends(self.prepared.source));
         ends.get(ends.partition_point(|(start, _)| *start < self.at)).map_or(0, |(_, spare)| *spare)

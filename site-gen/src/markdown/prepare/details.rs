@@ -1,4 +1,4 @@
-//! The blank lines that make Markdown of what `<details>` holds.
+//! Inserts blank lines so that the content of `<details>` is parsed as Markdown.
 
 use std::ops::Range;
 
@@ -8,7 +8,7 @@ use super::scanner::Scanner;
 /// The `<details>` elements around the current line.
 #[derive(Default)]
 pub(super) struct Details {
-    /// How many are open.
+    /// The number of open `<details>` elements.
     pub(super) depth: usize,
     /// Whether a blank line must come next.
     pub(super) needs_blank_line: bool,
@@ -56,7 +56,7 @@ enum Tag {
     SummaryEnd,
 }
 
-/// The tags of one line that matter here, outside code spans.
+/// Returns the relevant tags in a line, ignoring code spans.
 fn tags(line: &str) -> Vec<(Tag, Range<usize>)> {
     let mut found = Vec::new();
     let mut at = 0;

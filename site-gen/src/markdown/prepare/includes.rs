@@ -28,7 +28,7 @@ const READ_FACTOR: usize = 16;
 /// Reading a line costs at least as much as this many bytes.
 const LINE_COST: usize = 16;
 
-/// What a page that exceeds a limit may add, beyond one copy of each file.
+/// The number of bytes that a page over a limit may add, beyond one copy of each file.
 const REDUCED_ALLOWANCE: usize = 32 << 10;
 
 /// The files that a page may include, and how much of its limits it has used.
@@ -103,7 +103,7 @@ impl Refusal {
     }
 }
 
-/// How far a scan of a page follows its includes.
+/// The extent to which a scan of a page follows its includes.
 ///
 /// A page whose includes exceed a limit is incomplete in any case, so it gets only a budget in proportion to its files.
 /// That keeps a few files that include each other many times from costing as much as a megabyte of Markdown.

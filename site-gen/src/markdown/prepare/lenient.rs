@@ -1,4 +1,4 @@
-//! Lines that other tools read as they are meant, and CommonMark doesn't.
+//! Lines that other generators parse as intended, but CommonMark doesn't.
 
 use super::lines::{continued, is_definition};
 use super::scanner::Scanner;
@@ -7,13 +7,13 @@ use crate::markdown::Problem;
 impl Scanner<'_> {
     /// Rewrites such a line as CommonMark. Returns false if the rest of the line is still to be copied.
     pub(super) fn lenient_line(&mut self, end: usize, prefix: &str, content: &str) -> bool {
-        // The rule under a table's head.
+        // The delimiter row under a table's header.
         if content.contains('\t') && is_rule(content) {
             self.insert(&format!("{prefix}{}\n", content.replace('\t', " ")));
             self.at = end;
             return true;
         }
-        // To Hugo, the head may have fewer cells than that rule.
+        // Hugo allows the header to have fewer cells than the delimiter row.
         if self.prepared.dialect.syntax().short_table_headers
             && content.ends_with('|')
             && let Some(rule) = self.prepared.source[end..].lines().next().filter(|next| is_rule(next))
@@ -45,7 +45,7 @@ impl Scanner<'_> {
             self.copy(self.at + level);
             self.insert(" ");
         }
-        // Under a heading it needs no term.
+        // A definition directly under a heading needs no term.
         let is_under_heading =
             || self.prepared.text.trim_end().lines().next_back().is_some_and(|line| line.starts_with('#'));
         if is_definition(content) && is_under_heading() {

@@ -1,10 +1,10 @@
-//! What can be said of one line by itself: its indentation, its marks of lists and quotes, its code.
+//! Analysis of a single line: its indentation, list and quote markers, and code spans.
 
 use std::ops::Range;
 
 use super::scanner::State;
 
-/// By how much Python-Markdown's authors indent what a box holds.
+/// The indentation of an admonition's content in Python-Markdown.
 pub(super) const INDENTATION: usize = 4;
 
 /// The column of a line's first character.
@@ -12,12 +12,12 @@ pub(super) fn column(line: &str) -> usize {
     indented(line, usize::MAX).1
 }
 
-/// The bytes of a line's indentation up to a column.
+/// Returns the length in bytes of a line's indentation, up to column `to`.
 pub(super) fn outdented(line: &str, to: usize) -> usize {
     indented(line, to).0
 }
 
-/// Bytes and columns of a line's indentation, as far as a column.
+/// Returns the length of a line's indentation in bytes and in columns, up to column `to`.
 fn indented(line: &str, to: usize) -> (usize, usize) {
     let mut column = 0;
     for (at, byte) in line.bytes().enumerate() {
@@ -31,7 +31,7 @@ fn indented(line: &str, to: usize) -> (usize, usize) {
     (line.len(), column)
 }
 
-/// The code spans of one line, and those that another line closes.
+/// Returns the code spans in a line, including those that close on another line.
 pub(in crate::markdown) fn code_spans(line: &str) -> Vec<Range<usize>> {
     let mut spans = Vec::new();
     let mut at = 0;
@@ -46,7 +46,7 @@ pub(in crate::markdown) fn code_spans(line: &str) -> Vec<Range<usize>> {
     spans
 }
 
-/// How far behind the start of `text` a run of exactly `run` backticks ends.
+/// Returns the offset in `text` after the first run of exactly `run` backticks.
 pub(super) fn closing_run(text: &str, run: usize) -> Option<usize> {
     let mut at = 0;
     while let Some(start) = text[at..].find('`').map(|start| at + start) {
@@ -59,7 +59,7 @@ pub(super) fn closing_run(text: &str, run: usize) -> Option<usize> {
     None
 }
 
-/// Bytes of indentation, quote marks and list markers before a line's content.
+/// Returns the length in bytes of the indentation, quote markers and list markers before a line's content.
 pub(super) fn prefix_length(line: &str) -> usize {
     let mut length = 0;
     loop {
@@ -82,12 +82,12 @@ pub(super) fn prefix_length(line: &str) -> usize {
     }
 }
 
-/// The prefix for a line that continues what a prefix began: list markers become spaces.
+/// Returns the prefix for a continuation line, in which list markers become spaces.
 pub(super) fn continued(prefix: &str) -> String {
     prefix.chars().map(|mark| if matches!(mark, '>' | '\t') { mark } else { ' ' }).collect()
 }
 
-/// A blank line under a prefix: only its quote marks.
+/// Returns a blank line that keeps only the quote markers of `prefix`.
 pub(super) fn blank(prefix: &str) -> String {
     let prefix = continued(prefix);
     format!("{}\n", prefix.trim_end())
@@ -104,7 +104,7 @@ pub(super) fn closes_fence(content: &str, mark: char, length: usize) -> bool {
     content.len() >= length && content.chars().all(|character| character == mark)
 }
 
-/// Whether a line says what the term above it means.
+/// Whether a line is a definition in a definition list.
 pub(super) fn is_definition(content: &str) -> bool {
     content.starts_with(": ") || content.starts_with(":\t")
 }

@@ -45,15 +45,15 @@ pub(super) struct Prepared<'a> {
     pub(super) text: String,
     /// The markers in the text, by number, each with the source line that it replaces.
     pub(super) boxes: Vec<(Marker, String)>,
-    /// Whether components and expressions are part of the text.
+    /// Whether the text may contain components and expressions.
     pub(super) is_mdx: bool,
     /// Whether the page is MDX only because its generator allows components everywhere. Braces and indented code are then kept.
     pub(super) is_loose: bool,
     /// The string constants that the page exports, computed on first use.
     pub(super) constants: OnceCell<BTreeMap<String, String>>,
-    /// Whether the pages of its folder are listed under it.
+    /// Whether the page ends with a list of the pages in its folder.
     pub(super) lists_pages: bool,
-    /// The syntax that the project has switched on.
+    /// The syntax that the project has enabled.
     pub(super) dialect: Dialect,
     /// The front matter, whose values the text may refer to.
     pub(super) front_matter: Option<&'a FrontMatter>,
@@ -69,9 +69,9 @@ pub(super) struct Prepared<'a> {
     pub(super) last_ends: RefCell<BTreeMap<String, Option<usize>>>,
     /// The MDX comments and hidden shortcodes in the source.
     pub(super) hidden: Vec<Range<usize>>,
-    /// The site's macros for formulas.
+    /// The site's math macros.
     pub(super) macros: &'a str,
-    /// The files that MDX imports, by the names that it gives them.
+    /// The files that MDX imports, keyed by their imported names.
     pub(super) imports: BTreeMap<&'a str, &'a str>,
     /// The folder of each included Markdown file, by the offset of its directive.
     pub(super) parts: BTreeMap<usize, &'a str>,
@@ -133,7 +133,7 @@ impl<'a> Prepared<'a> {
         Self { source, is_mdx: is_mdx || is_loose, is_loose, lists_pages, dialect, ..Self::default() }
     }
 
-    /// Whether the page ends a shortcode of this name anywhere.
+    /// Whether the page contains a closing shortcode with this name.
     pub(super) fn has_end(&self, name: &str) -> bool {
         let source = self.source;
         let ended = self.ended.get_or_init(|| {
@@ -152,14 +152,14 @@ impl<'a> Prepared<'a> {
         self.end_tags.get_or_init(|| html::end_tag_names(self.source)).contains(name)
     }
 
-    /// The original offset of an offset in `text`; inside an insertion, where it was made.
+    /// Maps an offset in `text` to the original source. An offset in inserted text maps to the insertion point.
     pub(super) fn original(&self, offset: usize) -> usize {
         let behind = self.segments.partition_point(|segment| segment.text <= offset);
         let Some(segment) = behind.checked_sub(1).map(|last| self.segments[last]) else { return 0 };
         if segment.is_written { segment.source + (offset - segment.text) } else { segment.source }
     }
 
-    /// The original range of a range in `text`.
+    /// Maps a range in `text` to the original source.
     pub(super) fn original_range(&self, range: &Range<usize>) -> Range<usize> {
         let start = self.original(range.start);
         let Some(last) = range.end.checked_sub(1).filter(|last| *last >= range.start) else {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::javascript::{self, Node};
 
-/// What a `<Tabs>` tag says about the tabs in it.
+/// The settings that a `<Tabs>` tag declares for its tabs.
 #[derive(Default)]
 pub(super) struct TabGroup {
     /// The labels in `values={[{ value: "a", label: "A" }]}`, by value.

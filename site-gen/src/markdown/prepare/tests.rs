@@ -38,7 +38,7 @@ fn well_kept_text_fences_comments_and_code_spans_are_left_alone() {
     }
 }
 
-/// A box's marks as `[` and `]`.
+/// Returns the prepared text with container markers shown as `[` and `]`.
 fn boxed(text: &str) -> String {
     let included = Included::new();
     let prepared = prepare(Prepared::of(text, false, false, Dialect::default()), 0, &included, "");

@@ -1,4 +1,4 @@
-//! Pieces that belong together: everything between the moments at which nothing is open.
+//! Groups pieces into balanced blocks.
 
 use std::ops::Range;
 
@@ -7,7 +7,7 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 use crate::markdown::Piece;
 use crate::markdown::html::{self, Token};
 
-/// A range of pieces that opens nothing it doesn't close. Never empty.
+/// A nonempty range of pieces that closes everything it opens.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Block {
     pub(super) start: usize,
@@ -15,7 +15,7 @@ pub(super) struct Block {
 }
 
 impl Block {
-    /// Whether it is a rule, or nothing but blanks between tags.
+    /// Whether the block is a horizontal rule or only whitespace between tags.
     pub(super) fn is_rule(&self, pieces: &[Piece]) -> bool {
         match &pieces[self.start] {
             Piece::Markdown(Event::Rule) => true,
@@ -24,12 +24,12 @@ impl Block {
         }
     }
 
-    /// Whether it is a `<details>`.
+    /// Whether the block is a `<details>`.
     pub(super) fn is_details(&self, pieces: &[Piece]) -> bool {
         matches!(&pieces[self.start], Piece::Html(html) if html.starts_with("<details"))
     }
 
-    /// The items of a list; none when it isn't one.
+    /// Returns the items of a list, or an empty vector if the block is not a list.
     pub(super) fn items(&self, pieces: &[Piece]) -> Vec<Block> {
         match pieces[self.start] {
             Piece::Markdown(Event::Start(Tag::List(_))) => blocks(pieces, self.start + 1..self.end - 1),
@@ -37,12 +37,12 @@ impl Block {
         }
     }
 
-    /// What it holds, as blocks.
+    /// Returns the child blocks.
     pub(super) fn inside(&self, pieces: &[Piece]) -> Vec<Block> {
         blocks(pieces, self.start + 1..(self.end - 1).max(self.start + 1))
     }
 
-    /// Its text, without markup.
+    /// Returns the block's text, without markup.
     pub(super) fn text(&self, pieces: &[Piece]) -> String {
         text(&pieces[self.start..self.end])
     }
@@ -65,7 +65,8 @@ pub(super) fn text(pieces: &[Piece]) -> String {
     text
 }
 
-/// Splits a range of pieces into blocks. What is never closed, as trusted raw HTML may be, belongs to one last block.
+/// Splits a range of pieces into blocks. An unclosed element, which trusted raw HTML may contain, forms one final
+/// block.
 pub(super) fn blocks(pieces: &[Piece], range: Range<usize>) -> Vec<Block> {
     let mut blocks = Vec::new();
     let mut depth = 0;
@@ -83,7 +84,7 @@ pub(super) fn blocks(pieces: &[Piece], range: Range<usize>) -> Vec<Block> {
     blocks
 }
 
-/// How many containers a piece opens, less those it closes.
+/// Returns the number of containers that a piece opens, minus the number that it closes.
 fn change(piece: &Piece) -> isize {
     match piece {
         Piece::Markdown(Event::Start(_))
@@ -121,7 +122,7 @@ fn token_change(token: &Token<'_>) -> isize {
     }
 }
 
-/// The end of what begins at a piece: the index behind its last piece.
+/// Returns the index after the last piece of the block that begins at `start`.
 pub(super) fn end_of(pieces: &[Piece], start: usize) -> usize {
     let mut depth = 0;
     let is_end = |piece: &Piece| {
@@ -136,7 +137,7 @@ pub(super) fn ends_paragraph(piece: &Piece) -> bool {
     matches!(piece, Piece::Markdown(Event::End(TagEnd::Paragraph)))
 }
 
-/// The end of a question that begins at a piece: its mark, or the end of the list item that it is.
+/// Returns the end of the question that begins at `start`: its end mark or, for a list item, the end of the item.
 pub(super) fn end_of_question(pieces: &[Piece], start: usize) -> usize {
     if matches!(pieces.get(start), Some(Piece::Markdown(Event::Start(Tag::Item)))) {
         return end_of(pieces, start);

@@ -1,33 +1,33 @@
-//! Which family a section belongs to, by its heading.
+//! Classifies sections into families by their headings.
 
 use serde::{Deserialize, Serialize};
 
-/// What a section of a lesson is for.
+/// The purpose of a section in a lesson.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Family {
-    /// Why the reader should care.
+    /// Motivation for the topic.
     WhyMatters,
-    /// What the reader will be able to do.
+    /// Learning objectives.
     Learn,
     /// Surprising facts.
     DidYouKnow,
-    /// What goes wrong, and what to do instead.
+    /// Common mistakes and how to avoid them.
     Mistakes,
     /// Questions with answers.
     Quiz,
-    /// Something to do.
+    /// A practical exercise.
     Exercise,
-    /// What to remember.
+    /// Key points to remember.
     Takeaways,
-    /// Where to go from here.
+    /// Next steps.
     Next,
-    /// More to read.
+    /// Further reading.
     Reading,
-    /// What to know before.
+    /// Required prior knowledge.
     Prerequisites,
 }
 
-/// How a heading's words decide; `…` stands for any words, also none.
+/// The heading patterns of each family. `…` matches zero or more words.
 const PATTERNS: &[(&str, Family)] = &[
     ("why … matter", Family::WhyMatters),
     ("why … matters", Family::WhyMatters),
@@ -85,14 +85,15 @@ const PATTERNS: &[(&str, Family)] = &[
     ("before you start", Family::Prerequisites),
 ];
 
-/// More words than this before or after a pattern, and the heading is about something else.
+/// The maximum number of extra words before or after a pattern. A heading with more is about something else.
 const MOST_OTHER_WORDS: usize = 3;
 
 impl Family {
-    /// The family of a heading; none for a section like any other.
+    /// Returns the family of a heading, or `None` for an ordinary section.
     #[must_use]
     pub(super) fn of(heading: &str) -> Option<Self> {
-        // "Quiz: Check Your Understanding" and "Systems Thinking: What's Next?" say it in one of their parts.
+        // In "Quiz: Check Your Understanding" and "Systems Thinking: What's Next?", one part of the heading names the
+        // family.
         let parts = heading.split([':', '—', '–', '|']).map(words);
         let mut parts = parts.filter(|words| !words.is_empty());
         parts.find_map(|words| {
@@ -100,7 +101,7 @@ impl Family {
         })
     }
 
-    /// Its name, as the pages' classes have it.
+    /// Returns the name used in CSS classes.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -118,7 +119,7 @@ impl Family {
     }
 }
 
-/// A heading's words in lower case, without signs, emoji and the number before them.
+/// Returns a heading's words in lowercase, without punctuation, emoji or a leading number.
 fn words(heading: &str) -> Vec<String> {
     let lower = heading.to_lowercase();
     let words = lower.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());

@@ -1,7 +1,7 @@
-//! What a track's authors mean by their headings and shapes: sections by family, questions with answers, footnotes.
+//! Recognizes the structure of a track's pages: sections by family, questions with answers, and footnotes.
 //!
-//! A pass over finished [`Piece`]s that only adds marks and wrappers between them. Pieces are never changed, moved or dropped (footnotes
-//! apart, which belong at the end), so that a page without any of these shapes comes out as it went in.
+//! This pass over finished [`Piece`]s only adds marks and wrappers between them. Pieces are never changed, moved or
+//! dropped, except that footnotes move to the end. A page without any of these structures is unchanged.
 
 mod blocks;
 mod family;
@@ -22,38 +22,38 @@ pub use reading_path::{Fold, Work, way};
 use super::{Heading, Piece};
 use blocks::{Block, blocks};
 
-/// A mark between pieces. Marks are balanced, and never cross what is open around them.
+/// A mark between pieces. Marks are balanced and properly nested within the enclosing elements.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Mark {
-    /// A section of a family begins; the heading that names it follows.
+    /// The start of a section of a family. Its heading follows.
     SectionStart(Family, usize),
-    /// It ends.
+    /// The end of a section.
     SectionEnd,
-    /// A question begins, with its number on the page from 1.
+    /// The start of a question, with its 1-based number on the page.
     QuestionStart(usize),
-    /// A question that is asked on the way begins, outside of a quiz, with its number on the page from 1.
+    /// The start of an inline question outside a quiz, with its 1-based number on the page.
     AskStart(usize),
-    /// A question ends.
+    /// The end of a question.
     QuestionEnd,
     /// The list item that follows is a question.
     QuestionItem(usize),
     /// The `<details>` that follows is a question's answer.
     Answer,
-    /// A reference to a footnote: which, from 1, and how often it was referred to before, from 1.
+    /// A footnote reference: the number of the footnote and the number of this reference to it, both 1-based.
     NoteReference(usize, usize),
-    /// The footnotes begin.
+    /// The start of the footnotes.
     NotesStart,
-    /// One footnote begins.
+    /// The start of a footnote.
     NoteStart(usize),
-    /// The way back from a footnote to each of its references.
+    /// The backlinks from a footnote to each of its references.
     NoteBack(usize, usize),
-    /// One footnote ends.
+    /// The end of a footnote.
     NoteEnd,
-    /// The footnotes end.
+    /// The end of the footnotes.
     NotesEnd,
 }
 
-/// The same pieces with marks for what was recognised.
+/// Adds marks for the structures recognized in `pieces`.
 #[must_use]
 pub(super) fn structured(pieces: Vec<Piece>, headings: &[Heading]) -> Vec<Piece> {
     let (pieces, notes) = notes::apart(pieces);
@@ -65,7 +65,7 @@ pub(super) fn structured(pieces: Vec<Piece>, headings: &[Heading]) -> Vec<Piece>
     woven
 }
 
-/// The text of a first heading that is written as HTML, which leaves the body where it is only text.
+/// Returns the text of a first heading written in HTML. The heading is removed from the body if it contains only text.
 pub(super) fn take_raw_title(pieces: &mut Vec<Piece>) -> Option<String> {
     let is_heading = |piece: &Piece| matches!(piece, Piece::HeadingStart(_));
     let start = pieces
@@ -76,7 +76,7 @@ pub(super) fn take_raw_title(pieces: &mut Vec<Piece>) -> Option<String> {
     let title = blocks::text(&pieces[start..end]);
     let title = title.split_whitespace().collect::<Vec<_>>().join(" ");
     if title.is_empty() {
-        // A logo says the name, and stays.
+        // A logo's alt text provides the title, and the logo stays in the body.
         return pieces[start..end].iter().find_map(|piece| match piece {
             Piece::Image { alternative, .. } => Some(alternative.clone()).filter(|text| !text.is_empty()),
             _ => None,
@@ -88,8 +88,8 @@ pub(super) fn take_raw_title(pieces: &mut Vec<Piece>) -> Option<String> {
     Some(title)
 }
 
-/// The first heading and the pieces that it is made of, where it only says what its page is called anyway: an H1 wherever it
-/// stands, any other where the page begins with it.
+/// Returns the first heading and its range of pieces, if it only repeats the page's title. An H1 may appear anywhere;
+/// any other heading must start the page.
 pub(super) fn title_again(
     pieces: &[Piece],
     headings: &[Heading],
@@ -101,7 +101,7 @@ pub(super) fn title_again(
     })?;
     let is_first = match &pieces[..start] {
         [] => true,
-        // The scores of a quiz and of an exercise stand under its heading.
+        // The score of a quiz or exercise appears under its heading.
         [Piece::Structure(Mark::SectionStart(family, _))] => {
             !matches!(family, Family::Quiz | Family::Exercise)
         }
@@ -112,21 +112,21 @@ pub(super) fn title_again(
     says_it.then(|| (index, start..blocks::end_of(pieces, start)))
 }
 
-/// Whether two titles have the same letters and digits, in whatever case.
+/// Whether two titles have the same letters and digits, ignoring case.
 pub(super) fn say_the_same(one: &str, other: &str) -> bool {
     let [one, other] = [one, other]
         .map(|text| text.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase));
     one.eq(other)
 }
 
-/// Marks to be put before pieces.
+/// Marks waiting to be inserted before pieces.
 #[derive(Debug, Default)]
 struct Weaver {
     before: HashMap<usize, Vec<Mark>>,
 }
 
 impl Weaver {
-    /// Puts a mark before a piece, behind those that are already there; a question ends before the section that it is in.
+    /// Adds a mark before a piece, after any existing marks. A question's end goes before the end of its section.
     fn mark(&mut self, piece: usize, mark: Mark) {
         let marks = self.before.entry(piece).or_default();
         let around = marks.iter().position(|other| *other == Mark::SectionEnd);
@@ -146,8 +146,9 @@ impl Weaver {
     }
 }
 
-/// Sections reach from an H2 to the next heading that isn't below it, or to a rule: behind one, authors begin their story or
-/// say goodbye. A quiz and an exercise may have rules between their parts, and lose only those at their end.
+/// Marks sections. A section runs from an H2 to the next heading of the same or a higher level, or to a horizontal
+/// rule, after which authors usually start a story or sign off. Quizzes and exercises may have rules between their
+/// parts, so only their trailing rules are excluded.
 fn sections(pieces: &[Piece], headings: &[Heading], weaver: &mut Weaver) {
     let blocks = blocks(pieces, 0..pieces.len());
     let level = |block: &Block| match pieces[block.start] {
@@ -155,7 +156,7 @@ fn sections(pieces: &[Piece], headings: &[Heading], weaver: &mut Weaver) {
         _ => None,
     };
     let mut questions = 0;
-    // Blocks of quizzes, whose questions have numbers of their own.
+    // The blocks of quizzes, whose questions are numbered separately.
     let mut quizzes = Vec::new();
     for (at, block) in blocks.iter().enumerate() {
         let Some((index, 2)) = level(block) else { continue };
@@ -189,12 +190,12 @@ fn sections(pieces: &[Piece], headings: &[Heading], weaver: &mut Weaver) {
     }
 }
 
-/// A question of a page, as an index offers it again.
+/// A page's question, as listed in an index.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Asked {
-    /// What names it on its page: `quiz-2`, `ask-1`.
+    /// The question's identifier on its page, such as `quiz-2` or `ask-1`.
     pub name: String,
-    /// Its first words.
+    /// The opening words of the question.
     pub text: String,
 }
 
@@ -212,7 +213,7 @@ pub(super) fn questions(pieces: &[Piece]) -> Vec<Asked> {
 }
 
 impl Mark {
-    /// What names the question that begins here, if one does.
+    /// Returns the identifier of the question that starts at this mark, if any.
     #[must_use]
     pub fn question(self) -> Option<String> {
         match self {
@@ -321,13 +322,13 @@ mod tests {
         assert_eq!(marks(&paragraph), ["(1", "answer", "]"]);
         let pause = "**Pause and predict:** what does a third one read?\n\n<details>\n<summary>Check your prediction</summary>\n\nEither.\n</details>\n";
         assert_eq!(marks(pause), ["(1", "answer", "]"]);
-        // The last thing in a section of a family ends before it.
+        // A question at the end of a section closes before the section does.
         let last = format!("## Key Takeaways\n\nWhat stays?\n\n{answer}");
         assert_eq!(marks(&last), ["<takeaways", "(1", "answer", "]", ">"]);
-        // What only can be opened asks nothing, and neither does an answer without a question.
+        // Neither a plain collapsible section nor an answer without a question counts as a question.
         assert!(marks("Why?\n\n<details>\n<summary>The sums</summary>\n\nx\n</details>\n").is_empty());
         assert!(marks(&format!("## Part\n\nJust text.\n\n{answer}")).is_empty());
-        // A fold may ask on its way, too.
+        // A collapsible section may contain inline questions too.
         let folded = format!("<details>\n<summary>Deeper</summary>\n\ntext\n\n{choices}\n</details>\n");
         assert_eq!(
             marks(&format!("{choices}\n{folded}\n{paragraph}")),

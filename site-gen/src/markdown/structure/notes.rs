@@ -1,4 +1,4 @@
-//! Footnotes: numbered by their first reference, collected for the end of the page.
+//! Footnotes, numbered by their first reference and collected at the end of the page.
 
 use foldhash::HashMap;
 use pulldown_cmark::{Event, Tag};
@@ -7,7 +7,7 @@ use super::Mark;
 use super::blocks::{end_of, ends_paragraph};
 use crate::markdown::Piece;
 
-/// Pieces without their footnotes' definitions, and the section that holds those; empty without any.
+/// Splits pieces into the text and a section of footnote definitions, which is empty if there are none.
 pub(super) fn apart(pieces: Vec<Piece>) -> (Vec<Piece>, Vec<Piece>) {
     let is_definition =
         |piece: &Piece| matches!(piece, Piece::Markdown(Event::Start(Tag::FootnoteDefinition(_))));
@@ -17,7 +17,7 @@ pub(super) fn apart(pieces: Vec<Piece>) -> (Vec<Piece>, Vec<Piece>) {
     let mut notes = Notes::default();
     let text = notes.taken(&pieces);
     let text = notes.referring(text);
-    // References inside notes may bring in further notes; what nobody refers to comes last.
+    // Footnotes may refer to further footnotes. Unreferenced footnotes come last.
     let mut section = vec![Piece::Structure(Mark::NotesStart)];
     let mut written: Vec<(usize, Vec<Piece>)> = Vec::new();
     while let Some((number, definition)) = notes.next() {
@@ -39,24 +39,24 @@ pub(super) fn apart(pieces: Vec<Piece>) -> (Vec<Piece>, Vec<Piece>) {
 
 #[derive(Debug, Default)]
 struct Notes {
-    /// Label in lower case and contents, in the order of the text; taken when written.
+    /// Each definition's lowercase label and contents, in source order. The contents are taken when they are written.
     definitions: Vec<(String, Option<Vec<Piece>>)>,
-    /// Label → its place among the definitions. Each has one.
+    /// The index of each label's definition. Every label has one.
     places: HashMap<String, usize>,
-    /// Before this one, all definitions are written.
+    /// The index before which all definitions have been written.
     unwritten: usize,
-    /// Label → number, from 1.
+    /// The 1-based number of each label.
     numbers: HashMap<String, usize>,
-    /// How many references each number has.
+    /// The reference count of each footnote, by number.
     counts: HashMap<usize, usize>,
     /// Labels in the order of their numbers.
     order: Vec<String>,
-    /// How many of `order` are written.
+    /// The number of entries in `order` that have been written.
     written: usize,
 }
 
 impl Notes {
-    /// Takes the definitions out of some pieces.
+    /// Extracts the definitions and returns the remaining pieces.
     fn taken(&mut self, pieces: &[Piece]) -> Vec<Piece> {
         let mut left = Vec::with_capacity(pieces.len());
         let mut at = 0;
@@ -67,7 +67,7 @@ impl Notes {
                 continue;
             };
             let end = end_of(pieces, at);
-            // A definition inside another, which Markdown doesn't have, would stay in it.
+            // Markdown has no nested definitions; one would stay inside its parent.
             let contents = pieces[at + 1..end - 1].to_vec();
             let label = label.to_lowercase();
             self.places.entry(label.clone()).or_insert(self.definitions.len());
@@ -77,7 +77,7 @@ impl Notes {
         left
     }
 
-    /// Numbers the references of some pieces.
+    /// Numbers the footnote references in `pieces`.
     fn referring(&mut self, pieces: Vec<Piece>) -> Vec<Piece> {
         let numbered = pieces.into_iter().map(|piece| match piece {
             Piece::Markdown(Event::FootnoteReference(label)) => {

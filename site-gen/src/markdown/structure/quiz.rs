@@ -1,4 +1,4 @@
-//! Questions and answers, in the four shapes that authors use: an ordered list, a heading, a bold paragraph, the
+//! Questions and answers. A question takes one of four forms: an ordered list item, a heading, a bold paragraph, or the
 //! `<summary>` itself. The answer is always a `<details>`.
 
 use pulldown_cmark::{Event, Tag};
@@ -7,10 +7,10 @@ use super::blocks::{Block, text};
 use super::{Mark, Weaver};
 use crate::markdown::{Heading, Piece};
 
-/// A summary with more words is the question, not a button.
+/// A summary with more words than this is the question itself, not a button label.
 const MOST_WORDS_OF_A_BUTTON: usize = 8;
 
-/// Marks the questions among the blocks of a quiz. `count` is how many the page had before.
+/// Marks the questions among the blocks of a quiz. `count` is the number of questions on the page so far.
 pub(super) fn questions(
     pieces: &[Piece],
     headings: &[Heading],
@@ -41,9 +41,9 @@ pub(super) fn questions(
     }
 }
 
-/// Marks the questions among blocks that belong to no quiz: those whose answer says which choice or number is right, and pauses to
-/// predict something. `count` is how many there were before. What is folded away in an open text asks, too; what is folded there
-/// again doesn't.
+/// Marks inline questions outside quizzes: those whose answer names the correct choice or number, and prompts to pause
+/// and predict. `count` is the number of such questions so far. Questions in a collapsible section are marked too, but
+/// not those in a nested one.
 pub(super) fn asked_on_the_way(
     pieces: &[Piece],
     blocks: &[Block],
@@ -62,7 +62,7 @@ pub(super) fn asked_on_the_way(
             (false, Some(last)) if is_pause(pieces, last) => Some(before.len() - 1),
             (false, _) => None,
         };
-        // What stands between is its choices, and a remark at most.
+        // Only the choices and at most one remark may come between the question and its answer.
         match asked.filter(|first| before.len() - first <= 3) {
             Some(first) => {
                 *count += 1;
@@ -79,10 +79,10 @@ pub(super) fn asked_on_the_way(
     }
 }
 
-/// How an answer begins that the page can check, in the languages of the interface.
+/// The prefixes of an answer that the page can check, in each interface language.
 const RIGHT: [&str; 2] = ["correct answer", "правильн"];
 
-/// Whether an answer begins with which one is right: `**Correct answer: 2**`.
+/// Whether an answer starts by naming the correct choice, as in `**Correct answer: 2**`.
 fn says_what_is_right(pieces: &[Piece], details: &Block) -> bool {
     let inside = details.inside(pieces);
     let first = inside.iter().find(|block| {
@@ -101,14 +101,15 @@ fn is_question(pieces: &[Piece], block: &Block) -> bool {
     is_text && block.text(pieces).contains('?')
 }
 
-/// Whether a paragraph asks to think before the answer is opened: `**Pause and predict:** …`, `**Predict**: …`.
+/// Whether a paragraph prompts the reader to think before opening the answer: `**Pause and predict:** …`, `**Predict**:
+/// …`.
 fn is_pause(pieces: &[Piece], block: &Block) -> bool {
     let is_bold = matches!(pieces.get(block.start + 1), Some(Piece::Markdown(Event::Start(Tag::Strong))));
     let text = block.text(pieces).to_lowercase();
     is_bold && (text.starts_with("pause") || text.starts_with("predict"))
 }
 
-/// The question in a block, without the number that an author has given it; empty where it is only that.
+/// Returns the text of a question without the author's numbering. Empty if the block contains only the number.
 pub(super) fn wording(pieces: &[Piece], block: &Block) -> String {
     let first = match &pieces[block.start] {
         Piece::Markdown(Event::Start(Tag::Item | Tag::List(_))) => {
@@ -134,7 +135,8 @@ struct Quiz<'a> {
 }
 
 impl Quiz<'_> {
-    /// Where the question ends that the heading at a block begins: a heading with exactly one answer under it.
+    /// Returns the end of the question that starts with the heading at block `at`. The heading must have exactly one
+    /// answer under it.
     fn under_heading(&self, at: usize) -> Option<usize> {
         let level = self.level(at)?;
         let following = &self.blocks[at + 1..];
@@ -157,7 +159,7 @@ impl Quiz<'_> {
         }
     }
 
-    /// Marks the items of a list that hold an answer. Whether there were any.
+    /// Marks the list items that contain an answer. Returns whether there were any.
     fn items(&mut self, list: &Block) -> bool {
         let mut found = false;
         for item in list.items(self.pieces) {
@@ -174,8 +176,8 @@ impl Quiz<'_> {
         found
     }
 
-    /// Whether a block begins a question whose answer follows it: bold or with a question mark, or the only item of a
-    /// list that its answer broke off.
+    /// Whether a block starts a question whose answer follows: it is bold, has a question mark, or is the only item of
+    /// a list that the answer interrupts.
     fn asks(&self, at: usize) -> bool {
         let block = &self.blocks[at];
         match &self.pieces[block.start] {
@@ -194,7 +196,7 @@ impl Quiz<'_> {
         }
     }
 
-    /// Marks blocks as one question, and the answers among them.
+    /// Marks a range of blocks as one question, and marks the answers in it.
     fn question(&mut self, from: usize, to: usize) {
         let blocks = &self.blocks[from..to];
         let (Some(first), Some(last)) = (blocks.first(), blocks.last()) else { return };
@@ -216,7 +218,7 @@ fn is_asked_by_summary(pieces: &[Piece], details: &Block) -> bool {
     summary.contains('?') || summary.split_whitespace().count() > MOST_WORDS_OF_A_BUTTON
 }
 
-/// The text of a `<details>`' summary; empty without one.
+/// Returns the summary text of a `<details>`, or an empty string if it has no summary.
 fn summary(pieces: &[Piece], details: &Block) -> String {
     let inside = details.inside(pieces);
     let is_summary =

@@ -1,4 +1,5 @@
-//! The way through a page: what stands open. Folds go deeper, and parts whose heading says a time of its own are something to do.
+//! The main reading path of a page: the content that is visible by default. Collapsible sections are optional detail,
+//! and sections whose heading gives its own duration are activities.
 
 use std::ops::Range;
 
@@ -9,30 +10,30 @@ use super::blocks::text;
 use crate::markdown::duration::minutes_at_end;
 use crate::markdown::{Document, Piece, words};
 
-/// What there is to do in a part of a page.
+/// The workload of a part of a page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Work {
-    /// Words to read; code doesn't count.
+    /// The number of words to read, excluding code.
     pub words: usize,
-    /// Demos to play: indexes into [`Document::fences`].
+    /// The demos to play, as indexes into [`Document::fences`].
     pub demos: Vec<usize>,
-    /// Questions to answer.
+    /// The number of questions to answer.
     pub questions: usize,
 }
 
 /// A `<details>` that is closed until a reader opens it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fold {
-    /// Where its summary begins; empty without one.
+    /// The span of the summary's start. Empty if there is no summary.
     pub span: Range<usize>,
-    /// What its summary says.
+    /// The text of the summary.
     pub summary: String,
-    /// What is in it, its summary included, and without what is folded in there again.
+    /// The workload of the contents, including the summary but excluding nested collapsed sections.
     pub work: Work,
 }
 
 impl Fold {
-    /// The least and the most minutes that its summary says; none where it says none.
+    /// Returns the minimum and maximum duration in minutes, if the summary gives one.
     #[must_use]
     pub fn minutes(&self) -> Option<(usize, usize)> {
         minutes_at_end(&self.summary)
@@ -40,7 +41,7 @@ impl Fold {
 }
 
 impl Work {
-    /// All that there is on a page, its code to read included.
+    /// Returns the total workload of a page, including the code to read.
     #[must_use]
     pub fn of(document: &Document) -> Self {
         let fences = document.fences.iter().enumerate();
@@ -66,16 +67,16 @@ fn is_question(piece: &Piece) -> bool {
     matches!(piece, Piece::Structure(mark) if mark.question().is_some())
 }
 
-/// What stands open on a page, and its folds.
+/// Returns the workload of a page's visible content, and its collapsed sections.
 #[must_use]
 pub fn way(document: &Document) -> (Work, Vec<Fold>) {
     let mut open = Work::default();
     let mut folds: Vec<Fold> = Vec::new();
-    // For each `<details>` around a piece, the fold it is; one that stands open is a part of what is around it.
+    // The fold of each enclosing `<details>`. One that is open by default counts as part of its parent.
     let mut around: Vec<Option<usize>> = Vec::new();
     let mut summaries = document.summaries.iter();
     let (mut is_begun, mut is_summary) = (false, false);
-    // The level of a heading that says a time for what is under it.
+    // The level of the current heading that gives a duration for its section.
     let mut timed: Option<u8> = None;
     for piece in &document.pieces() {
         let fold = around.last().copied().flatten();

@@ -1,24 +1,24 @@
-//! What a card is drawn on: a byte a pixel, which says an ink and how much of the pixel it covers. That is a PNG with a palette, and
-//! takes a fraction of the time of one in full colour.
+//! The canvas for a card. Each pixel is one byte that encodes an ink and its coverage. This maps directly to an indexed
+//! PNG, which takes a fraction of the time of a full-color one.
 
 use ab_glyph_rasterizer::{Rasterizer, point};
 use tiny_skia_path::{Path, PathSegment, Point, Stroke};
 
-/// What sites that show cards ask for, in pixels.
+/// The card width that social sites expect, in pixels.
 pub(super) const WIDTH: u16 = 1200;
-/// See [`WIDTH`].
+/// The card height that goes with [`WIDTH`], in pixels.
 pub(super) const HEIGHT: u16 = 630;
 
 /// Red, green and blue.
 pub(super) type Rgb = [u8; 3];
 
-/// The steps from bare paper to full ink, both included.
+/// The number of shades from the background to full ink, inclusive.
 const SHADES: u8 = 32;
 
-/// What shapes are filled with.
+/// A fill color.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Ink {
-    /// Hides what lies under it.
+    /// The background color, which hides anything under it.
     Paper,
     Text,
     Soft,
@@ -28,7 +28,7 @@ pub(super) enum Ink {
     Follower,
 }
 
-/// The token of the style sheet for each [`Ink`], in their order.
+/// The style sheet token for each [`Ink`], in variant order.
 pub(super) const TOKENS: [&str; 7] =
     ["--paper", "--ink", "--ink-soft", "--line-strong", "--accent", "--leader", "--follower"];
 
@@ -38,12 +38,12 @@ pub(super) struct Sheet {
 }
 
 impl Sheet {
-    /// Bare paper.
+    /// Creates a blank canvas.
     pub(super) fn new() -> Self {
         Self { pixels: vec![0; usize::from(WIDTH) * usize::from(HEIGHT)] }
     }
 
-    /// Fills a shape. Where two inks meet in a pixel, the one that covers more of it stays.
+    /// Fills a shape. If two inks share a pixel, the one with more coverage wins.
     pub(super) fn fill(&mut self, path: Option<Path>, ink: Ink) {
         let Some((covered, [left, top])) = path.as_ref().and_then(coverage) else { return };
         covered.for_each_pixel_2d(|x, y, covered| {
@@ -63,7 +63,7 @@ impl Sheet {
         });
     }
 
-    /// Draws a line, dashed if `how` says so.
+    /// Strokes a path, with dashes if `how` specifies them.
     pub(super) fn stroke(&mut self, path: Option<Path>, ink: Ink, how: &Stroke) {
         let dashed = match &how.dash {
             Some(dashes) => path.and_then(|path| path.dash(dashes, 1.0)),
@@ -72,7 +72,7 @@ impl Sheet {
         self.fill(dashed.and_then(|path| path.stroke(how, 1.0)), ink);
     }
 
-    /// As PNG, with a colour for each of [`TOKENS`].
+    /// Encodes the canvas as a PNG, given a color for each of [`TOKENS`].
     pub(super) fn png(&self, colours: &[Rgb]) -> Option<Vec<u8>> {
         let (paper, full) = (colours.first()?, u16::from(SHADES - 1));
         let mut palette = Vec::new();
@@ -96,7 +96,8 @@ impl Sheet {
     }
 }
 
-/// How much of each pixel a shape covers, from this left and top on; none for one that is far larger than a card.
+/// Returns a shape's coverage of each pixel and the left and top of its bounding box, or `None` if it is far larger
+/// than a card.
 fn coverage(path: &Path) -> Option<(Rasterizer, [i32; 2])> {
     let area = path.bounds().outset(1.0, 1.0)?.round_out()?;
     if area.width().max(area.height()) > 2 * u32::from(WIDTH) {

@@ -1,4 +1,5 @@
-//! Box-drawing characters as arms: which of the four sides of its cell a line reaches, and how heavy it is.
+//! Decomposes box-drawing characters into arms: the sides of its cell that a line reaches, and the line's weight at
+//! each.
 
 /// Weight of an arm: 0 none, 1 light, 2 heavy, 3 double.
 pub(super) type Weight = u8;
@@ -33,7 +34,7 @@ impl Side {
         }
     }
 
-    /// The cell next to a (row, column) on this side; far outside when there is none.
+    /// Returns the (row, column) of the adjacent cell on this side, which is far out of bounds if there is none.
     pub(super) fn step(self, (row, column): (usize, usize)) -> (usize, usize) {
         match self {
             Self::Up => (row.wrapping_sub(1), column),
@@ -55,7 +56,7 @@ impl Side {
     }
 }
 
-// Unicode's block "Box Drawing" from U+2500, four digits a character: up, right, down, left.
+// The Unicode block "Box Drawing", from U+2500. Each character has four digits: up, right, down, left.
 const TABLE: &str = "\
     0101 0202 1010 2020 0101 0202 1010 2020 0101 0202 1010 2020 0110 0210 0120 0220 \
     0011 0012 0021 0022 1100 1200 2100 2200 1001 1002 2001 2002 1110 1210 2110 1120 \
@@ -91,7 +92,7 @@ static DECODED: [Option<Arms>; 128] = {
 };
 
 impl Arms {
-    /// The arms of a character; none when it isn't a line.
+    /// Returns the arms of a character, or `None` if it isn't a line.
     pub(super) fn of(character: char) -> Option<Self> {
         let index = usize::try_from(u32::from(character).checked_sub(FIRST)?).ok()?;
         *DECODED.get(index)?

@@ -1,4 +1,4 @@
-//! Frames of a drawing.
+//! Finds the frames in a diagram.
 
 use super::arms::Arms;
 use super::grid::Grid;
@@ -11,7 +11,7 @@ pub(super) struct Frame {
     pub(super) left: usize,
     /// Column of the top right corner.
     pub(super) right: usize,
-    /// Column of the bottom right corner: the same, when the author counted well.
+    /// The column of the bottom right corner. It equals `right` if the frame is drawn accurately.
     pub(super) bottom_right: usize,
 }
 
@@ -21,7 +21,7 @@ impl Frame {
         self.top + 1..self.bottom
     }
 
-    /// Whether another frame lies in this one.
+    /// Whether this frame encloses another.
     pub(super) fn holds(&self, other: &Self) -> bool {
         self.contains(other.top, other.left) && self.contains(other.bottom, other.right)
     }
@@ -31,7 +31,7 @@ impl Frame {
     }
 }
 
-/// Every frame, the narrowest first.
+/// Returns all frames, narrowest first.
 pub(super) fn find(grid: &Grid) -> Vec<Frame> {
     let mut frames: Vec<Frame> =
         grid.places().filter_map(|(row, column)| frame_at(grid, row, column)).collect();
@@ -58,7 +58,7 @@ fn frame_at(grid: &Grid, top: usize, left: usize) -> Option<Frame> {
     (bottom > top + 1).then_some(Frame { top, bottom, left, right, bottom_right })
 }
 
-/// The column where a horizontal border that begins at `left` turns. A border may carry a title.
+/// Returns the column of the corner that ends the horizontal border starting at `left`. A border may contain a title.
 fn edge(grid: &Grid, row: usize, left: usize, turns: impl Fn(Arms) -> bool) -> Option<usize> {
     let mut blanks = 0;
     for column in left + 1..grid.rows.get(row)?.len() {

@@ -1,15 +1,15 @@
-//! Text on a grid: one character a cell, wide ones over two.
+//! Text on a grid, with one character per cell. Wide characters take two cells.
 
 use unicode_width::UnicodeWidthChar;
 
 use super::arms::{Arms, Side};
 
-/// What stands in a cell.
+/// The contents of a grid cell.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Cell {
-    /// The character; a blank for nothing, NUL for the second half of a wide character.
+    /// The character: a space for an empty cell, or NUL for the second half of a wide character.
     pub(super) character: char,
-    /// Where the characters without a width of their own that belong to it stand in [`Grid::marks`]; 0 for none.
+    /// The index in [`Grid::marks`] of the cell's zero-width characters, or 0 if it has none.
     marks: u32,
 }
 
@@ -25,18 +25,18 @@ impl Cell {
     }
 }
 
-/// Rows of cells, without blanks at their ends.
+/// Rows of cells, without trailing spaces.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Grid {
     pub(super) rows: Vec<Vec<Cell>>,
-    /// Few cells have any, so they stand apart. The first is empty.
+    /// Zero-width characters, stored separately because few cells have any. The first entry is empty.
     marks: Vec<String>,
 }
 
 const TAB: usize = 8;
 
 impl Grid {
-    /// Reads a text. Blank rows at its beginning and end and blanks that every row begins with don't count.
+    /// Parses a text, ignoring leading and trailing blank rows and common indentation.
     pub(super) fn read(text: &str) -> Self {
         let mut marks = vec![String::new()];
         let mut rows: Vec<Vec<Cell>> = text.lines().map(|line| row(line, &mut marks)).collect();
@@ -51,7 +51,7 @@ impl Grid {
         Self { rows, marks }
     }
 
-    /// The grid as text again.
+    /// Converts the grid back to text.
     pub(super) fn text(&self) -> String {
         let mut text = String::new();
         for row in &self.rows {
@@ -78,7 +78,7 @@ impl Grid {
         self.rows.get(row).and_then(|row| row.get(column)).unwrap_or(&Cell::BLANK)
     }
 
-    /// Every (row, column).
+    /// Iterates over the (row, column) of every cell.
     pub(super) fn places(&self) -> impl Iterator<Item = (usize, usize)> {
         self.rows
             .iter()
@@ -90,7 +90,7 @@ impl Grid {
         Arms::of(self.cell(row, column).character)
     }
 
-    /// The side that a cell's arrowhead points to; none for an arrow that is part of a sentence.
+    /// Returns the direction of a cell's arrowhead, or `None` for an arrow that is part of a sentence.
     pub(super) fn arrow(&self, row: usize, column: usize) -> Option<Side> {
         let character = self.cell(row, column).character;
         let side = Side::of_arrow(character)?;
@@ -101,7 +101,7 @@ impl Grid {
             let (row, column) = neighbour.step((row, column));
             self.arms(row, column).is_some_and(|arms| arms.towards(neighbour.opposite()) > 0)
         });
-        // One blank after a word, it belongs to the word: "CPU ↑".
+        // An arrow one space after a word belongs to that word, as in "CPU ↑".
         let follows_word = column
             .checked_sub(2)
             .is_some_and(|before| !self.cell(row, before).is_blank() && self.arms(row, before).is_none());
@@ -112,7 +112,7 @@ impl Grid {
         (touches_line || stands_alone).then_some(side)
     }
 
-    /// Stretches of text in a row: (first column, columns, text). Words one blank apart are one stretch.
+    /// Returns the runs of text in a row as (first column, width, text). Words separated by one space form one run.
     pub(super) fn stretches(&self, row: usize) -> Vec<(usize, usize, String)> {
         let mut stretches: Vec<(usize, usize, String)> = Vec::new();
         for (column, cell) in self.rows[row].iter().enumerate() {
@@ -162,7 +162,7 @@ fn row(line: &str, marks: &mut Vec<String>) -> Vec<Cell> {
         if width > 0 {
             cells.push(Cell { character: if character == '\u{a0}' { ' ' } else { character }, marks: 0 });
             (1..width).for_each(|_| cells.push(Cell { character: '\0', marks: 0 }));
-        // A mark behind a wide character belongs to its first half.
+        // A combining mark after a wide character belongs to its first half.
         } else if let Some(first) = cells.iter_mut().rev().find(|cell| !cell.is_second_half()) {
             if first.marks == 0 {
                 first.marks = u32::try_from(marks.len()).unwrap_or(u32::MAX);

@@ -1,7 +1,7 @@
-//! Box drawings → SVG: characters on a grid, lines that join, words as text.
+//! Converts box-drawing diagrams to SVG, with characters on a grid, connected lines, and words as text.
 //!
-//! `grid` reads the text, `boxes` finds frames, `mend` straightens their right borders, `words` puts the text in
-//! reading order, `svg` draws. What doesn't look like a drawing stays code.
+//! `grid` parses the text, `boxes` finds frames, `straighten` aligns their right borders, `words` puts the text in
+//! reading order, and `svg` draws. Text that doesn't look like a diagram remains code.
 
 mod arms;
 mod boxes;
@@ -14,10 +14,11 @@ use grid::Grid;
 
 use super::text::{escaped, escaped_text};
 
-/// Fewest line cells of a drawing without a frame.
+/// The minimum number of line cells in a diagram without a frame.
 const FEWEST_LINES: usize = 4;
 
-/// The most frames times cells of a drawing: each frame may be looked for in each cell. Ten times what anybody could see at once.
+/// The limit on frames multiplied by cells, since every frame may be checked for every cell. It is ten times what a
+/// reader could see at once.
 const WORK_MAX: usize = 10_000_000;
 
 /// Whether blocks with this label may be drawings.
@@ -26,7 +27,7 @@ pub fn is_candidate(label: &str) -> bool {
     matches!(label.to_ascii_lowercase().as_str(), "" | "text" | "txt" | "ascii" | "diagram")
 }
 
-/// The drawing as a figure; none when it had better stay code.
+/// Renders the diagram as a figure, or returns `None` if the text should remain code.
 #[must_use]
 pub fn figure(text: &str) -> Option<String> {
     if !text.contains(|character| arms::Arms::of(character).is_some()) {
@@ -47,17 +48,17 @@ pub fn figure(text: &str) -> Option<String> {
     ))
 }
 
-/// Where a frame that names a module leads.
+/// The link target of a frame that names a module.
 pub struct ModuleLink<'a> {
-    /// Address, as the page needs it.
+    /// The URL, relative to the current page.
     pub href: String,
     /// The module's title.
     pub title: &'a str,
-    /// The module's `page.url`, by which a reader's progress knows it.
+    /// The module's `page.url`, which identifies it in the reader's progress.
     pub page: &'a str,
 }
 
-/// A drawing whose frames that name modules lead there. `link` says where, by the module's number.
+/// Turns the frames that name modules into links. `link` resolves a module's number to its target.
 #[must_use]
 pub fn linked<'a>(figure: &str, link: impl Fn(&str) -> Option<ModuleLink<'a>>) -> String {
     let mut parts = figure.split(" data-module=\"");
@@ -83,14 +84,16 @@ pub fn linked<'a>(figure: &str, link: impl Fn(&str) -> Option<ModuleLink<'a>>) -
         }
     }
     if is_linked {
-        // An image has no parts that can be pressed; a group has. Its words are its label and its links' labels.
+        // An `img` role can't have interactive children, but a `group` can. Its accessible text is its label and those
+        // of its links.
         html = html.replacen("<svg role=\"img\"", "<svg role=\"group\"", 1);
         html = html.replacen("<g class=\"words\"", "<g class=\"words\" aria-hidden=\"true\"", 1);
     }
     html
 }
 
-/// Frames whose right border is still ragged after mending, of all frames. For surveys of real input.
+/// Returns the number of frames that are still ragged after straightening, and the total number of frames. Used to
+/// survey real input.
 #[must_use]
 pub fn ragged(text: &str) -> (usize, usize) {
     let mut grid = Grid::read(text);
@@ -99,7 +102,8 @@ pub fn ragged(text: &str) -> (usize, usize) {
     (boxes.iter().filter(|frame| straighten::is_ragged(&grid, frame)).count(), boxes.len())
 }
 
-/// Lines with an arrowhead at the end: a drawing, even without a frame. A tree of files has lines, but no arrows.
+/// Whether the grid has lines that end in arrowheads, which make it a diagram even without a frame. A file tree has
+/// lines but no arrows.
 fn is_flow(grid: &Grid) -> bool {
     let lines = grid.places().filter(|(row, column)| grid.arms(*row, *column).is_some()).count();
     let heads = grid.places().filter(|(row, column)| {

@@ -1,17 +1,17 @@
-//! Straightens ragged right borders. Only blanks before a right border change, and blanks behind it that would
-//! otherwise push a neighbour out of place; text and lines never do.
+//! Straightens ragged right borders. Text and lines never change. Only the spaces before a right border do, and any
+//! spaces after it that would otherwise displace a neighbor.
 
 use super::boxes::{self, Frame};
 use super::grid::{Cell, Grid};
 
-/// How far a border may have strayed and still be taken for it.
+/// The maximum distance of a misplaced border from its frame's edge, in columns.
 const FARTHEST: usize = 12;
 
-/// How often mending may bring further frames to light.
+/// The maximum number of rounds, each of which may reveal more frames.
 const MOST_ROUNDS: usize = 16;
 
-/// Mends every frame, and returns them as they are then. A neighbour of a ragged frame stands in its place, and is found,
-/// only once that frame is mended.
+/// Straightens all frames and returns the updated list. The neighbor of a ragged frame is aligned, and so can be found,
+/// only after that frame is straightened.
 pub(super) fn mended(grid: &mut Grid, mut frames: Vec<Frame>) -> Vec<Frame> {
     for _ in 0..MOST_ROUNDS {
         let before = grid.rows.clone();
@@ -24,7 +24,7 @@ pub(super) fn mended(grid: &mut Grid, mut frames: Vec<Frame>) -> Vec<Frame> {
     frames
 }
 
-/// Mends every frame, given from the narrowest to the widest.
+/// Straightens all frames, which must be ordered from narrowest to widest.
 fn mend(grid: &mut Grid, frames: &[Frame]) {
     for frame in frames {
         let right = intended_right(grid, frame);
@@ -34,18 +34,18 @@ fn mend(grid: &mut Grid, frames: &[Frame]) {
     }
 }
 
-/// Whether some row of a frame still has its right border elsewhere than its corners.
+/// Whether any row's right border is out of line with the frame's corners.
 pub(super) fn is_ragged(grid: &Grid, frame: &Frame) -> bool {
     frame.right != frame.bottom_right || frame.rows().any(|row| !closes(grid, row, frame.right))
 }
 
-/// The corners' column; where they disagree, the one that more rows agree with.
+/// Returns the column of the right corners. If they differ, the one that matches more rows wins.
 fn intended_right(grid: &Grid, frame: &Frame) -> usize {
     let agreeing = |right: usize| frame.rows().filter(|row| closes(grid, *row, right)).count();
     if agreeing(frame.bottom_right) > agreeing(frame.right) { frame.bottom_right } else { frame.right }
 }
 
-/// Whether a row has something at this column that can be part of a right border: a line, or an arrow through it.
+/// Whether a cell can be part of a right border: a line, or an arrow that crosses it.
 fn closes(grid: &Grid, row: usize, column: usize) -> bool {
     is_border(grid, row, column) || grid.arrow(row, column).is_some()
 }
@@ -83,17 +83,17 @@ fn mend_row(grid: &mut Grid, frames: &[Frame], frame: &Frame, row: usize, right:
     }
 }
 
-/// The column where the right border of a row has strayed to.
+/// Returns the column of a row's misplaced right border.
 fn strayed(grid: &Grid, frame: &Frame, row: usize, right: usize) -> Option<usize> {
     let from = right.saturating_sub(FARTHEST).max(frame.left + 1);
     let candidates = (from..=right + FARTHEST).filter(|column| {
-        // A border right behind a line is a crossing: blanks there would tear the line.
+        // A border directly after a line is a crossing, and inserting spaces would break the line.
         is_border(grid, row, *column) && grid.arms(row, column - 1).is_none_or(|arms| arms.right == 0)
     });
     candidates.min_by_key(|column| (column.abs_diff(right), *column))
 }
 
-/// Whether the next thing behind a strayed border is the left border of another frame, already in its place.
+/// Whether a misplaced border is followed by another frame's left border that is already aligned.
 fn next_frame_left(grid: &Grid, frames: &[Frame], row: usize, border: usize) -> bool {
     let cells = &grid.rows[row];
     let next = (border + 1..cells.len()).find(|column| !cells[*column].is_blank());

@@ -1,4 +1,4 @@
-//! The grid as SVG. Coordinates are whole tenths of a pixel, so that every machine writes the same digits.
+//! Renders the grid as SVG. Coordinates are integer tenths of a pixel, so that every machine produces the same output.
 
 use std::collections::BTreeMap;
 use std::fmt::{self, Write as _};
@@ -14,14 +14,14 @@ const BASELINE: usize = 132;
 /// Half the distance between the strokes of a double line.
 const DOUBLE: usize = 15;
 const ROUND: usize = 42;
-/// What is left free between an arrow's tip and a word that it points at, up or down and sideways.
+/// The vertical and horizontal gap between an arrow's tip and the word that it points at.
 const CLEARANCE: (usize, usize) = (40, 20);
 
 const LIGHT: Weight = 1;
 const HEAVY: Weight = 2;
 const TWICE: Weight = 3;
 
-/// The drawing, with a surface in each frame; `label` is its text alternative, escaped for an attribute.
+/// Draws the diagram, with a background in each frame. `label` is its text alternative, escaped for an attribute.
 pub(super) fn draw(grid: &Grid, frames: &[Frame], label: &str) -> String {
     let mut pen = Pen::default();
     for (row, column) in grid.places() {
@@ -41,7 +41,8 @@ pub(super) fn draw(grid: &Grid, frames: &[Frame], label: &str) -> String {
     )
 }
 
-/// What lies inside the frames, the outermost first. One that names a module says so, for a page that can link it.
+/// Draws the frame backgrounds, outermost first. A frame that names a module gets an attribute that lets the page link
+/// it.
 fn surfaces(grid: &Grid, frames: &[Frame]) -> String {
     let mut surfaces = String::new();
     for frame in frames.iter().rev().filter(|frame| frame.right == frame.bottom_right) {
@@ -62,7 +63,7 @@ fn surfaces(grid: &Grid, frames: &[Frame]) -> String {
     surfaces
 }
 
-/// `5.1` where the first words in a frame are `Module 5.1`.
+/// Returns `5.1` if a frame's text starts with `Module 5.1`.
 fn module_named(grid: &Grid, frame: &Frame) -> Option<String> {
     let inside =
         frame.rows().flat_map(|row| grid.stretches(row).into_iter().map(move |stretch| (row, stretch)));
@@ -94,7 +95,7 @@ fn words(grid: &Grid) -> String {
     words
 }
 
-/// Strokes by (weight, position across), each a list of stretches along.
+/// Strokes keyed by weight and cross-axis position, each a list of intervals along the axis.
 type Strokes = BTreeMap<(Weight, usize), Vec<(usize, usize)>>;
 
 #[derive(Default)]
@@ -124,7 +125,7 @@ impl Pen {
         }
     }
 
-    /// From the centre to the edge of the cell.
+    /// Draws a line from the center of the cell to its edge.
     fn arm(&mut self, (x, y): (usize, usize), side: Side, weight: Weight) {
         match side {
             Side::Up => stroke(&mut self.vertical, weight, x, (y - ROW / 2, y)),
@@ -134,7 +135,7 @@ impl Pen {
         }
     }
 
-    /// From the edge of the cell to the centre of the next, whose line runs across.
+    /// Extends a line from the edge of the cell to the perpendicular line at the center of the next cell.
     fn reach(&mut self, (x, y): (usize, usize), side: Side, weight: Weight) {
         let weight = if weight == HEAVY { HEAVY } else { LIGHT };
         match side {
@@ -145,7 +146,8 @@ impl Pen {
         }
     }
 
-    /// Two strokes that meet those of the other arms: inside a corner sooner, outside later.
+    /// Draws the two strokes of a double line so that they meet the other arms: shorter inside a corner and longer
+    /// outside it.
     fn double_arm(&mut self, (x, y): (usize, usize), side: Side, arms: Arms) {
         let is_double = |side: Side| arms.towards(side) == TWICE;
         let (before, after) = match side {
@@ -153,7 +155,7 @@ impl Pen {
             Side::Up | Side::Down => (Side::Left, Side::Right),
         };
         for (near, far, is_first) in [(before, after, true), (after, before, false)] {
-            // How far the stroke on the `near` side begins beyond the centre: inside a bend later, around it sooner.
+            // The start of the `near` stroke relative to the center: later inside a bend, earlier outside it.
             let shift = match (is_double(near), is_double(far) && arms.towards(side.opposite()) == 0) {
                 (true, _) => 1isize,
                 (false, true) => -1,
@@ -189,7 +191,7 @@ impl Pen {
         );
     }
 
-    /// A head at the end of its cell, short of a word that it points at, and the line up to it.
+    /// Draws an arrowhead and its shaft. The head is at the edge of the cell, or short of it if it points at a word.
     fn arrow(&mut self, grid: &Grid, row: usize, column: usize, side: Side) {
         let (left, top) = (column * COLUMN, row * ROW);
         let (x, y) = (left + COLUMN / 2, top + ROW / 2);
@@ -262,14 +264,14 @@ impl Pen {
     }
 }
 
-/// Whether the next cell holds a part of a word.
+/// Whether the adjacent cell contains part of a word.
 fn points_at_word(grid: &Grid, place: (usize, usize), side: Side) -> bool {
     let (row, column) = side.step(place);
     let is_drawn = grid.arms(row, column).is_some() || grid.arrow(row, column).is_some();
     !is_drawn && !grid.cell(row, column).is_blank()
 }
 
-/// Whether the line of the next cell runs across and would leave a gap of half a cell.
+/// Whether the adjacent cell has a perpendicular line, which would leave a gap of half a cell.
 fn meets_a_passing_line(grid: &Grid, place: (usize, usize), side: Side) -> bool {
     let (row, column) = side.step(place);
     grid.arms(row, column).is_some_and(|next| {
@@ -284,7 +286,7 @@ fn meets_a_passing_line(grid: &Grid, place: (usize, usize), side: Side) -> bool 
 fn stroke(strokes: &mut Strokes, weight: Weight, across: usize, along: (usize, usize)) {
     let stretches = strokes.entry((weight, across)).or_default();
     match stretches.last_mut() {
-        // Most go on where the last one has ended.
+        // Most strokes continue the previous one.
         Some((from, to)) if along.0 <= *to && *from <= along.1 => {
             (*from, *to) = (along.0.min(*from), along.1.max(*to))
         }
@@ -292,7 +294,7 @@ fn stroke(strokes: &mut Strokes, weight: Weight, across: usize, along: (usize, u
     }
 }
 
-/// Stretches that touch become one.
+/// Merges intervals that touch.
 fn joined(mut stretches: Vec<(usize, usize)>) -> Vec<(usize, usize)> {
     stretches.sort_unstable();
     let mut joined: Vec<(usize, usize)> = Vec::new();
@@ -305,7 +307,7 @@ fn joined(mut stretches: Vec<(usize, usize)>) -> Vec<(usize, usize)> {
     joined
 }
 
-/// Tenths of a pixel as a number of pixels.
+/// Formats tenths of a pixel as pixels.
 fn tenths(value: usize) -> impl fmt::Display {
     const FRACTIONS: [&str; 10] = ["", ".1", ".2", ".3", ".4", ".5", ".6", ".7", ".8", ".9"];
     fmt::from_fn(move |formatter| {

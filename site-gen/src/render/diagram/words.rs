@@ -1,14 +1,14 @@
-//! A drawing's words in reading order: frame by frame, not across frames that stand side by side.
+//! Extracts a diagram's words in reading order: frame by frame, rather than across adjacent frames.
 
 use foldhash::HashMap;
 
 use super::boxes::Frame;
 use super::grid::Grid;
 
-/// Longest text alternative; the whole text stays reachable beside the drawing.
+/// The maximum length of the text alternative. The full text remains available beside the diagram.
 const LONGEST: usize = 900;
 
-/// The words, parted by semicolons.
+/// Returns the words, separated by semicolons.
 pub(super) fn in_reading_order(grid: &Grid, frames: &[Frame]) -> String {
     let mut groups: Vec<Vec<String>> = Vec::new();
     // The group of each frame that has words.

@@ -30,7 +30,7 @@ impl Kind {
         }
     }
 
-    /// How many characters of a run are kept.
+    /// Returns the maximum number of characters kept from a run.
     fn max_run(self) -> usize {
         match self {
             Self::Space => 2,

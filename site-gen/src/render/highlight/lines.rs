@@ -1,7 +1,7 @@
-//! Lines as stretches of one class, and the memory of those that were parsed before.
+//! Splits lines into runs of one class, and caches parsed lines.
 //!
-//! Half of the lines in a track's code stand in it again. What a grammar makes of a line depends on the line and on the state
-//! that the lines before have left; so both are remembered together, and states are told apart by number.
+//! Half of the code lines in a track are repeats. A line's result depends on its text and on the parser state left by
+//! earlier lines, so both form the cache key. States are identified by number.
 
 use std::cell::RefCell;
 use std::hash::BuildHasher as _;
@@ -14,20 +14,20 @@ use syntect::parsing::{ParseState, Scope, ScopeStack, SyntaxReference};
 use super::budget::Condensed;
 use super::{SCOPES, SYNTAXES};
 
-/// Bytes of a line that is remembered, at most: long ones seldom come again.
+/// The maximum length of a cached line, in bytes. Long lines rarely repeat.
 const REMEMBERED_LINE: usize = 160;
-/// Bytes that are remembered in all.
+/// The maximum size of the cache, in bytes.
 const REMEMBERED_MAX: usize = 12 << 20;
 
 thread_local! {
-    // Each thread has its own, because a state may hold what can't leave it.
+    // The cache is per thread, because a state may contain values that are not `Send`.
     static MEMORY: RefCell<Memory> = RefCell::default();
 }
 
-/// So many bytes of a line, and their class.
+/// The length in bytes and the class of part of a line.
 type Run = (u32, Option<char>);
 
-/// What a grammar knows between two lines.
+/// The parser state between two lines.
 #[derive(Debug, Clone, PartialEq)]
 struct State {
     parse: ParseState,
@@ -35,12 +35,12 @@ struct State {
 }
 
 impl State {
-    /// At the beginning of a text.
+    /// Creates the state for the start of a text.
     fn of(syntax: &SyntaxReference) -> Self {
         Self { parse: ParseState::new(syntax), scopes: ScopeStack::new() }
     }
 
-    /// Reads a line.
+    /// Parses a line.
     fn line(&mut self, line: &str) -> Vec<Run> {
         let mut runs = Runs::default();
         // A line that is too long, or that the grammar fails on, stays plain.
@@ -66,12 +66,13 @@ impl State {
         runs.runs
     }
 
-    /// Equal for equal states; none for a state that isn't equal to itself, because it holds a part of a line.
+    /// Hashes the state. Returns `None` for a state that isn't equal to itself, which happens when it holds part of a
+    /// line.
     fn hash(&self) -> Option<u64> {
         if self.parse != self.parse.clone() {
             return None;
         }
-        // The library gives no other way to what is in there.
+        // The library exposes the state's contents only through `Debug`.
         Some(FixedState::default().hash_one((format!("{:?}", self.parse), self.scopes.as_slice())))
     }
 }
@@ -79,7 +80,7 @@ impl State {
 #[derive(Default)]
 struct Runs {
     runs: Vec<Run>,
-    /// Whether the last one is all blanks, which belong to no class.
+    /// Whether the last run is all whitespace, which has no class.
     is_blank: bool,
 }
 
@@ -97,7 +98,7 @@ impl Runs {
     }
 }
 
-/// The class of what stands in these scopes: the innermost that has one.
+/// Returns the class of the innermost scope that has one.
 fn class(scopes: &ScopeStack) -> Option<char> {
     thread_local! {
         static KNOWN: RefCell<HashMap<Scope, Option<char>>> = RefCell::default();
@@ -110,10 +111,10 @@ fn class(scopes: &ScopeStack) -> Option<char> {
     })
 }
 
-/// A line that was read in some state.
+/// The result of parsing a line in a given state.
 struct Line {
     runs: Rc<[Run]>,
-    /// The state that it leaves.
+    /// The state after the line.
     next: usize,
 }
 
@@ -133,7 +134,7 @@ impl Memory {
     fn read(&mut self, syntax: &SyntaxReference, code: &str, mut write: impl FnMut(&str, Option<char>)) {
         let begin = State::of(syntax);
         let mut number = begin.hash().and_then(|hash| self.number(hash, &begin));
-        // None while only the memory has it.
+        // `None` while the current state exists only in the cache.
         let mut state = Some(begin);
         for line in code.split_inclusive('\n') {
             let runs = match number.and_then(|number| self.line(number, line)) {
@@ -145,7 +146,7 @@ impl Memory {
                     let remembered = || number.map(|number| self.states[number].state.clone());
                     let mut current = state.take().or_else(remembered).unwrap_or_else(|| State::of(syntax));
                     let runs: Rc<[Run]> = current.line(line).into();
-                    // Most lines leave the state that they found, and comparing is cheaper than hashing.
+                    // Most lines don't change the state, and comparing is cheaper than hashing.
                     let same = number.filter(|number| self.states[*number].state == current);
                     let next = same.or_else(|| self.number(current.hash()?, &current));
                     if let (Some(before), Some(next)) = (number, next) {
@@ -193,12 +194,12 @@ impl Memory {
     }
 }
 
-/// Hands over the code in stretches of one class.
+/// Passes the code to `write` in runs of one class.
 pub(super) fn read(syntax: &SyntaxReference, code: &str, write: impl FnMut(&str, Option<char>)) {
     MEMORY.with_borrow_mut(|memory| memory.read(syntax, code, write));
 }
 
-/// Lets go of what all threads remember.
+/// Clears the caches of all threads.
 pub(in crate::render) fn forget() {
     rayon::broadcast(|_| drop(MEMORY.take()));
 }
@@ -215,7 +216,7 @@ mod tests {
         runs
     }
 
-    /// As the grammar alone has it, without a memory.
+    /// Parses the code without the cache.
     fn fresh(label: &str, code: &str) -> Read {
         let mut state = State::of(super::super::syntax(label).unwrap());
         let mut runs = Vec::new();

@@ -28,7 +28,7 @@ pub(super) struct Brand<'a> {
     scripts: Vec<Script>,
     repo: Option<Link<'a>>,
     links: Vec<Link<'a>>,
-    /// How many of `links` fit into the header.
+    /// The number of `links` that fit in the header.
     links_shown: usize,
     footer_links: Vec<Link<'a>>,
 }
@@ -99,7 +99,7 @@ enum Destination<'a> {
     },
 }
 
-/// Where a link leads for readers of the language that starts at the folder `home`.
+/// Resolves a link for readers of the language whose root folder is `home`.
 fn destination<'a>(site: &'a Site, link: &'a MenuLink, home: &str) -> Destination<'a> {
     match &link.target {
         Target::Page { page, anchor } => {
@@ -126,7 +126,7 @@ pub(in crate::render) fn menu_destinations(site: &Site) -> String {
     format!("{:?}", all.collect::<Vec<_>>())
 }
 
-/// How many links fit into the header.
+/// Returns the number of links that fit in the header.
 fn fitting(links: &[Link<'_>]) -> usize {
     let ends = links.iter().scan(0, |end, link| {
         *end += unicode_width::UnicodeWidthStr::width(link.label) + LINK_PADDING;

@@ -1,11 +1,13 @@
-//! The book's search: an index by section, made in the same pass as the pages, and read by `static/search-engine.js`.
+//! The book's search: an index of sections that is built in the same pass as the pages and read by
+//! `static/search-engine.js`.
 //!
-//! Three steps: [`sections`] takes the text of every section from the documents, [`weigh`] says how much each term
-//! ([`tokens`]) means in each section, [`mod@write`] makes the files, of which a page loads few.
-//! Pages go through them in segments, as in Lucene, so that an edit costs one segment and the merge of their terms.
+//! There are three steps. [`sections`] extracts the text of every section from the documents, [`weigh`] computes the
+//! weight of each term ([`tokens`]) in each section, and [`mod@write`] writes the files, of which a page loads only a
+//! few. Pages are processed in segments, as in Lucene, so an edit costs only one segment and a merge of the segments'
+//! terms.
 //!
-//! What never happens: two builds of one site with different bytes, a request to another host, a request before the
-//! reader opens search, and a term of a page that can't be found.
+//! Builds are reproducible, search makes no requests to other hosts and none before the reader opens it, and every term
+//! of a page can be found.
 
 pub mod sections;
 mod terms;
@@ -22,22 +24,22 @@ use terms::Terms;
 use weigh::Counts;
 use write::{Excerpts, Segment};
 
-/// The file that names all others. Every page names it, and every edit changes it: with a hash in its name, an edit would change
-/// every page.
+/// The file that lists all other search files. Its name has no hash, because every page refers to it and every edit
+/// changes it, so an edit would change every page.
 pub const INDEX: &str = "assets/search/index.js";
 
-/// The pages of a segment, at most.
+/// The maximum number of pages in a segment.
 const SEGMENT_MAX: usize = 64;
 
-/// Makes the files of a site's search. `language` decides which endings of words count as the same word.
+/// Generates a site's search files. `language` selects the stemming rules.
 pub(crate) fn add(site: &Site, language: &str, cache: &Cache, destination: &dyn Destination) {
     let searchable: Vec<&Page> = site.pages.iter().filter(|page| site.is_searchable(page)).collect();
     let pages = searchable.len();
-    // About equally long, because a section's length is measured against those of its segment.
+    // Segments are about equal in size, because a section's length is normalized against its segment.
     let count = pages.div_ceil(SEGMENT_MAX);
     let of = |number: usize| &searchable[number * pages / count..(number + 1) * pages / count];
     let mut parts = parallel::map(0..count, |number| (number, Part::of(site, of(number), cache)));
-    // One that has changed takes as long as all the others, so it is begun first.
+    // A changed segment takes as long as all the others together, so start it first.
     parts.sort_unstable_by_key(|(number, part)| (part.known.is_some(), *number));
     let mut segments =
         parallel::map(parts, |(number, part)| (number, part.segment(site, cache, destination)));
@@ -55,7 +57,7 @@ struct Part<'a> {
     pages: &'a [&'a Page],
     names: Vec<[String; 3]>,
     key: Key,
-    /// What an earlier build has made of them.
+    /// The cached segment from an earlier build.
     known: Option<Segment>,
 }
 
@@ -69,7 +71,7 @@ impl<'a> Part<'a> {
         Self { pages, names, key: parts.key(), known: cache.known(parts.key()) }
     }
 
-    /// Writes its files, or takes them from the last build.
+    /// Writes the segment's files, or reuses those of the last build.
     fn segment(self, site: &Site, cache: &Cache, destination: &dyn Destination) -> Segment {
         let write = || {
             let (excerpts, counts): (Vec<_>, Vec<_>) =
@@ -84,7 +86,7 @@ impl<'a> Part<'a> {
     }
 }
 
-/// What a page says, by section, and how often.
+/// Returns a page's excerpts and term counts, by section.
 fn read(site: &Site, page: &Page, cache: &Cache) -> (Excerpts, Counts) {
     cache.result(key(site, page), || {
         let sections = sections::sections(site, page);
@@ -92,11 +94,11 @@ fn read(site: &Site, page: &Page, cache: &Cache) -> (Excerpts, Counts) {
     })
 }
 
-/// A hash of all that a page's sections are made from.
+/// Hashes all inputs of a page's sections.
 fn key(site: &Site, page: &Page) -> Key {
     let mut parts = Parts::default();
     parts.add("search").add(page.document.as_ref().map_or([0; 32], |document| document.key)).add(&page.title);
-    // A generated index says what its pages are called.
+    // A generated index contains the titles of its pages.
     if page.document.is_none() {
         parts.add(format!("{:?}", sections::sections(site, page)));
     }

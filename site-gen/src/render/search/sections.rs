@@ -1,4 +1,4 @@
-//! A page → its sections' text, as a reader would see it.
+//! Extracts the visible text of a page's sections.
 
 use foldhash::HashSet;
 use pulldown_cmark::{Event, Tag, TagEnd};
@@ -8,37 +8,37 @@ use crate::base::language::is_letter;
 use crate::markdown::{DemoFence, Document, Exercise, Family, Fence, Mark, Piece};
 use crate::site::{Page, PageKind, Site};
 
-/// What stands between two headings.
+/// The content between two headings.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Section {
-    /// The heading's text; the page's title for its beginning.
+    /// The heading's text, or the page's title for the opening section.
     pub heading: String,
-    /// 1 to 6; 0 for the page's beginning.
+    /// The level, from 1 to 6, or 0 for the opening section.
     pub level: u8,
-    /// The heading's anchor; empty for the page's beginning.
+    /// The heading's anchor. Empty for the opening section.
     pub anchor: String,
-    /// Whether it only says again what other sections explain: a quiz, a summary, a glossary, a list of pages.
+    /// Whether the section only repeats material from other sections, as a quiz, summary, glossary or page list does.
     pub repeats: bool,
-    /// What it says, in order.
+    /// The lines of text, in order.
     pub lines: Vec<Line>,
 }
 
-/// A paragraph, an item, a row, or a line of code; never empty, never with a line break.
+/// A paragraph, list item, table row or line of code. It is never empty and has no line breaks.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Line {
-    /// Its text.
+    /// The text.
     pub text: String,
-    /// Whether it stands in a code block or a drawing.
+    /// Whether the line is in a code block or a diagram.
     pub is_code: bool,
 }
 
-/// A page's sections, its beginning first.
+/// Returns a page's sections, starting with the opening section.
 #[must_use]
 pub fn sections(site: &Site, page: &Page) -> Vec<Section> {
     let beside_lessons = is_beside_lessons(site, page);
     let mut beginning =
         Section { heading: page.title.clone(), repeats: beside_lessons, ..Section::default() };
-    // Its original says the same.
+    // An untranslated page duplicates its original.
     if page.is_borrowed {
         beginning.repeats = true;
         return vec![beginning];
@@ -78,14 +78,14 @@ fn without_unsearchable(mut sections: Vec<Section>, document: &Document) -> Vec<
     sections
 }
 
-/// Whether a page lies among a track's modules and is none: a glossary, a list of sources, a cheat sheet. Its headings
-/// are the very words that readers type, and the lesson that explains them would be found behind all of them.
+/// Whether a page is in a track but is not a module, such as a glossary, bibliography or cheat sheet. Its headings are
+/// exactly the words that readers search for, so they would outrank the lesson that explains them.
 pub(super) fn is_beside_lessons(site: &Site, page: &Page) -> bool {
     let index = site.folders.get(&page.folder).map(|folder| &site.pages[folder.index]);
     page.kind == PageKind::Page && index.is_some_and(|index| index.kind == PageKind::Track)
 }
 
-/// What an index that nobody wrote says: the pages in its folder.
+/// Returns the text of a generated index: the pages in its folder.
 fn listed(site: &Site, page: &Page) -> Vec<Line> {
     let children = site.folders.get(&page.folder).into_iter().flat_map(|folder| &folder.children);
     let children = children.filter(|index| site.is_searchable(&site.pages[**index]));
@@ -104,7 +104,7 @@ struct Collector<'a> {
     done: Vec<Section>,
     open: Section,
     line: String,
-    /// Of the sections around.
+    /// The families of the enclosing sections.
     families: Vec<Family>,
     beside_lessons: bool,
     in_heading: bool,
@@ -118,7 +118,7 @@ impl Collector<'_> {
                 self.line.clear();
                 self.in_heading = false;
             }
-            // The heading's own text is known.
+            // The heading's text is already known.
             _ if self.in_heading => {}
             Piece::Markdown(event) => self.event(event),
             Piece::Html(html) => self.html(html),
@@ -144,7 +144,7 @@ impl Collector<'_> {
         match mark {
             Mark::SectionStart(family, _) => self.families.push(family),
             Mark::SectionEnd => drop(self.families.pop()),
-            // A number between two words would join them.
+            // A footnote number may be all that separates two words.
             Mark::NoteReference(..) | Mark::NoteBack(..) => self.line.push(' '),
             Mark::QuestionStart(_)
             | Mark::AskStart(_)
@@ -218,7 +218,7 @@ impl Collector<'_> {
         self.end_line();
     }
 
-    /// What a demo says without script: what it shows, its caption, and the story of its scenario.
+    /// Adds a demo's static text: its title, its caption and the story of its scenario.
     fn demo(&mut self, fence: &DemoFence, demo: &Demo) {
         self.line(&demo.manifest().title);
         self.line(fence.caption.as_deref().unwrap_or(&demo.manifest().summary));
@@ -230,7 +230,7 @@ impl Collector<'_> {
         }
     }
 
-    /// The text of some HTML of ours.
+    /// Adds the text of generated HTML.
     fn html(&mut self, html: &str) {
         let mut rest = html;
         while let Some((text, tag)) = rest.split_once('<') {
@@ -249,7 +249,7 @@ impl Collector<'_> {
         self.line.push_str(&plain(rest));
     }
 
-    /// A line of its own.
+    /// Adds `text` as a separate line.
     fn line(&mut self, text: &str) {
         self.end_line();
         self.line.push_str(text);
@@ -271,7 +271,7 @@ impl Collector<'_> {
     }
 }
 
-/// Whether sections of a family say again what others explain.
+/// Whether sections of this family repeat material from other sections.
 fn repeats(family: Family) -> bool {
     match family {
         Family::Learn
@@ -284,7 +284,7 @@ fn repeats(family: Family) -> bool {
     }
 }
 
-/// One blank between words, and nothing of a drawing's frame.
+/// Collapses whitespace and removes box-drawing characters.
 fn tidy(line: &str) -> String {
     // Most lines need nothing but trimming.
     let is_printable = line.bytes().fold(true, |all, byte| all & matches!(byte, b' '..=b'~'));

@@ -1,4 +1,4 @@
-//! The postings of a segment, spelled as the files have them, so that joining segments is little more than copying.
+//! The postings of a segment, encoded as in the output files, so that merging segments is little more than copying.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -10,19 +10,19 @@ use serde::{Deserialize, Serialize};
 use super::weigh::Postings;
 use super::write::number;
 
-/// One encoded [`Entry`] behind the other, in alphabetical order.
+/// A sequence of encoded [`Entry`] values, in alphabetical order.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Terms(Bytes);
 
 /// A term in one segment.
 #[derive(Default, Serialize, Deserialize)]
 struct Entry<'a> {
-    /// As bytes, like the others, which needn't be checked each time they are read.
+    /// The term. Like the other fields, it is stored as bytes to avoid UTF-8 validation on every read.
     term: &'a [u8],
     is_word: bool,
-    /// The first and the last section that have it, counted within the segment.
+    /// The first and last sections that contain the term, numbered within the segment.
     ends: (usize, usize),
-    /// From each section to the next.
+    /// The gaps between consecutive section numbers.
     distances: &'a [u8],
     weights: &'a [u8],
 }
@@ -31,11 +31,11 @@ struct Entry<'a> {
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Term<'a> {
     pub(super) text: &'a str,
-    /// Whether it is a word somewhere, and all letters.
+    /// Whether the term consists only of letters and occurs somewhere as a word.
     pub(super) is_word: bool,
-    /// To each section that has it from the one before, or from 0.
+    /// The gap from the previous section (or from 0) to each section that contains the term.
     pub(super) distances: Vec<u8>,
-    /// A letter for each of these sections.
+    /// The term's weight in each of those sections, as one character each.
     pub(super) weights: Vec<u8>,
 }
 
@@ -57,28 +57,29 @@ impl Terms {
             };
             bytes = postcard::to_extend(&entry, bytes).expect("an entry is plain data");
         }
-        // A copy has no spare room.
+        // Copying drops the spare capacity.
         Self(Bytes::copy_from_slice(&bytes))
     }
 }
 
-/// A segment that is being read.
+/// A read position in a segment.
 struct Cursor<'a> {
-    /// The number in the site of its first section.
+    /// The site-wide number of the segment's first section.
     first: usize,
     entry: Entry<'a>,
     rest: &'a [u8],
 }
 
 impl<'a> Cursor<'a> {
-    /// Goes on to the next term, and returns it.
+    /// Advances to the next term and returns it.
     fn advance(&mut self) -> Option<&'a [u8]> {
         (self.entry, self.rest) = postcard::take_from_bytes(self.rest).ok()?;
         Some(self.entry.term)
     }
 }
 
-/// Every term once, in alphabetical order. Segments come in reading order, each with the number of its first section.
+/// Merges segments into distinct terms in alphabetical order. Segments must be in reading order, each with the number
+/// of its first section.
 pub(super) fn merged<'a>(
     segments: impl IntoIterator<Item = (usize, &'a Terms)>,
 ) -> impl Iterator<Item = Term<'a>> {
@@ -118,7 +119,7 @@ mod tests {
 
     use super::*;
 
-    /// Of sections that are terms with their weights.
+    /// Builds the terms for sections given as maps from term to weight.
     fn terms(sections: &[BTreeMap<String, u8>]) -> Terms {
         let mut all: BTreeMap<&str, Postings> = BTreeMap::new();
         for (number, section) in sections.iter().enumerate() {

@@ -1,36 +1,37 @@
-//! Text → terms. `static/search-engine.js` does the same to what a reader types, and a test holds both to one table
-//! (`tests/fixtures/tokens.json`), so a change here is a change there.
+//! Splits text into terms. `static/search-engine.js` does the same for queries, and both are tested against one table
+//! (`tests/fixtures/tokens.json`), so they must change together.
 //!
-//! 1. **Folding**, character by character: compatibility decomposition (NFKD), marks dropped, and the letters that
-//!    decompose to nothing better replaced (`ø` → `o`, `ß` → `ss`, `LETTERS`). Case stays for step 3.
-//! 2. **Compounds.** A *piece* is a run of letters and digits. An apostrophe between letters is left out (`don't` →
-//!    `dont`), a full stop between digits belongs to the piece (`1.31`). Pieces with a single `-`, `_`, `.` or hyphen
-//!    between them are a *compound*.
-//! 3. **Terms**, all in lower case: every piece; the parts of a piece in camel case that have two or more characters
-//!    (`OrgID` → `orgid`, `org`, `id`; the plural of an acronym, `SLOs`, is no camel case); a version without its `v`
-//!    (`v1.31` → `1.31`); and a compound of two to four pieces without what joins them (`kubectl-apply` →
-//!    `kubectlapply`). A term is cut after 64 characters.
+//! 1. **Folding**, character by character: compatibility decomposition (NFKD), removal of combining marks, and
+//!    replacement of letters that have no useful decomposition (`ø` → `o`, `ß` → `ss`, `LETTERS`). Case is kept for
+//!    step 3.
+//! 2. **Compounds.** A *piece* is a run of letters and digits. An apostrophe between letters is dropped (`don't` →
+//!    `dont`), and a period between digits is part of the piece (`1.31`). Pieces joined by a single `-`, `_`, `.` or
+//!    hyphen form a *compound*.
+//! 3. **Terms**, all in lowercase: every piece; the parts of a camel-case piece that have two or more characters
+//!    (`OrgID` → `orgid`, `org`, `id`; the plural of an acronym, such as `SLOs`, is not camel case); a version without
+//!    its `v` (`v1.31` → `1.31`); and a compound of two to four pieces without its separators (`kubectl-apply` →
+//!    `kubectlapply`). A term is truncated to 64 characters.
 //!
-//! Scripts that put no blanks between words, and Korean, are taken apart into every two characters that follow each other:
-//! `過半数` → `過半`, `半数`. What a reader types is, too, so a word is found wherever it stands.
+//! Korean and scripts without spaces between words are split into overlapping bigrams: `過半数` → `過半`, `半数`. Queries are
+//! split the same way, so a word is found at any position.
 
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
 use crate::base::language::{is_letter, is_unspaced};
 
-/// What a term stands for.
+/// The origin of a term.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Role {
     /// A run of letters and digits.
     Piece,
     /// A part of a piece in camel case, or a version without its `v`.
     Part,
-    /// Pieces that are joined.
+    /// Several pieces joined together.
     Compound,
 }
 
-/// Letters that NFKD leaves alone and a keyboard without them writes otherwise.
+/// Letters that NFKD doesn't decompose, and their spellings on a keyboard that lacks them.
 const LETTERS: [(char, &str); 15] = [
     ('ß', "ss"),
     ('æ', "ae"),
@@ -52,7 +53,7 @@ const LETTERS: [(char, &str); 15] = [
 const LONGEST_TERM: usize = 64;
 const PIECES_IN_COMPOUND_MAX: usize = 4;
 
-/// Takes texts apart, with room for one that is used for all of them.
+/// A tokenizer that reuses its buffers across texts.
 #[derive(Debug, Default)]
 pub struct Tokens {
     /// The folded text.
@@ -65,7 +66,7 @@ pub struct Tokens {
 }
 
 impl Tokens {
-    /// Hands over every term of a text, in order: folded, in lower case, at most 64 characters.
+    /// Passes each term of a text to `take`, in order. Terms are folded, lowercase and at most 64 characters long.
     pub fn each(&mut self, text: &str, mut take: impl FnMut(&str, Role)) {
         for word in text.split_ascii_whitespace() {
             match plain(word) {
@@ -81,7 +82,7 @@ impl Tokens {
         }
     }
 
-    /// The same of what stands between two blanks, by all the rules.
+    /// Tokenizes one whitespace-delimited word by the full rules.
     fn word(&mut self, word: &str, take: &mut impl FnMut(&str, Role)) {
         self.fold(word);
         let mut at = 0;
@@ -99,7 +100,7 @@ impl Tokens {
     fn fold(&mut self, text: &str) {
         self.text.clear();
         for letter in text.chars() {
-            // A syllable of Korean would fall into its letters.
+            // NFKD would decompose a Korean syllable into its letters.
             if letter.is_ascii() || matches!(letter, '\u{ac00}'..='\u{d7a3}') {
                 self.text.push(letter);
                 continue;
@@ -113,7 +114,7 @@ impl Tokens {
         }
     }
 
-    /// Hands over every two characters of the run that begins here, or its only one; returns where it ends.
+    /// Emits the bigrams of the run at `start`, or its only character. Returns the end of the run.
     fn pairs(&mut self, start: usize, take: &mut impl FnMut(&str, Role)) -> usize {
         let length = self.text[start..].iter().take_while(|letter| is_paired(**letter)).count();
         for pair in self.text[start..start + length].windows(length.min(2)) {
@@ -123,7 +124,7 @@ impl Tokens {
         start + length
     }
 
-    /// Hands over the terms of the compound that begins here; returns where it ends.
+    /// Emits the terms of the compound at `start`, and returns its end.
     fn compound(&mut self, start: usize, take: &mut impl FnMut(&str, Role)) -> usize {
         let mut pieces = 0;
         self.whole.clear();
@@ -152,7 +153,7 @@ impl Tokens {
         at
     }
 
-    /// Reads the letters of the piece that begins here; returns where it ends.
+    /// Reads the letters of the piece at `start`, and returns its end.
     fn piece(&mut self, start: usize) -> usize {
         let text = &self.text;
         let is = |at: usize, class: fn(char) -> bool| text.get(at).is_some_and(|letter| class(*letter));
@@ -171,7 +172,7 @@ impl Tokens {
         at
     }
 
-    /// Hands over the parts of a piece in camel case.
+    /// Emits the parts of a camel-case piece.
     fn parts(&mut self, take: &mut impl FnMut(&str, Role)) {
         let letters = &self.letters;
         let mut start = 0;
@@ -189,7 +190,8 @@ impl Tokens {
     }
 }
 
-/// A word without the signs around it, if it is one piece without parts, as most are: `leader`, `(Raft),`.
+/// Strips the punctuation around a word, if it is a single piece without parts. Most words are, such as `leader` and
+/// `(Raft),`.
 fn plain(word: &str) -> Option<&str> {
     let bytes = word.as_bytes();
     let start = bytes.iter().take_while(|byte| byte.is_ascii_punctuation()).count();
@@ -207,7 +209,7 @@ fn is_spaced(letter: char) -> bool {
     letter.is_ascii_alphanumeric() || (is_letter(letter) && !is_unspaced(letter))
 }
 
-/// `fooBar` begins a part at `B`, and so does `HTTPServer` at `S`.
+/// Whether a camel-case part starts at `at`, as at the `B` of `fooBar` and the `S` of `HTTPServer`.
 fn begins_part(letters: &[char], at: usize) -> bool {
     let (before, here, rest) = (letters[at - 1], letters[at], &letters[at + 1..]);
     if !here.is_uppercase() {
@@ -227,7 +229,7 @@ fn lower(letters: &[char], into: &mut String) {
     }
 }
 
-/// A term at its greatest length.
+/// Truncates a term to the maximum length.
 fn cut(term: &str) -> &str {
     match term.len() > LONGEST_TERM {
         true => term.char_indices().nth(LONGEST_TERM).map_or(term, |(end, _)| &term[..end]),

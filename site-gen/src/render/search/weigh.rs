@@ -1,9 +1,9 @@
-//! Sections → postings: how much each term says about each section, by BM25F.
+//! Computes postings from sections, weighting each term in each section by BM25F.
 //!
-//! A term's frequency in a section is the sum over its fields of weight × count, each count divided by how long the
-//! field is against the average (Robertson, Zaragoza & Taylor, "Simple BM25 extension to multiple weighted fields",
-//! 2004). What is stored is the saturated frequency f / (K1 + f), which needs nothing else to be known in the page; the
-//! rarity of a term comes from how many sections the postings name.
+//! A term's frequency in a section is the sum over its fields of weight × count, where each count is normalized by the
+//! field's length relative to the average (Robertson, Zaragoza & Taylor, "Simple BM25 extension to multiple weighted
+//! fields", 2004). The index stores the saturated frequency f / (K1 + f), so the page needs no other statistics. A
+//! term's rarity is derived from the number of sections in its postings.
 
 use foldhash::HashMap;
 use serde::{Deserialize, Serialize};
@@ -11,29 +11,29 @@ use serde::{Deserialize, Serialize};
 use super::sections::Section;
 use super::tokens::{Role, Tokens};
 
-/// Where a term stands.
+/// The occurrences of a term.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Postings {
-    /// Sections that hold the term, in order, each with its weight of 1 to [`WEIGHT_MAX`].
+    /// The sections that contain the term, in order, each with a weight from 1 to [`WEIGHT_MAX`].
     pub sections: Vec<(usize, u8)>,
-    /// Whether it is a word somewhere; else it only comes from joining words.
+    /// Whether the term occurs somewhere as a word, rather than only by joining words.
     pub is_word: bool,
 }
 
-/// What stands for a saturated frequency of 1; finer steps cost bytes and changed no ranking.
+/// The weight that represents a saturated frequency of 1. Finer steps cost bytes and didn't change any ranking.
 pub const WEIGHT_MAX: u8 = 15;
 
 const K1: f64 = 1.2;
 
-/// Where a term can stand. A section's fields are told apart, because a heading says what a section is about and code
-/// mentions everything.
+/// A field of a section. Fields are weighted separately, because a heading names a section's topic, while code mentions
+/// many things.
 #[derive(Debug, Clone, Copy)]
 enum Field {
     /// The page's title.
     Title,
-    /// The section's own heading; a page's beginning has the title here, too.
+    /// The section's own heading, which is the page's title for the opening section.
     Heading,
-    /// The headings above it.
+    /// The headings of the enclosing sections.
     Above,
     /// Paragraphs, items, tables.
     Prose,
@@ -42,47 +42,48 @@ enum Field {
 }
 
 const FIELD_COUNT: usize = 5;
-/// By [`Field`].
+/// The weight of each [`Field`].
 const WEIGHTS: [f64; FIELD_COUNT] = [2.0, 6.0, 1.5, 1.0, 0.5];
-/// How much a field's length counts, by [`Field`].
+/// The strength of length normalization for each [`Field`].
 const LENGTH_MATTERS: [f64; FIELD_COUNT] = [0.3, 0.5, 0.3, 0.75, 0.75];
-/// What a word counts, in halves.
+/// The count of a whole word, in halves.
 const WHOLE: u16 = 2;
-/// A part of a word in camel case says less than the word.
+/// The count of a camel-case part, which is less significant than a whole word.
 const PART: u16 = 1;
 
-/// How often a term stands in each field, in halves.
+/// A term's count in each field, in halves.
 type Halves = [u16; FIELD_COUNT];
 
-/// Sections that say again what others explain are found last among equals.
+/// The factor that ranks sections that repeat other material below otherwise equal ones.
 const REPEATED: f64 = 0.5;
 
-/// What a page says, before the average lengths are known.
+/// A page's term counts, before the average lengths are known.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Counts {
-    /// Every term of the page once, with blanks between them.
+    /// The page's distinct terms, separated by spaces.
     terms: String,
-    /// Whether each is a word somewhere in the page.
+    /// Whether each term occurs as a word somewhere in the page.
     are_words: Vec<bool>,
     sections: Vec<SectionCounts>,
 }
 
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct SectionCounts {
-    /// Places among the page's terms, group after group.
+    /// Indexes into the page's terms, ordered by group.
     terms: Vec<u32>,
-    /// Terms that stand equally often weigh the same, and most stand once: how often, and how many terms do.
+    /// The counts and number of terms of each group. Terms with equal counts have the same weight, and most occur once.
     groups: Vec<(Halves, u32)>,
     lengths: [f64; FIELD_COUNT],
-    /// What the section's word counts.
+    /// The factor applied to all term frequencies in the section.
     authority: f64,
 }
 
-/// Postings of every term of some pages, in alphabetical order. Sections are numbered through these pages, and measured against them.
+/// Returns the postings of every term in `pages`, in alphabetical order. Sections are numbered across these pages and
+/// normalized against them.
 #[must_use]
 pub fn postings(pages: &[Counts]) -> Vec<(&str, Postings)> {
     let averages = averages(&pages.iter().flat_map(|page| &page.sections).collect::<Vec<_>>());
-    // Looked up once a page and not once a section.
+    // Terms are looked up once per page rather than once per section.
     let mut places: HashMap<&str, usize> = HashMap::default();
     let mut postings: Vec<(&str, Postings)> = Vec::new();
     let mut numbers = 0..;
@@ -131,9 +132,9 @@ pub fn counts(sections: &[Section]) -> Counts {
 #[derive(Default)]
 struct Counter {
     tokens: Tokens,
-    /// Every term of the page, with its place and whether it is a word.
+    /// Each term of the page, with its index and whether it is a word.
     places: HashMap<Box<str>, (u32, bool)>,
-    /// For each term: the last section that had it, from 1, and its place there.
+    /// For each term, the 1-based number of the last section that contained it, and its index in that section.
     latest: Vec<(usize, usize)>,
     /// The terms of the section that is being counted.
     terms: Vec<(u32, Halves)>,
@@ -201,7 +202,8 @@ impl SectionCounts {
     }
 }
 
-/// Average length of each field where there is one, to seven bits: so an edit seldom changes a weight on another page.
+/// Returns the average length of each field where it is nonempty. The result is truncated to seven bits, so that an
+/// edit rarely changes weights on other pages.
 fn averages(counts: &[&SectionCounts]) -> [f64; FIELD_COUNT] {
     let mut averages = [1.0; FIELD_COUNT];
     for (field, average) in averages.iter_mut().enumerate() {
@@ -224,7 +226,7 @@ fn frequency(
         let length = 1.0 - matters + matters * lengths[field] / averages[field];
         WEIGHTS[field] * by_field[field] / length
     };
-    // A field without the term may be one without words, whose length is no divisor.
+    // A field without the term may be empty, and its length can't be used as a divisor.
     (0..FIELD_COUNT).filter(|field| by_field[*field] > 0.0).map(in_field).sum()
 }
 

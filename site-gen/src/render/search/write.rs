@@ -1,17 +1,18 @@
-//! Postings and sections → files that a page can load from anywhere: classic scripts, each one call of `bookSearch`.
+//! Writes postings and sections as files that a page can load from any origin: classic scripts that each call
+//! `bookSearch` once.
 //!
-//! A book's search is one *index* file, which names all others:
+//! A book's search has one *index* file, which lists all the others:
 //!
 //! - *terms*: an alphabetical range of terms with their postings, about `TERMS_BYTES` each. Terms are front-coded: a
-//!   capital letter says how many characters are shared with the term before (`A` none, `B` one …, `Z` 25), the rest
-//!   follows; terms themselves have no capitals. Numbers are written by `number`.
-//! - *places*: titles, addresses and headings of about `PLACES_BYTES`, and which texts file holds which section.
-//! - *texts*: what sections say, for excerpts, about `TEXTS_BYTES` each.
-//! - *words*: every term of letters once more, without postings, for finding what a misspelled word may have meant; the
-//!   rare ones apart, because most often it meant another.
+//!   capital letter gives the number of characters shared with the previous term (`A` none, `B` one …, `Z` 25), and the
+//!   rest follows. Terms themselves have no capitals. Numbers are encoded by `number`.
+//! - *places*: titles, URLs and headings, about `PLACES_BYTES` each, and the texts file of each section.
+//! - *texts*: the text of sections, for excerpts, about `TEXTS_BYTES` each.
+//! - *words*: every alphabetic term again, without postings, for spelling correction. Rare words are in a separate
+//!   file, because a misspelling usually refers to a frequent one.
 //!
-//! Asked for a word, a page loads the index, the terms files whose range the word's beginning falls into, and the
-//! places and texts of the results that it shows.
+//! To search for a word, a page loads the index, the terms files whose range covers the word's prefix, and the places
+//! and texts of the results that it shows.
 
 use std::fmt::Display;
 
@@ -25,22 +26,22 @@ use crate::base::hash::{Key, hashed_name};
 use crate::base::output::Destination;
 use crate::site::{Page, Site, relative_url};
 
-/// Size of a terms file that is begun anew; before compression, as are the others.
+/// The size in bytes at which a new terms file is started. All sizes are before compression.
 const TERMS_BYTES: usize = 6_000;
-/// Of a places file.
+/// The target size of a places file, in bytes.
 const PLACES_BYTES: usize = 16_000;
-/// Of a texts file.
+/// The target size of a texts file, in bytes.
 const TEXTS_BYTES: usize = 12_000;
 
-/// A term in fewer sections is a rare one.
+/// The number of sections below which a term is rare.
 const FREQUENT: usize = 2;
 
-/// What results show of a page.
+/// The parts of a page that search results show.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Excerpts {
-    /// A line a heading: its level, its text, and behind a tab its anchor where that doesn't follow from the text.
+    /// One line per heading: its level, its text and, after a tab, its anchor if that can't be derived from the text.
     headings: String,
-    /// Each section's text, as a string of JSON.
+    /// Each section's text, as a JSON string.
     texts: Vec<String>,
 }
 
@@ -62,10 +63,10 @@ impl Excerpts {
     }
 }
 
-/// What a result says of its page: title, address, and the title of the page above it.
+/// Returns the title, URL and parent title that a result shows for a page.
 pub(super) fn names(site: &Site, page: &Page) -> [String; 3] {
     let above = site.ancestors(page).last().map_or("", |index| site.pages[*index].title.as_str());
-    // As an address: a name can hold what would be read as something else in one.
+    // Encode the path as a URL, because a file name may contain reserved characters.
     [
         page.title.clone(),
         site.url_style.apply(&relative_url("index.html", &page.url)).to_owned(),
@@ -73,13 +74,13 @@ pub(super) fn names(site: &Site, page: &Page) -> [String; 3] {
     ]
 }
 
-/// Some neighbouring pages, whose places and texts are written. Nothing in it depends on another page.
+/// A group of adjacent pages whose places and texts have been written. It doesn't depend on any other page.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Segment {
     sections: usize,
-    /// First section, counted within the segment, and name of each places file.
+    /// The first section (numbered within the segment) and the name of each places file.
     places: Vec<(usize, String)>,
-    /// Those, and the texts files.
+    /// The places and texts files.
     pub(super) files: Vec<File>,
     terms: Terms,
 }
@@ -116,7 +117,7 @@ impl Segment {
         segment
     }
 
-    /// Writes texts files; returns first section and name of each.
+    /// Writes the texts files, and returns the first section and name of each.
     fn texts(&mut self, texts: &[String], destination: &dyn Destination) -> Vec<Value> {
         let mut names = Vec::new();
         let mut start = 0;
@@ -144,7 +145,7 @@ pub(super) fn finish(segments: &[Segment], pages: usize, language: &str, destina
         terms.push((sections, &segment.terms));
         sections += segment.sections;
     }
-    // The frequent ones, and the rare ones.
+    // The frequent words and the rare words.
     let mut words = [Vec::new(), Vec::new()];
     let terms = merged(terms).inspect(|term| {
         if term.is_word {
@@ -183,12 +184,13 @@ fn add(destination: &dyn Destination, kind: &str, data: impl Display) -> File {
     (url, key)
 }
 
-/// A file's name beside the index.
+/// Returns a file's name relative to the index.
 fn name((url, _): &File) -> &str {
     url.rsplit('/').next().unwrap_or(url)
 }
 
-/// The terms of each terms file, of which there is one at least, behind as much of the first one as tells the files apart.
+/// Splits the terms into one or more files. Each comes with the shortest prefix of its first term that distinguishes it
+/// from the previous file.
 fn shards<'a>(terms: impl Iterator<Item = Term<'a>>) -> impl Iterator<Item = (String, Vec<Term<'a>>)> {
     let mut terms = terms.peekable();
     let mut next = Some(String::new());
@@ -203,22 +205,22 @@ fn shards<'a>(terms: impl Iterator<Item = Term<'a>>) -> impl Iterator<Item = (St
     })
 }
 
-/// Lines of a section; a tab marks code.
+/// Joins the lines of a section. A leading tab marks code.
 fn text(section: &Section) -> String {
     let lines =
         section.lines.iter().flat_map(|line| ["\n", if line.is_code { "\t" } else { "" }, &line.text]);
     lines.skip(1).collect::<Vec<_>>().concat()
 }
 
-/// What a page can make of a heading by itself: the anchor of nearly every heading.
+/// Returns the slug that the page's script can derive from a heading, which is the anchor of nearly every heading.
 fn plain_slug(heading: &str) -> String {
     let lower = heading.to_ascii_lowercase();
     let kept = lower.chars().filter(|c| c.is_ascii_alphanumeric() || matches!(c, ' ' | '-' | '_'));
     kept.map(|c| if c == ' ' { '-' } else { c }).collect()
 }
 
-/// Terms, how many sections each has, the distances between their numbers, and their weights: four texts, because
-/// like next to like compresses best.
+/// Encodes a shard as four strings: the terms, their section counts, the gaps between section numbers, and the weights.
+/// Grouping similar data improves compression.
 fn shard_value(shard: &[Term<'_>]) -> Value {
     let (mut counts, mut distances, mut weights) = (Vec::new(), Vec::new(), Vec::new());
     for term in shard {
@@ -243,20 +245,20 @@ fn front_coded<'a>(terms: impl Iterator<Item = &'a str>) -> String {
     coded
 }
 
-/// The shortest beginning of `term` that comes after `last`.
+/// Returns the shortest prefix of `term` that sorts after `last`.
 fn distinguishing(last: &str, term: &str) -> String {
     let shared = last.chars().zip(term.chars()).take_while(|(a, b)| a == b).count();
     term.chars().take(shared + 1).collect()
 }
 
-/// Letters of a number, in order of their value: printable ASCII that needs no escape in a JavaScript string.
+/// The digits of an encoded number, in order of value: printable ASCII that needs no escaping in a JavaScript string.
 const LETTERS: &[u8; 93] =
     b" !#$%&'()*+,-./0123456789:;<=>?@ABCDEFGHIJKLMNOPQRSTUVWXYZ[]^_`abcdefghijklmnopqrstuvwxyz{|}~";
-/// Letters from here on say that more letters follow.
+/// The index of the first digit that signals that more digits follow.
 const LAST_LETTERS: usize = 64;
 
-/// Writes a number: in one letter below 64, else first a letter of the other 29 with the remainder by 29, then the rest
-/// of it in the same way.
+/// Encodes a number. A value below 64 takes one digit. A larger value takes one of the other 29 digits for its
+/// remainder modulo 29, followed by the quotient in the same encoding.
 pub(super) fn number(mut value: usize, into: &mut Vec<u8>) {
     let more = LETTERS.len() - LAST_LETTERS;
     while value >= LAST_LETTERS {

@@ -20,7 +20,7 @@ struct Scheme {
 }
 
 impl Scheme {
-    /// The light and the dark scheme of a style sheet. White and black stand in for backgrounds that it does not declare.
+    /// Returns the light and dark schemes of a style sheet. Undeclared backgrounds default to white and black.
     fn both(style: &str) -> [Self; 2] {
         let declared = css::declarations(style);
         let pairs = BACKGROUNDS.into_iter().filter_map(|token| {

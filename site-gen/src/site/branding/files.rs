@@ -45,7 +45,7 @@ pub(super) struct Files<'a> {
     content: &'a Path,
     /// The name of each file so far, by its canonical path.
     names: BTreeMap<PathBuf, String>,
-    /// How many style sheets are being read.
+    /// The nesting depth of the style sheets being read.
     depth: usize,
     pub(super) statics: BTreeMap<String, Vec<u8>>,
     /// Every path that was looked for, whether or not it exists.

@@ -17,7 +17,7 @@ use crate::Diagnostic;
 use crate::base::color::Color;
 use crate::base::diagnostic::Place;
 
-/// Where a setting is written.
+/// The location of a setting.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Source {
     /// The configuration file, as a person would type it.

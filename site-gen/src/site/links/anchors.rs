@@ -43,13 +43,13 @@ impl<'a> Anchors<'a> {
     pub(super) fn find(&self, fragment: &str) -> Anchor {
         let found = |id: &str, state| Anchor { id: id.to_owned(), state };
         let id = authors_id(fragment.trim_start_matches("user-content-"));
-        // GitHub doesn't mind capitals either.
+        // GitHub also ignores case.
         if let Some(id) = self.ids.get(id.as_str()).or_else(|| self.ids.get(id.to_lowercase().as_str())) {
             return found(id, AnchorState::Found);
         }
         let by_ascii_slug = self.by_ascii_slug.get_or_init(|| ascii_slugs(self.headings));
         match by_ascii_slug.get(&fragment.to_lowercase()) {
-            // It has an id of its own, and the link names it by its text; or a badge has left a dash at its end.
+            // The heading has an explicit id but the link uses its text, or a badge has left a trailing dash.
             Some(heading)
                 if !heading.id.starts_with(&slug(&heading.text))
                     || heading.id.trim_matches('-') == fragment =>
@@ -89,9 +89,9 @@ impl<'a> Anchors<'a> {
     }
 
     fn by_dashed_slug(&self) -> &HashMap<String, &'a Heading> {
-        // Backwards, so that the first of a name stays.
+        // Iterate in reverse, so that the first heading with a name wins.
         let slugs = self.headings.iter().rev().map(|heading| (dashed_slug(&heading.text), heading));
-        // It leaves out `:smile:`, and takes `&rarr;` for a word.
+        // The original generator omits `:smile:` and treats `&rarr;` as a word.
         let others = self.headings.iter().rev().flat_map(|heading| {
             let is_emoji = |word: &&str| word.len() > 2 && word.starts_with(':') && word.ends_with(':');
             let words: Vec<_> = heading.text.split(' ').filter(|word| !is_emoji(word)).collect();
@@ -126,7 +126,7 @@ fn ascii_slug(text: &str) -> String {
 /// Headings by [`ascii_slug`], with repeats numbered `_1`, `_2`.
 fn ascii_slugs(headings: &[Heading]) -> HashMap<String, &Heading> {
     let mut slugs = HashMap::default();
-    // What the last heading of each name was called.
+    // The last slug assigned for each name.
     let mut last: HashMap<String, String> = HashMap::default();
     for heading in headings {
         let slug = last.entry(ascii_slug(&heading.text)).or_insert_with_key(String::clone);

@@ -18,7 +18,7 @@ use crate::site::{Page, PageIndex, Site, redirects};
 /// The pages of a site by every name that a link may use.
 pub(in crate::site) struct LinkIndex<'a> {
     pub(super) by_url: HashMap<String, PageIndex>,
-    /// By the name of their file, or of the folder that they stand for.
+    /// Pages by file name or, for an index, by folder name.
     pub(super) by_name: HashMap<&'a str, Vec<PageIndex>>,
     /// Empty unless URLs follow patterns.
     pub(super) permalinks: Permalinks<'a>,
@@ -47,7 +47,7 @@ impl<'a> LinkIndex<'a> {
                 by_url.entry(normal(path, "index.html")).or_insert(index);
             }
         }
-        // Docusaurus has a page's `id` in its address, in place of the file's name, and no numbers before names.
+        // Docusaurus URLs use a page's `id` instead of its file name, and omit numeric prefixes.
         for (index, page) in site.pages.iter().enumerate() {
             by_url.entry(without_numbers(&page.url)).or_insert(index);
             if project.has_tool() {
@@ -67,7 +67,7 @@ impl<'a> LinkIndex<'a> {
                     .or_insert(index);
             }
         }
-        // Backwards, so that the first for an address stays.
+        // Iterate in reverse, so that the first redirect for a URL wins.
         let moved = project.redirects.iter().rev().map(|Redirect { from, to }| {
             let to = if is_address(to) { to.clone() } else { format!("/{}", to.trim_start_matches('/')) };
             (canonical_old_url(&without_routes(site, &linked_path("", from))), to)
@@ -92,7 +92,7 @@ impl<'a> LinkIndex<'a> {
 
     /// The anchor that a fragment names on a page; `None` for the top of the page.
     pub(in crate::site) fn anchor(&self, site: &'a Site, page: PageIndex, fragment: &str) -> Option<Anchor> {
-        // Starlight's name for the top, GitHub's for a README, and what browsers search for.
+        // Starlight's anchor for the top of the page, GitHub's for a README, and browser text fragments.
         if ["", "top", "_top"].contains(&fragment) || fragment.starts_with(":~:") {
             return None;
         }
@@ -102,7 +102,7 @@ impl<'a> LinkIndex<'a> {
         }
         let anchors = |page: PageIndex| self.anchors[page].get_or_init(|| Anchors::of(&site.pages[page]));
         let mut anchor = anchors(page).find(fragment);
-        // Translators change headings, and leave links as they are.
+        // Translators change headings but leave links unchanged.
         if anchor.state == AnchorState::Dead
             && let Some(original) = site.original(&site.pages[page]).map(anchors)
             && let Some(id) = anchors(page).in_place_of(original, &original.find(fragment).id)
@@ -116,7 +116,7 @@ impl<'a> LinkIndex<'a> {
 
 /// The URLs at which other tools publish a page, according to its front matter.
 fn other_urls(page: &Page, project: &Project) -> Vec<String> {
-    // Docusaurus' page for a folder without one.
+    // The page that Docusaurus generates for a folder without an index.
     let category =
         page.is_index().then(|| format!("category/{}", slug(page.label.as_ref().unwrap_or(&page.title))));
     let Some(document) = &page.document else { return Vec::from_iter(category) };

@@ -1,4 +1,4 @@
-//! Where links lead.
+//! Link resolution.
 
 mod anchors;
 mod index;
@@ -12,7 +12,7 @@ pub(super) use resolver::{from_root, moved, targets};
 use super::PageIndex;
 use crate::base::url::decoded;
 
-/// Where a link leads.
+/// The target of a link.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Target {
     /// A page of the site.
@@ -22,13 +22,13 @@ pub enum Target {
         /// The anchor; `None` for the top of the page.
         anchor: Option<Anchor>,
     },
-    /// A file that is copied, or written for programs, by its URL from the root.
+    /// A copied or machine-readable file, by its URL from the site root.
     File(String),
     /// An external URL, written by the author or derived from `[external]`.
     External(String),
-    /// An image on another site, which the pages' policy doesn't let them show.
+    /// An external image, which the content security policy blocks.
     Blocked(String),
-    /// Something else with a scheme, such as `mailto:`.
+    /// Any other URL with a scheme, such as `mailto:`.
     Other(String),
     /// A URL that would run script, on a site that does not trust raw HTML.
     Refused,
@@ -39,7 +39,7 @@ pub enum Target {
 /// The fragment of a link, after checking.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Anchor {
-    /// The anchor to link to: the one written, or the one that was meant.
+    /// The anchor to link to, either as written or as corrected.
     pub id: String,
     /// Whether it exists.
     pub state: AnchorState,
@@ -67,7 +67,8 @@ pub(super) fn first_step(destination: &str) -> Option<String> {
     (!step.is_empty() && step != "..").then(|| step.to_owned())
 }
 
-/// The URL of one file of the site as seen from another, both from the root. Always names the file.
+/// Returns the URL of `to` relative to `from`, where both are paths from the site root. The result always includes the
+/// file name.
 #[must_use]
 pub fn relative_url(from: &str, to: &str) -> String {
     let same = from.bytes().zip(to.bytes()).take_while(|(from, to)| from == to).count();
@@ -98,11 +99,11 @@ fn encoded(path: &str) -> String {
     let mut url = String::with_capacity(path.len());
     for character in path.chars() {
         match character {
-            // Browsers leave a tab out.
+            // Browsers would strip an unescaped tab.
             '\0'..=' ' | '"' | '<' | '>' | '#' | '?' | '%' | '\\' | '^' | '`' | '{' | '|' | '}' | '\x7f' => {
                 url.push_str(&format!("%{:02X}", u32::from(character)));
             }
-            // A colon in the first step would read as a scheme.
+            // A colon in the first segment would be parsed as a scheme.
             ':' if !url.contains('/') => url.push_str("%3A"),
             other => url.push(other),
         }

@@ -5,10 +5,10 @@ use serde_json::Value;
 
 use crate::site::{Page, PageIndex, Site};
 
-/// Year, month, day and name.
+/// The maximum number of segments in a permalink: year, month, day and name.
 const STEPS_MAX: usize = 4;
 
-/// Pages by the folder of their language and the last steps of such an address; none where several have them.
+/// Pages by language folder and trailing permalink segments. The value is `None` if several pages match.
 #[derive(Default)]
 pub(super) struct Permalinks<'a>(HashMap<(&'a str, String), Option<PageIndex>>);
 
@@ -25,7 +25,7 @@ impl<'a> Permalinks<'a> {
         Self(pages)
     }
 
-    /// The page that most of a path's end fits.
+    /// Returns the page that matches the longest suffix of a path.
     pub(super) fn find(&self, home: &'a str, path: &str) -> Option<PageIndex> {
         let steps: Vec<_> = path.trim_end_matches(".html").split('/').collect();
         let mut starts = steps.len().saturating_sub(STEPS_MAX)..steps.len();
@@ -33,7 +33,8 @@ impl<'a> Permalinks<'a> {
     }
 }
 
-/// How a page's address may end. Without a slug, Hugo takes the title: that says too little without a date or a section before it.
+/// Returns the possible suffixes of a page's URL. Without a slug, Hugo uses the title, which is too ambiguous unless a
+/// date or section precedes it.
 fn endings(page: &Page, home: &str) -> Vec<String> {
     let Some(name) = page.url.rsplit('/').nth(1) else { return Vec::new() };
     let mut names = vec![name.trim_start_matches(|c: char| c.is_ascii_digit() || c == '-').to_owned()];
@@ -42,7 +43,7 @@ fn endings(page: &Page, home: &str) -> Vec<String> {
     names.extend(said.slug.clone());
     let mut endings = names.clone();
     names.extend(said.title.as_deref().filter(|_| said.slug.is_none()).map(urlized));
-    // A date of TOML comes as a table with one text.
+    // A TOML date is deserialized as a table with one string.
     let date = said.extra.get("date").and_then(|date| match date {
         Value::Object(table) => table.values().next()?.as_str(),
         other => other.as_str(),

@@ -20,7 +20,7 @@ use crate::site::{NAME_MAX, Page, PageIndex, Site};
 /// The longest chain of redirects that is followed. They may form a cycle.
 const REDIRECTS_MAX: usize = 5;
 
-/// Where each link of a page leads.
+/// Resolves each link of a page.
 pub(in crate::site) fn targets<'a>(
     site: &'a Site,
     page: &'a Page,
@@ -29,7 +29,7 @@ pub(in crate::site) fn targets<'a>(
 ) -> Vec<Target> {
     let Some(document) = &page.document else { return Vec::new() };
     let resolver = Resolver::of(site, page, &document.path, config, named);
-    // Hugo looks for what `ref` and `relref` name from the root, too, beside a page's bundle, and then anywhere.
+    // Hugo also resolves `ref` and `relref` from the root, beside a page's bundle, and finally anywhere in the site.
     let refs = LazyCell::new(|| -> HashSet<&str> {
         let arguments =
             document.text.match_indices("ref").map(|(at, sign)| &document.text[at + sign.len()..]);
@@ -79,7 +79,7 @@ pub(in crate::site) fn targets<'a>(
     targets.collect()
 }
 
-/// Where a link in the configuration leads. `None` if the site has no pages.
+/// Resolves a link in the configuration. Returns `None` if the site has no pages.
 pub(in crate::site) fn from_root<'a>(
     site: &'a Site,
     config: &Config,
@@ -121,7 +121,7 @@ struct Resolver<'a, 's> {
     base_path: Option<&'a str>,
     has_markdown_copies: bool,
     named: &'a LinkIndex<'s>,
-    /// How many redirects have led here.
+    /// The number of redirects followed so far.
     redirects: usize,
 }
 
@@ -155,7 +155,7 @@ impl<'a, 's> Resolver<'a, 's> {
         {
             return Target::External(destination.to_owned());
         }
-        // Docusaurus' way to say that something is no page.
+        // Docusaurus's prefix for a target that is not a page.
         let destination = destination
             .strip_prefix("pathname://")
             .filter(|path| path.starts_with('/') && !path.starts_with("//"))
@@ -209,7 +209,7 @@ impl<'a, 's> Resolver<'a, 's> {
             )
         };
         let found = found.or_else(shared).or_else(ours).or_else(moved).or_else(by_pattern);
-        // Docusaurus' alias is the project, wherever the page lies.
+        // Docusaurus's `@site` alias refers to the project root from any page.
         found.unwrap_or_else(|| {
             Target::Dead(
                 written
@@ -229,7 +229,7 @@ impl<'a, 's> Resolver<'a, 's> {
             || links.sibling_links_use_url && written.starts_with("../") && written.ends_with('/')
     }
 
-    /// Where a redirect leads, if anywhere. As in a browser, its own `#part` wins over the link's.
+    /// Resolves a redirect, if there is one. As in a browser, the redirect's `#part` overrides the link's.
     fn redirected(&self, old: &str, fragment: &str) -> Option<Target> {
         let to = self.named.moved.get(&canonical_old_url(old)).filter(|_| self.redirects < REDIRECTS_MAX)?;
         let to = if fragment.is_empty() || to.contains('#') {
@@ -249,7 +249,7 @@ impl<'a, 's> Resolver<'a, 's> {
         }
     }
 
-    /// Whether a build writes this file for programs that read the site.
+    /// Whether `path` is a machine-readable file that the build generates.
     fn is_ours(&self, path: &str) -> bool {
         match path {
             "llms.txt" => true,
@@ -264,7 +264,7 @@ impl<'a, 's> Resolver<'a, 's> {
         }
     }
 
-    /// The only page of this language whose path ends so, with or without `.md`.
+    /// Finds the only page in this language whose path ends with `destination`, with or without `.md`.
     fn anywhere(&self, destination: &str) -> Option<Target> {
         let (path, fragment) = destination.split_once('#').unwrap_or((destination, ""));
         let path = path
@@ -288,7 +288,7 @@ impl<'a, 's> Resolver<'a, 's> {
             return Some(Target::File(file.to_owned()));
         }
         let original = self.page_at(rest).or_else(|| self.page_by_url(rest))?;
-        // Its translation may lie beside it.
+        // The translation may be beside the original.
         let page = self.site.translation(&self.site.pages[original], home).unwrap_or(original);
         Some(self.in_page(page, fragment))
     }
@@ -307,11 +307,11 @@ impl<'a, 's> Resolver<'a, 's> {
             if self.project.links.relative_to_root {
                 paths.push(normal("", written));
             }
-            // The files of `p.md` may lie in `p/`, whatever its address.
+            // The files of `p.md` may be in `p/`, regardless of its URL.
             if self.project.links.relative_to_bundle {
                 paths.push(normal(&self.page.place, written));
             }
-            // Without a slash behind its address, the page of a folder lies beside that folder.
+            // Without a trailing slash, an index page's links are relative to the parent folder.
             if self.page.is_index() && self.project.links.index_without_slash {
                 paths.push(normal(self.folder, &format!("../{written}")));
             }
@@ -338,9 +338,9 @@ impl<'a, 's> Resolver<'a, 's> {
             .iter()
             .filter_map(|path| Some(path.strip_prefix(self.language)?.strip_prefix('/')?.to_owned()));
         let own: Vec<_> = own.collect();
-        // Where the site's own language has a folder, its addresses may lack it.
+        // If the default language has its own folder, its URLs may omit that folder.
         let own = [own, paths.iter().map(|path| normal(&self.site.own_home, path)).collect()].concat();
-        // Docusaurus keeps a reader in their language.
+        // Docusaurus prefers pages in the reader's language.
         match self.project.links.prefers_translations {
             true => [translated, paths, own].concat(),
             false => [paths, translated, own].concat(),
@@ -383,7 +383,7 @@ impl<'a, 's> Resolver<'a, 's> {
         Target::Page { page, anchor: self.named.anchor(self.site, page, fragment) }
     }
 
-    /// Where the longest matching prefix of `[external]` says that a path is published: `x.md` as `x/`.
+    /// Maps a path to an external URL by the longest matching prefix in `[external]`. `x.md` becomes `x/`.
     fn published_elsewhere(&self, path: &str, is_folder: bool, fragment: &str) -> Option<Target> {
         let as_folder = format!("{path}/");
         let matching = self.external.iter().filter(|(prefix, _)| as_folder.starts_with(prefix.as_str()));

@@ -8,7 +8,7 @@ use crate::base::url::is_address;
 use crate::site::publication::Visibility;
 use crate::site::{PageIndex, Site, join};
 
-/// An entry of the navigation that the author wrote.
+/// An entry in the author-defined navigation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Listed {
     /// Its page; `None` for a heading or a chapter that is not written yet.
@@ -21,7 +21,7 @@ pub struct Listed {
     pub section: Option<(PageIndex, String)>,
     /// Its nesting level, counted from 0.
     pub depth: usize,
-    /// Whether it comes from a folder, and not from the author's list.
+    /// Whether the entry comes from a folder rather than from the author's list.
     pub is_added: bool,
     /// Whether it is a label that deliberately has no link.
     is_bare: bool,
@@ -40,7 +40,7 @@ impl Contents {
         for entry in &mut all {
             entry.page.take_if(|page| site.visibility(&site.pages[*page]) == Visibility::Unlisted);
         }
-        // Only a sidebar has all other pages, and may be several in one.
+        // Only a sidebar includes all remaining pages, and it may combine several sidebars.
         let is_sidebar = self.has("/");
         let joined = |entries| if is_sidebar { joined(site, entries) } else { entries };
         if site.homes.is_empty() {
@@ -56,7 +56,7 @@ impl Contents {
             joined(only(all, |page| site.home(&site.pages[page].folder) == home))
         };
         let original = in_language(&site.own_home, &all);
-        // What only a translation has is listed only there.
+        // A page that exists only in a translation is listed only there.
         let is_foreign = |page: PageIndex| {
             let page = &site.pages[page];
             page.is_borrowed && site.original(page).is_some_and(|original| site.pages[original].is_borrowed)
@@ -115,7 +115,7 @@ impl Contents {
                 .map(added)
                 .collect();
         }
-        // MkDocs' `api/`.
+        // A folder entry in MkDocs, such as `api/`.
         if let Some((path, folder)) = path.strip_suffix('/').and_then(|path| site.folders.get_key_value(path))
         {
             let name = name.as_ref().unwrap_or(&site.pages[folder.index].title);
@@ -183,7 +183,7 @@ pub(super) fn listed_page(site: &Site, path: &str) -> Option<PageIndex> {
     site.page_of(&path).or_else(|| by_place().filter(|_| path.is_markdown() && !site.homes.is_empty()))
 }
 
-/// The published file of an entry, or one that every build writes.
+/// Returns the published or generated file that an entry refers to.
 pub(super) fn listed_file(site: &Site, path: &str) -> Option<String> {
     let mut paths = [path.to_owned(), join(path.trim_end_matches('/'), "index.html")].into_iter();
     paths.find(|file| {
@@ -196,7 +196,7 @@ fn with_indexes(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
     let (mut kept, mut above) = (Vec::<Listed>::new(), Vec::<usize>::new());
     for entry in entries {
         while above.pop_if(|place| kept[*place].depth >= entry.depth).is_some() {}
-        // The index of a folder's own entry comes without a name, and has nothing under it.
+        // The index of a folder entry has no name and no children.
         let index = entry.page.filter(|_| entry.is_added && entry.name.is_empty());
         match (above.last().map(|place| &mut kept[*place]), index) {
             (Some(part @ Listed { page: None, .. }), Some(index))
@@ -225,7 +225,7 @@ fn joined(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
             groups.push(group.to_vec());
             continue;
         }
-        // The author's group has the place, also where the folder comes first.
+        // The author's group determines the position, even if the folder comes first.
         let is_folder = |first: &usize| groups[*first][0].is_added && groups[*first][0].page.is_none();
         if let Some(first) = by_name
             .get(&name)
@@ -278,7 +278,7 @@ fn only(all: &[Listed], is_kept: impl Fn(PageIndex) -> bool) -> Vec<Listed> {
 /// Removes groups without any link, unless they are deliberately bare labels.
 fn without_empty(entries: impl DoubleEndedIterator<Item = Listed>) -> Vec<Listed> {
     let mut kept: Vec<Listed> = Vec::new();
-    // The depth of the next one that is kept.
+    // The depth of the next entry that is kept.
     let mut below = 0;
     for entry in entries.rev() {
         let leads_on = entry.page.is_some() || entry.address.is_some() || entry.section.is_some();
@@ -296,7 +296,7 @@ fn without_empty(entries: impl DoubleEndedIterator<Item = Listed>) -> Vec<Listed
 fn nested(site: &Site, home: &str, entries: Vec<Listed>) -> Vec<Listed> {
     let home = site.folders.get(home).map(|root| root.index);
     let mut listed = Vec::new();
-    // How far the current entry and those that it stands under are indented, and how many stand beside each so far.
+    // The indentation and number of siblings so far, for the current entry and each of its ancestors.
     let mut open: Vec<(usize, usize)> = Vec::new();
     let is_shown =
         |entry: &Listed| if entry.page.is_some() { entry.page != home } else { !entry.name.is_empty() };

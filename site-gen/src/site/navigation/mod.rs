@@ -34,7 +34,7 @@ type Translations = BTreeMap<String, String>;
 /// A file that a navigation was read from, for diagnostics.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct SourceFile {
-    /// As a person would type it.
+    /// The file name, as a user would type it.
     pub(crate) name: String,
     pub(crate) text: String,
 }
@@ -59,13 +59,13 @@ pub struct Contents {
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 struct Entry {
-    /// Whether it stands for all pages in a folder that aren't listed elsewhere.
+    /// Whether the entry represents all pages in a folder that aren't listed elsewhere.
     is_folder: bool,
     /// The path of its page, or an external URL. Empty for a heading or a chapter that is not written yet.
     path: String,
     name: Option<String>,
     translations: Translations,
-    /// How far it is indented.
+    /// The indentation of the entry.
     indent: usize,
 }
 
@@ -108,7 +108,7 @@ impl Contents {
             let page = SourcePath::new(path);
             if let Some((first, _)) = ends.get(page.folder()).filter(|(_, last)| !has_more && *last == place)
             {
-                // An index that is listed alone stands for its folder.
+                // An index that is listed alone represents its folder.
                 all.add_folder(
                     page.folder().to_owned(),
                     indent + usize::from(*first == place && page.is_index()),
@@ -156,7 +156,7 @@ impl Contents {
         }
     }
 
-    /// Adds an entry. A page is listed once.
+    /// Adds an entry, unless its page is already listed.
     pub(crate) fn add(&mut self, path: String, name: Option<String>, indent: usize) {
         if self.has(&path) {
             return;
@@ -259,7 +259,7 @@ impl Contents {
     }
 }
 
-/// An item of [`Translations`]; none for a name that is empty or too long.
+/// Creates an item of [`Translations`], or returns `None` if the name is empty or too long.
 fn translation(tag: &str, name: &str) -> Option<(String, String)> {
     (1..=NAME_MAX)
         .contains(&name.trim().len())

@@ -10,7 +10,7 @@ impl Site {
         self.listed.get(self.home(&page.folder)).map_or(&[], Vec::as_slice)
     }
 
-    /// The first page in the language of a page.
+    /// Returns the home page of a page's language.
     #[must_use]
     pub fn first_page(&self, page: &Page) -> Option<PageIndex> {
         self.folders.get(self.home(&page.folder)).map(|root| root.index)

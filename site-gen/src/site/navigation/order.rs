@@ -1,5 +1,5 @@
-//! The order of a folder: a list of the whole site, then what pages or a menu say, then module numbers, then the index's links, then
-//! names, or titles with numbers.
+//! Orders the pages of a folder. In order of precedence, the criteria are a site-wide list, positions set by pages or a
+//! menu, module numbers, the index's links, and finally names or numbered titles.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -36,7 +36,7 @@ pub(in crate::site) fn ordered(
     });
     let folders = group.folders.iter().map(|name| {
         let index = grouped.get(&join(path, name)).and_then(|group| Some(&*group.index.as_ref()?.document));
-        // `guide.md` may stand for the folder `guide`.
+        // `guide.md` may be the index of the folder `guide`.
         let beside = index.filter(|index| index.path.stem() == name.as_str()).map(|index| index.path.name());
         let either = |find: &dyn Fn(&str) -> Option<usize>| beside.and_then(find).or_else(|| find(name));
         let said = grouped.get(&join(path, name)).and_then(|group| group.category["position"].as_f64());
@@ -48,7 +48,7 @@ pub(in crate::site) fn ordered(
     ranked.into_iter().map(|(.., name)| name.clone()).collect()
 }
 
-/// Whether a file name is a lesson's: `module-…`.
+/// Whether a file name is that of a lesson (`module-…`).
 pub(in crate::site) fn is_module(name: &str) -> bool {
     name.starts_with("module-")
 }
@@ -111,8 +111,8 @@ fn module_numbers(name: &str) -> Option<Vec<u64>> {
     module_number(name)?.split('.').map(|number| number.parse().ok()).collect()
 }
 
-/// `Module 5.1: What Makes …` and `5.1 What Makes …` as number and name. A number that may mean something else, as in
-/// `12 Factors`, stays in the title.
+/// Splits `Module 5.1: What Makes …` or `5.1 What Makes …` into number and name. An ambiguous number, as in `12
+/// Factors`, stays in the title.
 pub(crate) fn numbered(title: &str) -> Option<(&str, &str)> {
     let kinds = ["Module ", "Lesson ", "Chapter ", "Part ", "Unit "];
     let of_kind = kinds.iter().find_map(|kind| title.strip_prefix(kind));
@@ -127,13 +127,13 @@ pub(crate) fn numbered(title: &str) -> Option<(&str, &str)> {
     (is_number && is_parted && is_sure).then_some((number, name))
 }
 
-/// The first step of each link of an index: the name of a page or folder beside it.
+/// Returns the first path segment of each link in an index, which names a sibling page or folder.
 fn linked_names(index: &Document) -> Vec<String> {
     let links = index.links.iter().filter(|link| !link.is_image);
     links.filter_map(|link| links::first_step(&link.destination)).collect()
 }
 
-/// By letters, but numbers by their value: `part-2` before `part-10`.
+/// Compares names in natural order, so that `part-2` comes before `part-10`.
 fn natural(left: &str, right: &str) -> Ordering {
     let key = |name: &str| -> Vec<(u64, String)> {
         let mut parts = Vec::new();

@@ -20,7 +20,7 @@ pub(super) fn take_sidebars(documents: &mut Vec<Arc<Document>>) -> Option<Conten
     for sidebar in &sidebars {
         contents.add_list(sidebar, |link, written| {
             let written = written.split('?').next().unwrap_or_default().trim_start_matches('/');
-            // Links begin where docsify's own page lies, which is here or further up.
+            // Links are relative to docsify's own page, which is in this folder or an ancestor.
             let folders = std::iter::successors(Some(sidebar.path.folder()), |folder| parent(folder));
             let mut meant = folders
                 .map(|folder| normal(folder, written))

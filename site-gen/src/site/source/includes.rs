@@ -296,7 +296,7 @@ impl<'a> Sandbox<'a> {
         (included, brought)
     }
 
-    /// A file's path from the content folder, which may lead out of it.
+    /// Returns a file's path relative to the content folder. The path may lead outside that folder.
     fn path_of(&self, file: &Path) -> SourcePath {
         let translated =
             self.project.layout.translations.iter().find_map(|Mount { target: tag, source: folder }| {
@@ -337,7 +337,7 @@ impl<'a> Sandbox<'a> {
                 true if self.project.links.relative_to_static => {
                     shared_files(&self.site, written.trim_start_matches("../"))
                 }
-                // In a browser no address leads above the root.
+                // Browsers ignore `..` segments that would go above the root.
                 true if self.project.has_tool() && written.starts_with("../") => {
                     shared_files(&self.site, &format!("/{}", written.trim_start_matches("../")))
                 }
@@ -345,7 +345,7 @@ impl<'a> Sandbox<'a> {
             };
             let mut places =
                 beside.into_iter().chain(shared.into_iter().map(|place| (shared_url(written), place)));
-            // A symbolic link may be called a picture, and lead to something else.
+            // A symbolic link may have an image's name but point to another kind of file.
             let is_meant = |file: &PathBuf| is_picture(file) || is_download && file.ends_with(path.name());
             places.find_map(|(url, place)| Some((SourcePath::new(url), self.open(&place).filter(is_meant)?)))
         });
@@ -360,7 +360,8 @@ fn mounted_files(layout: &Layout, written: &str) -> Vec<PathBuf> {
     files.filter(|_| !path.starts_with("..")).collect()
 }
 
-/// Where an included file may be, most likely first: next to its page, in the content, or in the project.
+/// Returns the possible locations of an included file, most likely first: beside its page, in the content, or in the
+/// project.
 fn include_candidates(
     file: &str,
     beside: &Path,

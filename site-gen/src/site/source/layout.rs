@@ -43,7 +43,7 @@ impl SourceTree {
         Ok(())
     }
 
-    /// Takes in pages that lie elsewhere, such as those of a language, as if they were in a folder of the content.
+    /// Adds pages from another location, such as a translation, as if they were in a folder of the content.
     fn mount(&mut self, folder: &str, other: Self) {
         let inside = |path: &str| format!("{folder}/{path}").trim_start_matches('/').to_owned();
         let moved = |path: SourcePath| SourcePath::new(inside(path.as_str()));

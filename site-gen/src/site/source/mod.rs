@@ -26,33 +26,34 @@ use crate::base::text::ReadError;
 use crate::markdown::Included;
 use crate::{Diagnostic, Error};
 
-/// So many symbolic links to folders are followed. Two in each of a few folders would double the site with each.
+/// The maximum number of symbolic links to folders that are followed. Two links in each of a few folders would make the
+/// site grow exponentially.
 const LINKED_FOLDERS_MAX: usize = 100;
 
 /// The only hidden folder that is published.
 pub(crate) const WELL_KNOWN: &str = ".well-known";
 
-/// Everything the content folder holds, read once.
+/// The contents of the content folder, read once.
 #[derive(Debug, Clone, Default)]
 pub struct SourceTree {
-    /// Markdown, by path.
+    /// The Markdown files, by path.
     pub pages: BTreeMap<SourcePath, Arc<str>>,
-    /// What pages bring in, by the page's path.
+    /// The files that each page includes, by the page's path.
     pub included: BTreeMap<SourcePath, Included>,
-    /// The Markdown among that.
+    /// The Markdown files that pages include.
     pub brought: BTreeSet<SourcePath>,
-    /// Everything else, copied as it is.
+    /// All other files, which are copied unchanged.
     pub files: BTreeMap<SourcePath, Vec<u8>>,
-    /// What could not be read. File names are relative to the content folder.
+    /// Diagnostics for files that couldn't be read. File names are relative to the content folder.
     pub problems: Vec<Diagnostic>,
 }
 
 impl SourceTree {
-    /// Reads a content folder. Hidden files and folders are not content, and neither is what lies in it but is something
-    /// else to the site, such as its output.
+    /// Reads a content folder, skipping hidden files and folders and the paths in `not_content`, such as the site's
+    /// output.
     ///
     /// # Errors
-    /// When the folder itself cannot be read; a single bad file is a problem in the tree.
+    /// If the folder itself can't be read. A single unreadable file is recorded as a problem in the tree.
     pub fn read(content: &Path, not_content: &[PathBuf]) -> Result<Self, Error> {
         Self::read_cached(content, not_content, None)
     }
@@ -72,7 +73,7 @@ impl SourceTree {
                 true => fs::canonicalize(entry.path()).is_ok_and(|path| others.contains(&path)),
                 false => others.iter().any(|other| other == entry.path()),
             };
-            // Addresses that others agreed on, such as `.well-known/security.txt`.
+            // Standardized URLs, such as `.well-known/security.txt`.
             let is_known = entry.depth() == 1 && entry.file_name() == WELL_KNOWN;
             !is_other && !is_generated(entry) && (is_known || !is_hidden(entry.file_name()))
         };
@@ -127,7 +128,7 @@ impl SourceTree {
     }
 }
 
-/// Whether a folder is made by a program: installed packages, a compiler's cache, or an earlier output of ours.
+/// Whether a folder is generated: installed packages, a compiler's cache, or an earlier output of this program.
 fn is_generated(entry: &DirEntry) -> bool {
     let has = |mark: &str| entry.path().join(mark).exists();
     entry.file_type().is_dir()
@@ -143,7 +144,7 @@ fn relative(root: &Path, path: &Path) -> String {
     parts.join("/")
 }
 
-/// Why a symbolic link isn't followed. `folders` counts those to folders that were.
+/// Returns the reason not to follow a symbolic link, if any. `folders` counts the folder links followed so far.
 fn refused(root: &Path, link: &DirEntry, folders: &mut usize) -> Option<&'static str> {
     let target = fs::canonicalize(link.path()).ok()?;
     if !target.starts_with(root) {

@@ -23,13 +23,13 @@ const TEMPLATES: [&str; 5] = ["html", "htm", "xml", "svg", "tera"];
 /// Templates and static files, with the site's own over the built-in ones.
 #[derive(Debug, Clone, Default)]
 pub struct Theme {
-    /// Template name → text.
+    /// The text of each template, by name.
     pub templates: BTreeMap<String, String>,
-    /// Path in `static/` → bytes.
+    /// The bytes of each static file, by its path in `static/`.
     pub statics: BTreeMap<String, Vec<u8>>,
-    /// The interface's words in other languages than English.
+    /// The interface strings in languages other than English.
     pub words: Tables,
-    /// Templates that are not text.
+    /// Diagnostics for templates that are not text.
     pub problems: Vec<Diagnostic>,
 }
 
@@ -37,7 +37,7 @@ impl Theme {
     /// Reads `templates/` and `static/`, either of which may be missing.
     ///
     /// # Errors
-    /// When one of them exists and cannot be read.
+    /// If one of them exists but can't be read.
     pub fn read(templates: &Path, statics: &Path) -> Result<Self, Error> {
         Self::read_all(&[(templates.to_path_buf(), statics.to_path_buf())])
     }
@@ -51,7 +51,7 @@ impl Theme {
         let mut theme = Self { statics, ..Self::default() };
         let mut files =
             overlay(&BUILT_IN_TEMPLATES, folders.iter().map(|(templates, _)| templates.as_path()))?;
-        // Where a person would look for one that is wrong: in the last folder that has it.
+        // Diagnostics refer to the last folder that contains the template.
         let place = |name: &str| {
             let mut folders = folders.iter().rev().map(|(templates, _)| templates.join(name));
             let found = folders.clone().find(|path| path.exists()).or_else(|| folders.next());
@@ -79,7 +79,7 @@ impl Theme {
                 theme.problems.push(problem.at(&text, error.span().unwrap_or_default()));
             }
         }
-        // Not what editors leave about, and no notes.
+        // Skip editor backups and notes.
         files.retain(|name, _| name.rsplit_once('.').is_some_and(|(_, ending)| TEMPLATES.contains(&ending)));
         for (name, bytes) in files {
             match text::decode(bytes) {
@@ -105,7 +105,7 @@ impl Theme {
         let is_used = |name: &str, text: &str| {
             let mut others = self.templates.iter().filter(|(other, _)| *other != name);
             BUILT_IN_TEMPLATES.get_file(name).is_some()
-                // Components are used by their own names.
+                // Components are referenced by their own names, not by file name.
                 || text.contains("endcomponent")
                 || others.any(|(_, other)| other.contains(name))
         };
@@ -114,7 +114,7 @@ impl Theme {
             let file = place(name);
             let built_in = BUILT_IN_TEMPLATES.files().filter_map(|file| file.path().to_str());
             let problem = Diagnostic::warning("template", file, format!("no template uses `{name}`"));
-            // In another tool's project, the folder is mostly that project's own.
+            // In another generator's project, the folder usually belongs to that generator.
             Diagnostic { is_advice: true, ..problem.did_you_mean(name, built_in) }
         });
         reported.collect()
@@ -136,10 +136,10 @@ pub(crate) fn is_built_in(name: &str, bytes: &[u8]) -> bool {
     BUILT_IN_STATIC.get_file(name).is_some_and(|file| file.contents() == bytes)
 }
 
-/// Files by name, of one folder and the folders in it: the built-in ones, with those on disk over them.
+/// Returns the built-in files of a folder and its subfolders by name, overridden by the files on disk.
 ///
 /// # Errors
-/// When a file on disk cannot be read.
+/// If a file on disk can't be read.
 fn overlay<'a>(
     built_in: &Dir<'_>,
     on_disk: impl IntoIterator<Item = &'a Path>,
