@@ -1,4 +1,4 @@
-//! `clocks` in the page: drawn by mouse, by finger and by keyboard, shared, asked about, and fed with logs.
+//! Browser tests of `clocks`: drawing by mouse, touch and keyboard, sharing, quizzes, and importing logs.
 
 use std::fs;
 use std::time::Duration;
@@ -19,9 +19,9 @@ struct Clocks<'a> {
 }
 
 impl<'a> Clocks<'a> {
-    /// With the lab open, where most of what is tested here stands.
+    /// Opens the demo and its lab, which contains most of the controls under test.
     async fn open(browser: &'a Browser, url: &str) -> Self {
-        // As at a desk: on a phone the strip at the foot lies over half of the drawing.
+        // Use a desktop size, because on a phone the bottom strip covers half of the drawing.
         browser.resize(1_280, 900).await;
         let clocks = Self::at_rest(browser, url).await;
         browser.open_lab_of(FIGURE).await;
@@ -35,7 +35,8 @@ impl<'a> Clocks<'a> {
         clocks
     }
 
-    /// Scrolls to it, through all demos above it: they grow when they come to life, and WebKit lets the page move with them.
+    /// Scrolls to the demo through all demos above it. They grow when they go live, and WebKit lets that shift the
+    /// page.
     async fn wake(&self) {
         let script = format!(
             "(() => {{
@@ -71,19 +72,19 @@ impl<'a> Clocks<'a> {
         self.browser.until(&condition).await;
     }
 
-    /// Opens a panel at the foot.
+    /// Opens a panel at the bottom.
     async fn unfold(&self, region: &str) {
         let script = format!("document.querySelector('{FIGURE} [data-region={region}] details').open = true");
         self.browser.script(&script).await;
     }
 
-    /// What a link has to bring back, as it stands in the page; not which event Tab leads to.
+    /// Returns the page state that a link must restore, excluding which event is the tab stop.
     async fn drawn(&self) -> String {
         let script = format!(
             "const part = (name) => {{
                  const copy = document.querySelector(`{FIGURE} [data-region=${{name}}]`).cloneNode(true);
                  for (const element of copy.querySelectorAll('*')) {{
-                     // What is patched keeps its attributes in another order.
+                     // Patched elements have their attributes in a different order.
                      const all = [...element.attributes].map(({{ name, value }}) => [name, value]).sort();
                      for (const [name] of all) element.removeAttribute(name);
                      for (const [name, value] of all)
@@ -96,7 +97,8 @@ impl<'a> Clocks<'a> {
         self.browser.script(&script).await.as_str().unwrap().to_owned()
     }
 
-    /// Waits until it is drawn like that: how much of it is written depends on how wide it is, which the page tells a little later.
+    /// Waits until the drawing matches `expected`. The rendered part depends on the width, which the page reports after
+    /// a short delay.
     async fn expect_drawn(&self, expected: &str, why: &str) {
         let mut drawn = self.drawn().await;
         for _ in 0..40 {
@@ -110,13 +112,13 @@ impl<'a> Clocks<'a> {
         panic!("{why}: {differs:?}");
     }
 
-    /// What the address says of the drawing.
+    /// Returns the drawing's state from the URL.
     async fn link(&self) -> String {
         let url = self.browser.url().await;
         url.split(';').find_map(|part| part.strip_prefix("d=")).unwrap_or_default().to_owned()
     }
 
-    /// Puts a text into a field as pasting does.
+    /// Simulates pasting text into a field.
     async fn paste(&self, command: &str, text: &str) {
         let script = format!(
             "const field = document.querySelector('{FIGURE} [data-do={command}]');
@@ -132,7 +134,7 @@ impl<'a> Clocks<'a> {
         self.browser.script(&script).await.as_u64().unwrap()
     }
 
-    /// The name of what has the focus.
+    /// Returns the accessible name of the focused element.
     async fn focused(&self) -> String {
         let name =
             self.browser.script("return document.activeElement.getAttribute('aria-label') ?? ''").await;
@@ -140,7 +142,7 @@ impl<'a> Clocks<'a> {
     }
 }
 
-/// Selects what a pointer can hit of an event.
+/// Returns the selector for an event's hit area.
 fn dot(event: u16) -> String {
     format!("{FIGURE} .event[data-key=\"{event}\"] .touch")
 }
@@ -153,7 +155,8 @@ fn serve() -> Server {
     served(book(), Mount::untouched("docs/v1"))
 }
 
-/// Without the demos above it, which take longer to wake than most of these tests.
+/// Returns the URL of the standalone demo. The demos above it on the full page take longer to load than most of these
+/// tests.
 fn alone(server: &Server) -> String {
     format!("{}embed/clocks/index.html", server.url())
 }
@@ -162,7 +165,7 @@ fn page(server: &Server) -> String {
     format!("{}{PAGE}", server.url())
 }
 
-/// The page with a drawing of its own.
+/// Returns the page's URL with a custom drawing.
 fn drawing(server: &Server, state: &str) -> String {
     format!("{}{PAGE}#demo:clocks:{state}", server.url())
 }
@@ -237,7 +240,7 @@ fn events_and_messages_are_drawn_moved_and_taken_back_by_mouse_and_by_finger() {
         for by_finger in [false, true] {
             let clocks = Clocks::open(&browser, &page(&server)).await;
             let before = clocks.drawn().await;
-            // a → c, from one event that is there to another.
+            // Drag a → c, between two existing events.
             browser.drag(&dot(0), &dot(2), by_finger).await;
             clocks.until_says("said", "Added a message from event a to event c.").await;
             assert!(clocks.link().await.ends_with("M0-2M3-4"), "{}", clocks.link().await);
@@ -248,7 +251,7 @@ fn events_and_messages_are_drawn_moved_and_taken_back_by_mouse_and_by_finger() {
             clocks.click("undo").await;
             clocks.until_says("said", "Undone: ").await;
             assert!(clocks.drawn().await == before, "undo, by finger: {by_finger}");
-            // Along its own line: to where the cut goes through it.
+            // Drag along the event's own line, to where the cut crosses it.
             clocks.click("cut").await;
             browser.drag(&dot(0), &handle(0), by_finger).await;
             clocks.until_says("said", "Moved event a to ").await;
@@ -433,7 +436,7 @@ fn a_log_of_2_000_events_stays_usable() {
         let server = serve();
         let clocks = Clocks::open(&browser, &alone(&server)).await;
         clocks.unfold("log").await;
-        // Rounds of a token among ten hosts.
+        // A token circulates among ten hosts.
         let (mut log, mut clock) = (String::new(), [0_u32; 10]);
         for number in 0..2_000 {
             clock[number % 10] += 1;
@@ -462,14 +465,14 @@ fn a_log_of_2_000_events_stays_usable() {
         println!("a tap among 2,000 events: {tap}");
         assert!(tap[1].as_u64().unwrap() < 900, "a tap touches only what can be seen: {tap}");
         clocks.until_says("why", "12 events happened before m, 1987 after it, and 0 are concurrent.").await;
-        // What comes into sight is drawn.
+        // Events are drawn when they scroll into view.
         let scroll = format!("document.querySelector('{FIGURE} .layers').scrollLeft = 44 * 1000");
         browser.script(&scroll).await;
         browser.until(&format!("document.querySelector('{FIGURE} .event[data-key=\"1005\"]')")).await;
         assert!(clocks.count(".event").await < 200);
         clocks.tap(1_005).await;
         clocks.until_says("why", "m → alr: ").await;
-        // And so is what keys lead to.
+        // So are events reached by keyboard.
         browser.press(&Key::Right.to_string()).await;
         assert!(clocks.focused().await.starts_with("event amb on host5, "), "{}", clocks.focused().await);
         browser.expect_no_complaint("2,000 events").await;
@@ -526,11 +529,12 @@ fn the_focus_stays_in_the_drawing_when_what_had_it_goes() {
             )
         };
         clocks.tap(1).await;
-        // An answer can be changed; the other commands end themselves. Where the focus is then:
+        // An answer can be changed, but the other commands make their own control unavailable. Check where the focus
+        // ends up.
         for (command, stays_at) in [("choose:0", "choose:0"), ("delete", "tools"), ("undo", "bar")] {
             assert_eq!(browser.script_async(&press(command)).await, stays_at, "{command}");
         }
-        // By keys: a new event, and back; then the event itself.
+        // By keyboard: add an event and undo that, then delete the event itself.
         browser.reload().await;
         clocks.wake().await;
         browser.open_lab_of(FIGURE).await;
@@ -544,7 +548,7 @@ fn the_focus_stays_in_the_drawing_when_what_had_it_goes() {
         assert!(back.is_string() && back != added, "{back}");
         browser.press("c").await;
         browser.until(&format!("document.querySelector('{FIGURE} .handle')")).await;
-        // What can't be pressed any more.
+        // A control that becomes disabled.
         Clocks::open(&browser, &drawing(&server, "d=LLL")).await;
         assert_eq!(browser.script_async(&press("remove")).await, "draw");
     });

@@ -1,4 +1,4 @@
-//! `raft-election` in the page: by mouse, by keyboard, by link, and the same run as natively.
+//! Browser tests of `raft-election`: mouse, keyboard, links, and equality with the native run.
 
 use demos::conformance::depth;
 use demos::figure::{REGISTRY, Settings};
@@ -9,10 +9,10 @@ use tempfile::TempDir;
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{book, served};
 
-/// The page of what happens without a rule.
+/// The page of counterexamples, each of which disables a rule.
 const WITHOUT_RULES: &str = "counterexamples/index.html";
 
-/// The page that opens with Raft; its first figure is the one played here.
+/// The page that opens with Raft. These tests play its first figure.
 const PAGE: &str = "index.html";
 
 /// A page with demos of several families.
@@ -21,12 +21,12 @@ const MODULE: &str = "module-5.2-consensus-and-coordination/index.html";
 /// The first demo of a page.
 struct Demo<'a> {
     browser: &'a Browser,
-    /// Selects the figure.
+    /// The figure's selector.
     figure: String,
 }
 
 impl<'a> Demo<'a> {
-    /// Opens the page and waits until the demo lives.
+    /// Opens the page and waits until the demo is live.
     async fn open(browser: &'a Browser, url: &str) -> Self {
         browser.open(url).await;
         Self::find(browser).await
@@ -59,7 +59,7 @@ impl<'a> Demo<'a> {
         format!("Number(document.querySelector('{}').dataset.position)", self.figure)
     }
 
-    /// All that a reader can see of the moment: place, time, state, links, and what has happened.
+    /// Returns the visible state: position, time, node state, links and past events.
     async fn moment(&self) -> String {
         let script = format!(
             "const figure = document.querySelector('{}');
@@ -70,7 +70,7 @@ impl<'a> Demo<'a> {
         self.browser.script(&script).await.as_str().unwrap().to_owned()
     }
 
-    /// What the demo says of itself, as a script finds it.
+    /// Returns a script expression for the demo's notice element.
     fn notice(&self) -> String {
         format!("document.querySelector('{} .notice')", self.figure)
     }
@@ -90,7 +90,7 @@ fn page(server: &Server) -> String {
     format!("{}{PAGE}", server.url())
 }
 
-/// Plays, cuts a link, crashes a server, and comes back by the address.
+/// Plays a run, cuts a link, crashes a server, and restores the run from its URL.
 async fn share_a_run(browser: &Browser, url: &str) {
     let demo = Demo::open(browser, url).await;
     for _ in 0..6 {
@@ -122,7 +122,7 @@ fn playing_lets_events_happen_until_it_is_paused() {
         let start = demo.position().await;
         demo.click("play").await;
         browser.until(&format!("{} > {start}", demo.position_script())).await;
-        // It may have paused by itself, at an event worth a look.
+        // The demo may have paused by itself at a notable event.
         browser
             .script(&format!(
                 "const play = {}; if (play.textContent === 'Pause') play.click()",
@@ -237,7 +237,8 @@ fn the_keyboard_alone_reaches_steps_plays_and_breaks_the_demo() {
         browser.open(&page(&server)).await;
         let inside = "document.activeElement.closest('figure[data-demo] .demo-stage')";
         let key = |key: Key| char::from(key).to_string();
-        // A still's controls are inert, so the demo takes the focus only once it has come near and lives.
+        // A static preview's controls are inert, so the demo takes the focus only once it is near the viewport and
+        // live.
         let mut tabs = 0;
         while browser.script(&format!("return {inside} === null")).await == true {
             assert!(tabs < 400, "the demo never takes the focus");
@@ -253,7 +254,7 @@ fn the_keyboard_alone_reaches_steps_plays_and_breaks_the_demo() {
             true,
             "coming to life loses the focus"
         );
-        // From the fields on, where arrows have another meaning, to a button.
+        // Tab past the fields, where arrow keys have another meaning, to a button.
         while browser.script("return document.activeElement.tagName !== 'BUTTON'").await == true {
             browser.press(&key(Key::Tab)).await;
         }
@@ -307,7 +308,8 @@ fn a_run_is_the_same_in_the_page_as_natively_byte_for_byte() {
                         native.lines().count() > 10,
                         "{id} {settings}: too short to tell anything:\n{native}"
                     );
-                    // Megabytes take long through the driver: the text itself is only fetched to show how it differs.
+                    // Transferring megabytes through the driver is slow, so compare hashes and fetch the text only to
+                    // show a difference.
                     let hash = format!(
                         "return new TextEncoder().encode({trace}).reduce((hash, byte) => Math.imul(hash ^ byte, {FNV_PRIME}) >>> 0, 1)"
                     );
@@ -352,7 +354,7 @@ fn a_run_in_a_page_opens_with_its_question_and_plays_to_what_it_breaks() {
     });
 }
 
-/// The page of one demo alone.
+/// Returns the URL of a standalone demo.
 fn alone(server: &Server, id: &str) -> String {
     format!("{}embed/{id}/index.html", server.url())
 }
@@ -417,7 +419,7 @@ fn the_address_is_of_where_a_reader_stops_and_changes_seldom() {
         browser.script(&step).await;
         let position = demo.position().await;
         assert!(browser.url().await.contains(&format!(";at={position};")));
-        // However long the machine takes for all that.
+        // The limit scales with elapsed time, so it holds on a slow machine.
         let seldom =
             "return window.changes > 0 && window.changes <= 1 + (performance.now() - window.began) / 400";
         assert_eq!(browser.script(seldom).await, true, "{}", browser.script("return window.changes").await);
@@ -483,7 +485,7 @@ fn the_focus_stays_in_the_demo_when_what_had_it_goes() {
             format!(
                 "const button = document.querySelector('{figure} .actions button[data-do=\"{command}\"]') ?? {};
                  button.focus(); button.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}));
-                 // What can't be pressed any more loses the focus only with the next frame.
+                 // A disabled control loses the focus only on the next frame.
                  await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
                  const at = document.activeElement;
                  return [at.closest('figure') !== null, at.dataset.do ?? at.classList[0]]",
@@ -509,7 +511,7 @@ fn the_focus_stays_in_the_demo_when_what_had_it_goes() {
         let let_go = format!("document.querySelector('{} .why [data-do=\"event:0\"]')", demo.figure);
         browser.script(&format!("{let_go}.focus(); {let_go}.click()")).await;
         assert_eq!(browser.script("return document.activeElement.dataset.region").await, "now");
-        // The main button stays where it is, whatever it does next.
+        // The main button keeps the focus, whatever its next action is.
         let play = demo.has("play");
         browser.script(&format!("{play}.focus()")).await;
         browser.press(" ").await;

@@ -1,4 +1,4 @@
-//! A demo played in every engine: it lives, steps, plays, keeps its properties, and runs as it does natively.
+//! Plays a demo in every browser engine. It must go live, step, play, keep its invariants, and match the native run.
 
 use demos::figure::find_run;
 use demos::player;
@@ -10,7 +10,8 @@ use whole_site_tests::{book, served};
 const PAGE: &str = "module-5.2-consensus-and-coordination/index.html";
 const EVENTS: usize = 500;
 const SETTINGS: &str = "seed=7;scenario=leader-crash";
-/// A script that the tests add to the book: a driver's own scripts don't see what a classic script declares, in Firefox.
+/// A script that the tests add to the book. In Firefox, the driver's own scripts can't see a classic script's
+/// declarations.
 const PROBE: &str = "assets/probe.js";
 
 async fn position(browser: &Browser, figure: &str) -> u64 {
@@ -36,7 +37,7 @@ async fn play(browser: Browser) {
     let figure = format!("#{}", id.as_str().unwrap());
 
     browser.open_lab().await;
-    // A step, and the sentence that tells it.
+    // Take a step and check its narration.
     let (start, told) = (position(&browser, &figure).await, text(&browser, &figure, "events").await);
     for _ in 0..3 {
         browser.click(&format!("{figure} [data-do=\"next\"]")).await;
@@ -44,7 +45,7 @@ async fn play(browser: Browser) {
     assert_eq!(position(&browser, &figure).await, start + 3);
     assert_ne!(text(&browser, &figure, "events").await, told);
 
-    // Playing, until it pauses by itself or by hand.
+    // Play until the demo pauses by itself or is paused.
     browser.click(&format!("{figure} [data-do=\"play\"]")).await;
     browser
         .until(&format!("Number(document.querySelector('{figure}').dataset.position) > {}", start + 3))
@@ -55,7 +56,7 @@ async fn play(browser: Browser) {
         ))
         .await;
 
-    // Lamps: each property by its name, each held.
+    // Every invariant has a named indicator, and all of them hold.
     let lamps = browser
         .script(&format!(
             "return [...document.querySelectorAll('{figure} .lamp')].map((lamp) => lamp.textContent)"
@@ -65,7 +66,7 @@ async fn play(browser: Browser) {
     assert!(lamps.iter().any(|lamp| lamp.contains("Election Safety")), "{lamps:?}");
     assert!(lamps.iter().all(|lamp| lamp.starts_with('✓')), "{lamps:?}");
 
-    // The same run as anywhere else.
+    // The run matches the native one.
     let raft = find_run("raft-election").unwrap();
     let native = player::trace(raft, &player::parse_settings(SETTINGS), EVENTS).unwrap();
     let add = format!(

@@ -1,4 +1,4 @@
-//! Where things stand: what lies over what, what a phone shows at once, what the contents mark, and what is cut.
+//! Layout tests: overlap, what a phone shows at once, the current entry in the table of contents, and clipping.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use site_gen::serve::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{book, served};
 
-/// A window's size: a phone's, or a desk's.
+/// A window size: phone or desktop.
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Screen {
     Phone,
@@ -27,7 +27,7 @@ fn serve() -> Server {
     served(book(), Mount::untouched("docs/v1"))
 }
 
-/// Opens a page, and brings its demo to life if it has one of this kind.
+/// Opens a page and, if `demo` isn't empty, makes that demo live.
 async fn open(browser: &Browser, url: &str, demo: &str) {
     browser.open(url).await;
     browser.until("document.fonts.status === 'loaded'").await;
@@ -43,7 +43,7 @@ async fn open_alone(browser: &Browser, server: &Server, demo: &str) {
     open(browser, &format!("{}embed/{demo}/index.html", server.url()), demo).await;
 }
 
-/// Presses what has this command, wherever it is.
+/// Clicks the control with this command, regardless of its position.
 async fn press(browser: &Browser, command: &str) {
     let event = "new MouseEvent('click', { bubbles: true })";
     browser
@@ -95,7 +95,7 @@ fn nothing_of_a_drawing_slides_over_the_header() {
                      scrollBy({ top: names.getBoundingClientRect().top - header.top + 10, behavior: 'instant' });
                      const { left, width, top, bottom } = names.getBoundingClientRect();
                      if (top > header.top || bottom < header.bottom) return 'the names are not there';
-                     // What is over all lets a pointer through.
+                     // The top layer normally ignores the pointer, which would hide it from hit testing.
                      document.querySelectorAll('.layers *').forEach((part) => (part.style.pointerEvents = 'auto'));
                      return document.elementFromPoint(left + width / 2, header.top + header.height / 2).closest('.site-header') ? '' : 'the names are over it'",
                 )
@@ -105,7 +105,7 @@ fn nothing_of_a_drawing_slides_over_the_header() {
     }
 }
 
-/// Parts of a demo that aren't whole in the window, or lie under another.
+/// Returns a script that lists the parts of a demo that are partly outside the window or covered.
 fn hidden(parts: &str) -> String {
     format!(
         "return [...document.querySelectorAll('{parts}')].filter((part) => {{
@@ -132,7 +132,7 @@ fn question_picture_and_main_button_are_in_the_window_together_at_rest() {
                 assert_eq!(browser.script(&seen).await, serde_json::json!([]), "{screen:?}: {demo}");
                 let height =
                     numbers(&browser, "return [document.querySelector('.demo-stage').offsetHeight]").await;
-                // On a phone it counts that they are seen together, whatever their height.
+                // On a phone, the parts only have to be visible together, at any height.
                 assert!(
                     screen == Screen::Phone || height[0] <= 700.0,
                     "{screen:?}: {demo} is {height:?} high"
@@ -271,7 +271,7 @@ fn every_link_of_a_page_lands_at_its_target_with_all_demos_awake() {
             let ids: Vec<String> = serde_json::from_value(ids).unwrap();
             for id in ids {
                 browser.script(&format!("location.hash = {id:?}")).await;
-                // Where a reader arrives, what is near comes alive, and must not push the target away.
+                // Demos near the target go live on arrival, and must not push the target away.
                 let off = "const target = document.getElementById(decodeURIComponent(location.hash.slice(1)));
                     const near = () => [...document.querySelectorAll('figure[data-demo]')].filter((figure) => {
                       const { top, bottom } = figure.getBoundingClientRect();
@@ -288,7 +288,7 @@ fn every_link_of_a_page_lands_at_its_target_with_all_demos_awake() {
     }
 }
 
-/// What the contents mark as current.
+/// The entry that the table of contents marks as current.
 const MARKED: &str = "document.querySelector('#_toc [aria-current]')?.hash.slice(1)";
 
 #[test]
@@ -297,11 +297,11 @@ fn the_contents_mark_what_was_jumped_to_and_follow_the_reader_on() {
         in_browser(|browser| async move {
             let server = serve();
             take(&browser, screen).await;
-            // Jumps, and no way there on which the next jump would be overtaken.
+            // Disable smooth scrolling, so that one jump can't overtake the next.
             browser.prefer("prefers-reduced-motion", "reduce").await;
             open(&browser, &format!("{}glossary/index.html#lease", server.url()), "").await;
             browser.until(&format!("scrollY > 500 && {MARKED} === 'lease'")).await;
-            // All of them, one after the other, the last too, which can't come to the top.
+            // Jump to every entry in turn, including the last, which can't scroll to the top.
             let ids = browser
                 .script("return [...document.querySelectorAll('#_toc a')].map((link) => link.hash.slice(1))")
                 .await;
@@ -311,7 +311,7 @@ fn the_contents_mark_what_was_jumped_to_and_follow_the_reader_on() {
                 browser.script(&format!("location.hash = {id:?}")).await;
                 browser.until(&format!("{MARKED} === {id:?}")).await;
             }
-            // And who scrolls on is followed.
+            // The mark also follows manual scrolling.
             browser.script("location.hash = 'lease'").await;
             browser.until(&format!("{MARKED} === 'lease'")).await;
             browser.script("scrollBy(0, innerHeight)").await;
@@ -409,7 +409,7 @@ fn a_desktop_shows_two_runs_side_by_side_and_a_phone_shows_one_at_a_time() {
     }
 }
 
-/// What a colour is in the end, whatever it is called.
+/// Returns the computed value of a color property.
 async fn colour(browser: &Browser, selector: &str, property: &str) -> Value {
     browser.script(&format!("return getComputedStyle(document.querySelector('{selector}')).{property}")).await
 }
@@ -436,7 +436,7 @@ fn the_switches_of_all_links_are_seen_on_a_phone_and_what_is_up_is_green() {
             panic!("two numbers")
         };
         assert!(scrolls <= 0.0 && out < 1.0, "{scrolls} px are cut, with {out} switches");
-        // The lamps of properties that hold have the same colour.
+        // The indicators of invariants that hold have the same color.
         let green = colour(&browser, ".lamp", "color").await;
         for property in ["color", "borderTopColor"] {
             assert_eq!(colour(&browser, ".switch:not(.off)", property).await, green);
@@ -485,7 +485,7 @@ fn what_can_be_pressed_never_touches_its_neighbour_in_a_panel() {
 fn a_demo_on_paper_can_be_read_and_holds_nothing_to_press() {
     in_browser(|browser| async move {
         let server = serve();
-        // The text's width on A4.
+        // The text width on A4 paper.
         browser.resize(640, 900).await;
         browser.become_paper().await;
         for (page, demo) in [
@@ -518,7 +518,7 @@ fn a_demo_on_paper_can_be_read_and_holds_nothing_to_press() {
     });
 }
 
-/// Kinds of demos that a page shows with a question of their own.
+/// A script that lists the kinds of demo that a page shows with their own question.
 const KINDS: &str =
     "return [...document.querySelectorAll('figure[data-demo]:not([data-predict], [data-settings*=\"do=\"])')]
   .filter((figure) => figure.checkVisibility()).map((figure) => figure.dataset.demo)";
@@ -540,7 +540,7 @@ const PLAYED: &str = "
     await frames(3);
     const header = document.querySelector('.site-header').getBoundingClientRect().bottom;
     const [{ top, bottom }, foot] = [picture.getBoundingClientRect(), Math.min(innerHeight, bar.getBoundingClientRect().top)];
-    // What is too high for the room begins at its top.
+    // A picture that is too tall for the space must be aligned to the top.
     const isSeen = top >= header - 2 && (bottom <= foot + 2 || (top <= header + 2 && foot - top >= 250));
     if (!isSeen) wrong.push(`${when}: ${[header, top, bottom, foot].map(Math.round)}`);
   };
@@ -587,7 +587,7 @@ fn on_a_phone_no_word_about_a_picture_hides_it() {
                 break;
             }
             open(&browser, &format!("{}{page}", server.url()), "").await;
-            // Some are in folds.
+            // Some demos are in collapsed sections.
             browser
                 .script(
                     "document.querySelectorAll('details:has(figure)').forEach((fold) => (fold.open = true))",

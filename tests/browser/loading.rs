@@ -1,4 +1,4 @@
-//! What a reader does on a static preview while its module is loading.
+//! Tests interactions with a static preview while its module is loading.
 
 use std::io::{BufRead, BufReader, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};

@@ -1,5 +1,5 @@
-//! How demos look and handle: at any width nothing touches or is cut off, controls stay where they are, and all of a guided
-//! run can be had by keyboard, by ear, without motion, in the reader's own colours.
+//! Tests the appearance and usability of demos. At any width, nothing overlaps or is clipped, and controls stay in
+//! place. A whole guided run works by keyboard, with a screen reader, with reduced motion, and in forced colors.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -9,9 +9,9 @@ use site_gen::serve::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{book, served};
 
-/// Finds what bothers the eye; see there.
+/// A script that finds visual defects. See the file for details.
 const LOOK: &str = include_str!("../src/look.js");
-/// Widths of windows in CSS pixels, from the narrowest phone to a wide desk.
+/// Window widths in CSS pixels, from the narrowest phone to a wide desktop.
 const WIDTHS: [u32; 6] = [320, 390, 768, 1_024, 1_440, 1_600];
 /// The number of points at which a guided run is checked.
 const POINTS: u32 = 20;
@@ -21,7 +21,7 @@ fn serve() -> Server {
     served(book(), Mount::untouched("docs/v1"))
 }
 
-/// Ids of all demos that have a page of their own, which are all.
+/// Returns the ids of all demos, each of which has its own page.
 fn demos() -> Vec<&'static str> {
     let pages = book().files.keys();
     pages.filter_map(|name| name.strip_prefix("embed/")?.strip_suffix("/index.html")).collect()
@@ -44,7 +44,7 @@ async fn open_framed(browser: &Browser, server: &Server, id: &str) {
     );
     browser.script(&frame).await;
     browser.until("frames[0]?.document.querySelector('figure.demo')?.dataset.live === 'true'").await;
-    // With our letters in earnest: on a busy machine those that are "optional" come too late, and others are wider.
+    // Force our fonts to load. On a busy machine, "optional" fonts arrive too late, and the fallbacks are wider.
     let letters = "const { document } = frames[0];
         document.documentElement.dataset.fonts = 'wait';
         await Promise.all(['400', '600', '700'].map((weight) => document.fonts.load(`${weight} 16px 'Atkinson here'`)));
@@ -53,7 +53,7 @@ async fn open_framed(browser: &Browser, server: &Server, id: &str) {
     browser.until("frames[0].document.fonts.status === 'loaded'").await;
 }
 
-/// Begins a guided run and plays it to its answer; the first position and the last.
+/// Plays a guided run to its answer, and returns the first and last positions.
 async fn play_through(browser: &Browser, scenario: &str) -> (u64, u64) {
     let script = format!(
         "const figure = frames[0].document.querySelector('figure.demo');
@@ -72,13 +72,13 @@ async fn play_through(browser: &Browser, scenario: &str) -> (u64, u64) {
     (ends[0].as_u64().unwrap(), ends[1].as_u64().unwrap())
 }
 
-/// Looks at a run at a width, with the lab closed and open; complaints with where they were first met.
+/// Inspects a run at one width, with the lab closed and open. Returns each defect and where it first appeared.
 async fn look_at(browser: &Browser, width: u32, ends: (u64, u64)) -> Vec<String> {
     let (first, last) = ends;
     let (lab_points, points) = (5, POINTS);
     let script = format!(
         "document.querySelector('iframe').style.width = '{width}px';
-         // The demo hears of its width with the next frame.
+         // The demo learns its width on the next frame.
          for (let frame = 0; frame < 2; frame++) await new Promise(frames[0].requestAnimationFrame);
          const figure = frames[0].document.querySelector('figure.demo');
          const look = {LOOK};
@@ -105,8 +105,8 @@ async fn look_at(browser: &Browser, width: u32, ends: (u64, u64)) -> Vec<String>
     found.as_array().unwrap().iter().map(|complaint| complaint.as_str().unwrap().to_owned()).collect()
 }
 
-/// Makes links slow and lossy, cuts one, puts a clock forward and lets another run fast, freezes a node, and leaves a link
-/// selected; what a demo doesn't have is left out.
+/// A script that makes links slow and lossy, cuts one, sets one clock ahead and speeds up another, freezes a node, and
+/// leaves a link selected. It skips faults that a demo doesn't support.
 const TROUBLE: &str = "const figure = frames[0].document.querySelector('figure.demo');
     const press = (command, value) => {
       const control = figure.querySelector(`[data-do='${command}']`);
@@ -138,7 +138,7 @@ fn look_at_half(first: usize) {
                      return [...frames[0].document.querySelectorAll('[data-do=scenario] option')].map(({ value }) => value)",
                 )
                 .await;
-            // A demo that is drawn rather than played has one moment.
+            // An editor demo has only one state to inspect.
             let scenarios = scenarios.as_array().unwrap().clone();
             let names = scenarios.iter().map(|name| name.as_str().unwrap());
             for scenario in if scenarios.is_empty() { vec![""] } else { names.collect() } {
@@ -152,7 +152,7 @@ fn look_at_half(first: usize) {
                     }
                 }
             }
-            // With much wrong at once, and its panel open.
+            // Inspect again with many faults at once and their panel open.
             browser.script(TROUBLE).await;
             let now = browser
                 .script(
@@ -223,7 +223,7 @@ fn the_look_at_a_demo_sees_what_is_wrong() {
     });
 }
 
-/// The boxes of the main button and of the one that opens the lab, to the pixel.
+/// A script that returns the bounding boxes of the main button and the lab button, in whole pixels.
 const BOXES: &str = "return [...document.querySelectorAll('.bar :is(.main, [data-do=lab])')]
     .filter((control) => control.checkVisibility())
     .map((control) => { const { x, y, width, height } = control.getBoundingClientRect();
@@ -237,13 +237,13 @@ fn controls_stay_where_they_are_while_a_run_goes_on() {
             browser.resize(width, 900).await;
             open(&browser, &server, "raft-election").await;
             browser.until("document.fonts.status === 'loaded'").await;
-            // The window's own bar comes and goes with what the page holds, and isn't the demo's.
+            // The window's scrollbar comes and goes with the page's content, which is not the demo's doing.
             browser.script("document.documentElement.style.overflowY = 'scroll'").await;
             let before = browser.script(BOXES).await;
             assert!(before.as_str().unwrap().len() > 25, "{before}");
             for _ in 0..30 {
                 browser.script("document.querySelector('.demo-shell').dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }))").await;
-                // At its answer it offers to be shared, and where there is little room the main button makes some.
+                // At the answer, a share button appears, and on narrow screens the main button makes room for it.
                 if width < 600
                     && browser.script("return Boolean(document.querySelector('.answer'))").await == true
                 {
@@ -254,7 +254,7 @@ fn controls_stay_where_they_are_while_a_run_goes_on() {
             if width < 600 {
                 continue;
             }
-            // And while time passes by itself, up to the next pause.
+            // Also check during playback, up to the next pause.
             browser.script("document.querySelector('.bar .main').click()").await;
             for _ in 0..10 {
                 assert_eq!(browser.script(BOXES).await, before, "at {width} px, playing");
@@ -265,7 +265,7 @@ fn controls_stay_where_they_are_while_a_run_goes_on() {
 
 const PLAY: &str = "document.querySelector('.bar .main')";
 
-/// Presses Space and waits for the pause at what is explained next.
+/// Presses Space and waits for the pause at the next explanation.
 async fn play_on(browser: &Browser) {
     browser.press(" ").await;
     browser.until(&format!("{PLAY}.textContent !== 'Pause'")).await;
@@ -276,14 +276,14 @@ fn the_keyboard_alone_plays_a_guided_run_from_the_question_to_the_answer() {
     in_browser(|browser| async move {
         let server = serve();
         open(&browser, &server, "raft-election").await;
-        // Tab, from the page's beginning to the button that plays.
+        // Tab from the start of the page to the play button.
         let mut tabs = 0;
         while browser.script(&format!("return document.activeElement !== {PLAY}")).await == true {
             browser.press("\u{e004}").await;
             tabs += 1;
             assert!(tabs < 60, "Tab never comes to it");
         }
-        // As fast as it gets: + eight times as fast, from the keyboard too.
+        // Press + until the speed is at its maximum of 8×.
         for _ in 0..3 {
             browser.press("+").await;
         }
@@ -332,7 +332,7 @@ fn every_step_is_one_sentence_for_those_who_listen_and_every_pause_its_explanati
             let heard: Vec<&str> =
                 heard.as_array().unwrap().iter().map(|said| said.as_str().unwrap()).collect();
             let (step, note): (Vec<&str>, Vec<&str>) = heard.into_iter().partition(|said| *said == told);
-            // Two events in a row can have the same sentence; then nothing changes.
+            // Consecutive events can have the same narration, in which case nothing changes.
             assert!(step.len() <= 1 && note.len() <= 1, "{step:?} {note:?}");
             explained += note.len();
         }
@@ -410,7 +410,7 @@ fn what_is_pressed_can_be_read_under_the_mouse() {
                  for (let step = 0; step < 50 && !document.querySelector('.link'); step++) document.querySelector('[data-do=next]').click();
                  document.querySelector('.link').dispatchEvent(new MouseEvent('click', { bubbles: true }))")
             .await;
-        // The mouse stays where it has clicked.
+        // The pointer stays over the clicked control.
         browser.click("[data-do^=trouble]").await;
         browser.until("document.querySelector('[data-do^=trouble]').ariaPressed === 'true'").await;
         let colours = browser
@@ -423,7 +423,7 @@ fn what_is_pressed_can_be_read_under_the_mouse() {
     });
 }
 
-/// Families of marks that mean different things: what they are drawn in, and their classes.
+/// Families of marks with distinct meanings: the markup that contains them, and their classes.
 const FAMILIES: [(&str, &[&str]); 6] = [
     (
         "<svg class='demo-drawing'><g><rect class='body c-blue CLASS'/></g></svg>",
@@ -442,7 +442,8 @@ const FAMILIES: [(&str, &[&str]); 6] = [
     ("<svg class='demo-timeline'><g class='arrow CLASS'><line/></g></svg>", &["ask", "yes", "maybe", "no"]),
 ];
 
-/// What of each mark is left without colour: width, dashes, and whether it is filled with its own colour.
+/// Returns each mark's appearance apart from color: stroke width, dashes, and whether it is filled with its stroke
+/// color.
 async fn shapes(browser: &Browser, frame: &str, classes: &[&str]) -> Vec<Value> {
     let mut shapes = Vec::new();
     for class in classes {

@@ -1,4 +1,5 @@
-//! The page's side of the demos, `page/src/patch.js`: what stays in the document keeps its focus, its text and its peace.
+//! Tests of `page/src/patch.js`, which updates demos in the page. Retained elements keep their focus and text, and are
+//! not modified needlessly.
 
 use std::collections::BTreeMap;
 
@@ -14,10 +15,11 @@ const PATCH: &str = concat!(
     include_str!("../../demos-wasm/page/src/sheet.js")
 );
 
-/// Shows `html` in an empty page, then runs `script` and says what it returns. The script has `host`, `one` (the first
-/// match of a selector within it) and `show`, which patches and says what changed, as a `MutationObserver` sees it.
+/// Shows `html` in an empty page, runs `script` and returns its result. The script can use `host`, `one` (the first
+/// match of a selector in `host`) and `show`, which patches the page and returns the changes seen by a
+/// `MutationObserver`.
 async fn patched(browser: &Browser, html: &str, script: &str) -> Value {
-    // What the browser opens with is a page of its own, with a policy of its own.
+    // The browser's start page has its own content security policy.
     browser.open("data:text/html,<title>patch</title>").await;
     browser
         .script(&format!(
@@ -62,7 +64,7 @@ fn what_is_the_same_is_not_touched_and_what_differs_is_touched_only_there() {
             html.replace("<li>2</li>", "").replace("<g/>", "<g></g>")
         ]);
         let mut seen = patched(&browser, html, &script).await;
-        // The order within one patch is the script's business.
+        // The order of changes within one patch is an implementation detail.
         for changes in seen.as_array_mut().unwrap().iter_mut().filter_map(Value::as_array_mut) {
             changes.sort_by_key(ToString::to_string);
         }
@@ -88,8 +90,8 @@ fn siblings_with_keys_stay_themselves_and_move_no_more_than_they_must() {
             return ['bcde', 'xbcdey', 'ybcdex', 'cdexyb', 'edcb'].map(step)";
         let first =
             "<p data-key=a>a</p><p data-key=b>b</p><p data-key=c>c</p><p data-key=d>d</p><p data-key=e>e</p>";
-        // Gone from the front: nothing moves. Two come. Two change places. Two go to the end. Turned
-        // round but for the last, two stay.
+        // The steps: a removal from the front moves nothing, two elements are added, two swap, two move to the end, and
+        // reversing all but the last leaves two in place.
         let expected =
             json!([[true, true, 0], [true, true, 2], [true, true, 2], [true, true, 2], [true, true, 2]]);
         assert_eq!(patched(&browser, first, script).await, expected);
@@ -214,7 +216,7 @@ fn numbers_and_words_change_without_the_document_being_parsed_again() {
                 [1, true, ["g class"]],
                 [1, true, ["P +0-1", "P +1-0"]],
             ],
-            // The parser puts a `tbody` in, so counting tags leads nowhere.
+            // The parser inserts a `tbody`, so counting tags doesn't work.
             1,
             ["text y"],
             "a",
@@ -223,7 +225,7 @@ fn numbers_and_words_change_without_the_document_being_parsed_again() {
     });
 }
 
-/// What a shell writes, region by region, after each of some steps and frames between them.
+/// Returns a player's HTML for each region, after each of several steps and the frames between them.
 fn frames_of(piece: &mut dyn Widget) -> BTreeMap<&'static str, Vec<String>> {
     let mut frames = BTreeMap::<_, Vec<String>>::new();
     let mut note = |piece: &dyn Widget| {
@@ -232,7 +234,7 @@ fn frames_of(piece: &mut dyn Widget) -> BTreeMap<&'static str, Vec<String>> {
             let mut html = Html::new();
             piece.write(part.name, &mut html);
             let known = frames.entry(part.name).or_default();
-            // Most regions stand still most of the time, and twice the same says all about that.
+            // Most regions rarely change, and two identical frames are enough to cover that case.
             if !matches!(known.as_slice(), [.., one, other] if one == other && other == html.as_str()) {
                 known.push(html.into_string());
             }
@@ -273,7 +275,7 @@ fn after_any_frame_of_any_demo_the_document_is_what_it_says() {
                        show(html);
                        const template = make.call(document, 'template');
                        template.innerHTML = html;
-                       // A reader's own: whether something is open.
+                       // The open state belongs to the reader, so ignore it.
                        for (const details of host.querySelectorAll('details')) details.open = false;
                        for (const details of template.content.querySelectorAll('details')) details.open = false;
                        const fresh = [...template.content.childNodes];
@@ -302,7 +304,7 @@ fn while_only_time_passes_what_is_there_is_not_parsed_again() {
                     })
                     .collect::<Vec<_>>()
             };
-            // Between two steps, with something under way.
+            // Sample between two steps, with a message in flight.
             let mut frames = Vec::new();
             for _ in 0..60 {
                 let before = piece.position();
@@ -319,7 +321,7 @@ fn while_only_time_passes_what_is_there_is_not_parsed_again() {
                 "const make = document.createElement;
                  let parses = 0;
                  document.createElement = (name) => {{ parses += name === 'template'; return make.call(document, name); }};
-                 // What comes into a diagram's window, or leaves it, has to be parsed.
+                 // Marks that enter or leave a diagram's viewport require parsing.
                  const marks = (html) => html.match(/<[a-z]+|data-key=\"[^\"]*/g).join();
                  const slow = [];
                  for (const [was, will] of {})

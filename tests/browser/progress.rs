@@ -1,4 +1,4 @@
-//! What a reader has done is remembered: answers, tasks, modules and the place of the last visit, and it can be moved.
+//! Tests that a reader's progress (answers, tasks, modules and the last position) is saved and can be transferred.
 
 use fantoccini::key::Key;
 use site_gen::serve::Mount;
@@ -15,13 +15,14 @@ async fn score(browser: &Browser) -> String {
     browser.text(".family-quiz .score-text").await
 }
 
-/// Opens the answer of a question and says how it went.
+/// Opens a question's answer and records the reader's self-assessment.
 async fn judge(browser: &Browser, question: usize, value: &str) {
     browser.click(&format!("[data-question=\"quiz-{question}\"] summary")).await;
     browser.click(&format!("[data-question=\"quiz-{question}\"] .choice.{value}")).await;
 }
 
-/// Answers, ticks, finishes, and finds all of it again after a reload, on the index and from another page.
+/// Answers questions, checks a task and finishes a module, then verifies all of it after a reload, on the index and
+/// from another page.
 async fn is_remembered(browser: &Browser, root: &str) {
     browser.open(&format!("{root}{PAGE}")).await;
     judge(browser, 1, "right").await;
@@ -76,7 +77,7 @@ fn the_index_leads_back_to_the_heading_where_the_reader_stopped() {
         let shown = "document.getElementById('_reader').checkVisibility()";
         assert_eq!(browser.script(&format!("return {shown}")).await, false, "nobody has begun yet");
         browser.open(&format!("{}{PAGE}", server.url())).await;
-        // At once, because a page that is still on its way down stops somewhere else.
+        // Scroll instantly, because a smooth scroll would still be in progress and stop elsewhere.
         browser.script("document.getElementById('quiz').scrollIntoView({ behavior: 'instant' })").await;
         let current = "document.querySelector('.toc [aria-current]')";
         browser.until(&format!("['#quiz', '#question-1'].includes({current}?.hash)")).await;
@@ -168,7 +169,7 @@ fn a_module_is_offered_as_done_once_every_question_is_answered_and_its_end_reach
     });
 }
 
-/// Gives a file to the page as the dialog of the browser would.
+/// Passes a file to the page, as the browser's file dialog would.
 pub(crate) async fn choose_file(browser: &Browser, name: &str, text: &str) {
     let script = format!(
         "const files = new DataTransfer();
@@ -191,7 +192,7 @@ fn progress_saved_to_a_file_comes_back_after_it_was_cleared() {
         browser.open(&format!("{}index.html", server.url())).await;
         browser.click("#_progress > summary").await;
 
-        // The file is caught where it is made, because a download leaves the page.
+        // Intercept the file when it is created, because the page can't read a download.
         let catch = "const make = URL.createObjectURL;
              URL.createObjectURL = (file) => { file.text().then((text) => (window.caught = text)); return make(file); }";
         browser.script(catch).await;
@@ -232,7 +233,7 @@ fn the_keyboard_alone_answers_ticks_and_finishes() {
         let server = served(static_book(), Mount::untouched("docs/v1"));
         browser.open(&format!("{}{PAGE}", server.url())).await;
         let key = |key: Key| char::from(key).to_string();
-        // Tab reaches everything; from a near place, so that the test needn't press it four hundred times.
+        // Tab reaches everything, but start nearby to avoid pressing it four hundred times.
         let near =
             |selector: &str| format!("document.querySelector('{selector}').focus({{ preventScroll: true }})");
         browser.script(&near("[data-question=quiz-1] summary")).await;

@@ -1,10 +1,11 @@
-//! Carts and CRDTs in a page: guided runs, messages as cards, and what breaks without a rule; by mouse, finger and keyboard.
+//! Browser tests of carts and CRDTs by mouse, touch and keyboard: guided runs, messages as cards, and violations when a
+//! rule is disabled.
 
 use site_gen::serve::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_blink_and_webkit, in_browser};
 use whole_site_tests::{book, served};
 
-/// Enter, as the driver writes it.
+/// The WebDriver code for the Enter key.
 const ENTER: &str = "\u{e007}";
 const ARROW_RIGHT: &str = "\u{e014}";
 
@@ -12,7 +13,7 @@ fn serve() -> Server {
     served(book(), Mount::untouched("docs/v1"))
 }
 
-/// Opens the page that shows a demo alone, at a run.
+/// Opens a standalone demo at a given run.
 async fn open(browser: &Browser, server: &Server, demo: &str, run: &str) {
     let version = demos::demos::find_run(demo).unwrap().version();
     browser.open(&format!("{}embed/{demo}/index.html#demo:{demo}:{run};v={version}", server.url())).await;
@@ -25,7 +26,7 @@ async fn region(browser: &Browser, name: &str) -> String {
     browser.script(&script).await.as_str().unwrap().to_owned()
 }
 
-/// The cards on their way to a node, the next to arrive first, by their numbers.
+/// Returns the numbers of the cards in flight to a node, in arrival order.
 async fn cards(browser: &Browser, to: &str) -> Vec<String> {
     let script = format!(
         "return [...document.querySelectorAll('.inbox[data-key={to}] ol > li')].map((card) => card.dataset.key)"
@@ -43,7 +44,7 @@ async fn versions(browser: &Browser) -> Vec<String> {
     versions.split(" and ").map(str::to_owned).collect()
 }
 
-/// Puts the focus on an element without touching it otherwise.
+/// Focuses an element without any other interaction.
 async fn focus(browser: &Browser, selector: &str) {
     let found = browser.script(&format!("const found = document.querySelector('{selector}'); found?.focus({{ preventScroll: true }}); return document.activeElement === found")).await;
     assert_eq!(found, true, "`{selector}` takes the focus");
@@ -69,7 +70,7 @@ fn a_guided_run_of_carts_is_played_by_keys_to_its_answer_and_breaks_the_law_it_i
         assert_eq!(region(&browser, "lamps").await.matches('✗').count(), 2);
         assert_eq!(versions(&browser).await, ["“bread” [A:2]"]);
         assert!(region(&browser, "picture").await.contains("lost update"));
-        // With dots, the same run keeps both.
+        // With dotted version vectors, the same run keeps both writes.
         let script = "const field = document.querySelector('[data-do=\"option:mechanism\"]'); field.value = 'dotted'; field.dispatchEvent(new Event('change', { bubbles: true }))";
         browser.script(script).await;
         focus(&browser, "[data-do=next]").await;
@@ -107,10 +108,10 @@ fn cards_change_places_arrive_double_and_are_lost_by_mouse_finger_and_keyboard()
             let after = cards(&browser, "S1").await;
             assert_eq!(after[..2], [before[1].clone(), before[0].clone()], "by finger: {by_finger}");
         }
-        // A drag is no choice.
+        // Dragging doesn't select the card.
         assert!(!region(&browser, "tools").await.contains("Duplicate"));
 
-        // By keys alone: choose, earlier, send twice, lose, deliver.
+        // By keyboard: select, move earlier, duplicate, drop and deliver.
         let row = cards(&browser, "S1").await;
         let chosen = row[1].clone();
         focus(&browser, &format!(".parcel[data-do=\"message:{chosen}\"]")).await;
@@ -126,7 +127,7 @@ fn cards_change_places_arrive_double_and_are_lost_by_mouse_finger_and_keyboard()
         assert!(!cards(&browser, "S1").await.contains(&chosen));
         assert!(region(&browser, "now").await.contains("Laptop merges the state from"));
 
-        // By mouse: onto the receiver it arrives, onto "Lose" it is lost.
+        // By mouse: dragging a card onto the receiver delivers it, and dragging it onto "Lose" drops it.
         let row = cards(&browser, "S1").await;
         let card = format!(".parcel[data-do=\"message:{}\"]", row[0]);
         browser.drag(&card, ".inbox[data-key=S1] .to", false).await;
@@ -158,7 +159,7 @@ fn a_merge_that_adds_up_breaks_a_lamp_and_the_smallest_history_is_shown() {
         let forms = ["invariants violated: idempotent merge", "the invariants “idempotent merge”"];
         assert!(forms.iter().any(|form| story.contains(form)), "{story}");
         assert_eq!(browser.script("return document.querySelectorAll('.lamp.broken').length").await, 2);
-        // The search in the page finds a run of the protocol too.
+        // The in-page search also finds a run of the protocol.
         browser.click("[data-do=\"find:max\"]").await;
         browser.until("document.querySelector('.ask').textContent.includes('Without the rule')").await;
         browser.expect_no_complaint("the broken merge").await;

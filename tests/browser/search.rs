@@ -1,4 +1,4 @@
-//! Search in the page: by keys alone, from a sub-path and from disk, and never before it is asked for.
+//! Browser tests of search: it works by keyboard, from a subpath and from disk, and loads nothing until it is opened.
 
 use fantoccini::key::Key;
 use site_gen::serve::Mount;
@@ -6,11 +6,11 @@ use tempfile::TempDir;
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{book, served};
 
-/// A page two folders deep would do as well; this one holds demos.
+/// A page with demos. A page two folders deep would work as well.
 const PAGE: &str = "module-5.2-consensus-and-coordination/index.html";
 
 const IS_OPEN: &str = "document.getElementById('_search').open";
-/// The excerpt of the first result has come.
+/// An expression that is truthy once the first result's excerpt has loaded.
 const ANSWERED: &str = "document.querySelector('#_search [role=option] .search-excerpt mark')";
 
 fn key(key: Key) -> String {
@@ -21,7 +21,7 @@ async fn text(browser: &Browser, script: &str) -> String {
     browser.script(&format!("return {script}")).await.as_str().unwrap_or_default().to_owned()
 }
 
-/// Addresses of everything of search that was fetched.
+/// Returns the URLs of all search files fetched so far.
 async fn fetched(browser: &Browser) -> Vec<String> {
     let script = "return performance.getEntriesByType('resource').map((entry) => entry.name)
         .filter((name) => name.includes('/search') && !name.includes('search-open'))";
@@ -29,7 +29,8 @@ async fn fetched(browser: &Browser) -> Vec<String> {
     names.as_array().unwrap().iter().map(|name| name.as_str().unwrap().to_owned()).collect()
 }
 
-/// Opens search by `/`, asks, chooses by arrows, follows by Enter, and clears the marks by Esc.
+/// Opens search with `/`, types a query, selects a result with the arrow keys, follows it with Enter, and clears the
+/// highlights with Esc.
 async fn search_by_keys(browser: &Browser, root: &str) {
     browser.open(&format!("{root}{PAGE}")).await;
     assert_eq!(fetched(browser).await, Vec::<String>::new(), "fetched before search was opened");

@@ -1,11 +1,11 @@
-//! What an author sees in an open page while working.
+//! Browser tests of live reload.
 
 use site_gen::serve::{Mount, Problem, Server};
 use site_gen::{Diagnostic, Output};
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::served;
 
-/// A site of two long pages under the policy of real ones.
+/// Builds a site of two long pages with the real content security policy.
 fn site(first: &str, second: &str, color: &str) -> Output {
     let page = |text: &str| {
         format!(
@@ -29,11 +29,11 @@ fn site(first: &str, second: &str, color: &str) -> Output {
 
 async fn open_first(browser: &Browser, server: &Server) {
     browser.open(&format!("{}first.html", server.url())).await;
-    // Without a mark that a reload wipes off, a test couldn't tell that none took place.
+    // A reload clears this flag, which lets the test verify that none happened.
     browser
         .script("window.notReloaded = true; document.querySelector('details').open = true; scrollTo(0, 900)")
         .await;
-    // The page hears of builds from here on.
+    // Wait until the page receives build events.
     browser
         .until("performance.getEntriesByType('resource').some((entry) => entry.name.endsWith('live.js'))")
         .await;
@@ -58,7 +58,7 @@ fn a_change_of_another_page_leaves_the_open_one_alone() {
         let server = served(&site("one", "two", "111111"), Mount::live());
         open_first(&browser, &server).await;
         server.publish(site("one", "two, better", "111111"));
-        // The next event tells that the one before has been dealt with.
+        // The next event proves that the previous one has been handled.
         server.publish(site("one", "two, better", "222222"));
         browser.until("getComputedStyle(document.querySelector('h1')).color === 'rgb(34, 34, 34)'").await;
         assert_eq!(browser.script("return window.notReloaded === true").await, true);
@@ -99,7 +99,7 @@ fn mistakes_are_shown_over_the_page_and_go_when_they_are_mended() {
         {
             assert!(shown.as_str().unwrap().contains(part), "no `{part}` in {shown}");
         }
-        // A page that is opened meanwhile shows them, too, over the last good site.
+        // A newly opened page also shows the errors, over the last successful build.
         browser.open(&server.url()).await;
         browser.until("document.title === 'two' && document.getElementById('site-gen-problems')").await;
         server.publish(site("one", "two", "111111"));

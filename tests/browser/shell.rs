@@ -1,11 +1,12 @@
-//! What every demo's shell offers beyond playing: splitting by drag, side by side, branches, text, and pages of others.
+//! Tests of the player features that all demos share beyond playback: partitioning by drag, side-by-side runs,
+//! branches, text export, and embedding.
 
 use site_gen::Output;
 use site_gen::serve::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_blink_and_webkit, in_browser};
 use whole_site_tests::{book, served};
 
-/// The page that shows a demo alone.
+/// The standalone demo page.
 const PAGE: &str = "embed/raft-election/index.html";
 const FIGURE: &str = "#raft-election";
 const ENTER: &str = "\u{e007}";
@@ -25,7 +26,7 @@ async fn click(browser: &Browser, command: &str) {
     browser.click(&format!("{FIGURE} [data-do=\"{command}\"]")).await;
 }
 
-/// As [`click`], by keyboard.
+/// Like [`click`], but by keyboard.
 async fn press(browser: &Browser, selector: &str) {
     browser.script(&format!("document.querySelector('{FIGURE} {selector}').focus()")).await;
     browser.press(ENTER).await;
@@ -61,7 +62,7 @@ fn servers_are_dragged_apart_by_mouse_and_by_finger_and_the_links_between_them_a
             assert_eq!(groups, serde_json::json!(expected), "by finger: {by_finger}");
             browser.click(&format!("{FIGURE} .presets .primary")).await;
             let cut = browser.script("return document.querySelectorAll('.network .switch.off').length").await;
-            // Of twenty directions, S3–S4 and S1–S2 stay, both ways.
+            // Of the twenty directed links, only S3–S4 and S1–S2 remain, in both directions.
             assert_eq!(cut, 16, "by finger: {by_finger}");
         }
         browser.expect_no_complaint("dragging").await;
@@ -94,7 +95,7 @@ fn an_embedded_demo_is_centered_with_a_full_width_scene_above_its_question() {
 fn two_runs_side_by_side_begin_where_they_part_and_say_how() {
     in_browser(|browser| async move {
         let server = serve();
-        // Figure 8 of the paper: an entry of an old term on a majority, which the rule forbids to commit.
+        // Figure 8 of the paper: an entry from an old term is on a majority, and the rule forbids committing it.
         let version = demos::demos::find_run("raft-election").unwrap().version();
         let run = format!("#demo:raft-election:seed=7;scenario=figure-8;v={version};at=30");
         open(&browser, &format!("{}{PAGE}{run}", server.url())).await;
@@ -102,7 +103,7 @@ fn two_runs_side_by_side_begin_where_they_part_and_say_how() {
         let told = region(&browser, "compare").await;
         assert!(told.contains("differ only in timers and routine messages. They diverge at "), "{told}");
         browser.script("const speed = document.querySelector('[data-do=speed]'); speed.value = 5; speed.dispatchEvent(new Event('change', { bubbles: true }))").await;
-        // From note to note.
+        // Play from one note to the next.
         for _ in 0..14 {
             if region(&browser, "compare").await.contains("” is violated") {
                 break;
@@ -131,7 +132,7 @@ fn a_run_goes_out_as_text_and_comes_in_again() {
         click(&browser, "select:2").await;
         click(&browser, "crash:2").await;
         play_some(&browser, 3).await;
-        // What the download would hold is what the link holds.
+        // The download must have the same contents as the link.
         browser
             .script("URL.createObjectURL = (blob) => { blob.text().then((text) => (window.got = text)); return '#' }")
             .await;

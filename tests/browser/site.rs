@@ -1,4 +1,4 @@
-//! The book in a browser, from a host's sub-path and from disk.
+//! Browser tests of the book, served from a subpath and opened from disk.
 
 use demos::conformance::depth;
 use site_gen::Output;
@@ -7,7 +7,7 @@ use tempfile::TempDir;
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{book, served};
 
-/// Names of the pages. `404.html` is no page of its own: hosts show it elsewhere.
+/// Returns the names of the pages, except `404.html`, which hosts serve at other URLs.
 ///
 /// The embed and playground pages come from one template each, so the default depth opens them for one demo.
 fn pages(output: &Output) -> impl Iterator<Item = &str> {
@@ -19,17 +19,17 @@ fn pages(output: &Output) -> impl Iterator<Item = &str> {
     names.filter(move |name| name.ends_with(".html") && *name != "404.html" && is_sampled(name))
 }
 
-/// Opens every page below an address, brings its demos to life, and expects an empty console and no request to another host.
+/// Opens every page under `root` and makes its demos live. Expects an empty console and no requests to other hosts.
 async fn open_every_page(browser: &Browser, root: &str) {
     for page in pages(book()) {
         browser.open(&format!("{root}{page}")).await;
         browser.until("document.readyState === 'complete'").await;
         let demos = browser.script("return document.querySelectorAll('figure[data-demo]').length").await;
-        // On the page with all modules, they are those of the modules.
+        // The single-page track only repeats the modules' demos.
         let most = if page == "all/index.html" { 2 } else { u64::MAX };
         for index in 0..demos.as_u64().expect("a number").min(most) {
             let figure = format!("document.querySelectorAll('figure[data-demo]')[{index}]");
-            // Some are in folds.
+            // Some demos are in collapsed sections.
             let open = "for (let it = demo; (it = it.parentElement.closest('details')); ) it.open = true";
             browser
                 .script(&format!(

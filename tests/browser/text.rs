@@ -1,4 +1,5 @@
-//! Several text boxes on one document, in a real browser: what is typed, pasted, taken back or composed in one is in the others.
+//! Browser tests of collaborative text editing: text that is typed, pasted, undone or composed in one box appears in
+//! the others.
 
 use fantoccini::key::Key;
 use serde_json::{Value, json};
@@ -6,7 +7,7 @@ use site_gen::serve::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_blink_and_webkit, in_browser};
 use whole_site_tests::{book, served};
 
-/// The page that shows the demo alone. Its run begins with “Hi !” in both boxes.
+/// The standalone demo page. Its run starts with "Hi !" in both boxes.
 const PAGE: &str = "embed/crdt-text/index.html";
 const FIGURE: &str = "#crdt-text";
 
@@ -20,7 +21,7 @@ async fn open(browser: &Browser, url: &str) {
     browser.open_lab().await;
 }
 
-/// The box of a replica, from 1.
+/// Returns the selector of a replica's text box. Replicas are numbered from 1.
 fn editor(number: usize) -> String {
     format!("{FIGURE} [data-do=\"type:{number}\"]")
 }
@@ -30,7 +31,7 @@ async fn values(browser: &Browser) -> Vec<String> {
     serde_json::from_value(browser.script(script).await).unwrap()
 }
 
-/// Chooses a speed, and leaves the focus where it is.
+/// Sets the playback speed without moving the focus.
 async fn play_at(browser: &Browser, speed: &str) {
     let script = format!(
         "const menu = document.querySelector('{FIGURE} [data-do=speed]');
@@ -40,7 +41,7 @@ async fn play_at(browser: &Browser, speed: &str) {
     browser.script(&script).await;
 }
 
-/// Waits until nothing is under way, and gives the text that all boxes then have.
+/// Waits until no messages are in flight, and returns the text that all boxes have converged on.
 async fn agreed(browser: &Browser) -> String {
     play_at(browser, "8×").await;
     browser.until(&format!("document.querySelector('{FIGURE} [data-do=play]').textContent === 'Play'")).await;
@@ -50,7 +51,7 @@ async fn agreed(browser: &Browser) -> String {
     values[0].clone()
 }
 
-/// Puts the caret, or a selection, into a box.
+/// Sets the caret or selection in a box.
 async fn select(browser: &Browser, number: usize, from: usize, to: usize) {
     let script = format!(
         "const box = document.querySelector('{}'); box.focus(); box.setSelectionRange({from}, {to})",
@@ -81,7 +82,7 @@ fn what_is_typed_in_one_box_comes_to_the_other() {
         assert_eq!(agreed(&browser).await, "Hi !");
         select(&browser, 1, 3, 3).await;
         browser.press("Ann é").await;
-        // WebKit's driver has no key for it.
+        // WebKit's driver can't type an emoji.
         browser.script("document.execCommand('insertText', false, '😀')").await;
         assert_eq!(values(&browser).await[0], "Hi Ann é😀!");
         assert_eq!(agreed(&browser).await, "Hi Ann é😀!");
@@ -89,7 +90,7 @@ fn what_is_typed_in_one_box_comes_to_the_other() {
         browser.press("Bye").await;
         assert_eq!(agreed(&browser).await, "Bye Ann é😀!");
         select(&browser, 2, 3, 3).await;
-        // At once: WebKit's driver puts the caret to the end before it presses anything.
+        // Send the keys in one call, because WebKit's driver first moves the caret to the end.
         browser.press(&format!("{0}{0}{0}{1}", char::from(Key::Backspace), char::from(Key::Delete))).await;
         browser.until(&format!("!document.querySelector('{}').value.startsWith(' ')", editor(2))).await;
         assert_eq!(agreed(&browser).await, "Ann é😀!");
@@ -129,18 +130,18 @@ fn the_caret_and_what_is_selected_stay_between_the_same_letters() {
                 json!(value)
             )
         };
-        // Between “i” and the blank, and from there to the end.
+        // Test a caret between "i" and the space, and a selection from there to the end.
         for (from, to, before, after) in [(2, 2, 7, 7), (2, 4, 7, 9)] {
             open(&browser, &format!("{}{PAGE}", server.url())).await;
             select(&browser, 2, from, to).await;
             browser.script(&type_elsewhere("Well Hi !")).await;
             assert_eq!(agreed(&browser).await, "Well Hi !");
             assert_eq!(selection(&browser).await, json!(["type:2", before, after]));
-            // What is behind the caret doesn't move it.
+            // An edit after the caret doesn't move it.
             browser.script(&type_elsewhere("Well Hi !?")).await;
             assert_eq!(agreed(&browser).await, "Well Hi !?");
             assert_eq!(selection(&browser).await, json!(["type:2", before, after]));
-            // The letter before it goes.
+            // Delete the character before the caret.
             browser.script(&type_elsewhere("Hi !?")).await;
             assert_eq!(agreed(&browser).await, "Hi !?");
             assert_eq!(selection(&browser).await, json!(["type:2", from, to]));
@@ -187,7 +188,7 @@ fn undo_takes_back_what_was_done_in_this_box_and_leaves_what_came_from_others() 
         assert_eq!(selection(&browser).await, json!(["type:1", 7, 7]));
         with_control(&browser, "y").await;
         assert_eq!(agreed(&browser).await, "Hi Bob!xyz");
-        // As a menu does it.
+        // Trigger undo and redo as a menu would.
         let history = |what: &str| {
             format!(
                 "document.activeElement.dispatchEvent(new InputEvent('beforeinput', {{ inputType: 'history{what}', bubbles: true, cancelable: true }}))"
@@ -197,7 +198,7 @@ fn undo_takes_back_what_was_done_in_this_box_and_leaves_what_came_from_others() 
         assert_eq!(agreed(&browser).await, "Hi Bob!");
         browser.script(&history("Redo")).await;
         assert_eq!(agreed(&browser).await, "Hi Bob!xyz");
-        // The other box has its own past.
+        // The other box has its own undo history.
         select(&browser, 2, 0, 0).await;
         with_control(&browser, "z").await;
         assert_eq!(agreed(&browser).await, "Hi !xyz");
@@ -234,7 +235,7 @@ fn what_is_being_composed_stays_untouched_until_it_is_settled() {
     in_blink_and_webkit(|browser| async move {
         let server = serve();
         open(&browser, &format!("{}{PAGE}", server.url())).await;
-        // As an input method does it: the box shows what isn't settled yet.
+        // Simulate an input method, which shows uncommitted text in the box.
         let script = format!(
             "const box = document.querySelector('{}'); box.focus(); box.setSelectionRange(3, 3);
              const fire = (event) => box.dispatchEvent(event);
@@ -274,7 +275,7 @@ fn a_link_brings_the_texts_back_and_so_does_going_back_in_time() {
             click(&browser, "previous").await;
         }
         assert_eq!(values(&browser).await, ["Hi, all of!", "Hi !"]);
-        // Typing in the past leaves the future.
+        // Typing at an earlier position branches off from the later events.
         select(&browser, 1, 10, 10).await;
         browser.press("s").await;
         assert_eq!(values(&browser).await, ["Hi, all ofs!", "Hi !"]);
@@ -328,7 +329,7 @@ fn nothing_scrolls_sideways_on_a_phone() {
     in_browser(|browser| async move {
         let server = serve();
         for width in [320, 390] {
-            // The window has a frame; what counts is the page in it.
+            // The window's size includes its frame, but only the viewport matters.
             browser.resize(width, 844).await;
             open(&browser, &format!("{}{PAGE}", server.url())).await;
             select(&browser, 1, 0, 0).await;

@@ -1,4 +1,4 @@
-//! Counts a track's constructs in its Markdown and in the pages made of it, and says where they differ.
+//! Counts a track's constructs in its Markdown and in the generated pages, and reports any differences.
 //!
 //! `cargo run -p whole-site-tests --example counts -- DIR`
 

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use tempfile::TempDir;
 
-/// How long the server may stay silent. It may be compiling the demos on a busy machine.
+/// The timeout for server output. The server may be compiling the demos on a busy machine.
 const PATIENCE: Duration = Duration::from_secs(900);
 
 /// A site made by `site-gen init`. Its methods panic when a command or a file operation fails.

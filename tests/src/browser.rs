@@ -1,4 +1,4 @@
-//! A browser, driven from a test: started on a free port, and gone with the test program at the latest, however that ends.
+//! A browser driven from a test. It starts on a free port and exits no later than the test program, however that ends.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -23,31 +23,32 @@ use tempfile::TempDir;
 use tokio::runtime::Runtime;
 use url::Url;
 
-/// Where Debian's `chromium` and `chromium-driver` put them.
+/// The install paths of Debian's `chromium` and `chromium-driver`.
 const CHROMIUM: &str = "/usr/bin/chromium";
 const CHROMEDRIVER: &str = "/usr/bin/chromedriver";
-/// Where Debian's `firefox-esr` puts it; its driver comes from `cargo install geckodriver`.
+/// The install path of Debian's `firefox-esr`. Its driver comes from `cargo install geckodriver`.
 const FIREFOX: &str = "/usr/bin/firefox-esr";
-/// Where Debian's `webkit2gtk-driver` and `xvfb` put them; the browser itself is in a folder of the architecture.
+/// The install paths of Debian's `webkit2gtk-driver` and `xvfb`. The browser itself is in an architecture-specific
+/// folder.
 const WEBKIT_DRIVER: &str = "/usr/bin/WebKitWebDriver";
 const DISPLAY_SERVER: &str = "/usr/bin/Xvfb";
 
 const FLAGS: &str = include_str!("../chromium.flags");
 
-/// How long a page may take to become what a test waits for; generous, because the machine is shared.
+/// The timeout for a page condition. It is generous because the machine is shared.
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// How long an element may stay covered before a click on it fails.
+/// The time that an element may stay covered before a click on it fails.
 const SETTLING: Duration = Duration::from_secs(5);
 
-/// What runs the pages.
+/// A browser engine.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Engine {
-    /// Chromium's.
+    /// Chromium's engine.
     Blink,
-    /// Firefox's.
+    /// Firefox's engine.
     Gecko,
-    /// Safari's, here in a bare window of its GTK port.
+    /// Safari's engine, run in a minimal window of its GTK port.
     WebKit,
 }
 
@@ -58,7 +59,7 @@ struct Programs {
 }
 
 impl Engine {
-    /// Where its programs are, or what is missing.
+    /// Locates the engine's programs, or reports which one is missing.
     fn programs(self) -> Result<Programs, String> {
         let there = |program: &str, packages: &str| match Path::new(program).exists() {
             true => Ok(PathBuf::from(program)),
@@ -89,7 +90,7 @@ fn on_path(program: &str) -> Option<PathBuf> {
     std::env::split_paths(&path).map(|folder| folder.join(program)).find(|file| file.is_file())
 }
 
-/// `/usr/lib/x86_64-linux-gnu/webkit2gtk-4.1/MiniBrowser`, or the like.
+/// Finds a path such as `/usr/lib/x86_64-linux-gnu/webkit2gtk-4.1/MiniBrowser`.
 fn mini_browser() -> Option<PathBuf> {
     let folders = |folder: &Path| -> Vec<PathBuf> {
         let entries = std::fs::read_dir(folder).into_iter().flatten();
@@ -105,10 +106,10 @@ fn mini_browser() -> Option<PathBuf> {
         .find(|file| file.is_file())
 }
 
-/// Runs a test in a new window of Chromium.
+/// Runs a test in a new Chromium window.
 ///
 /// # Panics
-/// When the browser is missing or doesn't start.
+/// If the browser is missing or doesn't start.
 pub fn in_browser<F: Future<Output = ()>>(test: impl FnOnce(Browser) -> F) {
     in_engine(Engine::Blink, test);
 }
@@ -116,7 +117,7 @@ pub fn in_browser<F: Future<Output = ()>>(test: impl FnOnce(Browser) -> F) {
 /// Runs a test in Chromium and, at full depth, again in WebKit.
 ///
 /// # Panics
-/// When a browser is missing or doesn't start.
+/// If a browser is missing or doesn't start.
 pub fn in_blink_and_webkit<F: Future<Output = ()>>(test: impl Fn(Browser) -> F) {
     for &engine in depth::<&[Engine]>(&[Engine::Blink], &[Engine::Blink, Engine::WebKit]) {
         eprintln!("in {engine:?}");
@@ -124,14 +125,15 @@ pub fn in_blink_and_webkit<F: Future<Output = ()>>(test: impl Fn(Browser) -> F) 
     }
 }
 
-/// Runs a test in a browser that remembers no other.
+/// Runs a test in a browser with no state from other tests.
 ///
 /// # Panics
-/// When the browser is missing or doesn't start.
+/// If the browser is missing or doesn't start.
 pub fn in_engine<F: Future<Output = ()>>(engine: Engine, test: impl FnOnce(Browser) -> F) {
     static TURNS: Turns = Turns { taken: Mutex::new(0), given_back: Condvar::new() };
     static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| Runtime::new().expect("a runtime"));
-    /// Starting a Chromium takes longer than most tests. One whose test has failed doesn't come back here.
+    /// Idle Chromium instances, reused because starting one takes longer than most tests. An instance whose test failed
+    /// is not returned.
     static IDLE: Mutex<Vec<(Driver, Client)>> = Mutex::new(Vec::new());
 
     let programs = engine.programs().unwrap_or_else(|missing| panic!("this test cannot run: {missing}"));
@@ -152,7 +154,7 @@ pub fn in_engine<F: Future<Output = ()>>(engine: Engine, test: impl FnOnce(Brows
     }
 }
 
-/// Runs a test in a window that shares neither storage, cache nor settings with another.
+/// Runs a test in a window that shares no storage, cache or settings with others.
 async fn in_new_window<F: Future<Output = ()>>(browser: Browser, test: impl FnOnce(Browser) -> F) {
     let client = &browser.client;
     let ask = async |name, parameters| client.issue_cmd(DevTools(name, parameters)).await.expect(name);
@@ -161,7 +163,7 @@ async fn in_new_window<F: Future<Output = ()>>(browser: Browser, test: impl FnOn
     client.switch_to_window(window).await.expect("the new window");
     browser.resize(1_280, 900).await;
     ask("Emulation.setFocusEmulationEnabled", json!({ "enabled": true })).await;
-    // Those of the test before.
+    // Discard the previous test's console messages.
     browser.complaints().await;
     test(browser.clone()).await;
     client.close_window().await.expect("a closed window");
@@ -172,16 +174,17 @@ async fn in_new_window<F: Future<Output = ()>>(browser: Browser, test: impl FnOn
     ask("Network.clearBrowserCache", json!({})).await;
 }
 
-/// Runs its arguments until its input ends; then ends all that they have started, and removes their profile.
+/// A script that runs its arguments until its input closes, then kills everything that they started and removes their
+/// profile.
 const WATCHDOG: &str = r#""$@" & exec >&-; read _; trap '' TERM; kill 0; sleep 1; rm -rf "$0"; kill -9 0"#;
 
-/// At most one browser more than there are cores: more only slow each other down to where waiting gives up.
+/// A semaphore that allows one more browser than there are cores. Any more slow each other down until waits time out.
 struct Turns {
     taken: Mutex<usize>,
     given_back: Condvar,
 }
 
-/// Leave to run a browser; given back when dropped.
+/// A permit to run a browser, released when dropped.
 struct Turn<'a>(&'a Turns);
 
 impl Turns {
@@ -205,11 +208,11 @@ impl Drop for Turn<'_> {
 struct Driver {
     engine: Engine,
     browser: PathBuf,
-    /// The watchdog, whose input ends when this is dropped.
+    /// The watchdog process, whose input closes when this is dropped.
     _process: Child,
     port: u16,
     profile: TempDir,
-    /// Ends with it.
+    /// The virtual display, which stops with the driver.
     _display: Option<Display>,
 }
 
@@ -224,19 +227,19 @@ impl Driver {
             .arg(&programs.driver)
             .env("TMPDIR", profile.path());
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
-        // With its browser in a group of their own, so that they can be ended together.
+        // Put the driver and its browser in their own process group, so that they can be killed together.
         command.process_group(0);
         let mut port = 0;
         match engine {
             Engine::Blink => command.arg("--port=0"),
             Engine::Gecko => command.args(["--port=0", "--websocket-port=0"]),
             Engine::WebKit => {
-                // It takes no 0 for any, and says nothing.
+                // This driver doesn't accept port 0 and doesn't print its port.
                 port = free_port();
                 command.arg(format!("--port={port}")).stdout(Stdio::null());
-                // It would write its caches and settings into the home folder.
+                // Otherwise it would write caches and settings to the home folder.
                 command.env("HOME", profile.path()).env("XDG_RUNTIME_DIR", profile.path());
-                // Without a graphics card, it would emulate one.
+                // Otherwise it would emulate a GPU on a machine without one.
                 command
                     .env("WEBKIT_DISABLE_COMPOSITING_MODE", "1")
                     .env("WEBKIT_DISABLE_DMABUF_RENDERER", "1");
@@ -255,7 +258,7 @@ impl Driver {
             };
             let mut lines = BufReader::new(output).lines().map_while(Result::ok);
             port = lines.find_map(|line| said(&line)).expect("the driver says its port");
-            // It goes on talking; nobody listening would end it.
+            // Keep draining the output, because a closed pipe would kill the driver.
             std::thread::spawn(move || lines.for_each(drop));
         }
         let driver =
@@ -306,10 +309,10 @@ fn free_port() -> u16 {
     listener.local_addr().expect("its address").port()
 }
 
-/// A screen that nobody sees, for a browser that can't do without.
+/// A virtual display, for a browser without a headless mode.
 struct Display {
     process: Child,
-    /// Such as `:99`.
+    /// The display name, such as `:99`.
     name: String,
 }
 
@@ -336,47 +339,46 @@ impl Drop for Display {
     }
 }
 
-/// One window of a browser. What goes wrong in driving it fails the test at the caller's line of thought, with the
-/// selector or script in the message.
+/// One browser window. Any driver error fails the test, with the selector or script in the message.
 #[derive(Debug, Clone)]
 pub struct Browser {
     client: Client,
     engine: Engine,
-    /// Where it has been.
+    /// The origins that the window has visited.
     origins: Rc<RefCell<BTreeSet<String>>>,
 }
 
 impl Browser {
-    /// Goes to an address; the same address as before is loaded again.
+    /// Navigates to a URL, reloading it if it is the current one.
     ///
     /// # Panics
-    /// As all of these: when the browser refuses.
+    /// If the browser rejects the command, as with all methods of this type.
     pub async fn open(&self, url: &str) {
         self.origins
             .borrow_mut()
             .extend(Url::parse(url).map(|url| url[..url::Position::BeforePath].to_owned()));
-        // Only the fragment differing would not load the page.
+        // A URL that differs only in its fragment wouldn't load the page.
         self.client.goto("about:blank").await.expect("an empty page");
         self.client.goto(url).await.unwrap_or_else(|error| panic!("open {url}: {error}"));
     }
 
-    /// Loads the page again.
+    /// Reloads the page.
     pub async fn reload(&self) {
         self.client.refresh().await.expect("a reload");
     }
 
-    /// The address shown, when demos have had the time to say in it how they stand.
+    /// Returns the current URL, after giving demos time to write their state to it.
     pub async fn url(&self) -> String {
         tokio::time::sleep(Duration::from_millis(450)).await;
         self.client.current_url().await.expect("an address").into()
     }
 
-    /// Opens the lab of every demo that lives, shows all its tools, and unfolds what is folded.
+    /// Opens the lab of every live demo, shows all its tools, and expands its collapsed sections.
     pub async fn open_lab(&self) {
         self.open_lab_of("figure[data-live]").await;
     }
 
-    /// The same of one demo. Whatever is done to another one puts that into the page's address.
+    /// Opens the lab of one demo only. Interacting with another demo would put that demo in the page's URL.
     pub async fn open_lab_of(&self, figure: &str) {
         let script = format!(
             "for (const figure of document.querySelectorAll('{figure}')) {{
@@ -390,7 +392,7 @@ impl Browser {
         self.script(&script).await;
     }
 
-    /// The value of a script's `return`.
+    /// Runs a script and returns the value of its `return`.
     pub async fn script(&self, script: &str) -> Value {
         let result = self.client.execute(script, Vec::new()).await;
         result.unwrap_or_else(|error| panic!("run `{script}`: {error}"))
@@ -411,17 +413,17 @@ impl Browser {
     pub async fn until(&self, condition: &str) {
         let deadline = Instant::now() + PATIENCE;
         let script = format!("return Boolean({condition})");
-        // A page on its way to another refuses scripts for a moment.
+        // A page briefly rejects scripts while it navigates.
         while !matches!(self.client.execute(&script, Vec::new()).await, Ok(Value::Bool(true))) {
             assert!(Instant::now() < deadline, "waited {PATIENCE:?} in vain for `{condition}`");
             tokio::time::sleep(Duration::from_millis(25)).await;
         }
     }
 
-    /// Clicks the middle of an element, as a person would who has scrolled to it.
+    /// Scrolls to an element and clicks its center, as a user would.
     pub async fn click(&self, selector: &str) {
         let element = self.find(selector).await;
-        // The driver's own scrolling is overtaken by a page that scrolls smoothly.
+        // Smooth scrolling would interfere with the driver's own scrolling.
         let scroll = "arguments[0].scrollIntoView({ block: 'center', behavior: 'instant' })";
         let target = serde_json::to_value(&element).expect("a reference to an element");
         let deadline = Instant::now() + SETTLING;
@@ -436,7 +438,7 @@ impl Browser {
         }
     }
 
-    /// Drags one element onto another, by mouse or by finger.
+    /// Drags one element onto another, by mouse or by touch.
     pub async fn drag(&self, from: &str, onto: &str, by_finger: bool) {
         let (from, onto) = (self.find(from).await, self.find(onto).await);
         let target = serde_json::to_value(&from).expect("a reference to an element");
@@ -469,13 +471,13 @@ impl Browser {
         found.unwrap_or_else(|error| panic!("find `{selector}`: {error}"))
     }
 
-    /// Types into whatever has the focus, so that only the keyboard is used. Special keys as in `fantoccini::key::Key`.
+    /// Types into the focused element, using only the keyboard. Special keys are those of `fantoccini::key::Key`.
     pub async fn press(&self, keys: &str) {
         let focused = self.client.active_element().await.expect("a focused element");
         focused.send_keys(keys).await.unwrap_or_else(|error| panic!("type {keys:?}: {error}"));
     }
 
-    /// Goes into the first frame of the page; from here on everything is about the page in it.
+    /// Switches to the page's first frame. Later commands apply to that frame.
     pub async fn enter_frame(&self) {
         self.find("iframe").await;
         self.client.enter_frame(0).await.expect("a frame");
@@ -487,8 +489,8 @@ impl Browser {
         element.text().await.expect("its text")
     }
 
-    /// Errors, failed requests and policy violations that the console got since it was last asked. None where the driver
-    /// doesn't tell: only Chromium's does.
+    /// Returns the errors, failed requests and policy violations logged to the console since the last call. Only
+    /// Chromium's driver reports them, so the list is empty in other engines.
     pub async fn complaints(&self) -> Vec<String> {
         if self.engine != Engine::Blink {
             return Vec::new();
@@ -503,25 +505,25 @@ impl Browser {
             .collect()
     }
 
-    /// Fails the test if the console got an error or a policy violation since it was last asked.
+    /// Fails the test if the console has logged an error or policy violation since the last check.
     pub async fn expect_no_complaint(&self, where_: &str) {
         let complaints = self.complaints().await;
         assert!(complaints.is_empty(), "{where_}: {complaints:#?}");
     }
 
-    /// The picture of the window, for a person to look at.
+    /// Takes a screenshot of the window, for manual inspection.
     pub async fn screenshot(&self) -> Vec<u8> {
         self.client.screenshot().await.expect("a picture")
     }
 
-    /// Makes pages believe what a reader has asked of the system, such as `prefers-reduced-motion`. Chromium only.
+    /// Emulates a user preference such as `prefers-reduced-motion`. Chromium only.
     pub async fn prefer(&self, feature: &str, value: &str) {
         let features = json!([{ "name": feature, "value": value }]);
         let media = DevTools("Emulation.setEmulatedMedia", json!({ "features": features }));
         self.client.issue_cmd(media).await.expect("another preference");
     }
 
-    /// Makes the window a phone's: of any width, without a mouse, touched by fingers. Chromium only.
+    /// Emulates a phone of any width, with touch input and no mouse. Chromium only.
     pub async fn become_phone(&self, width: u32, height: u32) {
         let size = json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": true });
         for command in [
@@ -532,7 +534,7 @@ impl Browser {
         }
     }
 
-    /// Shows pages as they print. Chromium only.
+    /// Emulates print media. Chromium only.
     pub async fn become_paper(&self) {
         let media = DevTools("Emulation.setEmulatedMedia", json!({ "media": "print" }));
         self.client.issue_cmd(media).await.expect("paper");
@@ -544,7 +546,7 @@ impl Browser {
     }
 }
 
-/// The console's entries since the last time; not in the standard, but in every Chromium.
+/// A command that fetches new console entries. It is nonstandard, but every Chromium supports it.
 #[derive(Debug)]
 struct ConsoleLog;
 
@@ -558,7 +560,7 @@ impl WebDriverCompatibleCommand for ConsoleLog {
     }
 }
 
-/// A command of Chromium's own protocol, and its parameters.
+/// A Chrome DevTools Protocol command and its parameters.
 #[derive(Debug)]
 struct DevTools(&'static str, Value);
 

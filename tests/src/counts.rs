@@ -1,7 +1,7 @@
-//! What a track's Markdown holds, counted apart in the source and in the pages made of it.
+//! Counts a track's Markdown constructs independently in the source and in the generated pages.
 //!
-//! The source is read line by line, without the generator's own parser, so that what the parser overlooks is missed in
-//! the output.
+//! The source is scanned line by line without the generator's parser, so anything that the parser overlooks shows up as
+//! missing from the output.
 
 use std::collections::BTreeMap;
 use std::fmt::{self, Write as _};
@@ -16,16 +16,17 @@ use site_gen::{BuildOptions, DemoMode, Error, Silent, generate};
 
 use crate::plain_html::{Token, tokens};
 
-/// How many there are of each.
+/// The number of each kind of construct.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// Fenced code: in the output blocks of code, diagrams, demos and lists of tokens.
+    /// Fenced code, which the output shows as code blocks, diagrams, demos and token lists.
     pub fences: usize,
-    /// Tables; in the source their lines of dashes, in the output also the cards made of an index's table of modules.
+    /// Tables. The source count uses delimiter rows, and the output count includes the card lists made from an index's
+    /// module table.
     pub tables: usize,
     /// `<details>` that an author wrote.
     pub details: usize,
-    /// Items of lists that begin with a box.
+    /// List items that start with a checkbox.
     pub tasks: usize,
 }
 
@@ -38,7 +39,7 @@ impl AddAssign for Counts {
     }
 }
 
-/// The HTML elements that the counted tracks use: in angle brackets they are no placeholders.
+/// The HTML elements that the counted tracks use. In angle brackets, these names are not placeholders.
 const ELEMENTS: &[&str] = &[
     "a",
     "b",
@@ -80,7 +81,7 @@ const ELEMENTS: &[&str] = &[
     "ul",
 ];
 
-/// A source's constructs, and its placeholders such as `<node-name>` with how often each stands there, code included.
+/// Counts a source's constructs and the occurrences of each placeholder such as `<node-name>`, including those in code.
 #[must_use]
 pub fn in_markdown(markdown: &str) -> (Counts, BTreeMap<String, usize>) {
     let mut counts = Counts::default();
@@ -129,7 +130,7 @@ fn is_task(content: &str) -> bool {
     item.is_some_and(|item| ["[ ] ", "[x] ", "[X] "].iter().any(|mark| item.trim_start().starts_with(mark)))
 }
 
-/// Counts what stands in angle brackets, begins with a letter and is only letters, digits, `-`, `_` and `.`.
+/// Counts names in angle brackets that start with a letter and contain only letters, digits, `-`, `_` and `.`.
 fn placeholders_of(line: &str, placeholders: &mut BTreeMap<String, usize>) {
     for (start, _) in line.match_indices('<') {
         let Some((name, _)) = line[start + 1..].split_once('>') else { continue };
@@ -141,16 +142,16 @@ fn placeholders_of(line: &str, placeholders: &mut BTreeMap<String, usize>) {
     }
 }
 
-/// What a page of the output shows.
+/// The visible content of a generated page.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Shown {
-    /// Its constructs.
+    /// The counts of the page's constructs.
     pub counts: Counts,
     /// All text, with entities decoded.
     pub text: String,
-    /// Texts outside code that show `**` or a backtick, as a reader sees them.
+    /// Rendered texts outside code that contain a literal `**` or backtick.
     pub literal: Vec<String>,
-    /// How many of those stand in an answer.
+    /// The number of those texts that are in an answer.
     pub literal_in_answers: usize,
 }
 
@@ -162,7 +163,7 @@ pub fn in_html(html: &str) -> Shown {
     let mut is_demo = false;
     for token in tokens(html) {
         match token {
-            // A demo brings tables and boxes of its own; no figure stands in it.
+            // Skip a demo, which has its own tables and checkboxes. It contains no nested figure.
             Token::Close(name) if is_demo => is_demo = name != "figure",
             _ if is_demo => {}
             Token::Open(name, attributes) => {
@@ -200,7 +201,7 @@ pub fn in_html(html: &str) -> Shown {
     shown
 }
 
-/// Placeholders that stand in a source more often than in the page made of it.
+/// Returns the placeholders that appear more often in a source than in its generated page.
 #[must_use]
 pub fn swallowed(placeholders: &BTreeMap<String, usize>, shown: &Shown) -> Vec<String> {
     let is_swallowed =
@@ -208,33 +209,33 @@ pub fn swallowed(placeholders: &BTreeMap<String, usize>, shown: &Shown) -> Vec<S
     placeholders.iter().filter(is_swallowed).map(|(name, _)| name.clone()).collect()
 }
 
-/// The comparison of a folder of Markdown with the pages made of it.
+/// A comparison of a folder of Markdown with its generated pages.
 #[derive(Debug, Default)]
 pub struct Comparison {
-    /// Pages compared.
+    /// The number of pages compared.
     pub pages: usize,
-    /// What stands in the sources.
+    /// The counts in the sources.
     pub source: Counts,
-    /// What the pages show.
+    /// The counts in the generated pages.
     pub output: Counts,
     /// Texts that show `**` or backticks outside code, each as `page: text`.
     pub literal: Vec<String>,
-    /// How many of those stand in answers.
+    /// The number of those texts that are in answers.
     pub literal_in_answers: usize,
-    /// Placeholders in the sources, with repetitions.
+    /// The number of placeholders in the sources, including repeats.
     pub placeholders: usize,
-    /// Those that a page doesn't show, each as `page: placeholder`.
+    /// Placeholders that are missing from their page, each as `page: placeholder`.
     pub swallowed: Vec<String>,
-    /// Pages whose counts differ, each with both.
+    /// Pages whose source and output counts differ, each with both counts.
     pub different: Vec<String>,
-    /// Frames of box drawings, and how many of them have a ragged right edge after mending.
+    /// Counts of box-drawing frames: all frames, and those with a ragged right edge after straightening.
     pub frames: (usize, usize),
 }
 
 /// Builds a folder of Markdown in memory and compares source and output.
 ///
 /// # Errors
-/// When the folder cannot be read or the site not be built.
+/// If the folder can't be read or the site can't be built.
 pub fn compare(docs: &Path) -> Result<Comparison, Error> {
     let site = tempfile::tempdir().map_err(|error| Error::Environment(error.to_string()))?;
     let written = prepare(site.path(), docs);
@@ -261,7 +262,7 @@ pub fn compare(docs: &Path) -> Result<Comparison, Error> {
     Ok(comparison)
 }
 
-/// A site whose pages are nothing but title, metadata and body, so that navigation doesn't count.
+/// Sets up a site whose pages contain only title, metadata and body, so that the navigation isn't counted.
 fn prepare(site: &Path, docs: &Path) -> std::io::Result<()> {
     let page = "{{ page.title_html }}\n{% for field in page.metadata %}{{ field.value }}\n{% endfor %}{{ page.html }}";
     fs::create_dir(site.join("templates"))?;
@@ -274,7 +275,7 @@ fn prepare(site: &Path, docs: &Path) -> std::io::Result<()> {
 }
 
 impl Comparison {
-    /// Adds one source and the page made of it.
+    /// Adds one source and its generated page.
     pub fn add(&mut self, path: &str, markdown: &str, html: &str) {
         let (source, placeholders) = in_markdown(markdown);
         let shown = in_html(html);

@@ -1,4 +1,4 @@
-//! Shared pieces of the whole-site tests.
+//! Shared helpers for the whole-site tests.
 
 pub mod author;
 #[cfg(unix)]
@@ -28,10 +28,10 @@ pub fn repository() -> PathBuf {
     here.parent().unwrap_or(here).to_path_buf()
 }
 
-/// A command that runs Node.js, or the program that `NODE` names.
+/// Returns a command that runs Node.js, or the program that `NODE` names.
 ///
 /// # Panics
-/// When it is not installed.
+/// If the program is not installed.
 #[must_use]
 pub fn node() -> Command {
     let program = std::env::var("NODE").unwrap_or_else(|_| "node".to_owned());
@@ -40,12 +40,12 @@ pub fn node() -> Command {
     Command::new(program)
 }
 
-/// A copy of what compiling the demos reads, in a folder of its own. The other members are empty crates: cargo wants
-/// every member to be there, and the lock file to agree with their manifests. What it compiles is kept in `target`, so
-/// that the demos' dependencies are compiled once for all such copies.
+/// Copies the files needed to compile the demos into a temporary folder. The other workspace members become empty
+/// crates, because Cargo requires every member to exist and the lock file to match their manifests. Build artifacts go
+/// to `target`, so the demos' dependencies are compiled once for all copies.
 ///
 /// # Panics
-/// When the copy cannot be written.
+/// If the copy can't be written.
 #[must_use]
 pub fn workspace_copy(target: &Path) -> TempDir {
     let copy = TempDir::new().expect("a temporary folder");
@@ -67,10 +67,10 @@ pub fn workspace_copy(target: &Path) -> TempDir {
     copy
 }
 
-/// Copies a folder with everything in it.
+/// Copies a folder recursively.
 ///
 /// # Panics
-/// When something cannot be read or written.
+/// If a file or folder can't be read or written.
 pub fn copy_folder(from: &Path, to: &Path) {
     fs::create_dir_all(to).expect("a folder");
     for entry in fs::read_dir(from).expect("a readable folder") {
@@ -84,19 +84,20 @@ pub fn copy_folder(from: &Path, to: &Path) {
     }
 }
 
-/// The book with its demos compiled to WebAssembly, built once per test program. The default tier must not call this.
+/// Returns the book with its demos compiled to WebAssembly, built once per test program. The default tier must not call
+/// this.
 ///
 /// # Panics
-/// When it cannot be built or its content has errors.
+/// If the book can't be built or its content has errors.
 pub fn book() -> &'static Output {
     static BOOK: OnceLock<Output> = OnceLock::new();
     BOOK.get_or_init(|| build_book(DemoMode::BuiltIn))
 }
 
-/// The book with only static previews of its demos, built once per test program.
+/// Returns the book with only static previews of its demos, built once per test program.
 ///
 /// # Panics
-/// When it cannot be built or its content has errors.
+/// If the book can't be built or its content has errors.
 pub fn static_book() -> &'static Output {
     static BOOK: OnceLock<Output> = OnceLock::new();
     BOOK.get_or_init(|| build_book(DemoMode::None))
@@ -105,7 +106,7 @@ pub fn static_book() -> &'static Output {
 /// Builds the book in memory.
 ///
 /// # Panics
-/// When it cannot be built or its content has errors.
+/// If the book can't be built or its content has errors.
 #[must_use]
 pub fn build_book(demos: DemoMode) -> Output {
     let options = BuildOptions { demos, ..BuildOptions::new(repository().join("site.toml")) };
@@ -115,10 +116,10 @@ pub fn build_book(demos: DemoMode) -> Output {
     output
 }
 
-/// Serves a site on a free port of loopback.
+/// Serves a site on a free loopback port.
 ///
 /// # Panics
-/// When there is no free port.
+/// If there is no free port.
 pub fn served(output: &Output, mount: Mount) -> Server {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a free port");
     let server = Server::start(listener, mount).unwrap_or_else(|error| panic!("{error}"));
@@ -126,10 +127,10 @@ pub fn served(output: &Output, mount: Mount) -> Server {
     server
 }
 
-/// The bytes of something in Brotli at its best.
+/// Returns the size of `bytes` after Brotli compression at maximum quality.
 ///
 /// # Panics
-/// When there is no memory for it.
+/// If memory runs out.
 #[must_use]
 pub fn brotli(bytes: &[u8]) -> usize {
     let mut writer = brotlic::CompressorWriter::new(Vec::new());

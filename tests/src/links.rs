@@ -1,22 +1,22 @@
-//! The links of a built site, followed as a browser does.
+//! Checks the links of a built site by resolving them as a browser does.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use site_gen::Output;
 use url::Url;
 
-/// Where a page would lie on a host.
+/// Returns the URL that a page would have on a host.
 fn url_of(page: &str) -> Option<Url> {
     Url::parse("http://book.example/docs/v1/").ok()?.join(page).ok()
 }
 
-/// The values of an attribute in all tags: code may hold what looks like one.
+/// Returns the values of an attribute in all tags, ignoring lookalike text in code.
 pub fn values(html: &str, attribute: &str) -> impl Iterator<Item = String> {
     let name = format!(" {attribute}=");
     let mut values = Vec::new();
     for tag in html.split('<') {
         let mut parts = tag.split('"');
-        // A tag ends where a `>` stands outside of quotes.
+        // A tag ends at a `>` outside quotes.
         while let Some(names) = parts.next().filter(|names| !names.contains('>')) {
             let value = parts.next().unwrap_or_default();
             if names.ends_with(&name) {
@@ -34,7 +34,8 @@ pub fn pages(output: &Output) -> BTreeMap<&str, String> {
     pages.map(|(name, bytes)| (name.as_str(), String::from_utf8_lossy(bytes).into_owned())).collect()
 }
 
-/// Every link within the site that leads to no file or to no element, or out of the site; each with its page and why.
+/// Lists every internal link that points to a missing file or element, or outside the site, with its page and the
+/// reason.
 #[must_use]
 pub fn dead(output: &Output) -> Vec<String> {
     let pages = pages(output);
@@ -42,7 +43,7 @@ pub fn dead(output: &Output) -> Vec<String> {
         pages.iter().map(|(name, html)| (*name, values(html, "id").collect())).collect();
     let Some(root) = url_of("") else { return Vec::new() };
     let mut dead = Vec::new();
-    // It is served for any address, and finds its way by itself.
+    // The 404 page is served at any URL and locates the root by itself.
     for (page, html) in pages.iter().filter(|(page, _)| **page != "404.html") {
         for link in values(html, "href").chain(values(html, "src")) {
             let Some(target) = url_of(page).and_then(|page| page.join(&link).ok()) else {
@@ -52,7 +53,7 @@ pub fn dead(output: &Output) -> Vec<String> {
             let Some(name) =
                 target.as_str().split(['#', '?']).next().and_then(|url| url.strip_prefix(root.as_str()))
             else {
-                // Another host, or a scheme such as `data:`; nothing may point above the root.
+                // The link has another host or a scheme such as `data:`. No link may point above the root.
                 if target.host_str() == root.host_str() {
                     dead.push(format!("{page}: {link} leads out of the site"));
                 }
@@ -62,7 +63,7 @@ pub fn dead(output: &Output) -> Vec<String> {
                 |text: &str| percent_encoding::percent_decode_str(text).decode_utf8_lossy().into_owned();
             let fragment = target.fragment().filter(|fragment| !fragment.is_empty());
             let known = |fragment: &str| {
-                // A run or a mission of a demo names the demo first: `demo:raft-log:seed=7`.
+                // The fragment for a run or mission starts with the demo's id, as in `demo:raft-log:seed=7`.
                 let id =
                     fragment.strip_prefix("demo:").and_then(|run| run.split(':').next()).unwrap_or(fragment);
                 anchors.get(name).is_none_or(|ids| ids.contains(&decoded(id)))

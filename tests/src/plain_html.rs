@@ -1,4 +1,5 @@
-//! HTML as far as comparing two pieces of it needs: tokens, blanks that don't show, and what our generator adds.
+//! Minimal HTML processing for comparisons: tokenizing, and removing insignificant whitespace and the generator's
+//! additions.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -6,14 +7,14 @@ use std::fmt;
 use percent_encoding::percent_decode_str;
 use site_gen::parse::Link;
 
-/// A piece of HTML.
+/// An HTML token.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Token {
     /// Characters, with entities decoded.
     Text(String),
-    /// A tag that opens; also that of an element without contents.
+    /// A start tag, including that of a void element.
     Open(String, BTreeMap<String, String>),
-    /// A tag that closes.
+    /// An end tag.
     Close(String),
     /// A comment, declaration or processing instruction, as written.
     Other(String),
@@ -31,7 +32,7 @@ impl fmt::Display for Token {
     }
 }
 
-/// The tokens of some HTML. A `<` that begins no tag is text.
+/// Tokenizes HTML. A `<` that doesn't start a tag is text.
 pub fn tokens(html: &str) -> Vec<Token> {
     let mut tokens = Vec::new();
     let mut text = String::new();
@@ -57,7 +58,7 @@ pub fn tokens(html: &str) -> Vec<Token> {
 fn tag(html: &str) -> Option<(Token, usize)> {
     let rest = html.strip_prefix('<')?;
     if rest.starts_with("!--") {
-        // The dashes of `<!-->` both begin and end it.
+        // In `<!-->`, the same dashes open and close the comment.
         let length = html[2..].find("-->").map_or(html.len(), |end| end + 5);
         return Some((Token::Other(html[..length].to_owned()), length));
     }
@@ -108,12 +109,12 @@ fn decoded(text: &str) -> String {
         .replace("&amp;", "&")
 }
 
-/// Takes off what the generator adds to CommonMark's HTML, and puts the addresses back that the author wrote.
+/// Removes the generator's additions to CommonMark's HTML, and restores the URLs that the author wrote.
 pub fn without_our_additions(tokens: Vec<Token>, links: &[Link]) -> Vec<Token> {
     let mut kept = Vec::new();
     let mut links = links.iter();
     let mut tokens = tokens.into_iter();
-    // Links that are open, innermost last, each by the name of the element it is.
+    // The element name of each open link, innermost last.
     let mut pending: Vec<&str> = Vec::new();
     while let Some(token) = tokens.next() {
         match token {
@@ -171,7 +172,7 @@ pub fn without_our_additions(tokens: Vec<Token>, links: &[Link]) -> Vec<Token> {
     kept
 }
 
-/// A block of code without the spans of its colours.
+/// Copies a code block without its highlighting spans.
 fn code(language: &str, tokens: &mut impl Iterator<Item = Token>, kept: &mut Vec<Token>) {
     let class = ("class".to_owned(), format!("language-{language}"));
     let attributes = if language.is_empty() { BTreeMap::new() } else { BTreeMap::from([class]) };
@@ -190,7 +191,7 @@ fn code(language: &str, tokens: &mut impl Iterator<Item = Token>, kept: &mut Vec
     kept.push(Token::Close("pre".to_owned()));
 }
 
-/// A dead link or image as it would be alive; returns the closing tag to expect for a link.
+/// Restores a dead link or image to its normal markup. For a link, returns the closing tag to expect.
 fn address(
     link: &Link,
     title: Option<String>,
@@ -258,7 +259,7 @@ const BLOCKS: &[&str] = &[
     "ul",
 ];
 
-/// Joins texts, drops blanks that don't show (outside `pre`) and decodes addresses.
+/// Merges adjacent text, drops insignificant whitespace outside `pre`, and decodes URLs.
 pub fn normal(tokens: Vec<Token>) -> Vec<Token> {
     let mut normal: Vec<Token> = Vec::new();
     let mut is_pre = false;

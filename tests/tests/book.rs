@@ -1,5 +1,5 @@
-//! The book as a text: its index, glossary and sources agree with its modules, its demos are there and announced, its
-//! programs run and print what they are said to print.
+//! Tests the book's content. The index, glossary and sources must agree with the modules, every demo must be present
+//! and introduced, and programs must run and print the documented output.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsStr;
@@ -18,7 +18,7 @@ use site_gen::{BuildOptions, DemoMode, Silent, generate};
 use tempfile::TempDir;
 use whole_site_tests::repository;
 
-/// What the track promised before there was a book, in its order.
+/// The concepts that the original track promised to cover, in order.
 const CONCEPTS: [&str; 10] = [
     "Latency",
     "Partial Failure",
@@ -32,11 +32,12 @@ const CONCEPTS: [&str; 10] = [
     "CRDTs",
 ];
 
-/// Words that a Part sets in bold only to stress them. Every other short bold word in lower case is a term.
+/// Words that a Part sets in bold only for emphasis. Every other short, lowercase bold word is a term.
 const STRESSED: [&str; 6] =
     ["messages", "fail separately", "no common clock", "if and only if", "deletes", "several leaders"];
 
-/// Lists of what to read: a work that is cited elsewhere, too, isn't relied on there.
+/// The headings of reading lists. If a work is also cited elsewhere, its mention in such a list doesn't count as a
+/// citation.
 const READING: [&str; 2] = ["Further Reading", "Key Resources"];
 
 fn site() -> &'static Site {
@@ -65,7 +66,7 @@ fn modules() -> Vec<&'static Document> {
     site().pages.iter().filter(is_module).filter_map(|page| page.document.as_deref()).collect()
 }
 
-/// From a heading to the next of its rank or a higher one.
+/// Returns the range from a heading to the next heading of the same or a higher level.
 fn extent(document: &Document, heading: &Heading) -> Range<usize> {
     let end = document
         .headings
@@ -74,12 +75,12 @@ fn extent(document: &Document, heading: &Heading) -> Range<usize> {
     heading.span.start..end.map_or(document.text.len(), |next| next.span.start)
 }
 
-/// The nearest heading above a place.
+/// Returns the nearest heading above an offset.
 fn heading_above(document: &Document, place: usize) -> &Heading {
     document.headings.iter().rfind(|heading| heading.span.start <= place).unwrap()
 }
 
-/// Where a relative link leads: its page and the stretch below its heading, which has to be there.
+/// Resolves a relative link to its page and the range under its heading, which must exist.
 fn section(link: &str) -> (&'static Document, Range<usize>) {
     let (file, anchor) = link.split_once('#').unwrap_or_else(|| panic!("`{link}` names no section"));
     let page = page(file);
@@ -96,19 +97,19 @@ fn links_in(document: &'static Document, place: &Range<usize>) -> Vec<&'static L
     document.links.iter().filter(|link| place.contains(&link.span.start)).collect()
 }
 
-/// What a link is written on: `[this](there)`.
+/// Returns a link's text, such as `this` in `[this](there)`.
 fn text_of<'a>(document: &'a Document, link: &Link) -> &'a str {
     let before = document.text[..link.span.start].trim_end_matches(['(', ']']);
     before.rsplit_once('[').map_or("", |(_, text)| text)
 }
 
-/// The address without its `#part`; none for a link within the book or to a track beside it.
+/// Returns an external URL without its `#part`, or `None` for a link within the book or to a sibling track.
 fn outside(link: &Link) -> Option<&str> {
     let is_outside = link.destination.starts_with("http://") || link.destination.starts_with("https://");
     is_outside.then(|| link.destination.split('#').next().unwrap_or_default())
 }
 
-/// Every place in `text` where one of these begins.
+/// Returns each line of `text` with its byte range.
 fn lines_with_places(text: &str) -> impl Iterator<Item = (Range<usize>, &str)> {
     text.split_inclusive('\n').scan(0, |start, line| {
         let place = *start..*start + line.len();
@@ -192,15 +193,15 @@ fn every_demo_of_the_registry_stands_in_a_page() {
 
 #[test]
 fn every_demo_asks_something_or_is_announced_and_discussed() {
-    // What a search has found has no scenario to be named.
+    // A run found by a search has no scenario to name.
     for (page, fence, demo) in demos().into_iter().filter(|(_, _, demo)| demo.run.is_none()) {
         let heading = heading_above(page, fence.span.start);
-        // A question of the demo's own is judged and answered in the demo, which says what to try next, too.
+        // A demo with its own question grades and answers it, and also suggests what to try next.
         if demo.ask.is_some() {
             continue;
         }
         let place = format!("{} in `{}`", page.path.as_str(), heading.text);
-        // The demo's own question is judged, an author's isn't.
+        // A demo's own question is graded, but an author's isn't.
         assert!(demo.settings.scenario.is_some() && demo.predict.is_none(), "{place}: name a guided run");
         let end = page.headings.iter().map(|next| next.span.start).find(|start| *start > fence.span.start);
         let above = flat(&page.text[heading.span.start..fence.span.start]);
@@ -246,7 +247,8 @@ fn the_counterexamples_to_play_are_the_ones_that_are_kept_and_one_for_each_rule(
     assert_eq!((found, runs.len()), (rules, 10));
 }
 
-/// The settings and runs that a text can name in code: their names have a dash, and nothing else in code does.
+/// Checks the settings and runs that the text names in inline code. Their names contain a dash, unlike anything else in
+/// code.
 #[test]
 fn every_run_and_setting_that_the_text_names_exists() {
     let scenarios = REGISTRY.iter().flat_map(|figure| figure.scenarios()).map(|scenario| scenario.id);
@@ -262,7 +264,7 @@ fn every_run_and_setting_that_the_text_names_exists() {
     }
 }
 
-/// Without line breaks.
+/// Collapses line breaks and other whitespace to single spaces.
 fn flat(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
@@ -273,7 +275,7 @@ fn entries() -> Vec<&'static Heading> {
     page("glossary.md").headings.iter().filter(|heading| heading.level == 3).collect()
 }
 
-/// Enough of a word's beginning to know its other forms by.
+/// Returns a prefix of a word that also matches its inflected forms.
 fn stem(word: &str) -> String {
     let word = word.to_lowercase();
     let kept = word.chars().count().saturating_sub(3).max(4);
@@ -335,7 +337,7 @@ fn every_module_leads_to_the_glossary_and_the_sources() {
 
 // ---------------------------------------------------------------- the sources
 
-/// Each address outside the book, and the links to the sections of index and modules that rely on it.
+/// Returns each external URL, with links to the sections of the index and modules that cite it.
 fn cited() -> BTreeMap<&'static str, BTreeSet<String>> {
     let mut cited: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
     let mut only_reading: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
@@ -379,7 +381,7 @@ fn the_sources_are_exactly_what_the_modules_cite_each_with_the_sections_that_do(
 
 // ---------------------------------------------------------------- the programs
 
-/// Labels of fences that are no program.
+/// The labels of fences that are not programs.
 const NO_PROGRAM: [&str; 5] = ["", "text", "demo", "exercise", "style-tokens"];
 
 /// Whether a fence is sound, by the rules of its language.
@@ -409,7 +411,7 @@ fn sound(fence: &Fence, folder: &Path) -> Result<(), String> {
     }
 }
 
-/// What a program prints, or how it fails.
+/// Runs a program and returns its output or its error.
 fn run<'a>(program: &str, arguments: impl IntoIterator<Item = &'a OsStr>) -> Result<String, String> {
     let output = Command::new(program).args(arguments).stdin(Stdio::null()).output();
     let output = output.map_err(|error| format!("checking this example needs `{program}`: {error}"))?;
@@ -436,7 +438,7 @@ fn every_program_of_the_book_is_one() {
     assert!(checked.contains_key("python") && checked.contains_key("bash"), "{checked:?}");
 }
 
-/// A Python program is followed by what it prints: "It printed:" and a fence of text.
+/// A Python program is followed by "It printed:" and a text fence with its output.
 #[test]
 #[ignore = "landing tier: needs Python"]
 fn python_programs_print_what_the_book_says() {

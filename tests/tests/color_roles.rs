@@ -4,8 +4,8 @@ use std::fs;
 
 use whole_site_tests::repository;
 
-/// What a colour stands for: a rule of the style sheet may use it only where its selector, or the property it sets, has one
-/// of these words.
+/// The meaning of each color. A style rule may use a color only if its selector or property contains one of these
+/// words.
 const MEANINGS: [(&str, &[&str]); 7] = [
     ("leader", &["leader", "good"]),
     ("candidate", &["candidate", "asking"]),

@@ -1,8 +1,8 @@
-//! CommonMark's own examples through the whole generator, and where our dialect differs from it on purpose.
+//! Runs CommonMark's examples through the whole generator, and lists our dialect's intentional deviations.
 //!
-//! What the generator adds to every heading, link, image and block of code is taken off before comparing. Each example
-//! stands under a title of its own, because the first title is no part of a body and what stands above it may be front
-//! matter. [`DEVIATIONS`] names every example that still comes out differently; one that no longer does fails too.
+//! The generator's additions to headings, links, images and code blocks are removed before comparing. Each example gets
+//! its own title, because the first title is not part of the body and text above it may be front matter. [`DEVIATIONS`]
+//! lists every example that still differs. A listed example that no longer differs also fails the test.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -15,7 +15,7 @@ use whole_site_tests::plain_html::{Token, normal, tokens, without_our_additions}
 
 const TITLE: &str = "# Title\n\n";
 
-/// Reasons to differ, and the examples they hold for.
+/// Each reason for a deviation, and the examples that it applies to.
 const DEVIATIONS: &[(&str, &[u64])] = &[
     (
         "an element of raw HTML ends with the Markdown around it, so that a page is always balanced",
@@ -80,7 +80,7 @@ fn built(examples: &[Example]) -> BTreeMap<u64, String> {
     pages.collect()
 }
 
-/// Where the links of an example lead as their author wrote them: in the site, most of them lead nowhere.
+/// Returns an example's links as written, because most of them are dead in the site.
 fn links(example: &Example) -> Vec<Link> {
     let text = format!("{TITLE}{}", example.markdown);
     parse(&SourcePath::new("example.md"), &text, ParseOptions::default()).links

@@ -1,14 +1,16 @@
-//! The colours of `static/style.css`, measured as WCAG 2.2 does (§1.4.3 and §1.4.11), in both schemes.
+//! Measures the contrast of the colors in `static/style.css` in both schemes, according to WCAG 2.2 (§1.4.3 and
+//! §1.4.11).
 
 use std::collections::BTreeMap;
 use std::fs;
 
 use whole_site_tests::repository;
 
-/// What text lies on.
+/// The background tokens.
 const PAPERS: [&str; 3] = ["paper", "paper-raised", "paper-sunk"];
 
-/// Every token that may colour text: the comment at the top of the stylesheet promises it on each paper.
+/// Every token that may color text. The comment at the top of the style sheet guarantees their contrast on each
+/// background.
 const TEXT: [&str; 18] = [
     "ink",
     "ink-soft",
@@ -33,14 +35,14 @@ const TEXT: [&str; 18] = [
 /// Red, green and blue.
 type Colour = [u8; 3];
 
-/// `#rrggbb`.
+/// Parses `#rrggbb`.
 fn colour(hex: &str) -> Option<Colour> {
     let digits = hex.trim().strip_prefix('#').filter(|digits| digits.len() == 6)?;
     let part = |at: usize| u8::from_str_radix(digits.get(at..at + 2)?, 16).ok();
     Some([part(0)?, part(2)?, part(4)?])
 }
 
-/// The pair in `light-dark(#rrggbb, #rrggbb)`, where a text begins with it.
+/// Parses a `light-dark(#rrggbb, #rrggbb)` pair at the start of `text`.
 fn pair(text: &str) -> Option<[Colour; 2]> {
     let (light, dark) = text.trim().strip_prefix("light-dark(")?.split_once(')')?.0.split_once(',')?;
     Some([colour(light)?, colour(dark)?])
@@ -50,13 +52,13 @@ fn style() -> String {
     fs::read_to_string(repository().join("static/style.css")).unwrap()
 }
 
-/// The tokens with a colour for each scheme, by name without `--`.
+/// Returns the tokens that have a color for each scheme, by name without `--`.
 fn tokens(style: &str) -> BTreeMap<&str, [Colour; 2]> {
     let lines = style.lines().filter_map(|line| line.trim().strip_prefix("--")?.split_once(':'));
     lines.filter_map(|(name, value)| Some((name, pair(value)?))).collect()
 }
 
-/// The colours of highlighted code, by their rule.
+/// Returns the syntax highlighting colors, by selector.
 fn code(style: &str) -> BTreeMap<&str, [Colour; 2]> {
     let rules = style.lines().filter(|line| line.starts_with(".code ."));
     rules
@@ -79,7 +81,7 @@ fn contrast(one: Colour, other: Colour) -> f64 {
     (one.max(other) + 0.05) / (one.min(other) + 0.05)
 }
 
-/// What falls below a ratio, said so that it can be mended.
+/// Returns an actionable message for each scheme whose contrast is below `least`.
 fn too_faint(name: &str, colours: [Colour; 2], on: (&str, [Colour; 2]), least: f64) -> Vec<String> {
     ["light", "dark"]
         .into_iter()
@@ -93,7 +95,7 @@ fn too_faint(name: &str, colours: [Colour; 2], on: (&str, [Colour; 2]), least: f
 #[test]
 fn black_on_white_is_as_strong_as_can_be_and_grey_is_measured_right() {
     assert!((contrast([0; 3], [255; 3]) - 21.0).abs() < 0.001);
-    // The faintest grey on white that still is AA.
+    // The lightest gray on white that still meets AA.
     assert!((contrast([0x76; 3], [255; 3]) - 4.54).abs() < 0.01);
 }
 

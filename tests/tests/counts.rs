@@ -1,4 +1,4 @@
-//! The counting of source and output itself: what it must find, it finds.
+//! Tests that the comparison of source and output detects what it should.
 
 use std::path::Path;
 

@@ -1,4 +1,4 @@
-//! What the generator does with input that is wrong: it says so, once and at its place, and never leaves half a site.
+//! Tests that invalid input is reported once, at its location, and never leaves a partial site.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use site_gen::{BuildOptions, BuildReport, DemoMode, Diagnostic, Error, Severity, Silent, build};
 use tempfile::TempDir;
 
-/// A site in a folder of its own.
+/// A site in a temporary folder.
 struct Sandbox {
     folder: TempDir,
 }

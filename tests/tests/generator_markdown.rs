@@ -1,4 +1,4 @@
-//! Markdown as people write it: every fixture in `fixtures/markdown` becomes the HTML beside it.
+//! Golden tests for real-world Markdown: every fixture in `fixtures/markdown` must produce the HTML beside it.
 //!
 //! `UPDATE_GOLDEN=1 cargo test -p whole-site-tests generator_markdown::` writes the HTML; review it like code.
 
@@ -12,7 +12,7 @@ fn fixtures() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/markdown")
 }
 
-/// The bodies of all fixtures, built as one site, by name; and the diagnostics as lines.
+/// Builds all fixtures as one site. Returns their bodies by name, and the diagnostics as lines.
 fn built() -> (BTreeMap<String, String>, String) {
     let site = tempfile::tempdir().unwrap();
     let write = |name: &str, text: &str| {
@@ -45,7 +45,7 @@ fn built() -> (BTreeMap<String, String>, String) {
     (pages.collect(), lines.collect())
 }
 
-/// What a demo draws and tells changes with the demo and is tested there: here only its place counts.
+/// Removes a demo's picture and story, which are tested with the demo. Only its position matters here.
 fn without_pictures(html: &str) -> String {
     let mut short = String::new();
     let mut rest = html;
@@ -59,7 +59,7 @@ fn without_pictures(html: &str) -> String {
         rest = end;
     }
     short += rest;
-    // So does their style sheet, and the hash in its name with it.
+    // The demo style sheet also changes with the demos, and so does the hash in its name.
     if let Some((before, after)) = short.split_once("assets/demo-") {
         let (_, behind) = after.split_once(".css").expect("a style sheet");
         short = format!("{before}assets/demo.css{behind}");

@@ -1,4 +1,4 @@
-//! The site as a whole: order, generated indexes, links between pages, and tracks that aren't ours.
+//! Tests of the whole site: page order, generated indexes, links between pages, and external tracks.
 
 use std::fs;
 
@@ -157,7 +157,7 @@ fn a_link_by_address_leads_to_its_page() {
     assert!(html.contains("<span class=\"dead-link\">5</span>"), "{html}");
 }
 
-/// The body of a track's index with this table, beside the modules 1.1 and 1.10.
+/// Returns the body of a track's index that contains this table, in a track with modules 1.1 and 1.10.
 fn index_with(table: &str) -> String {
     let index = format!("# Track\n\n{table}\n");
     let site = generated(&[
@@ -331,7 +331,7 @@ fn the_page_for_missing_addresses_knows_its_root_when_the_site_has_an_address() 
     assert!(anywhere.contains("<script src=\"../../assets/404-") && anywhere.contains("href=\"index.html\""));
 }
 
-/// Two modules that link each other, with the same headings, and a page that doesn't go with them.
+/// Two modules that link to each other and have the same headings, and a page that is not part of their track.
 const WHOLE: &[(&str, &str)] = &[
     (
         "templates/whole.html",
@@ -360,7 +360,7 @@ fn a_track_on_one_page_has_its_modules_in_order_and_links_that_stay_within() {
     assert!(two.contains("<h2 id=\"c2-quiz\">") && two.contains("href=\"#c1-quiz\""), "{two}");
     assert!(!html.contains("Words"), "{html}");
     assert_eq!(page(&site, "track/index.html"), "all/index.html");
-    // The front page is no track.
+    // The home page is not a track.
     assert_eq!(page(&site, "index.html"), "");
 }
 
@@ -460,7 +460,7 @@ fn each_language_has_every_page_and_says_which_nobody_has_translated() {
         guide.contains("<a href=\"../../guide/index.html\" lang=\"en\" hreflang=\"en\">English</a>"),
         "{guide}"
     );
-    // What is done in one language is done in the other.
+    // Progress in one language applies to the other.
     assert!(guide.contains("data-page=\"guide/index.html\""), "{guide}");
     let notes = page(&site, "uk/notes/index.html");
     assert!(
@@ -490,7 +490,7 @@ fn a_summary_orders_the_site_and_a_file_is_brought_in() {
     assert_eq!(told, [("same-url", site_gen::Severity::Warning)]);
 }
 
-/// The names in a page's navigation, with lists in brackets.
+/// Returns the names in a page's navigation, with nested lists in parentheses.
 fn navigation(generated: &Generated, url: &str) -> String {
     let html = page(generated, url);
     let tags = html.split('|').nth(3).unwrap().split('<').skip(1);
@@ -529,7 +529,7 @@ fn a_long_list_of_the_site_shows_the_way_to_the_page_and_what_stands_beside_it()
     let names: Vec<String> = (0..320).map(|number| format!("content/p{number}.md")).collect();
     let mut summary = "- [Near](near.md)\n".to_owned();
     for (number, name) in names.iter().enumerate() {
-        // The second half stands under a chapter that has no page.
+        // The second half is under a chapter that has no page.
         summary += if number == 160 { "- [Far]()\n" } else { "" };
         summary += &format!("  - [{number}]({})\n", name.trim_start_matches("content/"));
     }
@@ -575,7 +575,7 @@ fn a_page_whose_first_heading_says_its_title_says_it_once() {
     assert_eq!(page(&site, "late/index.html").trim_end(), format!("Late|Late|{text}"));
     assert_eq!(page(&site, "intro/index.html").trim_end(), format!("Introduction|Introduction|{text}"));
     assert!(!page(&site, "prerequisites/index.html").contains("<h2"));
-    // The scores of a quiz stand under its heading.
+    // A quiz's score appears under its heading.
     assert!(page(&site, "quiz/index.html").contains("<h2 id=\"quiz\""));
     assert!(page(&site, "other/index.html").starts_with("Other|Other|<h2 id=\"another\""));
 }

@@ -1,5 +1,5 @@
-//! The whole-site tests of the default tier, which need no browser and compile nothing. They are one program, so the book is built once.
-//! `cargo test NAME::` runs one of them.
+//! The whole-site tests of the default tier, which need no browser and compile nothing. They form one program, so the
+//! book is built once. `cargo test NAME::` runs one module.
 
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 
@@ -25,7 +25,7 @@ mod widgets;
 use site_gen::DemoMode;
 use whole_site_tests::static_book as built_book;
 
-/// How `built_book` is built.
+/// The demo mode for `built_book`.
 const DEMO_MODE: DemoMode = DemoMode::None;
 
 #[test]
@@ -46,6 +46,6 @@ fn no_file_of_tests_is_forgotten() {
     }
 }
 
-/// As the program has it.
+/// The same allocator that the program uses.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -1,4 +1,4 @@
-//! Search without a browser: what it finds, what it weighs, and that two builds make the same of it.
+//! Tests search without a browser: its results, its download size and its reproducibility.
 
 use std::fs;
 use std::io::Write as _;
@@ -10,7 +10,7 @@ use site_gen::{BuildOptions, DemoMode, Output, Silent, generate};
 use tempfile::TempDir;
 use whole_site_tests::{repository, static_book};
 
-/// What a page of every kind can say.
+/// Sample pages with every kind of content.
 const PAGES: &[(&str, &str)] = &[
     ("README.md", "# A book of everything\n\nIt begins *here*.\n"),
     (
@@ -60,7 +60,7 @@ fn gzipped(bytes: &[u8]) -> usize {
     encoder.finish().unwrap().len()
 }
 
-/// Compressed sizes of the files whose name begins so, largest first.
+/// Returns the compressed sizes of the files with this name prefix, largest first.
 fn sizes(output: &Output, beginning: &str) -> Vec<usize> {
     let files = output.files.iter().filter(|(name, _)| name.starts_with(&format!("assets/{beginning}-")));
     let mut sizes: Vec<usize> = files.map(|(_, bytes)| gzipped(bytes)).collect();
@@ -129,18 +129,18 @@ fn a_first_answer_of_the_book_fetches_at_most_60_kilobytes() {
     let of = |name: &str| sizes(static_book(), name);
     let scripts: usize =
         ["search-open", "search-engine", "search-marks", "search"].iter().map(|name| scripts_of(name)).sum();
-    // Three words in three files, the largest ones, and every heading of the book.
+    // Assume three words in the three largest terms files, plus every heading of the book.
     let terms: usize = of("search/terms").iter().take(3).sum();
     let places: usize = of("search/places").iter().sum();
     let words = of("search/words")[0];
     let index = gzipped(&static_book().files["assets/search/index.js"]);
     println!("gzip: scripts {scripts}, index {index}, terms {terms}, places {places}, words {words}");
     assert!(scripts + index + terms + places <= 60_000);
-    // A misspelled word costs the frequent words on top.
+    // A misspelled word also loads the list of frequent words.
     assert!(scripts + index + terms + places + words <= 60_000);
 }
 
-/// One script by its exact name; `search-open` begins as `search` does.
+/// Returns the compressed size of one script, matched by exact name because `search` is a prefix of `search-open`.
 fn scripts_of(name: &str) -> usize {
     let is_hash = |rest: &str| rest.len() == "0123456789ab.js".len() && rest.ends_with(".js");
     let file = static_book().files.iter().find(|(file, _)| {

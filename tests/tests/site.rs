@@ -1,4 +1,4 @@
-//! The book as files: every link leads somewhere, nothing is inline, two builds are the same.
+//! Tests the book's output files: every link resolves, nothing is inline, and two builds are identical.
 //!
 //! The default tier runs these tests on the book with static previews, and `toolchain` on the book with compiled demos.
 

@@ -1,18 +1,19 @@
-//! What a reader's first visit of a page costs, counted in the bytes that a host sends.
+//! Size budgets for a first visit to a page, in bytes transferred.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write as _;
 
 use whole_site_tests::book;
 
-/// HTML, styles, fonts and scripts, without the demos' bundle.
+/// The budget for HTML, styles, fonts and scripts, excluding the demo bundle.
 const VISIT_BYTES_MAX: usize = 175_000;
-/// What runs before a demo is near.
+/// The budget for scripts that run before a demo nears the viewport.
 const SCRIPT_BYTES_MAX: usize = 12_000;
 const FONT_BYTES_MAX: usize = 120_000;
-/// HTML and style sheets in gzip, which most hosts send: what a phone waits for before it can lay a page out.
+/// The budget for HTML and style sheets, which a phone needs before it can lay out a page. It is measured with gzip,
+/// which most hosts use.
 const LAYOUT_GZIP_BYTES_MAX: usize = 118_000;
-/// What a server sends before it hears of the reader again: ten packets, less their headers.
+/// The amount that a server sends in its first round trip: ten packets, minus their headers.
 const SHEET_GZIP_BYTES_MAX: usize = 14_000;
 /// The style sheet of the demos is linked below the title, so it may take a second round trip.
 const DEMO_SHEET_GZIP_BYTES_MAX: usize = 16_500;
@@ -23,10 +24,10 @@ const CHAPTER_BYTES_MAX: usize = 610_000;
 /// The editor and its style sheet, which only a page with an exercise loads.
 const EXERCISE_BYTES_MAX: usize = 11_000;
 
-/// How a style sheet is linked.
+/// The start of a style sheet link.
 const LINK: &str = "<link rel=\"stylesheet\" href=\"";
 
-/// Bytes as sent: text in brotli, and a font, which is compressed already, as it is.
+/// Returns a file's transfer size. Text is compressed with Brotli, and fonts are already compressed.
 fn sent(name: &str) -> usize {
     let bytes = &book().files[name];
     if name.ends_with(".woff2") {
@@ -39,12 +40,12 @@ fn text(name: &str) -> &'static str {
     std::str::from_utf8(&book().files[name]).unwrap()
 }
 
-/// What stands between `start` and the next quote, wherever `start` occurs.
+/// Returns the text between each occurrence of `start` and the next quote.
 fn quoted<'a>(text: &'a str, start: &str) -> Vec<&'a str> {
     text.split(start).skip(1).map(|rest| rest.split('"').next().unwrap_or("")).collect()
 }
 
-/// The assets that a page asks for at once: its style sheets, their fonts, its scripts, its icon.
+/// Returns the assets that a page requests immediately: its style sheets, their fonts, its scripts and its icon.
 fn asked_at_once(page: &str) -> BTreeSet<String> {
     let html = text(page);
     let root = "../".repeat(page.matches('/').count());
@@ -61,7 +62,7 @@ fn asked_at_once(page: &str) -> BTreeSet<String> {
     names
 }
 
-/// Bytes by kind.
+/// Returns the transfer size of each kind of asset.
 fn costs(page: &str) -> BTreeMap<&'static str, usize> {
     let mut costs = BTreeMap::from([
         ("html", sent(page)),
@@ -115,7 +116,7 @@ fn gzip(name: &str) -> usize {
     encoder.finish().unwrap().len()
 }
 
-/// Start tags of a page.
+/// Counts the start tags in a page.
 fn elements(html: &str) -> usize {
     let next = html.as_bytes().windows(2).filter(|pair| pair[0] == b'<' && pair[1].is_ascii_alphabetic());
     next.count()
@@ -179,7 +180,7 @@ fn nothing_of_the_demos_bundle_is_asked_for_at_once() {
         let early: Vec<String> = asked_at_once(page).into_iter().filter(is_of_a_family).collect();
         assert!(early.is_empty(), "{page} asks for {early:?} before a demo is near");
     }
-    // And there is a bundle to be asked for: a script, a module, and that as a script.
+    // Check that there is a bundle to request: a script, a module, and the module encoded as a script.
     let page = "module-5.2-consensus-and-coordination/index.html";
     for family in &families {
         let files = files_of(page, family);

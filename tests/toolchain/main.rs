@@ -13,7 +13,7 @@ mod wasm_pack;
 use site_gen::DemoMode;
 use whole_site_tests::book as built_book;
 
-/// How `built_book` is built.
+/// The demo mode for `built_book`.
 const DEMO_MODE: DemoMode = DemoMode::BuiltIn;
 
 /// The allocator that the program uses.

@@ -1,4 +1,4 @@
-//! What is wrong with HTML, seen as a browser sees it.
+//! Finds faults in HTML by parsing it as a browser does.
 
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -11,24 +11,26 @@ use html5ever::tokenizer::TokenizerOpts;
 use html5ever::{Attribute, ExpandedName, ParseOpts, QualName, parse_document, parse_fragment};
 use url::Url;
 
-/// What authors put into attributes that aren't theirs. In `name` it may stand where a name names nothing in `document`.
+/// The value that test authors put in attributes that they must not control. It is allowed in `name` where that doesn't
+/// define a property of `document`.
 pub(crate) const THEIRS: &str = "theirs";
 
-/// Elements that run script, show what does, or change what everything around them means.
+/// Elements that run scripts, embed content that can, or change the meaning of the surrounding page.
 const REFUSED: [&str; 9] =
     ["applet", "base", "embed", "frame", "frameset", "iframe", "object", "style", "template"];
 
-/// Attributes that hold addresses; those that are loaded without a click first.
+/// Attributes that contain URLs. Those that load without a click come first.
 const ADDRESSES: [&str; 9] =
     ["src", "srcset", "poster", "background", "data", "href", "action", "formaction", "cite"];
 const LOADED: usize = 5;
 
-/// What our own writers of tags and characters could get wrong. Of all else, browsers make something.
+/// Parse errors that our own serialization of tags and characters could cause. Browsers recover from all others.
 const WRITTEN: [&str; 6] =
     ["Bad character", "Saw", "Duplicate attribute", "Attributes on", "Self-closing end", "Unexpected EOF"];
 
-/// What is wrong with a page. `has_tags` says that its author may have written tags by hand: how these lie in each other, which
-/// character references they hold and which ids they repeat is the author's, as long as nothing around the text changes by it.
+/// Returns the faults in a page. `has_tags` means that the author may have written raw HTML. Its nesting, character
+/// references and duplicate ids are then the author's responsibility, as long as the page around the text is
+/// unaffected.
 pub(crate) fn faults_of_page(html: &str, has_tags: bool) -> Vec<String> {
     let met = |html: &str| parse_document(Met::default(), options()).one(html);
     let (mut faults, places) = met(html);
@@ -52,7 +54,7 @@ pub(crate) fn faults_of_page(html: &str, has_tags: bool) -> Vec<String> {
     faults
 }
 
-/// What is wrong with what a demo shows.
+/// Returns the faults in a demo's HTML.
 pub(crate) fn faults_of_part(html: &str) -> Vec<String> {
     let around = QualName::new(None, "http://www.w3.org/1999/xhtml".into(), "div".into());
     parse_fragment(Met::default(), options(), around, Vec::new(), false).one(html).0
@@ -65,10 +67,10 @@ fn options() -> ParseOpts {
     }
 }
 
-/// How the fault begins that an author's id is there twice.
+/// The prefix of the fault for a duplicate author id.
 const REPEATED: &str = "an id is there twice";
 
-/// An element: its name, and those of the elements around it once it has its place.
+/// An element's name and, once it is inserted, the names of its ancestors.
 struct Element {
     name: QualName,
     place: RefCell<String>,
@@ -80,7 +82,7 @@ impl Element {
     }
 }
 
-/// Where a browser would make a document: looks at each element, and keeps nothing but what is wrong and what lies where.
+/// A tree sink that inspects each element and records only faults and nesting, instead of building a document.
 #[derive(Default)]
 struct Met {
     faults: RefCell<Vec<String>>,
@@ -122,7 +124,7 @@ impl Met {
 
 impl TreeSink for Met {
     type Handle = Rc<Element>;
-    /// What is wrong, and the place of each element, in order.
+    /// The faults, and the position of each element in order.
     type Output = (Vec<String>, Vec<String>);
     type ElemName<'a> = ExpandedName<'a>;
 
@@ -187,7 +189,7 @@ impl TreeSink for Met {
     fn reparent_children(&self, _: &Rc<Element>, _: &Rc<Element>) {}
 }
 
-/// Whether an address runs nothing, and loads nothing from elsewhere.
+/// Whether a URL runs no script and loads nothing from another host.
 fn is_harmless(address: &str, is_loaded: bool) -> bool {
     let page = Url::parse("http://book.example/page/").unwrap();
     let Ok(url) = page.join(address) else { return true };

@@ -1,17 +1,22 @@
-//! What people write, paste and share, damaged: parts of real pages, links and logs taken out, doubled, moved and mixed with what is
-//! known to be awkward. Whatever comes of it, these hold:
+//! Fuzz tests for input that people write, paste and share. Parts of real pages, links and logs are deleted,
+//! duplicated, moved and mixed with known edge cases. These invariants must hold for every result:
 //!
-//! | Kind | Made from | Always |
+//! | Kind | Input | Invariant |
 //! |---|---|---|
-//! | pages | this book and the fixtures: Markdown, front matter, Mermaid, box drawings, code, other tools' lines | HTML without a parse error, nothing that runs or that the page's scripts would find, no dead link, a warm build's bytes are a cold one's |
-//! | dialects | `dialects/`, beside each tool's configuration | the same |
-//! | blocks | front matter, Mermaid, box drawings, formulas, demos and code, each by itself | the same |
-//! | settings | `site.toml`, `mkdocs.yml`, `SUMMARY.md`, `sidebars.js` | the same |
-//! | links | runs and drawings of all demos | the same HTML; the link of what is shown shows it again |
-//! | logs | logs and histories for `clocks` and `consistency` | the same |
-//! | progress | a reader's file | what was kept stays, nothing unknown gets in |
+//! | pages | This book and the fixtures | The page invariants below |
+//! | dialects | `dialects/`, with each generator's configuration | The same |
+//! | blocks | Front matter, Mermaid, box drawings, formulas, demos and code, each on its own | The same |
+//! | settings | `site.toml`, `mkdocs.yml`, `SUMMARY.md`, `sidebars.js` | The same |
+//! | links | Runs and drawings of all demos | The same HTML invariants; a state's link restores that state |
+//! | logs | Logs and histories for `clocks` and `consistency` | The same |
+//! | progress | A reader's progress file | Saved progress is kept, and unknown data is rejected |
 //!
-//! A case is made from its number alone. `FUZZ=20000` tries so many of each kind, `FUZZ=4711..4712` tries one again.
+//! Pages contain Markdown, front matter, Mermaid, box drawings, code and other generators' syntax. Their HTML must have
+//! no parse errors, nothing that runs or that the page's scripts would select, and no dead links. A warm build must
+//! match a cold one byte for byte.
+//!
+//! Each case is derived from its number alone. `FUZZ=20000` runs that many cases of each kind, and `FUZZ=4711..4712`
+//! reruns one.
 
 mod html;
 mod mutate;
@@ -28,7 +33,7 @@ use std::path::Path;
 use demos::conformance::depth;
 use mutate::Random;
 
-/// So many faults are looked for, and made small, before a test gives up.
+/// The number of failures that a test finds and minimizes before it stops.
 const FAULTS_MAX: usize = 8;
 
 /// The numbers of the cases to try: `usual` at full depth and a fifth of that by default, unless `FUZZ` is set.
@@ -53,7 +58,7 @@ fn a_mistyped_or_empty_selection_of_cases_is_rejected() {
     assert_eq!(["0", "9..7", "20_000", "7...9"].map(parse_cases), [None, None, None, None]);
 }
 
-/// The texts of a folder, and of all that lie in it.
+/// Reads the files with these extensions in a folder, recursively.
 fn texts(folder: &Path, endings: &[&str]) -> Vec<String> {
     let mut paths: Vec<_> = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.sort();
@@ -67,10 +72,10 @@ fn texts(folder: &Path, endings: &[&str]) -> Vec<String> {
     texts.collect()
 }
 
-/// Tries cases, each some texts, and says of those with faults the least that still has one.
+/// Runs cases, each a list of texts, and reports the minimized input of each failure.
 ///
 /// # Panics
-/// Where there is any.
+/// If any case fails.
 fn hold(
     cases: Range<u64>,
     make: impl Fn(&mut Random) -> Vec<String>,
@@ -83,7 +88,7 @@ fn hold(
     let mut told = Vec::new();
     for case in cases {
         let texts = make(&mut Random::new(case));
-        // The same fault in other words is the same.
+        // Faults that differ only in their quoted details are the same kind.
         let kind = |fault: &String| fault.split('`').step_by(2).collect::<String>();
         let Some(new) = faults(&texts).iter().map(kind).find(|kind| !known.contains(kind)) else { continue };
         let has_it = |texts: &[String]| faults(texts).iter().any(|fault| kind(fault) == new);
@@ -116,7 +121,7 @@ fn texts_of(joined: &str) -> Vec<String> {
     joined.split('\u{c}').map(str::to_owned).collect()
 }
 
-/// The fewest parts that still fail, as far as taking out one stretch after the other finds them.
+/// Minimizes a failing input by removing one range of parts at a time.
 fn least(mut parts: Vec<String>, fails: &dyn Fn(&[String]) -> bool) -> Vec<String> {
     let mut size = parts.len();
     while size > 0 {

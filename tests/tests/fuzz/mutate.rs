@@ -1,8 +1,8 @@
-//! Damage.
+//! Random mutations of text.
 
 use demos::sim::Rng;
 
-/// Choices that depend on a number alone.
+/// A deterministic, seeded source of random choices.
 pub(crate) struct Random(Rng);
 
 impl Random {
@@ -10,7 +10,7 @@ impl Random {
         Self(Rng::new(seed))
     }
 
-    /// A number below another, which isn't 0.
+    /// Returns a number below `end`, which must not be 0.
     pub(crate) fn below(&mut self, end: usize) -> usize {
         usize::try_from(self.0.within(&(0..=end as u64 - 1))).unwrap()
     }
@@ -19,7 +19,7 @@ impl Random {
         from[self.below(from.len())]
     }
 
-    /// A stretch of something so long: mostly short.
+    /// Returns a range within `length`, usually a short one.
     fn stretch(&mut self, length: usize) -> std::ops::Range<usize> {
         let from = self.below(length + 1);
         let most = if self.below(4) == 0 { length } else { 6 };
@@ -27,11 +27,11 @@ impl Random {
     }
 }
 
-/// How lines are put into something else.
+/// Prefixes that nest lines in another construct.
 const PREFIXES: [&str; 8] = ["> ", "- ", "    ", "\t", "1. ", "  ", "| ", "# "];
 
-/// One of some texts with parts of it taken out, doubled, moved, nested, or taken from others. What is `awkward` is put in here and there;
-/// it stands in one text, with `¦` between.
+/// Picks one of `texts` and deletes, duplicates, moves or nests parts of it, or splices in parts of the others. It also
+/// inserts edge cases from `awkward`, a list separated by `¦`.
 pub(crate) fn mutated(random: &mut Random, texts: &[String], awkward: &str) -> String {
     let awkward: Vec<&str> = awkward.split('¦').collect();
     let any = |random: &mut Random| texts[random.below(texts.len())].as_str();

@@ -1,4 +1,4 @@
-//! Damaged pages and settings, built as a site.
+//! Builds sites from mutated pages and settings.
 
 use std::cell::RefCell;
 use std::fs;
@@ -14,7 +14,7 @@ use super::html::faults_of_page;
 use super::mutate::{Random, mutated};
 use super::{cases, hold, texts};
 
-/// What other tools mean something by, what HTML is made of, and what somebody would try who wants to run script.
+/// Edge cases: other generators' syntax, HTML fragments and script injection attempts.
 const AWKWARD: &str = "\
     <details>¦</details>¦<summary>¦</summary>¦<div>¦</div>¦<p>¦</p>¦<a href=\"a.md\">¦</a>¦<table><tr><td>\
     ¦</table>¦<ul><li>¦<h2 id=\"_theirs\">¦</h2>¦<pre>¦<br/>¦<node-name>¦<b¦<!--¦-->¦<![CDATA[¦<?x¦</script>\
@@ -36,10 +36,10 @@ const AWKWARD: &str = "\
     ¦Module 5.1¦www.x.example¦a@b.example¦:tada:¦&¦&lt;¦&#0;¦&#106;¦<¦>¦\"¦'¦\0¦\u{1}¦\u{1}0-->¦<!--\u{1}0-->\
     ¦\u{feff}¦\r\n¦\r¦\t¦\u{a0}¦\u{200b}¦\u{202e}¦→¦é¦e\u{301}¦过半数¦🦀¦“¦’¦--¦...";
 
-/// So many pages are built at once.
+/// The number of pages in each build.
 const PAGES: usize = 12;
 
-/// A site that is built again and again.
+/// A site that is rebuilt repeatedly.
 struct Site {
     folder: TempDir,
     builder: RefCell<Builder>,
@@ -50,7 +50,7 @@ impl Site {
         Self { folder: TempDir::new().unwrap(), builder: RefCell::default() }
     }
 
-    /// Builds it from these files, and says what is wrong with what comes out.
+    /// Builds the site from these files and returns the faults in its output.
     fn faults(&self, files: &[(String, &str)]) -> Vec<String> {
         let content = self.folder.path().join("content");
         let _ = fs::remove_dir_all(&content);
@@ -75,11 +75,11 @@ impl Site {
                 let page = file.strip_prefix("content/").and_then(|file| file.split_once('.'));
                 page.is_some_and(|(page, _)| name.strip_suffix("/index.html") == Some(page))
             };
-            // One that its author has put elsewhere may hold anything.
+            // A page that its author has moved may contain anything.
             let text = files.iter().find(|(file, _)| is_source(file)).map_or("<!--", |(_, text)| text);
             let found = faults_of_page(&html, text.contains('<'));
             faults.extend(found.into_iter().map(|fault| format!("`{name}` {fault}")));
-            // How the generator marks a box for itself, with what HTML can't hold.
+            // The generator's internal container marker, which uses a character that HTML forbids.
             if html.contains("&lt;!--\u{fffd}") && !text.contains("<!--") {
                 faults.push(format!("`{name}` shows a mark that is no text"));
             }
@@ -88,7 +88,7 @@ impl Site {
         faults.extend(
             cold.output.files.keys().filter(is_outside).map(|name| format!("a file outside: `{name}`")),
         );
-        // Where something is wrong with the content, pages may be missing, and nothing is written.
+        // If the content has errors, pages may be missing and nothing is written.
         if cold.report.errors() == 0 {
             faults.extend(dead(&cold.output).into_iter().map(|link| format!("a dead link: `{link}`")));
         }
@@ -108,12 +108,13 @@ fn pages_of_any_kind_are_sound_html_that_runs_nothing_and_leads_somewhere() {
     hold_pages(12, |random| mutated(random, &seeds, AWKWARD));
 }
 
-/// Damages what stands between two lines. In a whole page, damage seldom falls into the few lines that a reader of their own takes apart.
+/// Mutates the text between two delimiter lines. In a whole page, mutations rarely hit the few lines that have their
+/// own parser.
 fn hold_blocks(start: &str, seeds: &[String], end: &str) {
     hold_pages(1, |random| format!("{start}\n{}\n{end}\n", mutated(random, seeds, AWKWARD)));
 }
 
-/// The same with the real fences of a label.
+/// Mutates the real fences that have this label.
 fn hold_fences(label: &str) {
     let start = format!("```{label}");
     let pages = real_pages().into_iter().filter(|text| text.contains(&start));
@@ -196,12 +197,12 @@ fn damaged_pages_of_other_tools_are_sound() {
     }
 }
 
-/// Builds sites of such pages: usually so many.
+/// Builds sites from generated pages. `usual` is the default number of cases.
 fn hold_pages(usual: u64, page: impl Fn(&mut Random) -> String) {
     hold_beside(("site.toml", ""), usual, page);
 }
 
-/// The same, beside a configuration with its text.
+/// Builds sites from generated pages and a configuration file, given by its name and text.
 fn hold_beside((config, settings): (&str, &str), usual: u64, page: impl Fn(&mut Random) -> String) {
     let site = Site::new();
     hold(

@@ -1,4 +1,4 @@
-//! Damaged links, logs and histories, given to the demos as a page does.
+//! Passes mutated links, logs and histories to the demos, as a page does.
 
 use demos::demos::{REGISTRY, find};
 use demos::editor::DemoEntry;
@@ -12,7 +12,7 @@ use super::html::faults_of_part;
 use super::mutate::mutated;
 use super::{cases, hold, texts};
 
-/// A demo as it opens, with everything to be seen. Its element is called as it is.
+/// Opens a demo with its lab visible. The element's id is the demo's id.
 fn opened(entry: DemoEntry, scenario: Option<&str>) -> Box<dyn Widget> {
     let settings = Settings { scenario: scenario.map(str::to_owned), ..Settings::default() };
     let id = entry.info().id;
@@ -21,7 +21,7 @@ fn opened(entry: DemoEntry, scenario: Option<&str>) -> Box<dyn Widget> {
     demo
 }
 
-/// What is wrong with what a demo shows, and with its link.
+/// Returns the faults in a demo's HTML and in its link.
 fn faults(entry: DemoEntry, demo: &dyn Widget) -> Vec<String> {
     let mut faults = Vec::new();
     for part in (0..).map_while(|place| demo.part(place)) {
@@ -40,7 +40,8 @@ fn faults(entry: DemoEntry, demo: &dyn Widget) -> Vec<String> {
     faults
 }
 
-/// Links to all demos: as they open, as missions are done, and what was found without a rule. Each part has a line.
+/// Returns links to all demos: initial states, mission solutions, and counterexamples found with a rule disabled. Each
+/// part of a link is on its own line.
 fn links() -> Vec<String> {
     let mut links = Vec::new();
     for entry in REGISTRY {

@@ -1,4 +1,4 @@
-//! Damaged files of a reader's progress, loaded by the page's own script.
+//! Loads mutated progress files with the page's own script.
 
 use whole_site_tests::{node, repository};
 

@@ -1,4 +1,4 @@
-//! Boxes, tabs, code, components and shortcodes.
+//! Admonitions, tabs, code, components and shortcodes.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Which files are pages, and which are published.
+//! Tests which files become pages and which are published.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Translations, and what language a site has.
+//! Translations and detection of a site's language.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Where links lead, and where pictures are found.
+//! Resolution of links and images.
 
 use super::*;
 

@@ -1,8 +1,9 @@
-//! Links that another tool follows though no file has their path, and what is told of those that none follows.
+//! Links that another generator resolves although no file has their path, and diagnostics for links that no generator
+//! resolves.
 
 use super::*;
 
-/// The message and the hint of each thing that is told.
+/// Returns the message and hint of each diagnostic.
 fn said(files: &[(&str, &str)]) -> Vec<String> {
     let all = told(&project(files));
     all.into_iter().map(|one| format!("{}; {}", one.message, one.hint.unwrap_or_default())).collect()

@@ -1,4 +1,4 @@
-//! Projects that were written for other tools, unedited: what is shown, and what is told.
+//! Tests the output and diagnostics for unmodified projects written for other generators.
 
 mod blocks;
 mod files;
@@ -14,7 +14,7 @@ use std::fs;
 
 use site_gen::{BuildOptions, DemoMode, Diagnostic, Generated, Silent, generate};
 
-/// A tool's configuration, its text, and where the tool has a page.
+/// A generator's configuration file, its text, and the path of a page in that generator's layout.
 const HUGO: (&str, &str, &str) = ("hugo.toml", "title = 'Site'\n", "content/page.md");
 const MKDOCS: (&str, &str, &str) = ("mkdocs.yml", "site_name: Site\n", "docs/page.md");
 const MDBOOK: (&str, &str, &str) = ("book.toml", "[book]\nsrc = 'src'\n", "src/page.md");
@@ -26,7 +26,7 @@ const VITEPRESS: (&str, &str, &str) = ("docs/.vitepress/config.js", "export defa
 const PAGE: &str = "../theme/templates/page.html";
 const INDEX: &str = "../theme/templates/index.html";
 
-/// A project without a `site.toml`. Its pages are the site's title and their body.
+/// Builds a project without a `site.toml`. Each page contains only the site's title and its body.
 fn project(files: &[(&str, &str)]) -> Generated {
     let around = tempfile::tempdir().unwrap();
     let root = around.path().join("project");
@@ -50,7 +50,7 @@ fn page(site: &Generated, folder: &str) -> String {
     String::from_utf8(site.output.files[&format!("{folder}index.html")].to_vec()).unwrap()
 }
 
-/// The diagnostics as people get them.
+/// Returns the diagnostics as they are shown to users.
 fn told(site: &Generated) -> Vec<Diagnostic> {
     site_gen::check::once_a_kind(&site.report.diagnostics)
 }
@@ -59,7 +59,7 @@ fn rules(site: &Generated) -> Vec<&str> {
     told(site).iter().map(|diagnostic| diagnostic.rule).collect()
 }
 
-/// Builds one page: what its HTML has, what it hasn't, and the rules of what is told.
+/// Builds one page and checks the text that its HTML has and lacks, and the rules of its diagnostics.
 #[track_caller]
 fn check(markdown: &str, has: &[&str], lacks: &[&str], told: &[&str]) {
     let site = project(&[("index.md", markdown), ("a.png", "")]);
@@ -69,19 +69,19 @@ fn check(markdown: &str, has: &[&str], lacks: &[&str], told: &[&str]) {
     assert_eq!(rules(&site), told, "{:?}", site.report.diagnostics);
 }
 
-/// A project of one page, beside the configuration of another tool.
+/// Builds a one-page project with another generator's configuration.
 fn configured(config: (&str, &str), markdown: &str) -> Generated {
     project(&[config, ("content/index.md", markdown)])
 }
 
-/// The navigation of the first page, with what stands under an entry in brackets.
+/// Returns the home page's navigation, with each entry's children in parentheses.
 fn navigation(files: &[(&str, &str)]) -> (String, Generated) {
     let site = project(&[files, &[(INDEX, "{{ nav | safe }}")]].concat());
     let html = page(&site, "").replace("<ul>", "(").replace("</ul>", ")").replace("</li><li>", " ");
     (html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect(), site)
 }
 
-/// Builds a page of a tool's project: what its HTML has, what it hasn't, and a part of each message.
+/// Builds a page in a generator's project and checks the text that its HTML has and lacks, and part of each message.
 #[track_caller]
 fn check_in(tool: (&str, &str, &str), markdown: &str, has: &[&str], lacks: &[&str], told: &[&str]) {
     let site = project(&[(tool.0, tool.1), (tool.2, markdown)]);
@@ -95,7 +95,7 @@ fn check_in(tool: (&str, &str, &str), markdown: &str, has: &[&str], lacks: &[&st
     assert!(is_told, "{messages:?}");
 }
 
-/// The heading that stands over a page, as the pieces of its document, and its title.
+/// Returns the pieces of a page's title heading, and its title.
 fn heading(markdown: &str, has_macros: bool) -> (String, String) {
     use site_gen::parse::{Dialect, ParseOptions, parse};
     let options =

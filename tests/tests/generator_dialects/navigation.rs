@@ -214,7 +214,7 @@ fn a_summary_in_a_folder_of_another_tool_is_no_navigation() {
     assert_eq!(rules(&site), [""; 0]);
 }
 
-/// The navigation of a language's first page, as [`navigation`] has it.
+/// Returns the navigation of a language's home page, in the format of [`navigation`].
 fn navigation_in(site: &Generated, home: &str) -> String {
     let html = page(site, home).replace("<ul>", "(").replace("</ul>", ")").replace("</li><li>", " ");
     html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect()

@@ -1,4 +1,4 @@
-//! Where pages and files lie, who gets an address, and how what is missed is told.
+//! Locations of pages and files, URL assignment, and diagnostics for missing targets.
 
 use site_gen::Severity::{self, Error, Note, Warning};
 

@@ -1,4 +1,4 @@
-//! What authors are told, and what they are spared.
+//! Tests which problems are reported to authors and which are suppressed.
 
 use super::*;
 

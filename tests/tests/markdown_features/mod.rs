@@ -1,4 +1,4 @@
-//! How pages are rendered: images, equations, tables, text around HTML, and the limits on work.
+//! Tests of page rendering: images, equations, tables, text around HTML, and limits on work.
 
 mod equations;
 mod images;

@@ -39,7 +39,7 @@ pub struct Disk {
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Node {
-    /// How much the order subtracts from `amount`.
+    /// The quantity that the order subtracts from `amount`.
     pub cost: u32,
     /// Whether a prepared participant waits for the decision. Otherwise, it commits on a timeout.
     pub waits: bool,
@@ -110,7 +110,7 @@ impl Node {
                 explain!(out, "aborts because {from} voted no");
                 self.decide(State::Aborted, Message::Abort, out);
             }
-            // Without a decision in the log, no participant was told to commit, so aborting is safe.
+            // Without a decision in the log, no participant has been instructed to commit, so aborting is safe.
             (Some(State::Started), Event::Start | Event::Timeout(())) => {
                 explain!(out, "does not have all the votes, so it aborts");
                 self.decide(State::Aborted, Message::Abort, out);

@@ -1,4 +1,4 @@
-//! What the protocol guarantees.
+//! The protocol's guarantees.
 
 use demos_engine::prelude::*;
 
