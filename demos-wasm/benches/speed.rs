@@ -44,7 +44,7 @@ fn open(options: &[(&str, i64)]) -> DemoRun {
 
 /// Measures events as a page plays them, with narration and all the data needed for rendering.
 #[divan::bench]
-fn events_of_five_nodes_with_words(bencher: Bencher<'_, '_>) {
+fn events_of_five_nodes_with_narration(bencher: Bencher<'_, '_>) {
     const EVENTS: usize = 10_000;
     bencher.counter(ItemsCount::new(EVENTS)).bench(|| {
         let mut run = open(&[("loss", 5)]);
@@ -128,7 +128,7 @@ fn draw_what_moves_of_seven_nodes_and_fifty_messages(bencher: Bencher<'_, '_>) {
 }
 
 /// A log of a token circulating among ten hosts, already split by its regular expression, as the page supplies it.
-fn rounds(events: usize) -> String {
+fn token_ring_log(events: usize) -> String {
     let (mut found, mut clock) = (Vec::with_capacity(events), [0_u32; 10]);
     for number in 0..events {
         clock[number % 10] += 1;
@@ -147,7 +147,7 @@ fn clocks() -> Box<dyn Widget> {
 
 #[divan::bench]
 fn draw_a_log_of_two_thousand_events(bencher: Bencher<'_, '_>) {
-    let log = rounds(2_000);
+    let log = token_ring_log(2_000);
     bencher.counter(ItemsCount::new(2_000_usize)).with_inputs(clocks).bench_local_values(|mut sheet| {
         sheet.handle("matched", &log);
         sheet
@@ -158,7 +158,7 @@ fn draw_a_log_of_two_thousand_events(bencher: Bencher<'_, '_>) {
 #[divan::bench(args = [400, 2_000])]
 fn tap_an_event_of_a_log(bencher: Bencher<'_, '_>, events: usize) {
     let mut sheet = clocks();
-    sheet.handle("matched", &rounds(events));
+    sheet.handle("matched", &token_ring_log(events));
     bencher.bench_local(|| {
         sheet.handle("pick:12", "");
         for part in ["names", "drawing", "over", "why", "tools"] {
@@ -198,6 +198,6 @@ fn linearizability_of_operations_of_eight_clients(bencher: Bencher<'_, '_>, oper
 /// Uses twenty clients, 10% unknown outcomes and one impossible read. The argument is the number of distinct values.
 #[divan::bench(args = [5, 20, 1_000_000], sample_count = 5, sample_size = 1)]
 fn linearizability_of_5_000_operations_that_are_wrong(bencher: Bencher<'_, '_>, values: u64) {
-    let history = random::spoilt(&seen(20, 5_000, values, 10));
+    let history = random::with_corrupted_read(&seen(20, 5_000, values, 10));
     bencher.counter(ItemsCount::new(5_000_u32)).bench_local(|| check(&history));
 }

@@ -25,19 +25,19 @@ fn demo_reading(arguments: &[&str], input: impl AsRef<[u8]>) -> Output {
     child.wait_with_output().unwrap()
 }
 
-fn said(output: &Output) -> &str {
+fn stdout_text(output: &Output) -> &str {
     std::str::from_utf8(&output.stdout).unwrap()
 }
 
-fn complained(output: &Output) -> &str {
+fn stderr_text(output: &Output) -> &str {
     std::str::from_utf8(&output.stderr).unwrap()
 }
 
 #[track_caller]
-fn judged(history: impl AsRef<[u8]>, code: i32, expected: &str) {
+fn assert_verdict(history: impl AsRef<[u8]>, code: i32, expected: &str) {
     let output = demo_reading(&["linearizable", "-"], history);
-    assert_eq!(output.status.code(), Some(code), "{}{}", said(&output), complained(&output));
-    let text = if code == 2 { complained(&output) } else { said(&output) };
+    assert_eq!(output.status.code(), Some(code), "{}{}", stdout_text(&output), stderr_text(&output));
+    let text = if code == 2 { stderr_text(&output) } else { stdout_text(&output) };
     assert!(text.contains(expected), "{text}");
 }
 
@@ -46,9 +46,9 @@ fn list_names_every_demo_with_its_scenarios_and_options() {
     let output = demo(&["list"]);
     assert!(output.status.success());
     for figure in REGISTRY {
-        assert!(said(&output).contains(figure.info().id));
-        assert!(figure.scenarios().iter().all(|scenario| said(&output).contains(scenario.id)));
-        assert!(figure.options().iter().all(|option| said(&output).contains(option.name)));
+        assert!(stdout_text(&output).contains(figure.info().id));
+        assert!(figure.scenarios().iter().all(|scenario| stdout_text(&output).contains(scenario.id)));
+        assert!(figure.options().iter().all(|option| stdout_text(&output).contains(option.name)));
     }
 }
 
@@ -61,8 +61,8 @@ fn run_prints_the_trace_of_the_page_and_the_same_one_again() {
         scenario: None,
         options: vec![("nodes".to_owned(), demos::figure::Value::Integer(3))],
     };
-    assert_eq!(said(&output), trace(find_run("raft-election").unwrap(), &settings, 50).unwrap());
-    assert_eq!(said(&output).lines().count(), 50);
+    assert_eq!(stdout_text(&output), trace(find_run("raft-election").unwrap(), &settings, 50).unwrap());
+    assert_eq!(stdout_text(&output).lines().count(), 50);
 }
 
 #[test]
@@ -71,16 +71,16 @@ fn run_as_json_has_an_object_for_every_line_of_text() {
         ["run", "raft-election", "--scenario", "figure-8", "--set", "commit-rule=false", "--events", "400"];
     let text = demo(&arguments);
     let json = demo(&[&arguments[..], &["--format", "json"]].concat());
-    assert_eq!(said(&text).lines().count(), said(&json).lines().count());
-    for (place, (line, object)) in said(&text).lines().zip(said(&json).lines()).enumerate() {
+    assert_eq!(stdout_text(&text).lines().count(), stdout_text(&json).lines().count());
+    for (place, (line, object)) in stdout_text(&text).lines().zip(stdout_text(&json).lines()).enumerate() {
         let object: serde_json::Value = serde_json::from_str(object).unwrap();
         let (at, sentence) = line.split_once('\t').unwrap();
         assert_eq!(object["event"], place + 1);
         assert_eq!(object["at_ms"].to_string(), at);
         assert_eq!(object["sentence"], sentence);
     }
-    assert!(said(&json).contains("\"violation\":{\"invariant\":\"Leader Completeness\""));
-    assert!(complained(&text).contains("breaks Leader Completeness"), "{}", complained(&text));
+    assert!(stdout_text(&json).contains("\"violation\":{\"invariant\":\"Leader Completeness\""));
+    assert!(stderr_text(&text).contains("breaks Leader Completeness"), "{}", stderr_text(&text));
 }
 
 /// The number of top-level elements. An SVG file must have exactly one.
@@ -115,8 +115,8 @@ fn applied_declarations(markup: &str, style: &str) -> String {
 fn svg_is_one_document_with_the_styles_for_what_it_draws() {
     for id in REGISTRY.iter().filter_map(|entry| entry.run()).map(|figure| figure.info().id) {
         let output = demo(&["svg", id]);
-        assert!(output.status.success(), "{id}: {}", complained(&output));
-        let (before, rest) = said(&output).split_once("<style>").unwrap();
+        assert!(output.status.success(), "{id}: {}", stderr_text(&output));
+        let (before, rest) = stdout_text(&output).split_once("<style>").unwrap();
         let (style, after) = rest.split_once("</style>").unwrap();
         let markup = format!("{before}{after}");
         let root = markup.split('>').next().unwrap();
@@ -127,14 +127,15 @@ fn svg_is_one_document_with_the_styles_for_what_it_draws() {
             assert!(applied.contains(declaration), "{id}: no rule gives the picture `{declaration}`");
         }
         for unknown in ["var(--", "light-dark", "color-mix"] {
-            assert!(!said(&output).contains(unknown), "{id}: most viewers don't support `{unknown}`");
+            assert!(!stdout_text(&output).contains(unknown), "{id}: most viewers don't support `{unknown}`");
         }
     }
 }
 
 #[test]
 fn svg_draws_the_requested_cluster_and_step() {
-    let picture = |at| said(&demo(&["svg", "raft-election", "--set", "nodes=3", "--at", at])).to_owned();
+    let picture =
+        |at| stdout_text(&demo(&["svg", "raft-election", "--set", "nodes=3", "--at", at])).to_owned();
     let drawn = picture("20");
     assert_eq!(
         ["S1", "S2", "S3", "S4"].map(|name| drawn.contains(&format!(">{name}"))),
@@ -147,9 +148,9 @@ fn svg_draws_the_requested_cluster_and_step() {
 #[test]
 fn hunt_without_the_commit_rule_finds_figure_8_and_a_link_that_plays_it() {
     let output = demo(&["hunt", "raft-election", "--off", "commit-rule"]);
-    assert_eq!(output.status.code(), Some(1), "{}", said(&output));
-    assert!(said(&output).contains("Leader Completeness is broken"), "{}", said(&output));
-    let link = said(&output).lines().find_map(|line| line.strip_prefix('#')).unwrap();
+    assert_eq!(output.status.code(), Some(1), "{}", stdout_text(&output));
+    assert!(stdout_text(&output).contains("Leader Completeness is broken"), "{}", stdout_text(&output));
+    let link = stdout_text(&output).lines().find_map(|line| line.strip_prefix('#')).unwrap();
     let mut shell =
         Player::new(find_run("raft-election").unwrap(), "raft-election", Settings::default(), None).unwrap();
     assert!(shell.restore(link), "{link}");
@@ -164,45 +165,53 @@ fn hunt_without_the_commit_rule_finds_figure_8_and_a_link_that_plays_it() {
 #[test]
 fn hunt_with_all_rules_finds_nothing() {
     let output = demo(&["hunt", "raft-election", "--seeds", "300"]);
-    assert_eq!(output.status.code(), Some(0), "{}", said(&output));
-    assert!(said(&output).contains("nothing broke in 300 schedules"));
+    assert_eq!(output.status.code(), Some(0), "{}", stdout_text(&output));
+    assert!(stdout_text(&output).contains("nothing broke in 300 schedules"));
 }
 
 #[test]
 fn hunt_all_tries_what_every_demo_plays_and_nothing_breaks() {
     let output = demo(&["hunt-all", "--seeds", "30"]);
-    assert_eq!(output.status.code(), Some(0), "{}", said(&output));
+    assert_eq!(output.status.code(), Some(0), "{}", stdout_text(&output));
     let runs = REGISTRY.iter().filter(|entry| entry.run().is_some());
     let tried = |id: &str| format!("{id}: 30 schedules, ");
-    assert!(runs.clone().all(|entry| said(&output).contains(&tried(entry.info().id))), "{}", said(&output));
+    assert!(
+        runs.clone().all(|entry| stdout_text(&output).contains(&tried(entry.info().id))),
+        "{}",
+        stdout_text(&output)
+    );
     let total = 30 * runs.count();
-    assert!(said(&output).contains(&format!("all: {total} schedules, ")), "{}", said(&output));
+    assert!(stdout_text(&output).contains(&format!("all: {total} schedules, ")), "{}", stdout_text(&output));
 }
 
 #[test]
 fn check_counts_all_states_of_a_model_or_says_how_far_it_got() {
     let output = demo(&["check", "raft-election", "--states", "20000"]);
-    assert_eq!(output.status.code(), Some(0), "{}", said(&output));
-    assert!(said(&output).contains("nothing broke so far"), "{}", said(&output));
-    assert!(said(&output).contains("not looked at"), "{}", said(&output));
+    assert_eq!(output.status.code(), Some(0), "{}", stdout_text(&output));
+    assert!(stdout_text(&output).contains("nothing broke so far"), "{}", stdout_text(&output));
+    assert!(stdout_text(&output).contains("not looked at"), "{}", stdout_text(&output));
 }
 
 #[test]
 fn check_suggests_larger_bounds_if_it_finds_nothing_with_a_rule_off() {
     let output = demo(&["check", "raft-election", "--off", "commit-rule", "--states", "100"]);
-    assert_eq!(output.status.code(), Some(0), "{}", said(&output));
-    assert!(complained(&output).contains("raise the bounds in `Demo::MODEL`"), "{}", complained(&output));
+    assert_eq!(output.status.code(), Some(0), "{}", stdout_text(&output));
+    assert!(stderr_text(&output).contains("raise the bounds in `Demo::MODEL`"), "{}", stderr_text(&output));
 }
 
 #[test]
 fn check_without_a_rule_prints_the_shortest_way_to_break_an_invariant() {
     let output = demo(&["check", "raft-election", "--off", "one-vote"]);
-    assert_eq!(output.status.code(), Some(1), "{}", said(&output));
-    assert!(said(&output).contains("Election Safety is broken after 11 events"), "{}", said(&output));
+    assert_eq!(output.status.code(), Some(1), "{}", stdout_text(&output));
+    assert!(
+        stdout_text(&output).contains("Election Safety is broken after 11 events"),
+        "{}",
+        stdout_text(&output)
+    );
 }
 
 #[test]
-fn what_is_typed_wrong_is_refused_with_what_to_type() {
+fn invalid_arguments_are_rejected_with_a_hint() {
     for (arguments, expected) in [
         (&["run", "raft-electoin"][..], "did you mean `raft-election`?"),
         (&["run", "raft-election", "--set", "nodes"], "write `--set name=value`"),
@@ -217,8 +226,8 @@ fn what_is_typed_wrong_is_refused_with_what_to_type() {
     ] {
         let output = demo(arguments);
         assert_eq!(output.status.code(), Some(2), "{arguments:?}");
-        assert!(complained(&output).contains(expected), "{arguments:?}: {}", complained(&output));
-        assert!(said(&output).is_empty());
+        assert!(stderr_text(&output).contains(expected), "{arguments:?}: {}", stderr_text(&output));
+        assert!(stdout_text(&output).is_empty());
     }
 }
 
@@ -237,11 +246,11 @@ fn a_history_with_one_order_is_linearizable() {
 {"process":2,"type":"invoke","f":"read","key":"x"}
 {"process":2,"type":"ok","f":"read","key":"x","value":{"b":2,"a":1}}
 "#;
-    judged(history, 0, "linearizable\n");
+    assert_verdict(history, 0, "linearizable\n");
 }
 
 #[test]
-fn what_fails_never_happened_whatever_its_error_says() {
+fn a_failed_operation_has_no_effect_regardless_of_its_error() {
     let history = |end: &str| {
         format!(
             r#"{{"process":1,"type":"invoke","f":"write","value":1}}
@@ -253,11 +262,11 @@ fn what_fails_never_happened_whatever_its_error_says() {
 "#
         )
     };
-    judged(history(r#""fail","error":["no-leader"]"#), 0, "linearizable\n");
-    judged(history(r#""fail","error":"precondition-failed""#), 0, "linearizable\n");
-    judged(history(r#""info","error":"timeout""#), 0, "linearizable\n");
-    judged(history(r#""mismatch""#), 1, "the first 4 events, up to line 4 of standard input");
-    judged(history(r#""ok""#), 1, "the first 6 events, up to line 6 of standard input");
+    assert_verdict(history(r#""fail","error":["no-leader"]"#), 0, "linearizable\n");
+    assert_verdict(history(r#""fail","error":"precondition-failed""#), 0, "linearizable\n");
+    assert_verdict(history(r#""info","error":"timeout""#), 0, "linearizable\n");
+    assert_verdict(history(r#""mismatch""#), 1, "the first 4 events, up to line 4 of standard input");
+    assert_verdict(history(r#""ok""#), 1, "the first 6 events, up to line 6 of standard input");
 }
 
 #[test]
@@ -268,7 +277,7 @@ fn the_smallest_prefix_without_an_order_is_printed() {
 {"process":2,"type":"ok","f":"read","value":null}
 "#;
     let more = "{\"process\":2,\"type\":\"invoke\",\"f\":\"read\"}\r\n";
-    judged(
+    assert_verdict(
         format!("{bad}{more}"),
         1,
         &format!(
@@ -276,26 +285,26 @@ fn the_smallest_prefix_without_an_order_is_printed() {
         ),
     );
     let output = demo_reading(&["linearizable", "-"], format!("{bad}{more}"));
-    assert!(said(&output).ends_with(bad), "{}", said(&output));
+    assert!(stdout_text(&output).ends_with(bad), "{}", stdout_text(&output));
 }
 
 #[test]
-fn a_history_that_takes_too_much_is_undecided_and_it_is_said_how_far_the_search_came() {
+fn an_expensive_history_is_undecided_and_reports_its_progress() {
     let event = |process, kind, value| {
         format!("{{\"process\":{process},\"type\":\"{kind}\",\"f\":\"write\",\"value\":{value}}}\n")
     };
     let history: String = (0..40).map(|at| event(at % 4, "invoke", at) + &event(at % 4, "ok", at)).collect();
     let output = demo_reading(&["linearizable", "--states", "10", "-"], &history);
-    assert_eq!(output.status.code(), Some(3), "{}", said(&output));
+    assert_eq!(output.status.code(), Some(3), "{}", stdout_text(&output));
     assert_eq!(
-        said(&output),
+        stdout_text(&output),
         "undecided: gave up after 10 states, at event 20 of 80 (line 20 of standard input); raise the limit with --states\n"
     );
-    assert_eq!(complained(&output), "", "progress is for terminals");
+    assert_eq!(stderr_text(&output), "", "progress is for terminals");
 }
 
 #[test]
-fn bad_input_is_pointed_at() {
+fn bad_input_is_reported_with_its_location() {
     for (line, expected) in [
         ("{", ":2:1: this `{` has no matching `}`"),
         ("[]", ":2:"),
@@ -332,21 +341,21 @@ fn bad_input_is_pointed_at() {
         let history = format!(
             "{{\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"key\":\"x\",\"value\":3}}\n{line}\n"
         );
-        judged(&history, 2, "standard input:2:");
-        judged(&history, 2, expected);
+        assert_verdict(&history, 2, "standard input:2:");
+        assert_verdict(&history, 2, expected);
     }
     let output = demo_reading(&["linearizable", "-"], "\u{feff}{\"process\":0}\n");
-    assert!(complained(&output).contains("standard input:1:"), "{}", complained(&output));
+    assert!(stderr_text(&output).contains("standard input:1:"), "{}", stderr_text(&output));
 }
 
 #[test]
 fn jepsen_files_are_read_unconverted() {
     let edn = "{:index 0, :type :invoke, :process 0, :f :write, :value 1}\n\
                {:index 1, :type :ok, :process 0, :f :write, :value 1}\n";
-    judged(edn, 0, "linearizable\n");
+    assert_verdict(edn, 0, "linearizable\n");
     let text = "0\t:invoke\t:write\t1\n:nemesis\t:info\t:start\tnil\n0\t:ok\t:write\t1\n";
-    judged(text, 0, "linearizable\nnote: skipped 1 nemesis entry\n");
-    judged(
+    assert_verdict(text, 0, "linearizable\nnote: skipped 1 nemesis entry\n");
+    assert_verdict(
         format!("{text}1\t:invoke\t:read\tnil\n1\t:ok\t:read\tnil\n"),
         1,
         "up to line 5 of standard input",
@@ -355,7 +364,7 @@ fn jepsen_files_are_read_unconverted() {
 
 #[test]
 fn an_empty_history_is_refused() {
-    judged("", 2, "holds no operations");
+    assert_verdict("", 2, "holds no operations");
 }
 
 #[test]
@@ -367,8 +376,8 @@ fn independent_keys_are_detected_and_can_be_overridden() {
 {"process":1,"type":"invoke","f":"read","value":[0,null]}
 {"process":1,"type":"ok","f":"read","value":[0,3]}
 "#;
-    judged(history, 0, "linearizable\nnote: assumed independent keys");
-    judged(history.replace("[0,3]}", "[0,2]}"), 1, "note: the violation is on key 0");
+    assert_verdict(history, 0, "linearizable\nnote: assumed independent keys");
+    assert_verdict(history.replace("[0,3]}", "[0,2]}"), 1, "note: the violation is on key 0");
     let output = demo_reading(&["linearizable", "--independent-keys", "no", "-"], history);
     assert_eq!(output.status.code(), Some(1));
 }
@@ -376,12 +385,15 @@ fn independent_keys_are_detected_and_can_be_overridden() {
 #[test]
 fn registers_can_start_with_another_value() {
     let history = "0 :invoke :read nil\n0 :ok :read 0\n";
-    judged(
+    assert_verdict(
         history,
         1,
         "no earlier operation wrote 0; if registers start with that value, pass it with --initial",
     );
-    assert_eq!(said(&demo_reading(&["linearizable", "--initial", "0", "-"], history)), "linearizable\n");
+    assert_eq!(
+        stdout_text(&demo_reading(&["linearizable", "--initial", "0", "-"], history)),
+        "linearizable\n"
+    );
 }
 
 #[test]
@@ -389,7 +401,7 @@ fn reads_of_nil_can_be_ignored_as_in_knossos() {
     let history = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read nil\n";
     let strict = demo_reading(&["linearizable", "-"], history);
     assert_eq!(strict.status.code(), Some(1));
-    assert!(complained(&strict).contains("--ignore-nil-reads"));
+    assert!(stderr_text(&strict).contains("--ignore-nil-reads"));
     let lenient =
         |history: &str| demo_reading(&["linearizable", "--ignore-nil-reads", "-"], history).status.code();
     assert_eq!(lenient(history), Some(0));
@@ -410,9 +422,9 @@ fn numbers_are_equal_exactly_when_clojure_says_so() {
         let history = format!(
             "0 :invoke :write {written}\n0 :ok :write {written}\n1 :invoke :read nil\n1 :ok :read {read}\n"
         );
-        judged(history, code, "linearizable");
+        assert_verdict(history, code, "linearizable");
     }
-    judged(
+    assert_verdict(
         "0 :invoke :write 7 3N\n0 :ok :write 7 3N\n1 :invoke :read 7 nil\n1 :ok :read 7 3\n",
         0,
         "linearizable",
@@ -422,18 +434,22 @@ fn numbers_are_equal_exactly_when_clojure_says_so() {
 #[test]
 fn invalid_bytes_are_refused_only_where_they_could_change_the_verdict() {
     let note = "note: ignored invalid UTF-8";
-    judged(b"INFO core - Gr\xFC\xDFe\nINFO util - 0 :invoke :write 1\nINFO util - 0 :ok :write 1\n", 0, note);
-    judged(b"0 :invoke :write 1\n0 :fail :write 1 refus\xE9\n", 0, note);
-    judged(b"{:process 0 :type :invoke :f :write :value 1 :node \"Z\xFCrich\"}", 0, note);
-    judged(b"0 :invoke :write \"\xE9\"\n0 :ok :write \"\xE9\"\n", 2, ":1:19: invalid UTF-8");
-    judged(b"0 :invoke :read nil\n0 :ok :read \"\xE8\"\n", 2, ":2:14: invalid UTF-8");
-    judged(b"\x89PNG\n", 2, ":1:1: invalid UTF-8");
+    assert_verdict(
+        b"INFO core - Gr\xFC\xDFe\nINFO util - 0 :invoke :write 1\nINFO util - 0 :ok :write 1\n",
+        0,
+        note,
+    );
+    assert_verdict(b"0 :invoke :write 1\n0 :fail :write 1 refus\xE9\n", 0, note);
+    assert_verdict(b"{:process 0 :type :invoke :f :write :value 1 :node \"Z\xFCrich\"}", 0, note);
+    assert_verdict(b"0 :invoke :write \"\xE9\"\n0 :ok :write \"\xE9\"\n", 2, ":1:19: invalid UTF-8");
+    assert_verdict(b"0 :invoke :read nil\n0 :ok :read \"\xE8\"\n", 2, ":2:14: invalid UTF-8");
+    assert_verdict(b"\x89PNG\n", 2, ":1:1: invalid UTF-8");
 }
 
 #[test]
 fn a_history_may_be_utf_16() {
     let text = "\u{feff}0 :invoke :read nil\r\n0 :ok :read 1\r\n";
     for unit in [u16::to_le_bytes, u16::to_be_bytes] {
-        judged(text.encode_utf16().flat_map(unit).collect::<Vec<_>>(), 1, "not linearizable");
+        assert_verdict(text.encode_utf16().flat_map(unit).collect::<Vec<_>>(), 1, "not linearizable");
     }
 }

@@ -17,7 +17,7 @@ use demos::figure::{Figure, Settings, Value};
 use demos::player::Player;
 use demos::sim::{Intervention, TimedIntervention};
 
-fn kept() -> PathBuf {
+fn golden_folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/counterexamples")
 }
 
@@ -33,7 +33,7 @@ fn rules() -> impl Iterator<Item = (&'static dyn Figure, &'static str)> {
 }
 
 fn golden(figure: &dyn Figure, rule: &str) -> PathBuf {
-    kept().join(figure.info().id).join(format!("{rule}.txt"))
+    golden_folder().join(figure.info().id).join(format!("{rule}.txt"))
 }
 
 /// A fingerprint changes with every refactoring of the protocol's types, so the golden files leave it out.
@@ -47,7 +47,7 @@ fn is_broken(shell: &Player) -> bool {
 }
 
 #[test]
-fn without_any_one_rule_an_invariant_breaks_and_the_shrunk_run_is_the_one_that_is_kept() {
+fn disabling_any_rule_violates_an_invariant_and_shrinks_to_the_golden_run() {
     let mut changed = Vec::new();
     for (figure, rule) in rules() {
         let id = figure.info().id;
@@ -69,13 +69,13 @@ fn without_any_one_rule_an_invariant_breaks_and_the_shrunk_run_is_the_one_that_i
 #[test]
 fn there_is_a_run_for_each_rule_and_none_for_rules_that_are_gone() {
     let expected: BTreeSet<PathBuf> = rules().map(|(figure, rule)| golden(figure, rule)).collect();
-    let folders = std::fs::read_dir(kept()).unwrap().map(|folder| folder.unwrap().path());
+    let folders = std::fs::read_dir(golden_folder()).unwrap().map(|folder| folder.unwrap().path());
     let files = folders.flat_map(|folder| std::fs::read_dir(folder).unwrap());
     assert_eq!(files.map(|file| file.unwrap().path()).collect::<BTreeSet<_>>(), expected);
 }
 
 #[test]
-fn the_kept_run_plays_in_the_page_and_breaks_nothing_with_the_rule_on() {
+fn the_golden_run_plays_in_the_page_and_is_safe_with_the_rule_on() {
     for (figure, rule) in rules() {
         let id = figure.info().id;
         let text = std::fs::read_to_string(golden(figure, rule)).unwrap();
@@ -95,7 +95,7 @@ fn the_kept_run_plays_in_the_page_and_breaks_nothing_with_the_rule_on() {
 }
 
 #[test]
-fn whoever_sees_what_a_rule_prevents_can_bring_it_about_without_the_rule() {
+fn a_reader_can_reproduce_the_violation_that_a_rule_prevents() {
     let mut without: BTreeSet<&str> = rules().map(|(_, rule)| rule).collect();
     for (figure, rule) in rules() {
         let text = std::fs::read_to_string(golden(figure, rule)).unwrap();
@@ -166,7 +166,7 @@ fn random_schedules_find_what_each_rule_of_membership_prevents() {
 }
 
 #[test]
-fn hints_are_for_rules_and_say_what_can_be_set() {
+fn hints_refer_to_existing_rules_and_valid_options() {
     for figure in DEMOS.into_iter().filter_map(find_run) {
         for hint in figure.hints() {
             let spec = figure.options().iter().find(|option| option.name == hint.rule);
@@ -183,7 +183,7 @@ fn hints_are_for_rules_and_say_what_can_be_set() {
 
 /// Leases depend on time, so the counterexample must preserve the timing of its events.
 #[test]
-fn what_a_missing_bound_on_clocks_breaks_is_done_by_a_reader_who_hurries_no_timer() {
+fn the_drift_bound_counterexample_fires_no_timer_early() {
     let quest = {
         let mut quest = hunt(find_run("raft-log").unwrap(), "lease-bound", false, 1, SCHEDULES_MAX);
         while !quest.is_over() {

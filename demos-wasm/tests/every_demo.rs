@@ -47,7 +47,7 @@ fn another_seed_gives_another_trace() {
 }
 
 #[test]
-fn a_still_says_something_to_those_who_see_it_and_to_those_who_do_not() {
+fn a_static_preview_has_visual_and_accessible_content() {
     for (figure, settings) in runs() {
         let still = preview(DemoEntry::Run(figure), &settings, None, None, None).unwrap();
         assert!(still.story.matches("<li>").count() >= 3, "{:?}: {}", settings.scenario, still.story);
@@ -88,7 +88,7 @@ fn a_link_for_another_figure_or_a_broken_one_changes_nothing() {
 }
 
 #[test]
-fn a_run_that_a_page_would_stand_still_over_has_no_link_and_is_not_taken_from_one() {
+fn a_run_that_would_freeze_the_page_cannot_be_shared_or_restored() {
     let deeds = |step: usize, count: usize| format!("do={step}.9.h{}", ",h".repeat(count - 1));
     for figure in selected().filter_map(|entry| entry.run()) {
         let mut shell = in_lab(Player::new(figure, "f", Settings::default(), None).unwrap());
@@ -184,7 +184,7 @@ fn a_choice_is_for_the_question_that_it_answers() {
 }
 
 #[test]
-fn a_branch_does_not_speak_of_an_event_of_another() {
+fn a_branch_does_not_mention_another_branchs_events() {
     let (figure, settings) = runs().next().unwrap();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     for _ in 0..60 {
@@ -202,7 +202,7 @@ fn a_branch_does_not_speak_of_an_event_of_another() {
 }
 
 #[test]
-fn a_seed_that_is_none_is_refused_in_words_and_the_greatest_is_followed_by_the_least() {
+fn an_invalid_seed_is_reported_and_the_largest_seed_wraps_around() {
     let (figure, settings) = runs().next().unwrap();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     let before = shell.fragment();
@@ -218,7 +218,7 @@ fn a_seed_that_is_none_is_refused_in_words_and_the_greatest_is_followed_by_the_l
 }
 
 #[test]
-fn what_a_reader_has_done_can_be_come_back_to_from_any_other_run() {
+fn a_readers_run_can_be_restored_from_any_other_run() {
     let (figure, settings) = runs().next().unwrap();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     shell.handle("new-seed", "");
@@ -276,7 +276,7 @@ fn a_place_in_the_run_of_the_author_is_still_in_the_run_of_the_author() {
 }
 
 #[test]
-fn what_can_be_done_to_a_node_keeps_its_place_however_the_node_stands() {
+fn node_actions_keep_their_positions_in_every_node_state() {
     for figure in selected().filter_map(|entry| entry.run()) {
         let mut shell = in_lab(Player::new(figure, "f", Settings::default(), None).unwrap());
         shell.handle("select:1", "");
@@ -400,7 +400,7 @@ fn an_option_out_of_range_says_so_and_leaves_the_run_alone() {
 }
 
 #[test]
-fn a_line_of_events_that_was_left_can_be_gone_back_to() {
+fn an_abandoned_branch_can_be_restored() {
     let (figure, settings) = runs().next().unwrap();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     for _ in 0..60 {
@@ -466,7 +466,7 @@ fn a_search_without_a_rule_finds_a_run_that_breaks_something_and_plays_it() {
 }
 
 #[test]
-fn a_frozen_node_hears_its_overdue_timers_before_the_messages_that_have_waited() {
+fn a_paused_node_handles_overdue_timers_before_queued_messages() {
     let (figure, settings) = runs().next().unwrap();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     // S1 is paused as either a leader or a follower. It resumes long after its timers are due and messages have
@@ -488,23 +488,23 @@ fn a_frozen_node_hears_its_overdue_timers_before_the_messages_that_have_waited()
 }
 
 /// Two in-flight messages to the same node, in order of arrival.
-fn two_under_way(run: &DemoRun) -> Option<(MessageId, MessageId)> {
+fn two_in_flight(run: &DemoRun) -> Option<(MessageId, MessageId)> {
     let mut rows = run.roster().ids().map(|id| run.scheduler().arrivals(id));
     rows.find_map(|row| Some((*row.first()?, *row.get(1)?)))
 }
 
 #[test]
-fn messages_change_places_and_wait_for_a_hand_while_they_are_held() {
+fn messages_can_be_reordered_and_held_until_released() {
     let (figure, settings) = runs().next().unwrap();
     let mut run = figure.open(&settings).unwrap();
-    while two_under_way(&run).is_none() {
+    while two_in_flight(&run).is_none() {
         assert!(run.forward());
     }
-    let (first, second) = two_under_way(&run).unwrap();
+    let (first, second) = two_in_flight(&run).unwrap();
     let at = |run: &DemoRun, message| run.scheduler().journey(message).map(|(_, at)| at);
     let times = (at(&run, first), at(&run, second));
     assert!(run.intervene(run.now(), Intervention::Swap(first, second)));
-    assert_eq!(two_under_way(&run), Some((second, first)), "they have changed places");
+    assert_eq!(two_in_flight(&run), Some((second, first)), "they have changed places");
     assert_eq!((at(&run, second), at(&run, first)), times);
     assert_eq!(run.flights()[first.index()].ends_at, times.1.unwrap(), "and the diagram knows");
 
@@ -579,7 +579,7 @@ fn a_line_drawn_across_the_picture_cuts_what_it_crosses() {
 }
 
 #[test]
-fn what_is_wrong_with_a_clock_or_a_link_is_written_in_the_picture_and_beside_its_lane() {
+fn clock_and_link_faults_are_labeled_in_the_scene_and_timeline() {
     for figure in selected().filter_map(|entry| entry.run()) {
         let mut shell = in_lab(Player::new(figure, "figure", Settings::default(), None).unwrap());
         shell.handle("select:2", "");
@@ -597,7 +597,7 @@ fn what_is_wrong_with_a_clock_or_a_link_is_written_in_the_picture_and_beside_its
 }
 
 #[test]
-fn a_counterexample_is_one_of_what_the_reader_looks_at_where_the_rule_matters_to_that() {
+fn a_counterexample_uses_the_current_setup_if_the_rule_matters_there() {
     let figure = demos::demos::find_run("crdt").unwrap();
     for (kind, rule, found) in [
         ("pn-counter", "max", "type=pn-counter"),

@@ -27,7 +27,7 @@ fn opened(sheet: &'static dyn Editor, settings: &Settings) -> Box<dyn Widget> {
 }
 
 #[test]
-fn a_still_says_something_to_those_who_see_it_and_to_those_who_do_not() {
+fn a_static_preview_has_visual_and_accessible_content() {
     for (sheet, settings) in sheets() {
         let still = preview(DemoEntry::Editor(sheet), &settings, None, None, None).unwrap();
         let what = &settings.scenario;
@@ -122,7 +122,7 @@ fn show_me_does_what_the_mission_asks_for_and_nothing_else_does() {
 }
 
 #[test]
-fn at_rest_there_is_a_question_and_little_to_press() {
+fn the_initial_view_has_a_question_and_few_controls() {
     for (sheet, settings) in sheets() {
         let mut piece = opened(sheet, &settings);
         assert!(attributes(&*piece, "data-do").contains(&"redo".to_owned()));
@@ -136,7 +136,7 @@ fn at_rest_there_is_a_question_and_little_to_press() {
 }
 
 #[test]
-fn everything_can_be_taken_back_and_made_again() {
+fn every_edit_can_be_undone_and_redone() {
     for (sheet, settings) in sheets() {
         for seed in 0..depth(2, 10) {
             let mut piece = opened(sheet, &settings);
@@ -199,7 +199,7 @@ fn a_link_for_another_figure_or_a_broken_one_changes_nothing() {
 }
 
 #[test]
-fn a_link_asks_anew_and_only_about_the_drawing_that_the_question_is_about() {
+fn a_link_asks_the_question_again_only_for_its_own_drawing() {
     for (sheet, settings) in sheets() {
         let link = |piece: &dyn Widget| format!("#{}", piece.fragment());
         let is_asked = |piece: &dyn Widget| !written(piece, "story").is_empty();
@@ -227,7 +227,7 @@ fn a_link_asks_anew_and_only_about_the_drawing_that_the_question_is_about() {
 }
 
 #[test]
-fn all_that_a_mission_takes_is_at_hand_without_the_lab() {
+fn every_control_that_a_mission_needs_is_available_without_the_lab() {
     for (sheet, settings) in sheets() {
         let mut openings = sheet.openings().into_iter();
         let opening = openings.find(|one| Some(one.info.id) == settings.scenario.as_deref()).unwrap();

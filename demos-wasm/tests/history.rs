@@ -34,7 +34,7 @@ fn state(run: &DemoRun) -> (usize, u64, String) {
 }
 
 #[test]
-fn seeking_in_a_run_of_a_hundred_thousand_events_takes_few_of_them_again() {
+fn seeking_in_a_run_of_a_hundred_thousand_events_replays_few_of_them() {
     let mut run = open(7);
     let mut fingerprints = vec![run.cluster().fingerprint()];
     let opening = run.position();
@@ -83,7 +83,7 @@ fn a_long_run_that_was_cut_short_and_grew_again_seeks_as_well() {
 }
 
 #[test]
-fn a_line_of_events_that_was_left_is_reachable_and_so_is_the_one_left_for_it() {
+fn switching_branches_keeps_both_reachable() {
     let mut run = open(7);
     run.seek(120);
     let first = state(&run);
@@ -104,7 +104,7 @@ fn a_line_of_events_that_was_left_is_reachable_and_so_is_the_one_left_for_it() {
 }
 
 #[test]
-fn of_many_lines_left_the_oldest_is_forgotten_first() {
+fn the_oldest_abandoned_branch_is_evicted_first() {
     let mut run = open(7);
     for skew in 1..=12 {
         run.seek(80);
@@ -120,7 +120,7 @@ fn of_many_lines_left_the_oldest_is_forgotten_first() {
 }
 
 /// A random intervention of any kind, which is often impossible.
-fn anything(generator: &mut Rng, run: &DemoRun) -> Intervention {
+fn random_intervention(generator: &mut Rng, run: &DemoRun) -> Intervention {
     let roster: Roster = run.roster();
     let mut pick = |until: usize| draw(generator, until);
     let node = roster.at(u8::try_from(pick(roster.len() - 1)).unwrap());
@@ -158,7 +158,7 @@ fn interventions_of_every_kind_replay_to_the_same_state() {
         let mut run = open(seed);
         let mut generator = Rng::new(seed);
         for _ in 0..150 {
-            let what = anything(&mut generator, &run);
+            let what = random_intervention(&mut generator, &run);
             // Sometimes intervene slightly after the last step, as a reader would.
             let at = run.next_at().map_or(run.now(), |next| next.min(demos::sim::Tick(run.now().0 + 1)));
             if run.intervene(at, what) && !kinds.contains(&discriminant(&what)) {
@@ -194,7 +194,7 @@ fn every_step_is_counted_once_and_standing_still_costs_nothing() {
 }
 
 #[test]
-fn what_is_announced_is_what_happens() {
+fn the_announced_action_is_the_next_one_taken() {
     let mut run = open(11);
     assert!(run.opening() > 0 && run.opening() == run.position());
     for _ in 0..400 {
@@ -229,7 +229,7 @@ fn what_is_announced_is_what_happens() {
 }
 
 #[test]
-fn a_deed_is_told_in_the_words_of_who_it_was_done_to_and_a_hushed_run_says_nothing() {
+fn an_intervention_is_narrated_by_its_target_unless_narration_is_off() {
     let mut told = open(5);
     let mut hushed = open(5);
     hushed.disable_narration();
@@ -257,7 +257,7 @@ fn a_deed_is_told_in_the_words_of_who_it_was_done_to_and_a_hushed_run_says_nothi
 }
 
 #[test]
-fn what_is_done_in_the_past_replaces_what_was_done_there_and_what_came_after() {
+fn intervening_in_the_past_replaces_later_interventions() {
     let mut run = open(9);
     run.seek(150);
     let skew = |by| Intervention::Skew(NodeId(1), by);
@@ -281,7 +281,7 @@ fn what_is_done_in_the_past_replaces_what_was_done_there_and_what_came_after() {
 }
 
 #[test]
-fn the_deeds_of_another_run_replace_ones_own_as_far_as_they_are_possible() {
+fn replay_replaces_interventions_as_far_as_they_are_possible() {
     let deed = |step: usize, what: Intervention| {
         let mut run = open(4);
         run.seek(step);
@@ -310,7 +310,7 @@ fn the_deeds_of_another_run_replace_ones_own_as_far_as_they_are_possible() {
 }
 
 #[test]
-fn what_two_runs_have_in_common_is_not_played_again_and_deeds_out_of_order_are_not_looked_for() {
+fn replay_reuses_a_common_prefix_and_does_not_seek_unordered_interventions() {
     let mut run = open(4);
     let mut scout = open(4);
     let skew = |run: &mut DemoRun| {
@@ -334,14 +334,14 @@ fn what_two_runs_have_in_common_is_not_played_again_and_deeds_out_of_order_are_n
 }
 
 /// Advances a run until at least `least` messages are in flight.
-fn to_where_messages_are_under_way(run: &mut DemoRun, least: usize) {
+fn advance_until_in_flight(run: &mut DemoRun, least: usize) {
     while run.cluster().flights().len() < least {
         assert!(run.forward());
     }
 }
 
 #[test]
-fn messages_to_a_node_are_listed_as_they_will_arrive_and_timers_with_when_they_ring() {
+fn messages_are_listed_in_arrival_order_and_timers_with_their_deadlines() {
     let mut run = open(3);
     for _ in 0..300 {
         for node in run.roster().ids() {
@@ -371,9 +371,9 @@ fn messages_to_a_node_are_listed_as_they_will_arrive_and_timers_with_when_they_r
 }
 
 #[test]
-fn held_messages_wait_and_those_to_come_with_them_until_they_are_let_go() {
+fn held_and_later_messages_wait_until_released() {
     let mut run = open(3);
-    to_where_messages_are_under_way(&mut run, 3);
+    advance_until_in_flight(&mut run, 3);
     let ids: Vec<_> = run.cluster().flights().into_iter().map(|(id, ..)| id).collect();
     assert!(ids.iter().all(|id| !run.scheduler().is_held(*id)) && !run.scheduler().is_manual());
     assert!(run.intervene(run.now(), Intervention::Hold(Some(ids[0]))));
@@ -394,9 +394,9 @@ fn held_messages_wait_and_those_to_come_with_them_until_they_are_let_go() {
 }
 
 #[test]
-fn what_is_asked_of_a_run_is_what_its_cluster_says() {
+fn queries_on_a_run_match_its_cluster() {
     let mut run = open(3);
-    to_where_messages_are_under_way(&mut run, 2);
+    advance_until_in_flight(&mut run, 2);
     let (id, from, to) = run.cluster().flights()[0];
     assert!(run.message(id).unwrap().starts_with(&format!("{from} → {to}: ")), "{:?}", run.message(id));
     assert!(run.message(id).unwrap().len() > 12);
@@ -424,7 +424,7 @@ fn what_is_asked_of_a_run_is_what_its_cluster_says() {
     let (ask, name) = run.requests(node)[0].clone();
     assert!(run.intervene(run.now(), Intervention::Request(node, ask)));
     assert!(name.contains("Write") || name.contains("write"), "{name}");
-    to_where_messages_are_under_way(&mut run, 1);
+    advance_until_in_flight(&mut run, 1);
     let (id, _, to) = run.cluster().flights()[0];
     assert!(run.intervene(run.now(), Intervention::Pause(to)));
     assert!(
@@ -438,7 +438,7 @@ fn what_is_asked_of_a_run_is_what_its_cluster_says() {
 }
 
 #[test]
-fn a_link_that_was_cut_is_mended_alone() {
+fn a_single_link_can_be_restored() {
     let mut run = open(3);
     run.seek(50);
     let (a, b) = (NodeId(0), NodeId(1));
@@ -455,7 +455,7 @@ fn a_link_that_was_cut_is_mended_alone() {
 }
 
 #[test]
-fn nobody_has_a_link_to_itself_that_could_be_cut() {
+fn a_node_cannot_be_disconnected_from_itself() {
     let mut run = open(3);
     let (now, node) = (run.now(), NodeId(1));
     let position = run.position();
@@ -535,7 +535,7 @@ fn a_clock_is_put_forward_or_back_by_so_many_milliseconds() {
 }
 
 #[test]
-fn whoever_is_asked_is_told_what_its_clock_shows() {
+fn a_request_carries_the_nodes_clock() {
     let options = vec![("type".to_owned(), Value::Text("lww-register".to_owned()))];
     let mut run = find_run("crdt").unwrap().open(&Settings { seed: 2, scenario: None, options }).unwrap();
     run.seek(run.opening() + 6);
@@ -548,7 +548,7 @@ fn whoever_is_asked_is_told_what_its_clock_shows() {
 }
 
 #[test]
-fn what_is_written_is_flushed_in_a_while_by_itself() {
+fn writes_are_eventually_flushed_automatically() {
     let options = vec![("vote-durable".to_owned(), Value::Flag(false))];
     let mut run =
         find_run("raft-election").unwrap().open(&Settings { seed: 7, scenario: None, options }).unwrap();

@@ -25,7 +25,7 @@ fn shows(shell: &Player, region: &str, text: &str) -> bool {
 }
 
 #[test]
-fn a_leader_that_was_frozen_knows_that_its_lease_is_over_whatever_is_hurried() {
+fn a_paused_leader_sees_its_lease_expire_whichever_timer_is_fired() {
     let woken = "seed=1;reads=lease;scenario=write;at=54;do=14.293.o,20.350.z1,26.519.w65,52.824.w66-read,a1";
     for hurried in (30..=43).map(|message| format!("deliver:{message}")).chain(["hurry:1".to_owned()]) {
         let mut shell = played("raft-log", woken);
@@ -40,7 +40,7 @@ fn a_leader_that_was_frozen_knows_that_its_lease_is_over_whatever_is_hurried() {
 }
 
 #[test]
-fn an_old_answer_is_not_taken_for_a_new_one() {
+fn an_old_response_is_not_mistaken_for_a_new_one() {
     let state = "seed=0;scenario=old-price;at=33;do=0.0.o,8.42.w4-sync,14.150.b8,c4,w3-raise,22.489.r4,w4-sync,32.596.g8";
     let shell = played("zookeeper-reads", state);
     assert!(shell.fragment().contains("g8"), "the held response is delivered: {}", shell.fragment());

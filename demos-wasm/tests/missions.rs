@@ -20,7 +20,7 @@ fn open(figure: &'static dyn Figure, mission: MissionInfo) -> Player {
 }
 
 #[test]
-fn a_mission_that_was_done_is_taken_on_by_somebody_else() {
+fn a_completed_mission_can_be_attempted_by_another_reader() {
     let (figure, mission) = missions().find(|(_, mission)| mission.id == "stop-writes").unwrap();
     let mut shell = open(figure, mission);
     shell.handle("show", "");
@@ -64,7 +64,7 @@ fn visit(figure: &'static dyn Figure, bounds: Bounds, states: usize) -> Progress
 }
 
 #[test]
-fn what_nobody_can_do_happens_in_no_state_of_a_small_model() {
+fn impossible_missions_are_unreachable_in_a_small_model() {
     for (figure, mission) in missions() {
         let Solution::Nobody(_) = mission.solution else { continue };
         let model = figure.model().bounds;
@@ -100,7 +100,7 @@ fn three_seconds_of_the_servers_time_pass_with_a_few_taps() {
 }
 
 #[test]
-fn a_request_is_called_what_it_is_and_is_not_there_where_nobody_takes_one() {
+fn a_request_is_labeled_and_is_hidden_if_no_node_accepts_it() {
     let tools = |demo: &str, scenario: &str| {
         let (figure, mission) =
             missions().find(|(figure, mission)| (figure.info().id, mission.id) == (demo, scenario)).unwrap();
@@ -112,7 +112,7 @@ fn a_request_is_called_what_it_is_and_is_not_there_where_nobody_takes_one() {
 }
 
 #[test]
-fn who_waits_a_second_has_waited_a_second_unless_a_promise_broke() {
+fn waiting_advances_one_second_unless_an_invariant_is_violated() {
     for (figure, mission) in missions() {
         let mut shell = open(figure, mission);
         let before = shell.cursor();
@@ -151,7 +151,7 @@ fn every_answer_on_a_scale_is_judged_and_a_replay_asks_again() {
 }
 
 #[test]
-fn who_has_tried_for_a_while_what_nobody_can_do_is_told_why() {
+fn an_impossible_mission_is_explained_after_some_attempts() {
     for (figure, mission) in missions().filter(|(_, mission)| matches!(mission.solution, Solution::Nobody(_)))
     {
         let mut shell = open(figure, mission);

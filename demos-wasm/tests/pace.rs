@@ -8,7 +8,7 @@ use demos::run::DemoRun;
 use crate::selected;
 
 /// The maximum real time without something new being shown, narrated, or skipped, in microseconds.
-const DULL_MAX: u64 = 6_000_000;
+const IDLE_MAX: u64 = 6_000_000;
 
 /// The maximum real time before the subject of the question begins, in microseconds. A reader who has made a prediction
 /// wants to see the result.
@@ -94,7 +94,7 @@ fn normal_operation_is_seen_before_anything_is_held_or_explained() {
 }
 
 #[test]
-fn what_matters_is_held_and_nothing_goes_on_for_long_without_it() {
+fn important_events_are_held_and_idle_stretches_are_short() {
     let mut dull = Vec::new();
     for (name, run) in guided() {
         for beats in stretches(&run) {
@@ -108,7 +108,7 @@ fn what_matters_is_held_and_nothing_goes_on_for_long_without_it() {
                     Show::Skip => since = 0,
                     Show::Flow => since += beat.lasts,
                 }
-                if since > DULL_MAX {
+                if since > IDLE_MAX {
                     dull.push(format!("{name}: {since} at {} ms", beat.to / 1_000));
                 }
             }
@@ -118,7 +118,7 @@ fn what_matters_is_held_and_nothing_goes_on_for_long_without_it() {
 }
 
 #[test]
-fn what_the_question_is_about_begins_soon_after_the_bet() {
+fn the_subject_of_the_question_begins_soon_after_the_prediction() {
     let mut late = Vec::new();
     for (name, run) in guided() {
         let first: u64 = stretches(&run)[0].iter().map(|beat| beat.lasts).sum();

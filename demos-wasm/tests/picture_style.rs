@@ -54,12 +54,12 @@ fn declaration(text: &str) -> String {
     let value = value.trim();
     let paint = |value: &str| value.replace("var(--role)", "currentColor");
     match name {
-        "--role" => format!(" color: {}", colours(value)),
+        "--role" => format!(" color: {}", resolve_colors(value)),
         "fill" | "stroke" => {
             let (value, opacity) = mixture(value).unwrap_or((value, "100%"));
-            format!(" {name}: {}; {name}-opacity: {opacity}", colours(&paint(value)))
+            format!(" {name}: {}; {name}-opacity: {opacity}", resolve_colors(&paint(value)))
         }
-        _ => format!(" {name}: {}", colours(&paint(value))),
+        _ => format!(" {name}: {}", resolve_colors(&paint(value))),
     }
 }
 
@@ -68,7 +68,7 @@ fn mixture(value: &str) -> Option<(&str, &str)> {
     value.strip_prefix("color-mix(in oklab, ")?.strip_suffix(", var(--paper-raised))")?.split_once(' ')
 }
 
-fn colours(value: &str) -> String {
+fn resolve_colors(value: &str) -> String {
     let mut parts = value.split("var(");
     let mut text = parts.next().unwrap_or_default().to_owned();
     for part in parts {
@@ -87,5 +87,5 @@ fn colours(value: &str) -> String {
 fn token(name: &str) -> &'static str {
     let definition =
         TOKENS.lines().find_map(|line| line.trim().strip_prefix(name)?.strip_prefix(": light-dark("));
-    definition.and_then(|colours| colours.split_once(',')).map_or("inherit", |(light, _)| light)
+    definition.and_then(|resolve_colors| resolve_colors.split_once(',')).map_or("inherit", |(light, _)| light)
 }

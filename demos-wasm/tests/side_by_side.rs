@@ -57,7 +57,7 @@ impl Pair {
         self.figure.open(&settings).unwrap()
     }
 
-    fn told(&self) -> String {
+    fn comparison_html(&self) -> String {
         self.player.region("compare").into_string()
     }
 
@@ -84,7 +84,7 @@ fn raft(settings: Settings) -> Player {
 }
 
 #[test]
-fn beside_a_run_stands_what_the_engine_plays_with_the_same_seed_and_the_other_value() {
+fn the_comparison_run_uses_the_same_seed_and_the_other_value() {
     for mut pair in Pair::all() {
         let mut here = pair.figure.open(&pair.settings).unwrap();
         let mut there = pair.other();
@@ -105,7 +105,7 @@ fn beside_a_run_stands_what_the_engine_plays_with_the_same_seed_and_the_other_va
             let mut picture = Html::new();
             there.picture(cursor.max(there.now().0 * 1_000), None, false, &mut picture);
             let picture = picture.named(pair.figure.names()).into_string();
-            assert!(pair.told().contains(&picture), "{}", pair.name());
+            assert!(pair.comparison_html().contains(&picture), "{}", pair.name());
             pair.player.handle("next", "");
         }
     }
@@ -117,7 +117,7 @@ fn known_before(run: &DemoRun) -> u64 {
 }
 
 /// The first significant event after `since` that has no counterpart in the other run.
-fn first_without_like<'run>(ours: &'run [Record], theirs: &[Record], since: Tick) -> Option<&'run Record> {
+fn first_unmatched_event<'run>(ours: &'run [Record], theirs: &[Record], since: Tick) -> Option<&'run Record> {
     let is_like = |our: &Record, their: &Record| {
         our.at.0.abs_diff(their.at.0) <= NEAR
             && (our.node, &our.sentence) == (their.node, &their.sentence)
@@ -142,24 +142,30 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
             && there.forward()
         {}
         let firsts = [
-            first_without_like(here.records(), there.records(), since),
-            first_without_like(there.records(), here.records(), since),
+            first_unmatched_event(here.records(), there.records(), since),
+            first_unmatched_event(there.records(), here.records(), since),
         ];
         let certain = end.min(known_before(&there)).saturating_sub(2 * NEAR);
         let at = firsts.into_iter().flatten().map(|first| first.at).min().filter(|at| at.0 < certain);
         let Some(at) = at else {
             // The player looks further than this test.
             let looked_at = here.records().iter().filter(|record| record.at.0 < certain).count();
-            let is_later = pair.told().contains("They diverge") && pair.player.position() >= looked_at;
-            let is_same =
-                pair.told().contains("No significant difference") && pair.player.position() == opening;
-            assert!(is_later || is_same, "{}: {}", pair.name(), pair.told());
+            let is_later =
+                pair.comparison_html().contains("They diverge") && pair.player.position() >= looked_at;
+            let is_same = pair.comparison_html().contains("No significant difference")
+                && pair.player.position() == opening;
+            assert!(is_later || is_same, "{}: {}", pair.name(), pair.comparison_html());
             continue;
         };
         differing.push(pair.figure.info().id);
         let before = here.records().iter().filter(|record| record.at < at).count();
-        assert_eq!(pair.player.position(), before, "{}: {at}, {}", pair.name(), pair.told());
-        assert!(pair.told().contains(&format!("They diverge at {at}.")), "{}: {}", pair.name(), pair.told());
+        assert_eq!(pair.player.position(), before, "{}: {at}, {}", pair.name(), pair.comparison_html());
+        assert!(
+            pair.comparison_html().contains(&format!("They diverge at {at}.")),
+            "{}: {}",
+            pair.name(),
+            pair.comparison_html()
+        );
         // Step until the divergence, or until this run has no more events.
         while pair.player.cursor() < at.0 * 1_000 {
             let position = pair.player.position();
@@ -171,9 +177,10 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
         if pair.player.cursor() < at.0 * 1_000 {
             continue;
         }
-        let told = pair.told();
-        let (_, differs) =
-            told.split_once("The runs diverge at").unwrap_or_else(|| panic!("{}: {told}", pair.name()));
+        let comparison_html = pair.comparison_html();
+        let (_, differs) = comparison_html
+            .split_once("The runs diverge at")
+            .unwrap_or_else(|| panic!("{}: {comparison_html}", pair.name()));
         let near =
             firsts.map(|first| first.filter(|first| first.at.0 <= at.0 + NEAR).map(|first| &first.sentence));
         let is_shared = near[0] == near[1];
@@ -197,7 +204,7 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
 }
 
 #[test]
-fn an_option_goes_beside_any_value_of_its_own_and_undo_takes_it_away() {
+fn an_option_can_be_compared_with_any_value_and_undo_removes_the_comparison() {
     let mut player = raft(Settings { seed: 7, ..Settings::default() });
     let before = player.fragment();
     player.handle("beside", "nodes");
@@ -238,7 +245,7 @@ fn undo_takes_back_what_was_done_to_both_runs_first() {
 }
 
 #[test]
-fn what_is_beside_a_run_stays_beside_the_next_one() {
+fn a_comparison_persists_into_the_next_run() {
     let mut player = raft(Settings { seed: 7, ..Settings::default() });
     player.handle("beside", "nodes");
     player.handle("beside:nodes", "3");
@@ -251,7 +258,7 @@ fn what_is_beside_a_run_stays_beside_the_next_one() {
 }
 
 #[test]
-fn a_link_puts_beside_its_run_what_it_says_or_tells_why_not_and_changes_nothing() {
+fn a_link_restores_its_comparison_or_reports_why_and_changes_nothing() {
     let version = find_run("raft-election").unwrap().version();
     for (link, why) in [
         ("beside=", "is missing a value"),
@@ -303,6 +310,9 @@ fn runs_whose_timers_differ_are_not_said_to_match() {
     let mut player = raft(Settings { seed: 7, ..Settings::default() });
     player.handle("beside", "timeout");
     player.handle("goto:5", "");
-    let told = player.region("compare").into_string();
-    assert!(told.contains("differ only in timers") && !told.contains("match so far"), "{told}");
+    let comparison_html = player.region("compare").into_string();
+    assert!(
+        comparison_html.contains("differ only in timers") && !comparison_html.contains("match so far"),
+        "{comparison_html}"
+    );
 }

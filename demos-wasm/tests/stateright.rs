@@ -41,7 +41,7 @@ struct State<D: Demo> {
 }
 
 /// The content of a state.
-struct Held {
+struct StoredState {
     /// A `DemoCluster<D>`.
     stage: Box<dyn Any>,
     spent: UsedBounds,
@@ -49,7 +49,7 @@ struct Held {
 
 thread_local! {
     /// The states by index. Free slots are `None`.
-    static TABLE: RefCell<Vec<Option<Rc<Held>>>> = const { RefCell::new(Vec::new()) };
+    static TABLE: RefCell<Vec<Option<Rc<StoredState>>>> = const { RefCell::new(Vec::new()) };
     static FREE: RefCell<Vec<usize>> = const { RefCell::new(Vec::new()) };
 }
 
@@ -58,7 +58,7 @@ impl<D: Demo> State<D> {
         Self { place: None, off, demo: PhantomData }
     }
 
-    fn keep(&self, held: Rc<Held>) -> Self {
+    fn keep(&self, held: Rc<StoredState>) -> Self {
         let free = FREE.with_borrow_mut(Vec::pop);
         let place = TABLE.with_borrow_mut(|table| match free {
             Some(place) => {
@@ -73,15 +73,17 @@ impl<D: Demo> State<D> {
         Self { place: Some(place), ..*self }
     }
 
-    fn held(&self) -> Rc<Held> {
+    fn held(&self) -> Rc<StoredState> {
         match self.place {
-            None => Rc::new(Held { stage: Box::new(started::<D>(self.off)), spent: UsedBounds::default() }),
+            None => {
+                Rc::new(StoredState { stage: Box::new(started::<D>(self.off)), spent: UsedBounds::default() })
+            }
             Some(place) => TABLE.with_borrow(|table| table[place].clone().unwrap()),
         }
     }
 }
 
-impl Held {
+impl StoredState {
     fn stage<D: Demo>(&self) -> &DemoCluster<D> {
         self.stage.downcast_ref().unwrap()
     }
@@ -160,7 +162,7 @@ impl<D: Demo> Model for Bounded<D> {
         stage.apply(action, StepContext::default())?;
         let is_visited = !stage.violations().is_empty() || self.bounds.admits(&stage);
         let spent = self.bounds.spend(held.spent, action);
-        is_visited.then(|| state.keep(Rc::new(Held { stage: Box::new(stage), spent })))
+        is_visited.then(|| state.keep(Rc::new(StoredState { stage: Box::new(stage), spent })))
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
@@ -191,7 +193,7 @@ fn ours<D: Demo>(off: &[&str], bounds: Bounds) -> Exhaustive {
 }
 
 /// Runs both searches to completion, asserts that neither finds a violation, and returns the number of states.
-fn both_visit_as_many<D: Demo>(bounds: Bounds) -> usize {
+fn assert_same_state_count<D: Demo>(bounds: Bounds) -> usize {
     let ours = ours::<D>(&[], bounds);
     assert_eq!(ours.found(), None);
     let theirs = Bounded::<D>::new(&[], bounds).checker().spawn_dfs().join();
@@ -214,7 +216,7 @@ fn both_find_the_same_length<D: Demo>(off: &'static [&'static str], bounds: Boun
 #[test]
 fn a_small_raft_has_as_many_states_for_stateright_as_for_us() {
     let bounds = Bounds { timeouts: [1, 1, 0, 0], in_flight: 3, ..RaftElection::MODEL.bounds };
-    assert_eq!(both_visit_as_many::<RaftElection>(bounds), 45_532);
+    assert_eq!(assert_same_state_count::<RaftElection>(bounds), 45_532);
 }
 
 #[test]
@@ -228,7 +230,7 @@ fn losses_duplicates_and_power_failures_are_counted_alike() {
         in_flight: 2,
         ..Bounds::SMALL.with_requests(1)
     };
-    assert_eq!(both_visit_as_many::<RaftElection>(bounds), 17_380);
+    assert_eq!(assert_same_state_count::<RaftElection>(bounds), 17_380);
 }
 
 #[test]
@@ -236,13 +238,13 @@ fn states_with_two_crashes_are_counted_alike() {
     let full = Bounds { crashes: 2, in_flight: 3, ..RaftElection::MODEL.bounds };
     let small = Bounds { timeouts: [1, 1, 0, 0], in_flight: 2, ..full };
     let (bounds, expected) = depth((small, 582), (full, 1_116_126));
-    assert_eq!(both_visit_as_many::<RaftElection>(bounds), expected);
+    assert_eq!(assert_same_state_count::<RaftElection>(bounds), expected);
 }
 
 #[test]
 #[ignore = "seven million states twice: cargo test --profile bench -p demos-wasm -- --ignored raft_of --nocapture"]
 fn raft_of_three_servers_has_seven_million_states_and_each_keeps_every_invariant() {
-    assert_eq!(both_visit_as_many::<RaftElection>(RaftElection::MODEL.bounds), 6_911_854);
+    assert_eq!(assert_same_state_count::<RaftElection>(RaftElection::MODEL.bounds), 6_911_854);
 }
 
 #[test]

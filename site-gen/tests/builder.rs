@@ -50,7 +50,7 @@ impl Site {
 }
 
 #[test]
-fn an_edit_of_one_page_makes_only_that_page_and_its_new_blocks_anew() {
+fn an_edit_regenerates_only_that_page_and_its_new_blocks() {
     let mut site = Site::new();
     assert_eq!(site.build().pages, 3);
     assert_eq!(site.build(), Made { pages: 0, blocks: 0 });
@@ -82,7 +82,7 @@ fn another_run_takes_pages_of_every_kind_from_the_disk() {
 }
 
 #[test]
-fn a_page_that_moves_away_leaves_nothing_of_it_in_the_others() {
+fn a_moved_page_leaves_no_stale_references() {
     let mut site = Site::new();
     site.build();
     fs::rename(site.folder.path().join("content/two.md"), site.folder.path().join("content/three.md"))
@@ -169,7 +169,7 @@ fn edit(site: &Site, random: &mut u64) {
 
 /// Set `EDITS=500` for a longer run.
 #[test]
-fn whatever_is_edited_a_warm_build_has_the_bytes_of_a_cold_one() {
+fn a_warm_build_matches_a_cold_one_after_any_edit() {
     let edits = std::env::var("EDITS").ok().and_then(|edits| edits.parse().ok()).unwrap_or(40);
     let mut site = Site::new();
     let mut random = 1;
@@ -199,7 +199,7 @@ fn modified(path: &Path) -> std::time::SystemTime {
 }
 
 #[test]
-fn a_second_build_writes_nothing_and_says_the_same_until_something_changes() {
+fn an_unchanged_build_writes_nothing_and_repeats_its_report() {
     let site = Site::new();
     site.write("content/one.md", "# One\n\n[dead](nowhere.md), `synchronous_commit`\n");
     let dist = site.folder.path().join("dist");

@@ -52,7 +52,7 @@ fn people_get_warnings_on_standard_error_with_the_line_and_a_caret() {
 }
 
 #[test]
-fn programs_get_one_object_a_line_and_a_summary_last() {
+fn json_output_has_one_object_per_line_and_a_summary_last() {
     let site = site(WITH_WARNING);
     let output = run(site.path(), &["build", "--demos", "none", "--format", "json"]);
     let lines = lines(&output);
@@ -86,7 +86,7 @@ fn check_reports_as_build_does_and_writes_nothing() {
 }
 
 #[test]
-fn check_says_how_long_each_module_takes() {
+fn check_reports_how_long_each_module_takes() {
     let site = site("# Home\n\n[1](module-1-x.md)\n");
     let text = format!("# Module 1\n\n> **Time to Complete**: 5-10 minutes\n\n{}\n", "word ".repeat(220 * 7));
     fs::write(site.path().join("content/module-1-x.md"), text).unwrap();
@@ -112,7 +112,7 @@ fn paths_in_messages_are_as_the_author_would_type_them_from_here() {
 }
 
 #[test]
-fn usage_and_environment_end_with_two() {
+fn usage_and_environment_errors_exit_with_code_two() {
     let site = site("# Home\n");
     assert_eq!(code(&run(site.path(), &["bulid"])), 2);
     assert_eq!(code(&run(site.path(), &["build", "--config", "missing.toml"])), 2);
@@ -164,7 +164,7 @@ fn a_saved_run_of_another_version_gets_a_note_until_it_is_renewed() {
 }
 
 #[test]
-fn a_run_that_cannot_be_found_anew_stays_and_is_told() {
+fn a_run_that_cannot_be_regenerated_is_kept_and_reported() {
     let page = "# Home\n\n```demo\nid = \"raft-election\"\nrun = \"#demo:raft:seed=5;do=3.5.g900\"\n```\n";
     let site = site(page);
     let renewed = run(site.path(), &["renew"]);

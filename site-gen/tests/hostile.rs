@@ -39,14 +39,14 @@ fn bytes(generated: &Generated) -> usize {
 }
 
 #[test]
-fn a_name_in_any_script_in_a_diagram_ends_nothing() {
+fn a_diagram_name_in_any_script_does_not_crash() {
     let site = built(&[("README.md", "# A\n\n```mermaid\nsequenceDiagram\nJörg->>Bob: hallo\n```\n")]);
     assert!(page(&site, "index.html").contains(">Jörg</text>"));
     assert!(rules(&site).is_empty(), "{:?}", site.report.diagnostics);
 }
 
 #[test]
-fn nothing_that_an_author_writes_is_found_by_the_scripts_of_the_page() {
+fn page_scripts_never_select_author_content() {
     let text = "# A\n\n## _search\n\n<img name=\"currentScript\" alt=\"c\" data-engine=\"../notes.txt\">\n\n\
                 <figure data-demo=\"x\" data-family=\"engine\"><a id=\"_nav\">x</a></figure>\n\n[up](#_search)\n";
     let site = built(&[("README.md", text)]);
@@ -61,7 +61,7 @@ fn nothing_that_an_author_writes_is_found_by_the_scripts_of_the_page() {
 }
 
 #[test]
-fn no_way_into_a_page_leads_past_what_html_can_hold() {
+fn no_input_puts_forbidden_characters_in_a_page() {
     let text = "---\ntitle: \"a\\x01\"\naliases: [old]\n---\n\u{1} &#2; `\u{3}` <b title=\"\u{4}\">\u{5}</b>\n\n\
                 ```\n\u{6}\n```\n\n-     !!! a\n\n- `b\n          ::: tip\n  d`\n\n::: tip\n```\n";
     let site = built_with("footer = \"\\u0000\"\nlanguage = \"\\u0001\"\n", &[("README.md", text)]);
@@ -82,7 +82,7 @@ fn no_way_into_a_page_leads_past_what_html_can_hold() {
 }
 
 #[test]
-fn no_way_to_an_address_runs_script() {
+fn no_url_can_run_script() {
     let ways = [
         "[x](javascript:alert(1))",
         "<javascript:alert(1)>",
@@ -135,7 +135,7 @@ fn thousands_of_problems_on_one_line_keep_no_copies_of_it() {
 }
 
 #[test]
-fn what_stands_there_tens_of_thousands_of_times_is_read_once_each() {
+fn heavily_repeated_syntax_is_parsed_in_linear_time() {
     // The counts are large enough that a quadratic scan would effectively never finish.
     let many = |count: usize, part: &dyn Fn(usize) -> String| (0..count).map(part).collect::<String>();
     let notes =
@@ -159,7 +159,7 @@ fn what_stands_there_tens_of_thousands_of_times_is_read_once_each() {
 }
 
 #[test]
-fn output_grows_with_the_pages_of_a_folder_and_not_with_their_square() {
+fn output_grows_linearly_with_the_pages_of_a_folder() {
     let site = |pages: usize| {
         let names: Vec<String> = (0..pages).map(|number| format!("page-{number:05}.md")).collect();
         let files: Vec<(&str, &str)> = names.iter().map(|name| (name.as_str(), "# A\n\ntext\n")).collect();
@@ -174,7 +174,7 @@ fn output_grows_with_the_pages_of_a_folder_and_not_with_their_square() {
 }
 
 #[test]
-fn a_moved_folder_has_every_dead_link_told_and_its_pages_found_by_their_names() {
+fn a_moved_folder_reports_every_dead_link_and_finds_its_pages_by_name() {
     let mut files: Vec<(String, String)> = vec![("README.md".to_owned(), "# A\n".to_owned())];
     for number in 0..300 {
         let links: String =
@@ -189,7 +189,7 @@ fn a_moved_folder_has_every_dead_link_told_and_its_pages_found_by_their_names() 
 }
 
 #[test]
-fn a_formula_brings_nothing_but_a_formula_into_its_page() {
+fn a_formula_cannot_inject_markup() {
     let commands = [
         "operatorname",
         "operatorname*",
@@ -239,7 +239,7 @@ fn a_formula_brings_nothing_but_a_formula_into_its_page() {
 }
 
 #[test]
-fn a_formula_of_any_depth_ends_nothing() {
+fn a_formula_of_any_depth_does_not_crash() {
     for (start, end) in [("{", "}"), ("\\sqrt", ""), ("x^{", "}"), ("\\left(", "\\right)")] {
         for bytes in [9_900, 100_000] {
             let depth = bytes / (start.len() + end.len());
@@ -253,7 +253,7 @@ fn a_formula_of_any_depth_ends_nothing() {
 }
 
 #[test]
-fn what_lies_deeper_than_a_hundred_levels_is_text() {
+fn nesting_beyond_a_hundred_levels_is_text() {
     for (start, element) in
         [("a <kbd>", "<kbd>"), (":::note\n", "role=\"note\""), ("/// note\n", "role=\"note\"")]
     {
@@ -280,7 +280,7 @@ fn an_element_that_shows_no_file_names_none() {
 }
 
 #[test]
-fn what_is_imported_once_and_used_often_stays_small() {
+fn a_frequently_used_import_keeps_the_output_small() {
     let long = "a".repeat(20_000);
     for (file, uses) in [
         (&*long, "<A text={P}/>\n".repeat(1_000)),
@@ -318,7 +318,7 @@ fn holds(generated: &Generated, word: &str) -> bool {
 }
 
 #[test]
-fn no_file_of_an_author_takes_the_place_of_one_that_pages_load() {
+fn author_files_cannot_replace_built_in_assets() {
     let plain = built(&[("README.md", "# A")]);
     let html = page(&plain, "index.html");
     let loaded = plain.output.files.keys().filter(|name| html.contains(*name));
@@ -345,7 +345,7 @@ fn where_another_tool_has_its_authors_files_nothing_is_trusted() {
 
 #[cfg(unix)]
 #[test]
-fn no_symbolic_link_leads_to_what_is_hidden() {
+fn symbolic_links_cannot_expose_hidden_files() {
     let text = "# A\n\n[x](a.txt) [y](g/config) [z](b.md)";
     let files =
         [("README.md", text), (".env", "hush-hush"), (".git/config", "hush-hush"), (".x/b.md", "hush-hush")];
@@ -380,7 +380,7 @@ fn names_that_would_take_long_to_compare_get_no_guess() {
 }
 
 #[test]
-fn nothing_that_an_author_writes_begins_a_line_of_the_report() {
+fn author_text_cannot_start_a_line_of_the_report() {
     let site = built(&[("README.md", "# A\n\n[x](a%0A::error::b.md) [y](../c%0A::error::d/e.md)")]);
     let report = site_gen::diagnostic::for_people(&site.report.diagnostics, false).join("\n");
     assert!(

@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 use tempfile::TempDir;
 
-const PATIENCE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Creates a two-page site in a temporary folder.
 fn book() -> TempDir {
@@ -61,7 +61,7 @@ impl Served {
 
     /// Waits for the next message that contains `text`.
     fn wait_for(&mut self, text: &str) -> String {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             let left = deadline.saturating_duration_since(Instant::now());
             let Ok(line) = self.messages.recv_timeout(left) else {
@@ -82,30 +82,30 @@ impl Served {
     }
 
     /// Sends a request verbatim and reads the whole response.
-    fn ask(&self, method: &str, path: &str) -> Answer {
-        self.ask_with(method, path, "Host: localhost")
+    fn send_request(&self, method: &str, path: &str) -> HttpResponse {
+        self.send_request_with(method, path, "Host: localhost")
     }
 
-    fn ask_with(&self, method: &str, path: &str, headers: &str) -> Answer {
+    fn send_request_with(&self, method: &str, path: &str, headers: &str) -> HttpResponse {
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port)).unwrap();
-        stream.set_read_timeout(Some(PATIENCE)).unwrap();
+        stream.set_read_timeout(Some(TIMEOUT)).unwrap();
         write!(stream, "{method} {path} HTTP/1.1\r\n{headers}\r\nConnection: close\r\n\r\n").unwrap();
         let mut bytes = Vec::new();
         stream.read_to_end(&mut bytes).unwrap();
         let text = String::from_utf8_lossy(&bytes).into_owned();
         let (head, body) = text.split_once("\r\n\r\n").unwrap_or_else(|| panic!("{method} {path}: {text}"));
         let status = head.split(' ').nth(1).unwrap().parse().unwrap();
-        Answer { status, head: head.to_lowercase(), body: body.to_owned() }
+        HttpResponse { status, head: head.to_lowercase(), body: body.to_owned() }
     }
 
-    fn get(&self, path: &str) -> Answer {
-        self.ask("GET", path)
+    fn get(&self, path: &str) -> HttpResponse {
+        self.send_request("GET", path)
     }
 
     /// Returns the lines of the event stream as they arrive.
     fn events(&self) -> impl Iterator<Item = String> + use<> {
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port)).unwrap();
-        stream.set_read_timeout(Some(PATIENCE)).unwrap();
+        stream.set_read_timeout(Some(TIMEOUT)).unwrap();
         write!(stream, "GET /_site-gen/events HTTP/1.1\r\nHost: localhost\r\n\r\n").unwrap();
         BufReader::new(stream).lines().map(|line| line.expect("an event in time"))
     }
@@ -114,7 +114,7 @@ impl Served {
     fn interrupt(mut self) -> ExitStatus {
         let pid = self.program.id().to_string();
         assert!(Command::new("kill").args(["-INT", &pid]).status().unwrap().success());
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             if let Some(status) = self.program.try_wait().unwrap() {
                 return status;
@@ -133,14 +133,14 @@ impl Drop for Served {
     }
 }
 
-struct Answer {
+struct HttpResponse {
     status: u16,
     head: String,
     body: String,
 }
 
 #[test]
-fn it_says_what_it_watches_what_it_built_and_where_it_serves() {
+fn startup_reports_the_watched_paths_the_build_and_the_url() {
     let book = book();
     let served = Served::start(book.path());
     let said = served.said.join("\n");
@@ -161,9 +161,9 @@ fn pages_come_with_their_type_their_script_and_no_caching() {
     let written = fs::read_to_string(book.path().join("dist/index.html")).unwrap();
     assert!(!written.contains("_site-gen"), "the script for live reload is in the built site");
 
-    let head = served.ask("HEAD", "/");
+    let head = served.send_request("HEAD", "/");
     assert_eq!((head.status, head.body.as_str()), (200, ""));
-    assert_eq!(served.ask("POST", "/").status, 405);
+    assert_eq!(served.send_request("POST", "/").status, 405);
 }
 
 #[test]
@@ -179,14 +179,14 @@ fn a_change_to_an_exercise_rebuilds_its_page() {
 }
 
 #[test]
-fn a_part_of_a_file_is_answered_alone() {
+fn a_range_request_gets_a_partial_response() {
     let book = book();
     fs::write(book.path().join("content/film.mp4"), "0123456789").unwrap();
     let served = Served::start(book.path());
-    let part = served.ask_with("GET", "/film.mp4", "Host: localhost\r\nRange: bytes=2-4");
+    let part = served.send_request_with("GET", "/film.mp4", "Host: localhost\r\nRange: bytes=2-4");
     assert_eq!((part.status, part.body.as_str()), (206, "234"));
     assert!(part.head.contains("content-range: bytes 2-4/10"), "{}", part.head);
-    let beyond = served.ask_with("GET", "/film.mp4", "Host: localhost\r\nRange: bytes=20-");
+    let beyond = served.send_request_with("GET", "/film.mp4", "Host: localhost\r\nRange: bytes=20-");
     assert_eq!((beyond.status, beyond.body.as_str()), (416, ""));
     let whole = served.get("/film.mp4");
     assert_eq!((whole.status, whole.body.as_str()), (200, "0123456789"));
@@ -194,16 +194,16 @@ fn a_part_of_a_file_is_answered_alone() {
 }
 
 #[test]
-fn a_name_that_is_not_this_machines_gets_nothing() {
+fn a_foreign_host_name_is_rejected() {
     let book = book();
     let served = Served::start(book.path());
-    let answer = served.ask_with("GET", "/", "Host: evil.example");
+    let answer = served.send_request_with("GET", "/", "Host: evil.example");
     assert_eq!(answer.status, 403);
     assert!(!answer.body.contains("The start"), "{}", answer.body);
 }
 
 #[test]
-fn a_draft_and_an_address_can_be_asked_for() {
+fn drafts_and_a_base_url_can_be_requested() {
     let book = book();
     fs::write(book.path().join("content/draft.md"), "---\ndraft: true\n---\n# A draft\n").unwrap();
     let build = |more: &[&str]| {
@@ -264,7 +264,7 @@ fn no_path_and_no_link_leads_out_of_the_output() {
 }
 
 #[test]
-fn a_saved_page_is_rebuilt_and_said_with_its_reason_and_the_number_of_files() {
+fn a_rebuild_reports_its_cause_and_the_number_of_changed_files() {
     let book = book();
     let mut served = Served::start(book.path());
     let mut events = served.events();
@@ -388,7 +388,7 @@ fn a_site_with_absolute_urls_is_also_served_under_its_base_path() {
 }
 
 #[test]
-fn a_mistake_keeps_the_last_good_site_and_is_told_with_its_place_until_it_is_mended() {
+fn an_error_keeps_the_last_good_site_and_is_reported_until_it_is_fixed() {
     let book = book();
     let mut served = Served::start(book.path());
     let mut events = served.events();
@@ -413,7 +413,7 @@ fn a_mistake_keeps_the_last_good_site_and_is_told_with_its_place_until_it_is_men
 }
 
 #[test]
-fn content_that_is_wrong_from_the_start_is_served_once_it_is_mended() {
+fn content_that_is_wrong_from_the_start_is_served_once_it_is_fixed() {
     let book = book();
     let page = book.path().join("content/other.md");
     fs::write(&page, "```demo\nid = 1\n```\n").unwrap();
@@ -474,9 +474,9 @@ fn a_second_ctrl_c_ends_it_at_once_while_it_builds() {
     fs::write(book.path().join("content/new.md"), "# New").unwrap();
     let (opened, waiting) = mpsc::channel();
     std::thread::spawn(move || opened.send(fs::File::options().write(true).open(&endless).unwrap()));
-    let _open = waiting.recv_timeout(PATIENCE).unwrap();
+    let _open = waiting.recv_timeout(TIMEOUT).unwrap();
     let pid = program.id().to_string();
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     let status = loop {
         assert!(Command::new("kill").args(["-INT", &pid]).status().unwrap().success());
         std::thread::sleep(Duration::from_millis(100));
@@ -505,7 +505,7 @@ fn backdate(folder: &Path) {
 impl Served {
     /// Waits until a page contains a text, or until it is gone if there is none.
     fn wait_for_page(&mut self, path: &str, text: Option<&str>) {
-        let is_current = |answer: Answer| match text {
+        let is_current = |answer: HttpResponse| match text {
             Some(text) => answer.status == 200 && answer.body.contains(text),
             None => answer.status == 404,
         };

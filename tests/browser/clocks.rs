@@ -171,7 +171,7 @@ fn drawing(server: &Server, state: &str) -> String {
 }
 
 #[test]
-fn question_what_it_is_about_and_answers_are_in_the_window_together_at_rest() {
+fn the_question_its_event_and_the_answers_are_initially_visible_together() {
     in_browser(|browser| async move {
         let server = serve();
         for is_phone in [false, true] {
@@ -359,7 +359,7 @@ fn a_cut_is_moved_by_mouse_by_finger_and_by_keyboard_and_judged() {
 }
 
 #[test]
-fn the_quiz_takes_an_answer_before_it_tells() {
+fn the_quiz_takes_an_answer_before_revealing_the_solution() {
     in_blink_and_webkit(|browser| async move {
         let server = serve();
         let clocks = Clocks::open(&browser, &alone(&server)).await;
@@ -405,7 +405,7 @@ fn ten_logs_of_real_threads_are_pasted_and_drawn() {
 }
 
 #[test]
-fn what_is_wrong_with_a_log_is_said_with_its_line() {
+fn log_errors_are_reported_with_their_line() {
     in_browser(|browser| async move {
         let server = serve();
         let clocks = Clocks::open(&browser, &alone(&server)).await;
@@ -515,7 +515,7 @@ fn nothing_but_the_drawing_scrolls_sideways_and_everything_is_large_enough_to_pr
 }
 
 #[test]
-fn the_focus_stays_in_the_drawing_when_what_had_it_goes() {
+fn the_focus_stays_in_the_drawing_when_its_element_is_removed() {
     in_browser(|browser| async move {
         let server = serve();
         let clocks = Clocks::open(&browser, &alone(&server)).await;

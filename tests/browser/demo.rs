@@ -179,7 +179,7 @@ fn the_slider_goes_to_any_event() {
 }
 
 #[test]
-fn a_link_is_cut_in_one_direction_or_in_both_and_mended() {
+fn a_link_is_cut_in_one_direction_or_in_both_and_restored() {
     in_browser(|browser| async move {
         let server = serve();
         let demo = Demo::open(&browser, &page(&server)).await;
@@ -213,7 +213,7 @@ fn a_server_crashes_restarts_and_takes_a_clients_write() {
 }
 
 #[test]
-fn a_shared_address_and_a_reload_bring_back_the_same_state_at_a_sub_path() {
+fn a_shared_url_and_a_reload_bring_back_the_same_state_at_a_sub_path() {
     in_browser(|browser| async move {
         let server = serve();
         share_a_run(&browser, &page(&server)).await;
@@ -221,7 +221,7 @@ fn a_shared_address_and_a_reload_bring_back_the_same_state_at_a_sub_path() {
 }
 
 #[test]
-fn a_shared_address_and_a_reload_bring_back_the_same_state_from_disk() {
+fn a_shared_url_and_a_reload_bring_back_the_same_state_from_disk() {
     in_browser(|browser| async move {
         let folder = TempDir::new().unwrap();
         let out = folder.path().join("book");
@@ -405,7 +405,7 @@ fn where_the_clipboard_is_closed_the_link_is_there_to_be_copied_by_hand() {
 }
 
 #[test]
-fn the_address_is_of_where_a_reader_stops_and_changes_seldom() {
+fn the_url_records_the_paused_position_and_rarely_changes() {
     in_browser(|browser| async move {
         let server = serve();
         let demo = Demo::open(&browser, &alone(&server, "raft-election")).await;
@@ -444,7 +444,7 @@ fn a_link_that_cannot_be_played_says_so_in_the_demo_that_it_is_for() {
 }
 
 #[test]
-fn the_second_click_of_two_does_nothing_where_the_first_has_changed_what_is_there() {
+fn a_double_click_is_ignored_if_the_first_click_changed_the_control() {
     in_browser(|browser| async move {
         let server = serve();
         let demo = Demo::open(&browser, &alone(&server, "raft-election")).await;
@@ -476,7 +476,7 @@ fn the_second_click_of_two_does_nothing_where_the_first_has_changed_what_is_ther
 }
 
 #[test]
-fn the_focus_stays_in_the_demo_when_what_had_it_goes() {
+fn the_focus_stays_in_the_demo_when_its_element_is_removed() {
     in_browser(|browser| async move {
         let server = serve();
         let demo = Demo::open(&browser, &alone(&server, "raft-election")).await;
@@ -522,7 +522,7 @@ fn the_focus_stays_in_the_demo_when_what_had_it_goes() {
 }
 
 #[test]
-fn a_field_does_not_keep_what_is_not_in_force() {
+fn a_field_does_not_keep_an_unapplied_value() {
     in_browser(|browser| async move {
         let server = serve();
         let demo = Demo::open(&browser, &alone(&server, "raft-election")).await;
@@ -546,7 +546,7 @@ fn a_field_does_not_keep_what_is_not_in_force() {
 }
 
 #[test]
-fn a_search_waits_while_nobody_sees_it_and_goes_on_when_somebody_does() {
+fn a_search_pauses_while_hidden_and_resumes_when_visible() {
     in_browser(|browser| async move {
         let server = serve();
         let demo = Demo::open(&browser, &alone(&server, "raft-log")).await;

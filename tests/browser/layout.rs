@@ -458,7 +458,7 @@ fn scene_question_and_answers_are_whole_on_a_tablet() {
 }
 
 #[test]
-fn what_can_be_pressed_never_touches_its_neighbour_in_a_panel() {
+fn controls_in_a_panel_never_touch() {
     in_browser(|browser| async move {
         let server = serve();
         take(&browser, Screen::Desk).await;
@@ -482,7 +482,7 @@ fn what_can_be_pressed_never_touches_its_neighbour_in_a_panel() {
 }
 
 #[test]
-fn a_demo_on_paper_can_be_read_and_holds_nothing_to_press() {
+fn a_printed_demo_is_legible_and_has_no_controls() {
     in_browser(|browser| async move {
         let server = serve();
         // The text width on A4 paper.
@@ -572,7 +572,7 @@ const PLAYED: &str = "
   return wrong;";
 
 #[test]
-fn on_a_phone_no_word_about_a_picture_hides_it() {
+fn on_a_phone_narration_never_hides_the_picture() {
     in_browser(|browser| async move {
         let server = serve();
         take(&browser, Screen::Phone).await;

@@ -107,7 +107,7 @@ async fn look_at(browser: &Browser, width: u32, ends: (u64, u64)) -> Vec<String>
 
 /// A script that makes links slow and lossy, cuts one, sets one clock ahead and speeds up another, freezes a node, and
 /// leaves a link selected. It skips faults that a demo doesn't support.
-const TROUBLE: &str = "const figure = frames[0].document.querySelector('figure.demo');
+const INJECT_FAULTS: &str = "const figure = frames[0].document.querySelector('figure.demo');
     const press = (command, value) => {
       const control = figure.querySelector(`[data-do='${command}']`);
       if (value) { control.value = value; control.dispatchEvent(new frames[0].Event('change', { bubbles: true })); }
@@ -153,7 +153,7 @@ fn look_at_half(first: usize) {
                 }
             }
             // Inspect again with many faults at once and their panel open.
-            browser.script(TROUBLE).await;
+            browser.script(INJECT_FAULTS).await;
             let now = browser
                 .script(
                     "return Number(frames[0].document.querySelector('figure.demo').dataset.position ?? 0)",
@@ -183,7 +183,7 @@ fn texts_never_touch_and_nothing_is_cut_off_in_every_other_demo() {
 }
 
 #[test]
-fn the_look_at_a_demo_sees_what_is_wrong() {
+fn the_visual_check_detects_defects() {
     in_browser(|browser| async move {
         let server = serve();
         open_framed(&browser, &server, "raft-election").await;
@@ -305,7 +305,7 @@ fn the_keyboard_alone_plays_a_guided_run_from_the_question_to_the_answer() {
 }
 
 #[test]
-fn every_step_is_one_sentence_for_those_who_listen_and_every_pause_its_explanation() {
+fn screen_readers_get_one_sentence_per_step_and_an_explanation_per_pause() {
     in_browser(|browser| async move {
         let server = serve();
         open(&browser, &server, "raft-election").await;
@@ -400,7 +400,7 @@ fn a_line_drawn_over_the_picture_with_the_mouse_cuts_links() {
 }
 
 #[test]
-fn what_is_pressed_can_be_read_under_the_mouse() {
+fn a_pressed_control_is_legible_on_hover() {
     in_browser(|browser| async move {
         let server = serve();
         open(&browser, &server, "raft-election").await;

@@ -44,7 +44,7 @@ async fn patched(browser: &Browser, html: &str, script: &str) -> Value {
 }
 
 #[test]
-fn what_is_the_same_is_not_touched_and_what_differs_is_touched_only_there() {
+fn only_changed_nodes_are_modified() {
     in_browser(|browser| async move {
         let html = "<p class=\"a\" aria-live=\"polite\">one</p><ul><li>1</li><li>2</li></ul><svg><g/></svg>";
         let script = format!(
@@ -119,7 +119,7 @@ fn the_focus_stays_with_its_element_even_when_that_moves() {
 }
 
 #[test]
-fn what_a_reader_types_chooses_or_opens_stays_until_the_demo_says_otherwise() {
+fn reader_input_is_kept_until_the_demo_changes_it() {
     in_browser(|browser| async move {
         let html = "<input type=text value=\"\"><input type=number value=5><input type=checkbox>\
                     <select><option value=a selected>a<option value=b>b</select><details><summary>s</summary>x</details><p>0</p>";
@@ -263,7 +263,7 @@ fn frames_of(piece: &mut dyn Widget) -> BTreeMap<&'static str, Vec<String>> {
 }
 
 #[test]
-fn after_any_frame_of_any_demo_the_document_is_what_it_says() {
+fn the_document_matches_the_html_after_every_frame() {
     in_browser(|browser| async move {
         for entry in REGISTRY {
             let id = entry.info().id;
@@ -289,7 +289,7 @@ fn after_any_frame_of_any_demo_the_document_is_what_it_says() {
 }
 
 #[test]
-fn while_only_time_passes_what_is_there_is_not_parsed_again() {
+fn animation_frames_do_not_reparse_existing_markup() {
     in_browser(|browser| async move {
         for figure in REGISTRY.iter().filter(|entry| entry.run().is_some()) {
             let id = figure.info().id;

@@ -94,7 +94,7 @@ fn the_index_leads_back_to_the_heading_where_the_reader_stopped() {
 }
 
 #[test]
-fn a_question_on_the_way_is_judged_by_the_page_and_offered_again_when_it_was_missed() {
+fn an_inline_question_is_graded_and_offered_again_if_missed() {
     in_browser(|browser| async move {
         let server = served(static_book(), Mount::untouched("docs/v1"));
         browser.open(&format!("{}module-5.3-eventual-consistency/index.html", server.url())).await;

@@ -140,7 +140,7 @@ fn cards_change_places_arrive_double_and_are_lost_by_mouse_finger_and_keyboard()
 }
 
 #[test]
-fn a_merge_that_adds_up_breaks_a_lamp_and_the_smallest_history_is_shown() {
+fn an_additive_merge_violates_an_invariant_and_shows_the_smallest_history() {
     in_blink_and_webkit(|browser| async move {
         let server = serve();
         open(&browser, &server, "crdt", "seed=6;scenario=duplicates").await;

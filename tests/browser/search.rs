@@ -119,7 +119,7 @@ fn a_slash_that_is_typed_is_a_slash_and_a_chord_opens_search_anywhere() {
 }
 
 #[test]
-fn a_word_that_no_page_has_is_answered_with_the_nearest_that_one_has() {
+fn an_unknown_word_is_corrected_to_the_nearest_known_one() {
     in_browser(|browser| async move {
         let server = served(book(), Mount::untouched(""));
         browser.open(&server.url()).await;

@@ -82,7 +82,7 @@ fn a_changed_stylesheet_is_swapped_without_a_reload() {
 }
 
 #[test]
-fn mistakes_are_shown_over_the_page_and_go_when_they_are_mended() {
+fn errors_are_shown_over_the_page_until_they_are_fixed() {
     in_browser(|browser| async move {
         let server = served(&site("one", "two", "111111"), Mount::live());
         open_first(&browser, &server).await;

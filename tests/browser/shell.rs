@@ -124,7 +124,7 @@ fn two_runs_side_by_side_begin_where_they_part_and_say_how() {
 }
 
 #[test]
-fn a_run_goes_out_as_text_and_comes_in_again() {
+fn a_run_round_trips_through_text_export() {
     in_browser(|browser| async move {
         let server = serve();
         open(&browser, &format!("{}{PAGE}", server.url())).await;

@@ -75,7 +75,7 @@ async fn click(browser: &Browser, command: &str) {
 }
 
 #[test]
-fn what_is_typed_in_one_box_comes_to_the_other() {
+fn typed_text_reaches_the_other_box() {
     in_blink_and_webkit(|browser| async move {
         let server = serve();
         open(&browser, &format!("{}{PAGE}", server.url())).await;
@@ -99,7 +99,7 @@ fn what_is_typed_in_one_box_comes_to_the_other() {
 }
 
 #[test]
-fn what_is_typed_offline_waits_and_both_ends_agree() {
+fn offline_edits_are_queued_and_both_replicas_converge() {
     in_blink_and_webkit(|browser| async move {
         let server = serve();
         open(&browser, &format!("{}{PAGE}", server.url())).await;
@@ -118,7 +118,7 @@ fn what_is_typed_offline_waits_and_both_ends_agree() {
 }
 
 #[test]
-fn the_caret_and_what_is_selected_stay_between_the_same_letters() {
+fn the_caret_and_selection_stay_between_the_same_letters() {
     in_blink_and_webkit(|browser| async move {
         let server = serve();
         open(&browser, &format!("{}{PAGE}", server.url())).await;
@@ -172,7 +172,7 @@ fn pasting_and_the_browsers_undo_are_edits_like_any_other() {
 }
 
 #[test]
-fn undo_takes_back_what_was_done_in_this_box_and_leaves_what_came_from_others() {
+fn undo_reverts_local_edits_and_keeps_remote_ones() {
     in_blink_and_webkit(|browser| async move {
         let server = serve();
         open(&browser, &format!("{}{PAGE}", server.url())).await;
@@ -231,7 +231,7 @@ fn a_paste_that_is_too_long_is_cut_off_in_every_box_and_says_so() {
 }
 
 #[test]
-fn what_is_being_composed_stays_untouched_until_it_is_settled() {
+fn composing_text_is_untouched_until_it_is_committed() {
     in_blink_and_webkit(|browser| async move {
         let server = serve();
         open(&browser, &format!("{}{PAGE}", server.url())).await;

@@ -10,7 +10,7 @@ use std::time::Duration;
 use tempfile::TempDir;
 
 /// The timeout for server output. The server may be compiling the demos on a busy machine.
-const PATIENCE: Duration = Duration::from_secs(900);
+const TIMEOUT: Duration = Duration::from_secs(900);
 
 /// A site made by `site-gen init`. Its methods panic when a command or a file operation fails.
 pub struct Starter {
@@ -106,8 +106,7 @@ impl Serving {
     /// Waits for the next message that contains `text`, and returns what follows it on that line.
     pub fn wait_for(&self, text: &str) -> String {
         loop {
-            let line =
-                self.lines.recv_timeout(PATIENCE).unwrap_or_else(|_| panic!("no message has `{text}`"));
+            let line = self.lines.recv_timeout(TIMEOUT).unwrap_or_else(|_| panic!("no message has `{text}`"));
             println!("serve: {line}");
             if let Some((_, rest)) = line.split_once(text) {
                 return rest.to_owned();

@@ -36,10 +36,10 @@ const DISPLAY_SERVER: &str = "/usr/bin/Xvfb";
 const FLAGS: &str = include_str!("../chromium.flags");
 
 /// The timeout for a page condition. It is generous because the machine is shared.
-const PATIENCE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The time that an element may stay covered before a click on it fails.
-const SETTLING: Duration = Duration::from_secs(5);
+const CLICK_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A browser engine.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -130,7 +130,7 @@ pub fn in_blink_and_webkit<F: Future<Output = ()>>(test: impl Fn(Browser) -> F) 
 /// # Panics
 /// If the browser is missing or doesn't start.
 pub fn in_engine<F: Future<Output = ()>>(engine: Engine, test: impl FnOnce(Browser) -> F) {
-    static TURNS: Turns = Turns { taken: Mutex::new(0), given_back: Condvar::new() };
+    static TURNS: BrowserSlots = BrowserSlots { taken: Mutex::new(0), given_back: Condvar::new() };
     static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| Runtime::new().expect("a runtime"));
     /// Idle Chromium instances, reused because starting one takes longer than most tests. An instance whose test failed
     /// is not returned.
@@ -179,25 +179,25 @@ async fn in_new_window<F: Future<Output = ()>>(browser: Browser, test: impl FnOn
 const WATCHDOG: &str = r#""$@" & exec >&-; read _; trap '' TERM; kill 0; sleep 1; rm -rf "$0"; kill -9 0"#;
 
 /// A semaphore that allows one more browser than there are cores. Any more slow each other down until waits time out.
-struct Turns {
+struct BrowserSlots {
     taken: Mutex<usize>,
     given_back: Condvar,
 }
 
 /// A permit to run a browser, released when dropped.
-struct Turn<'a>(&'a Turns);
+struct BrowserPermit<'a>(&'a BrowserSlots);
 
-impl Turns {
-    fn take(&self) -> Turn<'_> {
+impl BrowserSlots {
+    fn take(&self) -> BrowserPermit<'_> {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         let taken = self.taken.lock().unwrap_or_else(PoisonError::into_inner);
         let free = self.given_back.wait_while(taken, |taken| *taken > cores);
         *free.unwrap_or_else(PoisonError::into_inner) += 1;
-        Turn(self)
+        BrowserPermit(self)
     }
 }
 
-impl Drop for Turn<'_> {
+impl Drop for BrowserPermit<'_> {
     fn drop(&mut self) {
         *self.0.taken.lock().unwrap_or_else(PoisonError::into_inner) -= 1;
         self.0.given_back.notify_one();
@@ -268,7 +268,7 @@ impl Driver {
     }
 
     fn wait_until_it_listens(&self) {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         while TcpStream::connect((Ipv4Addr::LOCALHOST, self.port)).is_err() {
             assert!(Instant::now() < deadline, "{:?}'s driver doesn't listen", self.engine);
             std::thread::sleep(Duration::from_millis(20));
@@ -411,11 +411,11 @@ impl Browser {
 
     /// Waits until an expression is true in the page.
     pub async fn until(&self, condition: &str) {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         let script = format!("return Boolean({condition})");
         // A page briefly rejects scripts while it navigates.
         while !matches!(self.client.execute(&script, Vec::new()).await, Ok(Value::Bool(true))) {
-            assert!(Instant::now() < deadline, "waited {PATIENCE:?} in vain for `{condition}`");
+            assert!(Instant::now() < deadline, "waited {TIMEOUT:?} in vain for `{condition}`");
             tokio::time::sleep(Duration::from_millis(25)).await;
         }
     }
@@ -426,7 +426,7 @@ impl Browser {
         // Smooth scrolling would interfere with the driver's own scrolling.
         let scroll = "arguments[0].scrollIntoView({ block: 'center', behavior: 'instant' })";
         let target = serde_json::to_value(&element).expect("a reference to an element");
-        let deadline = Instant::now() + SETTLING;
+        let deadline = Instant::now() + CLICK_TIMEOUT;
         loop {
             self.client.execute(scroll, vec![target.clone()]).await.expect("an element to scroll to");
             match element.click().await {

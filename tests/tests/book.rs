@@ -158,7 +158,7 @@ fn every_concept_of_the_index_leads_to_its_section_and_to_something_to_see() {
 }
 
 #[test]
-fn what_explains_the_book_is_read_after_the_modules() {
+fn reference_pages_come_after_the_modules() {
     let (exercises, order): (Vec<&str>, Vec<&str>) =
         pages().map(|page| page.path.as_str()).partition(|path| path.starts_with("exercises/"));
     assert_eq!(exercises.len(), 7, "an index and six exercises: {exercises:?}");
@@ -184,7 +184,7 @@ fn figure(id: &str) -> DemoEntry {
 }
 
 #[test]
-fn every_demo_of_the_registry_stands_in_a_page() {
+fn every_registered_demo_appears_in_a_page() {
     let embedded: BTreeSet<&str> = demos().iter().map(|(_, _, demo)| demo.id.as_str()).collect();
     for figure in REGISTRY {
         assert!(embedded.contains(figure.info().id), "no page shows the demo {}", figure.info().id);
@@ -382,10 +382,10 @@ fn the_sources_are_exactly_what_the_modules_cite_each_with_the_sections_that_do(
 // ---------------------------------------------------------------- the programs
 
 /// The labels of fences that are not programs.
-const NO_PROGRAM: [&str; 5] = ["", "text", "demo", "exercise", "style-tokens"];
+const NON_PROGRAM_LABELS: [&str; 5] = ["", "text", "demo", "exercise", "style-tokens"];
 
 /// Whether a fence is sound, by the rules of its language.
-fn sound(fence: &Fence, folder: &Path) -> Result<(), String> {
+fn check_program(fence: &Fence, folder: &Path) -> Result<(), String> {
     let code = fence.code();
     let file = |name: &str| {
         let path = folder.join(name);
@@ -424,13 +424,14 @@ fn run<'a>(program: &str, arguments: impl IntoIterator<Item = &'a OsStr>) -> Res
 
 #[test]
 #[ignore = "landing tier: needs Python"]
-fn every_program_of_the_book_is_one() {
+fn every_program_in_the_book_is_valid() {
     let folder = TempDir::new().unwrap();
     let mut checked: BTreeMap<&str, usize> = BTreeMap::new();
     for page in pages() {
-        for fence in page.fences.iter().filter(|fence| !NO_PROGRAM.contains(&fence.label.as_str())) {
+        for fence in page.fences.iter().filter(|fence| !NON_PROGRAM_LABELS.contains(&fence.label.as_str())) {
             let place = format!("{}: {}", page.path.as_str(), heading_above(page, fence.span.start).text);
-            sound(fence, folder.path()).unwrap_or_else(|why| panic!("{place}: {why}\n{}", fence.code()));
+            check_program(fence, folder.path())
+                .unwrap_or_else(|why| panic!("{place}: {why}\n{}", fence.code()));
             *checked.entry(&fence.label).or_default() += 1;
         }
     }

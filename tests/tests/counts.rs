@@ -19,7 +19,7 @@ fn a_source_is_counted_without_the_generators_parser() {
 }
 
 #[test]
-fn what_a_page_swallows_or_shows_as_marks_is_found() {
+fn dropped_text_and_literal_markup_are_detected() {
     let markdown = "Ask <name> on `<host>`.\n\n<details>x</details>\n";
     let html =
         "<p>Ask  on <code>&lt;host&gt;</code>.</p><details><p>**x** and <code>`y`</code></p></details>";
@@ -33,7 +33,7 @@ fn what_a_page_swallows_or_shows_as_marks_is_found() {
 }
 
 #[test]
-fn what_the_generator_adds_is_not_counted() {
+fn generated_markup_is_not_counted() {
     let html = "<figure class=\"diagram\"><svg><text>`</text></svg><details class=\"diagram-text\"><pre>**</pre></details></figure>";
     let shown = counts::in_html(html);
     assert_eq!(shown.counts, Counts { fences: 1, ..Counts::default() });

@@ -69,7 +69,7 @@ fn place(diagnostic: &Diagnostic) -> (usize, usize) {
 }
 
 #[test]
-fn a_diagram_that_is_not_drawn_is_told_at_its_line_and_shown_as_source() {
+fn a_diagram_that_is_not_drawn_is_reported_at_its_line_and_shown_as_source() {
     let site = Sandbox::with(&[(
         "content/README.md",
         "# Home\n\n- x\n  ```mermaid\n  graph TD\n    A -> q\n    subgraph q\n    end\n  ```\n\n```mermaid\ngraph TD\nA-->B\n```\n",
@@ -84,7 +84,7 @@ fn a_diagram_that_is_not_drawn_is_told_at_its_line_and_shown_as_source() {
 }
 
 #[test]
-fn a_file_that_would_have_to_be_a_folder_is_told_with_both_names() {
+fn a_file_that_would_have_to_be_a_folder_is_reported_with_both_names() {
     let site = Sandbox::with(&[
         ("content/README.md", "# Home\n\n[l](LICENSE.md)\n"),
         ("content/LICENSE", "MIT"),
@@ -104,7 +104,7 @@ fn a_file_that_would_have_to_be_a_folder_is_told_with_both_names() {
 }
 
 #[test]
-fn what_lies_in_the_content_but_is_the_sites_own_is_not_published() {
+fn site_files_inside_the_content_are_not_published() {
     let site = Sandbox::with(&[
         ("README.md", "# Home\n"),
         ("templates/mine.html", "x"),
@@ -188,7 +188,7 @@ fn two_builds_give_identical_bytes_and_name_no_folder_of_this_machine() {
 
 #[cfg(unix)]
 #[test]
-fn symbolic_links_out_and_in_a_circle_are_told_and_nothing_behind_them_is_published() {
+fn symbolic_links_out_and_in_a_circle_are_reported_and_nothing_behind_them_is_published() {
     use std::os::unix::fs::symlink;
     let secret = tempfile::tempdir().unwrap();
     fs::write(secret.path().join("secret.md"), "# Secret\n").unwrap();
@@ -202,7 +202,7 @@ fn symbolic_links_out_and_in_a_circle_are_told_and_nothing_behind_them_is_publis
 }
 
 #[test]
-fn everything_wrong_is_told_in_one_run() {
+fn all_problems_are_reported_in_one_run() {
     let site = Sandbox::with(&[
         ("site.toml", "title = \"x\"\nlangauge = \"en\"\n"),
         ("content/README.md", "# Home\n\n[a](module-1-raft.md)\n"),
@@ -227,7 +227,7 @@ fn everything_wrong_is_told_in_one_run() {
 }
 
 #[test]
-fn a_demo_fence_in_a_list_is_told_at_the_line_and_column_of_each_mistake() {
+fn a_demo_fence_in_a_list_is_reported_at_the_line_and_column_of_each_mistake() {
     let fence = "# Demo\n\n- In a list:\n\n  ```demo\n  id = \"raft-election\"\n  nodes = 99\n  nodse = 5\n  \
                  scenario = \"split-vtoe\"\n  ```\n";
     let site = Sandbox::with(&[("content/README.md", fence)]);
@@ -239,7 +239,7 @@ fn a_demo_fence_in_a_list_is_told_at_the_line_and_column_of_each_mistake() {
 }
 
 #[test]
-fn a_sound_demo_fence_is_a_figure_with_its_first_frame_and_story() {
+fn a_valid_demo_fence_is_a_figure_with_its_first_frame_and_story() {
     let fence = "# Demo\n\n```demo\nid = \"raft-election\"\nseed = 7\nnodes = 5\nscenario = \"split-vote\"\n\
                  predict = \"Who \\\"wins\\\"?\"\n```\n\n```demo\nid = \"raft-election\"\n```\n";
     let site = Sandbox::with(&[("content/README.md", fence)]);
@@ -271,7 +271,7 @@ fn a_dead_anchor_names_the_nearest_heading_and_the_link_still_reaches_the_page()
 }
 
 #[test]
-fn a_mistake_in_a_template_is_told_once_at_its_line() {
+fn a_mistake_in_a_template_is_reported_once_at_its_line() {
     let site = Sandbox::with(&[
         ("content/README.md", "# Home\n"),
         ("content/a.md", "# A\n"),
@@ -285,7 +285,7 @@ fn a_mistake_in_a_template_is_told_once_at_its_line() {
 }
 
 #[test]
-fn mistakes_that_templates_make_together_are_told_at_their_files_and_lines() {
+fn mistakes_that_templates_make_together_are_reported_at_their_files_and_lines() {
     let told = |files: &[(&str, &str)]| {
         let mut all = vec![("content/README.md", "# Home\n")];
         all.extend_from_slice(files);
@@ -324,7 +324,7 @@ fn mistakes_that_templates_make_together_are_told_at_their_files_and_lines() {
 }
 
 #[test]
-fn only_templates_are_compiled_and_one_that_nothing_uses_is_told_with_the_name_it_may_have_meant() {
+fn only_templates_are_compiled_and_one_that_nothing_uses_is_reported_with_the_name_it_may_have_meant() {
     let site = Sandbox::with(&[
         ("content/README.md", "# Home\n"),
         ("templates/page.html~", "{% broken"),
@@ -351,7 +351,7 @@ fn a_rule_can_be_an_error_or_off() {
 }
 
 #[test]
-fn a_page_that_nothing_links_to_is_told_and_one_in_a_generated_index_is_not() {
+fn a_page_that_nothing_links_to_is_reported_and_one_in_a_generated_index_is_not() {
     let site = Sandbox::with(&[
         ("content/README.md", "# Home\n\n[a](a/README.md)\n"),
         ("content/a/README.md", "# A\n\n[self](README.md)\n"),
@@ -365,7 +365,7 @@ fn a_page_that_nothing_links_to_is_told_and_one_in_a_generated_index_is_not() {
 }
 
 #[test]
-fn a_module_that_its_index_leaves_out_is_told_once_and_with_the_row_to_add() {
+fn a_module_that_its_index_leaves_out_is_reported_once_and_with_the_row_to_add() {
     let site = Sandbox::with(&[
         ("content/README.md", "# Home\n\n| Module |\n|---|\n| [One](module-1-one.md) |\n"),
         ("content/module-1-one.md", "# One\n"),
@@ -379,7 +379,7 @@ fn a_module_that_its_index_leaves_out_is_told_once_and_with_the_row_to_add() {
 }
 
 #[test]
-fn a_promised_time_that_the_page_contradicts_is_told_with_its_parts() {
+fn a_promised_time_that_the_page_contradicts_is_reported_with_its_parts() {
     let told = |time: &str, text: &str| {
         let module = format!("# Module 1\n\n> **Time to Complete**: {time}\n\n{text}\n");
         let index = ("content/README.md", "# Home\n\n[1](module-1-x.md)\n");
@@ -416,7 +416,7 @@ fn a_promised_time_that_the_page_contradicts_is_told_with_its_parts() {
 }
 
 #[test]
-fn a_fold_that_says_a_wrong_time_is_told_at_its_summary() {
+fn a_wrong_duration_on_a_collapsed_section_is_reported_at_its_summary() {
     let page = |time: &str| {
         let words = "word ".repeat(220 * 4);
         let text =
@@ -436,7 +436,7 @@ fn a_fold_that_says_a_wrong_time_is_told_at_its_summary() {
 }
 
 #[test]
-fn an_outline_with_holes_or_twins_is_told_but_every_question_may_have_its_answer() {
+fn skipped_levels_and_duplicate_headings_are_reported_except_for_answers() {
     let site = Sandbox::with(&[(
         "content/README.md",
         "# Home\n\n## A\n\n#### Deep\n\n## B\n\n### Answer\n\n## C\n\n### Answer\n\n## B\n",
@@ -454,7 +454,7 @@ fn an_outline_with_holes_or_twins_is_told_but_every_question_may_have_its_answer
 }
 
 #[test]
-fn an_image_without_words_is_told_unless_html_says_that_it_is_decoration() {
+fn missing_alt_text_is_reported_unless_the_image_is_decorative() {
     let site = Sandbox::with(&[
         ("content/README.md", "# Home\n\n![](a.png) ![shown](a.png) <img src=\"a.png\" alt=\"\">\n"),
         ("content/a.png", "png"),
@@ -491,7 +491,7 @@ fn a_slug_that_leads_out_is_an_error_at_its_line_and_nothing_is_written_there() 
 }
 
 #[test]
-fn a_link_that_only_differs_in_case_is_told_the_path_that_was_meant() {
+fn a_link_with_the_wrong_case_gets_the_correct_path_as_a_hint() {
     let site = Sandbox::with(&[
         ("content/README.md", "# Home\n\n[a](T/guide.md) [b](a/guide.md) [c](t/guide.md)\n"),
         ("content/a/guide.md", "# A\n"),
@@ -501,7 +501,7 @@ fn a_link_that_only_differs_in_case_is_told_the_path_that_was_meant() {
 }
 
 #[test]
-fn an_image_on_another_site_is_told_and_becomes_a_link_unless_the_policy_is_loosened() {
+fn an_image_on_another_site_is_reported_and_becomes_a_link_unless_the_policy_is_loosened() {
     let text = "# Home\n\n![A cat](https://x.example/cat.png) [![CI](https://x.example/ci.svg)](https://ci.example)\n";
     let site = Sandbox::with(&[("content/README.md", text)]);
     let report = site.build();

@@ -87,7 +87,7 @@ fn every_fixture_becomes_its_golden_html() {
 }
 
 #[test]
-fn every_mistake_in_the_fixtures_is_told_at_its_place() {
+fn every_mistake_in_the_fixtures_is_reported_at_its_place() {
     let (_, diagnostics) = built();
     check("diagnostics.txt", &diagnostics).unwrap_or_else(|wrong| panic!("{wrong}"));
 }

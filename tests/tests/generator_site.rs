@@ -121,7 +121,7 @@ fn tracks_that_are_not_ours_lead_to_where_they_are_published() {
 }
 
 #[test]
-fn a_draft_is_left_out_and_a_slug_is_the_address() {
+fn a_draft_is_left_out_and_a_slug_is_the_url() {
     let site = generated(&[
         ("content/draft.md", "---\ndraft: true\n---\n# Draft\n"),
         ("content/long-name.md", "+++\nslug = \"short\"\n+++\n# Long\n"),
@@ -143,7 +143,7 @@ fn the_sidebar_of_another_generator_says_order_and_name_in_the_navigation() {
 }
 
 #[test]
-fn a_link_by_address_leads_to_its_page() {
+fn a_link_by_url_leads_to_its_page() {
     let site = generated(&[
         (
             "content/t/module-1.2-b.md",
@@ -265,7 +265,7 @@ fn an_alias_that_is_taken_or_leads_out_is_an_error_at_its_place() {
 }
 
 #[test]
-fn a_published_site_names_its_addresses_and_one_without_address_names_none() {
+fn a_published_site_names_its_urls_and_one_without_url_names_none() {
     let files = [
         ("content/README.md", "# Home\n\n[a](a/щ%20x.md)\n"),
         ("content/a/щ x.md", "---\naliases: [old]\n---\n# A\n"),
@@ -295,7 +295,7 @@ fn an_authors_own_404_stays() {
 }
 
 #[test]
-fn search_names_pages_by_their_addresses() {
+fn search_names_pages_by_their_urls() {
     let site = generated(&[("content/C# & 50%?.md", "# Sharp\n"), ("content/ a:b.md", "# Blank\n")]);
     let places: String = site
         .output
@@ -320,7 +320,7 @@ fn an_authors_own_robots_txt_stays() {
 }
 
 #[test]
-fn the_page_for_missing_addresses_knows_its_root_when_the_site_has_an_address() {
+fn the_page_for_missing_urls_knows_its_root_when_the_site_has_a_url() {
     let content = ("content/README.md", "# Home\n");
     let lost =
         page(&generated(&[("site.toml", "base_url = \"https://x.example/b\"\n"), content]), "404.html");
@@ -365,7 +365,7 @@ fn a_track_on_one_page_has_its_modules_in_order_and_links_that_stay_within() {
 }
 
 #[test]
-fn nobody_gets_a_track_on_one_page_without_asking_or_over_a_page_of_their_own() {
+fn a_single_page_track_is_opt_in_and_never_replaces_an_authors_page() {
     let unasked = generated(WHOLE);
     assert!(!unasked.output.files.contains_key("track/all/index.html"));
     assert_eq!(page(&unasked, "track/index.html"), "");
@@ -438,7 +438,7 @@ fn a_link_to_a_pages_own_title_finds_it_on_its_page_and_on_the_whole_track() {
 }
 
 #[test]
-fn each_language_has_every_page_and_says_which_nobody_has_translated() {
+fn each_language_has_every_page_and_marks_untranslated_ones() {
     let base = ("templates/base.html", include_str!("../../templates/base.html"));
     let page_template = ("templates/page.html", include_str!("../../templates/page.html"));
     let site = generated(&[
@@ -471,7 +471,7 @@ fn each_language_has_every_page_and_says_which_nobody_has_translated() {
 }
 
 #[test]
-fn a_summary_orders_the_site_and_a_file_is_brought_in() {
+fn a_summary_orders_the_site_and_a_file_is_included() {
     let site = generated(&[
         ("templates/page.html", "{{ page.html }}"),
         ("templates/index.html", "{% for child in children %}{{ child.title }};{% endfor %}"),
@@ -525,7 +525,7 @@ fn navigation_is_nested_as_the_list_of_the_site_is() {
 }
 
 #[test]
-fn a_long_list_of_the_site_shows_the_way_to_the_page_and_what_stands_beside_it() {
+fn a_long_navigation_shows_the_path_to_the_page_and_its_siblings() {
     let names: Vec<String> = (0..320).map(|number| format!("content/p{number}.md")).collect();
     let mut summary = "- [Near](near.md)\n".to_owned();
     for (number, name) in names.iter().enumerate() {

@@ -28,7 +28,7 @@ const EXERCISE_BYTES_MAX: usize = 11_000;
 const LINK: &str = "<link rel=\"stylesheet\" href=\"";
 
 /// Returns a file's transfer size. Text is compressed with Brotli, and fonts are already compressed.
-fn sent(name: &str) -> usize {
+fn transfer_size(name: &str) -> usize {
     let bytes = &book().files[name];
     if name.ends_with(".woff2") {
         return bytes.len();
@@ -46,7 +46,7 @@ fn quoted<'a>(text: &'a str, start: &str) -> Vec<&'a str> {
 }
 
 /// Returns the assets that a page requests immediately: its style sheets, their fonts, its scripts and its icon.
-fn asked_at_once(page: &str) -> BTreeSet<String> {
+fn initial_requests(page: &str) -> BTreeSet<String> {
     let html = text(page);
     let root = "../".repeat(page.matches('/').count());
     let mut names: BTreeSet<String> = ["<script src=\"", LINK, "<link rel=\"icon\" href=\""]
@@ -65,14 +65,14 @@ fn asked_at_once(page: &str) -> BTreeSet<String> {
 /// Returns the transfer size of each kind of asset.
 fn costs(page: &str) -> BTreeMap<&'static str, usize> {
     let mut costs = BTreeMap::from([
-        ("html", sent(page)),
+        ("html", transfer_size(page)),
         ("css", 0),
         ("fonts", 0),
         ("scripts", 0),
         ("icon", 0),
         ("exercise", 0),
     ]);
-    for name in asked_at_once(page) {
+    for name in initial_requests(page) {
         let kind = match name.rsplit('.').next() {
             _ if name.starts_with("assets/exercise-") => "exercise",
             Some("js") => "scripts",
@@ -81,7 +81,7 @@ fn costs(page: &str) -> BTreeMap<&'static str, usize> {
             Some("svg") => "icon",
             _ => panic!("{page} asks for {name}, which no budget covers"),
         };
-        *costs.get_mut(kind).unwrap() += sent(&name);
+        *costs.get_mut(kind).unwrap() += transfer_size(&name);
     }
     costs
 }
@@ -125,7 +125,7 @@ fn elements(html: &str) -> usize {
 #[test]
 fn a_phone_has_little_to_wait_for_and_to_lay_out() {
     for page in pages().filter(|page| page.starts_with("module-")) {
-        let (elements, names) = (elements(text(page)), asked_at_once(page));
+        let (elements, names) = (elements(text(page)), initial_requests(page));
         let sheets: usize = names.iter().filter(|name| name.ends_with(".css")).map(|name| gzip(name)).sum();
         println!("{page}: {elements} elements, {} + {sheets} bytes in gzip", gzip(page));
         assert!(elements > 500 && elements <= ELEMENTS_MAX, "{page}: {elements} elements");
@@ -159,7 +159,7 @@ fn the_style_of_demos_is_linked_once_and_delays_nothing_above_the_first_demo() {
 
 #[test]
 fn each_style_sheet_fits_its_budget() {
-    let sheets = pages().flat_map(asked_at_once).filter(|name| name.ends_with(".css"));
+    let sheets = pages().flat_map(initial_requests).filter(|name| name.ends_with(".css"));
     for sheet in sheets.collect::<BTreeSet<_>>() {
         println!("{sheet}: {} bytes in gzip", gzip(&sheet));
         let most =
@@ -169,7 +169,7 @@ fn each_style_sheet_fits_its_budget() {
 }
 
 #[test]
-fn nothing_of_the_demos_bundle_is_asked_for_at_once() {
+fn the_demo_bundle_is_not_requested_on_load() {
     let built_in = demos::demos::FAMILIES.iter().map(|family| family.name);
     let families: BTreeSet<&str> = built_in.chain(pages().flat_map(families_of)).collect();
     let is_of_a_family = |name: &String| {
@@ -177,7 +177,7 @@ fn nothing_of_the_demos_bundle_is_asked_for_at_once() {
         families.iter().any(|family| file.starts_with(family) && !file.ends_with(".css"))
     };
     for page in pages() {
-        let early: Vec<String> = asked_at_once(page).into_iter().filter(is_of_a_family).collect();
+        let early: Vec<String> = initial_requests(page).into_iter().filter(is_of_a_family).collect();
         assert!(early.is_empty(), "{page} asks for {early:?} before a demo is near");
     }
     // Check that there is a bundle to request: a script, a module, and the module encoded as a script.
@@ -209,7 +209,8 @@ fn a_chapter_loads_at_most_two_modules_within_its_budget() {
     assert_eq!(chapters.len(), 3);
     let mut sizes = BTreeMap::new();
     for page in chapters {
-        let bytes = |family| files_of(page, family)[..2].iter().map(|name| sent(name)).sum::<usize>();
+        let bytes =
+            |family| files_of(page, family)[..2].iter().map(|name| transfer_size(name)).sum::<usize>();
         let size = |family| (family, *sizes.entry(family).or_insert_with(|| bytes(family)));
         let loaded: BTreeMap<&str, usize> = families_of(page).into_iter().map(size).collect();
         let total: usize = loaded.values().sum();

@@ -114,17 +114,17 @@ impl<D: Demo> Frame<'_, D> {
         };
         let first_timer = node.timers().next().filter(|timer| timer.0 < D::TIMERS_SHOWN);
         let unsynced = node.has_unsynced_writes();
-        let timer = first_timer.and_then(|timer| self.left_of(id, timer));
+        let timer = first_timer.and_then(|timer| self.timer_remaining(id, timer));
         let inside = if id.is_client() { String::new() } else { view.inside };
         NodeMark { id, class, inside, caption, timer, unsynced, log: view.log, words }
     }
 
     /// The fraction of a node's first timer that remains, in thousandths, or `None` if it isn't armed.
     pub fn countdown(&self, node: NodeId) -> Option<u64> {
-        self.left_of(node, TimerId(0))
+        self.timer_remaining(node, TimerId(0))
     }
 
-    fn left_of(&self, node: NodeId, timer: TimerId) -> Option<u64> {
+    fn timer_remaining(&self, node: NodeId, timer: TimerId) -> Option<u64> {
         let times = self.looking.scheduler.countdown(node, timer)?;
         Some(1_000 - progress(self.looking.cursor, times))
     }

@@ -68,7 +68,7 @@ mod tests {
     use super::violation_message;
 
     #[test]
-    fn a_broken_invariant_reads_as_a_promise_that_broke() {
+    fn a_violation_message_names_the_invariant() {
         let told = |name| violation_message(name, Some("payment was asked twice"));
         assert_eq!(
             told("One payment for one lamp"),

@@ -61,7 +61,7 @@ fn dispatch(live: &mut LiveDemo<Dom>, argument: &JsValue) {
         }
     } else {
         let event: &Event = argument.unchecked_ref();
-        if live.input(&page::wish(event)) {
+        if live.input(&page::event_command(event)) {
             event.prevent_default();
         }
     }
@@ -90,7 +90,7 @@ impl Host for Dom {
     }
 
     fn request_frame(&mut self) {
-        page::ask_for_frame(&self.callback);
+        page::request_animation_frame(&self.callback);
     }
 
     fn copy_link(&mut self, fragment: &str) {
@@ -110,7 +110,7 @@ impl Host for Dom {
     }
 
     fn is_visible(&self) -> bool {
-        page::is_seen(&self.root)
+        page::is_in_viewport(&self.root)
     }
 
     fn prefers_reduced_motion(&self) -> bool {

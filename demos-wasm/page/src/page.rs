@@ -11,7 +11,7 @@ extern "C" {
 
     /// Converts an event to a command and its value, separated by a space. Empty if the demo doesn't handle the event.
     #[wasm_bindgen(js_name = demoWish)]
-    pub(super) fn wish(event: &Event) -> String;
+    pub(super) fn event_command(event: &Event) -> String;
 
     /// Returns a figure's data, one item per line: the demo, its settings, the element ID, the absolute URL of the
     /// demo's standalone page, the question to ask, and the completed missions. The author's question comes last and
@@ -25,7 +25,7 @@ extern "C" {
 
     /// Requests a callback with the time of the next frame.
     #[wasm_bindgen(js_name = requestAnimationFrame)]
-    pub(super) fn ask_for_frame(call: &JsValue);
+    pub(super) fn request_animation_frame(call: &JsValue);
 
     /// Sets the fragment of the page's URL after a short delay, without adding a history entry.
     #[wasm_bindgen(js_name = demoNote)]
@@ -71,5 +71,5 @@ extern "C" {
 
     /// Whether any part of the element is in the viewport.
     #[wasm_bindgen(js_name = demoIsSeen)]
-    pub(super) fn is_seen(root: &Element) -> bool;
+    pub(super) fn is_in_viewport(root: &Element) -> bool;
 }

@@ -67,12 +67,12 @@ impl Folds {
 }
 
 /// The first text of each kind.
-pub(super) struct Said {
+pub(super) struct TextSnapshot {
     heard: BTreeMap<String, String>,
     folds: Folds,
 }
 
-impl Said {
+impl TextSnapshot {
     pub(super) fn new(folds: Folds) -> Self {
         Self { heard: BTreeMap::new(), folds }
     }
@@ -82,7 +82,7 @@ impl Said {
     }
 
     /// Records a region's text and its class and accessibility attributes.
-    pub(super) fn look(&mut self, what: &str, html: &str) {
+    pub(super) fn record_html(&mut self, what: &str, html: &str) {
         for tag in html.split('<').skip(1) {
             let (tag, text) = tag.split_once('>').unwrap();
             // The label of a whole SVG image is recorded separately.
@@ -124,7 +124,7 @@ pub(super) fn below(rng: &mut Rng, count: usize) -> usize {
 }
 
 /// Picks a random intervention that a reader could make now.
-fn whim(run: &DemoRun, rng: &mut Rng) -> Intervention {
+fn random_intervention(run: &DemoRun, rng: &mut Rng) -> Intervention {
     let ids: Vec<NodeId> = run.roster().ids().collect();
     let (one, other) = (ids[below(rng, ids.len())], ids[below(rng, ids.len())]);
     let first = run.flights().iter().rposition(|flight| flight.ended_by.is_none());
@@ -148,7 +148,7 @@ fn whim(run: &DemoRun, rng: &mut Rng) -> Intervention {
     }
 }
 
-fn walk(said: &mut Said, figure: &dyn Figure, settings: &Settings) {
+fn walk(said: &mut TextSnapshot, figure: &dyn Figure, settings: &Settings) {
     let Ok(mut run) = figure.open(settings) else { return };
     let mut rng = Rng::new(settings.seed);
     for record in run.records() {
@@ -162,7 +162,7 @@ fn walk(said: &mut Said, figure: &dyn Figure, settings: &Settings) {
             let what = match (down, frozen) {
                 (Some(id), _) => Intervention::Restart(id),
                 (None, Some(id)) if rng.chance(50) => Intervention::Resume(id),
-                _ => whim(&run, &mut rng),
+                _ => random_intervention(&run, &mut rng),
             };
             run.intervene(now, what)
         };
@@ -189,9 +189,9 @@ fn walk(said: &mut Said, figure: &dyn Figure, settings: &Settings) {
             run.state(&mut state);
             let mut bench = Html::new();
             run.panel(run.now().0 * 1_000, None, true, &mut bench);
-            said.look("bench", bench.as_str());
-            said.look("picture", picture.as_str());
-            said.look("state", state.as_str());
+            said.record_html("bench", bench.as_str());
+            said.record_html("picture", picture.as_str());
+            said.record_html("state", state.as_str());
             for id in run.roster().ids() {
                 for (_, label) in run.requests(id) {
                     said.hear("ask", &label);
@@ -208,7 +208,7 @@ fn walk(said: &mut Said, figure: &dyn Figure, settings: &Settings) {
 
 /// The default settings, followed by settings that each change one option: every choice, every flag, and the extremes
 /// of every number.
-pub(super) fn one_by_one(figure: &dyn Figure) -> Vec<Vec<(String, Value)>> {
+pub(super) fn single_option_variants(figure: &dyn Figure) -> Vec<Vec<(String, Value)>> {
     let mut all = vec![Vec::new()];
     for option in figure.options() {
         let values: Vec<i64> = match option.kind {
@@ -224,7 +224,7 @@ pub(super) fn one_by_one(figure: &dyn Figure) -> Vec<Vec<(String, Value)>> {
 /// Plays every scenario of a demo to its last cue with each variant and a few seeds, skipping settings that the demo
 /// rejects. Compares the narration with the reviewed snapshot.
 pub(super) fn compare_notes(name: &str, demo: &str, folds: &Folds, variants: &[Vec<(String, Value)>]) {
-    let mut said = Said::new(*folds);
+    let mut said = TextSnapshot::new(*folds);
     let figure = find_run(demo).unwrap();
     for scenario in figure.scenarios() {
         for (options, seed) in variants.iter().flat_map(|options| (0..SEEDS).map(move |seed| (options, seed)))
@@ -257,7 +257,7 @@ pub(super) fn compare_notes(name: &str, demo: &str, folds: &Folds, variants: &[V
 /// Plays every scenario of these demos with all variants and with random interventions. Compares the text with the
 /// reviewed snapshot.
 pub(super) fn compare(name: &str, demos: &[&str], folds: &Folds, variants: Variants) {
-    let mut said = Said::new(*folds);
+    let mut said = TextSnapshot::new(*folds);
     for id in demos {
         let figure = find_run(id).unwrap();
         let known = |name: &str| figure.options().iter().find(|option| option.name == name);

@@ -132,7 +132,7 @@ impl Store {
     /// # Errors
     /// Returns an error if the revision has been compacted or doesn't exist yet.
     pub fn get_at(&self, key: &str, at: Revision) -> Result<Option<&Version>, Refusal> {
-        self.admit(at)?;
+        self.check_readable(at)?;
         let mut until_then = self.versions.iter().rev().filter(|version| version.revision <= at);
         Ok(until_then.find(|version| version.key == key).filter(|found| found.value.is_some()))
     }
@@ -251,7 +251,7 @@ impl Store {
     /// # Errors
     /// Returns an error if the store is already compacted to this revision, or if the revision doesn't exist yet.
     pub fn compact(&mut self, at: Revision) -> Result<(), Refusal> {
-        self.admit(at)?;
+        self.check_readable(at)?;
         if at == self.compacted {
             return Err(Refusal::Compacted(at));
         }
@@ -263,7 +263,7 @@ impl Store {
     }
 
     /// Checks that this revision can be read.
-    fn admit(&self, at: Revision) -> Result<(), Refusal> {
+    fn check_readable(&self, at: Revision) -> Result<(), Refusal> {
         if at > self.revision {
             Err(Refusal::Future)
         } else if at < self.compacted {
@@ -288,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_that_comes_back_is_a_new_one() {
+    fn a_recreated_key_is_a_new_key() {
         let mut store = Store::default();
         assert_eq!(store.put("a", 1, None), Ok(Revision(2)));
         assert_eq!(store.put("a", 2, None), Ok(Revision(3)));
@@ -299,7 +299,7 @@ mod tests {
     }
 
     #[test]
-    fn a_transaction_does_all_in_one_revision_or_nothing() {
+    fn a_transaction_applies_atomically_in_one_revision() {
         let mut store = Store::default();
         let absent = |key: &str| Condition::Created(key.to_owned(), Revision::NONE);
         let writes = [put("a", None), put("b", None)];
@@ -316,7 +316,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lease_takes_its_keys_with_it_and_no_others() {
+    fn revoking_a_lease_deletes_only_its_keys() {
         let mut store = Store::default();
         let (lease, other) = (store.grant(), store.grant());
         let writes =
@@ -334,7 +334,7 @@ mod tests {
 
     /// Compares the store with a simple model that keeps a full copy of the map for each revision.
     #[test]
-    fn the_past_reads_as_it_was_and_a_watch_misses_nothing_or_says_so() {
+    fn historical_reads_are_exact_and_a_watch_is_complete_or_fails() {
         for seed in 0..300 {
             let mut random = Rng::new(seed);
             let mut draw = |below: u64| random.within(&(0..=below - 1));

@@ -123,7 +123,7 @@ impl Tree {
     }
 
     /// Returns the znode if it has the expected version. A version counts the updates since creation, starting at 0.
-    fn in_version(&self, path: &str, version: Option<u32>) -> Result<Version, Refusal> {
+    fn get_with_version(&self, path: &str, version: Option<u32>) -> Result<Version, Refusal> {
         let found = self.get(path).ok_or(Refusal::Missing)?;
         match version {
             Some(version) if found.count != version + 1 => Err(Refusal::BadVersion),
@@ -136,7 +136,7 @@ impl Tree {
     /// # Errors
     /// Returns an error if the znode doesn't exist or doesn't have the given version.
     pub fn set(&mut self, path: &str, value: &str, version: Option<u32>) -> Result<(), Refusal> {
-        let lease = self.in_version(path, version)?.lease;
+        let lease = self.get_with_version(path, version)?.lease;
         self.store.put(path, value, lease).map(|_| ()).map_err(|_| Refusal::Expired)
     }
 
@@ -145,7 +145,7 @@ impl Tree {
     /// # Errors
     /// Returns the same errors as [`Tree::set`], and also fails if the znode has children.
     pub fn delete(&mut self, path: &str, version: Option<u32>) -> Result<(), Refusal> {
-        self.in_version(path, version)?;
+        self.get_with_version(path, version)?;
         if !self.children(path).is_empty() {
             return Err(Refusal::NotEmpty);
         }

@@ -7,20 +7,20 @@ use super::{Running, compare, free_port, installed_version, read, replay, words}
 use demos::parts::store::{Condition, LeaseId, Refusal, Revision, Store, Version, Write};
 
 #[test]
-fn the_store_answers_as_etcd_does() {
+fn the_store_responds_like_etcd() {
     let (_, kept) = read("etcd.txt");
-    let mut ours = Ours { store: Store::default(), leases: Vec::new() };
+    let mut ours = StoreCli { store: Store::default(), leases: Vec::new() };
     assert_eq!(replay(&kept, |command| ours.answer(&words(command)).join("\n")), kept);
 }
 
 /// The store, with the command interface of `etcdctl`.
-struct Ours {
+struct StoreCli {
     store: Store,
     /// The leases and their TTLs in seconds.
     leases: Vec<(LeaseId, u64)>,
 }
 
-fn told(version: &Version) -> Vec<String> {
+fn format_version(version: &Version) -> Vec<String> {
     let lease = version.lease.map_or("0".to_owned(), |LeaseId(lease)| format!("lease-{lease}"));
     vec![
         format!("\"Key\" : \"{}\"", version.key),
@@ -32,7 +32,7 @@ fn told(version: &Version) -> Vec<String> {
     ]
 }
 
-fn refused(refusal: Refusal) -> Vec<String> {
+fn format_refusal(refusal: Refusal) -> Vec<String> {
     let why = match refusal {
         Refusal::Compacted(_) => "mvcc: required revision has been compacted",
         Refusal::Future => "mvcc: required revision is a future revision",
@@ -41,7 +41,7 @@ fn refused(refusal: Refusal) -> Vec<String> {
     vec![format!("Error: etcdserver: {why}")]
 }
 
-impl Ours {
+impl StoreCli {
     fn revision(&self) -> String {
         format!("\"Revision\" : {}", self.store.revision())
     }
@@ -50,13 +50,13 @@ impl Ours {
         let found = match at {
             Some(at) => match self.store.get_at(key, Revision(at)) {
                 Ok(found) => found.into_iter().collect(),
-                Err(refusal) => return refused(refusal),
+                Err(refusal) => return format_refusal(refusal),
             },
             None if is_prefix => self.store.keys(key),
             None => self.store.get(key).into_iter().collect(),
         };
         let mut lines = vec![self.revision()];
-        lines.extend(found.iter().flat_map(|version| told(version)));
+        lines.extend(found.iter().flat_map(|version| format_version(version)));
         lines.extend(["\"More\" : false".to_owned(), format!("\"Count\" : {}", found.len())]);
         lines
     }
@@ -75,7 +75,7 @@ impl Ours {
             ["get", key, ..] => self.get(key, is_prefix, at),
             ["put", ..] => match self.store.transact(&[], &[self.write(command)]) {
                 Ok(_) => vec![self.revision()],
-                Err(refusal) => refused(refusal),
+                Err(refusal) => format_refusal(refusal),
             },
             ["del", key] => {
                 let count = usize::from(self.store.get(key).is_some());
@@ -86,7 +86,7 @@ impl Ours {
                 Ok(news) => {
                     let lines = news.iter().flat_map(|version| {
                         let kind = if version.value.is_some() { "PUT" } else { "DELETE" };
-                        [vec![format!("\"Type\" : {kind}")], told(version)].concat()
+                        [vec![format!("\"Type\" : {kind}")], format_version(version)].concat()
                     });
                     [self.revision()].into_iter().chain(lines).collect()
                 }
@@ -116,7 +116,7 @@ impl Ours {
             }
             ["compaction", at] => match self.store.compact(Revision(at.parse().unwrap())) {
                 Ok(()) => vec![format!("compacted revision {at}")],
-                Err(refusal) => refused(refusal),
+                Err(refusal) => format_refusal(refusal),
             },
             ["lease", "grant", seconds] => {
                 let lease = self.store.grant();
@@ -212,11 +212,11 @@ impl Cluster {
             let id = text.lines().find_map(|line| line.strip_prefix("\"ID\" : ")).unwrap();
             self.leases.push(id.parse().unwrap());
         }
-        self.shown(&text)
+        self.normalize_output(&text)
     }
 
     /// Removes the details that differ between clusters from the output.
-    fn shown(&self, text: &str) -> String {
+    fn normalize_output(&self, text: &str) -> String {
         let left_out = ["\"ClusterID\"", "\"MemberID\"", "\"RaftTerm\"", "{\"level\""];
         let lines = text.lines().filter(|line| !left_out.iter().any(|start| line.starts_with(start)));
         let mut text = lines.collect::<Vec<_>>().join("\n");

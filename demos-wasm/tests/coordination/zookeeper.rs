@@ -14,26 +14,26 @@ use demos::parts::znodes::{EventKind, Interest, Refusal, Session, Tree, Watches}
 const JAR: &str = "/usr/share/java/zookeeper.jar";
 
 #[test]
-fn the_tree_answers_as_zookeeper_does() {
+fn the_tree_responds_like_zookeeper() {
     let (_, kept) = read("zookeeper.txt");
-    let mut ours = Ours { tree: Tree::default(), watches: Watches::default(), sessions: BTreeMap::new() };
+    let mut ours = TreeCli { tree: Tree::default(), watches: Watches::default(), sessions: BTreeMap::new() };
     assert_eq!(replay(&kept, |command| ours.answer(command)), kept);
 }
 
 /// The tree, with the command interface of `zkCli.sh`.
-struct Ours {
+struct TreeCli {
     tree: Tree,
     watches: Watches<Session>,
     sessions: BTreeMap<String, Session>,
 }
 
-impl Ours {
+impl TreeCli {
     fn answer(&mut self, line: &str) -> String {
         let (name, command) = line.split_once(": ").unwrap();
         let session = *self.sessions.entry(name.to_owned()).or_insert_with(|| self.tree.open());
         let before = self.tree.revision();
         let mut told: Vec<(String, String)> =
-            self.carry_out(session, command).into_iter().map(|answer| (name.to_owned(), answer)).collect();
+            self.execute(session, command).into_iter().map(|answer| (name.to_owned(), answer)).collect();
         for (watcher, path, kind) in self.watches.fire(&self.tree.events_after(before)) {
             let kind = match kind {
                 EventKind::Created => "NodeCreated",
@@ -45,10 +45,10 @@ impl Ours {
                 told.push((name.clone(), event(kind, &path)));
             }
         }
-        shown(told)
+        format_output(told)
     }
 
-    fn carry_out(&mut self, session: Session, command: &str) -> Vec<String> {
+    fn execute(&mut self, session: Session, command: &str) -> Vec<String> {
         let (flags, arguments) = split(command);
         let has = |flag: &str| flags.iter().any(|(name, _)| *name == flag);
         let version =
@@ -141,13 +141,13 @@ fn event(kind: &str, path: &str) -> String {
 
 /// Groups output by session, with responses before notifications, because the order in which two sessions are notified
 /// depends on the network.
-fn shown(mut told: Vec<(String, String)>) -> String {
+fn format_output(mut told: Vec<(String, String)>) -> String {
     told.sort_by_key(|(name, line)| (name.clone(), line.starts_with("is told")));
     told.iter().map(|(name, line)| format!("{name}: {line}")).collect::<Vec<_>>().join("\n")
 }
 
 /// A live three-server ensemble, with one client process per session.
-struct Living {
+struct LiveEnsemble {
     running: Running,
     ports: Vec<u16>,
     sessions: BTreeMap<String, ChildStdin>,
@@ -162,7 +162,7 @@ fn java(main: &str) -> Command {
     java
 }
 
-impl Living {
+impl LiveEnsemble {
     fn start() -> Self {
         let disks = tempfile::tempdir().unwrap();
         let ports: Vec<[u16; 3]> = (0..3).map(|_| [free_port(), free_port(), free_port()]).collect();
@@ -196,15 +196,15 @@ impl Living {
         client.args(["-server", &format!("127.0.0.1:{port}")]);
         let pipes = client.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = pipes.spawn().unwrap();
-        self.overhear(name, child.stdout.take().unwrap());
-        self.overhear(name, child.stderr.take().unwrap());
+        self.forward_output(name, child.stdout.take().unwrap());
+        self.forward_output(name, child.stderr.take().unwrap());
         let input = child.stdin.take().unwrap();
         self.running.0.push(child);
         input
     }
 
     /// Forwards a session's output until it ends.
-    fn overhear(&self, name: &str, says: impl Read + Send + 'static) {
+    fn forward_output(&self, name: &str, says: impl Read + Send + 'static) {
         let (name, tells) = (name.to_owned(), self.tells.clone());
         std::thread::spawn(move || {
             for line in BufReader::new(says).lines().map_while(Result::ok) {
@@ -255,7 +255,7 @@ impl Living {
             ];
             !line.is_empty() && !left_out.iter().any(|start| line.starts_with(start))
         });
-        shown(told)
+        format_output(told)
     }
 }
 
@@ -264,6 +264,6 @@ impl Living {
 fn the_zookeeper_recording_matches_a_real_server() {
     let packages = "libzookeeper-java and default-jre-headless";
     let version = installed_version(&mut java("org.apache.zookeeper.version.VersionInfoMain"), packages);
-    let mut living = Living::start();
+    let mut living = LiveEnsemble::start();
     compare("zookeeper.txt", version.trim(), |command| living.answer(command));
 }

@@ -24,7 +24,7 @@ use crate::selected;
 
 const SEEDS: u64 = 300;
 /// The number of seeds for runs with nondefault options.
-const SEEDS_OF_OTHERS: u64 = 8;
+const SEEDS_PER_OPTION: u64 = 8;
 const STEPS_MAX: usize = 4_000;
 
 /// A demo, a question, and a function that derives the correct answer at the end of the guided run.
@@ -216,7 +216,7 @@ fn a_guess_is_judged_by_what_happened_whatever_a_reader_has_set() {
     let mut problems = Vec::new();
     for (figure, scenario) in runs() {
         for option in other_options(figure) {
-            for seed in 0..depth(2, SEEDS_OF_OTHERS) {
+            for seed in 0..depth(2, SEEDS_PER_OPTION) {
                 let what = format!(
                     "{} {scenario} with {} = {:?}, seed {seed}",
                     figure.info().id,

@@ -3,7 +3,7 @@
 use super::*;
 
 /// The number of leadership terms in the run.
-fn reigns(run: &DemoRun) -> usize {
+fn leadership_count(run: &DemoRun) -> usize {
     let mut terms = BTreeSet::new();
     for record in &run.records()[..run.position()] {
         if let Some(lane) = record.lane.as_ref().filter(|lane| lane.class == "leader") {
@@ -31,7 +31,7 @@ fn holders(run: &DemoRun) -> usize {
 pub(super) const TRUTHS: &[Truth] = &[
     ("raft", "first-leader", |run| server(leaders(run).2)),
     ("raft", "after-the-crash", |run| match leaders(run).2 {
-        Some(new) if reigns(run) > 1 => {
+        Some(new) if leadership_count(run) > 1 => {
             Choice::Answer(if cell(run, &new.to_string(), "log").contains("write of 1") { 2 } else { 1 })
         }
         _ => Choice::Answer(0),
@@ -43,8 +43,8 @@ pub(super) const TRUTHS: &[Truth] = &[
     }),
     // The second write goes to the old leader, and the third to the majority side.
     ("raft", "which-write", |run| first_if(cell(run, "S1", "log").contains("write of 2"))),
-    ("raft", "returning-server", |run| first_if(reigns(run) == 1)),
-    ("raft", "deaf-leader", |run| Choice::Answer(if reigns(run) > 1 { 0 } else { 2 })),
+    ("raft", "returning-server", |run| first_if(leadership_count(run) == 1)),
+    ("raft", "deaf-leader", |run| Choice::Answer(if leadership_count(run) > 1 { 0 } else { 2 })),
     ("raft", "old-entry", |run| first_if(!cell(run, "S2", "log").contains("from term 3"))),
     ("raft", "when-to-answer", |run| match holders(run) {
         0 => UNKNOWN,

@@ -225,7 +225,7 @@ fn a_write_that_failed_never_happened() {
 }
 
 #[test]
-fn what_fails_later_can_still_explain_what_was_seen_before() {
+fn an_operation_that_fails_later_can_explain_an_earlier_read() {
     let mut script = Script::default();
     let running = script.invoke(1, swap(0, 1));
     script.read(2, 1);

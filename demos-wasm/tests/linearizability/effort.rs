@@ -19,7 +19,8 @@ fn efforts(shape: Shape, seeds: std::ops::Range<u64>) -> [usize; 3] {
     for seed in seeds {
         let history = random::history(&mut Rng::new(seed), shape);
         let made_up = random::history(&mut Rng::new(seed), Shape { made_up: 1, ..shape });
-        let cases = [(&history, Some(true)), (&random::spoilt(&history), Some(false)), (&made_up, None)];
+        let cases =
+            [(&history, Some(true)), (&random::with_corrupted_read(&history), Some(false)), (&made_up, None)];
         for (place, (history, expected)) in cases.into_iter().enumerate() {
             let (verdict, visited) = check_within(history, CONFIGURATIONS_MAX, &mut |_| {});
             assert!(expected.is_none_or(|expected| verdict.is_linearizable() == expected), "seed {seed}");
@@ -41,12 +42,13 @@ fn a_thousand_operations_of_twenty_clients_take_few_configurations() {
 #[test]
 fn five_thousand_operations_of_twenty_clients_are_judged_whatever_is_wrong_with_them() {
     let long = Shape { operations: 5_000, ..LONG };
-    let [right, spoilt, _] = efforts(Shape { values: 1_000_000, ..long }, 0..1);
-    assert!(right < 10_000 && spoilt < 20_000, "{right}, {spoilt}");
+    let [right, with_corrupted_read, _] = efforts(Shape { values: 1_000_000, ..long }, 0..1);
+    assert!(right < 10_000 && with_corrupted_read < 20_000, "{right}, {with_corrupted_read}");
     // The cause of the impossible read is shortly before it, so the proof takes little more effort than finding an
     // order.
     let history = random::history(&mut Rng::new(0), long);
-    let (verdict, visited) = check_within(&random::spoilt(&history), CONFIGURATIONS_MAX, &mut |_| {});
+    let (verdict, visited) =
+        check_within(&random::with_corrupted_read(&history), CONFIGURATIONS_MAX, &mut |_| {});
     assert!(matches!(verdict, Judged::Not { .. }) && visited < 60_000, "{visited}");
 }
 
@@ -85,7 +87,7 @@ fn open_writes(count: u32) -> (History, Vec<usize>) {
 }
 
 #[test]
-fn going_forward_says_when_it_gives_up_on_too_many_states() {
+fn the_forward_checker_is_undecided_with_too_many_states() {
     let (mut history, writes) = open_writes(40);
     assert_eq!(verdict(&history), Verdict::Linearizable, "nobody was told anything");
     for write in writes {
@@ -100,7 +102,7 @@ fn going_forward_says_when_it_gives_up_on_too_many_states() {
 }
 
 #[test]
-fn going_forward_says_when_it_gives_up_on_too_many_open_operations() {
+fn the_forward_checker_is_undecided_with_too_many_pending_operations() {
     let judged = |count| {
         let (mut history, _) = open_writes(count);
         let read = history.invoke(0, Key(1), Kind::Read);
@@ -112,7 +114,7 @@ fn going_forward_says_when_it_gives_up_on_too_many_open_operations() {
 }
 
 #[test]
-fn what_is_known_to_be_wrong_of_one_key_outweighs_another_key_that_was_given_up() {
+fn a_violation_on_one_key_outweighs_an_undecided_key() {
     let (mut history, _) = open_writes(65);
     let read = history.invoke(0, Key(1), Kind::Read);
     history.complete(read, Outcome::Saw(Value(1)));

@@ -35,7 +35,7 @@ fn value(generator: &mut Rng, shape: Shape) -> Value {
     Value(u32::try_from(generator.within(&(0..=shape.values))).unwrap())
 }
 
-fn ask(generator: &mut Rng, shape: Shape) -> Kind {
+fn random_operation_kind(generator: &mut Rng, shape: Shape) -> Kind {
     match generator.within(&(0..=9)) {
         0..=3 => Kind::Read,
         4..=6 => Kind::Write(value(generator, shape)),
@@ -59,7 +59,7 @@ fn serve(held: &mut Value, kind: Kind) -> Outcome {
     }
 }
 
-fn make_up(generator: &mut Rng, shape: Shape, kind: Kind) -> Outcome {
+fn fabricate_outcome(generator: &mut Rng, shape: Shape, kind: Kind) -> Outcome {
     match kind {
         Kind::Read => Outcome::Saw(value(generator, shape)),
         Kind::Write(_) if generator.chance(20) => Outcome::Failed,
@@ -98,7 +98,7 @@ pub(crate) fn history(generator: &mut Rng, shape: Shape) -> History {
             Client::Idle => {
                 invoked += 1;
                 let key = Key(u32::try_from(below(generator, shape.keys)).unwrap());
-                Client::Waiting(history.invoke(process[place], key, ask(generator, shape)))
+                Client::Waiting(history.invoke(process[place], key, random_operation_kind(generator, shape)))
             }
             Client::Waiting(number) if generator.chance(shape.unknown) => {
                 if generator.chance(60) {
@@ -114,8 +114,11 @@ pub(crate) fn history(generator: &mut Rng, shape: Shape) -> History {
             }
             Client::Served(number, outcome) => {
                 let kind = history.operations()[number].kind;
-                let outcome =
-                    if generator.chance(shape.made_up) { make_up(generator, shape, kind) } else { outcome };
+                let outcome = if generator.chance(shape.made_up) {
+                    fabricate_outcome(generator, shape, kind)
+                } else {
+                    outcome
+                };
                 history.complete(number, outcome);
                 Client::Idle
             }
@@ -136,7 +139,7 @@ pub(crate) fn small(generator: &mut Rng, operations_max: u64) -> Shape {
 }
 
 /// The history with one late read corrupted, so that it returns a value that was never written.
-pub(crate) fn spoilt(history: &History) -> History {
+pub(crate) fn with_corrupted_read(history: &History) -> History {
     let operations = history.operations();
     let is_late_read = |number: &usize| matches!(operations[*number].outcome, Outcome::Saw(_));
     let read = (operations.len() * 3 / 4..operations.len()).find(is_late_read).unwrap();

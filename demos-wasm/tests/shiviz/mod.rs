@@ -84,7 +84,7 @@ fn ten_logs_of_real_threads_are_drawn_in_the_order_of_their_clocks() {
 }
 
 #[test]
-fn what_the_program_writes_now_is_drawn_too() {
+fn freshly_generated_logs_are_drawn_too() {
     for _ in 0..10 {
         for name in program::RUNS {
             has_every_message(name, &check(name, &program::run(name)));

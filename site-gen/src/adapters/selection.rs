@@ -114,7 +114,7 @@ impl Rules {
         }
         parallel::map(located, |source| {
             let text = tree.pages.get(&source.path);
-            let values = text.and_then(|text| guard::tried(|| front_matter_values(text))?);
+            let values = text.and_then(|text| guard::catch_panic(|| front_matter_values(text))?);
             Source { front_matter: values.map_or(Value::Null, Value::from_iter), ..source }
         })
     }
@@ -182,7 +182,7 @@ impl Rules {
 fn forbids_indexing(source: &Source<'_>) -> bool {
     let mut tags = source.get("head").into_iter().flat_map(values::list).map(Value::to_string);
     tags.any(|tag| tag.contains("\"robots\"") && tag.contains("noindex"))
-        || guard::tried(|| has_noindex_tag(source.text())) == Some(true)
+        || guard::catch_panic(|| has_noindex_tag(source.text())) == Some(true)
 }
 
 /// One generator's verdict for each source.

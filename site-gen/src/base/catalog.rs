@@ -7,7 +7,7 @@ use demos::editor::DemoEntry;
 use demos::pack::provider::{self, Inspection, Manifest, Migration, Request, Validation};
 use demos::player::Preview;
 
-use super::guard::tried;
+use super::guard::catch_panic;
 use super::hash::{Key, Parts};
 
 /// A source of demos: the built-in ones, or a pack. All operations are deterministic.
@@ -156,7 +156,7 @@ impl Provider for BuiltIn {
 
     fn duration(&self, request: &Request) -> Result<Option<u64>, Failure> {
         let entry = Self::entry(request)?;
-        Ok(tried(|| provider::duration(entry, request)).flatten())
+        Ok(catch_panic(|| provider::duration(entry, request)).flatten())
     }
 
     /// The conformance suite covers these demos, and a site's author could not fix them.

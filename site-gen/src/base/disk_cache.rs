@@ -96,7 +96,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_kept_comes_back_and_what_was_damaged_does_not() {
+    fn intact_entries_are_read_and_corrupted_ones_are_not() {
         let folder = tempfile::tempdir().unwrap();
         let kept = Kept::new(&folder.path().join("deep"), "a", 3);
         assert_eq!(kept.read(), None);

@@ -20,27 +20,35 @@ thread_local! {
 /// Runs `make` for a file and converts a panic into a diagnostic. No partial state is visible afterward, because all
 /// results are either returned or stored in caches that accept only complete values.
 pub(crate) fn guarded<T>(file: &str, make: impl FnOnce() -> T) -> Result<T, Box<Diagnostic>> {
-    caught(make).map_err(|said| {
-        let problem =
-            Diagnostic::error("crash", file, format!("internal error while processing this page: {said}"));
+    catch_silently(make).map_err(|panic_message| {
+        let problem = Diagnostic::error(
+            "crash",
+            file,
+            format!("internal error while processing this page: {panic_message}"),
+        );
         Box::new(problem.hint("this is a bug in site-gen; please report it and attach the page"))
     })
 }
 
 /// Runs a library call on an author's text. Returns `None` if it panics.
-pub(crate) fn tried<T>(make: impl FnOnce() -> T) -> Option<T> {
-    caught(make).ok()
+pub(crate) fn catch_panic<T>(make: impl FnOnce() -> T) -> Option<T> {
+    catch_silently(make).ok()
 }
 
-/// Like [`tried`], but with a stack of `bytes` bytes, because a stack overflow aborts the program.
-pub(crate) fn tried_on_stack<T: Send>(bytes: usize, make: impl FnOnce() -> T + Send) -> Option<T> {
+/// Like [`catch_panic`], but with a stack of `bytes` bytes, because a stack overflow aborts the program.
+pub(crate) fn catch_panic_on_stack<T: Send>(bytes: usize, make: impl FnOnce() -> T + Send) -> Option<T> {
     thread::scope(|scope| {
-        thread::Builder::new().stack_size(bytes).spawn_scoped(scope, || tried(make)).ok()?.join().ok()?
+        thread::Builder::new()
+            .stack_size(bytes)
+            .spawn_scoped(scope, || catch_panic(make))
+            .ok()?
+            .join()
+            .ok()?
     })
 }
 
 /// Catches a panic without printing it. The error contains the panic's message and location.
-fn caught<T>(make: impl FnOnce() -> T) -> Result<T, String> {
+fn catch_silently<T>(make: impl FnOnce() -> T) -> Result<T, String> {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| {
         let others = panic::take_hook();
@@ -62,13 +70,13 @@ fn caught<T>(make: impl FnOnce() -> T) -> Result<T, String> {
     let outcome = catch_unwind(AssertUnwindSafe(make));
     let place = GUARDED.replace(outer).unwrap_or_default();
     outcome.map_err(|cause| {
-        let said = said(cause.as_ref());
-        if place.is_empty() { said.to_owned() } else { format!("{said} ({place})") }
+        let panic_message = panic_message(cause.as_ref());
+        if place.is_empty() { panic_message.to_owned() } else { format!("{panic_message} ({place})") }
     })
 }
 
 /// A panic's message, if its payload is a string.
-fn said(cause: &(dyn Any + Send)) -> &str {
+fn panic_message(cause: &(dyn Any + Send)) -> &str {
     let text = cause.downcast_ref::<&str>().copied();
     text.or_else(|| cause.downcast_ref::<String>().map(String::as_str)).unwrap_or("no reason given")
 }
@@ -92,7 +100,7 @@ mod tests {
     fn a_panic_is_an_error_that_names_the_file_and_says_what_happened_and_where() {
         assert_eq!(guarded("a.md", || 1).ok(), Some(1));
         let position = 7;
-        for (problem, said) in [
+        for (problem, panic_message) in [
             (
                 guarded("a.md", || -> () { panic!("no such note") }),
                 "this page: no such note (site-gen/src/base/guard.rs:",
@@ -104,14 +112,14 @@ mod tests {
         ] {
             let problem = problem.unwrap_err();
             assert_eq!((problem.rule, problem.file.as_str()), ("crash", "a.md"));
-            assert!(problem.message.contains(said), "{}", problem.message);
+            assert!(problem.message.contains(panic_message), "{}", problem.message);
         }
     }
 
     #[test]
     fn a_guard_within_a_guard_leaves_the_outer_one_in_place() {
         let outcome = guarded("a.md", || {
-            assert_eq!(tried(|| -> () { panic!("inside") }), None);
+            assert_eq!(catch_panic(|| -> () { panic!("inside") }), None);
             panic!("outside");
         });
         assert!(outcome.map(|(): ()| ()).unwrap_err().message.contains("outside (site-gen"));

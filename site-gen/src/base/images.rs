@@ -6,10 +6,10 @@ use std::path::{Path, PathBuf};
 use crate::base::path::linked_path;
 
 /// The file extensions of images and videos.
-const ENDINGS: [&str; 9] = ["avif", "gif", "jpeg", "jpg", "mp4", "png", "svg", "webm", "webp"];
+const IMAGE_EXTENSIONS: [&str; 9] = ["avif", "gif", "jpeg", "jpg", "mp4", "png", "svg", "webm", "webp"];
 
 /// The characters that delimit a path in text.
-const GAPS: [char; 11] = [' ', '\n', '\r', '(', ')', '<', '>', '"', '\'', '#', '?'];
+const PATH_DELIMITERS: [char; 11] = [' ', '\n', '\r', '(', ')', '<', '>', '"', '\'', '#', '?'];
 
 /// The maximum length of such a path, in bytes.
 const PATH_MAX: usize = 512;
@@ -55,7 +55,7 @@ pub(crate) fn shared_files(project: &Path, written: &str) -> Vec<PathBuf> {
     let paths = std::iter::once(path.as_str()).chain(below);
     // Bundlers resolve images among the sources from the project root.
     let source = ((written.starts_with("/src/") || written.starts_with("/public/"))
-        && is_picture(Path::new(&path)))
+        && has_image_extension(Path::new(&path)))
     .then(|| project.join(&path));
     paths
         .flat_map(|path| folders.iter().map(move |folder| project.join(folder).join(path)))
@@ -75,9 +75,9 @@ pub(crate) fn named_in(text: &str) -> impl Iterator<Item = &str> {
     memchr::memchr_iter(b'.', text.as_bytes()).filter_map(|dot| {
         let length = text[dot + 1..].bytes().take_while(u8::is_ascii_alphanumeric).count();
         let (before, behind) = text.split_at(dot + 1 + length);
-        let is_last = behind.is_empty() || behind.starts_with(GAPS);
-        ENDINGS.iter().find(|ending| is_last && ending.eq_ignore_ascii_case(&before[dot + 1..]))?;
-        before.rsplit(GAPS).next().filter(|word| !word.contains("://"))
+        let is_last = behind.is_empty() || behind.starts_with(PATH_DELIMITERS);
+        IMAGE_EXTENSIONS.iter().find(|ending| is_last && ending.eq_ignore_ascii_case(&before[dot + 1..]))?;
+        before.rsplit(PATH_DELIMITERS).next().filter(|word| !word.contains("://"))
     })
 }
 
@@ -87,13 +87,14 @@ pub(crate) fn downloads_in(text: &str) -> impl Iterator<Item = &str> {
     let signs = ["](/", "]: /", "=\"/", "\"/\" %}}", "\"/\" >}}"];
     signs.into_iter().flat_map(|sign| text.match_indices(sign)).filter_map(|(at, sign)| {
         let rest = &text[at + sign.trim_end_matches('/').len()..];
-        let path = rest[..rest.floor_char_boundary(PATH_MAX)].split(GAPS).next()?;
+        let path = rest[..rest.floor_char_boundary(PATH_MAX)].split(PATH_DELIMITERS).next()?;
         let (_, ending) = path.rsplit('/').next()?.rsplit_once('.')?;
         (!ending.starts_with("md") && !path.starts_with("//")).then_some(path)
     })
 }
 
 /// Whether a file has an image extension.
-pub(crate) fn is_picture(file: &Path) -> bool {
-    file.extension().is_some_and(|ending| ENDINGS.iter().any(|known| ending.eq_ignore_ascii_case(known)))
+pub(crate) fn has_image_extension(file: &Path) -> bool {
+    file.extension()
+        .is_some_and(|ending| IMAGE_EXTENSIONS.iter().any(|known| ending.eq_ignore_ascii_case(known)))
 }

@@ -181,7 +181,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_direction_follows_the_language_unless_its_script_is_said() {
+    fn the_direction_follows_the_language_unless_a_script_is_given() {
         for rtl in ["ar", "he-IL", "FA", "ur_PK", "az-Arab", "pa-Arab-PK"] {
             assert_eq!(direction(rtl), Some("rtl"), "{rtl}");
         }
@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn tags_are_told_from_other_short_words() {
+    fn tags_are_distinguished_from_other_short_words() {
         assert!(["uk", "pt-br", "zh_CN", "zh-Hans", "EN"].into_iter().all(is_tag));
         assert!(!["go", "api", "uk-", "en-us-x", "v2", "de-"].into_iter().any(is_tag));
         assert_eq!(

@@ -34,7 +34,7 @@ pub(crate) fn css(sheet: &str) -> String {
                 rest = keep(&mut text, rest, end);
             } else {
                 // A comment that separates two words is replaced with an empty comment.
-                let parts = |letter: char| !letter.is_whitespace() && !is_edge(letter);
+                let parts = |letter: char| !letter.is_whitespace() && !is_separator(letter);
                 let next = rest[end..].chars().next();
                 if text.chars().next_back().is_some_and(parts) && next.is_some_and(parts) {
                     text.push_str("/**/");
@@ -43,7 +43,7 @@ pub(crate) fn css(sheet: &str) -> String {
             }
         } else if first.is_whitespace() {
             rest = rest.trim_start();
-            let is_needed = |letter: char| !is_edge(letter) && !letter.is_whitespace();
+            let is_needed = |letter: char| !is_separator(letter) && !letter.is_whitespace();
             if text.chars().next_back().is_some_and(is_needed) && !rest.starts_with(['{', '}', ';', ',']) {
                 text.push(' ');
             }
@@ -53,7 +53,7 @@ pub(crate) fn css(sheet: &str) -> String {
             rest = keep(&mut text, rest, escape_end(rest));
         } else {
             // An escaped space is part of a name.
-            if is_edge(first) && text.ends_with(' ') && !text.ends_with("\\ ") {
+            if is_separator(first) && text.ends_with(' ') && !text.ends_with("\\ ") {
                 text.pop();
             }
             rest = keep(&mut text, rest, first.len_utf8());
@@ -63,7 +63,7 @@ pub(crate) fn css(sheet: &str) -> String {
 }
 
 /// Whether a character needs no space on either side.
-fn is_edge(letter: char) -> bool {
+fn is_separator(letter: char) -> bool {
     matches!(letter, '{' | '}' | ';' | ',')
 }
 
@@ -100,7 +100,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn comments_stay_behind_and_code_does_not() {
+    fn comments_are_removed_and_code_is_kept() {
         let text = "// Why.\n/** What.\n * @param */\nfunction f() {\n  // Why here.\n\n  return \"//\"; // how\n}\n";
         assert_eq!(script(text), "function f() {\nreturn \"//\"; // how\n}\n");
     }
@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sheet_keeps_what_it_means() {
+    fn minifying_a_style_sheet_preserves_its_meaning() {
         for (sheet, slim) in [
             (
                 "/* a */\na b > c,\nd {\n  color: red;\n  margin: 0 1px;\n}\n",

@@ -22,10 +22,10 @@ const BYTES_MAX: u64 = 512 << 20;
 const SPARE: u64 = 64 << 20;
 
 /// The size of the write buffer in bytes. Most records are too short to justify a system call.
-const GATHERED: usize = 256 << 10;
+const BUFFER_SIZE: usize = 256 << 10;
 
 /// The size of a record's header, which contains its key, checksum, and length.
-const HEAD: usize = 32 + 8 + 8;
+const HEADER_SIZE: usize = 32 + 8 + 8;
 
 /// A cache of records in one file.
 #[derive(Debug)]
@@ -93,13 +93,13 @@ impl Pack {
         let mut places = HashMap::default();
         let mut end = 0_u64;
         let mut reader = BufReader::new(&file);
-        let mut head = [0; HEAD];
+        let mut head = [0; HEADER_SIZE];
         while reader.read_exact(&mut head).is_ok() {
             let (key, sum, size) = parts(&head);
-            let next = end.saturating_add(HEAD as u64).saturating_add(size);
+            let next = end.saturating_add(HEADER_SIZE as u64).saturating_add(size);
             // Nothing after a truncated record is valid.
             let Ok(bytes) = usize::try_from(size) else { break };
-            let start = end + HEAD as u64;
+            let start = end + HEADER_SIZE as u64;
             if next > length {
                 break;
             }
@@ -126,20 +126,20 @@ impl Pack {
         open.file.seek(SeekFrom::Start(start)).ok()?;
         open.file.read_exact(&mut bytes).ok()?;
         drop(open);
-        (sum_of(&bytes) == sum).then_some(bytes)
+        (checksum(&bytes) == sum).then_some(bytes)
     }
 
     /// Stores a record and returns whether that succeeded.
     pub(crate) fn add(&self, key: Key, text: &[u8]) -> bool {
-        let sum = sum_of(text);
+        let sum = checksum(text);
         let mut open = self.lock();
         let Some(end) = open.end.filter(|end| *end < BYTES_MAX) else { return false };
-        let start = end + (open.gathered.len() + HEAD) as u64;
+        let start = end + (open.gathered.len() + HEADER_SIZE) as u64;
         for part in [&key[..], &sum, &(text.len() as u64).to_le_bytes(), text] {
             open.gathered.extend_from_slice(part);
         }
         open.places.insert(key, Place { start, length: text.len(), sum, is_used: true });
-        if open.gathered.len() >= GATHERED {
+        if open.gathered.len() >= BUFFER_SIZE {
             open.flush();
         }
         open.end.is_some()
@@ -172,7 +172,7 @@ impl Pack {
     }
 }
 
-fn parts(head: &[u8; HEAD]) -> (Key, [u8; 8], u64) {
+fn parts(head: &[u8; HEADER_SIZE]) -> (Key, [u8; 8], u64) {
     let (mut key, mut sum, mut size) = ([0; 32], [0; 8], [0; 8]);
     key.copy_from_slice(&head[..32]);
     sum.copy_from_slice(&head[32..40]);
@@ -180,7 +180,7 @@ fn parts(head: &[u8; HEAD]) -> (Key, [u8; 8], u64) {
     (key, sum, u64::from_le_bytes(size))
 }
 
-fn sum_of(bytes: &[u8]) -> [u8; 8] {
+fn checksum(bytes: &[u8]) -> [u8; 8] {
     let mut sum = [0; 8];
     sum.copy_from_slice(&blake3::hash(bytes).as_bytes()[..8]);
     sum
@@ -191,7 +191,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_come_back_in_another_run_and_a_damaged_one_does_not() {
+    fn records_persist_across_runs_unless_corrupted() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("deep/pack");
         let pack = Pack::open(&path).unwrap();
@@ -200,7 +200,7 @@ mod tests {
         }
         drop(pack);
         let mut bytes = fs::read(&path).unwrap();
-        bytes[HEAD + 3] ^= 1;
+        bytes[HEADER_SIZE + 3] ^= 1;
         // Truncate the last record, as a crash would.
         bytes.pop();
         fs::write(&path, &bytes).unwrap();
@@ -215,7 +215,7 @@ mod tests {
     #[test]
     fn a_text_is_found_before_and_after_it_is_written() {
         let pack = Pack::temporary().unwrap();
-        let text = |number: u8| vec![number; usize::from(number) * GATHERED / 50];
+        let text = |number: u8| vec![number; usize::from(number) * BUFFER_SIZE / 50];
         for newest in 0..40 {
             assert!(pack.add([newest; 32], &text(newest)));
             assert!((0..=newest).all(|number| pack.get(&[number; 32]) == Some(text(number))));
@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn of_two_at_once_the_second_only_reads() {
+    fn a_second_concurrent_user_is_read_only() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("pack");
         let first = Pack::open(&path).unwrap();

@@ -217,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn quotes_open_after_blanks_and_brackets_and_close_elsewhere() {
+    fn quotes_open_after_spaces_and_brackets_and_close_elsewhere() {
         assert_eq!(english("\"Yes,\" (\"no\") 'maybe'."), "“Yes,” (“no”) ‘maybe’.");
         assert_eq!(english("He said: \"'Tis so.\""), "He said: “‘Tis so.”");
         assert_eq!(
@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn what_only_looks_like_punctuation_stays() {
+    fn text_that_only_resembles_punctuation_is_unchanged() {
         for text in
             ["--flag and -v", "5'10\" tall", "a/.../b and ../c", "$5--", "----", "etcd--1", "' and \"\"\""]
         {
@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn code_is_left_alone_and_what_is_quoted_may_hold_it() {
+    fn code_is_unchanged_and_can_appear_in_a_quotation() {
         let markdown = "\"`a\"b` is *\"c\"*\" and <code>\"d\"</code> \"e\"\n\n    \"f\" -- g\n\n\"h\"";
         let mut events: Vec<_> = Parser::new_ext(markdown, Options::empty()).collect();
         Typography::of("en").events(&mut events);

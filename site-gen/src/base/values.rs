@@ -77,7 +77,7 @@ pub(crate) fn colon_hint(text: &str, at: usize) -> Option<String> {
 
 /// On failure, returns the reason and its byte offset.
 fn yaml(text: &str) -> Result<Value, (String, usize)> {
-    let parsed = guard::tried(|| guard::yaml(text)).ok_or(("the parser failed".to_owned(), 0))?;
+    let parsed = guard::catch_panic(|| guard::yaml(text)).ok_or(("the parser failed".to_owned(), 0))?;
     parsed.map_err(|error| {
         let number = |number| usize::try_from(number).unwrap_or(1);
         let at = error.location().map_or(0, |at| offset(text, number(at.line()), number(at.column())));

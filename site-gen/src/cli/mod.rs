@@ -204,27 +204,27 @@ pub(crate) fn run() -> ExitCode {
         format: Format::Human,
     };
     let outcome = match Arguments::parse().command.unwrap_or_else(build) {
-        Command::New(new) => new.run().and_then(|text| printed(&text)).map(|()| ExitCode::SUCCESS),
-        Command::Init { folder, origin } => begun(&folder, &origin.or_built_from()),
+        Command::New(new) => new.run().and_then(|text| print_stdout(&text)).map(|()| ExitCode::SUCCESS),
+        Command::Init { folder, origin } => run_init(&folder, &origin.or_built_from()),
         Command::Build { build, date, format } => built(&build.options(), date.date, format),
         Command::Serve { build, date, port, open } => {
             let progress = ProgressLine::default();
             site_gen::serve::run_with_date(&build.options(), date.date, port, open, &progress)
                 .map(|()| ExitCode::SUCCESS)
         }
-        Command::Check { source, date, format } => checked(&source.options(), date.date, format),
+        Command::Check { source, date, format } => run_check(&source.options(), date.date, format),
         Command::Files { source, date, drafts, format } => {
             list_files(&BuildOptions { drafts, ..source.options() }, date.date, format)
         }
-        Command::Renew { source } => renewed(&source.options()),
+        Command::Renew { source } => migrate_links(&source.options()),
         Command::Demos { config, format } => {
-            listed(&SourceArguments { config, ..SourceArguments::default() }.options(), format)
+            print_demo_list(&SourceArguments { config, ..SourceArguments::default() }.options(), format)
         }
         Command::Completions { shell } => print_completions(shell),
         Command::Template { name, config, theme } => {
             let options = SourceArguments { config, theme, ..SourceArguments::default() }.options();
             template::run(name.as_deref(), &options)
-                .and_then(|text| printed(&text))
+                .and_then(|text| print_stdout(&text))
                 .map(|()| ExitCode::SUCCESS)
         }
     };
@@ -234,10 +234,10 @@ pub(crate) fn run() -> ExitCode {
     })
 }
 
-fn begun(folder: &Path, origin: &workflow::Origin) -> Result<ExitCode, Error> {
+fn run_init(folder: &Path, origin: &workflow::Origin) -> Result<ExitCode, Error> {
     let written = init::write(folder, origin)?;
     let place = if folder == Path::new(".") { String::new() } else { format!(" in `{}`", folder.display()) };
-    printed(&format!(
+    print_stdout(&format!(
         "{written}\nRun `site-gen serve --open`{place} to preview the site. It reloads whenever you save a file.\n"
     ))?;
     Ok(ExitCode::SUCCESS)
@@ -249,12 +249,12 @@ fn built(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Res
         (true, _) => "nothing written".to_owned(),
         (false, files) => format!("{files} files in {}", options.out_dir().display()),
     };
-    shown(&built, format, options.strict, &outcome)
+    show_report(&built, format, options.strict, &outcome)
 }
 
-fn checked(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Result<ExitCode, Error> {
-    let checked = Build::new(options).with_date(date).check(&ProgressLine::default())?;
-    shown(&checked, format, options.strict, "checked only")
+fn run_check(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Result<ExitCode, Error> {
+    let run_check = Build::new(options).with_date(date).check(&ProgressLine::default())?;
+    show_report(&run_check, format, options.strict, "checked only")
 }
 
 fn list_files(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Result<ExitCode, Error> {
@@ -265,7 +265,7 @@ fn list_files(options: &BuildOptions, date: Option<BuildDate>, format: Format) -
         }
         return Ok(ExitCode::from(CONTENT_FAULT));
     }
-    printed(&match format {
+    print_stdout(&match format {
         Format::Human => file_list::for_people(&list.files),
         Format::Json => file_list::for_programs(&list.files),
     })?;
@@ -273,7 +273,7 @@ fn list_files(options: &BuildOptions, date: Option<BuildDate>, format: Format) -
 }
 
 /// Prints a report, including module times if requested, and returns the exit code.
-fn shown(built: &Outcome, format: Format, strict: bool, outcome: &str) -> Result<ExitCode, Error> {
+fn show_report(built: &Outcome, format: Format, strict: bool, outcome: &str) -> Result<ExitCode, Error> {
     let Outcome { report, withheld, times, .. } = built;
     match format {
         Format::Human => {
@@ -305,7 +305,7 @@ fn shown(built: &Outcome, format: Format, strict: bool, outcome: &str) -> Result
                 report.diagnostics.iter().map(site_gen::Diagnostic::to_json).collect();
             lines.extend(times.iter().map(time));
             lines.push(summary(built));
-            printed(&(lines.join("\n") + "\n"))?;
+            print_stdout(&(lines.join("\n") + "\n"))?;
         }
     }
     let code = if report.failed(strict) { CONTENT_FAULT } else { 0 };
@@ -341,7 +341,7 @@ fn summary(Outcome { report, withheld, .. }: &Outcome) -> String {
     .to_string()
 }
 
-fn renewed(options: &BuildOptions) -> Result<ExitCode, Error> {
+fn migrate_links(options: &BuildOptions) -> Result<ExitCode, Error> {
     let renewals = site_gen::renew(options, &ProgressLine::default())?;
     for Renewal { file, line, demo, is_renewed } in &renewals {
         let outcome = match is_renewed {
@@ -359,9 +359,9 @@ fn renewed(options: &BuildOptions) -> Result<ExitCode, Error> {
     Ok(ExitCode::from(if is_done { 0 } else { CONTENT_FAULT }))
 }
 
-fn listed(options: &BuildOptions, format: Format) -> Result<ExitCode, Error> {
+fn print_demo_list(options: &BuildOptions, format: Format) -> Result<ExitCode, Error> {
     let list = site_gen::list_demos(options, &ProgressLine::default())?;
-    printed(&match format {
+    print_stdout(&match format {
         Format::Human => demo_list::for_people(&list.demos),
         Format::Json => demo_list::for_programs(&list.demos),
     })?;
@@ -374,12 +374,12 @@ fn listed(options: &BuildOptions, format: Format) -> Result<ExitCode, Error> {
 fn print_completions(shell: clap_complete::Shell) -> Result<ExitCode, Error> {
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut Arguments::command(), "site-gen", &mut script);
-    printed(&String::from_utf8_lossy(&script))?;
+    print_stdout(&String::from_utf8_lossy(&script))?;
     Ok(ExitCode::SUCCESS)
 }
 
 /// Prints to standard output. A pipe closed by a reader such as `head` is not an error.
-fn printed(text: &str) -> Result<(), Error> {
+fn print_stdout(text: &str) -> Result<(), Error> {
     match std::io::stdout().write_all(text.as_bytes()) {
         Err(error) if error.kind() != std::io::ErrorKind::BrokenPipe => {
             Err(Error::io("write to", Path::new("standard output"))(error))

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use site_gen::Progress;
 
-const PATIENCE: Duration = Duration::from_secs(1);
+const DISPLAY_DELAY: Duration = Duration::from_secs(1);
 
 /// Names a stage on standard error once it has taken longer than a second.
 #[derive(Debug, Default)]
@@ -22,7 +22,7 @@ impl Progress for ProgressLine {
         let name = name.to_owned();
         *self.running.lock().unwrap_or_else(PoisonError::into_inner) = Some(over);
         thread::spawn(move || {
-            if is_over.recv_timeout(PATIENCE) == Err(RecvTimeoutError::Timeout) {
+            if is_over.recv_timeout(DISPLAY_DELAY) == Err(RecvTimeoutError::Timeout) {
                 eprintln!("{name} …");
             }
         });

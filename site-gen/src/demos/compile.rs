@@ -18,9 +18,9 @@ use crate::base::minify;
 use crate::{DemoMode, Error, Progress};
 
 /// The demos' plain JavaScript, stored next to the crate. It is appended to the glue to avoid another request.
-const PAGE_SIDE: &str = "demos-wasm/page/src/patch.js";
+const PAGE_SCRIPT: &str = "demos-wasm/page/src/patch.js";
 /// The additional JavaScript for editor demos.
-const SHEET_SIDE: &str = "demos-wasm/page/src/sheet.js";
+const EDITOR_SCRIPT: &str = "demos-wasm/page/src/sheet.js";
 
 /// Whether a wanted family has not been compiled, which an empty module stands for.
 pub(super) fn lacks(modules: &Modules, is_wanted: Wanted<'_>) -> bool {
@@ -31,7 +31,7 @@ pub(super) fn lacks(modules: &Modules, is_wanted: Wanted<'_>) -> bool {
 type Memory = BTreeMap<(PathBuf, DemoMode, Profile), (blake3::Hash, Compiled)>;
 
 /// Compiles the demos, unless this process has already compiled the same sources.
-pub(super) fn remembered(
+pub(super) fn compile_cached(
     workspace: &Path,
     mode: DemoMode,
     profile: Profile,
@@ -78,7 +78,7 @@ fn compile(
         let path = workspace.join(name);
         fs::read_to_string(&path).map_err(Error::io("read", &path))
     };
-    let (page_side, sheet_side) = (side(PAGE_SIDE)?, side(SHEET_SIDE)?);
+    let (page_side, sheet_side) = (side(PAGE_SCRIPT)?, side(EDITOR_SCRIPT)?);
     let place = Kept::place(workspace, sources, &made_by, profile);
     let kept = place.as_ref().and_then(Kept::read).filter(|modules| modules.len() == FAMILIES.len());
     let mut made = kept.unwrap_or_else(|| vec![Default::default(); FAMILIES.len()]);

@@ -12,14 +12,14 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
 
 use super::bindings::{JSON_MESSAGES, compiled_module};
-use super::installed::{self, PAGE_SIDE, SHEET_SIDE};
+use super::installed::{self, EDITOR_SCRIPT, PAGE_SCRIPT};
 use super::kept::Kept;
 use super::pack_assets::{RUNTIME, TAKE_OVER};
 use super::profile::Profile;
 use super::recipe::{EXERCISE_MODULES, build_exercise_modules};
 use super::toolchain::{ensure_target, run};
 use super::workspace::{fingerprint, workspace};
-use super::{fuel, is_alone};
+use super::{fuel, has_no_demo_sources};
 use crate::base::hash::hashed_name;
 use crate::base::minify;
 use crate::{BuildOptions, Error, Progress, Silent};
@@ -70,7 +70,7 @@ fn state() -> MutexGuard<'static, State> {
 /// # Errors
 /// If a tool is missing, or the modules do not compile.
 pub(crate) fn assets(options: &BuildOptions, progress: &dyn Progress) -> Result<ExerciseRuntime, Error> {
-    let sources = if is_alone(options) && installed::has_exercise_modules() {
+    let sources = if has_no_demo_sources(options) && installed::has_exercise_modules() {
         None
     } else {
         let workspace = workspace(options.root())?;
@@ -169,7 +169,7 @@ fn name_files(modules: Modules) -> ExerciseRuntime {
         files[name] = json!({ "base64": base64, "variable": variable, "wasm": wasm });
     }
     runtime.with_script(&minify::script(&format!(
-        "var exerciseRuntime=(()=>{{\n{PAGE_SIDE}\n{SHEET_SIDE}\n{TAKE_OVER}\n{RUNTIME}\n{SCRIPTS}\n\
+        "var exerciseRuntime=(()=>{{\n{PAGE_SCRIPT}\n{EDITOR_SCRIPT}\n{TAKE_OVER}\n{RUNTIME}\n{SCRIPTS}\n\
          return exerciseBindings({files})}})();\n"
     )))
 }

@@ -8,14 +8,14 @@ use super::{FAMILIES, Modules};
 static MODULES: &[(&str, [&[u8]; 2])] = include!(concat!(env!("OUT_DIR"), "/modules.rs"));
 
 /// The demos' plain JavaScript.
-pub(super) const PAGE_SIDE: &str =
+pub(super) const PAGE_SCRIPT: &str =
     include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/patch.js"));
 /// The additional JavaScript for editor demos.
-pub(super) const SHEET_SIDE: &str =
+pub(super) const EDITOR_SCRIPT: &str =
     include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/sheet.js"));
 
 /// Whether this program has embedded modules.
-pub(super) fn are_there() -> bool {
+pub(super) fn has_modules() -> bool {
     !MODULES.is_empty()
 }
 

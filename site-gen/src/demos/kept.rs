@@ -14,7 +14,7 @@ use crate::base::disk_cache;
 pub(super) type Modules = Vec<(Vec<u8>, Vec<u8>)>;
 
 /// The maximum number of cached results, which covers both build methods for a few versions of the sources.
-const KEPT_MAX: usize = 6;
+const ENTRIES_MAX: usize = 6;
 
 /// One cache entry.
 pub(super) struct Kept(disk_cache::Kept);
@@ -42,7 +42,7 @@ impl Kept {
         Some(Self(disk_cache::Kept::new(
             &target.join(profile.cache_folder()),
             hasher.finalize().to_hex().as_str(),
-            KEPT_MAX,
+            ENTRIES_MAX,
         )))
     }
 
@@ -82,9 +82,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_kept_comes_back() {
+    fn a_cached_result_can_be_read_back() {
         let folder = tempfile::tempdir().unwrap();
-        let kept = Kept(disk_cache::Kept::new(folder.path(), "a", KEPT_MAX));
+        let kept = Kept(disk_cache::Kept::new(folder.path(), "a", ENTRIES_MAX));
         assert_eq!(kept.read(), None);
         let modules = vec![(b"glue".to_vec(), b"\0asm".to_vec()), (Vec::new(), b"x".to_vec())];
         kept.write(&modules);
@@ -92,7 +92,7 @@ mod tests {
     }
 
     #[test]
-    fn other_sources_and_another_tool_have_another_place() {
+    fn different_sources_or_tools_use_different_entries() {
         let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
         let path = |sources: &[u8], tool: &str| {
             Kept::place(workspace, &blake3::hash(sources), tool, Profile::Optimized)

@@ -31,7 +31,7 @@ use demos::demos::{FAMILIES, Family};
 pub use self::assets::{Bundle, Module};
 pub use self::bindings::compile_anew;
 use self::bindings::{made_by, wasm_pack_version};
-use self::compile::{Compiled, finished, lacks, remembered};
+use self::compile::{Compiled, compile_cached, finished, lacks};
 use self::kept::{Kept, Modules};
 use self::profile::Profile;
 pub(crate) use self::published::LiveDemos;
@@ -76,11 +76,17 @@ fn bundle_of(
     let loader = loader(statics)?;
     let compiled = if !FAMILIES.iter().any(is_wanted) {
         Compiled { modules: Modules::new(), made_by: String::new() }
-    } else if let Some(modules) = is_alone(options).then(installed::modules).flatten() {
+    } else if let Some(modules) = has_no_demo_sources(options).then(installed::modules).flatten() {
         let made_by = format!("the installed program, with wasm-bindgen {WASM_BINDGEN}");
-        Compiled { modules: finished(modules, installed::PAGE_SIDE, installed::SHEET_SIDE), made_by }
+        Compiled { modules: finished(modules, installed::PAGE_SCRIPT, installed::EDITOR_SCRIPT), made_by }
     } else {
-        remembered(&workspace(options.root())?, options.demos, Profile::requested()?, is_wanted, progress)?
+        compile_cached(
+            &workspace(options.root())?,
+            options.demos,
+            Profile::requested()?,
+            is_wanted,
+            progress,
+        )?
     };
     Ok(assets::name(&compiled, is_wanted, loader))
 }
@@ -93,19 +99,19 @@ pub(crate) fn need_compiling(options: &BuildOptions) -> bool {
         Kept::place(&workspace, &fingerprint(&workspace).ok()?, &tool, Profile::requested().ok()?)?.read()
     };
     options.demos != DemoMode::None
-        && !is_alone(options)
+        && !has_no_demo_sources(options)
         && kept().is_none_or(|modules| lacks(&modules, &|_| true))
 }
 
 /// Whether the site has no demo sources of its own, so that an installed program's embedded demos are the newest
 /// available.
-fn is_alone(options: &BuildOptions) -> bool {
+fn has_no_demo_sources(options: &BuildOptions) -> bool {
     !options.root().join("demos-wasm/Cargo.toml").is_file()
 }
 
 /// Whether the site uses the demos that were compiled into this program, so that their source does not matter.
 pub(crate) fn are_embedded(options: &BuildOptions) -> bool {
-    is_alone(options) && installed::are_there()
+    has_no_demo_sources(options) && installed::has_modules()
 }
 
 /// A string that identifies all inputs to [`bundle`]. Returns `None` if there is nothing to compile or no compiler.
@@ -153,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn the_version_said_to_people_is_the_one_that_is_locked() {
+    fn the_reported_version_matches_the_lock_file() {
         let lock = include_str!("../../../Cargo.lock");
         for package in ["wasm-bindgen", "wasm-bindgen-cli-support"] {
             assert!(

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
-use super::installed::{PAGE_SIDE, SHEET_SIDE};
+use super::installed::{EDITOR_SCRIPT, PAGE_SCRIPT};
 use super::{Module, fuel};
 use crate::Error;
 use crate::base::hash::hashed_name;
@@ -72,7 +72,7 @@ pub(crate) fn assets(pack_name: &str, wasm: &[u8]) -> Result<PackAssets, Error> 
 fn glue(family: &str) -> String {
     // A page can load several packs and built-in modules, so each script has its own scope.
     minify::script(&format!(
-        "var {family}_bindgen=(()=>{{\n{PAGE_SIDE}\n{SHEET_SIDE}\n{TAKE_OVER}\n{RUNTIME}\n\
+        "var {family}_bindgen=(()=>{{\n{PAGE_SCRIPT}\n{EDITOR_SCRIPT}\n{TAKE_OVER}\n{RUNTIME}\n\
          return withTakeOver(packBindings())}})();\n"
     ))
 }

@@ -28,8 +28,10 @@ pub fn unsilenced(diagnostics: Vec<Diagnostic>, pages: &BTreeMap<SourcePath, Str
         let Some(place) = &diagnostic.place else { return false };
         if !comments.contains_key(&diagnostic.file) {
             let text = pages.get(&SourcePath::new(diagnostic.file.as_str()));
-            comments
-                .insert(diagnostic.file.clone(), text.map_or_else(HashMap::default, |text| speaking(text)));
+            comments.insert(
+                diagnostic.file.clone(),
+                text.map_or_else(HashMap::default, |text| allow_comment_lines(text)),
+            );
         }
         let lines = &comments[&diagnostic.file];
         let says = |line: usize| lines.get(&line).copied();
@@ -40,7 +42,7 @@ pub fn unsilenced(diagnostics: Vec<Diagnostic>, pages: &BTreeMap<SourcePath, Str
 }
 
 /// The lines of a text that contain an allow comment, by line number.
-fn speaking(text: &str) -> HashMap<usize, &str> {
+fn allow_comment_lines(text: &str) -> HashMap<usize, &str> {
     (1..).zip(text.lines()).filter(|(_, line)| line.contains(MARK)).collect()
 }
 
@@ -68,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn a_comment_on_its_own_line_speaks_for_the_next_line_only() {
+    fn a_comment_on_its_own_line_applies_to_the_next_line_only() {
         let text = "<!-- site-gen: allow dead-link -->\n[x](y.md)\n[z](y.md)\n";
         let pages = BTreeMap::from([(SourcePath::new("a.md"), text.to_owned())]);
         let at = |start: usize| Diagnostic::warning("dead-link", "a.md", "").at(text, start..start + 1);

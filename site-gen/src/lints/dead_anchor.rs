@@ -11,7 +11,7 @@ use crate::site::COMMON_CAUSE_MIN;
 use crate::site::{Anchor, AnchorState, Page, PageIndex, Site, Target, letters, relative_url};
 
 /// The maximum number of bytes after a URL to search for the end of its link.
-const BEHIND_MAX: usize = 100;
+const LOOKAHEAD_MAX: usize = 100;
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let mut found = Vec::new();
@@ -102,7 +102,7 @@ fn is_placeholder(document: &Document, link: &Link) -> bool {
         return link.destination.starts_with('#') && !link.title.is_empty();
     }
     let behind = document.text.get(link.span.end..).unwrap_or_default();
-    let inside = behind[..behind.floor_char_boundary(BEHIND_MAX)].split_once("</a>");
+    let inside = behind[..behind.floor_char_boundary(LOOKAHEAD_MAX)].split_once("</a>");
     inside.and_then(|(inside, _)| inside.split_once('>')).is_some_and(|(tag, text)| {
         link.destination.starts_with('#') && tag.contains("title=") && !text.contains(char::is_alphanumeric)
     })

@@ -32,7 +32,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         dead.extend(document.links.iter().zip(&page.targets).filter_map(|(link, target)| match target {
             Target::Dead(path) => Some((document, link, path.as_str())),
             Target::Other(address) => {
-                odd.extend(odd_scheme(document, link, address));
+                odd.extend(unusual_scheme(document, link, address));
                 None
             }
             _ => None,
@@ -54,20 +54,21 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         if site.absence(path) == Some(Absence::Withheld) {
             return withheld(document, link).one_of("links to withheld pages");
         }
-        let slip = backslashes(document, link).or_else(|| {
-            slip(link, defined.entry(document.path.as_str()).or_insert_with(|| labels(document)))
+        let non_path_hint = backslashes(document, link).or_else(|| {
+            non_path_hint(link, defined.entry(document.path.as_str()).or_insert_with(|| labels(document)))
         });
-        if let Some(hint) = slip {
-            return told(site, document, link, path, None)
+        if let Some(hint) = non_path_hint {
+            return dead_link_diagnostic(site, document, link, path, None)
                 .hint(hint)
                 .one_of(format!("links to `{}`", link.destination));
         }
         // Don't suggest the current page just because its name is similar.
         let is_other = |file: &str| file != document.path.as_str() || path.ends_with(document.path.name());
-        let nearest = files.nearest(path).filter(|file| is_other(file) && can_be_meant(site, link, file));
+        let nearest =
+            files.nearest(path).filter(|file| is_other(file) && is_plausible_target(site, link, file));
         // The macro in the link, or the exclusion of its target, has already been reported.
         let is_advice = link.destination.contains("{{") || site.absence(path) == Some(Absence::Reported);
-        let problem = Diagnostic { is_advice, ..told(site, document, link, path, nearest) };
+        let problem = Diagnostic { is_advice, ..dead_link_diagnostic(site, document, link, path, nearest) };
         let problem = match missed
             .whole_folder(path)
             .filter(|_| !link.is_image && nearest.is_none() && problem.cause.is_none())
@@ -87,7 +88,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
 }
 
 /// The diagnostic for a URL whose scheme few readers can open.
-fn odd_scheme(document: &Document, link: &Link, address: &str) -> Option<Diagnostic> {
+fn unusual_scheme(document: &Document, link: &Link, address: &str) -> Option<Diagnostic> {
     let (scheme, rest) = address.split_once(':')?;
     if scheme.len() == 1 && rest.starts_with(['\\', '/']) {
         let problem = document.warning(
@@ -125,7 +126,7 @@ fn backslashes(document: &Document, link: &Link) -> Option<String> {
 }
 
 /// The hint for a link destination that wasn't intended as a path.
-fn slip(link: &Link, labels: &HashSet<String>) -> Option<String> {
+fn non_path_hint(link: &Link, labels: &HashSet<String>) -> Option<String> {
     let written = link.destination.as_str();
     if labels.contains(&written.to_lowercase()) {
         return Some(format!(
@@ -175,7 +176,7 @@ fn generated(document: &Document, link: &Link) -> Diagnostic {
 
 /// Whether a file is a plausible target for a link. A page is not plausible for an image, or if it lacks the heading
 /// that the link names.
-fn can_be_meant(site: &Site, link: &Link, file: &str) -> bool {
+fn is_plausible_target(site: &Site, link: &Link, file: &str) -> bool {
     let Some(page) = site.page_of(&SourcePath::new(file)) else { return true };
     let part = link
         .destination
@@ -188,7 +189,13 @@ fn can_be_meant(site: &Site, link: &Link, file: &str) -> bool {
         })
 }
 
-fn told(site: &Site, document: &Document, link: &Link, path: &str, nearest: Option<&str>) -> Diagnostic {
+fn dead_link_diagnostic(
+    site: &Site,
+    document: &Document,
+    link: &Link,
+    path: &str,
+    nearest: Option<&str>,
+) -> Diagnostic {
     let what = if link.is_image { "image" } else { "link to" };
     let warning = |rest: &str| {
         document.warning("dead-link", link.span.clone(), format!("{what} `{}` {rest}", link.destination))

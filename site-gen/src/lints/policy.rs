@@ -44,7 +44,7 @@ pub(crate) struct Problems {
 /// Of the files that were omitted because they could run script, keeps those worth a diagnostic. A file that would only be
 /// published if a page linked to it is not missed otherwise. That applies to all files of a project that is read as a whole.
 pub(crate) fn retain_linked(omitted: &mut Vec<Diagnostic>, site: &Site, is_whole_project: bool) {
-    let missed = if omitted.is_empty() { BTreeSet::new() } else { site.missed_files() };
+    let missed = if omitted.is_empty() { BTreeSet::new() } else { site.dead_link_targets() };
     omitted.retain(|Diagnostic { file, .. }| {
         !is_whole_project && !site.needs_link(file) || missed.contains(published_at(file))
     });
@@ -77,7 +77,7 @@ impl Problems {
     /// Drops warnings about files that did not become pages, and adds the diagnostics from assembling the site.
     pub(crate) fn add_assembly(&mut self, assembly: Vec<Diagnostic>, site: &Site, config: &Config) {
         self.content
-            .retain(|problem| problem.severity == Severity::Error || !site.has_left_out(&problem.file));
+            .retain(|problem| problem.severity == Severity::Error || !site.is_superseded(&problem.file));
         let is_repository = config.project.pages.skips_non_documentation;
         // Among a program's sources, a file in another markup language is rarely meant as a page.
         self.content.extend(assembly.into_iter().map(|problem| {
@@ -110,7 +110,7 @@ impl Problems {
 
 /// Turns diagnostics about omitted files into notes, unless a dead link has the file's name.
 fn downgrade_unlinked<'a>(problems: impl Iterator<Item = &'a mut Diagnostic>, site: &Site) {
-    let names: BTreeSet<_> = site.missed_files().into_iter().flat_map(|path| path.split('/')).collect();
+    let names: BTreeSet<_> = site.dead_link_targets().into_iter().flat_map(|path| path.split('/')).collect();
     for problem in problems {
         let paths =
             [problem.file.as_str(), problem.file.trim_end_matches("/index.html").trim_end_matches(".html")];

@@ -103,7 +103,7 @@ mod tests {
     use super::unwritable;
 
     #[test]
-    fn names_that_windows_refuses_are_known() {
+    fn names_that_windows_rejects_are_detected() {
         for name in ["con.md", "COM1", "aux.tar.gz", "a:b.md", "a\tb.md", "why?.md", "end.", "nul .txt"] {
             assert!(unwritable(name).is_some(), "{name}");
         }

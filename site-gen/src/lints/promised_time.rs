@@ -29,7 +29,12 @@ pub struct ModuleTime {
 impl fmt::Display for ModuleTime {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { file, promised, open } = self;
-        write!(formatter, "{file}: stated time {}, estimated {} min: {open}", said(*promised), open.minutes())
+        write!(
+            formatter,
+            "{file}: stated time {}, estimated {} min: {open}",
+            format_minutes(*promised),
+            open.minutes()
+        )
     }
 }
 
@@ -45,17 +50,18 @@ pub fn times(site: &Site, cache: &Cache) -> (Vec<ModuleTime>, Vec<Diagnostic>) {
 }
 
 fn measured(page: &Page, document: &Document, cache: &Cache) -> (Option<ModuleTime>, Vec<Diagnostic>) {
-    let promise = promise(document).filter(|_| page.kind == PageKind::Module);
-    if promise.is_none() && document.summaries.is_empty() {
+    let stated_time = stated_time(document).filter(|_| page.kind == PageKind::Module);
+    if stated_time.is_none() && document.summaries.is_empty() {
         return (None, Vec::new());
     }
     let (open, folds) = cache.result(key("way", document), || way(document));
-    let mut problems: Vec<_> = folds.iter().filter_map(|fold| untrue(fold, document, cache)).collect();
-    let module = promise.map(|(field, promised)| {
+    let mut problems: Vec<_> =
+        folds.iter().filter_map(|fold| check_section_time(fold, document, cache)).collect();
+    let module = stated_time.map(|(field, promised)| {
         let open = Time::of(&open, document, cache);
         let module = ModuleTime { file: document.path.as_str().to_owned(), promised, open };
         let is_marked = folds.iter().any(|fold| fold.minutes().is_some());
-        problems.extend(broken(field, &module, is_marked, document, cache));
+        problems.extend(check_module_time(field, &module, is_marked, document, cache));
         module
     });
     (module, problems)
@@ -68,7 +74,7 @@ fn key(what: &str, document: &Document) -> Key {
 }
 
 /// The metadata field that states a time, with its minimum and maximum in minutes.
-fn promise(document: &Document) -> Option<(&Field, (usize, usize))> {
+fn stated_time(document: &Document) -> Option<(&Field, (usize, usize))> {
     document.metadata.iter().find_map(|field| {
         let label = field.label.to_lowercase();
         let is_time = label.contains("time") || label.contains("duration");
@@ -76,7 +82,7 @@ fn promise(document: &Document) -> Option<(&Field, (usize, usize))> {
     })
 }
 
-fn broken(
+fn check_module_time(
     field: &Field,
     module: &ModuleTime,
     is_marked: bool,
@@ -104,7 +110,7 @@ fn broken(
     };
     let message = format!(
         "this module's stated time is {}, but {what} takes about {} min: {time}",
-        said(promised),
+        format_minutes(promised),
         time.minutes()
     );
     let finding = document.warning("promised-time", field.span.clone(), message).hint(hint);
@@ -113,7 +119,7 @@ fn broken(
 }
 
 /// Checks a collapsible section's stated time. Such sections are short, so the tolerance is one minute.
-fn untrue(fold: &Fold, document: &Document, cache: &Cache) -> Option<Diagnostic> {
+fn check_section_time(fold: &Fold, document: &Document, cache: &Cache) -> Option<Diagnostic> {
     let (least, most) = fold.minutes()?;
     let time = Time::of(&fold.work, document, cache);
     if (least * 60..=most * 60 + 120).contains(&(time.seconds() + 60)) {
@@ -122,9 +128,9 @@ fn untrue(fold: &Fold, document: &Document, cache: &Cache) -> Option<Diagnostic>
     let minutes = time.minutes();
     let message = format!(
         "this collapsible section's stated time is {}, but it takes about {minutes} min: {time}",
-        said((least, most))
+        format_minutes((least, most))
     );
-    let hint = format!("change the stated time to `({})`", said((minutes, minutes)));
+    let hint = format!("change the stated time to `({})`", format_minutes((minutes, minutes)));
     let finding = document.warning("promised-time", fold.span.clone(), message).hint(hint);
     let (shortest, longest) = extremes(time);
     let is_certain = shortest.seconds() > most * 60 + 60 || longest.seconds() + 60 < least * 60;
@@ -140,7 +146,7 @@ fn extremes(time: Time) -> (Time, Time) {
 }
 
 /// Formats a range of minutes, such as `25 to 30 minutes` or `1 minute`.
-fn said((least, most): (usize, usize)) -> String {
+fn format_minutes((least, most): (usize, usize)) -> String {
     match (least, most) {
         (1, 1) => "1 minute".to_owned(),
         _ if least == most => format!("{most} minutes"),

@@ -76,7 +76,8 @@ impl<'a> Files<'a> {
         let is_alike = |other: &&str| {
             let is_beside = SourcePath::new(path).folder() == SourcePath::new(*other).folder();
             let is_slip =
-                strsim::normalized_damerau_levenshtein(without_ending(path), without_ending(other)) > 0.85;
+                strsim::normalized_damerau_levenshtein(without_extension(path), without_extension(other))
+                    > 0.85;
             // A different date or number indicates a different page.
             let has_letters = stem(path).contains(char::is_alphabetic);
             has_letters
@@ -100,7 +101,7 @@ fn versions(path: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-fn without_ending(path: &str) -> &str {
+fn without_extension(path: &str) -> &str {
     &path[..path.len() - name(path).len() + stem(path).len()]
 }
 

@@ -101,7 +101,7 @@ pub(super) fn look(name: &str) -> Option<AlertKind> {
 
 /// The admonition style of a `<div>` that a tool's style sheet displays as one, such as `class="warning"`,
 /// `class="admonition tip"`, or `class="alert alert-info"`.
-pub(super) fn look_of_classes(classes: &[&str]) -> Option<AlertKind> {
+pub(super) fn style_of_classes(classes: &[&str]) -> Option<AlertKind> {
     match classes {
         [name @ ("note" | "tip" | "warning")] | ["admonition", name] => look(name),
         ["alert", name] => look(name.strip_prefix("alert-")?),
@@ -325,7 +325,7 @@ mod tests {
     }
 
     #[test]
-    fn one_box_is_understood_in_every_dialect() {
+    fn an_admonition_is_parsed_in_every_dialect() {
         for line in [
             "!!! tip \"Mind *this*\"",
             "!!! tip inline end \"Mind *this*\"",
@@ -342,7 +342,7 @@ mod tests {
     }
 
     #[test]
-    fn folds_and_tabs_are_too() {
+    fn collapsible_sections_and_tabs_are_parsed_in_every_dialect() {
         for (line, expected) in [
             ("??? question", ("fold Question false", "")),
             ("???+ note \"Open\"", ("fold Note true", "Open")),
@@ -359,7 +359,7 @@ mod tests {
     }
 
     #[test]
-    fn what_only_looks_like_one_is_none() {
+    fn text_that_resembles_an_admonition_is_ignored() {
         for line in [
             "!!!",
             "!!! 3 times",
@@ -378,7 +378,7 @@ mod tests {
     }
 
     #[test]
-    fn each_ends_as_it_began() {
+    fn each_container_closes_with_its_own_syntax() {
         assert!(closes(":::", &End::Line(":::")) && closes("::::", &End::Line(":::")));
         assert!(!closes("::: tip", &End::Line(":::")) && !closes("///", &End::Line(":::")));
         let named = End::Named("tab".to_owned());

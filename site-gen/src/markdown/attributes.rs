@@ -82,7 +82,7 @@ pub(super) fn value<'a>(info: &'a str, key: &str) -> Option<&'a str> {
 }
 
 /// The bare URLs that GitHub would autolink in a text, with their destinations.
-pub(super) fn addresses(text: &str) -> Vec<(Range<usize>, String)> {
+pub(super) fn bare_urls(text: &str) -> Vec<(Range<usize>, String)> {
     if !["@", "://", "www."].iter().any(|sign| text.contains(sign)) {
         return Vec::new();
     }
@@ -175,7 +175,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn attributes_are_told_from_braces() {
+    fn attribute_lists_are_distinguished_from_other_braces() {
         for list in
             ["{ width=\"300\" }", "{: .wide #x }", "{.md-button .md-button--primary}", "{target=_blank}"]
         {
@@ -188,8 +188,8 @@ mod tests {
     }
 
     #[test]
-    fn addresses_are_githubs() {
-        let found = |text: &str| addresses(text).into_iter().map(|(_, address)| address).collect::<Vec<_>>();
+    fn bare_urls_are_linked_as_on_github() {
+        let found = |text: &str| bare_urls(text).into_iter().map(|(_, address)| address).collect::<Vec<_>>();
         assert_eq!(
             found("(see https://a.example/b_(c)), www.b.example. me@c.example!"),
             ["https://a.example/b_(c)", "http://www.b.example", "mailto:me@c.example",]
@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn emoji_have_names_and_times_of_day_have_none() {
+    fn emoji_shortcodes_are_replaced_but_times_of_day_are_not() {
         assert_eq!(
             with_emoji("Done :tada: at 10:30:00, a::b :nope: :+1:"),
             "Done 🎉 at 10:30:00, a::b :nope: 👍"

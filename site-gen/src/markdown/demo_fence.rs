@@ -272,10 +272,10 @@ impl Reader {
 
     fn refused(&mut self, table: &DeTable<'_>, manifest: &Manifest, error: SettingsError) {
         let written = table.get("scenario").and_then(|value| value.get_ref().as_str());
-        let meant = written.filter(|_| error.key == "scenario").and_then(|written| {
+        let to_markdown = written.filter(|_| error.key == "scenario").and_then(|written| {
             nearest(written, manifest.scenarios.iter().map(|scenario| scenario.id.as_str()))
         });
-        let hint = meant.map(|name| format!("did you mean `{name}`?")).or(error.hint);
+        let hint = to_markdown.map(|name| format!("did you mean `{name}`?")).or(error.hint);
         self.fault(value_place(table, &error.key), error.message, hint);
     }
 
@@ -402,7 +402,7 @@ mod tests {
     }
 
     #[test]
-    fn a_question_that_the_run_does_not_ask_is_a_fault_with_what_was_meant() {
+    fn an_unknown_question_is_a_fault_with_a_suggestion() {
         for (fence, message) in [
             ("ask = \"next-leadr\"", "the demo `raft-election` has no question `next-leadr`"),
             (

@@ -97,14 +97,14 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_time_or_longer_than_hours_promises_nothing() {
+    fn non_times_and_units_longer_than_hours_are_ignored() {
         for text in ["", "soon", "2 weeks", "30", "5-4 min", "99999999999999999999 min", "1-2-3 min", "min"] {
             assert_eq!(minutes(text), None, "{text}");
         }
     }
 
     #[test]
-    fn only_a_time_in_brackets_at_the_end_is_one_for_a_part() {
+    fn only_a_trailing_time_in_parentheses_applies_to_a_section() {
         for (text, expected) in [
             ("With Python (12 minutes)", Some((12, 12))),
             ("Going deeper: clocks (1 minute) ", Some((1, 1))),

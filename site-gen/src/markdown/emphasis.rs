@@ -3,14 +3,14 @@
 //! CommonMark requires a space or punctuation outside `**「重要」**`, but Chinese, Japanese, and Korean text has neither
 //! there. As in other implementations, punctuation in these scripts is treated like a letter, and a letter like
 //! punctuation. The parser doesn't support that rule, but an invisible punctuation mark next to the asterisks has the
-//! same effect. `unhinged` removes the mark after parsing.
+//! same effect. `without_flanking_marks` removes the mark after parsing.
 
 use std::ops::Range;
 
 use pulldown_cmark::{CowStr, Event, Tag};
 
 /// A cuneiform punctuation mark that doesn't occur in modern text and is never displayed.
-const HINGE: char = '\u{12474}';
+const FLANKING_MARK: char = '\u{12474}';
 
 /// Whether a character belongs to a script without spaces between words, or to Korean, whose particles attach directly
 /// to words.
@@ -23,7 +23,7 @@ fn is_east_asian(character: char) -> bool {
 
 /// The positions at which a line needs the invisible mark, as empty ranges with the text to insert.
 pub(super) fn hinges(line: &str) -> Vec<(Range<usize>, String)> {
-    if line.is_ascii() || line.contains(HINGE) {
+    if line.is_ascii() || line.contains(FLANKING_MARK) {
         return Vec::new();
     }
     let mut hinges = Vec::new();
@@ -41,8 +41,10 @@ pub(super) fn hinges(line: &str) -> Vec<(Range<usize>, String)> {
         }
         let is_mark = |character: char| !character.is_alphanumeric() && !character.is_whitespace();
         match (is_mark(before), is_mark(after)) {
-            (false, true) if !before.is_whitespace() => hinges.push((start..start, HINGE.to_string())),
-            (true, false) if !after.is_whitespace() => hinges.push((end..end, HINGE.to_string())),
+            (false, true) if !before.is_whitespace() => {
+                hinges.push((start..start, FLANKING_MARK.to_string()))
+            }
+            (true, false) if !after.is_whitespace() => hinges.push((end..end, FLANKING_MARK.to_string())),
             _ => {}
         }
     }
@@ -50,9 +52,9 @@ pub(super) fn hinges(line: &str) -> Vec<(Range<usize>, String)> {
 }
 
 /// Removes the invisible marks from an event.
-pub(super) fn unhinged(event: Event<'static>) -> Event<'static> {
-    let without = |text: CowStr<'static>| match text.contains(HINGE) {
-        true => text.replace(HINGE, "").into(),
+pub(super) fn without_flanking_marks(event: Event<'static>) -> Event<'static> {
+    let without = |text: CowStr<'static>| match text.contains(FLANKING_MARK) {
+        true => text.replace(FLANKING_MARK, "").into(),
         false => text,
     };
     match event {

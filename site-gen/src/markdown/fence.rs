@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::demo_fence::{self, DemoFence};
 use super::exercise_fence::ExerciseFence;
-use super::mapped_text::Stretched;
+use super::mapped_text::MappedText;
 use super::marked_lines::{self, Marks};
 use super::widget_fence::WidgetFence;
 use crate::Diagnostic;
@@ -23,7 +23,7 @@ pub struct Fence {
     pub title: String,
     /// The element that wraps each highlighted line, by 1-based line number.
     pub marks: Marks,
-    text: Stretched,
+    text: MappedText,
     /// The span of the whole block.
     pub span: Range<usize>,
     /// The span of the label.
@@ -48,7 +48,7 @@ pub struct Fence {
 
 impl Fence {
     /// Creates a block from its info string and text.
-    pub(super) fn new(info: &str, span: Range<usize>, source: &str, text: Stretched) -> Self {
+    pub(super) fn new(info: &str, span: Range<usize>, source: &str, text: MappedText) -> Self {
         let label = label(info).to_owned();
         let label_start =
             span.start + source.get(span.clone()).and_then(|written| written.find(&label)).unwrap_or(0);

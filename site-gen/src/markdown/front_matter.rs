@@ -39,13 +39,14 @@ pub struct FrontMatter {
 }
 
 /// The maximum length, in bytes, of a value that a page can interpolate. A page may do so thousands of times.
-const SHOWN_MAX: usize = 1_024;
+const MAX_INTERPOLATED_BYTES: usize = 1_024;
 
 impl FrontMatter {
     /// Returns the value of a key such as `title` or `author.name` on one line, or `None` for a list or table.
     pub(super) fn shown(&self, key: &str) -> Option<String> {
         let on_one_line = |text: &str| {
-            (text.len() <= SHOWN_MAX).then(|| text.split_whitespace().collect::<Vec<_>>().join(" "))
+            (text.len() <= MAX_INTERPOLATED_BYTES)
+                .then(|| text.split_whitespace().collect::<Vec<_>>().join(" "))
         };
         let within = |table| {
             let mut keys = key.split('.');
@@ -107,7 +108,7 @@ const HIDDEN: [&str; 10] = [
 ];
 
 /// Folders and files that the build generates alongside the pages.
-const OURS: &[&str] = &["404.html", "assets", "cards", "embed", "robots.txt", "sitemap.xml"];
+const RESERVED_PATHS: &[&str] = &["404.html", "assets", "cards", "embed", "robots.txt", "sitemap.xml"];
 
 /// Splits a text into its front matter and the offset where its Markdown begins.
 pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<Diagnostic>) {
@@ -292,7 +293,7 @@ impl Reader<'_> {
         let is_from_root = path.contains('/') || self.path.folder().is_empty();
         let wrong = if !is_plain(path) {
             "is not a valid path relative to the site root"
-        } else if is_from_root && OURS.contains(&first_step) {
+        } else if is_from_root && RESERVED_PATHS.contains(&first_step) {
             "uses a path that is reserved for generated files"
         } else {
             let is_rooted = slug.trim().starts_with('/') && !is_from_root;
@@ -376,7 +377,7 @@ mod tests {
     }
 
     #[test]
-    fn yaml_and_toml_say_the_same() {
+    fn yaml_and_toml_are_equivalent() {
         let (yaml, end, problems) =
             read("---\ntitle: Raft\norder: 2\naliases: [old/]\nlevel: hard\n---\n# X\n");
         assert!(problems.is_empty(), "{problems:?}");
@@ -400,7 +401,7 @@ mod tests {
     }
 
     #[test]
-    fn front_matter_that_is_never_closed_is_told_at_its_beginning() {
+    fn unclosed_front_matter_is_reported_at_its_start() {
         for text in ["---\ntitle: x\n\n# Y\n", "+++\ntitle = 1\n# Y\n"] {
             let (_, end, problems) = read(text);
             let place = problems[0].place.as_ref().unwrap();
@@ -410,7 +411,7 @@ mod tests {
     }
 
     #[test]
-    fn a_mistake_in_yaml_is_told_with_one_position_only() {
+    fn a_yaml_error_is_reported_with_one_position() {
         for text in ["---\ntitle: [a\n---\n", "---\na: b: c\n---\n", "---\nx: \"a\n---\n"] {
             let (_, _, problems) = read(text);
             assert!(!problems[0].message.contains("line "), "{}", problems[0].message);
@@ -448,7 +449,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_with_a_colon_is_told_to_have_quotes() {
+    fn a_value_with_a_colon_gets_a_hint_to_quote_it() {
         let (_, _, problems) = read("---\ndraft: true\ntitle: Raft: the log\n---\n");
         let hint = problems[0].hint.as_deref();
         assert_eq!(hint, Some("quote a value that contains a colon: `title: \"Raft: the log\"`"));
@@ -463,7 +464,7 @@ mod tests {
     }
 
     #[test]
-    fn the_place_in_the_navigation_is_said_in_many_ways() {
+    fn navigation_keys_of_other_generators_are_read() {
         for said in ["order: 3", "sidebar:\n  order: 3", "sidebar_position: 3", "weight: 3", "nav_order: 3"] {
             assert_eq!(read(&format!("---\n{said}\n---\n")).0.order, Some(3.0), "{said}");
         }
@@ -472,14 +473,14 @@ mod tests {
     }
 
     #[test]
-    fn a_year_is_a_title_and_nothing_is_none() {
+    fn a_year_is_a_valid_title_and_an_empty_value_is_none() {
         let (front_matter, _, problems) = read("---\ntitle: 2024\ndescription:\naliases: old/\n---\n");
         assert_eq!((front_matter.title.as_deref(), front_matter.description), (Some("2024"), None));
         assert_eq!((front_matter.aliases, problems.len()), (vec!["old/".to_owned()], 0));
     }
 
     #[test]
-    fn mistakes_have_their_line() {
+    fn errors_report_their_line() {
         let (_, _, problems) = read("---\ntitle: [a\n---\n# X\n");
         assert_eq!(problems.len(), 1, "{problems:?}");
         let (_, _, problems) = read("---\ntitle: a\norder: first\n---\n");

@@ -13,35 +13,38 @@ pub(super) fn markdown(extra: &BTreeMap<String, Value>) -> String {
     let mut text = String::new();
     let hero = extra.get("hero").filter(|hero| hero.is_object());
     // Starlight shows this as the page's heading, and uses the page's title everywhere else.
-    if let Some(title) = hero.and_then(|hero| said(hero, "title")) {
+    if let Some(title) = hero.and_then(|hero| string_value(hero, "title")) {
         text.push_str(&format!("# {title}\n\n"));
     }
     for key in ["text", "tagline"] {
-        if let Some(said) = hero.and_then(|hero| said(hero, key)) {
+        if let Some(string_value) = hero.and_then(|hero| string_value(hero, key)) {
             let mark = if key == "tagline" { "" } else { "**" };
-            text.push_str(&format!("{mark}{said}{mark}\n\n"));
+            text.push_str(&format!("{mark}{string_value}{mark}\n\n"));
         }
     }
-    let linked = |words: String, value: &Value| match said(value, "link") {
+    let linked = |words: String, value: &Value| match string_value(value, "link") {
         Some(link) => format!("[{words}](<{link}>)"),
         None => words,
     };
     let actions = hero.and_then(|hero| hero.get("actions")?.as_array()).into_iter().flatten();
     let actions: Vec<String> = actions
-        .filter_map(|action| Some(linked(said(action, "text").or_else(|| said(action, "link"))?, action)))
+        .filter_map(|action| {
+            Some(linked(string_value(action, "text").or_else(|| string_value(action, "link"))?, action))
+        })
         .collect();
     if !actions.is_empty() {
         text.push_str(&format!("{}\n\n", actions.join(" · ")));
     }
-    if let Some(picture) = hero.and_then(|hero| picture(hero, "image", HERO_WIDTH)) {
-        text.push_str(&format!("{picture}\n\n"));
+    if let Some(image_markup) = hero.and_then(|hero| image_markup(hero, "image", HERO_WIDTH)) {
+        text.push_str(&format!("{image_markup}\n\n"));
     }
     let features = extra.get("features").and_then(Value::as_array).into_iter().flatten();
     for feature in features {
-        let Some(title) = said(feature, "title") else { continue };
-        let details = said(feature, "details").map_or(String::new(), |details| format!(": {details}"));
+        let Some(title) = string_value(feature, "title") else { continue };
+        let details =
+            string_value(feature, "details").map_or(String::new(), |details| format!(": {details}"));
         // A tag at the start of a list item could turn the whole item into raw HTML.
-        let icon = picture(feature, "icon", ICON_WIDTH).map(|icon| {
+        let icon = image_markup(feature, "icon", ICON_WIDTH).map(|icon| {
             if icon.starts_with('<') {
                 format!("<span>{}</span> ", icon.replace("<svg ", "<svg aria-hidden=\"true\" "))
             } else {
@@ -58,22 +61,23 @@ pub(super) fn markdown(extra: &BTreeMap<String, Value>) -> String {
 }
 
 /// Returns the string value of a key on one line, however it is wrapped in the YAML.
-fn said(value: &Value, key: &str) -> Option<String> {
-    let said = value.get(key)?.as_str()?.split_whitespace().collect::<Vec<_>>().join(" ");
-    (!said.is_empty()).then_some(said)
+fn string_value(value: &Value, key: &str) -> Option<String> {
+    let string_value = value.get(key)?.as_str()?.split_whitespace().collect::<Vec<_>>().join(" ");
+    (!string_value.is_empty()).then_some(string_value)
 }
 
 /// Returns the image for a key: a path, an emoji, HTML, or a table that contains one of these. A light variant is
 /// preferred to a dark one.
-fn picture(value: &Value, key: &str, width: usize) -> Option<String> {
+fn image_markup(value: &Value, key: &str, width: usize) -> Option<String> {
     let outer = value.get(key)?;
     let table = outer.get("light").filter(|light| light.is_object()).unwrap_or(outer);
-    let in_table = || ["src", "file", "light", "dark", "html"].into_iter().find_map(|key| said(table, key));
-    let source = said(value, key).or_else(in_table)?;
+    let in_table =
+        || ["src", "file", "light", "dark", "html"].into_iter().find_map(|key| string_value(table, key));
+    let source = string_value(value, key).or_else(in_table)?;
     if source.contains('<') || !source.contains(['.', '/']) {
         return Some(source);
     }
-    let alternative = said(table, "alt").or_else(|| said(outer, "alt")).unwrap_or_default();
+    let alternative = string_value(table, "alt").or_else(|| string_value(outer, "alt")).unwrap_or_default();
     Some(format!("![{alternative}](<{source}>){{ width={width} }}"))
 }
 

@@ -41,25 +41,25 @@ pub(crate) struct Include<'a> {
 }
 
 /// The maximum number of line ranges in one include.
-const STRETCHES_MAX: usize = 32;
+const MAX_RANGES: usize = 32;
 
 /// The start and end markers of a named part of a file. The name follows the marker.
 const MARKS: [(&str, &str); 3] =
     [("ANCHOR:", "ANCHOR_END:"), ("--8<-- [start:", "--8<-- [end:"), ("#region", "#endregion")];
 
 /// Every line that [`include()`] recognizes contains one of these strings.
-const INCLUDING: [&str; 10] =
+const INCLUDE_MARKERS: [&str; 10] =
     ["block:", ") lines:", "import ", "@include:", "{%", "{{", "-8<-", "<<<", "{*", "{!"];
 
 /// The lines that delimit a list of files in MkDocs' snippets and codeinclude extensions.
-pub(super) const LIST_EDGES: [&str; 3] = ["--8<--", "<!--codeinclude-->", "<!--/codeinclude-->"];
+pub(super) const LIST_DELIMITERS: [&str; 3] = ["--8<--", "<!--codeinclude-->", "<!--/codeinclude-->"];
 
 /// Returns all files that a text may include.
 pub(crate) fn includes(text: &str) -> impl Iterator<Item = Include<'_>> {
-    let lines = INCLUDING.iter().flat_map(|sign| lines_with(text, sign)).filter_map(include);
+    let lines = INCLUDE_MARKERS.iter().flat_map(|sign| lines_with(text, sign)).filter_map(include);
     let mut is_list = false;
-    let is_edge = |line: &str| LIST_EDGES.contains(&line.trim());
-    let has_list = LIST_EDGES.iter().flat_map(|edge| lines_with(text, edge)).any(is_edge);
+    let is_edge = |line: &str| LIST_DELIMITERS.contains(&line.trim());
+    let has_list = LIST_DELIMITERS.iter().flat_map(|edge| lines_with(text, edge)).any(is_edge);
     let inside = text.lines().take_while(move |_| has_list).filter(move |line| {
         is_list ^= is_edge(line);
         is_list && !is_edge(line)
@@ -257,7 +257,7 @@ impl Include<'_> {
     ///
     /// Negative numbers count from the end, where a final line break starts one more, empty line.
     fn slices<'t>(&self, lines: &[&'t str], ends_with_break: bool) -> Option<Vec<&'t str>> {
-        if !self.has_slices || self.part.split(',').count() > STRETCHES_MAX {
+        if !self.has_slices || self.part.split(',').count() > MAX_RANGES {
             return None;
         }
         let total = lines.len() + usize::from(ends_with_break);
@@ -288,7 +288,7 @@ impl Include<'_> {
             .or_else(|| self.part.strip_prefix("ln"))?
             .strip_prefix(['[', ':'])?
             .split(',');
-        let stretches: Vec<_> = written.take(STRETCHES_MAX).map(stretch).collect::<Option<_>>()?;
+        let stretches: Vec<_> = written.take(MAX_RANGES).map(stretch).collect::<Option<_>>()?;
         let kept =
             (1..).zip(lines).filter(|(number, _)| stretches.iter().any(|stretch| stretch.contains(number)));
         Some(kept.map(|(_, line)| *line).collect())
@@ -352,7 +352,7 @@ mod tests {
         "use x;\n/* ANCHOR: main */\n    fn main() {\n        run();\n    }\n/* ANCHOR_END: main */\n";
 
     #[test]
-    fn a_part_is_named_or_counted_and_loses_its_indentation() {
+    fn a_part_is_selected_by_name_or_line_and_dedented() {
         let text = |line: &str| include(line).unwrap().text(FILE).unwrap();
         assert_eq!(text("{{#include a/x.rs:main}}"), "fn main() {\n    run();\n}\n");
         assert_eq!(text("--8<-- \"a/x.rs:4:4\""), "run();\n");
@@ -367,13 +367,13 @@ mod tests {
     }
 
     #[test]
-    fn a_part_that_is_not_there_is_nothing_and_not_everything() {
+    fn a_missing_part_does_not_include_the_whole_file() {
         let part = |name: &str| include(&format!("--8<-- 'x.rs:{name}'")).unwrap().text(FILE);
         assert_eq!((part("mai"), part("main-loop")), (None, None));
     }
 
     #[test]
-    fn what_only_looks_like_one_is_none() {
+    fn lookalike_lines_are_not_includes() {
         for line in [
             "{{#title x}}",
             "{{ x }}",

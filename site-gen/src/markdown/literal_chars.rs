@@ -11,7 +11,7 @@ use super::{Dialect, math};
 
 /// The maximum number of times that a text is reparsed. Each pass halves the number of dollar signs that can still be
 /// mispaired.
-const AGAIN_MAX: usize = 6;
+const MAX_REPARSES: usize = 6;
 
 /// GFM without alerts. Our alerts allow titles and any letter case, so they are parsed from the quote's first line
 /// instead.
@@ -25,7 +25,7 @@ const OPTIONS: Options = Options::ENABLE_TABLES
 
 /// Parses a text into events and their ranges.
 pub(super) fn events(markdown: &str, dialect: Dialect) -> Vec<Located> {
-    read(markdown, dialect, AGAIN_MAX)
+    read(markdown, dialect, MAX_REPARSES)
 }
 
 fn read(markdown: &str, dialect: Dialect, again: usize) -> Vec<Located> {
@@ -33,8 +33,10 @@ fn read(markdown: &str, dialect: Dialect, again: usize) -> Vec<Located> {
     let undefined = dialect.has_shared_references.then_some(undefined);
     let parser = Parser::new_with_broken_link_callback(markdown, OPTIONS, undefined).into_offset_iter();
     let events: Vec<Located> = parser.map(|(event, range)| (event.into_static(), range)).collect();
-    let mut signs: Vec<usize> =
-        events.iter().filter_map(|(event, range)| mistaken(markdown, event, range, dialect)).collect();
+    let mut signs: Vec<usize> = events
+        .iter()
+        .filter_map(|(event, range)| misparsed_offset(markdown, event, range, dialect))
+        .collect();
     if signs.is_empty() || again == 0 {
         return events;
     }
@@ -64,7 +66,12 @@ fn is_reference(markdown: &str, link: &BrokenLink<'_>) -> bool {
 }
 
 /// Returns the offset of the character that started an event, if that character was meant literally.
-fn mistaken(markdown: &str, event: &Event<'_>, range: &Range<usize>, dialect: Dialect) -> Option<usize> {
+fn misparsed_offset(
+    markdown: &str,
+    event: &Event<'_>,
+    range: &Range<usize>,
+    dialect: Dialect,
+) -> Option<usize> {
     match event {
         Event::Start(Tag::DefinitionListDefinition) => {
             let colon = range.start + markdown.get(range.clone())?.find(':')?;

@@ -35,9 +35,9 @@ impl Macros {
         macros.expanded(BUILT_IN);
         macros.expanded(definitions);
         let lines = definitions.lines().filter_map(|line| line.split_once(':'));
-        for (name, meaning) in lines.filter(|(name, _)| name.starts_with('\\')) {
-            let count = (1..=9).rfind(|number| meaning.contains(&format!("#{number}")));
-            macros.defined.insert(name.to_owned(), (count.unwrap_or(0), meaning.to_owned()));
+        for (name, expand) in lines.filter(|(name, _)| name.starts_with('\\')) {
+            let count = (1..=9).rfind(|number| expand.contains(&format!("#{number}")));
+            macros.defined.insert(name.to_owned(), (count.unwrap_or(0), expand.to_owned()));
         }
         macros
     }
@@ -48,7 +48,7 @@ impl Macros {
         let (mut input, mut plain) = (Input(tex.chars().rev().collect()), String::new());
         let least = self.left.saturating_sub(FORMULA_MAX);
         let (mut labels, has_rows) = (String::new(), tex.contains(r"\begin"));
-        while let Some(token) = input.token().or_else(|| input.go_on_with(&std::mem::take(&mut labels))) {
+        while let Some(token) = input.token().or_else(|| input.push_and_read(&std::mem::take(&mut labels))) {
             // A label without parentheses goes after the formula, or after the row that it ends.
             if token == r"\tag" && input.0.pop_if(|next| *next == '*').is_some() {
                 let label = format!("\n\\qquad\\text{{{}}}", input.argument());
@@ -58,15 +58,15 @@ impl Macros {
                 }
                 continue;
             }
-            let Some(meaning) = self.meaning(&token, &mut input) else {
+            let Some(expand) = self.expand(&token, &mut input) else {
                 append(&mut plain, &self.command(token, &mut input));
                 continue;
             };
-            self.left = self.left.saturating_sub(meaning.len() + 1);
+            self.left = self.left.saturating_sub(expand.len() + 1);
             if self.left <= least {
                 return None;
             }
-            input.0.extend(meaning.chars().rev());
+            input.0.extend(expand.chars().rev());
         }
         Some(
             with_switches_grouped(&plain)
@@ -77,10 +77,10 @@ impl Macros {
     }
 
     /// Returns the expansion of a token and its arguments, or `None` if the token is not a macro.
-    fn meaning(&self, token: &str, input: &mut Input) -> Option<String> {
-        let (count, meaning) = self.defined.get(token)?;
+    fn expand(&self, token: &str, input: &mut Input) -> Option<String> {
+        let (count, expand) = self.defined.get(token)?;
         let arguments: Vec<_> = (0..*count).map(|_| input.argument()).collect();
-        let mut parts = meaning.split('#');
+        let mut parts = expand.split('#');
         let mut filled = parts.next()?.to_owned();
         while let Some(part) = parts.next().filter(|_| filled.len() < FORMULA_MAX) {
             let argument =
@@ -105,13 +105,13 @@ impl Macros {
                 let name = input.argument();
                 // `[2]`, or `#1#2`.
                 let count = input.up_to('{').chars().rev().find_map(|digit| digit.to_digit(10)).unwrap_or(0);
-                let meaning = input.argument();
-                let meaning = if token.ends_with("Operator") {
-                    format!(r"\operatorname{star}{{{meaning}}}")
+                let expand = input.argument();
+                let expand = if token.ends_with("Operator") {
+                    format!(r"\operatorname{star}{{{expand}}}")
                 } else {
-                    meaning
+                    expand
                 };
-                self.defined.insert(name, (count as usize, meaning));
+                self.defined.insert(name, (count as usize, expand));
                 return String::new();
             }
             // Drop the row spacing, which would be parsed as the start of the next row.
@@ -192,7 +192,7 @@ impl Input {
     }
 
     /// Pushes `tex` onto the input and reads its first token.
-    fn go_on_with(&mut self, tex: &str) -> Option<String> {
+    fn push_and_read(&mut self, tex: &str) -> Option<String> {
         self.0.extend(tex.chars().rev());
         self.token()
     }

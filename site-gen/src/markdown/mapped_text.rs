@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// Text whose parts are not contiguous in the file, such as code in a list.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(super) struct Stretched {
+pub(super) struct MappedText {
     /// The text.
     pub(super) text: String,
     /// Each part's offset in `text` and offset in the file.
@@ -15,7 +15,7 @@ pub(super) struct Stretched {
     end: Option<usize>,
 }
 
-impl Stretched {
+impl MappedText {
     /// Appends a part that starts at `offset` in the file.
     pub(super) fn push(&mut self, text: &str, offset: usize) {
         self.parts.push((self.text.len(), offset));

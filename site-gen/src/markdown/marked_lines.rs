@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use super::mapped_text::Stretched;
+use super::mapped_text::MappedText;
 
 /// The element (`mark`, `ins` or `del`) that wraps each highlighted line, by 1-based line number.
 pub(super) type Marks = BTreeMap<usize, String>;
@@ -41,11 +41,11 @@ pub(super) fn by_number(info: &str, code: &str) -> Marks {
 }
 
 /// Removes highlighting comments from the code and adds the lines that they select to `marks`.
-pub(super) fn by_comment(code: Stretched, marks: &mut Marks) -> Stretched {
+pub(super) fn by_comment(code: MappedText, marks: &mut Marks) -> MappedText {
     if !code.text.contains("highlight-") && !code.text.contains("[!code ") {
         return code;
     }
-    let mut shown = Stretched::default();
+    let mut shown = MappedText::default();
     let (mut at, mut number) = (0, 0);
     let (mut element, mut lines_left) = ("mark", 0);
     for line in code.text.split_inclusive('\n') {

@@ -34,7 +34,7 @@ pub(crate) const MARKS: [Mark; 8] = [
 ];
 
 /// A delimiter in a text: the index of its event, its byte range in that event, and the tag that replaces it.
-type Sign = (usize, Range<usize>, String);
+type Delimiter = (usize, Range<usize>, String);
 
 /// Replaces paired delimiters in the events with HTML tags.
 pub(super) fn with_marks(events: Vec<Located>, dialect: Dialect) -> Vec<Located> {
@@ -62,8 +62,8 @@ pub(super) fn with_marks(events: Vec<Located>, dialect: Dialect) -> Vec<Located>
 }
 
 /// Returns all matched delimiters, in order.
-fn pairs(events: &[Located], marks: &[&Mark]) -> Vec<Sign> {
-    let (mut signs, mut open, mut is_code) = (Vec::new(), None::<(&Mark, Sign)>, false);
+fn pairs(events: &[Located], marks: &[&Mark]) -> Vec<Delimiter> {
+    let (mut signs, mut open, mut is_code) = (Vec::new(), None::<(&Mark, Delimiter)>, false);
     for (number, (event, _)) in events.iter().enumerate() {
         let text: &str = match event {
             Event::Text(text) if !is_code => text,
@@ -80,7 +80,7 @@ fn pairs(events: &[Located], marks: &[&Mark]) -> Vec<Sign> {
         let mut at = 0;
         while let Some(next) = text[at..].chars().next() {
             let (before, rest) = text.split_at(at);
-            let ends = |(mark, _): &mut (&Mark, Sign)| {
+            let ends = |(mark, _): &mut (&Mark, Delimiter)| {
                 rest.starts_with(mark.signs[1]) && (mark.is_braced() || !before.ends_with(' '))
             };
             let length = if let Some((mark, first)) = open.take_if(ends) {

@@ -5,7 +5,7 @@ use math_core::{LatexToMathML, MathDisplay};
 use super::html::{self, Token};
 use super::macros::Macros;
 use super::{Dialect, equations};
-use crate::base::guard::tried_on_stack;
+use crate::base::guard::catch_panic_on_stack;
 
 /// Converts the formulas of one page, whose macros and equation numbers carry over from one formula to the next.
 #[derive(Debug)]
@@ -15,10 +15,10 @@ pub(super) struct Converter {
 }
 
 /// The maximum length of a formula, in bytes.
-const LONGEST: usize = 10_000;
+const MAX_FORMULA_BYTES: usize = 10_000;
 /// The stack size per byte of a formula. The library recurses once per nesting level, and each level takes at least one
 /// byte.
-const STACK_A_BYTE: usize = 32 << 10;
+const STACK_PER_BYTE: usize = 32 << 10;
 
 /// The elements and attributes allowed in formulas.
 const ELEMENTS: &str = "math menclose merror mfrac mi mmultiscripts mn mo mover mpadded mphantom mprescripts mroot mrow mspace msqrt msub \
@@ -50,12 +50,13 @@ impl Converter {
 
     /// Converts a formula to MathML, or returns an error message. A formula that only defines macros gives an empty string.
     pub(super) fn mathml(&mut self, tex: &str, is_block: bool) -> Result<String, String> {
-        let expanded = (tex.len() <= LONGEST)
+        let expanded = (tex.len() <= MAX_FORMULA_BYTES)
             .then(|| self.macros.expanded(tex))
             .flatten()
-            .filter(|tex| tex.len() <= LONGEST);
-        let tex = expanded
-            .ok_or_else(|| format!("it is longer than {LONGEST} bytes, or its macros expand recursively"))?;
+            .filter(|tex| tex.len() <= MAX_FORMULA_BYTES);
+        let tex = expanded.ok_or_else(|| {
+            format!("it is longer than {MAX_FORMULA_BYTES} bytes, or its macros expand recursively")
+        })?;
         if tex.trim().is_empty() {
             return Ok(String::new());
         }
@@ -68,7 +69,7 @@ impl Converter {
             let converted = self.library.convert_with_global_state(tex.trim(), display);
             converted.map(|result| result.mathml).map_err(|error| error.to_string())
         };
-        let mathml = tried_on_stack(STACK_A_BYTE * tex.len().max(64), convert)
+        let mathml = catch_panic_on_stack(STACK_PER_BYTE * tex.len().max(64), convert)
             .ok_or("the MathML converter failed")??;
         rewritten(&mathml)
             .map(equations::decode)

@@ -281,7 +281,7 @@ mod tests {
     }
 
     #[test]
-    fn all_five_shapes_say_the_same() {
+    fn all_five_formats_are_equivalent() {
         let expected = [pair("Complexity", "MEDIUM"), pair("Time to Complete", "30-35 min")];
         for shape in [
             "> **Complexity**: `[MEDIUM]`\n>\n> **Time to Complete**: 30-35 min",
@@ -313,7 +313,7 @@ mod tests {
     }
 
     #[test]
-    fn prose_is_no_metadata() {
+    fn prose_is_not_metadata() {
         for prose in [
             "> Time flies like an arrow.",
             "**Note:** read this first.",

@@ -62,7 +62,7 @@ pub(crate) use front_matter::is_plain;
 pub(crate) use front_matter::values as front_matter_values;
 pub(crate) use hidden::{BodyVisibility, HIDING_SHORTCODES, has_noindex_tag, shortcode_pairs};
 pub(crate) use hidden_lines::hidden_line_entries;
-pub(crate) use html::{PlainText, Request, is_harmless_address, requests_in, rewrite_attributes};
+pub(crate) use html::{PlainText, Request, is_safe_url, requests_in, rewrite_attributes};
 pub use include::Included;
 pub(crate) use include::{DEFINITIONS, MACROS, folder_of, includes, inline_directives};
 pub(crate) use marks::MARKS;
@@ -86,7 +86,7 @@ use crate::{Diagnostic, Severity};
 const DEPTH_MAX: usize = 100;
 
 /// A page with fewer words than this is a stub whose content comes from elsewhere.
-const WORDS_OF_A_STUB: usize = 30;
+const STUB_WORD_LIMIT: usize = 30;
 
 /// A parsed page that has not yet been placed in a site.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -159,7 +159,7 @@ impl Document {
 
     /// Whether the document can be cached on disk. Demo settings can't be, because they are validated against the demo
     /// on every read.
-    pub(crate) fn can_be_kept(&self) -> bool {
+    pub(crate) fn is_cacheable(&self) -> bool {
         !self.fences.iter().any(Fence::is_demo)
     }
 
@@ -173,12 +173,12 @@ impl Document {
     /// file name. A heading that repeats the title becomes the title heading, so that it isn't shown twice.
     #[must_use]
     pub(crate) fn called(self: Arc<Self>, listed: Option<&str>) -> Arc<Self> {
-        let is_by_file = self.is_called_by_file();
+        let is_by_file = self.is_titled_by_file_name();
         let title = listed.filter(|_| is_by_file).unwrap_or(&self.title);
         let may_repeat = self.title_id.is_empty()
-            && self.headings.iter().any(|heading| structure::say_the_same(&heading.text, title));
+            && self.headings.iter().any(|heading| structure::titles_match(&heading.text, title));
         let again =
-            may_repeat.then(|| structure::title_again(&self.pieces(), &self.headings, title)).flatten();
+            may_repeat.then(|| structure::repeated_title(&self.pieces(), &self.headings, title)).flatten();
         if again.is_none() && title == self.title {
             return self;
         }
@@ -198,7 +198,7 @@ impl Document {
     }
 
     /// Whether the title comes from the file name because the author gave none.
-    fn is_called_by_file(&self) -> bool {
+    fn is_titled_by_file_name(&self) -> bool {
         self.front_matter.title.is_none()
             && self.title_id.is_empty()
             && self.title == title_of_file(&self.path)
@@ -207,8 +207,8 @@ impl Document {
     /// Uses the first heading as the title of an untitled page, if no prose precedes it and all other headings are at a
     /// deeper level (or at the same level, if `may_have_peers` is set).
     #[must_use]
-    pub(crate) fn called_by_heading(self: Arc<Self>, may_have_peers: bool) -> Arc<Self> {
-        let first = self.headings.first().filter(|_| self.is_called_by_file());
+    pub(crate) fn with_title_from_heading(self: Arc<Self>, may_have_peers: bool) -> Arc<Self> {
+        let first = self.headings.first().filter(|_| self.is_titled_by_file_name());
         let Some(first) = first.filter(|first| !first.text.is_empty()) else { return self };
         let mut body = self.pieces();
         let place = |piece: Piece| body.iter().position(|other| *other == piece);
@@ -448,7 +448,7 @@ pub(crate) fn parse_for_site(
     let opening = if is_for_theme { String::new() } else { hero::markdown(&front_matter.extra) };
     // A Hugo section page often has only a title.
     let is_empty = || opening.is_empty() && text[markdown_start..].trim().is_empty();
-    let lists_pages = path.is_index() && (is_empty() || text.lines().any(foreign::asks_for_pages));
+    let lists_pages = path.is_index() && (is_empty() || text.lines().any(foreign::requests_page_list));
     let mut page = prepare::Prepared::of(text, is_mdx, lists_pages, options.dialect);
     page.front_matter = Some(&front_matter);
     let prepared = prepare::prepare(page, markdown_start, included, &opening);
@@ -463,8 +463,9 @@ pub(crate) fn parse_for_site(
     );
     body.fences.iter_mut().for_each(|fence| fence.read_demo(catalog));
     problems.extend(body.fences.iter().flat_map(|fence| fence.problems(path, place)));
-    let template = own_template(&text[..markdown_start], path.is_index() || body.words < WORDS_OF_A_STUB)
-        .filter(|_| options.dialect.syntax().page_templates);
+    let template =
+        custom_template_problem(&text[..markdown_start], path.is_index() || body.words < STUB_WORD_LIMIT)
+            .filter(|_| options.dialect.syntax().page_templates);
     problems.extend(template.map(|problem| problem.diagnostic(path, place)));
     let is_block = |problem: &Problem| is_unsupported_block(text, problem);
     let is_incomplete =
@@ -532,7 +533,7 @@ fn locate_hero_links(links: &mut [Link], front_matter: &str) {
 
 /// Reports a page whose front matter selects an MkDocs template. `is_much` means that the template provides most of the
 /// page.
-fn own_template(front_matter: &str, is_much: bool) -> Option<Problem> {
+fn custom_template_problem(front_matter: &str, is_much: bool) -> Option<Problem> {
     let start = front_matter.find("\ntemplate:")? + 1;
     let message =
         "this page's custom template is not supported, so any content that it adds is omitted".to_owned();

@@ -9,7 +9,7 @@ use super::admonitions::{self, BoxKind};
 use super::body::{Walker, words};
 use super::html::{self, Tag, Token, Verdict};
 use super::image_layout::ImageLayout;
-use super::mapped_text::Stretched;
+use super::mapped_text::MappedText;
 use super::prepare::{self, Marker};
 use super::{DEPTH_MAX, Piece, Problem, Value, attributes, authors_id, embeds, foreign};
 use crate::base::allow_list::Resource;
@@ -77,7 +77,7 @@ impl Walker<'_> {
     }
 
     /// Adds raw HTML. A block may contain whole lines of text.
-    pub(super) fn raw_html(&mut self, raw: &Stretched, is_block: bool) {
+    pub(super) fn raw_html(&mut self, raw: &MappedText, is_block: bool) {
         if let Some(number) = prepare::mark(raw.text.trim()) {
             return self.mark(number, raw.in_file(&(0..raw.text.len())));
         }
@@ -108,7 +108,7 @@ impl Walker<'_> {
         }
     }
 
-    fn token(&mut self, token: Token<'_>, raw: &Stretched, range: Range<usize>, is_block: bool) {
+    fn token(&mut self, token: Token<'_>, raw: &MappedText, range: Range<usize>, is_block: bool) {
         if let Some(swallowed) = &self.html.swallowing {
             if token == Token::Close(swallowed.clone()) {
                 self.html.swallowing = None;
@@ -298,7 +298,11 @@ impl Walker<'_> {
             self.piece(Piece::Html(end.to_owned()));
         }
         let behind = self.source.get(span.end..).unwrap_or_default();
-        self.body.problems.extend(foreign::lost(tag, behind.trim_start().starts_with("</"), span));
+        self.body.problems.extend(foreign::omission_warning(
+            tag,
+            behind.trim_start().starts_with("</"),
+            span,
+        ));
     }
 
     fn drop(&mut self, tag: &Tag<'_>, span: Range<usize>) {
@@ -339,7 +343,7 @@ impl Walker<'_> {
     }
 
     /// Closes the elements that a browser would implicitly close at a start tag with this name.
-    pub(super) fn make_way_for(&mut self, name: &str) {
+    pub(super) fn close_implied_by(&mut self, name: &str) {
         let depth = self.html.depth;
         let is_ended = |open: &mut Open| open.depth == depth && html::ends(name, &open.name);
         while let Some(open) = self.html.open.pop_if(is_ended) {
@@ -348,7 +352,7 @@ impl Walker<'_> {
     }
 
     fn keep(&mut self, tag: &Tag<'_>, span: Range<usize>) {
-        self.make_way_for(&tag.name);
+        self.close_implied_by(&tag.name);
         // A browser would close the outer heading, and then match its end tag to an enclosing element.
         if html::is_heading(&tag.name) && self.html.open.iter().any(|open| html::is_heading(&open.name)) {
             return;
@@ -360,10 +364,10 @@ impl Walker<'_> {
         // `image` converts the style, and reports what it can't.
         refused.retain(|name| tag.name != "img" || name != "style");
         let classes: Vec<&str> = tag.attribute("class").unwrap_or_default().split_whitespace().collect();
-        self.tell_dress(tag, &refused, &classes, &span);
+        self.report_removed_styling(tag, &refused, &classes, &span);
         self.body.ids.extend(tag.attribute("id").or_else(|| tag.attribute("name")).map(authors_id));
         let address = tag.attribute("href").or_else(|| tag.attribute("src"));
-        let address = address.filter(|address| html::is_harmless_address(&html::unescaped(address)));
+        let address = address.filter(|address| html::is_safe_url(&html::unescaped(address)));
         let mut end = vec![Piece::Html(format!("</{}>", tag.name))];
         match (tag.name.as_str(), address) {
             // The target is unknown, which has already been reported.
@@ -378,7 +382,7 @@ impl Walker<'_> {
                 end = vec![Piece::LinkEnd];
             }
             ("img", Some(address)) => self.image(tag, address, &span),
-            ("video" | "audio", _) if self.links_to_film(tag, &span) => return,
+            ("video" | "audio", _) if self.link_to_external_video(tag, &span) => return,
             ("video" | "audio" | "source" | "track", _) => self.media(tag, &span),
             // Style sheets lay out a summary beside its marker, so its text must be a single element.
             ("summary", _) => {
@@ -397,7 +401,7 @@ impl Walker<'_> {
             ("div", _)
                 if self.options.dialect.tool.is_some()
                     && tag.attributes.iter().all(|(name, _)| name != "id")
-                    && let Some(look) = admonitions::look_of_classes(&classes) =>
+                    && let Some(look) = admonitions::style_of_classes(&classes) =>
             {
                 self.piece(Piece::AlertStart(look));
                 end = vec![Piece::AlertEnd];
@@ -417,7 +421,13 @@ impl Walker<'_> {
     }
 
     /// Reports an element's removed attributes, and icons that only a style sheet draws.
-    fn tell_dress(&mut self, tag: &Tag<'_>, refused: &[String], classes: &[&str], span: &Range<usize>) {
+    fn report_removed_styling(
+        &mut self,
+        tag: &Tag<'_>,
+        refused: &[String],
+        classes: &[&str],
+        span: &Range<usize>,
+    ) {
         // Vue's `v-pre` only marks plain HTML. Several rejected attributes on one tag usually come from a single
         // quoting mistake.
         for attribute in refused.iter().filter(|name| *name != "v-pre").take(3) {
@@ -440,13 +450,13 @@ impl Walker<'_> {
     }
 
     /// Replaces a player for an external video with a link. Returns `false` for any other player.
-    fn links_to_film(&mut self, tag: &Tag<'_>, span: &Range<usize>) -> bool {
+    fn link_to_external_video(&mut self, tag: &Tag<'_>, span: &Range<usize>) -> bool {
         const HELD_MAX: usize = 2_048;
         let behind = self.source.get(span.end..).unwrap_or_default();
         let held = behind[..behind.floor_char_boundary(HELD_MAX)].split_once(&format!("</{}>", tag.name));
         let held = held.map(|(held, _)| held).filter(|_| !tag.source.ends_with("/>"));
         let address = tag.attribute("src").or_else(|| attributes::value(held?, "src"));
-        let Some(address) = address.filter(|at| at.contains("//") && html::is_harmless_address(at)) else {
+        let Some(address) = address.filter(|at| at.contains("//") && html::is_safe_url(at)) else {
             return false;
         };
         if self.allowed_url(Resource::Media, address, span).is_some() {

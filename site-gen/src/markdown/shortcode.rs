@@ -1,11 +1,11 @@
 //! Hugo shortcodes: `{{< name key="value" >}}` and `{{% name %}}`. Container shortcodes are handled in `admonitions`.
 
 use super::admonitions::arguments;
-use crate::base::images::is_picture;
+use crate::base::images::has_image_extension;
 
 /// The maximum length of a shortcode and the maximum distance to its closing shortcode, in bytes. A page may have
 /// thousands that are never closed.
-const LONGEST: usize = 8_192;
+const MAX_SHORTCODE_BYTES: usize = 8_192;
 
 /// The keys of arguments that affect only appearance and contain no readable text.
 const LAYOUT: [&str; 13] = [
@@ -42,7 +42,7 @@ impl<'a> Shortcode<'a> {
     /// Parses the shortcode at the start of `text`.
     pub(super) fn at(text: &'a str) -> Option<Self> {
         let rest = text.strip_prefix("{{")?.strip_prefix(['<', '%'])?;
-        let (inside, _) = rest[..rest.floor_char_boundary(LONGEST)].split_once("}}")?;
+        let (inside, _) = rest[..rest.floor_char_boundary(MAX_SHORTCODE_BYTES)].split_once("}}")?;
         let written = &text[..inside.len() + "{{<}}".len()];
         let inside = inside.trim_end_matches(['>', '%']).trim().trim_end_matches('/');
         let (name, arguments) = inside.split_once(char::is_whitespace).unwrap_or((inside, ""));
@@ -139,7 +139,7 @@ impl<'a> Shortcode<'a> {
     }
 
     /// Returns the equivalent Markdown, or `None` for a theme-specific shortcode.
-    pub(super) fn meant(&self) -> Option<String> {
+    pub(super) fn to_markdown(&self) -> Option<String> {
         match self.name.to_ascii_lowercase().as_str() {
             name if name.starts_with("/*") => Some(unescaped(self.written).replace('<', "&lt;")),
             name if name.is_empty() || name.starts_with('/') || name == "filetree/container" => {
@@ -167,7 +167,9 @@ impl<'a> Shortcode<'a> {
             // A partial file name, which only the theme can resolve.
             "imgproc" if self.said(&[""]).is_some_and(|name| !name.contains('.')) => None,
             "figure" | "img" | "image" | "imgproc" => self.figure(),
-            _ if let Some(file) = self.said(&["src", ""]).filter(|file| is_picture(file.as_ref())) => {
+            _ if let Some(file) =
+                self.said(&["src", ""]).filter(|file| has_image_extension(file.as_ref())) =>
+            {
                 Some(format!("![{}](<{file}>)", self.said(&["alt", "caption", "title"]).unwrap_or_default()))
             }
             "youtube" => Some(format!("<https://youtu.be/{}>", self.said(&["id", ""])?)),
@@ -213,18 +215,18 @@ impl<'a> Shortcode<'a> {
     /// equivalent Markdown.
     pub(super) fn pair(&self, text: &str) -> Option<(usize, String)> {
         let rest = &text[self.written.len()..];
-        let line = rest[..rest.floor_char_boundary(LONGEST)].lines().next()?;
+        let line = rest[..rest.floor_char_boundary(MAX_SHORTCODE_BYTES)].lines().next()?;
         let (inside, behind) = line.split_at(line.find("{{")?);
         let last = Shortcode::at(behind)
             .filter(|last| last.name.is_empty() || last.name.strip_prefix('/') == Some(self.name))?;
-        let meant = match self.name {
+        let to_markdown = match self.name {
             _ if inside.trim().is_empty() || !self.words().is_empty() => return None,
             "highlight" => format!("`` {} ``", inside.trim()),
             "kbd" => format!("<kbd>{inside}</kbd>"),
             "katex" | "math" => format!("${}$", inside.trim()),
             _ => format!("[{inside}](<{}>)", self.said(&["href", "link", "relref"])?),
         };
-        Some((self.written.len() + inside.len() + last.written.len(), meant))
+        Some((self.written.len() + inside.len() + last.written.len(), to_markdown))
     }
 
     /// Returns the term that the shortcode explains or links to, identified by the argument's name.
@@ -253,7 +255,7 @@ impl<'a> Shortcode<'a> {
 
 /// Returns the offset of the first closing shortcode with this name.
 pub(super) fn end(text: &str, name: &str) -> Option<usize> {
-    ends(&text[..text.floor_char_boundary(LONGEST)], name).next()
+    ends(&text[..text.floor_char_boundary(MAX_SHORTCODE_BYTES)], name).next()
 }
 
 /// Returns the offsets of all closing shortcodes with this name, at any distance.

@@ -75,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn slugs_are_githubs() {
+    fn slugs_match_github() {
         for (text, expected) in [
             ("What Makes Systems Distributed?", "what-makes-systems-distributed"),
             ("W + R > N", "w--r--n"),
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn repeats_are_numbered_and_never_meet_a_real_heading() {
+    fn repeats_are_numbered_without_collisions() {
         let mut slugs = Slugs::default();
         let made: Vec<_> = ["Quiz", "Quiz-1", "Quiz", "Quiz"].map(|text| slugs.next(text)).into();
         assert_eq!(made, ["quiz", "quiz-1", "quiz-2", "quiz-3"]);

@@ -15,12 +15,12 @@ pub(crate) enum Wanted<'a> {
 }
 
 /// The maximum length of a reference, in bytes.
-const WRITTEN_MAX: usize = 100;
+const MAX_REFERENCE_BYTES: usize = 100;
 
 impl<'a> Wanted<'a> {
     /// Parses the reference at the start of `text`, and returns it with its length in bytes.
     fn at(text: &'a str) -> Option<(Self, usize)> {
-        let text = &text[..text.floor_char_boundary(WRITTEN_MAX)];
+        let text = &text[..text.floor_char_boundary(MAX_REFERENCE_BYTES)];
         if let Some(shortcode) = Shortcode::at(text) {
             let wanted = match shortcode.name {
                 "param" => Self::Value(shortcode.said(&[""])?),
@@ -45,7 +45,7 @@ impl<'a> Wanted<'a> {
 }
 
 /// A value that replaces `length` bytes of the source.
-pub(super) struct Filled {
+pub(super) struct Substitution {
     pub(super) length: usize,
     pub(super) text: String,
     /// Whether the value is markup rather than literal text.
@@ -54,17 +54,17 @@ pub(super) struct Filled {
 
 /// The maximum total size of a page's interpolated values, in bytes. A short name may expand to a long text thousands
 /// of times.
-const FILLED_MAX: usize = 1 << 20;
+const MAX_SUBSTITUTED_BYTES: usize = 1 << 20;
 
 impl Prepared<'_> {
     /// Counts a value against the page's limit. Returns `false` once the limit is exceeded.
     pub(super) fn has_room_for(&self, value: &str) -> bool {
         self.filled.set(self.filled.get() + value.len());
-        self.filled.get() <= FILLED_MAX
+        self.filled.get() <= MAX_SUBSTITUTED_BYTES
     }
 
     /// Resolves the reference at the start of `text`, if the page or its project defines the value.
-    pub(super) fn filled(&self, text: &str) -> Option<Filled> {
+    pub(super) fn filled(&self, text: &str) -> Option<Substitution> {
         let (wanted, length) = Wanted::at(text)?;
         let is_read = self.dialect.has_macros || text[2..].starts_with(['<', '%']);
         let own = match wanted {
@@ -75,11 +75,11 @@ impl Prepared<'_> {
             .or_else(|| self.values?.get(&wanted.name()).cloned())
             .filter(|value| is_read && self.has_room_for(value))?;
         let is_markup = text.starts_with("{{%") || matches!(wanted, Wanted::Shortcode(_));
-        Some(Filled { length, text: value, is_markup })
+        Some(Substitution { length, text: value, is_markup })
     }
 
     /// Resolves the references in `code`, and returns each with its offset.
-    pub(super) fn filled_in(&self, code: &str) -> Vec<(usize, Filled)> {
+    pub(super) fn substitutions_in(&self, code: &str) -> Vec<(usize, Substitution)> {
         let mut end = 0;
         let found = code.match_indices("{{").filter_map(|(at, _)| {
             // `${{ … }}` is a GitHub Actions expression.
@@ -91,7 +91,7 @@ impl Prepared<'_> {
                 _ => None,
             });
             let text = if filled.is_markup { texts.collect() } else { filled.text.clone() };
-            Some((at, Filled { text, ..filled }))
+            Some((at, Substitution { text, ..filled }))
         });
         found.collect()
     }

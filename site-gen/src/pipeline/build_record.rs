@@ -12,18 +12,18 @@ use crate::base::parallel;
 use crate::{BuildOptions, BuildReport, Diagnostic, Outcome, demos};
 
 /// The maximum number of output folders with a saved record.
-const KEPT_MAX: usize = 40;
+const MAX_RECORDS: usize = 40;
 
 /// The record of the last build into an output folder, and the inputs of the current build.
 pub(super) struct Record {
     kept: Kept,
-    last: Done,
+    last: CompletedBuild,
     /// A hash of the current inputs, or `None` if changes to them can't be detected.
     inputs: Option<Key>,
 }
 
 #[derive(Default, Serialize, Deserialize)]
-struct Done {
+struct CompletedBuild {
     inputs: Option<Key>,
     pages: usize,
     withheld: usize,
@@ -37,7 +37,7 @@ impl Record {
         let out = std::path::absolute(options.out_dir()).ok()?;
         let name = Parts::default().add(program()?).add(out.as_os_str().as_encoded_bytes()).key();
         let name = blake3::Hash::from(name).to_hex();
-        let kept = Kept::new(&options.cache.as_ref()?.join("builds"), &name, KEPT_MAX);
+        let kept = Kept::new(&options.cache.as_ref()?.join("builds"), &name, MAX_RECORDS);
         let last = kept.read().and_then(|bytes| postcard::from_bytes(&bytes).ok()).unwrap_or_default();
         Some(Self { kept, last, inputs: Self::key(options, inputs) })
     }
@@ -79,7 +79,7 @@ impl Record {
 
     /// Returns the outcome of the last build, if it had the same inputs and its output is still intact.
     pub(super) fn unchanged_outcome(&self, out: &Path) -> Option<Outcome> {
-        let Done { inputs, pages, withheld, files, said } = &self.last;
+        let CompletedBuild { inputs, pages, withheld, files, said } = &self.last;
         if (*inputs)? != self.inputs? || !files.describes(out) {
             return None;
         }
@@ -97,7 +97,7 @@ impl Record {
     pub(super) fn keep(&self, files: Manifest, outcome: &Outcome, is_final: bool) {
         let (said, pages, withheld) =
             (outcome.report.diagnostics.clone(), outcome.report.pages, outcome.withheld);
-        let done = Done { inputs: self.inputs.filter(|_| is_final), pages, withheld, files, said };
+        let done = CompletedBuild { inputs: self.inputs.filter(|_| is_final), pages, withheld, files, said };
         if let Ok(bytes) = postcard::to_allocvec(&done) {
             self.kept.write(&bytes);
         }

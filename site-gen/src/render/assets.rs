@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_changes_with_the_content_and_with_nothing_else() {
+    fn a_name_depends_only_on_the_content() {
         assert_eq!(hashed_name("a.js", b"1"), hashed_name("a.js", b"1"));
         assert_ne!(hashed_name("a.js", b"1"), hashed_name("a.js", b"2"));
         assert_eq!(

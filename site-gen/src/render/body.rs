@@ -228,7 +228,11 @@ impl<'a> Writer<'a> {
                 ));
             }
             Mark::NoteBack(note, references) => {
-                return self.inline(note_back(note, references, say(self.sheet.words, "Back to the text")));
+                return self.inline(footnote_backlinks(
+                    note,
+                    references,
+                    say(self.sheet.words, "Back to the text"),
+                ));
             }
             Mark::SectionStart(family, heading) => format!(
                 "<section class=\"family family-{}\" aria-labelledby=\"{}\">\n",
@@ -656,7 +660,7 @@ fn has_task(list: &[Piece]) -> bool {
 }
 
 /// Returns the backlinks from a footnote to its references.
-fn note_back(note: usize, references: usize, back: &str) -> String {
+fn footnote_backlinks(note: usize, references: usize, back: &str) -> String {
     let links = (1..=references).map(|nth| {
         let which = if references == 1 { String::new() } else { format!(" ({nth})") };
         format!(" <a class=\"footnote-back\" href=\"#_note-{note}-{nth}\" aria-label=\"{back}{which}\">↩</a>")

@@ -79,11 +79,11 @@ impl Painter {
             Self::cluster(&mut sheet);
         }
         let title_width = if self.has_cluster { TITLE_WIDTH } else { f32::from(WIDTH) - 2.0 * LEFT };
-        let (serif, sans) = (Letters::new(&self.serif, 650.0)?, Letters::new(&self.sans, 600.0)?);
-        let title = [words.title, words.site].into_iter().find(|text| serif.can_write(text))?;
+        let (serif, sans) = (WeightedFont::new(&self.serif, 650.0)?, WeightedFont::new(&self.sans, 600.0)?);
+        let title = [words.title, words.site].into_iter().find(|text| serif.has_glyphs_for(text))?;
         let (number, title) = numbered(&title[..title.floor_char_boundary(TITLE_MAX)]);
         let mut top = 118.0;
-        if title != words.site && sans.can_write(words.site) {
+        if title != words.site && sans.has_glyphs_for(words.site) {
             sheet.fill(sans.line(words.site, LEFT, top, 34.0), Ink::Soft);
         }
         top += 96.0;
@@ -92,9 +92,9 @@ impl Painter {
             sheet.fill(rectangle(LEFT, top + 24.0, 84.0, 6.0), Ink::Accent);
             top += 32.0;
         }
-        let fits = |size: &&f32| serif.broken(title, **size, title_width).len() <= LINES_MAX;
+        let fits = |size: &&f32| serif.wrap_lines(title, **size, title_width).len() <= LINES_MAX;
         let size = *TITLE_SIZES.iter().find(fits).unwrap_or(&TITLE_SIZES[TITLE_SIZES.len() - 1]);
-        for line in serif.broken(title, size, title_width).into_iter().take(LINES_MAX) {
+        for line in serif.wrap_lines(title, size, title_width).into_iter().take(LINES_MAX) {
             top += size * LEADING;
             sheet.fill(serif.line(&line, LEFT, top, size), Ink::Text);
         }
@@ -161,11 +161,11 @@ fn rectangle(x: f32, y: f32, width: f32, height: f32) -> Option<Path> {
 }
 
 /// A font at one weight.
-struct Letters<'a> {
+struct WeightedFont<'a> {
     face: Face<'a>,
 }
 
-impl<'a> Letters<'a> {
+impl<'a> WeightedFont<'a> {
     fn new(font: &'a [u8], weight: f32) -> Option<Self> {
         let mut face = Face::parse(font, 0).ok()?;
         // A font without this axis has a single weight, which is acceptable.
@@ -173,7 +173,7 @@ impl<'a> Letters<'a> {
         Some(Self { face })
     }
 
-    fn can_write(&self, text: &str) -> bool {
+    fn has_glyphs_for(&self, text: &str) -> bool {
         text.chars()
             .filter(|character| character.is_alphabetic())
             .all(|letter| self.face.glyph_index(letter).is_some())
@@ -194,7 +194,7 @@ impl<'a> Letters<'a> {
     }
 
     /// Wraps text into lines at word boundaries.
-    fn broken(&self, text: &str, size: f32, width: f32) -> Vec<String> {
+    fn wrap_lines(&self, text: &str, size: f32, width: f32) -> Vec<String> {
         let mut lines: Vec<String> = Vec::new();
         for word in text.split_whitespace() {
             match lines.last_mut() {
@@ -291,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn a_card_says_the_title_and_is_the_same_every_time() {
+    fn a_card_shows_the_title_and_is_deterministic() {
         let (one, other) = (pixels("Module 5.1: Clocks"), pixels("Module 5.1: Consensus and Coordination"));
         assert_eq!((one[0].len(), one.len()), (1200, 630));
         assert!(written(&one) > 2_000 && written(&other) > 2 * written(&one));
@@ -309,7 +309,7 @@ mod tests {
     }
 
     #[test]
-    fn a_title_in_letters_that_the_fonts_lack_is_not_drawn_in_part() {
+    fn a_title_with_missing_glyphs_is_not_partially_drawn() {
         for title in ["Вступ до Raft", "共识 in Raft"] {
             assert!(pixels(title) == pixels("A Book"), "{title}");
             assert_eq!(painter().draw(&Words { site: title, title }), None);
@@ -318,10 +318,10 @@ mod tests {
     }
 
     #[test]
-    fn lines_break_between_words_and_are_no_wider_than_they_may() {
+    fn lines_break_between_words_and_fit_the_width() {
         let painter = painter();
-        let letters = Letters::new(&painter.serif, 650.0).unwrap();
-        let lines = letters.broken("What Makes Systems Distributed", 84.0, TITLE_WIDTH);
+        let letters = WeightedFont::new(&painter.serif, 650.0).unwrap();
+        let lines = letters.wrap_lines("What Makes Systems Distributed", 84.0, TITLE_WIDTH);
         assert!(lines.len() > 1, "{lines:?}");
         assert!(lines.iter().all(|line| letters.width(line, 84.0) <= TITLE_WIDTH), "{lines:?}");
         assert_eq!(lines.join(" "), "What Makes Systems Distributed");

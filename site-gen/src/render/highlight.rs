@@ -19,7 +19,7 @@ use syntect::parsing::{Scope, SyntaxReference, SyntaxSet};
 
 use self::budget::Condensed;
 pub(crate) use self::budget::MAX_LINE;
-pub(super) use self::lines::forget;
+pub(super) use self::lines::clear_line_caches;
 use self::scanner::Scanner;
 use super::text::{escaped_text as escaped, push_escaped};
 use crate::base::diagnostic::nearest;
@@ -230,12 +230,12 @@ fn syntax(label: &str) -> Option<&'static SyntaxReference> {
     if let Some(found) = known.get(label) {
         return *found;
     }
-    let found = looked_up(label);
+    let found = find_syntax(label);
     known.insert(label.to_owned(), found);
     found
 }
 
-fn looked_up(label: &str) -> Option<&'static SyntaxReference> {
+fn find_syntax(label: &str) -> Option<&'static SyntaxReference> {
     let lower = label.to_lowercase();
     let name = ALIASES.iter().find(|(alias, _)| *alias == lower).map_or(lower.as_str(), |(_, name)| name);
     // A file name such as `pyproject.toml` also identifies a language.
@@ -330,7 +330,7 @@ mod tests {
     }
 
     #[test]
-    fn aliases_are_known_and_inventions_are_not() {
+    fn aliases_are_recognized_and_unknown_labels_are_not() {
         for label in ["", "text", "shell", "yaml", "YAML", "hcl", "golang", "toml", "typescript", "mermaid"] {
             assert!(knows(label), "{label}");
         }

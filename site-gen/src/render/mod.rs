@@ -53,10 +53,10 @@ use templates::Templates;
 use tokens::Tokens;
 
 /// The template for a whole track on one page. A theme needs the blocks that it fills only if the site has such pages.
-const WHOLE: &str = "whole.html";
+const SINGLE_PAGE_TEMPLATE: &str = "whole.html";
 
 /// The maximum length of a card's file name, in bytes.
-const CARD_NAME: usize = 120;
+const MAX_CARD_NAME_BYTES: usize = 120;
 
 /// Renders every page. `templates` is the folder that template diagnostics refer to. `cache` supplies previously
 /// rendered blocks and receives new ones.
@@ -83,7 +83,7 @@ pub(crate) fn render(
     }
     let taken = add_files(site, &mut output);
     let languages = site.pages.iter().map(|page| site.language(page)).chain([config.language.as_str()]);
-    let is_wanted = |name: &str| name != WHOLE || config.one_page;
+    let is_wanted = |name: &str| name != SINGLE_PAGE_TEMPLATE || config.one_page;
     let templates = match Templates::compile(theme, templates, is_wanted, languages) {
         Ok(templates) => templates,
         Err(templates) => return Mistakes { templates, content: taken },
@@ -140,10 +140,16 @@ pub(crate) fn render(
     });
     let respelled = respelled.into_inner().unwrap_or_else(PoisonError::into_inner);
     site_files::add_old_urls(site, config, &respelled, destination);
-    rendered.extend(own_pages(&shared, live.map_or(&[], |live| &live.demos), theme, &templates, destination));
+    rendered.extend(generated_pages(
+        &shared,
+        live.map_or(&[], |live| &live.demos),
+        theme,
+        &templates,
+        destination,
+    ));
     rendered.extend(playgrounds.iter().flat_map(|it| playground_pages(&shared, it, &templates, destination)));
     // Free memory for the search index.
-    highlight::forget();
+    highlight::clear_line_caches();
     let mut mistakes = mistakes(rendered);
     mistakes.content.extend(taken);
     mistakes
@@ -169,7 +175,7 @@ fn add_files(site: &Site, output: &mut Output) -> Vec<Diagnostic> {
 }
 
 /// Renders the generated pages: single-page tracks, the 404 page and standalone demos.
-fn own_pages(
+fn generated_pages(
     shared: &Shared<'_>,
     embedded: &[Demo],
     theme: &Theme,
@@ -181,8 +187,10 @@ fn own_pages(
         templates.render(template, &context, language).map(|html| destination.add(url, html.into()))
     };
     let wholes = parallel::map(site.pages.iter().enumerate(), |(index, track)| {
-        let url = shared.whole_url(track).filter(|_| theme.templates.contains_key(WHOLE))?;
-        Some(guarded(track.file(), || add(&url, WHOLE, shared.whole(index, &url), site.language(track))))
+        let url = shared.whole_url(track).filter(|_| theme.templates.contains_key(SINGLE_PAGE_TEMPLATE))?;
+        Some(guarded(track.file(), || {
+            add(&url, SINGLE_PAGE_TEMPLATE, shared.whole(index, &url), site.language(track))
+        }))
     });
     let mut rendered: Vec<_> = wholes.into_iter().flatten().collect();
     if theme.templates.contains_key("404.html") && !site.files.contains_key("404.html") {
@@ -314,7 +322,8 @@ fn cards(
         let bytes = Bytes::from(cache.result(crate::base::hash::key(&parts), || painter.draw(&words))?);
         let name = page.url.trim_end_matches("index.html").trim_end_matches('/').replace('/', "-");
         // File systems limit names to 255 bytes. The hash keeps truncated names unique.
-        let name = if name.is_empty() { "front" } else { &name[..name.floor_char_boundary(CARD_NAME)] };
+        let name =
+            if name.is_empty() { "front" } else { &name[..name.floor_char_boundary(MAX_CARD_NAME_BYTES)] };
         Some((assets::hashed_name(&format!("cards/{name}.png"), &bytes), bytes))
     })
 }

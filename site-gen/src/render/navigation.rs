@@ -33,7 +33,7 @@ const OPEN_MAX: usize = 300;
 /// The navigation of every folder, for each chunk of its pages.
 #[derive(Debug, Default)]
 pub(super) struct Navigation {
-    folders: HashMap<String, Vec<Stretch>>,
+    folders: HashMap<String, Vec<Chunk>>,
     /// For each page, a hash of what other pages can show about it.
     names: Vec<Key>,
     /// For each folder, a hash of its pages' names.
@@ -44,13 +44,13 @@ pub(super) struct Navigation {
 
 /// The navigation that up to [`LISTED_MAX`] pages of a folder share.
 #[derive(Debug)]
-struct Stretch {
+struct Chunk {
     parts: Vec<Part>,
     /// A hash of the parts, with the URLs that they refer to.
     key: Key,
 }
 
-impl Stretch {
+impl Chunk {
     fn new(site: &Site, parts: Vec<Part>) -> Self {
         let mut all = Parts::default();
         for part in &parts {
@@ -83,7 +83,7 @@ impl Navigation {
                 let home = site.home(path);
                 writer.entry(site.folders.get(home).map_or(0, |root| root.index), home);
                 writer.html("</ul>");
-                Stretch::new(site, writer.parts)
+                Chunk::new(site, writer.parts)
             });
             (path.clone(), stretches.collect())
         });
@@ -167,7 +167,7 @@ impl Navigation {
         html
     }
 
-    fn stretch(&self, site: &Site, page: &Page, index: PageIndex) -> Option<&Stretch> {
+    fn stretch(&self, site: &Site, page: &Page, index: PageIndex) -> Option<&Chunk> {
         let siblings = site.folders.get(&page.folder).map_or(&[][..], |folder| &folder.children);
         // Siblings are in reading order, and an index comes before them.
         let number = siblings.partition_point(|sibling| *sibling < index) / LISTED_MAX;

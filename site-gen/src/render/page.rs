@@ -85,7 +85,7 @@ struct LinkTo<'a> {
 
 /// A track's question or demo mission, which a reader can be offered for review.
 #[derive(Debug, Serialize)]
-struct Offer {
+struct ReviewItem {
     /// The key under which the module's progress is saved.
     page: String,
     /// The identifier within the module.
@@ -423,12 +423,12 @@ impl Shared<'_> {
     }
 
     /// Returns the questions and missions of a track's modules. Empty for any other page.
-    fn offers(&self, track: &Page) -> Vec<Offer> {
+    fn offers(&self, track: &Page) -> Vec<ReviewItem> {
         let mut offers = Vec::new();
         for (module, document) in self.modules(track) {
             let key = self.site.original_url(module);
             let url = relative_url(&track.url, &module.url);
-            offers.extend(document.questions.iter().cloned().map(|Asked { name, text }| Offer {
+            offers.extend(document.questions.iter().cloned().map(|Asked { name, text }| ReviewItem {
                 page: key.to_owned(),
                 url: format!("{url}#_{name}"),
                 id: document.question_id(&name).map(|question| question.id.clone()),
@@ -441,7 +441,7 @@ impl Shared<'_> {
             let demos = document.fences.iter().filter_map(Fence::shown_demo).map(|(_, demo)| demo.manifest());
             for demo in demos.filter(|demo| shown.insert(demo.id.as_str())) {
                 let (id, title) = (&demo.id, &demo.title);
-                offers.extend(demo.missions.iter().map(|mission| Offer {
+                offers.extend(demo.missions.iter().map(|mission| ReviewItem {
                     page: key.to_owned(),
                     name: mission.id.clone(),
                     id: None,

@@ -6,7 +6,7 @@ use percent_encoding::percent_decode_str;
 use crate::site::relative_url;
 
 /// Attributes that contain space-separated ids of elements on the same page.
-const NAMES_OF_IDS: &[&str] = &[
+const ID_REFERENCE_ATTRIBUTES: &[&str] = &[
     "aria-controls",
     "aria-describedby",
     "aria-labelledby",
@@ -71,7 +71,7 @@ impl Move<'_> {
 
     fn value(&self, name: &str, value: &str) -> String {
         match name {
-            name if NAMES_OF_IDS.contains(&name) => {
+            name if ID_REFERENCE_ATTRIBUTES.contains(&name) => {
                 value.split_whitespace().map(|id| self.id(id)).collect::<Vec<_>>().join(" ")
             }
             "href" | "src" | "xlink:href" => self.url(value),
@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn ids_and_what_names_them_stay_together() {
+    fn ids_and_their_references_get_the_same_prefix() {
         assert_eq!(
             moved("<h2 id=\"x\">X<a href=\"#x\" aria-labelledby=\"x y\">#</a></h2><g fill=\"url(#p)\"/>"),
             "<h2 id=\"c1-x\">X<a href=\"#c1-x\" aria-labelledby=\"c1-x c1-y\">#</a></h2><g fill=\"url(#c1-p)\"/>"
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn links_to_pages_that_go_with_it_stay_within_and_others_lead_where_they_led() {
+    fn links_to_merged_pages_become_anchors_and_others_keep_their_target() {
         let link = |url: &str| moved(&format!("<a href=\"{url}\">x</a>"));
         let leads = |url: &str, to: &str| assert_eq!(link(url), format!("<a href=\"{to}\">x</a>"));
         leads("../b/index.html#part", "#c2-part");

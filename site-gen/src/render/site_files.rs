@@ -6,7 +6,7 @@ use bytes::Bytes;
 use percent_encoding::{CONTROLS, utf8_percent_encode};
 
 use super::page::CONTENT_SECURITY_POLICY;
-use super::text::{escaped, sound};
+use super::text::{escaped, without_forbidden_chars};
 use crate::Output;
 use crate::base::hash::hashed_name;
 use crate::base::output::Destination;
@@ -63,7 +63,7 @@ pub(super) fn add_old_urls(
     }
     destination.add(&hashed_name("redirect.js", SCRIPT.as_bytes()), minify::script(SCRIPT).into());
     parallel::map(&site.redirects, |(url, page)| {
-        destination.add(url, sound(redirect(url, &site.pages[*page], config)).into());
+        destination.add(url, without_forbidden_chars(redirect(url, &site.pages[*page], config)).into());
     });
     for (url, html) in site.other_spellings.iter().filter_map(|(url, page)| Some((url, respelled.get(page)?)))
     {

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use tera::{Context, ErrorKind, Kwargs, State, Tera};
 
-use super::text::sound;
+use super::text::without_forbidden_chars;
 use crate::Diagnostic;
 use crate::base::words::say;
 use crate::site::source::Theme;
@@ -66,7 +66,9 @@ impl<'a> Templates<'a> {
         let Some(tera) = self.by_language.get(language).or_else(|| self.by_language.values().next()) else {
             return Ok(String::new());
         };
-        tera.render(name, context).map(sound).map_err(|error| Box::new(self.diagnostic(name, &error)))
+        tera.render(name, context)
+            .map(without_forbidden_chars)
+            .map_err(|error| Box::new(self.diagnostic(name, &error)))
     }
 
     fn diagnostic(&self, name: &str, error: &tera::Error) -> Diagnostic {
@@ -82,11 +84,11 @@ impl<'a> Templates<'a> {
                 self.at_tag(current, "extends", message).did_you_mean(parent, self.names())
             }
             ErrorKind::CircularExtend { tpl, inheritance_chain } => {
-                let message = format!("`{tpl}` extends itself{}", over(inheritance_chain, tpl));
+                let message = format!("`{tpl}` extends itself{}", cycle_suffix(inheritance_chain, tpl));
                 self.at_tag(tpl, "extends", message)
             }
             ErrorKind::CircularInclude { tpl, include_chain } => {
-                let message = format!("`{tpl}` includes itself{}", over(include_chain, tpl));
+                let message = format!("`{tpl}` includes itself{}", cycle_suffix(include_chain, tpl));
                 self.at_tag(tpl, "include", message)
             }
             other => self.error(name, &other.to_string()),
@@ -153,7 +155,7 @@ impl<'a> Templates<'a> {
 }
 
 /// Formats the other templates in a cycle, as in "through `a.html`".
-fn over(chain: &[String], name: &str) -> String {
+fn cycle_suffix(chain: &[String], name: &str) -> String {
     let others: Vec<&str> = chain.iter().map(String::as_str).filter(|other| *other != name).collect();
     if others.is_empty() { String::new() } else { format!(" through `{}`", others.join("`, `")) }
 }

@@ -4,7 +4,7 @@ use demos::view::html::is_forbidden;
 
 /// Cleans a page of characters that HTML forbids. They can come from many sources: text, entities, settings and names.
 #[must_use]
-pub(super) fn sound(html: String) -> String {
+pub(super) fn without_forbidden_chars(html: String) -> String {
     // Every forbidden character contains one of these bytes, and the search for them can be vectorized.
     let is_suspect =
         |byte: u8| (byte < b' ') & (byte != b'\n') | (byte == 0x7F) | (byte == 0xC2) | (byte >= 0xEF);
@@ -61,10 +61,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_forbidden_character_is_found_wherever_it_stands() {
+    fn every_forbidden_character_is_found_at_any_position() {
         for letter in ('\0'..=char::MAX).filter(|letter| is_forbidden(*letter)) {
             for before in [0, 61, 62, 63, 64].map(|length| "a".repeat(length)) {
-                assert_eq!(sound(format!("{before}{letter}é")), format!("{before}\u{FFFD}é"));
+                assert_eq!(
+                    without_forbidden_chars(format!("{before}{letter}é")),
+                    format!("{before}\u{FFFD}é")
+                );
             }
         }
     }

@@ -118,7 +118,7 @@ mod tests {
          \n  --step-1: 2rem; /* large */\n}\n:root[data-x] { --other: 1 }\n@media print { :root { --ink: #000000; --late: 3px } }";
 
     #[test]
-    fn tokens_are_what_the_root_declares_first() {
+    fn tokens_use_the_first_root_declaration() {
         let tokens = Tokens::read(CSS);
         assert_eq!(tokens.names().collect::<Vec<_>>(), ["--ink", "--step-1", "--late"]);
         assert_eq!(tokens.value("--ink"), Some("light-dark(#111111, #eeeeee)"));
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_that_no_token_has_is_found() {
+    fn an_unknown_token_name_is_detected() {
         assert_eq!(Tokens::read(CSS).unknown("--ink a\n--inc b\n"), ["--inc"]);
     }
 }

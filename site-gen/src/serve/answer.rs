@@ -58,9 +58,9 @@ fn clean(path: &str) -> Option<String> {
 
 /// Encodes a name as a relative path for a header or an attribute.
 fn encode(name: &str) -> String {
-    const KEPT_OUT: &AsciiSet =
+    const ESCAPED_CHARS: &AsciiSet =
         &CONTROLS.add(b' ').add(b'"').add(b'#').add(b'%').add(b'<').add(b'>').add(b'?');
-    utf8_percent_encode(name, KEPT_OUT).to_string()
+    utf8_percent_encode(name, ESCAPED_CHARS).to_string()
 }
 
 /// Returns the `Content-Type` for a file name, based on its extension.

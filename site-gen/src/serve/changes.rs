@@ -30,7 +30,7 @@ impl Changes {
         let stylesheets = renamed_stylesheets(old, new);
         // Every edit changes the search index, but pages load it on demand, so it never requires a reload. Neither does
         // a Markdown copy, although its name, `index.md`, appears in every page.
-        let is_shown = |name: &&String| !is_for_programs(name);
+        let is_shown = |name: &&String| !is_machine_readable(name);
         let names: BTreeSet<&String> = old.files.keys().chain(new.files.keys()).filter(is_shown).collect();
         let differing: Vec<&String> =
             names.into_iter().filter(|name| !is_same(old.files.get(*name), new.files.get(*name))).collect();
@@ -80,7 +80,7 @@ fn is_page(name: &str) -> bool {
 }
 
 /// Whether a file is a machine-readable copy of page text, for search or other programs.
-pub(super) fn is_for_programs(name: &str) -> bool {
+pub(super) fn is_machine_readable(name: &str) -> bool {
     name.starts_with(SEARCH) || name.ends_with(".md") || matches!(name, "llms.txt" | "llms-full.txt")
 }
 
@@ -126,13 +126,13 @@ mod tests {
     }
 
     #[test]
-    fn the_same_build_asks_for_nothing() {
+    fn an_identical_build_reloads_nothing() {
         let one = site(&[("index.html", "a"), ("assets/style-01.css", "b")]);
         assert_eq!(Changes::between(&one, &one), Changes::default());
     }
 
     #[test]
-    fn only_the_changed_page_is_loaded_again() {
+    fn only_the_changed_page_is_reloaded() {
         let old = site(&[("a/index.html", "a"), ("b/index.html", "b")]);
         let new = site(&[("a/index.html", "a"), ("b/index.html", "B"), ("c/index.html", "c")]);
         let changes = Changes::between(&old, &new);
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn a_changed_stylesheet_is_swapped_and_no_page_loaded_again() {
+    fn a_changed_stylesheet_is_swapped_without_a_reload() {
         let old = site(&[("index.html", "<link href=assets/style-01.css>"), ("assets/style-01.css", "a")]);
         let new = site(&[("index.html", "<link href=assets/style-02.css>"), ("assets/style-02.css", "b")]);
         let changes = Changes::between(&old, &new);
@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn a_changed_script_or_a_changed_text_beside_a_stylesheet_loads_the_page_again() {
+    fn a_changed_script_or_text_reloads_the_page() {
         let old = site(&[("index.html", "style-01.css x-01.js"), ("style-01.css", "a"), ("x-01.js", "a")]);
         let script = site(&[("index.html", "style-01.css x-02.js"), ("style-01.css", "a"), ("x-02.js", "b")]);
         assert_eq!(names(&Changes::between(&old, &script)), ["index.html"]);
@@ -174,14 +174,14 @@ mod tests {
     }
 
     #[test]
-    fn an_image_under_the_same_name_loads_the_pages_that_show_it_again() {
+    fn a_changed_image_reloads_the_pages_that_show_it() {
         let old = site(&[("a.html", "<img src=i/p.png>"), ("b.html", ""), ("i/p.png", "1")]);
         let new = site(&[("a.html", "<img src=i/p.png>"), ("b.html", ""), ("i/p.png", "2")]);
         assert_eq!(names(&Changes::between(&old, &new)), ["a.html"]);
     }
 
     #[test]
-    fn a_page_that_is_gone_is_loaded_again() {
+    fn a_removed_page_is_reloaded() {
         let changes = Changes::between(&site(&[("a.html", "")]), &site(&[]));
         assert_eq!(names(&changes), ["a.html"]);
     }

@@ -28,10 +28,10 @@ const SCRIPT: &str = include_str!("live.js");
 const STYLE: &str = include_str!("live.css");
 
 /// The placeholder page served until the first successful build.
-const NOTHING_YET: &str = "<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\"><title>Nothing to show yet</title></head><body><p>The site has not been built yet.</p></body></html>";
+const PLACEHOLDER_PAGE: &str = "<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\"><title>Nothing to show yet</title></head><body><p>The site has not been built yet.</p></body></html>";
 
 /// The number of events buffered for a slow page. A page that falls further behind is reloaded.
-const EVENTS_KEPT: usize = 16;
+const EVENT_BUFFER_SIZE: usize = 16;
 
 /// The path at which the site is served, and whether live reload is enabled.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -89,7 +89,7 @@ impl Problem {
 
 /// The state currently being served.
 #[derive(Debug, Default)]
-struct Shown {
+struct ServedState {
     /// The site, or `None` until the first successful build.
     site: Option<Arc<Output>>,
     /// The number of published builds, which lets an open page detect that it is stale.
@@ -105,20 +105,20 @@ struct Shared {
     mount: Mount,
     /// An id for this run of the program, so that a page left open across a restart reloads.
     run: String,
-    shown: RwLock<Shown>,
+    shown: RwLock<ServedState>,
     events: broadcast::Sender<(&'static str, Value)>,
 }
 
 impl Shared {
-    fn read<T>(&self, look: impl FnOnce(&Shown) -> T) -> T {
+    fn read<T>(&self, look: impl FnOnce(&ServedState) -> T) -> T {
         look(&self.shown.read().unwrap_or_else(PoisonError::into_inner))
     }
 
-    fn write<T>(&self, change: impl FnOnce(&mut Shown) -> T) -> T {
+    fn write<T>(&self, change: impl FnOnce(&mut ServedState) -> T) -> T {
         change(&mut self.shown.write().unwrap_or_else(PoisonError::into_inner))
     }
 
-    fn version(&self, shown: &Shown) -> String {
+    fn version(&self, shown: &ServedState) -> String {
         format!("{}-{}", self.run, shown.builds)
     }
 }
@@ -143,7 +143,7 @@ impl Server {
         let mut threads = tokio::runtime::Builder::new_multi_thread();
         let runtime = threads.worker_threads(2).enable_all().build().map_err(cannot)?;
         let run = format!("{}-{}", std::process::id(), address.port());
-        let (events, _) = broadcast::channel(EVENTS_KEPT);
+        let (events, _) = broadcast::channel(EVENT_BUFFER_SIZE);
         let shared = Arc::new(Shared { mount, run, shown: RwLock::default(), events });
         let router = Router::new().fallback(respond).with_state(Arc::clone(&shared));
         let listener = {
@@ -180,7 +180,7 @@ impl Server {
             (changes, self.shared.version(shown), was_failed)
         });
         if changes.files > 0 || was_failed {
-            self.tell(
+            self.notify_pages(
                 "built",
                 json!({
                     "version": version,
@@ -197,7 +197,7 @@ impl Server {
     /// ones.
     pub(super) fn publish_pages(&self, mut pages: Output) -> Changes {
         let old = self.shared.read(|shown| shown.site.clone()).unwrap_or_default();
-        for (name, bytes) in old.files.iter().filter(|(name, _)| super::changes::is_for_programs(name)) {
+        for (name, bytes) in old.files.iter().filter(|(name, _)| super::changes::is_machine_readable(name)) {
             pages.files.entry(name.clone()).or_insert_with(|| bytes.clone());
         }
         self.publish(pages)
@@ -217,10 +217,10 @@ impl Server {
     pub fn fail(&self, problems: Vec<Problem>) {
         let value = json!({ "problems": problems.iter().map(|problem| &problem.0).collect::<Vec<_>>() });
         self.shared.write(|shown| shown.problems = problems);
-        self.tell("failed", value);
+        self.notify_pages("failed", value);
     }
 
-    fn tell(&self, event: &'static str, value: Value) {
+    fn notify_pages(&self, event: &'static str, value: Value) {
         // No receiver means that no page is open.
         let _ = self.shared.events.send((event, value));
     }
@@ -255,10 +255,10 @@ async fn respond(State(shared): State<Arc<Shared>>, request: Request) -> Respons
         return (StatusCode::METHOD_NOT_ALLOWED, allow).into_response();
     }
     let host = request.headers().get(header::HOST).and_then(|host| host.to_str().ok());
-    if !host.is_none_or(is_this_machine) {
+    if !host.is_none_or(is_local_host) {
         return plain(StatusCode::FORBIDDEN, "this server only accepts requests for `localhost`");
     }
-    if shared.mount.live && !is_asked_here(request.headers(), host) {
+    if shared.mount.live && !is_same_origin_or_navigation(request.headers(), host) {
         return plain(StatusCode::FORBIDDEN, "this server does not accept cross-origin requests");
     }
     let Some(path) = request.uri().path().strip_prefix(&shared.mount.prefix) else {
@@ -277,7 +277,7 @@ async fn respond(State(shared): State<Arc<Shared>>, request: Request) -> Respons
     // Read both under one lock, so that the page and its version come from the same build.
     let (site, version) = shared.read(|shown| (shown.site.clone(), shared.version(shown)));
     let Some(site) = site else {
-        let page = with_script(NOTHING_YET.as_bytes(), "", &version, &shared.mount);
+        let page = with_script(PLACEHOLDER_PAGE.as_bytes(), "", &version, &shared.mount);
         return file(StatusCode::SERVICE_UNAVAILABLE, "index.html", page);
     };
     let path = shared.read(|shown| without_base(path, &shown.base_path));
@@ -332,7 +332,7 @@ fn file(status: StatusCode, name: &str, bytes: Vec<u8>) -> Response<Body> {
 /// Responds with a file or the requested range of it. Browsers load videos by range, and some support no other way.
 fn part(asked: &HeaderMap, name: &str, bytes: &[u8]) -> Response<Body> {
     let range = asked.get(header::RANGE).and_then(|range| range.to_str().ok());
-    let (mut response, place) = match range.and_then(|range| part_of(range, bytes.len())) {
+    let (mut response, place) = match range.and_then(|range| parse_range(range, bytes.len())) {
         None => (file(StatusCode::OK, name, bytes.to_vec()), None),
         Some(range) if range.is_empty() => {
             (file(StatusCode::RANGE_NOT_SATISFIABLE, name, Vec::new()), Some("*".to_owned()))
@@ -352,7 +352,7 @@ fn part(asked: &HeaderMap, name: &str, bytes: &[u8]) -> Response<Body> {
 
 /// Parses `bytes=2-5`, `bytes=2-` or `bytes=-5` for a file of `length` bytes. The range is empty if it can't be
 /// satisfied. Returns `None` for anything but a single range, in which case the whole file is sent.
-fn part_of(range: &str, length: usize) -> Option<Range<usize>> {
+fn parse_range(range: &str, length: usize) -> Option<Range<usize>> {
     let (first, last) = range.strip_prefix("bytes=")?.split_once('-')?;
     let number = |text: &str| text.trim().parse::<usize>().ok();
     let part = match (first.trim(), last.trim()) {
@@ -366,7 +366,7 @@ fn part_of(range: &str, length: usize) -> Option<Range<usize>> {
 
 /// Whether a `Host` header names this machine. Any other name may be DNS rebinding, which would let another site read
 /// unpublished pages.
-fn is_this_machine(host: &str) -> bool {
+fn is_local_host(host: &str) -> bool {
     let name = match host.rsplit_once(':') {
         Some((name, port)) if port.bytes().all(|byte| byte.is_ascii_digit()) => name,
         _ => host,
@@ -378,7 +378,7 @@ fn is_this_machine(host: &str) -> bool {
 
 /// Whether a request comes from one of this server's pages, the address bar or a link. Otherwise another site could
 /// embed this server's files in its own tags and read unpublished content.
-fn is_asked_here(headers: &HeaderMap, host: Option<&str>) -> bool {
+fn is_same_origin_or_navigation(headers: &HeaderMap, host: Option<&str>) -> bool {
     let said = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
     let is_visit = said("sec-fetch-mode") == Some("navigate") && said("sec-fetch-dest") == Some("document");
     let is_own = said("sec-fetch-site").is_none_or(|site| matches!(site, "same-origin" | "none"));
@@ -432,7 +432,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_script_stands_at_the_end_of_the_head_and_names_page_and_build() {
+    fn the_script_ends_the_head_and_names_the_page_and_build() {
         let page =
             with_script(b"<html><HEAD><title>x</title></HEAD><body>", "a&\"b.html", "1-2", &Mount::live());
         assert_eq!(
@@ -448,7 +448,7 @@ mod tests {
     }
 
     #[test]
-    fn one_range_is_a_part_and_anything_else_the_whole() {
+    fn only_a_single_range_gets_a_partial_response() {
         for (range, expected) in [
             ("bytes=2-5", Some(2..6)),
             ("bytes=2-", Some(2..10)),
@@ -462,17 +462,17 @@ mod tests {
             ("lines=0-1", None),
             ("bytes=x-", None),
         ] {
-            assert_eq!(part_of(range, 10), expected, "{range}");
+            assert_eq!(parse_range(range, 10), expected, "{range}");
         }
-        assert_eq!(part_of("bytes=0-", 0), Some(0..0));
+        assert_eq!(parse_range("bytes=0-", 0), Some(0..0));
     }
 
     #[test]
-    fn only_names_of_this_machine_are_answered() {
+    fn only_local_host_names_are_accepted() {
         for host in
             ["localhost", "localhost:8000", "LOCALHOST.", "127.0.0.1:80", "[::1]:8000", "book.localhost:1"]
         {
-            assert!(is_this_machine(host), "{host}");
+            assert!(is_local_host(host), "{host}");
         }
         for host in [
             "evil.example",
@@ -482,17 +482,17 @@ mod tests {
             "10.0.0.1",
             "",
         ] {
-            assert!(!is_this_machine(host), "{host}");
+            assert!(!is_local_host(host), "{host}");
         }
     }
 
     #[test]
-    fn pages_of_others_are_not_answered() {
+    fn cross_site_requests_are_rejected() {
         let asked = |headers: &[(&'static str, &'static str)]| {
             let headers = headers
                 .iter()
                 .map(|(name, value)| (HeaderName::from_static(name), HeaderValue::from_static(value)));
-            is_asked_here(&headers.collect(), Some("127.0.0.1:8000"))
+            is_same_origin_or_navigation(&headers.collect(), Some("127.0.0.1:8000"))
         };
         assert!(asked(&[]));
         assert!(asked(&[("sec-fetch-site", "same-origin"), ("origin", "http://127.0.0.1:8000")]));

@@ -214,7 +214,7 @@ impl Session<'_> {
         let Generated { output, report, .. } =
             self.builder.generate_in_steps(found, options, self.progress, watch, publish)?;
         self.progress.rest();
-        self.say(&report.diagnostics);
+        self.report_diagnostics(&report.diagnostics);
         if report.failed(self.options.strict) {
             let faults = faults(&report, self.options.strict);
             self.progress.note(&format!(
@@ -242,7 +242,7 @@ impl Session<'_> {
     }
 
     /// Prints new diagnostics and the number of unchanged ones.
-    fn say(&mut self, diagnostics: &[Diagnostic]) {
+    fn report_diagnostics(&mut self, diagnostics: &[Diagnostic]) {
         let color = std::io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none();
         let said: foldhash::HashSet<_> = self.said.iter().map(said).collect();
         let (known, new): (Vec<_>, Vec<_>) =
@@ -378,7 +378,7 @@ mod tests {
     }
 
     #[test]
-    fn a_port_that_was_asked_for_and_is_taken_is_an_error_that_names_it() {
+    fn a_requested_port_in_use_is_an_error_that_names_it() {
         let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
         let port = taken.local_addr().unwrap().port();
         let error = listen(Some(port), &Notes::default()).unwrap_err().to_string();
@@ -386,7 +386,7 @@ mod tests {
     }
 
     #[test]
-    fn without_a_port_a_taken_one_is_said_and_the_next_free_one_used() {
+    fn a_busy_default_port_is_reported_and_the_next_free_one_is_used() {
         let notes = Notes::default();
         // Whether or not the default port is free, two servers can't both bind it.
         let (one, two) = (listen(None, &notes).unwrap(), listen(None, &notes).unwrap());

@@ -16,9 +16,9 @@ use crate::pipeline::discover::Found;
 use crate::{BuildOptions, Error, demos};
 
 /// The debounce interval before a build starts. Editors write a file in several steps.
-const QUIET: Duration = Duration::from_millis(15);
+const DEBOUNCE: Duration = Duration::from_millis(15);
 /// The maximum delay after the first change, even if files keep changing.
-const PATIENCE: Duration = Duration::from_secs(1);
+const MAX_DEBOUNCE: Duration = Duration::from_secs(1);
 
 /// The changes that start a build.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -189,7 +189,7 @@ fn writes(kind: EventKind) -> bool {
 /// Waits for the next change, and gathers those that follow at once. Returns `None` to stop.
 pub(super) fn next_batch(events: &Receiver<Event>) -> Option<Batch> {
     let (mut batch, mut event) = (Batch::default(), events.recv().ok()?);
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + MAX_DEBOUNCE;
     loop {
         match event {
             Event::Changed(path) => batch.paths.push(path),
@@ -197,7 +197,7 @@ pub(super) fn next_batch(events: &Receiver<Event>) -> Option<Batch> {
             Event::Stop => return None,
         }
         let Some(left) = deadline.checked_duration_since(Instant::now()) else { break };
-        event = match events.recv_timeout(QUIET.min(left)) {
+        event = match events.recv_timeout(DEBOUNCE.min(left)) {
             Ok(event) => event,
             Err(RecvTimeoutError::Disconnected) => return None,
             Err(RecvTimeoutError::Timeout) => break,
@@ -247,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn stopping_wins_over_changes_that_wait() {
+    fn stopping_takes_precedence_over_pending_changes() {
         let (sender, events) = mpsc::channel();
         sender.send(Event::Changed(PathBuf::from("a"))).unwrap();
         sender.send(Event::Stop).unwrap();

@@ -5,7 +5,7 @@
 //! as script. This is not an HTML sanitizer.
 
 use crate::Diagnostic;
-use crate::base::images::is_picture;
+use crate::base::images::has_image_extension;
 use crate::site::source::SourceTree;
 
 /// The extensions of files that browsers open as documents, running their scripts.
@@ -32,12 +32,12 @@ pub(super) fn could_run_script(name: &str, bytes: &[u8]) -> bool {
     let is_guessed = !name.contains('.') && bytes.trim_ascii_start().starts_with(b"<");
     let is_active =
         extensions.any(|extension| ACTIVE.iter().any(|active| active.eq_ignore_ascii_case(extension)));
-    (is_guessed || is_xml(bytes) || is_active && !is_packed(name)) && runs_script(bytes)
+    (is_guessed || is_xml(bytes) || is_active && !is_binary(name)) && runs_script(bytes)
 }
 
 /// Whether the last extension indicates a binary file, as in `a.svg.png`.
-fn is_packed(name: &str) -> bool {
-    is_picture(name.as_ref()) && !name.to_lowercase().ends_with("svg")
+fn is_binary(name: &str) -> bool {
+    has_image_extension(name.as_ref()) && !name.to_lowercase().ends_with("svg")
         || name.ends_with(".zip")
         || name.ends_with(".pdf")
 }
@@ -59,7 +59,7 @@ fn is_xml(bytes: &[u8]) -> bool {
 fn runs_script(bytes: &[u8]) -> bool {
     let Ok(text) = std::str::from_utf8(bytes) else { return true };
     let written = text.to_lowercase();
-    let text = with_characters(&written);
+    let text = decode_references(&written);
     // These can hide a script: custom entities and attributes, another encoding, or a transformation.
     if ["<!entity", "<!attlist", "<?xml-stylesheet", "\0"].iter().any(|sign| text.contains(sign))
         || has_odd_encoding(&text)
@@ -111,7 +111,7 @@ fn has_odd_encoding(text: &str) -> bool {
 }
 
 /// Decodes character references such as `&#106;`, `&#x6a` and `&colon;`.
-fn with_characters(text: &str) -> String {
+fn decode_references(text: &str) -> String {
     let mut read = String::with_capacity(text.len());
     let mut parts = text.split('&');
     read.push_str(parts.next().unwrap_or_default());
@@ -144,7 +144,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_font_in_a_drawing_is_no_script() {
+    fn a_font_in_a_drawing_is_not_script() {
         let drawing = |kind: &str| {
             format!("<svg><style>@font-face{{src:url(data:application/{kind};base64,AA)}}</style></svg>")
         };
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn whatever_runs_script_is_known() {
+    fn every_form_of_script_is_detected() {
         for text in [
             "<svg><script>x</script></svg>",
             "<svg xmlns:s='http://www.w3.org/2000/svg'><s:script>x</s:script></svg>",

@@ -118,7 +118,7 @@ impl Cache {
     /// Saves a new document for later runs.
     fn keep(&self, document: Document) -> Document {
         self.documents_made.fetch_add(1, Ordering::Relaxed);
-        if let Some(pack) = self.pack.as_ref().filter(|_| document.can_be_kept())
+        if let Some(pack) = self.pack.as_ref().filter(|_| document.is_cacheable())
             && let Ok(bytes) = postcard::to_allocvec(&document)
         {
             pack.add(document.key, &bytes);
@@ -139,9 +139,9 @@ impl Cache {
 
     /// Ends a build and evicts the entries that it didn't use.
     pub(crate) fn end_build(&mut self) {
-        self.documents.forget_unused();
-        self.latest.forget_unused();
-        self.unpacked.forget_unused();
+        self.documents.evict_unused();
+        self.latest.evict_unused();
+        self.unpacked.evict_unused();
         (self.documents_made, self.blocks_made) = Default::default();
         if let Some(pack) = &self.pack {
             pack.end_build();
@@ -185,7 +185,7 @@ impl<V: Clone> Store<V> {
         self.lock().insert(key, (value, true));
     }
 
-    fn forget_unused(&mut self) {
+    fn evict_unused(&mut self) {
         self.lock().retain(|_, (_, used)| std::mem::take(used));
     }
 
@@ -200,7 +200,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_value_is_made_once_while_every_build_asks_for_it() {
+    fn a_value_is_computed_once_while_every_build_uses_it() {
         let mut cache = Cache::default();
         for _ in 0..3 {
             assert_eq!(&*cache.block(&["a", "b"], || "made".to_owned()), "made");
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn parts_are_told_apart() {
+    fn part_boundaries_affect_the_key() {
         assert_ne!(key(&["ab", "c"]), key(&["a", "bc"]));
         assert_ne!(key(&["", "a"]), key(&["a"]));
     }

@@ -479,7 +479,7 @@ mod tests {
     }
 
     #[test]
-    fn addresses_and_prefixes_end_with_a_slash() {
+    fn urls_and_prefixes_end_with_a_slash() {
         let (config, problems) = Config::parse(
             "site.toml",
             "base_url = \"https://a.example/b\"\n[external]\n\"../x\" = \"https://x.example\"\n",
@@ -490,7 +490,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_that_is_none_is_refused() {
+    fn an_invalid_url_is_rejected() {
         assert_eq!(problems("base_url = \"example.org\"").len(), 1);
     }
 }

@@ -268,16 +268,16 @@ fn index_page(
     language: String,
 ) -> Page {
     let is_borrowed = placed.as_ref().is_some_and(|placed| placed.borrowed.is_some());
-    let (document, title, label) = match placed.map(|placed| titles::called(site, &placed, config, contents))
-    {
-        Some(Titled { document, title, label }) => (Some(document), config.set(&language, &title), label),
-        None if path.is_empty() => (None, config.title.clone(), None),
-        None => {
-            let name = contents.name(&format!("{path}/")).or_else(|| contents.folder_name(path));
-            let by_folder = || title_of_name(path.rsplit('/').next().unwrap_or(path));
-            (None, name.map_or_else(by_folder, str::to_owned), None)
-        }
-    };
+    let (document, title, label) =
+        match placed.map(|placed| titles::resolve_title(site, &placed, config, contents)) {
+            Some(Titled { document, title, label }) => (Some(document), config.set(&language, &title), label),
+            None if path.is_empty() => (None, config.title.clone(), None),
+            None => {
+                let name = contents.name(&format!("{path}/")).or_else(|| contents.folder_name(path));
+                let by_folder = || title_of_name(path.rsplit('/').next().unwrap_or(path));
+                (None, name.map_or_else(by_folder, str::to_owned), None)
+            }
+        };
     Page {
         url: join(path, "index.html"),
         title,
@@ -295,7 +295,7 @@ fn index_page(
 }
 
 fn leaf_page(site: &Site, placed: &Placed, config: &Config, contents: &Contents, language: String) -> Page {
-    let Titled { document, title, label } = titles::called(site, placed, config, contents);
+    let Titled { document, title, label } = titles::resolve_title(site, placed, config, contents);
     let Placed { place, borrowed, .. } = placed;
     let folder = place.folder();
     let is_module = order::is_module(place.name());

@@ -17,7 +17,8 @@ use crate::site::{PageIndex, Site};
 /// Marks the pages whose original has changed since they were translated. Returns whether the result is final: a commit
 /// never changes, but a missing one may be fetched later.
 pub(crate) fn mark_outdated(site: &mut Site, content: &Path, config: &Config) -> bool {
-    let asked: Vec<Asked> = (0..site.pages.len()).filter_map(|page| asked(site, page, config)).collect();
+    let asked: Vec<OriginalQuery> =
+        (0..site.pages.len()).filter_map(|page| asked(site, page, config)).collect();
     if asked.is_empty() {
         return true;
     }
@@ -25,13 +26,13 @@ pub(crate) fn mark_outdated(site: &mut Site, content: &Path, config: &Config) ->
         asked.iter().map(|asked| format!("{}:./{}\n", asked.commit, asked.original)).collect();
     let texts = texts(content, &names).unwrap_or_default();
     let is_final = texts.iter().flatten().count() == asked.len();
-    for (Asked { page, today, .. }, then) in asked.into_iter().zip(texts) {
+    for (OriginalQuery { page, today, .. }, then) in asked.into_iter().zip(texts) {
         site.pages[page].is_outdated = then.is_some_and(|then| then != today);
     }
     is_final
 }
 
-struct Asked {
+struct OriginalQuery {
     page: PageIndex,
     commit: String,
     original: String,
@@ -39,14 +40,14 @@ struct Asked {
     today: String,
 }
 
-fn asked(site: &Site, page: PageIndex, config: &Config) -> Option<Asked> {
+fn asked(site: &Site, page: PageIndex, config: &Config) -> Option<OriginalQuery> {
     let translation = &site.pages[page];
     let document = translation.document.as_ref().filter(|_| !translation.is_borrowed)?;
     let commit = commit(&document.front_matter, &config.language)?;
     let original = site.original(translation).filter(|original| *original != page)?;
     let original = site.pages[original].document.as_ref()?;
     let today = original.text.to_string();
-    Some(Asked { page, commit, original: original.path.as_str().to_owned(), today })
+    Some(OriginalQuery { page, commit, original: original.path.as_str().to_owned(), today })
 }
 
 /// Returns the commit that a page names, if it is a plausible hash.
@@ -101,14 +102,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn gits_answers_are_told_apart() {
+    fn git_batch_output_is_split_into_objects() {
         let said = b"1a blob 4\na\nb\n\nabc:./x y missing\n2b blob 0\n\n3c blob 1\nz\n";
         let texts: Vec<_> = answers(said);
         assert_eq!(texts, [Some("a\nb\n".to_owned()), None, Some(String::new()), Some("z".to_owned())]);
     }
 
     #[test]
-    fn only_what_can_be_a_commit_is_asked_for() {
+    fn only_plausible_commits_are_queried() {
         let commit = |value: Value| {
             let extra = [("en_commit".to_owned(), value)].into();
             commit(&FrontMatter { extra, ..FrontMatter::default() }, "en")

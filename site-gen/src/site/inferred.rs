@@ -80,7 +80,7 @@ fn names_site(document: &Document, project: &str) -> bool {
     let end =
         heading.filter(|_| document.front_matter.title.is_none()).map_or(0, |heading| heading.span.start);
     let text = document.text.get(document.start..).unwrap_or_default();
-    let above = crate::base::guard::tried(|| {
+    let above = crate::base::guard::catch_panic(|| {
         let events = Parser::new(text).into_offset_iter();
         Vec::from_iter(events.take_while(|(_, span)| document.start + span.start < end))
     });

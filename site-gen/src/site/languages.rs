@@ -86,7 +86,7 @@ pub(super) fn placed(
     if own.is_none() {
         homes.insert(String::new(), config.language.clone());
     }
-    borrow(&mut placed, &homes, &own.unwrap_or_default(), &withheld(selection, &config.language));
+    add_fallback_pages(&mut placed, &homes, &own.unwrap_or_default(), &withheld(selection, &config.language));
     (placed, homes)
 }
 
@@ -128,18 +128,19 @@ fn plain(path: &SourcePath) -> &str {
 }
 
 /// A translation has barely started if it has less than a tenth of the pages and lacks more than this many.
-const LACKING_MAX: usize = 100;
+const MAX_MISSING_PAGES: usize = 100;
 
 /// Adds fallbacks for each language's missing pages, from the default language or else from any other. A translation
 /// never replaces a `withheld` page.
-fn borrow(placed: &mut Vec<Placed>, homes: &Homes, own: &str, withheld: &BTreeSet<String>) {
+fn add_fallback_pages(placed: &mut Vec<Placed>, homes: &Homes, own: &str, withheld: &BTreeSet<String>) {
     let mut taken: BTreeSet<String> = placed.iter().map(|placed| key(&placed.place)).collect();
     let mut originals: Vec<(&str, Placed)> =
         placed.iter().map(|placed| (home_of(homes, placed.place.folder()), placed.clone())).collect();
     // An index takes precedence over the README beside it.
     originals.sort_by_key(|(home, placed)| (*home != own, placed.is_readme()));
     let count = |folder: &str| originals.iter().filter(|(home, _)| *home == folder).count();
-    let has_hardly_begun = |folder: &str| count(own) > (10 * count(folder)).max(count(folder) + LACKING_MAX);
+    let has_hardly_begun =
+        |folder: &str| count(own) > (10 * count(folder)).max(count(folder) + MAX_MISSING_PAGES);
     for folder in homes.keys().filter(|folder| !has_hardly_begun(folder)) {
         for (home, original) in &originals {
             let place = original.place.as_str();
@@ -187,31 +188,31 @@ fn beside(path: &SourcePath, paths: &BTreeSet<&str>, declared: &Homes) -> Option
 }
 
 /// Removes a path's extension, which may differ in a translation.
-fn without_ending(path: &str) -> &str {
+fn without_extension(path: &str) -> &str {
     path.rsplit_once('.').map_or(path, |(name, _)| name)
 }
 
 /// Whether most of the pages have non-ASCII letters in their titles.
-fn has_other_letters<'a>(pages: impl Iterator<Item = &'a Document>) -> bool {
+fn has_non_ascii_titles<'a>(pages: impl Iterator<Item = &'a Document>) -> bool {
     let is_other = |letter: char| letter.is_alphabetic() && !letter.is_ascii();
     pages.map(|page| if page.title.contains(is_other) { 1 } else { -1 }).sum::<isize>() > 0
 }
 
 /// The number of pages with matching names that rules out coincidence, however many pages have no match.
-const PAIRS_ENOUGH: usize = 3;
+const MIN_MATCHING_PAGES: usize = 3;
 
 /// Returns the top-level folders that hold a language: a page in the folder declares it, the pages' names match other
 /// pages, or they use different letters from the rest. The folder name isn't enough, since `cs` may mean Czech or
 /// computer science.
 fn folders(documents: &[Arc<Document>]) -> BTreeSet<String> {
     let paths: BTreeSet<&str> =
-        documents.iter().map(|document| without_ending(document.path.as_str())).collect();
+        documents.iter().map(|document| without_extension(document.path.as_str())).collect();
     let mut inside: BTreeMap<&str, Vec<(&str, &Document)>> = BTreeMap::new();
     for document in documents {
         if let Some((folder, rest)) =
             document.path.as_str().split_once('/').filter(|(folder, _)| language::is_tag(folder))
         {
-            inside.entry(folder).or_default().push((without_ending(rest), document));
+            inside.entry(folder).or_default().push((without_extension(rest), document));
         }
     }
     // If the content has only language folders, there is no ambiguity.
@@ -222,7 +223,7 @@ fn folders(documents: &[Arc<Document>]) -> BTreeSet<String> {
     let outside = documents.iter().map(Arc::as_ref).filter(|document| {
         !document.path.as_str().split_once('/').is_some_and(|(folder, _)| inside.contains_key(folder))
     });
-    let is_rest_plain = outside.clone().next().is_some() && !has_other_letters(outside);
+    let is_rest_plain = outside.clone().next().is_some() && !has_non_ascii_titles(outside);
     let is_language = |folder: &str, pages: &[(&str, &Document)]| {
         let says = |document: &Document| {
             document.front_matter.language.as_deref().is_some_and(|tag| tag.eq_ignore_ascii_case(folder))
@@ -240,8 +241,8 @@ fn folders(documents: &[Arc<Document>]) -> BTreeSet<String> {
         pages.iter().any(|(_, document)| says(document))
             || (deep.is_empty() && names.clone().any(is_paired))
             || paired * 2 > deep.len()
-            || paired >= PAIRS_ENOUGH
-            || (is_rest_plain && has_other_letters(pages.iter().map(|(_, document)| *document)))
+            || paired >= MIN_MATCHING_PAGES
+            || (is_rest_plain && has_non_ascii_titles(pages.iter().map(|(_, document)| *document)))
     };
     inside
         .iter()

@@ -32,7 +32,7 @@ impl<'a> MissingTargets<'a> {
             if let Target::Dead(path) = target {
                 let (folder, is_there) = folder(site, path);
                 by_folder.entry(folder).or_default().insert(inner(site, path));
-                if let Some(around) = around_gone(folder, is_there) {
+                if let Some(around) = parent_of_missing(folder, is_there) {
                     gone.entry(around).or_default().insert(folder);
                 }
             }
@@ -45,7 +45,7 @@ impl<'a> MissingTargets<'a> {
         let paths = self.by_folder.get(folder(self.site, path).0);
         self.common(path).or_else(|| self.common(&format!("{path}/"))).is_some()
             || paths.is_some_and(|paths| paths.contains(inner(self.site, path)))
-            || explained(self.site, path) == Some(Absence::Reported)
+            || absence_reason(self.site, path) == Some(Absence::Reported)
     }
 
     /// Returns a path's folder if it is missing entirely and several dead links point into it.
@@ -58,7 +58,7 @@ impl<'a> MissingTargets<'a> {
     pub(crate) fn cause(&self, path: &str) -> String {
         if self.site.absence(path) == Some(Absence::Generated) {
             "links to such pages".to_owned()
-        } else if explained(self.site, path) == Some(Absence::Reported) {
+        } else if absence_reason(self.site, path) == Some(Absence::Reported) {
             UNREAD.to_owned()
         } else if self.site.rejects_dead_links {
             "links to pages that have no Markdown source".to_owned()
@@ -71,7 +71,7 @@ impl<'a> MissingTargets<'a> {
     pub(crate) fn place(&self, path: &str) -> String {
         let (folder, is_there) = folder(self.site, path);
         // If a program was meant to fill a folder, several of its subfolders are missing.
-        let around = around_gone(folder, is_there)
+        let around = parent_of_missing(folder, is_there)
             .or(is_there.then_some(folder))
             .filter(|around| self.gone.get(around).is_some_and(|gone| gone.len() > 1));
         match around.or_else(|| self.common(path)).or_else(|| self.common(&format!("{path}/"))) {
@@ -89,7 +89,7 @@ impl<'a> MissingTargets<'a> {
 }
 
 /// Returns the parent of a missing folder, unless the parent is the root.
-fn around_gone(folder: &str, is_there: bool) -> Option<&str> {
+fn parent_of_missing(folder: &str, is_there: bool) -> Option<&str> {
     folder.rsplit_once('/').filter(|_| !is_there).map(|(around, _)| around)
 }
 
@@ -114,7 +114,7 @@ pub(super) fn beside(selection: &Selection, config: &Config) -> BTreeMap<String,
 }
 
 /// Explains a missing page from the generator's files outside the content.
-fn explained(site: &Site, path: &str) -> Option<Absence> {
+fn absence_reason(site: &Site, path: &str) -> Option<Absence> {
     let at = |address: &Path| {
         let address = untranslated(site, address.to_str()?).trim_end_matches(".html");
         let whole = format!("{address}/");
@@ -148,9 +148,9 @@ pub(super) fn absent(site: &Site, project: &Project) -> BTreeMap<String, Absence
     let absence =
         |path: &str| match project.has_tool() && FEEDS.iter().any(|feed| Path::new(path).ends_with(feed)) {
             true => Some(Absence::Generated),
-            false => explained(site, path),
+            false => absence_reason(site, path),
         };
-    site.missed_files().into_iter().filter_map(|path| Some((path.to_owned(), absence(path)?))).collect()
+    site.dead_link_targets().into_iter().filter_map(|path| Some((path.to_owned(), absence(path)?))).collect()
 }
 
 /// Returns the URL that links use for a file, which may be in a folder that a generator publishes at the root.

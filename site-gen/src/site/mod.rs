@@ -133,7 +133,7 @@ fn linked_files<'a>(pages: impl Iterator<Item = &'a Page>) -> BTreeSet<&'a str> 
 
 impl Site {
     /// Returns the target paths of dead links.
-    pub(crate) fn missed_files(&self) -> BTreeSet<&str> {
+    pub(crate) fn dead_link_targets(&self) -> BTreeSet<&str> {
         let targets = self.pages.iter().flat_map(|page| &page.targets);
         let dead = targets.filter_map(|target| match target {
             Target::Dead(path) => Some(path.as_str()),
@@ -185,7 +185,7 @@ impl Site {
     }
 
     /// Whether a file was superseded by another index of its folder or by the generated 404 page.
-    pub(crate) fn has_left_out(&self, file: &str) -> bool {
+    pub(crate) fn is_superseded(&self, file: &str) -> bool {
         let path = SourcePath::new(file);
         self.by_source.get(&path).map_or(
             path.stem() == "404"

@@ -66,7 +66,7 @@ impl Page {
     /// Returns the reading time in minutes, rounded up. It is 0 only for a page without words.
     #[must_use]
     pub fn minutes(&self) -> usize {
-        time::to_read(self.words())
+        time::reading_minutes(self.words())
     }
 
     /// Returns the number of words of prose.

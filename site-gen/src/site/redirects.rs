@@ -12,7 +12,7 @@ use crate::site::EMBEDDED;
 use crate::site::project::Project;
 
 /// Files that the build generates alongside the pages.
-const OURS: &[&str] = &["404.html", "sitemap.xml", "robots.txt"];
+const GENERATED_FILES: &[&str] = &["404.html", "sitemap.xml", "robots.txt"];
 
 /// The only file in `assets/` whose name has no hash.
 const SEARCH_INDEX: &str = "assets/search/index.js";
@@ -37,7 +37,7 @@ pub(super) fn aliases(site: &Site, project: &Project) -> (BTreeMap<String, PageI
             } else if let Some(other) = pages.get(url.as_str()) {
                 Some(format!("the page `{}`", other.title))
             } else if site.files.contains_key(&url)
-                || OURS.contains(&url.as_str())
+                || GENERATED_FILES.contains(&url.as_str())
                 || url.starts_with(EMBEDDED)
             {
                 Some("a file".to_owned())
@@ -132,7 +132,9 @@ impl TakenUrls {
         let mut taken = Self { files: HashMap::default(), folders: HashSet::default() };
         let urls =
             site.pages.iter().map(|page| &page.url).chain(site.files.keys()).chain(site.redirects.keys());
-        urls.map(String::as_str).chain(OURS.iter().copied()).for_each(|url| taken.add(url.to_lowercase()));
+        urls.map(String::as_str)
+            .chain(GENERATED_FILES.iter().copied())
+            .for_each(|url| taken.add(url.to_lowercase()));
         taken.folders.insert("assets".to_owned());
         taken
     }
@@ -203,7 +205,7 @@ mod tests {
     use super::url;
 
     #[test]
-    fn old_addresses_name_the_file_that_answered_them() {
+    fn old_urls_map_to_the_file_that_served_them() {
         for (alias, expected) in [
             ("old/", "old/index.html"),
             ("/a/old", "a/old/index.html"),

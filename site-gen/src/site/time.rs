@@ -7,18 +7,18 @@ use crate::markdown::{DemoFence, Document, Work};
 use crate::site::cache::Cache;
 
 /// The reading speed, in words per minute.
-const WORDS_A_MINUTE: usize = 220;
+const WORDS_PER_MINUTE: usize = 220;
 /// The time for one question in the text or in a demo, in seconds.
-const QUESTION: usize = 30;
+const QUESTION_SECONDS: usize = 30;
 /// The time in seconds for a demo that doesn't reach an answer by itself: a drawing, a mission or a saved run. The
 /// reader decides when it ends, so it can't be measured. A minute is enough to understand it and try something.
-const WITHOUT_ANSWER: usize = 60;
+const OPEN_ENDED_DEMO_SECONDS: usize = 60;
 /// The most seconds that one demo counts for, so that no pack can overflow a sum.
 const DEMO_MAX: u64 = 24 * 60 * 60;
 
 /// Returns the reading time in minutes, rounded up.
-pub(super) fn to_read(words: usize) -> usize {
-    words.div_ceil(WORDS_A_MINUTE)
+pub(super) fn reading_minutes(words: usize) -> usize {
+    words.div_ceil(WORDS_PER_MINUTE)
 }
 
 /// The estimated time for a workload, in seconds.
@@ -39,9 +39,9 @@ impl Time {
         let demos = work.demos.iter().filter_map(|fence| document.fences[*fence].shown_demo());
         let asked = work.questions + demos.clone().filter(|(fence, demo)| fence.asks_in(demo)).count();
         Self {
-            text: work.words * 60 / WORDS_A_MINUTE,
-            demos: demos.map(|(fence, demo)| to_play(fence, demo, cache)).sum(),
-            questions: asked * QUESTION,
+            text: work.words * 60 / WORDS_PER_MINUTE,
+            demos: demos.map(|(fence, demo)| playback_seconds(fence, demo, cache)).sum(),
+            questions: asked * QUESTION_SECONDS,
         }
     }
 
@@ -85,16 +85,16 @@ impl fmt::Display for Time {
 }
 
 /// Returns the time in seconds for a demo to reach its answer at 1×.
-fn to_play(fence: &DemoFence, demo: &Demo, cache: &Cache) -> usize {
+fn playback_seconds(fence: &DemoFence, demo: &Demo, cache: &Cache) -> usize {
     if demo.manifest().is_editor || fence.run.is_some() {
-        return WITHOUT_ANSWER;
+        return OPEN_ENDED_DEMO_SECONDS;
     }
     let seconds = cache.block(&["time", &demo.key(), &format!("{:?}", fence.settings)], || {
         // Parsing has reported any failure.
         let seconds = demo.provider().duration(&fence.request()).ok().flatten();
-        seconds.map_or(WITHOUT_ANSWER.to_string(), |seconds| seconds.min(DEMO_MAX).to_string())
+        seconds.map_or(OPEN_ENDED_DEMO_SECONDS.to_string(), |seconds| seconds.min(DEMO_MAX).to_string())
     });
-    seconds.parse().unwrap_or(WITHOUT_ANSWER)
+    seconds.parse().unwrap_or(OPEN_ENDED_DEMO_SECONDS)
 }
 
 #[cfg(test)]
@@ -118,12 +118,15 @@ mod tests {
         let demo = |id: &str, scenario: Option<&str>| {
             let mut fence = DemoFence::of(id);
             fence.settings.scenario = scenario.map(str::to_owned);
-            to_play(&fence, Catalog::built_in().find(id).unwrap(), &Cache::default())
+            playback_seconds(&fence, Catalog::built_in().find(id).unwrap(), &Cache::default())
         };
         let (crash, vote) =
             (demo("raft-election", Some("leader-crash")), demo("raft-election", Some("split-vote")));
         // Playback holds for two seconds before anything happens, and for two more on the key event.
         assert!(crash > 4 && vote > 4 && crash != vote, "{crash} {vote}");
-        assert_eq!((demo("clocks", None), demo("latency", None)), (WITHOUT_ANSWER, WITHOUT_ANSWER));
+        assert_eq!(
+            (demo("clocks", None), demo("latency", None)),
+            (OPEN_ENDED_DEMO_SECONDS, OPEN_ENDED_DEMO_SECONDS)
+        );
     }
 }

@@ -6,7 +6,7 @@ use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
 use super::languages::Placed;
 use super::{Contents, Site};
-use crate::base::guard::tried;
+use crate::base::guard::catch_panic;
 use crate::markdown::{Document, title_of_name};
 use crate::site::config::Config;
 
@@ -20,7 +20,7 @@ pub(super) struct Titled {
 
 /// Determines a page's title. An untitled page falls back to its name in the navigation, then to the site's title or
 /// its first heading, then to its file name.
-pub(super) fn called(site: &Site, placed: &Placed, config: &Config, contents: &Contents) -> Titled {
+pub(super) fn resolve_title(site: &Site, placed: &Placed, config: &Config, contents: &Contents) -> Titled {
     let Placed { document, place, .. } = placed;
     let home = site.home(place.folder());
     let name = |path: &str| {
@@ -46,7 +46,7 @@ pub(super) fn called(site: &Site, placed: &Placed, config: &Config, contents: &C
             let stem = if place.is_index() { place.folder().rsplit('/').next() } else { Some(place.stem()) };
             let untagged = stem.filter(|_| place.name() != document.path.name() && !document.path.is_index());
             // In other generators' projects, the first heading is often just the first of several sections.
-            let opened = Arc::clone(document).called_by_heading(!config.project.has_tool());
+            let opened = Arc::clone(document).with_title_from_heading(!config.project.has_tool());
             opened.called(untagged.map(title_of_name).as_deref())
         }
     };
@@ -80,7 +80,7 @@ pub(crate) fn plain_title(name: &str) -> String {
     }
     // A leading word keeps the name from starting a list or an HTML block.
     let line = format!("x {}", name.replace(['\n', '\r'], " ").replace("__", "\u{1}"));
-    let text = tried(|| {
+    let text = catch_panic(|| {
         let (mut text, mut images) = (String::new(), 0usize);
         for event in Parser::new(&line) {
             match event {

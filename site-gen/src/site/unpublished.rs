@@ -105,7 +105,7 @@ impl Site {
     }
 
     /// Whether a generated index replaces an unconverted page, whose anchors are unknown.
-    pub(super) fn stands_in(&self, page: &Page) -> bool {
+    pub(super) fn replaces_unconverted_page(&self, page: &Page) -> bool {
         page.document.is_none()
             && (self.unread_indexes.contains(&page.folder)
                 || self.unread_indexes.contains(&normal(&page.language, &page.folder)))

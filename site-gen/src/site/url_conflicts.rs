@@ -10,7 +10,7 @@ use crate::site::EMBEDDED;
 use crate::site::project::Project;
 
 /// Folders that are reserved for generated files.
-const OUR_FOLDERS: [&str; 2] = ["assets/", EMBEDDED];
+const RESERVED_FOLDERS: [&str; 2] = ["assets/", EMBEDDED];
 
 /// Returns the ancestor folders of a URL.
 fn folders_of(url: &str) -> impl Iterator<Item = &str> {
@@ -66,7 +66,7 @@ impl Site {
 
     /// Adds a number to the names of files that still conflict with a page, such as `index.html` beside `README.md`.
     fn move_files(&mut self) -> Vec<Diagnostic> {
-        let urls = self.pages.iter().map(|page| page.url.as_str()).chain(OUR_FOLDERS);
+        let urls = self.pages.iter().map(|page| page.url.as_str()).chain(RESERVED_FOLDERS);
         let mut taken: BTreeSet<_> =
             urls.flat_map(|url| folders_of(url).chain([url])).map(str::to_owned).collect();
         let in_the_way: Vec<_> = self.files.extract_if(.., |path, _| taken.contains(path)).collect();
@@ -119,7 +119,7 @@ impl Site {
 
     /// Reports files that would also have to be folders, such as `LICENSE` beside `LICENSE.md`.
     fn files_as_folders(&self) -> Vec<Diagnostic> {
-        let ours = OUR_FOLDERS.map(|folder| (folder, "", "the site's generated files".to_owned()));
+        let ours = RESERVED_FOLDERS.map(|folder| (folder, "", "the site's generated files".to_owned()));
         let pages =
             self.pages.iter().map(|page| (page.url.as_str(), page.file(), format!("`{}`", page.file())));
         let files = self.files.keys().map(|file| (file.as_str(), file.as_str(), format!("`{file}`")));

@@ -20,23 +20,23 @@ const REFUSED: [&str; 9] =
     ["applet", "base", "embed", "frame", "frameset", "iframe", "object", "style", "template"];
 
 /// Attributes that contain URLs. Those that load without a click come first.
-const ADDRESSES: [&str; 9] =
+const URL_ATTRIBUTES: [&str; 9] =
     ["src", "srcset", "poster", "background", "data", "href", "action", "formaction", "cite"];
 const LOADED: usize = 5;
 
 /// Parse errors that our own serialization of tags and characters could cause. Browsers recover from all others.
-const WRITTEN: [&str; 6] =
+const SERIALIZATION_ERRORS: [&str; 6] =
     ["Bad character", "Saw", "Duplicate attribute", "Attributes on", "Self-closing end", "Unexpected EOF"];
 
 /// Returns the faults in a page. `has_tags` means that the author may have written raw HTML. Its nesting, character
 /// references and duplicate ids are then the author's responsibility, as long as the page around the text is
 /// unaffected.
 pub(crate) fn faults_of_page(html: &str, has_tags: bool) -> Vec<String> {
-    let met = |html: &str| parse_document(Met::default(), options()).one(html);
+    let met = |html: &str| parse_document(FaultSink::default(), options()).one(html);
     let (mut faults, places) = met(html);
     let is_theirs = |fault: &String| {
         let error = fault.strip_prefix("HTML: ");
-        error.is_some_and(|error| !WRITTEN.iter().any(|ours| error.starts_with(ours)))
+        error.is_some_and(|error| !SERIALIZATION_ERRORS.iter().any(|ours| error.starts_with(ours)))
             || fault.starts_with(REPEATED)
     };
     let (start, end) = ("<article class=\"prose\"", "</article>");
@@ -57,7 +57,7 @@ pub(crate) fn faults_of_page(html: &str, has_tags: bool) -> Vec<String> {
 /// Returns the faults in a demo's HTML.
 pub(crate) fn faults_of_part(html: &str) -> Vec<String> {
     let around = QualName::new(None, "http://www.w3.org/1999/xhtml".into(), "div".into());
-    parse_fragment(Met::default(), options(), around, Vec::new(), false).one(html).0
+    parse_fragment(FaultSink::default(), options(), around, Vec::new(), false).one(html).0
 }
 
 fn options() -> ParseOpts {
@@ -84,45 +84,48 @@ impl Element {
 
 /// A tree sink that inspects each element and records only faults and nesting, instead of building a document.
 #[derive(Default)]
-struct Met {
+struct FaultSink {
     faults: RefCell<Vec<String>>,
     elements: RefCell<Vec<Rc<Element>>>,
     ids: RefCell<BTreeSet<String>>,
 }
 
-impl Met {
-    fn tell(&self, fault: String) {
+impl FaultSink {
+    fn record_fault(&self, fault: String) {
         self.faults.borrow_mut().push(fault);
     }
 
     fn look(&self, name: &str, attributes: &[Attribute]) {
         let has = |wanted: &str| attributes.iter().any(|attribute| &*attribute.name.local == wanted);
         if REFUSED.contains(&name) || (name == "script" && !has("src")) {
-            self.tell(format!("there is a <{name}> that could run something"));
+            self.record_fault(format!("there is a <{name}> that could run something"));
         }
         for attribute in attributes {
             let (key, value) = (&*attribute.name.local, &*attribute.value);
             if key.starts_with("on") || key == "style" || key == "srcdoc" {
-                self.tell(format!("<{name}> has the attribute {key}"));
+                self.record_fault(format!("<{name}> has the attribute {key}"));
             }
             let is_ours = key.starts_with("data-") || (key == "name" && name != "details");
             if (is_ours && value == THEIRS) || (key == "id" && value == format!("_{THEIRS}")) {
-                self.tell(format!("<{name}> has the author’s {key}"));
+                self.record_fault(format!("<{name}> has the author’s {key}"));
             }
             if key == "id" && !self.ids.borrow_mut().insert(value.to_owned()) {
                 let is_ours = value.starts_with('_') && !value.starts_with("__");
-                self.tell(format!("{}: `{value}`", if is_ours { "our id is there twice" } else { REPEATED }));
+                self.record_fault(format!(
+                    "{}: `{value}`",
+                    if is_ours { "our id is there twice" } else { REPEATED }
+                ));
             }
-            if let Some(place) = ADDRESSES.iter().position(|address| *address == key)
+            if let Some(place) = URL_ATTRIBUTES.iter().position(|address| *address == key)
                 && !is_harmless(value, place < LOADED)
             {
-                self.tell(format!("{key} of <{name}> leads where it may not: `{value}`"));
+                self.record_fault(format!("{key} of <{name}> leads where it may not: `{value}`"));
             }
         }
     }
 }
 
-impl TreeSink for Met {
+impl TreeSink for FaultSink {
     type Handle = Rc<Element>;
     /// The faults, and the position of each element in order.
     type Output = (Vec<String>, Vec<String>);
@@ -134,7 +137,7 @@ impl TreeSink for Met {
     }
 
     fn parse_error(&self, error: Cow<'static, str>) {
-        self.tell(format!("HTML: {error}"));
+        self.record_fault(format!("HTML: {error}"));
     }
 
     fn get_document(&self) -> Rc<Element> {
@@ -166,7 +169,7 @@ impl TreeSink for Met {
                 *child.place.borrow_mut() = format!("{}/{}", parent.place.borrow(), child.name.local);
             }
             NodeOrText::AppendText(_) if &*parent.name.local == "script" => {
-                self.tell("there is script in the page itself".to_owned());
+                self.record_fault("there is script in the page itself".to_owned());
             }
             NodeOrText::AppendText(_) => {}
         }

@@ -76,7 +76,7 @@ fn texts(folder: &Path, endings: &[&str]) -> Vec<String> {
 ///
 /// # Panics
 /// If any case fails.
-fn hold(
+fn run_cases(
     cases: Range<u64>,
     make: impl Fn(&mut Random) -> Vec<String>,
     faults: impl Fn(&[String]) -> Vec<String>,
@@ -92,21 +92,21 @@ fn hold(
         let kind = |fault: &String| fault.split('`').step_by(2).collect::<String>();
         let Some(new) = faults(&texts).iter().map(kind).find(|kind| !known.contains(kind)) else { continue };
         let has_it = |texts: &[String]| faults(texts).iter().any(|fault| kind(fault) == new);
-        let texts = least(texts, &has_it);
+        let texts = minimize(texts, &has_it);
         let joined = texts.join("\u{c}");
-        let lines = least(joined.split_inclusive('\n').map(str::to_owned).collect(), &|lines| {
+        let lines = minimize(joined.split_inclusive('\n').map(str::to_owned).collect(), &|lines| {
             has_it(&texts_of(&lines.concat()))
         });
         let letters = match lines.concat() {
-            short if short.len() < 2_000 => least(short.chars().map(String::from).collect(), &|letters| {
+            short if short.len() < 2_000 => minimize(short.chars().map(String::from).collect(), &|letters| {
                 has_it(&texts_of(&letters.concat()))
             }),
             long => vec![long],
         };
-        let least = letters.concat();
+        let minimize = letters.concat();
         let fault =
-            faults(&texts_of(&least)).into_iter().find(|fault| kind(fault) == new).unwrap_or_default();
-        let fault = format!("case {case}: {fault}\n{least:?}");
+            faults(&texts_of(&minimize)).into_iter().find(|fault| kind(fault) == new).unwrap_or_default();
+        let fault = format!("case {case}: {fault}\n{minimize:?}");
         println!("{fault}");
         told.push(fault);
         known.insert(new);
@@ -122,7 +122,7 @@ fn texts_of(joined: &str) -> Vec<String> {
 }
 
 /// Minimizes a failing input by removing one range of parts at a time.
-fn least(mut parts: Vec<String>, fails: &dyn Fn(&[String]) -> bool) -> Vec<String> {
+fn minimize(mut parts: Vec<String>, fails: &dyn Fn(&[String]) -> bool) -> Vec<String> {
     let mut size = parts.len();
     while size > 0 {
         let mut at = 0;

@@ -12,7 +12,7 @@ use whole_site_tests::repository;
 
 use super::html::faults_of_page;
 use super::mutate::{Random, mutated};
-use super::{cases, hold, texts};
+use super::{cases, run_cases, texts};
 
 /// Edge cases: other generators' syntax, HTML fragments and script injection attempts.
 const AWKWARD: &str = "\
@@ -105,40 +105,40 @@ fn real_pages() -> Vec<String> {
 #[test]
 fn pages_of_any_kind_are_sound_html_that_runs_nothing_and_leads_somewhere() {
     let seeds = real_pages();
-    hold_pages(12, |random| mutated(random, &seeds, AWKWARD));
+    fuzz_pages(12, |random| mutated(random, &seeds, AWKWARD));
 }
 
 /// Mutates the text between two delimiter lines. In a whole page, mutations rarely hit the few lines that have their
 /// own parser.
-fn hold_blocks(start: &str, seeds: &[String], end: &str) {
-    hold_pages(1, |random| format!("{start}\n{}\n{end}\n", mutated(random, seeds, AWKWARD)));
+fn fuzz_blocks(start: &str, seeds: &[String], end: &str) {
+    fuzz_pages(1, |random| format!("{start}\n{}\n{end}\n", mutated(random, seeds, AWKWARD)));
 }
 
 /// Mutates the real fences that have this label.
-fn hold_fences(label: &str) {
+fn fuzz_fences(label: &str) {
     let start = format!("```{label}");
     let pages = real_pages().into_iter().filter(|text| text.contains(&start));
     let fences =
         pages.flat_map(|text| parse(&SourcePath::new("a.md"), &text, ParseOptions::default()).fences);
     let seeds: Vec<_> =
         fences.filter(|fence| fence.label == label).map(|fence| fence.code().to_owned()).collect();
-    hold_blocks(&format!("~~~~{label}"), &seeds, "~~~~");
+    fuzz_blocks(&format!("~~~~{label}"), &seeds, "~~~~");
 }
 
 #[test]
 fn damaged_mermaid_is_sound() {
-    hold_fences("mermaid");
+    fuzz_fences("mermaid");
 }
 
 #[test]
 fn damaged_box_drawings_are_sound() {
-    hold_fences("text");
+    fuzz_fences("text");
 }
 
 #[test]
 fn damaged_demos_and_code_are_sound() {
-    hold_fences("demo");
-    hold_fences("python");
+    fuzz_fences("demo");
+    fuzz_fences("python");
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn damaged_front_matter_is_sound() {
     let yaml = "title: A\ndescription: >\n  b c\norder: 1.5\nlang: uk\nsidebar: {label: x}\nhero:\n  name: x\n  actions:\n    - link: /\n";
     let toml = "title = \"A\"\nweight = 2\naliases = [\"old/\"]\n[extra]\nday = 2026-01-01\n";
     for (line, seed) in [("---", yaml), ("+++", toml)] {
-        hold_blocks(line, &[seed.to_owned()], line);
+        fuzz_blocks(line, &[seed.to_owned()], line);
     }
 }
 
@@ -156,10 +156,10 @@ fn damaged_formulas_and_components_are_sound() {
         r"\begin{align} \operatorname{rank of it} \text{some words} \href{https://x.example}{a} \frac{a}{b} \label{name} \end{align}",
         r"\newcommand{\f}[2]{#1 & \color{red} #2 \\[1ex]} \begin{cases} \f a{\boxed b} \text{if $x$} \end{cases}",
     ];
-    hold_blocks("$$", &seeds.map(str::to_owned), "$$");
+    fuzz_blocks("$$", &seeds.map(str::to_owned), "$$");
     let mdx = "import P from './README.md'\n\n<P />\n<Image src={require('./a.png')} />\n<Tabs values={[{ label: 'A', value: 'a' }]}>\n\
         <TabItem value=\"a\">\n{{< highlight sh >}}\na\n{{< /highlight >}}\n</TabItem>\n</Tabs>\n:::tabs\n== B\n$$\nb\n$$\n:::\n";
-    hold_blocks("", &[mdx.to_owned()], "");
+    fuzz_blocks("", &[mdx.to_owned()], "");
 }
 
 #[test]
@@ -167,7 +167,7 @@ fn damaged_sidebars_are_sound() {
     let seeds = ["const a = [{ text: '<b>A</b>', base: '/', link: 'a' }, { label: \"E\", href: `https://x.example` }] // b\n\
         export default { docs: ['c', ...a, { More: [{ dirName: '.' }] }], no: /x/ }".to_owned()];
     let site = Site::new();
-    hold(
+    run_cases(
         cases(3),
         |random| vec![mutated(random, &seeds, AWKWARD)],
         |scripts| {
@@ -193,19 +193,19 @@ fn damaged_pages_of_other_tools_are_sound() {
         ("hugo.toml", "params.v = '<é>'"),
         ("mkdocs.yml", mkdocs),
     ] {
-        hold_beside(tool, 1, |random| mutated(random, &seeds, AWKWARD));
+        fuzz_with_config(tool, 1, |random| mutated(random, &seeds, AWKWARD));
     }
 }
 
 /// Builds sites from generated pages. `usual` is the default number of cases.
-fn hold_pages(usual: u64, page: impl Fn(&mut Random) -> String) {
-    hold_beside(("site.toml", ""), usual, page);
+fn fuzz_pages(usual: u64, page: impl Fn(&mut Random) -> String) {
+    fuzz_with_config(("site.toml", ""), usual, page);
 }
 
 /// Builds sites from generated pages and a configuration file, given by its name and text.
-fn hold_beside((config, settings): (&str, &str), usual: u64, page: impl Fn(&mut Random) -> String) {
+fn fuzz_with_config((config, settings): (&str, &str), usual: u64, page: impl Fn(&mut Random) -> String) {
     let site = Site::new();
-    hold(
+    run_cases(
         cases(usual),
         |random| (0..PAGES).map(|_| page(random)).collect(),
         |pages| {
@@ -237,7 +237,7 @@ fn settings_of_any_kind_build_a_sound_site_or_are_refused() {
         ¦language = \"\u{1}\"\n¦one_page = true\n¦base_url = \"x\"\n¦theme = \"..\"\n¦a.b.c = 1\n¦- ¦  ¦: ¦&a \
         ¦*a ¦!!binary x¦{a: [¦<b>¦]()¦](a.md)¦](../../x.md)¦\0¦é";
     let site = Site::new();
-    hold(
+    run_cases(
         cases(40),
         |random| (0..3).map(|_| mutated(random, &seeds, awkward)).collect(),
         |texts| {

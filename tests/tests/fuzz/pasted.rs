@@ -10,7 +10,7 @@ use whole_site_tests::repository;
 
 use super::html::faults_of_part;
 use super::mutate::mutated;
-use super::{cases, hold, texts};
+use super::{cases, run_cases, texts};
 
 /// Opens a demo with its lab visible. The element's id is the demo's id.
 fn opened(entry: DemoEntry, scenario: Option<&str>) -> Box<dyn Widget> {
@@ -72,7 +72,7 @@ fn a_link_of_any_kind_shows_a_sound_demo_or_changes_nothing() {
         ¦j1--2147483648,¦g0,¦u1,¦u1,¦b,¦e,¦s1-2,¦z1,¦a1,¦o,¦999999.1.c1,¦5.18446744073709551615.r1,¦d=\
         ¦d=LLA1B2M0-1;¦N1r-1s¦X249¦H1¦0w0.1.0.999-¦0r0.n.5.6-¦f=4294967295;¦c=9.9;¦k=15;¦o=0;¦<b>¦\"¦&¦:¦;¦,¦.¦-\
         ¦é¦\0¦99999999999999999999";
-    hold(
+    run_cases(
         cases(150),
         |random| vec![mutated(random, &links, awkward)],
         |texts| {
@@ -100,7 +100,7 @@ fn a_log_or_a_history_of_any_kind_is_drawn_or_refused() {
         (?<event>(a+)+)¦(?<host>)¦(?<clock>.*)¦(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n¦{\"a\":1}\
         ¦\"a\":4294967295,¦{¦}¦\"¦,¦:¦\\u0000¦\\ud800¦x {\"x\":2}\n¦\n¦\r\n¦<b>¦&¦0¦9999999999¦:invoke¦:ok¦:info\
         ¦:fail¦:read¦:write¦nil¦[y 2]¦é¦\0¦\u{1f}¦\u{1e}¦aaaaaaaaaaaaaaaa";
-    hold(
+    run_cases(
         cases(150),
         |random| vec![mutated(random, &logs, awkward)],
         |texts| {

@@ -3,7 +3,7 @@
 use super::*;
 
 #[test]
-fn a_definition_needs_a_blank_behind_its_colon() {
+fn a_definition_needs_a_space_after_its_colon() {
     check("Hi\n\n:tada: Done\n\nTerm\n: Meaning\n", &["<p>Hi</p>", "<p>🎉 Done</p>", "<dt>Term"], &[], &[]);
 }
 
@@ -89,7 +89,7 @@ fn tabs_have_their_titles_wherever_those_are_written() {
 }
 
 #[test]
-fn what_shortcodes_hold_as_code_is_no_markdown() {
+fn code_in_shortcodes_is_not_markdown() {
     for (name, more, code, shown) in [
         ("highlight", "sh", "# a", "<pre"),
         ("mermaid", "", "graph TD\nA-->B", "<svg"),
@@ -154,7 +154,7 @@ fn no_heading_in_html_lies_in_another() {
 }
 
 #[test]
-fn what_a_component_of_vue_holds_is_shown() {
+fn the_content_of_a_vue_component_is_shown() {
     let text =
         "<script setup>\nimport A from 'a'\n</script>\n\n<Team>\n<template #lead>Words</template>\n</Team>\n";
     let site = project(&[("docs/.vitepress/config.ts", ""), ("docs/index.md", text), ("docs/README.md", "")]);
@@ -223,7 +223,7 @@ fn a_page_shows_the_values_of_its_front_matter() {
 }
 
 #[test]
-fn the_title_of_a_hero_stands_over_its_page() {
+fn a_hero_title_is_the_page_heading() {
     let text = "---\ntitle: Relay\nhero:\n  title: Messages arrive\n  tagline: Even late\n---\n";
     let (over, title) = heading(text, false);
     assert!(over.contains("Messages arrive") && title == "Relay", "{over} {title}");
@@ -231,7 +231,7 @@ fn the_title_of_a_hero_stands_over_its_page() {
 }
 
 #[test]
-fn signs_around_words_are_read_where_their_extension_is_on() {
+fn inline_marks_are_parsed_if_their_extension_is_enabled() {
     let all = "markdown_extensions: [pymdownx.mark, pymdownx.caret, pymdownx.tilde, pymdownx.keys, pymdownx.critic]\n";
     let (tool, text) = ((MKDOCS.0, all, MKDOCS.2), "==a **b**== ^^c^^ x^2^ H~2~O ++ctrl+c++ {--d--}");
     let shown =
@@ -243,7 +243,7 @@ fn signs_around_words_are_read_where_their_extension_is_on() {
 }
 
 #[test]
-fn what_python_markdown_forgives_is_read_as_it_is_meant() {
+fn lenient_python_markdown_is_parsed_as_intended() {
     for (text, has, lacks) in [
         ("!!!tip \"T\"\n    body\n", "alert-tip", "!!!"),
         ("text\n\n##Votes\n", "<h2 id=\"votes\"", "##"),
@@ -294,7 +294,7 @@ fn every_page_of_docusaurus_is_mdx_but_keeps_braces_and_indented_code() {
 }
 
 #[test]
-fn components_with_an_address_or_with_code_are_links_and_code() {
+fn components_with_a_url_or_with_code_are_links_and_code() {
     let in_list = "1. a\n\n   <Tabs>\n     <TabItem label=\"b\">\n       ```sh\n       ls\n       ```\n       - c\n         - d\n     \
                    </TabItem>\n   </Tabs>\n2. e\n";
     for (text, has, lacks) in [
@@ -387,7 +387,7 @@ fn components_of_vue_leave_no_debris() {
 }
 
 #[test]
-fn what_stands_under_a_tag_of_mdx_is_markdown_and_may_name_its_fold() {
+fn mdx_tag_content_is_markdown_and_may_title_its_section() {
     let text = "<Details>\n<span slot=\"summary\">Where?</span>\n<p>\nHere:\n1. `<a>/b`\n2. `<a>/c`\n</p>\n</Details>\n";
     check_in(MDX, text, &["Where?</span></summary>", "<li><code>&lt;a&gt;/c"], &["`"], &[]);
 }
@@ -400,7 +400,7 @@ fn hugo_forgives_a_short_head_of_a_table_and_ends_without_a_name() {
 }
 
 #[test]
-fn a_film_can_be_started_or_gone_to_and_takes_no_text_with_it() {
+fn a_video_is_playable_or_linked_and_drops_no_text() {
     for film in
         ["<video src=\"https://a.org/a.mp4\">", "<video>\n<source src=\"https://a.org/a.mp4\">\n</video>"]
     {
@@ -415,7 +415,7 @@ fn a_film_can_be_started_or_gone_to_and_takes_no_text_with_it() {
 }
 
 #[test]
-fn what_a_plugin_would_draw_or_fetch_is_told() {
+fn plugin_output_is_reported() {
     check_in(DOCUSAURUS, "```d2\na -> b\n```\n", &["<pre"], &[], &["diagrams are not supported"]);
     check_in(
         DOCUSAURUS,
@@ -470,7 +470,7 @@ fn what_a_shell_or_a_yaml_reader_forgives_stays_text() {
 }
 
 #[test]
-fn what_mkdocs_would_run_or_draw_for_a_page_is_told() {
+fn content_generated_by_mkdocs_is_reported() {
     check_in(MKDOCS, "```python exec=\"true\"\nprint(1)\n```\n", &["<pre"], &[], &["executable code blocks"]);
     check_in(MKDOCS, "---\ntemplate: home.html\n---\n", &[], &[], &["custom template"]);
     check_in(

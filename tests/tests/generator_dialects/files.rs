@@ -74,7 +74,7 @@ fn templates_and_styles_of_a_web_application_are_not_ours() {
 }
 
 #[test]
-fn what_is_brought_in_brings_in_files_itself_and_is_told_by_its_own_kinds() {
+fn included_files_can_include_others_and_have_their_own_diagnostics() {
     let site = project(&[
         ("docusaurus.config.js", ""),
         ("docs/index.mdx", "import Part from './parts/_outer.mdx'\n\n<Part />\n\n<Chart />\n"),
@@ -87,7 +87,7 @@ fn what_is_brought_in_brings_in_files_itself_and_is_told_by_its_own_kinds() {
 }
 
 #[test]
-fn files_that_bring_each_other_in_come_to_an_end() {
+fn cyclic_includes_terminate() {
     let lines: String =
         (1..60).map(|slashes| format!("{{{{#include .{}index.md}}}}\n", "/".repeat(slashes))).collect();
     let site = project(&[("index.md", &lines)]);
@@ -103,7 +103,7 @@ fn progress_is_offered_only_where_there_are_modules() {
 }
 
 #[test]
-fn a_list_between_scissors_brings_in_each_file() {
+fn a_snippet_list_includes_each_file() {
     let list = "--8<--\na.txt\n; b.txt\nb.txt\n--8<--\n\nafter\n";
     let site = project(&[("mkdocs.yml", ""), ("docs/index.md", list), ("a.txt", "one"), ("b.txt", "two")]);
     assert!(page(&site, "").ends_with("<p>one\ntwo</p>\n<p>after</p>\n"), "{}", page(&site, ""));
@@ -241,7 +241,7 @@ fn a_configuration_of_ours_at_the_root_keeps_that_of_the_tool_below() {
 }
 
 #[test]
-fn no_place_in_what_is_brought_in_lies_outside_its_page() {
+fn spans_in_included_text_stay_within_the_page() {
     let long = "é".repeat(99);
     for part in [
         format!("<div>\n<p>{long}</p>\n<img src=\"gone.png\">\n</div>"),
@@ -257,7 +257,7 @@ fn no_place_in_what_is_brought_in_lies_outside_its_page() {
 }
 
 #[test]
-fn a_file_is_brought_in_by_any_name_and_is_never_a_demo() {
+fn a_file_is_included_by_any_name_and_is_never_a_demo() {
     let text = "import { Content as B } from './_b.mdx'\n\n<B />\n\n{{< code file=\"a.demo\" >}}\n";
     let site = project(&[("index.mdx", text), ("_b.mdx", "words"), ("a.demo", "kubectl")]);
     assert!(
@@ -266,7 +266,7 @@ fn a_file_is_brought_in_by_any_name_and_is_never_a_demo() {
 }
 
 #[test]
-fn plugins_of_mkdocs_bring_in_a_block_of_code_or_a_page() {
+fn plugins_of_mkdocs_include_a_block_of_code_or_a_page() {
     let code = "class A {\n  // vote {\n  if (a) { b(); }\n  // }\n}\n";
     for (line, has, lacks) in [
         ("[T](../A.txt) inside_block:vote", "if (a) { b(); }", "vote"),
@@ -325,7 +325,7 @@ fn no_symbolic_link_makes_secrets_the_content_or_the_configuration() {
 }
 
 #[test]
-fn script_is_kept_back_under_any_name_that_a_host_may_send_as_html() {
+fn script_is_withheld_under_any_name_that_a_host_may_serve_as_html() {
     for name in ["a.html.en", "a", "a.html."] {
         let site = project(&[("content/index.md", ""), (&format!("content/{name}"), "<script>x</script>")]);
         assert!(!site.output.files.contains_key(name), "{name}");
@@ -349,7 +349,7 @@ fn a_few_lines_of_configuration_are_not_multiplied() {
 }
 
 #[test]
-fn plugins_of_mkdocs_look_for_files_where_they_are_told_to() {
+fn mkdocs_plugins_search_their_configured_folders() {
     for (config, text) in [
         ("plugins:\n- macros: {include_dir: parts}", "{% include 'a.txt' %}"),
         ("markdown_extensions:\n- pymdownx.snippets: {base_path: [parts]}", "--8<-- \"a.txt\""),

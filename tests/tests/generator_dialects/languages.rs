@@ -44,7 +44,7 @@ fn hugo_may_have_a_content_folder_for_each_language() {
 }
 
 #[test]
-fn a_dead_link_that_translations_share_is_told_once_with_its_other_places() {
+fn a_dead_link_that_translations_share_is_reported_once_with_its_other_places() {
     let text = "[x](gone.md)";
     let site = project(&[("a.md", text), ("a.uk.md", "[x](gone.md) [y](lost.md)"), ("b.md", "[x](away.md)")]);
     assert_eq!(rules(&site), ["dead-link"; 3]);
@@ -84,7 +84,7 @@ fn a_skipped_level_is_one_mistake_whether_its_heading_is_translated_or_moved() {
 }
 
 #[test]
-fn a_language_that_nobody_has_said_is_known_by_its_letters() {
+fn an_undeclared_language_is_detected_from_its_letters() {
     for (config, text, tag) in [
         ("", "选举领导", "zh"),
         ("", "指導者を選ぶ", "ja"),

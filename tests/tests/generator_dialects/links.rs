@@ -11,7 +11,7 @@ fn links_find_pages_by_their_id_and_refs_from_the_root() {
 }
 
 #[test]
-fn pictures_come_from_the_project_but_nothing_hidden_and_nothing_outside() {
+fn images_come_from_the_project_but_nothing_hidden_and_nothing_outside() {
     let text = "![a](../art/a.png) ![b](../.b/b.png) ![c](../../c.png) [d](../d.txt) `(../e.png)`";
     let site = project(&[
         ("content/index.md", text),
@@ -35,7 +35,7 @@ fn links_find_headings_by_the_names_that_vitepress_gives_them() {
 }
 
 #[test]
-fn pictures_are_found_where_other_tools_keep_them() {
+fn images_are_found_where_other_tools_keep_them() {
     for (written, file) in [
         ("@site/static/a.png", "static/a.png"),
         ("/img/a.png", "website/static/img/a.png"),
@@ -90,7 +90,7 @@ fn a_symbolic_link_is_followed_to_a_page_of_the_project_and_to_nothing_else() {
 }
 
 #[test]
-fn imported_pages_code_and_pictures_are_shown() {
+fn imported_pages_code_and_images_are_shown() {
     let text = "import P from './_p.mdx'\nimport c from '!!raw-loader!./c.txt'\nimport a from './a.png'\n\n<P />\n\n\
         <CodeBlock>{c}</CodeBlock>\n\n<Image src={a} alt=\"a\" />\n\n<video src={useBaseUrl('/v.mp4')}></video>\n";
     let site = project(&[
@@ -144,13 +144,13 @@ fn a_ref_finds_the_only_page_whose_path_ends_so() {
 }
 
 #[test]
-fn a_title_in_html_classes_of_a_table_and_a_picture_in_any_shortcode_are_what_they_seem() {
+fn a_title_in_html_classes_of_a_table_and_an_image_in_any_shortcode_are_what_they_seem() {
     check("<h1 align=\"center\">Name</h1>\n\ntext\n\n# Later", &["Name|", "Later"], &[], &[]);
     check("|a|\n|-|\n|b|\n{.wide}\n\n{{< own \"a.png\" alt=\"A\" >}}", &["<img"], &["wide"], &[]);
 }
 
 #[test]
-fn only_a_link_has_an_address_to_follow() {
+fn only_a_link_has_a_url_to_follow() {
     check("<p href=a>b <b href=c>d</b></p>", &["<b>d"], &["href"], &[]);
 }
 
@@ -181,7 +181,7 @@ fn links_lead_where_their_own_tool_takes_them() {
 }
 
 #[test]
-fn files_are_found_from_a_pages_address_by_an_alias_and_among_what_is_static() {
+fn files_are_found_from_a_pages_url_by_an_alias_and_among_what_is_static() {
     let text =
         "![a](../a.png) ![b](@art/b.png) [c](/c.pdf) ![d](../../d.png)\n\n```\n{{#include @code/e.rs}}\n```";
     let files = ["content/d/a.png", "src/art/b.png", "static/c.pdf", "static/d.png", "code/e.rs"]
@@ -191,7 +191,7 @@ fn files_are_found_from_a_pages_address_by_an_alias_and_among_what_is_static() {
 }
 
 #[test]
-fn what_is_brought_in_finds_its_pictures_and_pages_beside_itself() {
+fn links_in_an_included_file_are_relative_to_that_file() {
     for (config, line) in [
         ("docusaurus.config.js", "import P from './parts/_p.md'\n\n<P />"),
         ("docs/.vitepress/config.ts", "<!--@include: ./parts/_p.md{2,}-->"),
@@ -220,7 +220,7 @@ fn headings_are_found_whatever_a_tool_makes_of_their_signs() {
 }
 
 #[test]
-fn pages_that_share_an_address_in_their_own_tool_are_all_published() {
+fn pages_that_share_a_url_in_their_own_tool_are_all_published() {
     let post = "---\nslug: report\n---\n";
     let alias = ("content/a/_index.md", "---\naliases: [/2020]\n---\n");
     let site = project(&[
@@ -242,7 +242,7 @@ fn vitepress_may_publish_a_folder_at_the_root() {
 }
 
 #[test]
-fn a_film_in_a_component_is_a_link_and_an_outline_is_there_anyway() {
+fn a_video_in_a_component_is_a_link_and_an_outline_is_there_anyway() {
     check(
         "<LiteYouTube id=\"a1\" title=\"Talk\" />\n\n<TOCInline toc=\"a\" />",
         &["youtu.be/a1", "Talk"],
@@ -301,7 +301,7 @@ fn a_link_to_a_file_that_the_build_writes_is_not_dead() {
 }
 
 #[test]
-fn a_numbered_address_is_one_that_no_page_has() {
+fn a_numbered_url_is_one_that_no_page_has() {
     let [shared, numbered, plain] =
         ["x", "a-1", "a"].map(|slug| format!("---\nslug: {slug}\n---\nAt {slug}."));
     let site = project(&[
@@ -318,7 +318,7 @@ fn a_numbered_address_is_one_that_no_page_has() {
 }
 
 #[test]
-fn an_address_in_html_is_escaped_once() {
+fn a_url_in_html_is_escaped_once() {
     for (tag, told) in [
         ("<iframe src=\"https://a.org/?b=1&amp;c=2\"></iframe>", &["`allow.frames`"][..]),
         ("<a href=\"https://a.org/?b=1&amp;c=2\">a</a>", &[]),
@@ -328,7 +328,7 @@ fn an_address_in_html_is_escaped_once() {
 }
 
 #[test]
-fn links_and_old_addresses_lead_through_a_tools_redirects() {
+fn links_and_old_urls_lead_through_a_tools_redirects() {
     let docusaurus = "export default { plugins: [['client-redirects', { redirects: [{ from: ['/docs/old'], to: '/docs/new' }] }]] }";
     for (config, old) in [
         (("book.toml", "[output.html.redirect]\n'/old.html' = 'new.html'"), "old.html"),
@@ -355,7 +355,7 @@ fn links_and_old_addresses_lead_through_a_tools_redirects() {
 }
 
 #[test]
-fn astros_base_a_picture_among_its_sources_and_a_folder_of_html_are_found() {
+fn astros_base_an_image_among_its_sources_and_a_folder_of_html_are_found() {
     let site = project(&[
         ("astro.config.mjs", "export default { base: '/manual', edit: { baseUrl: 'https://a.org/b' } }"),
         ("src/content/docs/a.md", "[a](/manual/a) ![b](/src/assets/b.svg) [c](/c)"),
@@ -366,7 +366,7 @@ fn astros_base_a_picture_among_its_sources_and_a_folder_of_html_are_found() {
 }
 
 #[test]
-fn a_link_to_what_is_told_as_left_out_is_not_told_again() {
+fn a_link_to_a_file_reported_as_omitted_is_not_reported_again() {
     let site = project(&[
         (
             "docusaurus.config.js",
@@ -386,7 +386,7 @@ fn a_link_to_what_is_told_as_left_out_is_not_told_again() {
 }
 
 #[test]
-fn links_to_pages_that_a_tool_generates_are_told_as_such_and_once() {
+fn links_to_pages_that_a_tool_generates_are_reported_as_such_and_once() {
     for (config, links) in [
         ("hugo.toml", "[a](/tags/x/) [b](/categories/) [c](/news/index.xml)"),
         ("astro.config.mjs", "[a](/shop) [b](/people/ann)"),
@@ -424,7 +424,7 @@ fn a_button_from_another_site_is_no_warning() {
 }
 
 #[test]
-fn an_address_means_what_a_browser_makes_of_it_in_the_tools_own_site() {
+fn a_url_means_what_a_browser_makes_of_it_in_the_tools_own_site() {
     for (config, content, from, link, to) in [
         ("astro.config.mjs", "src/content/docs", "a", "/x/netrecon/", "../x/net.recon/"),
         ("docusaurus.config.js", "docs", "x/y/index", "./net.recon", "../net.recon/"),
@@ -441,7 +441,7 @@ fn an_address_means_what_a_browser_makes_of_it_in_the_tools_own_site() {
 }
 
 #[test]
-fn addresses_in_expressions_are_found_or_told_once() {
+fn urls_in_expressions_are_found_or_reported_once() {
     let table = "<table>\n    <tr><td>\n        <img\n          src={require(\"./a.png\").default}\n        />\n    </td></tr>\n</table>\n";
     for (text, count) in [
         (table, 1),

@@ -4,22 +4,23 @@
 use super::*;
 
 /// Returns the message and hint of each diagnostic.
-fn said(files: &[(&str, &str)]) -> Vec<String> {
+fn messages_and_hints(files: &[(&str, &str)]) -> Vec<String> {
     let all = told(&project(files));
     all.into_iter().map(|one| format!("{}; {}", one.message, one.hint.unwrap_or_default())).collect()
 }
 
 #[track_caller]
-fn check_said(files: &[(&str, &str)], parts: &[&str]) {
-    let said = said(files);
+fn check_messages(files: &[(&str, &str)], parts: &[&str]) {
+    let messages_and_hints = messages_and_hints(files);
     assert!(
-        said.len() == parts.len() && said.iter().zip(parts).all(|(one, part)| one.contains(part)),
-        "{said:?}"
+        messages_and_hints.len() == parts.len()
+            && messages_and_hints.iter().zip(parts).all(|(one, part)| one.contains(part)),
+        "{messages_and_hints:?}"
     );
 }
 
 #[test]
-fn hugos_addresses_are_followed() {
+fn hugos_urls_are_followed() {
     let links = "[a](/Salt-Pepper) [b](/oven/) [c]({{% relref yeast %}}) [d](../slow-bread/) ![e](e.png)";
     let files = [
         ("hugo.toml", "[permalinks]\nblog = '/blog/:slug/'\n"),
@@ -31,7 +32,7 @@ fn hugos_addresses_are_followed() {
         ("content/deep/_index.en.md", "Depth"),
         ("content/deep/yeast.md", "Text"),
     ];
-    check_said(&files, &[]);
+    check_messages(&files, &[]);
     assert!(page(&project(&files), "deep/").contains("Depth"));
 }
 
@@ -42,17 +43,17 @@ fn vitepress_leaves_emoji_out_of_anchors_and_spells_entities() {
 }
 
 #[test]
-fn pictures_of_mkdocs_theme_lie_at_the_root() {
+fn images_of_mkdocs_theme_lie_at_the_root() {
     let config = ("mkdocs.yml", "site_name: S\ntheme:\n  custom_dir: look/\n");
     let files = [config, ("docs/index.md", "![a](a.png)"), ("look/a.png", ""), ("look/.b.png", "")];
-    check_said(&files, &[]);
+    check_messages(&files, &[]);
     assert!(!project(&files).output.files.contains_key(".b.png"));
 }
 
 #[cfg(unix)]
 #[test]
-fn a_badly_named_folder_is_told_once() {
-    check_said(&[("content/a /x.md", "X"), ("content/a /y.md", "Y")], &["rename the folder `a `"]);
+fn a_badly_named_folder_is_reported_once() {
+    check_messages(&[("content/a /x.md", "X"), ("content/a /y.md", "Y")], &["rename the folder `a `"]);
 }
 
 #[test]
@@ -64,44 +65,47 @@ fn outside_hugo_an_index_wins_over_one_with_an_underscore() {
         ("docs/b/_index.md", "Old"),
         ("docs/b/index.md", "New"),
     ];
-    check_said(&files, &["one of 2"]);
+    check_messages(&files, &["one of 2"]);
     assert!(page(&project(&files), "a/").contains("New"));
 }
 
 #[test]
-fn entries_and_links_into_unread_folders_are_not_told_again() {
+fn entries_and_links_into_unread_folders_are_not_reported_again() {
     let files = [
         (DOCUSAURUS.0, DOCUSAURUS.1),
         ("sidebars.js", "export default { a: ['page', { type: 'link', label: 'News', href: '/news' }] }"),
         ("docs/page.md", "[a](../site/src/pages/news.md)"),
         ("src/pages/news.md", "News"),
     ];
-    check_said(&files, &["`src/pages/` is ignored because it is outside"]);
+    check_messages(&files, &["`src/pages/` is ignored because it is outside"]);
 }
 
 #[test]
 fn a_missing_folder_is_one_cause_below_the_base_path() {
     let config = "site_url: https://example.org/base/\nnav:\n  - index.md\n  - api/c.md\n";
     let files = [("mkdocs.yml", config), ("docs/index.md", "[a](/base/api/a/) [b](/base/api/b/)")];
-    check_said(&files, &["3 dead links into `api/`); if `api/` is generated"]);
+    check_messages(&files, &["3 dead links into `api/`); if `api/` is generated"]);
 }
 
 #[test]
 fn a_link_to_a_draft_says_so() {
     let draft = ("content/soon.md", "---\ndraft: true\n---\nText");
-    check_said(&[(HUGO.0, HUGO.1), (HUGO.2, "[a](/soon/)"), draft], &["points to a draft"]);
+    check_messages(&[(HUGO.0, HUGO.1), (HUGO.2, "[a](/soon/)"), draft], &["points to a draft"]);
 }
 
 #[test]
 fn neither_the_page_itself_nor_a_far_heading_is_suggested() {
     let files =
         [("content/a/kneading.md", "[a](kneading-1.md) [b](#tests)"), ("content/b/x.md", "# X\n\n## Tests")];
-    let said = said(&files);
-    assert!(said.len() == 2 && !said.concat().contains("did you mean"), "{said:?}");
+    let messages_and_hints = messages_and_hints(&files);
+    assert!(
+        messages_and_hints.len() == 2 && !messages_and_hints.concat().contains("did you mean"),
+        "{messages_and_hints:?}"
+    );
 }
 
 #[test]
-fn a_link_to_a_local_file_and_a_small_picture_are_notes() {
+fn a_link_to_a_local_file_and_a_small_image_are_notes() {
     let text = "[a](file:///etc/a)\n\n<img src=\"https://example.org/a.png\" alt=\"a\" width=\"48\">";
     let all = told(&project(&[("index.md", text)]));
     assert!(all.len() == 2 && all.iter().all(|one| one.severity == site_gen::Severity::Note), "{all:?}");
@@ -111,5 +115,5 @@ fn a_link_to_a_local_file_and_a_small_picture_are_notes() {
 fn a_ref_is_looked_for_beside_its_bundle_and_may_have_a_line_of_its_own() {
     let text = "[a]({{% relref \"x/y.md\" %}}) [b]({{% relref\n\"z\" %}})";
     let others = ["content/a/x/y.md", "content/b/x/y.md", "content/b/z.md"].map(|name| (name, "Text"));
-    check_said(&[&others[..], &[(HUGO.0, HUGO.1), ("content/a/p/index.md", text)]].concat(), &[]);
+    check_messages(&[&others[..], &[(HUGO.0, HUGO.1), ("content/a/p/index.md", text)]].concat(), &[]);
 }

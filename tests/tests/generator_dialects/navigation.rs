@@ -23,7 +23,7 @@ fn a_front_page_of_nothing_but_front_matter_needs_no_end() {
 }
 
 #[test]
-fn a_front_page_shows_its_picture_or_says_that_it_is_missing() {
+fn a_front_page_shows_its_image_or_says_that_it_is_missing() {
     for image in ["/a.png", "{ src: a.png, alt: A }", "{ file: ./a.png }", "{ light: { src: /a.png } }"] {
         check(&format!("---\nhero:\n  image: {image}\n---\n"), &["src=\"a.png\"", "width=\"160\""], &[], &[]);
     }
@@ -315,7 +315,7 @@ fn mkdocs_may_list_folders_and_have_markup_in_names() {
 }
 
 #[test]
-fn a_sidebar_may_lead_to_files_and_what_links_miss_too_is_told_once() {
+fn a_sidebar_may_lead_to_files_and_what_links_miss_too_is_reported_once() {
     let config = "export default { sidebar: [{ link: '/a' }, { text: 'List', link: '/llms.txt' }, \
                   { text: 'Book', link: '/Book.pdf' }, { text: 'Gone', link: '/gone.pdf' }] }";
     let (shown, site) = navigation(&[
@@ -531,7 +531,7 @@ fn entries_with_one_label_keep_their_own_translations() {
 }
 
 #[test]
-fn entries_without_pages_are_told_and_leave_no_empty_groups() {
+fn entries_without_pages_are_reported_and_leave_no_empty_groups() {
     let config = "site_name: H\nnav:\n- Calls:\n  - Deep:\n    - Gone: api/index.html\n- Guide:\n  - Lost: lost.md\n  - A: a.md";
     let (shown, site) = navigation(&[("mkdocs.yml", config), ("docs/a.md", "")]);
     assert_eq!((shown.as_str(), site.report.diagnostics.len()), ("(H(Guide(A)))", 2));

@@ -29,7 +29,7 @@ fn pages_above_the_project_are_one_error_that_says_what_to_type() {
 }
 
 #[test]
-fn without_a_site_toml_no_address_stops_the_build() {
+fn without_a_site_toml_no_url_stops_the_build() {
     let first = "---\naliases: ['../x', run.js/old]\n---\n[a](run.js) [b](run.js.md) [c](index.html)";
     let site = project(&[("README.md", first), ("run.js", ""), ("run.js.md", ""), ("index.html", "<p>")]);
     assert_eq!(severities(&site), [Note, Note]);
@@ -44,7 +44,7 @@ fn data_of_tests_and_other_markup_in_a_repository_are_notes() {
 }
 
 #[test]
-fn what_is_only_brought_in_is_no_page() {
+fn a_file_that_is_only_included_is_not_a_page() {
     let book = project(&[
         ("book.toml", ""),
         ("src/SUMMARY.md", "- [A](a.md)\n- [B](b.md)\n- [Draft](later.md)"),
@@ -82,7 +82,7 @@ fn hugo_has_single_mounts_and_the_files_of_its_theme_but_nothing_hidden() {
 }
 
 #[test]
-fn imports_and_pictures_follow_the_paths_of_typescript() {
+fn imports_and_images_follow_the_paths_of_typescript() {
     let site = project(&[
         ("astro.config.mjs", ""),
         ("tsconfig.json", r#"{ "compilerOptions": { "paths": { "@bits/*": ["lib/small/*"] } } }"#),
@@ -94,7 +94,7 @@ fn imports_and_pictures_follow_the_paths_of_typescript() {
 }
 
 #[test]
-fn a_page_of_hugo_in_html_is_told_once_as_what_it_is() {
+fn a_page_of_hugo_in_html_is_reported_once_as_what_it_is() {
     let html = ("content/ref/_index.html", "---\ntitle: R\n---\n<script></script>");
     let site = project(&[(HUGO.0, HUGO.1), ("content/_index.md", "[r](/ref/)"), html]);
     assert_eq!(rules(&site), ["unsupported"]);
@@ -102,7 +102,7 @@ fn a_page_of_hugo_in_html_is_told_once_as_what_it_is() {
 }
 
 #[test]
-fn links_with_one_cause_are_told_once() {
+fn links_with_one_cause_are_reported_once() {
     let site = project(&[(DOCUSAURUS.0, ""), ("docs/a.md", "[x](/playground) [y](/showcase)")]);
     assert_eq!(rules(&site), ["dead-link"]);
     let links = "[a](one/) [b](/cli/one/x/) [c](/cli/two/y/)";
@@ -113,7 +113,7 @@ fn links_with_one_cause_are_told_once() {
 }
 
 #[test]
-fn what_no_reader_misses_is_a_note() {
+fn a_harmless_omission_is_a_note() {
     for (markdown, expected) in [
         ("<a href=\"#ideas-kim\" title=\"Ideas\">💡</a>", &[Note][..]),
         ("<img src=\"https://a.org/i.png\" alt=\"i\" width=\"16\"> Text", &[Note]),

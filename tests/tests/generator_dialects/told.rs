@@ -3,14 +3,14 @@
 use super::*;
 
 #[test]
-fn what_cannot_be_shown_is_told_once_in_a_site_with_its_count() {
+fn unsupported_syntax_is_reported_once_per_site_with_a_count() {
     let site = project(&[("a.md", "{{< map 1 >}} {{< map 2 >}}"), ("b.md", "{{% map 3 %}} {{< poll >}}")]);
     assert_eq!(rules(&site), ["unsupported"; 2]);
     assert!(told(&site)[0].message.contains("3 times"));
 }
 
 #[test]
-fn what_plugins_of_mkdocs_would_make_is_told_and_not_what_follows_from_it() {
+fn mkdocs_plugin_output_is_reported_without_follow_on_errors() {
     check(
         "[a](#pkg.Log.add)\n\n::: pkg.Log\n    options: 1\n\nEnd",
         &["<code>pkg.Log<", "End"],
@@ -21,14 +21,14 @@ fn what_plugins_of_mkdocs_would_make_is_told_and_not_what_follows_from_it() {
 }
 
 #[test]
-fn components_are_told_and_their_imports_are_no_prose() {
+fn components_are_reported_and_their_imports_are_no_prose() {
     check("<Poll title=\"Hi\" />\n\n<Video id=\"x\" />\n", &["Hi"], &["<video"], &["unsupported"; 2]);
     check("Words\n\nimport A from 'a'\n\n## B {#c}\n", &["id=\"c\""], &["import"], &[]);
     check("```js\nimport A from 'a'\n```\n\n{braces}", &["import", "{braces}"], &[], &[]);
 }
 
 #[test]
-fn docs_beside_a_website_are_the_content_and_a_computed_sidebar_is_told() {
+fn docs_beside_a_website_are_the_content_and_a_computed_sidebar_is_reported() {
     let site = project(&[
         ("docs/index.md", "# A"),
         ("NOTES.md", ""),
@@ -60,7 +60,7 @@ fn hugo_has_no_orphans() {
 }
 
 #[test]
-fn a_family_of_components_leaves_no_holes_in_sentences_and_is_told_once() {
+fn a_family_of_components_leaves_no_holes_in_sentences_and_is_reported_once() {
     let text =
         "A <Terms.Quorum /> of <Terms.Node text={<b>servers</b>} /> may <Terms.Vote>elect</Terms.Vote>.";
     let site = project(&[("index.mdx", text)]);
@@ -69,20 +69,20 @@ fn a_family_of_components_leaves_no_holes_in_sentences_and_is_told_once() {
 }
 
 #[test]
-fn pages_in_another_markup_are_told_unless_they_are_downloads() {
+fn pages_in_another_markup_are_reported_unless_they_are_downloads() {
     let site = project(&[("index.md", "[c](c.ipynb)"), ("a.rst", ""), ("b.rst", ""), ("c.ipynb", "")]);
     assert_eq!(rules(&site), ["unsupported"]);
     assert!(told(&site)[0].message.contains("2 times"));
 }
 
 #[test]
-fn styles_that_are_left_out_are_told_once() {
+fn styles_that_are_left_out_are_reported_once() {
     let site = project(&[("index.md", &"<p style=\"margin: 0\">a</p>\n\n".repeat(3))]);
     assert_eq!(rules(&site), ["raw-html"]);
 }
 
 #[test]
-fn programs_get_every_place_of_what_people_are_told_once() {
+fn machine_output_lists_every_location_of_a_grouped_diagnostic() {
     let text = "{{< map >}} [x](gone.md) ![b](https://a.org/b.svg) <b style=\"x\">y</b>\n\n```zzzz\nz\n```\n";
     let site = project(&[("site.toml", ""), ("content/a.md", text), ("content/a.uk.md", text)]);
     assert_eq!((site.report.diagnostics.len(), told(&site).len()), (10, 5));
@@ -91,14 +91,14 @@ fn programs_get_every_place_of_what_people_are_told_once() {
 }
 
 #[test]
-fn people_hear_of_every_kind_that_is_left_out() {
+fn every_kind_of_omission_is_reported() {
     let site = project(&[("a.md", "{{< a >}} {{< b >}} {{< c >}} {{< d >}} {{< e >}} {{< e >}}")]);
     let text = site_gen::diagnostic::for_people(&site.report.diagnostics, false).concat();
     assert!(text.contains("shortcode `d`") && text.contains("(2 times in the site)"), "{text}");
 }
 
 #[test]
-fn docs_inside_a_website_are_the_content_and_pages_beside_them_are_told() {
+fn docs_inside_a_website_are_the_content_and_pages_beside_them_are_reported() {
     let site = project(&[
         ("website/docusaurus.config.js", ""),
         ("website/docs/a.md", "Text"),
@@ -109,7 +109,7 @@ fn docs_inside_a_website_are_the_content_and_pages_beside_them_are_told() {
 }
 
 #[test]
-fn macros_are_told_but_not_in_code_and_not_the_anchors_that_they_might_make() {
+fn macros_are_reported_but_not_in_code_and_not_the_anchors_that_they_might_make() {
     let config = ("mkdocs.yml", "plugins:\n- macros");
     let site = configured(config, "[a](#made)\n\n{{ table }}\n\n<p>{% if x %}</p>\n\nSince <LAST_VERSION>.");
     assert_eq!(rules(&site), ["unsupported"; 3]);
@@ -118,7 +118,7 @@ fn macros_are_told_but_not_in_code_and_not_the_anchors_that_they_might_make() {
 }
 
 #[test]
-fn links_into_a_generated_reference_are_their_text_and_are_told() {
+fn links_into_a_generated_reference_are_their_text_and_are_reported() {
     let site =
         configured(("mkdocs.yml", "plugins:\n- mkdocstrings"), "[`Log`][pkg.Log], [int][], a[i][j], [b]");
     assert!(page(&site, "").contains("<code>Log</code>, int, a[i][j], [b]"), "{}", page(&site, ""));
@@ -126,7 +126,7 @@ fn links_into_a_generated_reference_are_their_text_and_are_told() {
 }
 
 #[test]
-fn what_no_reader_would_miss_is_not_told() {
+fn harmless_omissions_are_not_reported() {
     let site = project(&[
         ("README.md", "<b className=\"x\">[a](a.md)</b> {{< badge \"new\" >}}"),
         ("a.md", "# A"),
@@ -137,7 +137,7 @@ fn what_no_reader_would_miss_is_not_told() {
 }
 
 #[test]
-fn a_navigation_may_lead_to_another_site_and_is_told_where_it_leads_nowhere() {
+fn a_navigation_may_lead_to_another_site_and_is_reported_where_it_leads_nowhere() {
     for list in [
         ("mkdocs.yml", "nav:\n- a.md\n- gone.md\n- Us: https://a.org/x.md\n"),
         ("docs/SUMMARY.md", "\n- [A](a.md)\n- [G](gone.md)\n- [Us](https://a.org/x.md)"),
@@ -150,7 +150,7 @@ fn a_navigation_may_lead_to_another_site_and_is_told_where_it_leads_nowhere() {
 }
 
 #[test]
-fn a_component_of_any_length_is_told_and_leaves_no_debris() {
+fn a_component_of_any_length_is_reported_and_leaves_no_debris() {
     let mdx = "import X from 'x'\n\n";
     for lines in [1, 2_000] {
         check(
@@ -194,7 +194,7 @@ fn nothing_beside_or_inside_an_imported_page_vanishes_without_a_word() {
 }
 
 #[test]
-fn matters_of_taste_are_told_to_tracks_and_to_whoever_asks_for_them() {
+fn style_advice_is_given_for_tracks_and_on_request() {
     let page = ("content/index.md", "# A\n### B & C\n![](a.png) <b>[c](#b-c)\n\n```zzzz\nx\n```\n");
     let rules_with = |files: &[(&str, &str)]| {
         let site = project(&[files, &[page, ("content/a.png", "")]].concat());
@@ -211,7 +211,7 @@ fn matters_of_taste_are_told_to_tracks_and_to_whoever_asks_for_them() {
 }
 
 #[test]
-fn what_has_one_cause_is_told_once() {
+fn diagnostics_with_the_same_cause_are_grouped() {
     for (text, cause) in [
         ("[a](../std/a.html) [b](../core/b.html)", "one of 2 links that point outside the content folder"),
         ("[a](/api/x/a) [b](api/b.md)", "one of 2 dead links into `api/`"),
@@ -248,7 +248,7 @@ fn a_hint_names_no_heading_or_page_that_is_only_a_little_alike() {
 }
 
 #[test]
-fn an_entry_of_a_sidebar_may_name_a_heading_and_is_told_where_it_names_nothing() {
+fn an_entry_of_a_sidebar_may_name_a_heading_and_is_reported_where_it_names_nothing() {
     let script = "export default { sidebar: [{ text: 'A', link: '/a' }, { text: 'Size', link: '/a#log-size' },\n{ text: 'G', link: '/gone' }] }";
     let (shown, site) = navigation(&[
         ("docs/.vitepress/config.ts", script),
@@ -262,7 +262,7 @@ fn an_entry_of_a_sidebar_may_name_a_heading_and_is_told_where_it_names_nothing()
 }
 
 #[test]
-fn a_themes_shortcode_brings_in_its_file_or_is_told() {
+fn a_themes_shortcode_includes_its_file_or_is_reported() {
     let text = "{{< include \"samples/a.txt\" >}}\n\n{{% readfile file=\"/part.md\" %}}\n\n{{< include \"gone.txt\" >}}";
     let site = project(&[
         ("hugo.toml", ""),
@@ -275,14 +275,14 @@ fn a_themes_shortcode_brings_in_its_file_or_is_told() {
 }
 
 #[test]
-fn a_file_with_script_in_a_project_is_told_only_where_a_link_misses_it() {
+fn a_file_with_script_in_a_project_is_reported_only_where_a_link_misses_it() {
     for (text, told) in [("Open `a.html`.", vec![]), ("[a](b/a.html)", vec!["raw-html"])] {
         assert_eq!(rules(&project(&[("README.md", text), ("b/a.html", "<script></script>")])), told);
     }
 }
 
 #[test]
-fn hugos_pages_in_html_are_left_out_and_told_once() {
+fn hugos_pages_in_html_are_left_out_and_reported_once() {
     let html = "---\ntitle: T\n---\n<p id=\"dates\">x</p>";
     let site = project(&[
         ("hugo.toml", ""),
@@ -296,7 +296,7 @@ fn hugos_pages_in_html_are_left_out_and_told_once() {
 }
 
 #[test]
-fn a_page_that_links_and_the_navigation_miss_is_told_once() {
+fn a_page_that_links_and_the_navigation_miss_is_reported_once() {
     for list in
         [("mkdocs.yml", "nav:\n- a.md\n- gone.md"), ("docs/SUMMARY.md", "- [A](a.md)\n- [G](gone.md)")]
     {
@@ -306,7 +306,7 @@ fn a_page_that_links_and_the_navigation_miss_is_told_once() {
 }
 
 #[test]
-fn docusaurus_without_its_docs_is_only_told_where_to_run() {
+fn docusaurus_without_its_docs_only_gets_a_hint_about_where_to_run() {
     let site = project(&[
         ("docusaurus.config.js", "export default {}"),
         ("sidebars.js", "export default { docs: ['a'] }"),
@@ -319,7 +319,7 @@ fn docusaurus_without_its_docs_is_only_told_where_to_run() {
 }
 
 #[test]
-fn a_link_with_an_unknown_part_is_text_and_told_once() {
+fn a_link_with_an_unknown_part_is_text_and_reported_once() {
     for link in [
         "[*source*][s]\n\n[s]: <{{% param repo %}}/tree/x>",
         "[*source*][s]\n\n[s]:\n  <{{% param repo %}}/tree/x>",
@@ -331,14 +331,14 @@ fn a_link_with_an_unknown_part_is_text_and_told_once() {
 }
 
 #[test]
-fn nothing_is_told_where_nothing_is_lost() {
+fn nothing_is_reported_where_nothing_is_lost() {
     check_in(HUGO, "{{< row gap=2 >}}\nwords\n{{< /row >}}\n", &["words"], &["row"], &[]);
     check_in(HUGO, "{{< row who=Ann >}}\nwords\n{{< /row >}}\n", &["words"], &[], &["only its text"]);
     check_in(HUGO, "Version {{< newest >}}\n", &[], &[], &["is omitted"]);
 }
 
 #[test]
-fn one_cause_is_told_to_people_once() {
+fn terminal_output_reports_each_cause_once() {
     let site = project(&[
         ("mkdocs.yml", "site_name: Site\nplugins: [macros]\nnav:\n  - index.md\n  - cli/README.md\n"),
         (
@@ -352,7 +352,7 @@ fn one_cause_is_told_to_people_once() {
 }
 
 #[test]
-fn what_only_dresses_a_page_is_a_note_and_to_a_track_a_warning() {
+fn lost_styling_is_a_note_but_a_warning_in_a_track() {
     let dressed = "<p style=\"margin: 0\">a <i class=\"fa fa-bars\"></i> <svg height=\"16\"></svg> List<int></p>\n\n<style></style>\n";
     let site = project(&[("index.md", dressed)]);
     assert!(!site.report.failed(true) && told(&site).len() == 4, "{:#?}", told(&site));
@@ -367,7 +367,7 @@ fn what_only_dresses_a_page_is_a_note_and_to_a_track_a_warning() {
 }
 
 #[test]
-fn people_hear_first_of_what_is_lost_most_often_and_in_the_original() {
+fn the_most_frequent_losses_are_reported_first_and_in_the_original() {
     let text = "<A />\n\n<B />\n\n<C />\n\n<D />\n\n<D />\n";
     let site = project(&[("ar/x.mdx", text), ("x.mdx", text)]);
     let first = &site_gen::diagnostic::for_people(&site.report.diagnostics, false)[0];
@@ -375,7 +375,7 @@ fn people_hear_first_of_what_is_lost_most_often_and_in_the_original() {
 }
 
 #[test]
-fn a_mistake_of_a_front_page_is_told_in_its_front_matter() {
+fn a_mistake_of_a_front_page_is_reported_in_its_front_matter() {
     let site = project(&[("index.md", "---\nhero:\n  image: gone.png\n---\n\ntext\n")]);
     assert_eq!(told(&site)[0].place.as_ref().map(|place| place.line), Some(3));
 }
@@ -393,7 +393,7 @@ fn a_fence_that_swallows_the_ends_of_boxes_is_the_one_mistake() {
 }
 
 #[test]
-fn what_would_be_left_raw_or_empty_is_told() {
+fn raw_or_empty_output_is_reported() {
     for (config, text, told) in [
         (
             "plugins:\n- macros: {j2_variable_start_string: '[['}",
@@ -415,7 +415,7 @@ fn a_box_of_an_unknown_name_keeps_its_title_and_is_one_kind() {
 }
 
 #[test]
-fn a_picture_with_script_is_told_as_that_wherever_its_tool_keeps_it() {
+fn an_image_with_script_is_reported_as_that_wherever_its_tool_keeps_it() {
     for (config, page, picture) in
         [("hugo.toml", "content/a.md", "static/i/a.svg"), (".vitepress/config.js", "a.md", "public/i/a.svg")]
     {
@@ -425,7 +425,7 @@ fn a_picture_with_script_is_told_as_that_wherever_its_tool_keeps_it() {
 }
 
 #[test]
-fn what_works_as_it_is_written_is_not_told() {
+fn working_syntax_is_not_reported() {
     check_in(
         MKDOCS,
         "See [a](./#1-0), /a$/ or /^\\b$/.\n\n##1.0 {#1-0}\n",
@@ -440,7 +440,7 @@ fn what_works_as_it_is_written_is_not_told() {
 }
 
 #[test]
-fn a_folder_that_the_navigation_and_a_link_miss_is_told_once_at_its_own_line() {
+fn a_folder_that_the_navigation_and_a_link_miss_is_reported_once_at_its_own_line() {
     let config = ("mkdocs.yml", "nav:\n- fastapi/index.md\n- API: api/\n");
     let site = project(&[config, ("docs/fastapi/index.md", "[a](../api/index.md)")]);
     let entry = site.report.diagnostics.iter().find(|told| told.file.ends_with(".yml")).unwrap();

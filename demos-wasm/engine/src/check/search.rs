@@ -54,7 +54,7 @@ impl Update {
 
 /// The known effect of an operation.
 #[derive(Debug, Clone, Copy)]
-enum Deed {
+enum KnownEffect {
     /// It observed this value and didn't change it.
     Found(Value),
     /// It observed some other value and didn't change it.
@@ -67,7 +67,7 @@ enum Deed {
 #[derive(Debug)]
 struct Definite {
     operation: usize,
-    deed: Deed,
+    deed: KnownEffect,
     invoked: usize,
     returned: usize,
 }
@@ -129,11 +129,11 @@ struct Waiting(Vec<(usize, Vec<Step>)>);
 impl Waiting {
     /// The cost of using one possible operation, in events of progress. Measured: at 0, the search wastes possible operations early and
     /// discovers it late; at 100, it visits ten times as many configurations.
-    const WORTH: usize = 10;
+    const POSSIBLE_OPERATION_COST: usize = 10;
 
     fn push(&mut self, step: Step) {
         let progress = usize::MAX / 2 + step.0.at;
-        let worth = progress - Self::WORTH * step.0.used.len();
+        let worth = progress - Self::POSSIBLE_OPERATION_COST * step.0.used.len();
         let place = self.0.partition_point(|(known, _)| *known < worth);
         if self.0.get(place).is_none_or(|(known, _)| *known != worth) {
             self.0.insert(place, (worth, Vec::new()));
@@ -192,7 +192,7 @@ pub(super) struct Effort<'a> {
 /// The number of configurations between two progress reports.
 const REPORT_EVERY: usize = 4_096;
 /// The number of configurations to visit without progress before checking a window of recent events.
-const PATIENCE: usize = 128;
+const STALL_LIMIT: usize = 128;
 /// The number of events that the first window includes before the invocation of the stuck operation. Each further window includes four
 /// times as many.
 const WINDOW: usize = 32;
@@ -240,21 +240,21 @@ pub(super) fn search(operations: &[(usize, &Operation)], effort: &mut Effort<'_>
 }
 
 /// An operation's definite effect, or `Err` with its possible effect; `None` if it can't have changed or observed the value.
-fn classify(operation: &Operation) -> Option<Result<Deed, Update>> {
+fn classify(operation: &Operation) -> Option<Result<KnownEffect, Update>> {
     let write = |value| Update { from: None, to: Some(value) };
     match (operation.kind, operation.outcome) {
         (_, Outcome::Failed) | (Kind::Write(_), Outcome::Mismatch) => None,
-        (Kind::Read, Outcome::Saw(value)) => Some(Ok(Deed::Found(value))),
+        (Kind::Read, Outcome::Saw(value)) => Some(Ok(KnownEffect::Found(value))),
         (Kind::Read, Outcome::Done | Outcome::Mismatch | Outcome::Unknown) => None,
-        (Kind::Write(value), Outcome::Done | Outcome::Saw(_)) => Some(Ok(Deed::Changed(write(value)))),
+        (Kind::Write(value), Outcome::Done | Outcome::Saw(_)) => Some(Ok(KnownEffect::Changed(write(value)))),
         (Kind::Write(value), Outcome::Unknown) => Some(Err(write(value))),
         (Kind::CompareAndSwap { from, to }, Outcome::Done | Outcome::Saw(_)) if from == to => {
-            Some(Ok(Deed::Found(from)))
+            Some(Ok(KnownEffect::Found(from)))
         }
         (Kind::CompareAndSwap { from, to }, Outcome::Done | Outcome::Saw(_)) => {
-            Some(Ok(Deed::Changed(Update { from: Some(from), to: Some(to) })))
+            Some(Ok(KnownEffect::Changed(Update { from: Some(from), to: Some(to) })))
         }
-        (Kind::CompareAndSwap { from, .. }, Outcome::Mismatch) => Some(Ok(Deed::Missed(from))),
+        (Kind::CompareAndSwap { from, .. }, Outcome::Mismatch) => Some(Ok(KnownEffect::Missed(from))),
         (Kind::CompareAndSwap { from, to }, Outcome::Unknown) => {
             (from != to).then_some(Err(Update { from: Some(from), to: Some(to) }))
         }
@@ -282,12 +282,12 @@ impl Search {
             }
         }
         events.sort_by_key(|(place, _)| *place);
-        search.pass_through(events.iter().map(|(_, event)| *event).collect());
+        search.index_events(events.iter().map(|(_, event)| *event).collect());
         (search, events.into_iter().map(|(place, _)| place).collect())
     }
 
     /// Builds the indexes that depend on the order of the events.
-    fn pass_through(&mut self, events: Vec<Event>) {
+    fn index_events(&mut self, events: Vec<Event>) {
         let (mut open, mut offered) = (Vec::new(), 0);
         let mut effects: Vec<(Update, usize)> = Vec::new();
         for (at, event) in events.iter().enumerate() {
@@ -316,7 +316,7 @@ impl Search {
                 Some(_) | None => self.effects.push((update, vec![at])),
             }
         }
-        self.note_asked();
+        self.index_tested_values();
     }
 
     /// A relaxed search of only the events from `first` to the return at `last`. Operations that are open or offered at the start may
@@ -338,7 +338,7 @@ impl Search {
             }
         }
         for &place in &self.open[first] {
-            if let Deed::Changed(update) = self.definite[place].deed
+            if let KnownEffect::Changed(update) = self.definite[place].deed
                 && offer(&mut window, update)
             {
                 events.push(Event::Offer);
@@ -355,7 +355,7 @@ impl Search {
                     window.definite.push(Definite { operation, deed, invoked: 0, returned: 0 });
                 }
                 Event::Invoke(place) => {
-                    if let Deed::Changed(update) = self.definite[place].deed
+                    if let KnownEffect::Changed(update) = self.definite[place].deed
                         && offer(&mut window, update)
                     {
                         events.push(Event::Offer);
@@ -370,7 +370,7 @@ impl Search {
                 }
             }
         }
-        window.pass_through(events);
+        window.index_events(events);
         window
     }
 
@@ -390,15 +390,15 @@ impl Search {
         false
     }
 
-    fn note_asked(&mut self) {
+    fn index_tested_values(&mut self) {
         for definite in &self.definite {
             let value = match definite.deed {
-                Deed::Found(value) => Some(value),
-                Deed::Missed(value) => {
+                KnownEffect::Found(value) => Some(value),
+                KnownEffect::Missed(value) => {
                     self.missed.push((value, definite.returned));
                     Some(value)
                 }
-                Deed::Changed(update) => update.from,
+                KnownEffect::Changed(update) => update.from,
             };
             self.asked.extend(value.map(|value| (value, definite.returned)));
         }
@@ -412,12 +412,12 @@ impl Search {
     }
 
     /// Returns the value if an operation may test for it just before event `at` or later, and `None` otherwise. (Observation 4.)
-    fn when_asked(&self, value: Held, at: usize) -> Held {
+    fn value_if_tested(&self, value: Held, at: usize) -> Held {
         value.filter(|&value| is_listed(&self.asked, value, at))
     }
 
     fn seen_from(&self, update: Update, at: usize) -> Update {
-        Update { to: self.when_asked(update.to, at), ..update }
+        Update { to: self.value_if_tested(update.to, at), ..update }
     }
 
     /// Runs the search once, giving up when the total number of visited configurations reaches `end`. `place` maps an event to its
@@ -425,9 +425,9 @@ impl Search {
     fn run(&self, effort: &mut Effort<'_>, end: usize, place: &dyn Fn(usize) -> usize) -> End {
         let mut nodes = vec![Node { parent: 0, placements: Vec::new() }];
         let mut seen = Seen::default();
-        let (mut furthest, mut idle, mut patience) = (0, 0, PATIENCE);
+        let (mut furthest, mut idle, mut patience) = (0, 0, STALL_LIMIT);
         let mut waiting = Waiting::default();
-        for held in self.beginnings() {
+        for held in self.initial_values() {
             let start = Configuration {
                 at: 0,
                 held,
@@ -450,7 +450,7 @@ impl Search {
             };
             idle += 1;
             if configuration.at > furthest {
-                (furthest, idle, patience) = (configuration.at, 0, PATIENCE);
+                (furthest, idle, patience) = (configuration.at, 0, STALL_LIMIT);
             }
             effort.configurations += 1;
             if effort.configurations >= end {
@@ -476,8 +476,8 @@ impl Search {
     }
 
     /// The possible values before the first event.
-    fn beginnings(&self) -> Vec<Held> {
-        let mut values = vec![self.when_asked(Some(Value::INITIAL), 0)];
+    fn initial_values(&self) -> Vec<Held> {
+        let mut values = vec![self.value_if_tested(Some(Value::INITIAL), 0)];
         if self.is_window {
             values = self.asked.iter().map(|(value, _)| Some(*value)).collect();
             values.push(None);
@@ -501,7 +501,7 @@ impl Search {
             }
             configuration.at += 1;
             let at = configuration.at;
-            configuration.held = self.when_asked(configuration.held, at);
+            configuration.held = self.value_if_tested(configuration.held, at);
             let is_stale = |update: &Update| *update != self.seen_from(*update, at);
             if configuration.used.iter().any(is_stale) {
                 for update in &mut configuration.used {
@@ -521,9 +521,9 @@ impl Search {
     /// Observation 1: places an open operation that changes nothing, if it is consistent with the current value.
     fn observe(&self, configuration: &mut Configuration, place: usize, placements: &mut Vec<Placement>) {
         let fits = match self.definite[place].deed {
-            Deed::Found(value) => configuration.held == Some(value),
-            Deed::Missed(value) => configuration.held != Some(value),
-            Deed::Changed(_) => false,
+            KnownEffect::Found(value) => configuration.held == Some(value),
+            KnownEffect::Missed(value) => configuration.held != Some(value),
+            KnownEffect::Changed(_) => false,
         };
         if fits && insert(&mut configuration.observed, place) {
             placements.push(Placement::Definite(place));
@@ -545,7 +545,7 @@ impl Search {
                 return;
             }
             Placement::Definite(place) => {
-                let Deed::Changed(update) = self.definite[place].deed else { return };
+                let KnownEffect::Changed(update) = self.definite[place].deed else { return };
                 insert(&mut configuration.changed, place);
                 update
             }
@@ -560,7 +560,7 @@ impl Search {
         if update.is_write() {
             configuration.covered = at;
         }
-        configuration.held = self.when_asked(update.to, at);
+        configuration.held = self.value_if_tested(update.to, at);
         for &place in &self.open[at] {
             self.observe(configuration, place, placements);
         }
@@ -587,7 +587,7 @@ impl Search {
                 }
                 Placement::Definite(place) => {
                     let Definite { operation, deed, .. } = self.definite[place];
-                    (operation, matches!(deed, Deed::Changed(update) if update.is_write()))
+                    (operation, matches!(deed, KnownEffect::Changed(update) if update.is_write()))
                 }
                 Placement::Possible { update, at } => {
                     let does = |place: &usize| {

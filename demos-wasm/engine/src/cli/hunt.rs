@@ -15,7 +15,7 @@ use super::report::report;
 use super::select::{added_options, explain};
 
 /// The number of consecutive schedules that share the same settings in a search across all of a demo's settings.
-const ALIKE: usize = 100;
+const SCHEDULES_PER_SETTINGS: usize = 100;
 
 /// Tries `seeds` schedules, starting with the seed in `settings`, guided by the demo's hint for `rule`.
 ///
@@ -58,9 +58,10 @@ pub fn hunt_all(figures: &[&'static dyn Figure], seed: u64, schedules: u64) -> R
     let mut meter = Meter::new();
     for &figure in figures {
         let (id, scenarios, mut played) = (figure.info().id, figure.scenarios(), (0, 0));
-        for (scenario, first) in scenarios.iter().cycle().zip((0..schedules).step_by(ALIKE)) {
-            let settings = drawn_settings(figure, scenario.id, seed + first)?;
-            let count = (schedules - first).min(ALIKE as u64);
+        for (scenario, first) in scenarios.iter().cycle().zip((0..schedules).step_by(SCHEDULES_PER_SETTINGS))
+        {
+            let settings = random_settings(figure, scenario.id, seed + first)?;
+            let count = (schedules - first).min(SCHEDULES_PER_SETTINGS as u64);
             let mut search = CounterexampleSearch::hunt(figure, settings, "", count).map_err(explain)?;
             meter.finish(&mut search, &format!("{id}, after {first} of {schedules}"), Some(count));
             let progress = search.progress();
@@ -81,7 +82,7 @@ pub fn hunt_all(figures: &[&'static dyn Figure], seed: u64, schedules: u64) -> R
 
 /// The settings for a guided run with every rule enabled. Other choices and flags are randomized, unless that makes the
 /// settings invalid.
-fn drawn_settings(figure: &dyn Figure, scenario: &str, seed: u64) -> Result<Settings, String> {
+fn random_settings(figure: &dyn Figure, scenario: &str, seed: u64) -> Result<Settings, String> {
     let mut random = Rng::new(seed);
     let draw = |option: &OptionSpec| {
         let last = match option.kind {

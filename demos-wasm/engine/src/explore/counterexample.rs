@@ -184,7 +184,7 @@ impl CounterexampleSearch {
                 self.progress.schedules = hunt.tried();
                 let is_timed = hunt.is_timed();
                 if let Some((found, seeds)) = hunt.take_found_with_seeds() {
-                    self.begin_to_shrink(found, &seeds, is_timed);
+                    self.start_shrinking(found, &seeds, is_timed);
                 } else if hunt.is_over() {
                     self.progress.phase = Phase::Nothing;
                 }
@@ -246,7 +246,7 @@ impl CounterexampleSearch {
         }
     }
 
-    fn begin_to_shrink(&mut self, found: Finding, seeds: &[u64], is_timed: bool) {
+    fn start_shrinking(&mut self, found: Finding, seeds: &[u64], is_timed: bool) {
         let Finding { seed, root, actions, deeds, events, violation } = found;
         let settings = Settings { seed, ..self.settings.clone() };
         let Violation { invariant, evidence } = violation;

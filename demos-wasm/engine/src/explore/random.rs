@@ -16,7 +16,7 @@ const QUIET_MAX: usize = 60;
 /// The maximum delay of a held message, as a multiple of a timer's duration.
 const HELD_MAX: u64 = 3;
 /// The browser only searches for violations of a single rule, which needs no stale copies, so the WASM module omits that code.
-const HAS_ECHOES: bool = cfg!(not(target_arch = "wasm32"));
+const HAS_STALE_COPIES: bool = cfg!(not(target_arch = "wasm32"));
 
 /// A run that violates an invariant, before shrinking.
 pub struct Finding {
@@ -42,7 +42,7 @@ pub struct RandomSearch {
     left: u64,
     tried: u64,
     events: u64,
-    chase: Option<(DemoRun, Chase)>,
+    chase: Option<(DemoRun, RandomSchedule)>,
     found: Option<(Finding, Vec<u64>)>,
 }
 
@@ -77,7 +77,7 @@ impl RandomSearch {
         match self.figure.open(&self.settings) {
             Ok(mut run) if self.left > 0 => {
                 self.left -= 1;
-                let chase = Chase::new(&mut run, self.hint, self.settings.seed);
+                let chase = RandomSchedule::new(&mut run, self.hint, self.settings.seed);
                 self.chase = Some((run, chase));
             }
             Ok(_) | Err(_) => self.left = 0,
@@ -116,26 +116,26 @@ impl RandomSearch {
 }
 
 /// Injects the faults of one random schedule into a run.
-pub(super) struct Chase {
-    fate: Fate,
+pub(super) struct RandomSchedule {
+    fate: FaultInjector,
     delays: Delays,
-    echoes: Option<Echoes>,
+    echoes: Option<StaleCopies>,
     /// The number of events since the last fault, and the number to wait before the next one.
     wait: usize,
     stretch: usize,
     end: usize,
 }
 
-impl Chase {
+impl RandomSchedule {
     fn new(run: &mut DemoRun, hint: Hint, seed: u64) -> Self {
         run.disable_narration();
         if !hint.opening.is_empty() {
             run.seek(run.roster().len());
         }
-        let echoes = Echoes::new(hint, seed, run);
+        let echoes = StaleCopies::new(hint, seed, run);
         // Each stale copy takes three events.
         let end = run.position() + if echoes.is_some() { 3 * EVENTS_MAX } else { EVENTS_MAX };
-        let mut fate = Fate::new(hint, seed);
+        let mut fate = FaultInjector::new(hint, seed);
         // All clocks but one run at the maximum rate, so the slow node's timeouts expire last.
         let slow = fate.below(run.roster().servers.into());
         for node in NodeId::all(run.roster().servers) {
@@ -168,7 +168,7 @@ impl Chase {
                 return true;
             }
         }
-        while HAS_ECHOES
+        while HAS_STALE_COPIES
             && is_between
             && let Some(what) = self.echoes.as_mut().and_then(|echoes| echoes.next(run))
         {
@@ -188,12 +188,12 @@ impl Chase {
             self.stretch = self.stretch.max(self.wait + 1);
         }
         self.wait += 1;
-        run.forward() || self.goes_on_at_rest()
+        run.forward() || self.continues_when_idle()
     }
 
     /// When the cluster is idle, a search that targets no particular rule injects the next fault immediately. Otherwise, a demo that
     /// only responds to requests would finish after a dozen events.
-    fn goes_on_at_rest(&mut self) -> bool {
+    fn continues_when_idle(&mut self) -> bool {
         (self.stretch, self.end) = (0, self.end - 1);
         self.fate.hint.rule.is_empty()
     }
@@ -224,7 +224,7 @@ enum Until {
 
 /// Holds and releases messages. A time-limited guarantee is often violated by a message that outlives it.
 struct Delays {
-    /// Separate from the generator of [`Fate`], so that a schedule without delays is the same whether or not other schedules have them.
+    /// Separate from the generator of [`FaultInjector`], so that a schedule without delays is the same whether or not other schedules have them.
     generator: Rng,
     /// The percentage of messages to hold.
     late: u8,
@@ -323,7 +323,7 @@ impl Delays {
 }
 
 /// Keeps copies of messages, and delivers them just after their recipient sends a message; see [`Hint::echoes`].
-struct Echoes {
+struct StaleCopies {
     generator: Rng,
     /// The number of messages examined so far.
     seen: u32,
@@ -333,11 +333,11 @@ struct Echoes {
     then: Vec<Intervention>,
 }
 
-impl Echoes {
+impl StaleCopies {
     fn new(hint: Hint, seed: u64, run: &DemoRun) -> Option<Self> {
         let mut generator = Rng::new(!seed.rotate_left(16));
         let seen = run.cluster().messages_sent();
-        (HAS_ECHOES && generator.chance(hint.echoes)).then_some(Self {
+        (HAS_STALE_COPIES && generator.chance(hint.echoes)).then_some(Self {
             generator,
             seen,
             kept: Vec::new(),
@@ -369,7 +369,7 @@ impl Echoes {
 /// Chooses faults at random. Each seed has its own interval between faults and enables about half of the fault kinds, because one kind
 /// can mask the effect of another (Groce et al., "Swarm Testing", 2012). A demo's hint enables all the kinds that it lists, because
 /// they are needed together.
-struct Fate {
+struct FaultInjector {
     generator: Rng,
     hint: Hint,
     stretch_max: u64,
@@ -381,7 +381,7 @@ struct Fate {
     awaited: Option<TimerId>,
 }
 
-impl Fate {
+impl FaultInjector {
     fn new(hint: Hint, seed: u64) -> Self {
         // Use a different sequence from the scheduler's, which starts from the seed itself.
         let mut generator = Rng::new(!seed);
@@ -426,7 +426,7 @@ impl Fate {
     }
 
     /// Chooses a node, favoring the sender of the latest message, which is often a leader or a candidate.
-    fn speaker(&mut self, run: &DemoRun) -> NodeId {
+    fn likely_sender(&mut self, run: &DemoRun) -> NodeId {
         match run.flights().last() {
             Some(flight) if self.generator.chance(60) => flight.from,
             _ => self.any(run),
@@ -479,14 +479,14 @@ impl Fate {
 
     fn intervention(&mut self, run: &DemoRun, harm: Fault) -> Intervention {
         match harm {
-            Fault::Crash => Intervention::Crash(self.speaker(run)),
-            Fault::PowerFailure => Intervention::PowerFailure(self.speaker(run)),
+            Fault::Crash => Intervention::Crash(self.likely_sender(run)),
+            Fault::PowerFailure => Intervention::PowerFailure(self.likely_sender(run)),
             Fault::Restart => {
                 let down: Vec<NodeId> = run.roster().ids().filter(|&id| !run.is_up(id)).collect();
                 Intervention::Restart(self.one_of(&down).unwrap_or(NodeId(0)))
             }
             Fault::Request => {
-                let node = self.speaker(run);
+                let node = self.likely_sender(run);
                 self.ask(run, node)
             }
             Fault::Habit => {
@@ -500,7 +500,7 @@ impl Fate {
                 Intervention::fire_timer(node, self.one_of(&timers))
             }
             Fault::Isolate => {
-                let node = self.speaker(run);
+                let node = self.likely_sender(run);
                 self.push_partition(run, Partition::alone(run.roster().position(node)));
                 self.next(run)
             }
@@ -514,9 +514,9 @@ impl Fate {
             }
             Fault::Bridge => {
                 self.awaited = self.hint.late_after;
-                let speaker = self.speaker(run);
+                let likely_sender = self.likely_sender(run);
                 let servers: Vec<NodeId> =
-                    run.roster().ids().filter(|id| !id.is_client() && *id != speaker).collect();
+                    run.roster().ids().filter(|id| !id.is_client() && *id != likely_sender).collect();
                 let middle = self.one_of(&servers);
                 let mut others: Vec<NodeId> = run.roster().ids().filter(|id| Some(*id) != middle).collect();
                 let mut sides = [Vec::new(), Vec::new()];
@@ -531,9 +531,9 @@ impl Fate {
                 }
                 Intervention::Heal
             }
-            Fault::Cut => Intervention::Cut(self.speaker(run), self.any(run)),
+            Fault::Cut => Intervention::Cut(self.likely_sender(run), self.any(run)),
             Fault::Freeze => {
-                let node = self.speaker(run);
+                let node = self.likely_sender(run);
                 if run.is_paused(node) { Intervention::Resume(node) } else { Intervention::Pause(node) }
             }
             Fault::Lose => Intervention::Drop(self.message(run)),
@@ -545,7 +545,7 @@ impl Fate {
                 Intervention::PowerFailure(node)
             }
             Fault::AskAndIsolate => {
-                let node = self.speaker(run);
+                let node = self.likely_sender(run);
                 self.push_partition(run, Partition::alone(run.roster().position(node)));
                 self.then.push(Intervention::Heal);
                 self.ask(run, node)

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use super::random::Chase;
+use super::random::RandomSchedule;
 use super::shrink::MessageMatcher;
 use crate::run::DemoRun;
 use crate::sim::history::STEPS_MAX;
@@ -11,7 +11,7 @@ use crate::sim::{Directive, Intervention, Tick, TimedIntervention};
 /// Where the faults of a schedule come from.
 pub(super) enum FaultSource {
     /// They are drawn at random.
-    Random(Box<Chase>),
+    Random(Box<RandomSchedule>),
     /// They are applied at their recorded times, unless they have become impossible. The repairs begin at `until`.
     Times { faults: VecDeque<TimedIntervention>, until: Tick, messages: MessageMatcher },
 }

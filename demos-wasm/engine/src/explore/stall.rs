@@ -1,7 +1,7 @@
 //! The random search for liveness violations.
 
 use super::minimize::Failure;
-use super::random::Chase;
+use super::random::RandomSchedule;
 use super::schedule::{FaultSource, Outcome, Schedule, take_over};
 use crate::figure::{Figure, Settings};
 use crate::hint::{Fault, Hint};
@@ -110,7 +110,7 @@ impl StallConfig {
         take_over(&mut run);
         let hint =
             Hint::NONE.with_faults(harms).with_quiet_max(stretch_max).with_delay_percent(self.delay_percent);
-        let chase = Chase::of_random_length(&mut run, hint, settings.seed, events);
+        let chase = RandomSchedule::of_random_length(&mut run, hint, settings.seed, events);
         Some(Schedule::new(run, FaultSource::Random(Box::new(chase)), self.event_limit))
     }
 }

@@ -43,12 +43,12 @@ impl Bounds {
             if cluster.has_unsynced_writes(node) && self.has_left(spent, Action::PowerFailure(node)) {
                 add(Action::Flush(node));
             }
-            self.add_asks(cluster, node, &mut add);
+            self.add_requests(cluster, node, &mut add);
         }
         choices
     }
 
-    fn add_asks(&self, cluster: &dyn Cluster, node: NodeId, add: &mut dyn FnMut(Action)) {
+    fn add_requests(&self, cluster: &dyn Cluster, node: NodeId, add: &mut dyn FnMut(Action)) {
         if self.asks > 0 {
             for (ask, _) in cluster.asks(node) {
                 add(Action::Request(node, ask));

@@ -100,7 +100,7 @@ impl Player {
     }
 
     /// The challenger's message to the reader.
-    pub(super) fn dare(&self) -> Option<String> {
+    pub(super) fn challenge_message(&self) -> Option<String> {
         let rival = self.rival()?;
         Some(match rival.total() {
             0 => "“I completed this mission. Can you?”".to_owned(),
@@ -126,7 +126,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_tally_is_told_in_words_and_reads_as_it_was_written() {
+    fn a_tally_is_formatted_as_text_and_round_trips() {
         for (counts, words) in [
             ([0, 0, 0], ""),
             ([1, 0, 0], "one crash"),

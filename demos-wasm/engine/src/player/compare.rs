@@ -10,10 +10,10 @@ use crate::sim::{Intervention, Record, Tick, TimedIntervention, Weight};
 /// The search for a difference covers at least this many steps beyond the position.
 const AHEAD: usize = 2_000;
 /// The number of steps played between checks for a difference.
-const LOOK_EVERY: usize = 200;
+const STEPS_PER_CHECK: usize = 200;
 /// The maximum time between two events that still count as the same, in milliseconds. Once two runs differ at all,
 /// their delays differ too.
-const LEEWAY: u64 = 100;
+const TIME_TOLERANCE: u64 = 100;
 /// The number of steps compared to decide whether the two pictures are identical.
 const RECENT_STEPS: usize = 64;
 
@@ -79,19 +79,19 @@ impl Follower {
                 self.run.seek(self.run.opening());
                 at = at.min(self.run.next_at().unwrap_or(at)).max(self.run.now());
             } else {
-                self.go_along(first, deed.step, at.0 * 1_000);
+                self.seek_in_step(first, deed.step, at.0 * 1_000);
             }
             // An action that doesn't apply here, such as dropping a message that was never sent, is skipped.
             self.run.intervene(at, deed.what);
             self.same = self.same.min(deed.step);
             self.followed.push(*deed);
         }
-        self.go_along(first, first.position(), time);
+        self.seek_in_step(first, first.position(), time);
     }
 
     /// Seeks to a time. While the runs are identical, events at exactly that time are played only up to the first run's
     /// position.
-    fn go_along(&mut self, first: &DemoRun, position: usize, time: u64) {
+    fn seek_in_step(&mut self, first: &DemoRun, position: usize, time: u64) {
         if self.count_same(first) == self.run.records().len() {
             // Play further to find out whether the runs stay identical.
             self.run.seek(position);
@@ -190,7 +190,7 @@ impl Comparison {
     /// Plays both runs ahead until they diverge or the look-ahead limit is reached.
     fn look_ahead(&mut self, first: &DemoRun) {
         // Interventions long after a difference can't affect it.
-        let end = self.difference.as_ref().map_or(u64::MAX, |found| found.at.0 + 2 * LEEWAY);
+        let end = self.difference.as_ref().map_or(u64::MAX, |found| found.at.0 + 2 * TIME_TOLERANCE);
         let before = |run: &DemoRun| run.interventions().partition_point(|deed| deed.at.0 <= end);
         if first.interventions()[..before(first)] != self.ahead.interventions()[..before(&self.ahead)] {
             self.ahead.replay(first.interventions().to_vec());
@@ -200,26 +200,26 @@ impl Comparison {
         // to it.
         let end = (first.position() / AHEAD + 2) * AHEAD;
         while self.difference.is_none() && self.looked_at < end {
-            self.look_on();
+            self.check_next_steps();
         }
     }
 
     /// Looks for a difference in the next steps.
-    fn look_on(&mut self) {
-        self.looked_at += LOOK_EVERY;
+    fn check_next_steps(&mut self) {
+        self.looked_at += STEPS_PER_CHECK;
         let (here, there) = (&mut self.ahead, &mut self.other);
         here.seek(self.looked_at);
         there.follow(here, here.now().0 * 1_000);
         let there = &mut there.run;
         if here.next_at().is_none() {
             // The first run has ended, so the second continues alone.
-            there.seek(there.records().len() + LOOK_EVERY);
+            there.seek(there.records().len() + STEPS_PER_CHECK);
         }
         let (ours, theirs) = (here.records(), there.records());
         let (our, their) = (only_in(ours, theirs, self.agreed), only_in(theirs, ours, self.agreed));
         // Recent results aren't final: an event's counterpart may come slightly later, and so may a match for that
         // counterpart.
-        let certain = known_before(here).min(known_before(there)).saturating_sub(2 * LEEWAY);
+        let certain = known_before(here).min(known_before(there)).saturating_sub(2 * TIME_TOLERANCE);
         let first = our.iter().chain(&their).map(|record| record.at).min();
         if let Some(at) = first.filter(|at| at.0 < certain) {
             self.difference = Some(Difference {
@@ -248,8 +248,8 @@ fn known_before(run: &DemoRun) -> u64 {
 /// The first significant event after `since` that has no counterpart in the other run.
 fn only_in<'run>(ours: &'run [Record], theirs: &[Record], since: Tick) -> Option<&'run Record> {
     let has_like = |our: &Record| {
-        let first = theirs.partition_point(|their| their.at.0 + LEEWAY < our.at.0);
-        let mut near = theirs[first..].iter().take_while(|their| their.at.0 <= our.at.0 + LEEWAY);
+        let first = theirs.partition_point(|their| their.at.0 + TIME_TOLERANCE < our.at.0);
+        let mut near = theirs[first..].iter().take_while(|their| their.at.0 <= our.at.0 + TIME_TOLERANCE);
         near.any(|their| {
             (their.node, &their.sentence, their.violation.is_some())
                 == (our.node, &our.sentence, our.violation.is_some())
@@ -262,7 +262,7 @@ fn only_in<'run>(ours: &'run [Record], theirs: &[Record], since: Tick) -> Option
 /// Describes a run at the divergence, from the first event that only it has and the first one that only the other run has.
 fn describe(run: &DemoRun, event: Option<&Record>, other: Option<&Record>, at: Tick) -> String {
     // A later event is not the difference yet.
-    let is_near = |event: &&Record| event.at.0 <= at.0 + LEEWAY;
+    let is_near = |event: &&Record| event.at.0 <= at.0 + TIME_TOLERANCE;
     let Some(event) = event.filter(is_near) else { return "Nothing comparable happens.".to_owned() };
     let is_shared = other.filter(is_near).is_some_and(|other| other.sentence == event.sentence);
     match &event.violation {

@@ -71,7 +71,7 @@ impl EditorPlayer {
             help: false,
             live: true,
         };
-        player.expect_answer();
+        player.reveal_if_no_question();
         Ok(player)
     }
 
@@ -86,13 +86,13 @@ impl EditorPlayer {
     }
 
     /// The page author's question, if it replaces the editor's own.
-    fn authors(&self) -> Option<&str> {
+    fn author_question(&self) -> Option<&str> {
         self.predict.as_deref().filter(|_| self.opening.0 == self.embedded)
     }
 
     /// The possible answers. `None` for an author's question, which can't be judged automatically.
     fn choices(&self) -> Option<Choices> {
-        let question = self.opening.1.info.questions.first().filter(|_| self.authors().is_none());
+        let question = self.opening.1.info.questions.first().filter(|_| self.author_question().is_none());
         question.map(|question| question.choices)
     }
 
@@ -109,7 +109,7 @@ impl EditorPlayer {
     }
 
     /// Reveals the whole drawing if there is no question to answer.
-    fn expect_answer(&mut self) {
+    fn reveal_if_no_question(&mut self) {
         if self.choices().is_none() {
             self.paper.reveal();
         }
@@ -120,23 +120,23 @@ impl EditorPlayer {
         match prepare(self.sheet, &settings) {
             Ok((place, opening, values)) => {
                 let paper = self.sheet.open(place, settings.seed, &values);
-                self.lay(paper, (place, opening), settings);
+                self.replace_document(paper, (place, opening), settings);
             }
             Err(problem) => self.said = problem.notice(),
         }
     }
 
     /// Replaces the drawing with one whose question hasn't been answered yet.
-    fn lay(&mut self, paper: Box<dyn Document>, opening: (usize, Opening), settings: Settings) {
+    fn replace_document(&mut self, paper: Box<dyn Document>, opening: (usize, Opening), settings: Settings) {
         self.paper = paper;
         self.opening = opening;
         self.settings = settings;
         (self.choice, self.is_skipped) = (None, false);
         self.said = self.paper.describe();
-        self.expect_answer();
+        self.reveal_if_no_question();
     }
 
-    fn carry_out(&mut self, command: &str, value: &str) -> PageRequest {
+    fn execute(&mut self, command: &str, value: &str) -> PageRequest {
         let mut words = command.split(':');
         let mut word = || words.next().unwrap_or_default();
         let (verb, first, second) = (word(), word(), word());
@@ -167,20 +167,20 @@ impl EditorPlayer {
             "download" => return PageRequest::Download,
             "import" => {
                 self.said.clear();
-                if !linked_states(value, &mut |state| self.take_over(state)) && self.said.is_empty() {
+                if !linked_states(value, &mut |state| self.load_state(state)) && self.said.is_empty() {
                     "The pasted text isn’t a link to this demo. It must contain “#demo:”."
                         .clone_into(&mut self.said);
                 }
             }
             _ => {
                 let reply = self.paper.command([verb, first, second], value);
-                self.hear(reply);
+                self.handle_reply(reply);
             }
         }
         PageRequest::None
     }
 
-    fn hear(&mut self, reply: Reply) {
+    fn handle_reply(&mut self, reply: Reply) {
         if let Reply::Said(sentence) = reply {
             self.said = sentence;
         }
@@ -209,7 +209,7 @@ impl EditorPlayer {
     }
 
     /// Shows the next step of the solution once the previous one has been visible long enough.
-    fn show_on(&mut self, elapsed: u64) {
+    fn advance_solution(&mut self, elapsed: u64) {
         self.shown.1 += elapsed;
         if self.shown.1 < STEP || self.to_show.is_empty() {
             return;
@@ -217,7 +217,7 @@ impl EditorPlayer {
         let (step, rest) = self.to_show.split_once(';').unwrap_or((self.to_show, ""));
         (self.to_show, self.shown) = (rest, (self.shown.0 + 1, 0));
         let (command, value) = step.split_once(' ').unwrap_or((step, ""));
-        self.carry_out(command, value);
+        self.execute(command, value);
         self.is_shown = true;
     }
 
@@ -227,7 +227,7 @@ impl EditorPlayer {
     }
 
     /// Records the mission as completed, unless the reader only watched the solution.
-    fn note_solved(&mut self) {
+    fn record_solved(&mut self) {
         self.is_shown &= matches!(self.mission(), Some((_, MissionStatus::Done { .. })));
         if let Some((MissionInfo { id, .. }, MissionStatus::Done { .. })) = self.mission()
             && !self.is_shown
@@ -247,7 +247,7 @@ impl EditorPlayer {
         Some(text)
     }
 
-    fn take_over(&mut self, state: &str) -> bool {
+    fn load_state(&mut self, state: &str) -> bool {
         let mut settings = parse_settings(state);
         // Single-letter names belong to the drawing. A link without any opens the unedited drawing.
         let written = settings.options.len();
@@ -271,7 +271,7 @@ impl EditorPlayer {
             "The diagram in this link is damaged and can’t be opened.".clone_into(&mut self.said);
             return false;
         }
-        self.lay(paper, (place, opening), settings);
+        self.replace_document(paper, (place, opening), settings);
         true
     }
 
@@ -298,7 +298,7 @@ impl EditorPlayer {
             Some(answer) => put!(html, "Your prediction: {}", answer),
             None => put!(html, "Predict"),
         }
-        let text = self.authors().or(opening.info.questions.first().map(|question| question.text));
+        let text = self.author_question().or(opening.info.questions.first().map(|question| question.text));
         put!(
             html,
             "</p><p class=\"question\" data-about=\"{}\">{}</p>",
@@ -313,7 +313,7 @@ impl EditorPlayer {
             return;
         }
         self.answer_buttons(html);
-        let mut is_over = self.authors().is_some();
+        let mut is_over = self.author_question().is_some();
         put!(html, "<div class=\"told\" aria-live=\"polite\">");
         match self.mission() {
             Some((_, MissionStatus::Open(told))) => put!(html, "<p class=\"note\">{}</p>", told),
@@ -508,8 +508,8 @@ impl Widget for EditorPlayer {
         if command != "lab" {
             self.to_show = "";
         }
-        let request = self.carry_out(command, value);
-        self.note_solved();
+        let request = self.execute(command, value);
+        self.record_solved();
         request
     }
 
@@ -535,7 +535,7 @@ impl Widget for EditorPlayer {
 
     fn restore(&mut self, fragment: &str) -> bool {
         let state = fragment.strip_prefix("demo:").and_then(|rest| rest.split_once(':'));
-        state.is_some_and(|(element, state)| element == self.element_id && self.take_over(state))
+        state.is_some_and(|(element, state)| element == self.element_id && self.load_state(state))
     }
 
     fn export(&self) -> String {
@@ -576,15 +576,15 @@ impl Widget for EditorPlayer {
     }
 
     fn advance(&mut self, elapsed: u64) {
-        self.show_on(elapsed);
+        self.advance_solution(elapsed);
         let reply = self.paper.advance(elapsed);
-        self.hear(reply);
+        self.handle_reply(reply);
     }
 
     fn stride(&mut self, elapsed: u64) {
-        self.show_on(elapsed);
+        self.advance_solution(elapsed);
         // Skip straight to the end.
         let reply = self.paper.advance(u64::MAX);
-        self.hear(reply);
+        self.handle_reply(reply);
     }
 }

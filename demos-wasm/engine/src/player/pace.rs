@@ -149,7 +149,7 @@ impl Score<'_> {
         if self.is_opening {
             stretch(&mut beats);
         }
-        self.leave_out(beats, is_prologue, pace.routine_max)
+        self.skip_routine(beats, is_prologue, pace.routine_max)
     }
 
     fn is_end(&self, beat: &Beat) -> bool {
@@ -182,7 +182,7 @@ impl Score<'_> {
     }
 
     /// Collapses each long routine period that precedes an important event into one short beat.
-    fn leave_out(&self, beats: Vec<Beat>, is_prologue: bool, routine_max: u64) -> Vec<Beat> {
+    fn skip_routine(&self, beats: Vec<Beat>, is_prologue: bool, routine_max: u64) -> Vec<Beat> {
         let mut kept: Vec<Beat> = Vec::with_capacity(beats.len());
         // The start and the duration of the current routine period.
         let (mut first, mut routine) = (0, 0);

@@ -17,7 +17,7 @@ const NORMAL_SPEED: usize = 2;
 /// The number of steps planned ahead in a guided run, which pauses automatically.
 const GUIDED_AHEAD: usize = 3_000;
 /// The number of steps planned ahead in a run that may never pause.
-const OWN_AHEAD: usize = 160;
+const FREE_PLAY_AHEAD: usize = 160;
 /// The maximum time by which the display may run ahead of the last step in an idle cluster, in microseconds.
 const IDLE_MAX: u64 = 60_000_000;
 /// The simulated time that the Wait button skips, in microseconds.
@@ -339,7 +339,7 @@ impl Player {
             scout.replay(deeds);
         }
         scout.seek(scout.position().max(position));
-        let ahead = if self.run.is_guided() { GUIDED_AHEAD } else { OWN_AHEAD };
+        let ahead = if self.run.is_guided() { GUIDED_AHEAD } else { FREE_PLAY_AHEAD };
         let is_told = !self.is_recorded();
         let is_known =
             |scout: &DemoRun| scout.records().iter().skip(position).any(|record| is_stop(record, is_told));

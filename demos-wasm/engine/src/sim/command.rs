@@ -3,7 +3,7 @@
 use std::fmt;
 
 /// The maximum length of a command ID, in characters.
-const LETTERS_MAX: usize = 15;
+const LENGTH_MAX: usize = 15;
 
 /// The first character of a reserved ID. [`CommandId::read`] rejects it.
 const RESERVED: u8 = b'#';
@@ -13,11 +13,11 @@ const RESERVED: u8 = b'#';
 ///
 /// The empty ID is the default request. If the demo doesn't handle it, it stands for the request of the node's first button.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
-pub struct CommandId([u8; LETTERS_MAX]);
+pub struct CommandId([u8; LENGTH_MAX]);
 
 impl CommandId {
     /// The default request.
-    pub const USUAL: Self = Self([0; LETTERS_MAX]);
+    pub const USUAL: Self = Self([0; LENGTH_MAX]);
 
     /// Creates a command ID.
     ///
@@ -32,8 +32,8 @@ impl CommandId {
 
     /// Parses a command ID from external input. Returns `None` if it is invalid.
     pub const fn read(word: &str) -> Option<Self> {
-        let (word, mut letters) = (word.as_bytes(), [0; LETTERS_MAX]);
-        if word.len() > LETTERS_MAX {
+        let (word, mut letters) = (word.as_bytes(), [0; LENGTH_MAX]);
+        if word.len() > LENGTH_MAX {
             return None;
         }
         let mut place = 0;
@@ -49,7 +49,7 @@ impl CommandId {
 
     /// An ID that no demo can construct. It holds the low 84 bits of `payload`, six in each character.
     pub(super) fn reserved(mut payload: u128) -> Self {
-        let mut letters = [RESERVED; LETTERS_MAX];
+        let mut letters = [RESERVED; LENGTH_MAX];
         for letter in &mut letters[1..] {
             *letter = b'0' + (payload.to_le_bytes()[0] & 63);
             payload >>= 6;
@@ -65,7 +65,7 @@ impl CommandId {
 
     /// The ID as a string.
     pub fn as_str(&self) -> &str {
-        let length = self.0.iter().position(|&letter| letter == 0).unwrap_or(LETTERS_MAX);
+        let length = self.0.iter().position(|&letter| letter == 0).unwrap_or(LENGTH_MAX);
         std::str::from_utf8(&self.0[..length]).unwrap_or_default()
     }
 }
@@ -87,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_command_is_the_word_that_was_written() {
+    fn a_command_id_round_trips() {
         const LONGEST: CommandId = CommandId::new("remove-bread-S2");
         for word in ["", "a", "add-milk", "4294967295", LONGEST.as_str()] {
             assert_eq!(CommandId::new(word).as_str(), word);
@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_link_could_not_carry_is_no_command() {
+    fn a_command_id_must_be_valid_in_a_link() {
         for word in ["longer-than-that", "two words", "a.b", "a;b", "a,b", "é", "\0"] {
             assert_eq!(CommandId::read(word), None, "{word}");
         }

@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn a_million_neighbours_are_told_apart() {
+    fn a_million_adjacent_values_have_distinct_fingerprints() {
         let mut seen: Vec<u64> =
             (0..1_000_u32).flat_map(|a| (0..1_000_u32).map(move |b| Fingerprint::of(&(a, b)))).collect();
         seen.sort_unstable();

@@ -223,7 +223,7 @@ where
     }
 
     /// Discards everything after the current position.
-    fn cut_off_future(&mut self) {
+    fn truncate_future(&mut self) {
         let position = self.position;
         self.records.truncate(position);
         self.facts.retain(|fact| fact.step < position);
@@ -276,7 +276,7 @@ where
     }
 
     fn act(&mut self, at: Tick, what: Intervention) -> bool {
-        self.cut_off_future();
+        self.truncate_future();
         self.deeds.push(TimedIntervention { step: self.position, at, what });
         self.forward()
     }
@@ -287,7 +287,7 @@ where
         let common = self.deeds.iter().zip(&deeds).take_while(|(ours, theirs)| ours == theirs).count();
         if let Some(differs) = self.deeds.get(common).map(|deed| deed.step) {
             self.seek(differs.min(self.position));
-            self.cut_off_future();
+            self.truncate_future();
         }
         for deed in deeds.into_iter().skip(common) {
             // Interventions from a link can be in any order.

@@ -284,7 +284,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_reads_as_what_it_was() {
+    fn interventions_round_trip_through_text() {
         let (s3, c1) = (NodeId(2), NodeId::client(0));
         let all = [
             Intervention::Crash(s3),
@@ -341,7 +341,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_an_intervention_is_refused() {
+    fn invalid_interventions_are_rejected() {
         for text in [
             "", "c", "c0", "cx", "q9", "h3", "x1", "l1-2-9", "c1-2", "p-1", "w", "w0", "w1-a.b", "b-1",
             "e1-2", "s1", "c300", "é",

@@ -37,7 +37,7 @@ impl LinkFault {
 /// The factor by which the maximum latency grows on a slow or reordering link.
 const SLOWER: u64 = 10;
 /// The percentage of messages that a lossy link drops, or that a duplicating link sends twice.
-const TROUBLED_PERCENT: u8 = 30;
+const FAULT_PERCENT: u8 = 30;
 
 /// A one-way link between two nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -140,14 +140,14 @@ impl Link {
 
     /// Decides whether the next message is lost.
     pub(super) fn loses(&self, generator: &mut Rng) -> bool {
-        let percent = if self.has(LinkFault::Lossy) { self.loss.max(TROUBLED_PERCENT) } else { self.loss };
+        let percent = if self.has(LinkFault::Lossy) { self.loss.max(FAULT_PERCENT) } else { self.loss };
         !self.up || generator.chance(percent)
     }
 
     /// Decides whether the next message is duplicated.
     pub(super) fn doubles(&self, generator: &mut Rng) -> bool {
         let is_so = self.has(LinkFault::Duplicating);
-        generator.chance(if is_so { self.duplication.max(TROUBLED_PERCENT) } else { self.duplication })
+        generator.chance(if is_so { self.duplication.max(FAULT_PERCENT) } else { self.duplication })
     }
 
     /// Chooses the arrival time of a message sent at `now`.
@@ -221,7 +221,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_link_is_troubled_until_each_trouble_is_taken_back() {
+    fn a_link_is_faulty_until_every_fault_is_cleared() {
         let mut link = Link::new(1..=2);
         assert!(!link.has_fault());
         for trouble in [LinkFault::Slow, LinkFault::Lossy, LinkFault::Duplicating, LinkFault::Reordering] {
@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn so_many_messages_in_a_hundred_take_as_long_as_the_tail() {
+    fn the_given_percentage_of_messages_has_tail_latency() {
         let link = Link::new(10..=30).tail(5, 200..=400).unordered();
         let mut generator = Rng::new(1);
         let times: Vec<u64> = (0..10_000).map(|_| link.clone().arrival(Tick(0), &mut generator).0).collect();
@@ -262,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_keep_their_order_unless_a_link_is_told_otherwise() {
+    fn messages_keep_their_order_unless_the_link_reorders() {
         let (tidy, mut loose) = (Link::new(1..=1_000), Link::new(1..=1_000));
         loose.in_order = false;
         assert!(arrivals(&tidy).is_sorted());
@@ -283,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn one_direction_that_is_cut_or_troubled_is_enough_to_call_the_links_broken() {
+    fn one_cut_or_faulty_direction_makes_the_links_broken() {
         let roster = Roster { servers: 3, clients: 0 };
         let whole = Links::mesh(roster, &Link::new(1..=2));
         assert!(!whole.any_broken());

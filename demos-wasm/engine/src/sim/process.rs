@@ -441,7 +441,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_reads_as_it_is_shown() {
+    fn a_node_id_round_trips_through_text() {
         for id in [NodeId(0), NodeId(11), NodeId(63), NodeId::client(0), NodeId::client(63)] {
             assert_eq!(NodeId::read(&id.to_string()), Some(id));
         }
@@ -451,7 +451,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_takes_part_only_where_there_is_neither_server_nor_client() {
+    fn a_roster_is_empty_only_without_servers_and_clients() {
         for (servers, clients, is_empty) in [(0, 0, true), (1, 0, false), (0, 1, false), (2, 3, false)] {
             let roster = Roster { servers, clients };
             assert_eq!((roster.is_empty(), roster.ids().next().is_none()), (is_empty, is_empty));
@@ -459,7 +459,7 @@ mod tests {
     }
 
     #[test]
-    fn what_nobody_hears_is_not_put_into_words_but_has_its_weight() {
+    fn weight_is_recorded_when_narration_is_disabled() {
         for is_heard in [false, true] {
             let mut out: Effects<Idle> = Effects::default();
             out.surroundings.is_heard = is_heard;
@@ -477,7 +477,7 @@ mod tests {
     }
 
     #[test]
-    fn effects_are_carried_out_in_the_order_in_which_they_were_asked_for() {
+    fn effects_keep_their_order() {
         let disk = 7;
         let mut effects: Effects<Idle> = Effects::default();
         assert!(effects.as_slice().is_empty());

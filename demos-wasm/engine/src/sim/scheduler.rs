@@ -228,7 +228,7 @@ impl Scheduler {
         let mut step = match what.directive() {
             Some(directive) => self.apply_directive(cluster, directive)?,
             None if self.overtakes_a_deadline(cluster, what) => return None,
-            None => self.meddle(cluster, what, speak)?,
+            None => self.apply_intervention(cluster, what, speak)?,
         };
         step.by = Some(what);
         Some(step)
@@ -270,7 +270,7 @@ impl Scheduler {
         })
     }
 
-    fn meddle(
+    fn apply_intervention(
         &mut self,
         cluster: &mut (impl Cluster + ?Sized),
         what: Intervention,
@@ -355,7 +355,7 @@ impl Scheduler {
             | Intervention::Mend(..)
             | Intervention::Trouble(..)
             | Intervention::Partition(_)
-            | Intervention::Heal => Some(self.rewire(cluster, what)),
+            | Intervention::Heal => Some(self.apply_network_intervention(cluster, what)),
         }
     }
 
@@ -394,7 +394,11 @@ impl Scheduler {
     }
 
     /// Applies a network intervention.
-    fn rewire(&mut self, cluster: &mut (impl Cluster + ?Sized), what: Intervention) -> Step {
+    fn apply_network_intervention(
+        &mut self,
+        cluster: &mut (impl Cluster + ?Sized),
+        what: Intervention,
+    ) -> Step {
         match what {
             Intervention::Cut(from, to) => {
                 self.links.get_mut(from, to).up = false;
@@ -600,7 +604,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_time_is_as_exact_as_it_is_short() {
+    fn shorter_times_are_formatted_more_precisely() {
         for (time, words) in [
             (187, "187 ms"),
             (9_999, "9999 ms"),

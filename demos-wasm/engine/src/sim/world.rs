@@ -453,10 +453,10 @@ impl<P: Process> World<P> {
             is_heard: context.is_heard,
         });
         self.node_mut(id).process.step(event, &mut out);
-        let mut to_itself = self.carry_out(id, &mut out, &mut change);
+        let mut to_itself = self.apply_effects(id, &mut out, &mut change);
         while let Some(message) = to_itself.pop_front() {
             self.node_mut(id).process.step(Event::Receive { from: id, message }, &mut out);
-            to_itself.extend(self.carry_out(id, &mut out, &mut change));
+            to_itself.extend(self.apply_effects(id, &mut out, &mut change));
         }
         tracked.inputs = out.inputs();
         (change.explanations, change.weight) = out.into_explanations();
@@ -464,7 +464,7 @@ impl<P: Process> World<P> {
     }
 
     /// Applies a node's effects, and returns the messages that it sent to itself.
-    fn carry_out(
+    fn apply_effects(
         &mut self,
         id: NodeId,
         out: &mut Effects<P>,

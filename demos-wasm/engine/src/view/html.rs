@@ -103,7 +103,8 @@ impl Html {
             let (tag, behind) = after.split_once('>').unwrap_or((after, ""));
             told.push('<');
             for (place, piece) in tag.split('"').enumerate() {
-                let is_heard = place % 2 == 1 && HEARD.iter().any(|attribute| told.ends_with(attribute));
+                let is_heard =
+                    place % 2 == 1 && SPOKEN_ATTRIBUTES.iter().any(|attribute| told.ends_with(attribute));
                 told.push_str(&if is_heard { names.put(piece.to_owned()) } else { piece.to_owned() });
                 told.push('"');
             }
@@ -130,7 +131,7 @@ impl Html {
 }
 
 /// The attributes whose values screen readers announce or browsers show as tooltips.
-const HEARD: [&str; 3] = [" aria-label=\"", " aria-valuetext=\"", " title=\""];
+const SPOKEN_ATTRIBUTES: [&str; 3] = [" aria-label=\"", " aria-valuetext=\"", " title=\""];
 
 /// Whether a character is forbidden in HTML, even if escaped: control characters other than whitespace, and Unicode noncharacters (HTML
 /// Standard, "Preprocessing the input stream").
@@ -203,20 +204,20 @@ mod tests {
     }
 
     #[test]
-    fn what_html_cannot_hold_is_replaced_and_blanks_stay() {
+    fn forbidden_characters_are_replaced_and_whitespace_is_kept() {
         let held = "\u{fffd}[1m\u{fffd}\u{fffd}\t\n\r\u{c}é";
         assert_eq!(written(&"\0[1m\u{85}\u{1fffe}\t\n\r\u{c}é"), format!("<p title=\"{held}\">{held}</p>"));
     }
 
     #[test]
-    fn what_is_escaped_does_not_depend_on_the_pieces_it_comes_in() {
+    fn escaping_is_independent_of_chunk_boundaries() {
         let (one, two) = ("<", '&');
         assert_eq!(written(&format!("é{one}→{two}")), "<p title=\"é&lt;→&amp;\">é&lt;→&amp;</p>");
         assert_eq!(written(&"{}"), "<p title=\"{}\">{}</p>", "a hole in an argument is no hole");
     }
 
     #[test]
-    fn names_stand_in_texts_and_labels_and_nowhere_else() {
+    fn names_are_substituted_only_in_text_and_labels() {
         use crate::sim::NodeId;
         let names = Names(&[(NodeId(0), "payment")]);
         let mut html = Html::new();
@@ -231,14 +232,14 @@ mod tests {
     }
 
     #[test]
-    fn an_attribute_without_a_value_is_there_or_not() {
+    fn a_boolean_attribute_is_present_or_absent() {
         let mut html = Html::new();
         put!(html, "<input{}{}>", Flag("checked", true), Flag("disabled", false));
         assert_eq!(html.as_str(), "<input checked>");
     }
 
     #[test]
-    fn holes_are_counted_and_other_braces_refused() {
+    fn placeholders_are_counted_and_other_braces_are_rejected() {
         assert!(fits("<p>", 0) && fits("{}<p>{}", 2) && !fits("{}<p>{}", 1) && !fits("<p>", 1));
         assert!(["{x}", "{", "}", "{}}", "{{}}"].iter().all(|bad| !fits(bad, 1)));
     }

@@ -21,7 +21,7 @@ pub const WIDTH: i64 = 420;
 /// The height of the picture, in SVG user units.
 pub const HEIGHT: i64 = 392;
 
-const CENTRE: Point = Point { x: WIDTH * 5, y: 1_880 };
+const CENTER: Point = Point { x: WIDTH * 5, y: 1_880 };
 const RADIUS: (i64, i64) = (1_640, 1_310);
 /// The radii of the clients' ring. Clients sit outside the gaps between servers, so that no server blocks their links to the others.
 const fn client_ring(servers: usize) -> (i64, i64) {
@@ -135,7 +135,9 @@ pub fn draw(
             // Clients never talk to each other, and only occasionally to a server. If one of a client's links is faulty, draw its
             // healthy links too, or it would appear to have none.
             let is_seen = !b.is_client()
-                || nodes[..servers].iter().any(|server| !server.is_hidden() && is_hurt(links, server.id, b))
+                || nodes[..servers]
+                    .iter()
+                    .any(|server| !server.is_hidden() && is_faulty(links, server.id, b))
                 || couriers.iter().any(|on| (on.from == a && on.to == b) || (on.from == b && on.to == a));
             if is_seen && !a.is_client() {
                 link(html, (a, place(a, servers)), (b, place(b, servers)), links, live, &mut taken);
@@ -179,7 +181,7 @@ pub fn draw(
     put!(html, "<line class=\"slash\"/></svg>");
 }
 
-fn is_hurt(links: &Links, a: NodeId, b: NodeId) -> bool {
+fn is_faulty(links: &Links, a: NodeId, b: NodeId) -> bool {
     [links.get(a, b), links.get(b, a)].iter().any(|link| !link.up || link.has_fault())
 }
 
@@ -274,15 +276,15 @@ fn radius(id: NodeId) -> i64 {
 /// above and a caption below.
 fn place(id: NodeId, servers: usize) -> Point {
     // An odd number of servers leaves the bottom of the ring empty, so shift the ring down slightly.
-    let low = on_ring(servers / 2, servers, CENTRE, RADIUS).y;
-    let centre = Point { x: CENTRE.x, y: CENTRE.y + (CENTRE.y + RADIUS.1 - low) / 2 };
+    let low = on_ring(servers / 2, servers, CENTER, RADIUS).y;
+    let centre = Point { x: CENTER.x, y: CENTER.y + (CENTER.y + RADIUS.1 - low) / 2 };
     if !id.is_client() {
         return on_ring(id.index(), servers, centre, RADIUS);
     }
     let ring = client_ring(servers);
     // A single server is in the middle.
     if servers == 1 {
-        return on_ring([3, 1, 2][id.index() % 3], 4, CENTRE, ring);
+        return on_ring([3, 1, 2][id.index() % 3], 4, CENTER, ring);
     }
     // Two servers leave only two gaps.
     if servers == 2 && id.index() % 3 == 2 {
@@ -479,7 +481,7 @@ impl Spot {
 
 /// Whether a node's caption is above it. Captions go on the outside of the ring, where no messages pass.
 fn is_above(at: Point) -> bool {
-    at.y < CENTRE.y
+    at.y < CENTER.y
 }
 
 fn caption_spot(mark: &NodeMark, at: Point) -> Spot {
@@ -487,7 +489,7 @@ fn caption_spot(mark: &NodeMark, at: Point) -> Spot {
     let log = if mark.log.is_empty() || is_above(at) { 0 } else { LOG_HEIGHT };
     let clear = halo(radius(mark.id)) + 80 + log;
     let wide = letters(&mark.caption) * 48 + 20;
-    let outward = if is_above(at) && !mark.id.is_client() { (at.x - CENTRE.x) / 8 } else { 0 };
+    let outward = if is_above(at) && !mark.id.is_client() { (at.x - CENTER.x) / 8 } else { 0 };
     let y = if is_above(at) { at.y - clear } else { at.y + clear };
     Spot { at: Point { x: (at.x + outward).clamp(wide, WIDTH * 10 - wide), y }, wide, high: 65 }
 }
@@ -608,7 +610,7 @@ mod tests {
     const HALO: [i64; 2] = [330, 220];
 
     #[test]
-    fn nobody_stands_in_another_ones_place() {
+    fn nodes_do_not_overlap() {
         for servers in 2..=9 {
             let roster = Roster { servers, clients: 3 };
             let ids: Vec<NodeId> = roster.ids().collect();
@@ -628,7 +630,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_on_one_link_give_way_to_each_other() {
+    fn messages_on_one_link_do_not_overlap() {
         let (from, to) = (place(NodeId(0), 5), place(NodeId(1), 5));
         let mark = MessageMark { class: "ask", label: "vote?".to_owned() };
         let courier =

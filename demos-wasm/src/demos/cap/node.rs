@@ -197,10 +197,10 @@ impl Node {
         out.persist(self.disk.clone());
         let (found, stored) = (BTreeMap::new(), BTreeSet::new());
         self.pending = Some(Pending { ticket, ask, found, version: None, stored, tries: 0 });
-        if self.rules.majority { self.ask_the_others(out) } else { self.answer_alone(out) }
+        if self.rules.majority { self.query_peers(out) } else { self.answer_alone(out) }
     }
 
-    fn ask_the_others(&self, out: &mut Effects<Self>) {
+    fn query_peers(&self, out: &mut Effects<Self>) {
         let Some(Pending { ticket, version, .. }) = self.pending else { return };
         out.broadcast(&version.map_or(Message::Which(ticket), |version| Message::Store(ticket, version)));
         out.set_timer((), QUORUM_TIMEOUT);
@@ -226,7 +226,7 @@ impl Node {
         };
         pending.version = Some(version);
         explain!(out, "has heard from a majority and now replicates €{}", version.price);
-        self.ask_the_others(out);
+        self.query_peers(out);
     }
 
     fn count_stored(&mut self, from: NodeId, out: &mut Effects<Self>) {
@@ -257,7 +257,7 @@ impl Node {
                 } else {
                     explain!(routine, out, "still can’t reach a majority and retries");
                 }
-                self.ask_the_others(out);
+                self.query_peers(out);
             }
             Alone::Refuses => self.refuse(out),
             Alone::Answers => {

@@ -24,7 +24,7 @@ fn answers_alone(now: &NowOf<'_, Cap>) -> bool {
 }
 
 /// Whether the cluster is idle, with no messages in flight and no armed timers.
-fn is_at_rest(now: &NowOf<'_, Cap>) -> bool {
+fn is_idle(now: &NowOf<'_, Cap>) -> bool {
     now.world.flights().is_empty() && now.world.nodes().iter().all(|node| node.timers().next().is_none())
 }
 
@@ -34,7 +34,7 @@ fn has_begun(now: &NowOf<'_, Cap>) -> bool {
 
 /// Whether both clients have seen the initial price.
 fn settled(now: &NowOf<'_, Cap>) -> bool {
-    now.world.messages_sent() > 0 && is_at_rest(now)
+    now.world.messages_sent() > 0 && is_idle(now)
 }
 
 /// Separates Ben and a minority of the servers from the rest.
@@ -46,7 +46,7 @@ fn cut(now: &NowOf<'_, Cap>) -> Vec<Intervention> {
 
 /// Ben has a response, or will get none.
 fn ben_is_done(now: &NowOf<'_, Cap>) -> bool {
-    told(now, BEN).is_some() || now.ghost.unanswered.is_some() || is_at_rest(now)
+    told(now, BEN).is_some() || now.ghost.unanswered.is_some() || is_idle(now)
 }
 
 const CUT: CueOf<Cap> = Cue {
@@ -66,7 +66,7 @@ const ACROSS: &[CueOf<Cap>] = &[
         say: |_| "Ann sets the price to €12.".to_owned(),
     },
     Cue {
-        when: |now| told(now, ANN).is_some() || is_at_rest(now),
+        when: |now| told(now, ANN).is_some() || is_idle(now),
         act: |_| vec![ASK[1]],
         say: |now| {
             let server = beside_ben(now);
@@ -216,7 +216,7 @@ const TWO_CHANGES: ScenarioOf<Cap> = Scenario {
             },
         },
         Cue {
-            when: |now| told(now, ANN).is_some() && told(now, BEN).is_some() || is_at_rest(now),
+            when: |now| told(now, ANN).is_some() && told(now, BEN).is_some() || is_idle(now),
             act: |_| Vec::new(),
             say: |now| {
                 let versions = now.world.servers().map(|id| now.world.node(id).process.disk.version);

@@ -23,7 +23,7 @@ fn guided(scenario: &str, options: &str, seed: u64) -> (DemoRun, Vec<&'static st
 }
 
 #[test]
-fn across_a_cut_one_promise_breaks_and_only_one() {
+fn a_partition_violates_exactly_one_guarantee() {
     for (servers, seed) in
         ["three", "five"].into_iter().flat_map(|servers| (0..20).map(move |seed| (servers, seed)))
     {
@@ -37,7 +37,7 @@ fn across_a_cut_one_promise_breaks_and_only_one() {
 }
 
 #[test]
-fn a_single_server_breaks_none_and_without_a_cut_none_breaks() {
+fn no_guarantee_is_violated_with_one_server_or_no_partition() {
     for seed in 0..20 {
         assert_eq!(guided("no-answer", "servers=one", seed).1, [""; 0]);
         assert_eq!(guided("nothing-cut", "", seed).1, [""; 0]);
@@ -45,7 +45,7 @@ fn a_single_server_breaks_none_and_without_a_cut_none_breaks() {
 }
 
 #[test]
-fn who_waits_or_refuses_tells_nothing_wrong_whatever_happens() {
+fn servers_that_wait_or_refuse_never_return_a_wrong_price() {
     for (servers, seed) in
         ["three", "five"].into_iter().flat_map(|servers| (0..150).map(move |seed| (servers, seed)))
     {
@@ -58,7 +58,7 @@ fn who_waits_or_refuses_tells_nothing_wrong_whatever_happens() {
 }
 
 #[test]
-fn nobody_tells_a_price_that_no_message_has_brought() {
+fn no_server_returns_a_price_that_it_has_not_received() {
     for (alone, seed) in
         ["waits", "answers"].into_iter().flat_map(|alone| (0..150).map(move |seed| (alone, seed)))
     {

@@ -34,7 +34,7 @@ impl Reading {
     /// # Errors
     /// If the expression is invalid.
     pub fn new(expression: &str) -> Result<Self, String> {
-        let mut builder = RegexBuilder::new(&strict(expression));
+        let mut builder = RegexBuilder::new(&escape_literal_braces(expression));
         let built = builder.multi_line(true).size_limit(EXPRESSION_MAX).build();
         let expression = built.map_err(|problem| problem.to_string())?;
         Ok(Self { expression, at: 0, matches: Vec::new() })
@@ -107,16 +107,16 @@ fn line_end(log: &str, at: usize) -> usize {
 
 /// Converts an expression to the engine's syntax. ShiViz and browsers treat `{` as a literal unless a repetition count
 /// follows.
-fn strict(expression: &str) -> String {
+fn escape_literal_braces(expression: &str) -> String {
     let mut parts = expression.split('{');
-    let mut strict = parts.next().unwrap_or_default().to_owned();
+    let mut escape_literal_braces = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let slashes = strict.len() - strict.trim_end_matches('\\').len();
+        let slashes = escape_literal_braces.len() - escape_literal_braces.trim_end_matches('\\').len();
         let is_letter = slashes.is_multiple_of(2) && !is_count(part);
-        strict.push_str(if is_letter { "\\{" } else { "{" });
-        strict.push_str(part);
+        escape_literal_braces.push_str(if is_letter { "\\{" } else { "{" });
+        escape_literal_braces.push_str(part);
     }
-    strict
+    escape_literal_braces
 }
 
 /// Whether the text starts with a repetition count such as `2}`, `2,}` or `2,3}`.
@@ -148,7 +148,7 @@ mod tests {
             (r"(?<host>\S*) (?<clock>{.*})", r"(?<host>\S*) (?<clock>\{.*})"),
             (r"\d{2}/\d{1,3} a{2,} {x} \{ \\{ {{", r"\d{2}/\d{1,3} a{2,} \{x} \{ \\\{ \{\{"),
         ] {
-            assert_eq!(strict(written), expected);
+            assert_eq!(escape_literal_braces(written), expected);
         }
         assert!(Reading::new("(?<event>.*").is_err());
         assert!(Reading::new(r"(\w{1000}){1000}").is_err(), "larger than any text that it is for");
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn no_expression_and_no_line_takes_more_slices_than_the_text_has_bytes_for() {
+    fn the_number_of_slices_is_bounded_by_the_text_length() {
         let event = "passes on\na {\"a\":1}\n";
         let letters = "a".repeat(1 << 20);
         for (expression, log) in [

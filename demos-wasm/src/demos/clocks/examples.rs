@@ -210,7 +210,7 @@ pub(super) const EXAMPLES: &[Example] = &[
 ];
 
 /// The judgment to give if an event that the question refers to was deleted.
-fn gone(drawing: &Drawing, events: &[EventId]) -> Option<Judgement> {
+fn deleted_event_judgment(drawing: &Drawing, events: &[EventId]) -> Option<Judgement> {
     let missing = events.iter().find(|event| drawing.diagram().place(**event).is_none())?;
     Some(Judgement {
         right: None,
@@ -230,8 +230,8 @@ fn influence(drawing: &Drawing, answer: usize) -> Judgement {
     const ASKED: [EventId; 3] = [EventId(0), EventId(2), EventId(6)];
     const EFFECT: EventId = EventId(7);
     let chosen = ASKED[answer.min(2)];
-    if let Some(gone) = gone(drawing, &[chosen, EFFECT]) {
-        return gone;
+    if let Some(deleted_event_judgment) = deleted_event_judgment(drawing, &[chosen, EFFECT]) {
+        return deleted_event_judgment;
     }
     let (is_cause, because) = reach(drawing, chosen, EFFECT);
     let other = ASKED.iter().position(|&event| !knows(&drawing.stamps, EFFECT, event));
@@ -241,8 +241,8 @@ fn influence(drawing: &Drawing, answer: usize) -> Judgement {
 
 fn happened_before(drawing: &Drawing, _: usize) -> Judgement {
     let (a, d) = (EventId(0), EventId(3));
-    if let Some(gone) = gone(drawing, &[a, d]) {
-        return gone;
+    if let Some(deleted_event_judgment) = deleted_event_judgment(drawing, &[a, d]) {
+        return deleted_event_judgment;
     }
     let (is_cause, mut because) = reach(drawing, a, d);
     if !is_cause && drawing.stamps.lamport(a) < drawing.stamps.lamport(d) {
@@ -252,7 +252,7 @@ fn happened_before(drawing: &Drawing, _: usize) -> Judgement {
 }
 
 /// A message's send and receive times according to the local clocks, with a description.
-fn by_clocks(drawing: &Drawing, Message { send, receive }: Message) -> (i64, i64, String) {
+fn local_times(drawing: &Drawing, Message { send, receive }: Message) -> (i64, i64, String) {
     let clock = |event: EventId| i64::from(drawing.stamps.physical(event));
     let name = |event: EventId| {
         drawing.diagram().place(event).map(|place| drawing.name(place.process)).unwrap_or_default()
@@ -268,7 +268,7 @@ fn by_clocks(drawing: &Drawing, Message { send, receive }: Message) -> (i64, i64
 
 fn seems_early(drawing: &Drawing, answer: usize) -> Judgement {
     let of = |event: EventId| {
-        drawing.diagram().arriving(event).first().map(|&message| by_clocks(drawing, message))
+        drawing.diagram().arriving(event).first().map(|&message| local_times(drawing, message))
     };
     let asked = [of(EventId(1)), of(EventId(3))];
     let early = asked.iter().position(|told| told.as_ref().is_some_and(|(sent, arrived, _)| arrived < sent));
@@ -306,8 +306,8 @@ fn was_possible(drawing: &Drawing, _: usize) -> Judgement {
 
 fn telephoned(drawing: &Drawing, _: usize) -> Judgement {
     let (c, d) = (EventId(2), EventId(3));
-    if let Some(gone) = gone(drawing, &[c, d]) {
-        return gone;
+    if let Some(deleted_event_judgment) = deleted_event_judgment(drawing, &[c, d]) {
+        return deleted_event_judgment;
     }
     match relation(&drawing.stamps, c, d) {
         Relation::Before => Judgement::answer(0, reach(drawing, c, d).1),
@@ -381,7 +381,7 @@ fn uncaused_order(drawing: &Drawing) -> (MissionStatus, Vec<EventId>) {
 fn lying_clock(drawing: &Drawing) -> (MissionStatus, Vec<EventId>) {
     let messages = drawing.diagram().messages().iter();
     let shortest = messages
-        .map(|&message| (by_clocks(drawing, message), message))
+        .map(|&message| (local_times(drawing, message), message))
         .min_by_key(|((sent, arrived, _), _)| arrived - sent);
     let Some(((sent, arrived, told), Message { send, receive })) = shortest else {
         return open("There are no messages. Drag from one line to another to draw one.".to_owned());

@@ -308,7 +308,7 @@ fn infer(
                 }
                 let known = theirs.partition_point(|&other| events[other].own() <= event.clock[host]);
                 let Some(&other) = known.checked_sub(1).and_then(|last| theirs.get(last)) else { continue };
-                may_know(names, event, &events[other])?;
+                check_causal_past(names, event, &events[other])?;
                 if events[other].own() > was_known {
                     heard.push(other);
                 }
@@ -328,7 +328,7 @@ fn infer(
 }
 
 /// Checks that `event` knows everything that `other` knows, and that `other` doesn't know of `event`.
-fn may_know(names: &[String], event: &Stamped, other: &Stamped) -> Result<(), ImportError> {
+fn check_causal_past(names: &[String], event: &Stamped, other: &Stamped) -> Result<(), ImportError> {
     if other.clock[event.host] >= event.own() {
         return Err(ImportError::Event(event.line, Flaw::Cycle { other: other.line }));
     }

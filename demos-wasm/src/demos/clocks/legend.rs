@@ -49,7 +49,7 @@ impl Drawing {
                 ),
             ));
         }
-        let cut = self.cut.as_ref().filter(|_| self.tells_of_cut() && self.quiz.is_none())?;
+        let cut = self.cut.as_ref().filter(|_| self.may_explain_cut() && self.quiz.is_none())?;
         Some(match cut.offenders(self.diagram(), &self.stamps).first() {
             Some(Message { send, receive }) => {
                 (" bad", format!("The cut includes event {receive} but not its cause, event {send}."))

@@ -122,7 +122,7 @@ impl Drawing {
                 put!(html, "<p class=\"hint\">Select a second event to compare it with this one.</p>");
             }
             // A mission's status already describes the cut.
-            (None, _) if self.achieved().is_none() && self.tells_of_cut() => {
+            (None, _) if self.mission_status().is_none() && self.may_explain_cut() => {
                 if let Some(cut) = &self.cut {
                     let is_consistent = cut.is_consistent(diagram, stamps);
                     put!(
@@ -152,7 +152,7 @@ impl Drawing {
             }
         } else {
             let own = self.diagram().place(first).map(|place| place.process);
-            for line in self.reached() {
+            for line in self.lines_with_buttons() {
                 if Some(line) != own {
                     buttons.button(&format!("send:{}", line.0), &format!("Send to {}", self.name(line)));
                 }
@@ -174,7 +174,7 @@ impl Drawing {
 
     /// The lines that each get a button. With many lines there are none, because 64 buttons would hide the other
     /// controls, and dragging and the keyboard offer the same actions.
-    fn reached(&self) -> Vec<ProcessId> {
+    fn lines_with_buttons(&self) -> Vec<ProcessId> {
         let lines = (0..self.diagram().lines().len()).map(ProcessId::at);
         let shown: Vec<ProcessId> = lines.filter(|line| self.is_shown(*line)).collect();
         if shown.len() > BUTTONS_MAX { Vec::new() } else { shown }
@@ -189,7 +189,7 @@ impl Drawing {
         );
         let lines = self.diagram().lines().len();
         let mut buttons = Buttons { html, live };
-        for line in self.reached() {
+        for line in self.lines_with_buttons() {
             buttons.button(&format!("grow:{}", line.0), &format!("Add event to {}", self.name(line)));
         }
         if lines < DRAWN_PROCESSES_MAX {
@@ -231,7 +231,7 @@ impl Drawing {
             );
         }
         put!(html, "</div>");
-        if self.tells_of_cut() && !cut.is_consistent(self.diagram(), &self.stamps) {
+        if self.may_explain_cut() && !cut.is_consistent(self.diagram(), &self.stamps) {
             Buttons { html, live }.button(&"mend", &"Make it consistent");
         }
         put!(html, "</div>");

@@ -24,7 +24,7 @@ use crate::figure::{OptionKind, OptionSpec, Values};
 use crate::lesson::{Judgement, MissionStatus};
 pub use demo::Clocks;
 pub(super) use logs::Log;
-pub(super) use pointer::Pulled;
+pub(super) use pointer::Drag;
 
 const fn flag(name: &'static str, summary: &'static str) -> OptionSpec {
     OptionSpec { name, kind: OptionKind::Flag { default: false }, unit: "", summary }
@@ -72,7 +72,7 @@ pub(super) struct Drawing {
     pub(super) second: Option<EventId>,
     focus: Option<EventId>,
     pub(super) cut: Option<Cut>,
-    pub(super) pulled: Option<Pulled>,
+    pub(super) pulled: Option<Drag>,
     pub(super) quiz: Option<Asked>,
     /// The number of correct answers, and the total number of answers.
     pub(super) score: (u32, u32),
@@ -148,7 +148,7 @@ impl Drawing {
     }
 
     /// Moves the left edge so that no event is before it.
-    fn reach_left(&mut self) {
+    fn extend_left_edge(&mut self) {
         let first = self.stamps.order().first().and_then(|&event| self.diagram().place(event));
         if first.is_none_or(|place| place.at < self.from) {
             self.from = self.left_edge();
@@ -170,12 +170,12 @@ impl Drawing {
     }
 
     /// Whether the drawing may explain the cut. It must not while the open question is about the cut.
-    pub(super) fn tells_of_cut(&self) -> bool {
+    pub(super) fn may_explain_cut(&self) -> bool {
         self.is_revealed || self.example.cut.is_empty() || !self.is_opening()
     }
 
     /// The mission's status and the events that serve as evidence, or `None` if there is no mission.
-    pub(super) fn achieved(&self) -> Option<(MissionStatus, Vec<EventId>)> {
+    pub(super) fn mission_status(&self) -> Option<(MissionStatus, Vec<EventId>)> {
         match self.example.task {
             Task::Achieve { standing, .. } if self.is_opening() => Some(standing(self)),
             Task::Achieve { .. } | Task::Answer { .. } => None,
@@ -252,7 +252,7 @@ impl Drawing {
     }
 
     /// Updates derived state after the diagram changes.
-    fn renew(&mut self) {
+    fn update_derived_state(&mut self) {
         self.stamps = Stamps::of(self.document.diagram());
         let diagram = self.document.diagram();
         let there = |event: Option<EventId>| event.filter(|&event| diagram.place(event).is_some());
@@ -264,7 +264,7 @@ impl Drawing {
             self.cut = Some(Cut::new(diagram, cut.events()));
         }
         self.quiz = None;
-        self.reach_left();
+        self.extend_left_edge();
         self.bridge();
     }
 
@@ -282,7 +282,7 @@ impl Drawing {
     fn begin(&mut self) {
         (self.first, self.second, self.focus, self.cut) = (None, None, None, None);
         self.hidden = 0;
-        self.renew();
+        self.update_derived_state();
         self.from = self.left_edge();
     }
 

@@ -329,7 +329,7 @@ pub fn verdict(diagram: &Diagram, stamps: &Stamps, question: &Question, given: A
 }
 
 /// The maximum number of ranges of skipped log lines to list. The rest are only counted.
-const STRETCHES_MAX: usize = 10;
+const RANGES_MAX: usize = 10;
 
 /// Describes the lines of a log that the expression doesn't match. Empty if there are none.
 pub fn left_out(lines: &[u32]) -> String {
@@ -345,7 +345,7 @@ pub fn left_out(lines: &[u32]) -> String {
         1 => "1 line doesn’t match the expression and was skipped: ".to_owned(),
         count => format!("{count} lines don’t match the expression and were skipped: "),
     };
-    for (place, &(first, last)) in stretches.iter().take(STRETCHES_MAX).enumerate() {
+    for (place, &(first, last)) in stretches.iter().take(RANGES_MAX).enumerate() {
         let comma = if place == 0 { "" } else { ", " };
         text.push_str(&if first == last {
             format!("{comma}{first}")
@@ -353,7 +353,7 @@ pub fn left_out(lines: &[u32]) -> String {
             format!("{comma}{first} to {last}")
         });
     }
-    text.push_str(if stretches.len() > STRETCHES_MAX { " and more." } else { "." });
+    text.push_str(if stretches.len() > RANGES_MAX { " and more." } else { "." });
     text
 }
 

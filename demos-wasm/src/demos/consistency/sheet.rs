@@ -66,7 +66,7 @@ impl Drawing {
             seed,
             log: Default::default(),
         };
-        drawing.renew();
+        drawing.update_derived_state();
         drawing
     }
 
@@ -129,7 +129,7 @@ impl Drawing {
         self.witness = Witness::of(self.history(), self.shown_model());
     }
 
-    fn renew(&mut self) {
+    fn update_derived_state(&mut self) {
         let history = self.history();
         let all = (1 << history.operations.len()) - 1;
         let count = history.operations.len();

@@ -81,7 +81,7 @@ const CLOCK: u64 = 1;
 
 /// The state of a few replicas, and the history that produced it.
 #[derive(Debug, Clone, Default)]
-struct Situation {
+struct SearchState {
     payloads: Vec<Payload>,
     seen: Vec<Context>,
     records: Vec<Record>,
@@ -92,10 +92,10 @@ struct Situation {
 /// Searches all histories of at most `moves` steps.
 pub fn smallest(rules: Rules, replication: Replication, moves: usize) -> Found {
     let replicas = usize::from(REPLICAS);
-    let start = Situation {
+    let start = SearchState {
         payloads: vec![Payload::default(); replicas],
         seen: vec![Context::default(); replicas],
-        ..Situation::default()
+        ..SearchState::default()
     };
     let mut known: Vec<u64> = Vec::new();
     let mut frontier = vec![start];
@@ -133,7 +133,7 @@ impl Counterexample {
     }
 }
 
-impl Situation {
+impl SearchState {
     fn fingerprint(&self) -> u64 {
         Fingerprint::of(&(&self.payloads, &self.seen, &self.records))
     }

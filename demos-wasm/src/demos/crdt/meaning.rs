@@ -55,10 +55,12 @@ pub fn meaning(kind: Kind, records: &[Record], seen: &Context) -> Value {
         let is_in = match kind {
             Kind::GCounter | Kind::PnCounter | Kind::GSet => true,
             Kind::TwoPhaseSet => removals.next().is_none(),
-            Kind::LwwSet => is_last(record, &known, |other| other.adds(element) || other.removes(element)),
+            Kind::LwwSet => {
+                has_winning_stamp(record, &known, |other| other.adds(element) || other.removes(element))
+            }
             // Add wins: only a removal that has observed this addition cancels it.
             Kind::OrSet => !removals.any(|removal| removal.past.contains(record.dot)),
-            Kind::LwwRegister => is_last(record, &known, |_| true),
+            Kind::LwwRegister => has_winning_stamp(record, &known, |_| true),
             Kind::MvRegister => !is_seen(record, &known),
         };
         if is_in {
@@ -74,7 +76,7 @@ fn is_seen(record: &Record, known: &[&Record]) -> bool {
 }
 
 /// Whether an update has the greatest timestamp among the causally latest updates that satisfy `counts`.
-fn is_last(record: &Record, known: &[&Record], counts: impl Fn(&Record) -> bool) -> bool {
+fn has_winning_stamp(record: &Record, known: &[&Record], counts: impl Fn(&Record) -> bool) -> bool {
     let rivals: Vec<&Record> = known.iter().copied().filter(|other| counts(other)).collect();
     let unseen = rivals.iter().filter(|rival| !is_seen(rival, &rivals));
     unseen.max_by_key(|rival| rival.stamp()).is_some_and(|last| last.dot == record.dot)

@@ -29,7 +29,7 @@ pub(super) fn started(now: &NowOf<'_, Crdt>) -> bool {
 
 /// Whether any message is in flight. Operations are sent immediately, so in that mode this is already true at the cue
 /// that requested them. That cue's note takes precedence, and this cue's note is omitted.
-fn told(now: &NowOf<'_, Crdt>) -> bool {
+fn has_messages_in_flight(now: &NowOf<'_, Crdt>) -> bool {
     !now.world.flights().is_empty()
 }
 
@@ -40,7 +40,7 @@ pub(super) fn knows(now: &NowOf<'_, Crdt>, id: NodeId) -> usize {
 
 /// Whether every replica has seen all updates so far and no message is in flight.
 fn agreed(now: &NowOf<'_, Crdt>, updates: usize) -> bool {
-    !told(now) && now.world.ids().all(|id| knows(now, id) >= updates)
+    !has_messages_in_flight(now) && now.world.ids().all(|id| knows(now, id) >= updates)
 }
 
 /// Whether the replicas agree and none has anything left to retransmit.
@@ -86,7 +86,7 @@ pub(super) fn all_agree(now: &NowOf<'_, Crdt>) -> bool {
 }
 
 /// Describes the message that a replica is sending, ignoring acknowledgments.
-fn tells(now: &NowOf<'_, Crdt>, id: NodeId) -> Option<String> {
+fn describe_sending(now: &NowOf<'_, Crdt>, id: NodeId) -> Option<String> {
     let is_news = |message: &Message| !matches!(message, Message::Acknowledge(_) | Message::Applied(_));
     let news = now.world.flights().iter().find(|flight| flight.from == id && is_news(&flight.message))?;
     Some(format!("{} sends {}", capital(words::device(id)), words::message(&news.message)))
@@ -204,7 +204,7 @@ const LIKES: ScenarioOf<Crdt> = Scenario {
             },
         },
         Cue {
-            when: told,
+            when: has_messages_in_flight,
             act: nothing,
             say: |now| {
                 let Some(flight) = now.world.flights().first() else { return String::new() };
@@ -264,10 +264,10 @@ const DUPLICATES: ScenarioOf<Crdt> = Scenario {
             },
         },
         Cue {
-            when: told,
+            when: has_messages_in_flight,
             act: nothing,
             say: |now| {
-                let first = now.world.ids().find_map(|id| tells(now, id)).unwrap_or_default();
+                let first = now.world.ids().find_map(|id| describe_sending(now, id)).unwrap_or_default();
                 format!("{first}. The receiver merges the update into its own state, entry by entry.")
             },
         },
@@ -325,7 +325,7 @@ const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
                     "The laptop removes the milk. Concurrently, the phone adds milk again without having seen the removal."
                         .to_owned();
                 for id in [S1, S2] {
-                    if let Some(operation) = tells(now, id) {
+                    if let Some(operation) = describe_sending(now, id) {
                         said.push_str(&format!(" {operation}."));
                     }
                 }
@@ -333,7 +333,7 @@ const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
             },
         },
         Cue {
-            when: told,
+            when: has_messages_in_flight,
             act: nothing,
             say: |now| {
                 let metadata = match kind(now) {
@@ -420,7 +420,7 @@ const SKEWED_CLOCK: ScenarioOf<Crdt> = Scenario {
 };
 
 /// The number of elements in the set before another is added.
-const MANY: u32 = 6;
+const INITIAL_ELEMENTS: u32 = 6;
 
 const BYTES: ScenarioOf<Crdt> = Scenario {
     id: "bytes",
@@ -462,12 +462,12 @@ const BYTES: ScenarioOf<Crdt> = Scenario {
     cues: &[
         Cue {
             when: started,
-            act: |_| (1..=MANY).map(|element| add(S1, element)).collect(),
+            act: |_| (1..=INITIAL_ELEMENTS).map(|element| add(S1, element)).collect(),
             say: |_| String::new(),
         },
         Cue {
             when: |now| settled(now, 6),
-            act: |_| vec![add(S2, MANY + 1)],
+            act: |_| vec![add(S2, INITIAL_ELEMENTS + 1)],
             say: |now| {
                 let rest = match replication(now) {
                     Replication::State => "resends them in every round",
@@ -475,14 +475,14 @@ const BYTES: ScenarioOf<Crdt> = Scenario {
                 };
                 let mut said =
                     format!("Every replica has the six items and {rest}. Now the phone adds soap.");
-                if let Some(operation) = tells(now, S2) {
+                if let Some(operation) = describe_sending(now, S2) {
                     said.push_str(&format!(" {operation}."));
                 }
                 said
             },
         },
         Cue {
-            when: |now| tells(now, S2).is_some(),
+            when: |now| describe_sending(now, S2).is_some(),
             act: nothing,
             say: |now| {
                 let whole = Message::State(now.world.node(S2).process.payload().clone()).bytes();
@@ -492,7 +492,7 @@ const BYTES: ScenarioOf<Crdt> = Scenario {
                         format!("The full state would take {whole} bytes")
                     }
                 };
-                format!("{}. {what}.", tells(now, S2).unwrap_or_default())
+                format!("{}. {what}.", describe_sending(now, S2).unwrap_or_default())
             },
         },
         Cue {

@@ -7,7 +7,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use super::document::{Algorithm, Document, Edit, find};
-use super::words::{deed, quote};
+use super::words::{describe_edit, quote};
 use crate::demos::crdt::broadcast::{Broadcast, Log, Operation, Promises};
 use crate::demos::crdt::{Context, Dot};
 use crate::explain;
@@ -46,7 +46,7 @@ pub enum Key {
 
 /// An insertion or deletion in an editor's undo history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-struct Done {
+struct UndoEntry {
     operation: Dot,
     is_insertion: bool,
     /// Whether the edit starts a gesture, because the caret was moved first or because it is a deletion that follows
@@ -99,7 +99,7 @@ pub struct Replica {
     /// The character before the caret, which may be deleted. `None` at the start of the text.
     caret: Option<Dot>,
     /// The editor's undo history, with the most recent edit last. Like the caret, it is lost in a crash.
-    done: Vec<Done>,
+    done: Vec<UndoEntry>,
     /// The number of edits in that history that are in effect. The rest are undone.
     in_force: usize,
     broadcast: Broadcast<Edit>,
@@ -196,7 +196,7 @@ impl Replica {
     /// The edit that a key makes at the caret, if any.
     fn edit(&self, key: Key, effects: &mut Effects<Self>) -> Option<Edit> {
         let left = self.visible().take(self.caret()).last();
-        let undo = |done: &Done| self.document.undo(done.operation);
+        let undo = |done: &UndoEntry| self.document.undo(done.operation);
         let edit = match key {
             Key::Letter(_) if self.elements().len() >= LETTERS_MAX => None,
             Key::Letter(letter) => Some(self.document.insert_after(left, letter)),
@@ -235,7 +235,7 @@ impl Replica {
         }
         Rc::make_mut(&mut self.document).apply(dot, &edit);
         let operation = self.broadcast.announce(dot, edit);
-        explain!(routine, effects, "{} and now {}", deed(&edit, &self.document), self.shows());
+        explain!(routine, effects, "{} and now {}", describe_edit(&edit, &self.document), self.shows());
         effects.persist(self.disk());
         for other in self.others() {
             effects.send(other, Message::Operation(operation.clone()));
@@ -246,7 +246,7 @@ impl Replica {
     fn remember(&mut self, operation: Dot, is_insertion: bool, is_elsewhere: bool) {
         self.done.truncate(self.in_force);
         let begins = is_elsewhere || self.done.last().is_none_or(|last| last.is_insertion && !is_insertion);
-        self.done.push(Done { operation, is_insertion, begins });
+        self.done.push(UndoEntry { operation, is_insertion, begins });
         self.in_force = self.done.len();
     }
 
@@ -266,17 +266,23 @@ impl Replica {
                 for operation in &ready {
                     Rc::make_mut(&mut self.document).apply(operation.dot, &operation.body);
                 }
-                let deed = || format!("{author} {}", deed(&edit, &self.document));
+                let describe_edit = || format!("{author} {}", describe_edit(&edit, &self.document));
                 if is_known {
-                    explain!(routine, effects, "ignores a duplicate operation ({})", deed());
+                    explain!(routine, effects, "ignores a duplicate operation ({})", describe_edit());
                 } else if ready.is_empty() {
                     explain!(
                         effects,
                         "buffers an operation ({}) until the operations that it depends on arrive",
-                        deed()
+                        describe_edit()
                     );
                 } else {
-                    explain!(routine, effects, "applies an operation ({}) and now {}", deed(), self.shows());
+                    explain!(
+                        routine,
+                        effects,
+                        "applies an operation ({}) and now {}",
+                        describe_edit(),
+                        self.shows()
+                    );
                 }
                 if self.broadcast.acknowledge(self.id, author, &known) || !ready.is_empty() {
                     effects.persist(self.disk());

@@ -117,12 +117,15 @@ impl GhostState {
 
     /// Describes an interleaving of runs in a replica's text, if there is one.
     pub fn shuffled(&self, replica: &Replica) -> Option<String> {
-        split(elements(replica), self, false).or_else(|| split(elements(replica), self, true))
+        find_interleaving(elements(replica), self, false)
+            .or_else(|| find_interleaving(elements(replica), self, true))
     }
 
     /// Whether concurrently typed words are interleaved in this order of characters.
     pub(super) fn is_interleaved(&self, elements: &[Element]) -> bool {
-        [true, false].into_iter().any(|is_backwards| split(elements, self, is_backwards).is_some())
+        [true, false]
+            .into_iter()
+            .any(|is_backwards| find_interleaving(elements, self, is_backwards).is_some())
     }
 
     /// Whether the operations from index `operations` onward come from several replicas, none of which had seen the
@@ -252,15 +255,15 @@ fn one_order(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> 
 }
 
 fn forwards(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
-    split(elements(changed(world, ghost, at)?), ghost, false)
+    find_interleaving(elements(changed(world, ghost, at)?), ghost, false)
 }
 
 fn backwards(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
-    split(elements(changed(world, ghost, at)?), ghost, true)
+    find_interleaving(elements(changed(world, ghost, at)?), ghost, true)
 }
 
 /// Finds two adjacently typed characters of a run that are separated by a character whose author had seen neither.
-fn split(elements: &[Element], ghost: &GhostState, is_backwards: bool) -> Option<String> {
+fn find_interleaving(elements: &[Element], ghost: &GhostState, is_backwards: bool) -> Option<String> {
     for (place, element) in elements.iter().enumerate() {
         let typed = ghost.of(element.id)?;
         let beside = if is_backwards { typed.right } else { typed.left };

@@ -100,7 +100,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
         options: &[],
         requires: &[],
         opening: is_open,
-        cues: &Course::<0>::CUES,
+        cues: &StoryCues::<0>::CUES,
     },
     Scenario {
         id: "from-the-top",
@@ -119,7 +119,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
         options: &[],
         requires: &[],
         opening: is_open,
-        cues: &Course::<1>::CUES,
+        cues: &StoryCues::<1>::CUES,
     },
     Scenario {
         id: "after-deleted",
@@ -139,7 +139,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
         options: &[],
         requires: &[],
         opening: is_open,
-        cues: &Course::<2>::CUES,
+        cues: &StoryCues::<2>::CUES,
     },
     Scenario {
         id: "both-delete",
@@ -158,7 +158,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
         options: &[],
         requires: &[],
         opening: is_open,
-        cues: &Course::<3>::CUES,
+        cues: &StoryCues::<3>::CUES,
     },
 ];
 
@@ -221,19 +221,19 @@ pub(super) const MISSIONS: &[MissionOf<CrdtText>] = &[
 ];
 
 /// The cues of a story.
-struct Course<const STORY: usize>;
+struct StoryCues<const STORY: usize>;
 
-impl<const STORY: usize> Course<STORY> {
+impl<const STORY: usize> StoryCues<STORY> {
     const CUES: [CueOf<CrdtText>; 5] = [
         Cue { when: has_started, act: |_| press(&[(S1, 0, STORIES[STORY].base)]), say: |_| String::new() },
         Cue {
             when: |now| is_untouched(now, STORIES[STORY].base),
             act: |now| offline(now, STORIES[STORY].typed),
-            say: |now| tell(now, STORIES[STORY].said[0]),
+            say: |now| fill_placeholders(now, STORIES[STORY].said[0]),
         },
-        Cue { when: has_sunk_in, act: nothing, say: |now| tell(now, STORIES[STORY].said[1]) },
-        Cue { when: has_sunk_in, act: online, say: |now| tell(now, MEET) },
-        Cue { when: is_everywhere, act: nothing, say: |now| tell(now, STORIES[STORY].said[2]) },
+        Cue { when: has_sunk_in, act: nothing, say: |now| fill_placeholders(now, STORIES[STORY].said[1]) },
+        Cue { when: has_sunk_in, act: online, say: |now| fill_placeholders(now, MEET) },
+        Cue { when: has_converged, act: nothing, say: |now| fill_placeholders(now, STORIES[STORY].said[2]) },
     ];
 }
 
@@ -297,7 +297,7 @@ fn has_sunk_in(now: &NowOf<'_, CrdtText>) -> bool {
 }
 
 /// Whether every running replica has applied all operations.
-fn is_everywhere(now: &NowOf<'_, CrdtText>) -> bool {
+fn has_converged(now: &NowOf<'_, CrdtText>) -> bool {
     let operations = now.ghost.operations();
     now.world.nodes().iter().all(|node| !node.up || node.process.count() >= operations)
 }
@@ -305,7 +305,7 @@ fn is_everywhere(now: &NowOf<'_, CrdtText>) -> bool {
 /// Whether the opening state is reached, in which all replicas have the initial text. Acknowledgments are still in
 /// flight, so the first cue can wait for the reader to act.
 fn is_open(now: &NowOf<'_, CrdtText>) -> bool {
-    now.ghost.operations() > 0 && is_everywhere(now)
+    now.ghost.operations() > 0 && has_converged(now)
 }
 
 /// Whether all replicas have the initial text, unedited. Once the reader types, the guided run stops.
@@ -318,7 +318,7 @@ fn is_untouched(now: &NowOf<'_, CrdtText>, text: &str) -> bool {
 }
 
 /// Replaces the placeholders in the narration with the replicas' texts.
-fn tell(now: &NowOf<'_, CrdtText>, words: &str) -> String {
+fn fill_placeholders(now: &NowOf<'_, CrdtText>, words: &str) -> String {
     let mut told = String::new();
     for letter in words.chars() {
         let text = match letter {

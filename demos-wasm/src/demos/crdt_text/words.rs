@@ -36,7 +36,7 @@ pub(super) fn undo(length: u32) -> &'static str {
 }
 
 /// Describes an operation from its author's point of view, such as “undoes the deletion of “a””.
-pub(super) fn deed(edit: &Edit, document: &Document) -> String {
+pub(super) fn describe_edit(edit: &Edit, document: &Document) -> String {
     let name = |operation: Dot| match document.character(operation) {
         Some(it) if it.id == operation => format!("“{}”", glyph(it.inserted.letter)),
         Some(it) => format!("the deletion of “{}”", glyph(it.inserted.letter)),

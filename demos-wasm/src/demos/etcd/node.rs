@@ -17,9 +17,9 @@ pub const DESKS: [NodeId; 2] = [NodeId(2), NodeId(3)];
 pub const PRICE: &str = "price";
 
 /// The time that a client waits for a response before it retries, in milliseconds.
-const PATIENCE: RangeInclusive<u64> = 250..=350;
+const RETRY_TIMEOUT: RangeInclusive<u64> = 250..=350;
 /// The interval between an open desk's keep-alive messages, in milliseconds.
-const BEAT: RangeInclusive<u64> = 150..=180;
+const KEEP_ALIVE_INTERVAL: RangeInclusive<u64> = 150..=180;
 /// The time after which a desk's lease expires without a keep-alive, in milliseconds.
 const LEASE: u64 = 500;
 
@@ -204,7 +204,7 @@ impl Server {
             Event::Receive { from, message } => self.answer(rules, from, message, out),
         }
         if self.store.revision() > before {
-            self.tell(rules, out);
+            self.notify_watcher(rules, out);
         }
     }
 
@@ -260,7 +260,7 @@ impl Server {
             Message::Watch(revision) => {
                 self.watch = Some(revision);
                 if revision != Revision::NONE {
-                    self.tell(rules, out);
+                    self.notify_watcher(rules, out);
                 }
             }
             _ => {}
@@ -268,7 +268,7 @@ impl Server {
     }
 
     /// Sends the shop any changes since the revision that it requested.
-    fn tell(&mut self, rules: Rules, out: &mut Effects<Node>) {
+    fn notify_watcher(&mut self, rules: Rules, out: &mut Effects<Node>) {
         let Some(asked) = self.watch else { return };
         let now = self.store.revision();
         let from = if asked == Revision::NONE { now } else { asked };
@@ -295,7 +295,7 @@ impl Shop {
         self.asked = if is_late && !rules.resume { Revision::NONE } else { self.next };
         let is_new = self.next == Revision::NONE;
         out.send(STORE, if is_new { Message::List } else { Message::Watch(self.asked) });
-        out.set_timer(Timer::Ask, PATIENCE);
+        out.set_timer(Timer::Ask, RETRY_TIMEOUT);
     }
 
     fn step(&mut self, rules: Rules, event: Event<Node>, out: &mut Effects<Node>) {
@@ -331,7 +331,7 @@ impl Desk {
     fn read(&mut self, out: &mut Effects<Node>) {
         self.raise = Raise::Reads;
         out.send(STORE, Message::Get);
-        out.set_timer(Timer::Ask, PATIENCE);
+        out.set_timer(Timer::Ask, RETRY_TIMEOUT);
     }
 
     fn report(&self, out: &mut Effects<Node>) {
@@ -342,7 +342,7 @@ impl Desk {
             if self.lease.is_some() { "sends a keep-alive" } else { "asks for a lease" }
         );
         out.send(STORE, self.lease.map_or(Message::Open, Message::Alive));
-        out.set_timer(Timer::Beat, BEAT);
+        out.set_timer(Timer::Beat, KEEP_ALIVE_INTERVAL);
     }
 
     fn step(&mut self, event: Event<Node>, out: &mut Effects<Node>) {
@@ -374,7 +374,7 @@ impl Desk {
                     );
                     self.raise = Raise::Writes(revision);
                     out.send(STORE, Message::Set(price + 1, revision));
-                    out.set_timer(Timer::Ask, PATIENCE);
+                    out.set_timer(Timer::Ask, RETRY_TIMEOUT);
                 }
                 Message::Answer(true, read) if self.raise == Raise::Writes(read) => {
                     self.raise = Raise::Idle;

@@ -56,7 +56,7 @@ impl Truth {
         let from = change.envelope.as_ref().map_or(id, |envelope| envelope.from);
         match (before, &world.node(id).process) {
             (Node::Server(_, before), Node::Server(_, after)) => {
-                self.see_store(from, after);
+                self.observe_store(from, after);
                 let is_open = |id: NodeId| {
                     world.is_up(id) && world.node(id).process.desk().is_some_and(|desk| desk.is_open)
                 };
@@ -69,12 +69,12 @@ impl Truth {
                     change.sent.iter().any(|sent| matches!(sent.message, Message::Answer(false, _)));
                 self.beaten = self.beaten.or(is_refusal.then_some(from));
             }
-            (Node::Shop(_, before), Node::Shop(_, after)) => self.see_shop(before, after),
+            (Node::Shop(_, before), Node::Shop(_, after)) => self.observe_shop(before, after),
             _ => {}
         }
     }
 
-    fn see_store(&mut self, from: NodeId, server: &Server) {
+    fn observe_store(&mut self, from: NodeId, server: &Server) {
         let last = self.changes.last().map_or(Revision::NONE, |version| version.revision);
         for version in server.store.versions().iter().filter(|version| version.revision > last) {
             let earlier = price(&self.changes).filter(|_| version.key == PRICE);
@@ -87,7 +87,7 @@ impl Truth {
         }
     }
 
-    fn see_shop(&mut self, before: &Shop, after: &Shop) {
+    fn observe_shop(&mut self, before: &Shop, after: &Shop) {
         if before.next == Revision::NONE || before.next == after.next {
             return;
         }

@@ -8,7 +8,7 @@ use crate::{choices, explain};
 /// The heartbeat interval, in milliseconds.
 pub const BEAT: u64 = 100;
 /// The time that a server waits for the result of an indirect probe, in milliseconds.
-const ANSWER: u64 = 150;
+const PROBE_TIMEOUT: u64 = 150;
 /// The number of heartbeat intervals that a server keeps for each peer.
 const WINDOW: usize = 20;
 /// The minimum number of intervals needed to adapt the timeout.
@@ -19,7 +19,7 @@ const PHI_8: u64 = 561;
 /// The minimum standard deviation, in milliseconds. A few identical intervals don't prove that there is no jitter.
 const DEVIATION_MIN: u64 = 5;
 /// The maximum adaptive timeout, in milliseconds.
-const PATIENCE_MAX: u64 = 1_000;
+const TIMEOUT_MAX: u64 = 1_000;
 
 choices! {
     /// The method by which a server decides that a peer has failed.
@@ -132,7 +132,7 @@ impl Node {
     pub fn patience(&self, id: NodeId) -> u64 {
         let silences = self.peers.get(&id).map(|peer| &peer.silences);
         match (self.rules.detector, silences) {
-            (Detector::Phi, Some(silences)) if silences.len() >= WINDOW_MIN => unlikely(silences),
+            (Detector::Phi, Some(silences)) if silences.len() >= WINDOW_MIN => phi_timeout(silences),
             _ => self.rules.timeout,
         }
     }
@@ -181,7 +181,7 @@ impl Node {
         self.wait_for(id, out);
     }
 
-    fn lose_patience(&mut self, id: NodeId, out: &mut Effects<Self>) {
+    fn handle_timeout(&mut self, id: NodeId, out: &mut Effects<Self>) {
         let clock = out.clock();
         let Some(peer) = self.peers.get_mut(&id) else { return };
         if clock > peer.deadline {
@@ -192,7 +192,7 @@ impl Node {
             peer.is_asked_for = true;
             explain!(out, "has not heard from {id} for {silence} ms and requests an indirect probe");
             out.peers().filter(|&peer| peer != id).for_each(|peer| out.send(peer, Message::Ask(id)));
-            return self.set_deadline(id, ANSWER, out);
+            return self.set_deadline(id, PROBE_TIMEOUT, out);
         }
         if !peer.is_suspected {
             peer.is_suspected = true;
@@ -202,11 +202,11 @@ impl Node {
 }
 
 /// The silence at which phi reaches 8: the mean interval plus a fixed number of standard deviations.
-fn unlikely(silences: &VecDeque<u64>) -> u64 {
+fn phi_timeout(silences: &VecDeque<u64>) -> u64 {
     let count = silences.len() as u64;
     let mean = silences.iter().sum::<u64>() / count;
     let variance = silences.iter().map(|silence| silence.abs_diff(mean).pow(2)).sum::<u64>() / count;
-    (mean + variance.isqrt().max(DEVIATION_MIN) * PHI_8 / 100).min(PATIENCE_MAX)
+    (mean + variance.isqrt().max(DEVIATION_MIN) * PHI_8 / 100).min(TIMEOUT_MAX)
 }
 
 impl Process for Node {
@@ -243,7 +243,7 @@ impl Process for Node {
                 out.peers().for_each(|peer| out.send(peer, Message::Beat));
                 out.set_timer(Timer::Beat, BEAT..=BEAT);
             }
-            Event::Timeout(Timer::Silence(id)) => self.lose_patience(id, out),
+            Event::Timeout(Timer::Silence(id)) => self.handle_timeout(id, out),
             Event::Command(()) => {
                 explain!(out, "has an operator check on S2");
                 self.has_looked = true;

@@ -7,7 +7,7 @@ use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Soluti
 use crate::sim::{CommandId, EventKind, Intervention, LinkFault, Links, NodeId, Record};
 
 /// The time until every server has received a few heartbeats from every peer, in milliseconds.
-const WARM: u64 = 600;
+const WARM_UP: u64 = 600;
 /// The time for which the curtain stays closed after the alarm, in milliseconds. No message takes longer than this.
 const SUSPENSE: u64 = 500;
 /// The time after which no further change is expected, in milliseconds.
@@ -25,7 +25,7 @@ fn suspects(now: &NowOf<'_, FailureDetector>, watcher: NodeId, other: NodeId) ->
 
 /// Whether any server is receiving a message at this instant. A note at such a step would make a slow message
 /// important, so playback would show its whole flight.
-fn is_hearing(now: &NowOf<'_, FailureDetector>) -> bool {
+fn is_receiving(now: &NowOf<'_, FailureDetector>) -> bool {
     let ids = || now.world.servers();
     ids().any(|id| ids().any(|other| now.world.node(id).process.heard_at(other) == now.progress.now.0))
 }
@@ -82,7 +82,7 @@ const CURTAIN: ScenarioOf<FailureDetector> = Scenario {
     options: &[Options::curtain.on(), Options::slow.is(0)],
     cues: &[
         Cue {
-            when: |now| now.progress.now.0 > WARM,
+            when: |now| now.progress.now.0 > WARM_UP,
             act: |now| {
                 // Derive the fault from the network's delays, so that it varies between runs.
                 vec![match now.world.node(SHOP).process.last_silence(PAYMENT).unwrap_or(0) % 3 {
@@ -185,7 +185,7 @@ const ASK: ScenarioOf<FailureDetector> = Scenario {
     options: &[Options::detector.named("ask"), Options::slow.is(0)],
     cues: &[
         Cue {
-            when: |now| now.progress.now.0 > WARM,
+            when: |now| now.progress.now.0 > WARM_UP,
             act: |_| vec![Intervention::Cut(PAYMENT, SHOP)],
             say: |_| "All heartbeats are arriving. Now the link from Payment to the shop fails.".to_owned(),
         },
@@ -254,7 +254,7 @@ const LEARN: ScenarioOf<FailureDetector> = Scenario {
     options: &[Options::detector.named("phi"), Options::slow.is(0)],
     cues: &[
         Cue {
-            when: |now| now.progress.now.0 > WARM,
+            when: |now| now.progress.now.0 > WARM_UP,
             act: |_| {
                 vec![
                     Intervention::toggle_link_fault(SHOP, PAYMENT, LinkFault::Slow),
@@ -278,7 +278,7 @@ const LEARN: ScenarioOf<FailureDetector> = Scenario {
             },
         ),
         wait(
-            |now| now.since_cue() > 1_000 && !is_hearing(now),
+            |now| now.since_cue() > 1_000 && !is_receiving(now),
             |now| {
                 let patience = now.world.node(SHOP).process.patience(PAYMENT);
                 match detector(now) {
@@ -296,7 +296,7 @@ const LEARN: ScenarioOf<FailureDetector> = Scenario {
 };
 
 /// The time within which a crash must be detected, in milliseconds.
-const SOON: u64 = 1_000;
+const DETECTION_DEADLINE: u64 = 1_000;
 /// The time for which there must be no false alarm, in milliseconds.
 const TRIAL: u64 = 3_000;
 
@@ -335,7 +335,7 @@ fn detected_in_time(now: &NowOf<'_, FailureDetector>, _: &Links, records: &[Reco
         "Every server is down, so none can detect the crash. Undo the extra crashes.".to_owned()
     } else if now.world.is_up(crashed) {
         format!("{crashed} is running again, so there is no crash to detect.")
-    } else if elapsed > SOON {
+    } else if elapsed > DETECTION_DEADLINE {
         format!("Too late: the crash of {crashed} went undetected for a second. Try a shorter timeout.")
     } else if evidence.iter().any(|&id| !suspects(now, id, crashed)) {
         format!("{crashed} has crashed. Wait until the other servers suspect it.")

@@ -40,7 +40,7 @@ fn alarms(run: &DemoRun) -> (usize, u64) {
 }
 
 #[test]
-fn whoever_crashes_is_noticed_by_all_others_and_on_a_quick_network_nobody_else_is() {
+fn on_a_fast_network_all_peers_suspect_exactly_the_crashed_server() {
     for (detector, seed) in
         DETECTORS.into_iter().flat_map(|detector| (0..50).map(move |seed| (detector, seed)))
     {

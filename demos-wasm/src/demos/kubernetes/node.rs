@@ -223,7 +223,7 @@ impl Node {
     }
 
     /// Executes an operator's command on the API server.
-    fn obey(&mut self, command: Command, out: &mut Effects<Self>) {
+    fn execute_command(&mut self, command: Command, out: &mut Effects<Self>) {
         let Objects { revision, wanted, pods, .. } = &mut self.objects;
         *revision += 1;
         match command {
@@ -306,7 +306,7 @@ impl Node {
 
     /// Replaces the cache with a newer snapshot and acts on it. Snapshots older than the revision known before a
     /// restart are ignored, because a machine could otherwise restart a pod that now runs elsewhere.
-    fn learn(&mut self, news: Objects, out: &mut Effects<Self>) {
+    fn update_cache(&mut self, news: Objects, out: &mut Effects<Self>) {
         let is_same = news.revision == self.objects.revision;
         if news.revision < self.objects.revision || is_same && self.has_read {
             return;
@@ -419,14 +419,14 @@ impl Node {
     }
 
     /// Whether all leases have expired, in which case the controller itself may be partitioned.
-    fn hears_nobody(&self, now: u64) -> bool {
+    fn all_leases_expired(&self, now: u64) -> bool {
         self.machines.values().all(|machine| now.saturating_sub(machine.heard_at) >= LEASE)
     }
 
     /// Handles the controller's timeout for a silent machine.
-    fn lose_patience(&mut self, id: NodeId, out: &mut Effects<Self>) {
+    fn handle_timeout(&mut self, id: NodeId, out: &mut Effects<Self>) {
         let (now, toleration) = (out.clock(), self.rules.toleration);
-        if self.hears_nobody(now) {
+        if self.all_leases_expired(now) {
             explain!(
                 out,
                 "receives no heartbeats from any node. Its own connection may be at fault, so it evicts nothing"
@@ -458,9 +458,9 @@ impl Node {
     }
 
     /// Handles a machine's heartbeat on the controller.
-    fn hear(&mut self, id: NodeId, out: &mut Effects<Self>) {
+    fn handle_heartbeat(&mut self, id: NodeId, out: &mut Effects<Self>) {
         let now = out.clock();
-        if self.hears_nobody(now) {
+        if self.all_leases_expired(now) {
             // The controller itself was partitioned, so give the other machines their full timeouts again.
             for (other, machine) in &self.machines {
                 let patience = match machine.health {
@@ -502,14 +502,14 @@ impl Process for Node {
     fn step(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
             Event::Receive { from, message } if self.id == API => self.serve(from, message, out),
-            Event::Command(command) if self.id == API => self.obey(command, out),
+            Event::Command(command) if self.id == API => self.execute_command(command, out),
             Event::Start if self.id != API => {
                 if self.id == CONTROLLER {
-                    MACHINES.into_iter().for_each(|machine| self.hear(machine, out));
+                    MACHINES.into_iter().for_each(|machine| self.handle_heartbeat(machine, out));
                 }
                 self.report(out);
             }
-            Event::Timeout(Timer::Silence(machine)) => self.lose_patience(machine, out),
+            Event::Timeout(Timer::Silence(machine)) => self.handle_timeout(machine, out),
             Event::Timeout(Timer::Report) => {
                 // Assume that any write still pending was lost.
                 self.asked.clear();
@@ -521,8 +521,8 @@ impl Process for Node {
                 }
                 self.report(out);
             }
-            Event::Receive { message: Message::News(news), .. } => self.learn(news, out),
-            Event::Receive { message: Message::Heard(machine), .. } => self.hear(machine, out),
+            Event::Receive { message: Message::News(news), .. } => self.update_cache(news, out),
+            Event::Receive { message: Message::Heard(machine), .. } => self.handle_heartbeat(machine, out),
             // After a conflict, the node waits for the next update.
             Event::Receive {
                 message:

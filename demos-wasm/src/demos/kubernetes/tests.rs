@@ -70,7 +70,7 @@ fn a_silent_machine_is_replaced_after_its_grace_and_its_toleration_and_two_run_u
 }
 
 #[test]
-fn a_name_is_not_given_again_before_its_machine_is_back_or_somebody_uses_force() {
+fn a_name_is_not_reused_until_its_machine_returns_or_the_pod_is_force_deleted() {
     for is_forced in [false, true] {
         let mut run = open("statefulset", 300, 4);
         cut_off(&mut run, &MACHINES[..1]);
@@ -86,7 +86,7 @@ fn a_name_is_not_given_again_before_its_machine_is_back_or_somebody_uses_force()
 }
 
 #[test]
-fn a_controller_that_hears_of_nobody_suspects_itself_and_goes_on_suspecting_until_all_had_time_to_speak() {
+fn a_controller_without_heartbeats_evicts_nothing_until_all_machines_had_time_to_report() {
     let mut run = open("deployment", 0, 5);
     cut_off(&mut run, &MACHINES);
     play_for(&mut run, 1_200);
@@ -98,7 +98,7 @@ fn a_controller_that_hears_of_nobody_suspects_itself_and_goes_on_suspecting_unti
 }
 
 #[test]
-fn whatever_the_controller_has_missed_as_many_run_in_the_end_as_are_wanted() {
+fn the_pod_count_converges_despite_missed_events() {
     for seed in 0..50 {
         let mut run = open(if seed % 2 == 0 { "deployment" } else { "statefulset" }, 300, seed);
         let mut random = Rng::new(seed);
@@ -128,7 +128,7 @@ fn whatever_the_controller_has_missed_as_many_run_in_the_end_as_are_wanted() {
 }
 
 /// A random intervention on one of the four nodes, or on all of them.
-fn any_deed(random: &mut Rng) -> Intervention {
+fn random_intervention(random: &mut Rng) -> Intervention {
     let place = random.within(&(0..=3));
     let node = NodeId(u8::try_from(place).unwrap());
     match random.within(&(0..=9)) {
@@ -145,13 +145,13 @@ fn any_deed(random: &mut Rng) -> Intervention {
 }
 
 #[test]
-fn whoever_is_away_and_for_how_long_no_name_runs_twice_and_in_the_end_as_many_run_as_are_wanted() {
+fn under_any_outage_no_name_runs_twice_and_the_pod_count_converges() {
     for seed in 0..200 {
         let mut random = Rng::new(seed);
         let toleration = [0, 30, 300][usize::try_from(seed % 3).unwrap()];
         let mut run = open(if seed % 2 == 0 { "deployment" } else { "statefulset" }, toleration, seed);
         for _ in 0..20 {
-            run.intervene(run.now(), any_deed(&mut random));
+            run.intervene(run.now(), random_intervention(&mut random));
             // The wait is often long enough for an eviction, and sometimes barely long enough for a message.
             let seconds = [0, 1, 12, 70, 400][usize::try_from(random.within(&(0..=4))).unwrap()];
             play_for(&mut run, seconds);
@@ -186,7 +186,7 @@ fn visit(kind: &str, off: &[&str], states: usize) -> Progress {
 }
 
 #[test]
-fn no_state_of_a_small_cluster_breaks_a_promise_unless_a_rule_is_off() {
+fn no_state_of_a_small_cluster_violates_an_invariant_unless_a_rule_is_off() {
     for kind in ["deployment", "statefulset"] {
         // The default depth stops early, so it shows only that the states nearest to the start are safe.
         let progress = visit(kind, &[], depth(12_000, 500_000));
@@ -210,7 +210,7 @@ fn answers(node: &mut Node, from: NodeId, message: Message) -> Vec<Message> {
 }
 
 #[test]
-fn who_changes_what_has_changed_is_refused() {
+fn a_write_with_a_stale_version_is_rejected() {
     for version in [true, false] {
         let mut api = Node::new(API, Rules { version, ..RULES });
         let (name, pod) = api.objects.live()[0];
@@ -224,7 +224,7 @@ fn who_changes_what_has_changed_is_refused() {
 }
 
 #[test]
-fn a_machine_that_restarts_believes_nothing_older_than_what_it_knew() {
+fn a_restarted_machine_ignores_older_revisions() {
     let old = Node::new(API, RULES).objects;
     let new = Objects { revision: 5, ..Objects::default() };
     let mut machine = Node::new(MACHINES[0], RULES);

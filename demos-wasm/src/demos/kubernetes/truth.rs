@@ -86,7 +86,7 @@ impl Truth {
     /// Records a step.
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         self.now = self.now.max(change.clock);
-        self.see_force(world, change);
+        self.observe_force(world, change);
         let mut running = running(world);
         for shift in self.shifts.iter_mut().filter(|shift| shift.to.is_none()) {
             match running.iter().position(|pod| *pod == (shift.machine, shift.name)) {
@@ -100,11 +100,11 @@ impl Truth {
         self.shifts.extend(begun.map(|(machine, name)| Shift { machine, name, from: self.now, to: None }));
         let is_unforced = |name: &PodName| self.forced.iter().all(|(forced, ..)| forced != name);
         self.doubled = self.doubled.or(doubled(world).filter(is_unforced));
-        self.see_write(world, change);
-        self.see_loss(world, change);
+        self.observe_write(world, change);
+        self.observe_loss(world, change);
     }
 
-    fn see_force(&mut self, world: &World<Node>, change: &Change<Node>) {
+    fn observe_force(&mut self, world: &World<Node>, change: &Change<Node>) {
         let revision = |id: NodeId| world.node(id).process.objects.revision;
         if let (Some(Command::Force), Some(before)) = (change.command, &change.before) {
             let first = before.objects.pods.first_key_value();
@@ -113,7 +113,7 @@ impl Truth {
         self.forced.retain(|(_, machine, since)| revision(*machine) < *since);
     }
 
-    fn see_loss(&mut self, world: &World<Node>, change: &Change<Node>) {
+    fn observe_loss(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (None, Some(lost)) = (change.node, &change.envelope) else { return };
         if let (CONTROLLER, Message::News(news)) = (lost.to, &lost.message) {
             let controller = &world.node(CONTROLLER).process;
@@ -122,7 +122,7 @@ impl Truth {
     }
 
     /// Records how the API server handled a write.
-    fn see_write(&mut self, world: &World<Node>, change: &Change<Node>) {
+    fn observe_write(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(envelope), Some(before)) = (&change.envelope, &change.before) else { return };
         let Message::Write { name, read, .. } = envelope.message else { return };
         let (before, after) = (&before.objects, &world.node(API).process.objects);

@@ -2,7 +2,7 @@
 
 use super::options::Options;
 use super::page::{Page, percentile};
-use super::sheet::{Drawing, told};
+use super::sheet::{Drawing, format_duration};
 use crate::lesson::{MissionStatus, Solution};
 
 /// A page with its question or mission.
@@ -91,7 +91,7 @@ fn no_faster_server(drawing: &Drawing) -> MissionStatus {
     if late < GOAL {
         let because = format!(
             "The p99 latency is {}. The calls run in parallel, and when one server is slow, a second one responds.",
-            told(late)
+            format_duration(late)
         );
         return MissionStatus::Done { because, evidence: Vec::new() };
     }
@@ -99,7 +99,7 @@ fn no_faster_server(drawing: &Drawing) -> MissionStatus {
         floor if floor >= GOAL => {
             format!(
                 "Even at the speed of light, it takes {} to make {} sequential round trips.",
-                told(floor),
+                format_duration(floor),
                 page.calls
             )
         }
@@ -108,7 +108,7 @@ fn no_faster_server(drawing: &Drawing) -> MissionStatus {
         }
         _ => "Most of that time is spent waiting for a slow server. Try hedging.".to_owned(),
     };
-    MissionStatus::Open(format!("The p99 latency is {}. {why}", told(late)))
+    MissionStatus::Open(format!("The p99 latency is {}. {why}", format_duration(late)))
 }
 
 fn harmful_hedging(drawing: &Drawing) -> MissionStatus {
@@ -118,7 +118,11 @@ fn harmful_hedging(drawing: &Drawing) -> MissionStatus {
             "Hedging is off, so it can’t make the page slower. Turn hedging back on.".to_owned(),
         );
     };
-    let both = format!("The p99 latency is {} with hedging and {} without it.", told(late), told(without));
+    let both = format!(
+        "The p99 latency is {} with hedging and {} without it.",
+        format_duration(late),
+        format_duration(without)
+    );
     if late < 2 * without {
         return MissionStatus::Open(format!("{both} Every hedged request adds load to the servers."));
     }

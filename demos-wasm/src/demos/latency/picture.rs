@@ -3,7 +3,7 @@
 
 use super::examples::Task;
 use super::page::{Loaded, PAGES, Page, percentile, slow};
-use super::sheet::{Drawing, told};
+use super::sheet::{Drawing, format_duration};
 use crate::editor::Document as _;
 use crate::lesson::MissionStatus;
 use crate::put;
@@ -86,14 +86,14 @@ impl Drawing {
     /// another mark's label. Early marks have labels to the left of their lines, and late marks to the right.
     fn marks(&self, page: &Page, down: &[Loaded]) -> Vec<(&'static str, u64, String)> {
         let (floor, half) = (page.floor(), percentile(down, 50));
-        let mut marks = vec![("half", half, format!("median: {}", told(half)))];
+        let mut marks = vec![("half", half, format!("median: {}", format_duration(half)))];
         if floor > 0 {
-            marks.push(("light", floor, format!("speed of light: {}", told(floor))));
+            marks.push(("light", floor, format!("speed of light: {}", format_duration(floor))));
         }
         if self.is_revealed() {
             let late = percentile(down, 99);
-            marks.push(("late", late, format!("p99: {}", told(late))));
-            let without = |time| ("without", time, format!("p99 without hedging: {}", told(time)));
+            marks.push(("late", late, format!("p99: {}", format_duration(late))));
+            let without = |time| ("without", time, format!("p99 without hedging: {}", format_duration(time)));
             marks.extend(self.unhedged.map(without));
         } else if page.slow_percent > 0 {
             marks.push(("late", 1_000_000, format!("{}% of calls: about 1 s", page.slow_percent)));

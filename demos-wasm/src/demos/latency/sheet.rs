@@ -25,7 +25,7 @@ const KEYS: &[Key] = &[
 ];
 
 /// The maximum error of an estimate that counts as correct, in parts per million.
-const NEAR: u64 = 50_000;
+const TOLERANCE: u64 = 50_000;
 /// The duration of the animation in which the pages fall, in microseconds.
 const FALL: u64 = 3_000_000;
 
@@ -82,7 +82,7 @@ struct State {
 }
 
 /// An answer and its outcome. Later changes to the options don't affect it.
-struct Bet {
+struct Prediction {
     answer: usize,
     values: Values,
     /// The share of slow pages, in parts per million.
@@ -111,13 +111,13 @@ pub(super) struct Drawing {
     pub(super) unhedged: Option<u64>,
     /// The reader's estimate of slow pages, in percent. `None` until the reader moves the slider.
     pub(super) mark: Option<usize>,
-    bet: Option<Bet>,
+    bet: Option<Prediction>,
     /// The elapsed time of the falling animation, in microseconds. `None` once all pages have landed.
     fall: Option<u64>,
 }
 
 /// Formats a duration.
-pub(super) fn told(time: u64) -> String {
+pub(super) fn format_duration(time: u64) -> String {
     let tenths = |unit: u64| (time + unit / 20) / (unit / 10);
     match time {
         ..10_000 => format!("{}.{} ms", tenths(1_000) / 10, tenths(1_000) % 10),
@@ -150,7 +150,7 @@ impl Drawing {
             bet: None,
             fall: None,
         };
-        drawing.renew();
+        drawing.update_derived_state();
         drawing
     }
 
@@ -179,7 +179,7 @@ impl Drawing {
         fallen.and_then(|fallen| usize::try_from(fallen).ok()).map_or(all, |fallen| fallen.clamp(1, all))
     }
 
-    fn renew(&mut self) {
+    fn update_derived_state(&mut self) {
         let page = self.page();
         self.pages = page.load(self.now.seed, PAGES);
         let share = |calls| (calls, slow(&Page { calls, ..page }.load(self.now.seed, PAGES)));
@@ -202,7 +202,7 @@ impl Drawing {
             self.past.push(std::mem::replace(&mut self.now, next));
             self.future.clear();
         }
-        self.renew();
+        self.update_derived_state();
         // The story already reports a mission's status, and the answer to an open question must not be announced.
         let is_told = !self.is_revealed() || self.standing().is_some();
         Reply::Said(if is_told { String::new() } else { self.result(&self.pages) })
@@ -233,12 +233,12 @@ impl Drawing {
 
     /// Summarizes the load times of these pages.
     pub(super) fn result(&self, pages: &[Loaded]) -> String {
-        let [half, late] = [50, 99].map(|percent| told(percentile(pages, percent)));
+        let [half, late] = [50, 99].map(|percent| format_duration(percentile(pages, percent)));
         format!("The median load time is {half}, and p99 is {late}.")
     }
 
     /// Whether an option's control appears beside the drawing rather than in the lab.
-    fn is_at_hand(&self, option: &str) -> bool {
+    fn is_main_option(&self, option: &str) -> bool {
         options::ASKING.contains(&option)
             || matches!(self.example.task, Task::Achieve { solution, .. } if solution.sets(option))
     }
@@ -256,7 +256,7 @@ impl Drawing {
             format!("Without hedging, about {} of the pages would be slow.", percent(expected))
         } else {
             let fast = 100 - page.slow_percent;
-            let power: String = page.calls.to_string().chars().map(raised).collect();
+            let power: String = page.calls.to_string().chars().map(superscript).collect();
             let chance = percent(1_000_000 - expected);
             format!(
                 "The probability that all {} calls are fast is {}.{:02}{power} = {chance}.",
@@ -287,7 +287,7 @@ impl Drawing {
 }
 
 /// Converts a digit to a superscript.
-fn raised(digit: char) -> char {
+fn superscript(digit: char) -> char {
     let place = digit.to_digit(10).and_then(|digit| usize::try_from(digit).ok());
     place.and_then(|place| "⁰¹²³⁴⁵⁶⁷⁸⁹".chars().nth(place)).unwrap_or(digit)
 }
@@ -320,7 +320,7 @@ impl editor::Document for Drawing {
         let was = self.past.pop()?;
         self.future.push(std::mem::replace(&mut self.now, was));
         self.moved = None;
-        self.renew();
+        self.update_derived_state();
         Some(format!("Undone. {}", self.describe()))
     }
 
@@ -328,7 +328,7 @@ impl editor::Document for Drawing {
         let next = self.future.pop()?;
         self.past.push(std::mem::replace(&mut self.now, next));
         self.moved = None;
-        self.renew();
+        self.update_derived_state();
         Some(self.describe())
     }
 
@@ -346,7 +346,7 @@ impl editor::Document for Drawing {
             Some(bet) if self.answer().is_some() => (bet.share, bet.reason.clone()),
             Some(bet) => (bet.share, format!("When you answered, {}", bet.reason)),
         };
-        let is_near = (answer as u64 * 10_000).abs_diff(share) <= NEAR;
+        let is_near = (answer as u64 * 10_000).abs_diff(share) <= TOLERANCE;
         let nearest = usize::try_from((share + 5_000) / 10_000).unwrap_or(0);
         let right = Some(Choice::Answer(if is_near { answer } else { nearest }));
         Judgement { right, because }
@@ -358,7 +358,7 @@ impl editor::Document for Drawing {
 
     fn play(&mut self, answer: Option<usize>) {
         let (share, reason) = (slow(&self.pages), self.reason());
-        self.bet = answer.map(|answer| Bet { answer, values: self.now.values.clone(), share, reason });
+        self.bet = answer.map(|answer| Prediction { answer, values: self.now.values.clone(), share, reason });
         self.fall = Some(0);
     }
 
@@ -385,12 +385,12 @@ impl editor::Document for Drawing {
             "slow" => self.slow_pages(live, html),
             "tools" if self.is_revealed() => {
                 put!(html, "<div class=\"controls\">");
-                options::controls(&self.now.values, &|name| self.is_at_hand(name), live, html);
+                options::controls(&self.now.values, &|name| self.is_main_option(name), live, html);
                 put!(html, "</div>");
             }
             "servers" => {
                 put!(html, "<div class=\"controls\"><div class=\"fields\">");
-                options::controls(&self.now.values, &|name| !self.is_at_hand(name), live, html);
+                options::controls(&self.now.values, &|name| !self.is_main_option(name), live, html);
                 put!(
                     html,
                     "</div><button type=\"button\" data-do=\"random\"{}>Random settings</button></div>",
@@ -418,7 +418,7 @@ impl editor::Document for Drawing {
         let (seed, values) = (seed.parse().ok(), numbers.and_then(|all| options::read(all.into_iter())));
         let (Some(seed), Some(values)) = (seed, values) else { return false };
         self.now = State { seed, values, is_another: field("o").is_some() };
-        self.renew();
+        self.update_derived_state();
         true
     }
 

@@ -128,7 +128,7 @@ fn the_same_seed_loads_the_same_pages_on_every_target() {
 }
 
 #[test]
-fn asking_twice_helps_each_page_as_long_as_servers_have_time() {
+fn hedging_helps_each_page_while_servers_have_spare_capacity() {
     let idle = Page { busy_percent: 10, ..PLAIN };
     let twice = Page { hedge_after: Some(20_000), ..idle };
     let (without, with) = (idle.load(5, 5_000), twice.load(5, 5_000));
@@ -140,7 +140,7 @@ fn asking_twice_helps_each_page_as_long_as_servers_have_time() {
 }
 
 #[test]
-fn a_mark_is_right_within_five_of_what_came_of_this_run() {
+fn an_estimate_within_five_points_of_the_result_is_correct() {
     for setting in ["", "set:calls 2", "set:slow 0", "set:slow 10", "set:together true", "set:hedge 30"] {
         let mut drawing = drawing("one-in-a-hundred");
         let (command, value) = setting.split_once(' ').unwrap_or_default();
@@ -163,7 +163,7 @@ fn a_mark_is_right_within_five_of_what_came_of_this_run() {
 }
 
 #[test]
-fn the_answer_comes_when_all_pages_are_down() {
+fn the_answer_appears_when_all_pages_have_landed() {
     let mut demo = widget("one-in-a-hundred");
     assert!(part(&*demo, "drawing").contains("2,000 single calls") && part(&*demo, "tools").is_empty());
     act(&mut *demo, "mark 12");
@@ -190,8 +190,12 @@ fn the_answer_comes_when_all_pages_are_down() {
         (frames, before) = (frames + 1, now);
     }
     assert_eq!(frames, 180, "three seconds");
-    let told = part(&*demo, "story");
-    assert!(told.contains("<strong>Not quite.</strong> 6") && told.contains("0.99¹⁰⁰ = 36.6%"), "{told}");
+    let format_duration = part(&*demo, "story");
+    assert!(
+        format_duration.contains("<strong>Not quite.</strong> 6")
+            && format_duration.contains("0.99¹⁰⁰ = 36.6%"),
+        "{format_duration}"
+    );
     act(&mut *demo, "choose:63");
     // With reduced motion, the animation skips to the end.
     demo.stride(16_667);
@@ -199,7 +203,7 @@ fn the_answer_comes_when_all_pages_are_down() {
 }
 
 #[test]
-fn who_has_moved_no_mark_has_said_nothing() {
+fn an_unmoved_slider_is_not_an_answer() {
     let mut demo = widget("one-in-a-hundred");
     let bar = part(&*demo, "bar");
     assert!(bar.contains("data-do=\"play\">Skip question") && !bar.contains("choose:"), "{bar}");
@@ -207,10 +211,12 @@ fn who_has_moved_no_mark_has_said_nothing() {
     act(&mut *demo, "play");
     assert!(demo.is_busy() && !part(&*demo, "story").contains("Try it:"));
     demo.stride(16_667);
-    let told = part(&*demo, "story");
+    let format_duration = part(&*demo, "story");
     assert!(
-        told.contains("0.99¹⁰⁰ = 37%") && told.contains("Try it:") && !told.contains("verdict"),
-        "{told}"
+        format_duration.contains("0.99¹⁰⁰ = 37%")
+            && format_duration.contains("Try it:")
+            && !format_duration.contains("verdict"),
+        "{format_duration}"
     );
     assert!(
         !part(&*demo, "ask").contains("Your prediction") && !part(&*demo, "slow").contains("your estimate: ")
@@ -227,8 +233,11 @@ fn a_verdict_stays_whatever_is_set_afterwards() {
         assert!(first.contains(&format!("<strong>{verdict}</strong> 6")), "{first}");
         for setting in ["set:hedge 30", "set:together true", "set:slow 0"] {
             act(&mut *demo, setting);
-            let told = part(&*demo, "story");
-            assert!(told.contains(&format!("<strong>{verdict}</strong> When you answered, 6")), "{told}");
+            let format_duration = part(&*demo, "story");
+            assert!(
+                format_duration.contains(&format!("<strong>{verdict}</strong> When you answered, 6")),
+                "{format_duration}"
+            );
             // The reader's estimate isn't shown for other pages either.
             assert!(!part(&*demo, "slow").contains("your estimate: "), "{setting}");
         }
@@ -307,7 +316,7 @@ fn show_me_shows_what_counts() {
 }
 
 #[test]
-fn a_link_brings_the_page_back_and_a_broken_one_changes_nothing() {
+fn a_link_restores_the_page_and_an_invalid_one_changes_nothing() {
     for seed in 0..10 {
         let mut demo = widget("harmful-hedging");
         act(&mut *demo, "set:calls 33;again");

@@ -1,7 +1,7 @@
 //! Draws one page load: the page, the servers that it calls, and a waterfall chart of the calls.
 
 use super::page::Call;
-use super::sheet::told;
+use super::sheet::format_duration;
 use crate::put;
 use crate::view::Html;
 use crate::view::geometry::Tenths;
@@ -36,7 +36,7 @@ pub(super) fn draw(calls: &[Call], html: &mut Html) {
         };
         bar(usize::from(call.is_slow), call.start, call.end);
         if shown.len() <= ROWS && x(call.first_end) < LEFT + 1_100 {
-            let (at, time) = (Tenths(x(call.first_end) + 120), told(call.end - call.start));
+            let (at, time) = (Tenths(x(call.first_end) + 120), format_duration(call.end - call.start));
             put!(labels, "<text class=\"start\" x=\"{}\" y=\"{}\">{}</text>", at, Tenths(y.0 + 42), time);
         }
         if let Some(sent) = call.hedged_at.filter(|_| call.end < call.first_end) {
@@ -50,7 +50,7 @@ pub(super) fn draw(calls: &[Call], html: &mut Html) {
          <text class=\"heading\" x=\"10\" y=\"14\">One page</text><text class=\"heading\" x=\"80\" y=\"14\">{} {}</text>\
          <text class=\"heading\" x=\"180\" y=\"14\">{}</text>\
          <path class=\"device\" d=\"M12 54h42v28H12zM7 87h52\"/><path d=\"M18 62h30M18 68h30M18 74h18M58 62l17-30M58 68h17M58 74l17 30\"/>",
-        told(loaded),
+        format_duration(loaded),
         remark(calls, slowest),
         calls.len(),
         if calls.len() == 1 { "server" } else { "servers" },
@@ -75,7 +75,7 @@ pub(super) fn draw(calls: &[Call], html: &mut Html) {
         Tenths(x(loaded)),
         if is_slow { " warn" } else { "" },
         Tenths(x(loaded).max(LEFT + 900)),
-        told(loaded)
+        format_duration(loaded)
     );
 }
 
@@ -115,17 +115,17 @@ fn remark(calls: &[Call], slowest: &Call) -> String {
     let hedged = calls.iter().filter(|call| call.hedged_at.is_some()).count();
     let saved = calls.iter().map(|call| call.first_end - call.end).fold(0, u64::max);
     let (slow, longest) =
-        (calls.iter().filter(|call| call.is_slow).count(), told(slowest.end - slowest.start));
+        (calls.iter().filter(|call| call.is_slow).count(), format_duration(slowest.end - slowest.start));
     let fast = calls.iter().filter(|call| !call.is_slow).map(|call| call.end - call.start).max();
     match fast {
         _ if calls.iter().any(|call| call.start > 0) => {
             format!("The calls run in sequence; the slowest takes {longest}.")
         }
         Some(fast) if slow == 1 => {
-            format!("One slow call takes {longest}; others take up to {}.", told(fast))
+            format!("One slow call takes {longest}; others take up to {}.", format_duration(fast))
         }
         Some(fast) if slow > 1 => {
-            format!("{slow} slow calls take up to {longest}; others take up to {}.", told(fast))
+            format!("{slow} slow calls take up to {longest}; others take up to {}.", format_duration(fast))
         }
         Some(_) if saved > slowest.end => "A hedged request avoids a slow server.".to_owned(),
         _ if hedged > 0 => {

@@ -1,7 +1,7 @@
 //! The drawing: the servers with their crowns, beside lanes that show who acted as leader when.
 
 use super::node::{Algorithm, Message, Node, Role, holder};
-use super::{LeaderElection, believers, told};
+use super::{LeaderElection, believers, describe_leaders};
 use crate::demos::lock::intervals::{Interval, intervals};
 use crate::demos::lock::lanes::Lanes;
 use crate::figure::Moment;
@@ -58,7 +58,7 @@ pub(super) fn draw(demo: &LeaderElection, moment: &View<'_>) -> Scene {
     let mut drawing = moment.drawing().with_height(420, 440);
     let servers: Vec<NodeId> = NodeId::all(demo.servers).collect();
     let leaders = believers(moment.world);
-    drawing.describe(told(&leaders));
+    drawing.describe(describe_leaders(&leaders));
     for &id in &servers {
         server(&mut drawing, demo, moment, id);
         match demo.algorithm {

@@ -66,7 +66,7 @@ fn agreed_leader(world: &World<Node>) -> Option<NodeId> {
 }
 
 /// `S1 acts as leader`, `S1 and S3 act as leaders`.
-fn told(believers: &[NodeId]) -> String {
+fn describe_leaders(believers: &[NodeId]) -> String {
     match believers {
         [] => "No server acts as leader".to_owned(),
         [one] => format!("{one} acts as leader"),
@@ -119,7 +119,9 @@ const INVARIANTS: [Invariant<Node, Reigns>; 2] = [
             meaning: "at most one server acts as leader at a time",
             source: "Garcia-Molina 1982, Assertion 1",
         },
-        broken: |world, _, _| Some(believers(world)).filter(|all| all.len() > 1).map(|all| told(&all)),
+        broken: |world, _, _| {
+            Some(believers(world)).filter(|all| all.len() > 1).map(|all| describe_leaders(&all))
+        },
     },
     Invariant {
         info: InvariantInfo {
@@ -192,7 +194,7 @@ impl Demo for LeaderElection {
         Some(Liveness::new("all servers follow the same leader", 3_000, |world, _, _| {
             agreed_leader(world)
                 .is_none()
-                .then(|| format!("the servers disagree. {}", told(&believers(world))))
+                .then(|| format!("the servers disagree. {}", describe_leaders(&believers(world))))
         }))
     }
 
@@ -225,7 +227,7 @@ impl Demo for LeaderElection {
     fn view(node: &Place<Node>) -> NodeView {
         let Node { role, leader, lease, ref store, .. } = node.process;
         let name = |id: Option<NodeId>| id.map_or("–".to_owned(), |id| id.to_string());
-        let (look, caption) = match role {
+        let (record_html, caption) = match role {
             Role::Stores => {
                 let (holder, lease) = node::holder(store).unzip();
                 let lease = lease.map_or("–".to_owned(), |lease| lease.to_string());
@@ -237,7 +239,7 @@ impl Demo for LeaderElection {
             Role::Asks | Role::Halts => (NodeStyle::Busy, "candidate"),
             Role::Follows => (NodeStyle::Plain, ""),
         };
-        let view = NodeView::new(look, caption).volatile("leader", name(leader));
+        let view = NodeView::new(record_html, caption).volatile("leader", name(leader));
         if let Some(lease) = lease { view.volatile("last lease", lease) } else { view }
     }
 

@@ -8,11 +8,11 @@ use crate::{choices, explain};
 
 /// The time after which an unresponsive server is presumed dead, in milliseconds. It exceeds a round trip on a healthy
 /// network.
-const ANSWER: RangeInclusive<u64> = 70..=80;
+const RESPONSE_TIMEOUT: RangeInclusive<u64> = 70..=80;
 /// The time without a message from the leader after which a server starts an election.
-const PATIENCE: RangeInclusive<u64> = 250..=350;
+const ELECTION_TIMEOUT: RangeInclusive<u64> = 250..=350;
 /// The interval between a leader's heartbeats, and between requests to the store.
-const BEAT: RangeInclusive<u64> = 80..=100;
+const HEARTBEAT_INTERVAL: RangeInclusive<u64> = 80..=100;
 /// The duration of a lease.
 const LEASE: u64 = 300;
 /// The store key that names the leader. It is attached to a lease.
@@ -106,7 +106,7 @@ impl Node {
             explain!(out, "steps down");
         }
         (self.role, self.leader) = (Role::Follows, leader);
-        out.set_timer((), PATIENCE);
+        out.set_timer((), ELECTION_TIMEOUT);
     }
 
     fn bully(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
@@ -124,13 +124,13 @@ impl Node {
                 explain!(out, "starts an election by contacting the higher-numbered servers");
                 (self.role, self.leader) = (Role::Asks, None);
                 out.peers().filter(|&peer| peer > id).for_each(|peer| out.send(peer, Message::AreYouUp));
-                out.set_timer((), ANSWER);
+                out.set_timer((), RESPONSE_TIMEOUT);
             }
             Event::Start | Event::Command(()) | Event::Timeout(()) => {
                 explain!(out, "finds no higher-numbered server and tells the lower-numbered ones to halt");
                 (self.role, self.leader) = (Role::Halts, None);
                 out.peers().filter(|&peer| peer < id).for_each(|peer| out.send(peer, Message::Halt));
-                out.set_timer((), ANSWER);
+                out.set_timer((), RESPONSE_TIMEOUT);
             }
             Event::Receive { from, message: Message::AreYouUp } => {
                 out.send(from, Message::Up);
@@ -152,7 +152,7 @@ impl Node {
 
     fn announce(&self, out: &mut Effects<Self>) {
         out.peers().for_each(|peer| out.send(peer, Message::Leads));
-        out.set_timer((), BEAT);
+        out.set_timer((), HEARTBEAT_INTERVAL);
     }
 
     fn ring(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
@@ -181,13 +181,13 @@ impl Node {
             }
             _ if self.role == Role::Leads => {
                 out.send(next, Message::Elected(id));
-                out.set_timer((), BEAT);
+                out.set_timer((), HEARTBEAT_INTERVAL);
             }
             _ => {
                 explain!(out, "starts an election by sending its number around the ring");
                 (self.role, self.leader) = (Role::Asks, None);
                 out.send(next, Message::Highest(id));
-                out.set_timer((), PATIENCE);
+                out.set_timer((), ELECTION_TIMEOUT);
             }
         }
     }
@@ -201,7 +201,7 @@ impl Node {
                 }
                 self.lead(out);
                 (self.lease, self.until) = (Some(lease), asked + LEASE);
-                self.rest(out);
+                self.schedule_request(out);
             }
             Event::Receive { message: Message::Taken(holder), .. } => {
                 (self.role, self.leader) = (Role::Follows, Some(holder));
@@ -214,15 +214,15 @@ impl Node {
                 }
                 let store = out.peers().last().unwrap_or(out.id());
                 out.send(store, Message::Acquire(clock));
-                self.rest(out);
+                self.schedule_request(out);
             }
         }
     }
 
     /// Sets the timer for the next request. A holder's timer fires no later than the end of its lease.
-    fn rest(&self, out: &mut Effects<Self>) {
+    fn schedule_request(&self, out: &mut Effects<Self>) {
         let left = if self.role == Role::Leads { self.until - out.clock() } else { LEASE };
-        let wait = out.random(BEAT).min(left);
+        let wait = out.random(HEARTBEAT_INTERVAL).min(left);
         out.set_timer((), wait..=wait);
     }
 
@@ -232,7 +232,7 @@ impl Node {
                 out.send(from, Message::Taken(leader));
             }
             (Event::Receive { from, message: Message::Acquire(asked) }, held) => {
-                let lease = held.map_or_else(|| self.give(from, out), |(_, lease)| lease);
+                let lease = held.map_or_else(|| self.grant_lease(from, out), |(_, lease)| lease);
                 out.send(from, Message::Granted(asked, lease));
                 // The store starts the lease now, which is later than the start time that the holder uses.
                 out.set_timer((), LEASE..=LEASE);
@@ -251,7 +251,7 @@ impl Node {
         }
     }
 
-    fn give(&mut self, to: NodeId, out: &mut Effects<Self>) -> LeaseId {
+    fn grant_lease(&mut self, to: NodeId, out: &mut Effects<Self>) -> LeaseId {
         let lease = self.store.grant();
         // A put with a newly granted lease can't fail.
         let _ = self.store.put(KEY, to, Some(lease));

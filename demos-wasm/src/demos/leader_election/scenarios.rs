@@ -1,7 +1,7 @@
 //! The guided runs and missions. The narration is derived from the run, so they work with every algorithm.
 
 use super::node::Algorithm;
-use super::{LeaderElection, Options, agreed_leader, believers, told};
+use super::{LeaderElection, Options, agreed_leader, believers, describe_leaders};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
 use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::{Groups, Intervention, Links, NodeId, Record};
@@ -13,7 +13,7 @@ const LONG: u64 = 1_500;
 /// The time for which a fault continues after a second leader is elected, in milliseconds.
 const OVERLAP: u64 = 150;
 /// The number of failed attempts after which no leader is expected to be elected.
-const IN_VAIN: u32 = 6;
+const FAILED_ATTEMPTS_MAX: u32 = 6;
 
 /// Applies an intervention to the leader, if there is one.
 fn to_leader(now: &NowOf<'_, LeaderElection>, deed: fn(NodeId) -> Intervention) -> Vec<Intervention> {
@@ -41,7 +41,9 @@ const TWO_BELIEVERS: QuestionOf<LeaderElection> = Question {
     text: "Can two servers act as leader at the same time?",
     choices: Choices::Answers(&["No, at most one", "Yes"]),
     judge: |now, _, _| match &now.ghost.most[..] {
-        both @ [_, _, ..] => Judgement::answer(1, format!("At one point in this run, {}.", told(both))),
+        both @ [_, _, ..] => {
+            Judgement::answer(1, format!("At one point in this run, {}.", describe_leaders(both)))
+        }
         _ => Judgement::answer(0, "This run never had two leaders at the same time."),
     },
 };
@@ -63,7 +65,7 @@ const PARTITION: ScenarioOf<LeaderElection> = Scenario {
                 format!(
                     "{}, and the others follow it. Now a network partition isolates the leader, which \
                      keeps running.",
-                    told(&believers(now.world))
+                    describe_leaders(&believers(now.world))
                 )
             },
         },
@@ -71,16 +73,19 @@ const PARTITION: ScenarioOf<LeaderElection> = Scenario {
             |now| believers(now.world).len() > 1 || now.since_cue() > LONG,
             |now| match now.world.node(S1).process.algorithm {
                 Algorithm::Bully => {
-                    format!("The others timed out and held an election. Now {}.", told(&believers(now.world)))
+                    format!(
+                        "The others timed out and held an election. Now {}.",
+                        describe_leaders(&believers(now.world))
+                    )
                 }
                 Algorithm::Ring => format!(
                     "Election messages can’t travel all the way around a broken ring. {}, and the others \
                      can’t elect a new leader.",
-                    told(&believers(now.world))
+                    describe_leaders(&believers(now.world))
                 ),
                 Algorithm::Lease => format!(
                     "The old leader couldn’t renew its lease and stepped down when the lease expired. {}.",
-                    told(&believers(now.world))
+                    describe_leaders(&believers(now.world))
                 ),
             },
         ),
@@ -135,7 +140,7 @@ const CRASH: ScenarioOf<LeaderElection> = Scenario {
             |now| {
                 format!(
                     "{}, and that won’t change without another fault or repair.",
-                    told(&believers(now.world))
+                    describe_leaders(&believers(now.world))
                 )
             },
         ),
@@ -157,7 +162,7 @@ const PAUSE: ScenarioOf<LeaderElection> = Scenario {
             say: |now| {
                 format!(
                     "{}. In the middle of its work, the leader hits a garbage-collection pause.",
-                    told(&believers(now.world))
+                    describe_leaders(&believers(now.world))
                 )
             },
         },
@@ -166,7 +171,7 @@ const PAUSE: ScenarioOf<LeaderElection> = Scenario {
             |now| {
                 format!(
                     "{}. The paused server is unaware that any time has passed.",
-                    told(&believers(now.world))
+                    describe_leaders(&believers(now.world))
                 )
             },
         ),
@@ -195,7 +200,7 @@ const NOBODY: ScenarioOf<LeaderElection> = Scenario {
                     now.ghost.in_vain
                 ),
             ),
-            some => Judgement::answer(0, format!("{}, despite the broken link.", told(some))),
+            some => Judgement::answer(0, format!("{}, despite the broken link.", describe_leaders(some))),
         },
     }],
     answer: "The ring algorithm never elects two leaders, but one broken link leaves the servers without \
@@ -219,7 +224,7 @@ const NOBODY: ScenarioOf<LeaderElection> = Scenario {
         wait(
             |now| now.since_cue() > 200,
             |now| {
-                let believe = told(&believers(now.world));
+                let believe = describe_leaders(&believers(now.world));
                 match now.world.node(S1).process.algorithm {
                     Algorithm::Ring => format!(
                         "{believe}. Election messages travel one way around the ring, so they all stop at the broken link."
@@ -231,8 +236,8 @@ const NOBODY: ScenarioOf<LeaderElection> = Scenario {
             },
         ),
         wait(
-            |now| now.ghost.in_vain >= IN_VAIN || now.since_cue() > LONG,
-            |now| format!("{}. All servers are running.", told(&believers(now.world))),
+            |now| now.ghost.in_vain >= FAILED_ATTEMPTS_MAX || now.since_cue() > LONG,
+            |now| format!("{}. All servers are running.", describe_leaders(&believers(now.world))),
         ),
     ],
     ..scenario("gap", "One broken link")
@@ -245,10 +250,10 @@ fn two_believe(now: &NowOf<'_, LeaderElection>, _: &Links, _: &[Record]) -> Miss
         0 => MissionStatus::Open("No server acts as leader at the moment.".to_owned()),
         1 => MissionStatus::Open(format!(
             "Only {}. A second leader must be elected before the first steps down.",
-            told(&evidence)
+            describe_leaders(&evidence)
         )),
         _ => MissionStatus::Done {
-            because: format!("{} at the same time. This is split brain.", told(&evidence)),
+            because: format!("{} at the same time. This is split brain.", describe_leaders(&evidence)),
             evidence,
         },
     }
@@ -294,7 +299,7 @@ pub(super) const MISSIONS: &[MissionOf<LeaderElection>] = &[
             let is_up = |&id: &NodeId| now.world.is_up(id);
             let (evidence, tries) =
                 (now.world.servers().filter(is_up).collect::<Vec<_>>(), now.ghost.in_vain);
-            if tries >= IN_VAIN && evidence.len() == now.world.servers().count() {
+            if tries >= FAILED_ATTEMPTS_MAX && evidence.len() == now.world.servers().count() {
                 let because =
                     format!("The servers have started {tries} elections, and there is still no leader.");
                 return MissionStatus::Done { because, evidence };
@@ -303,11 +308,13 @@ pub(super) const MISSIONS: &[MissionOf<LeaderElection>] = &[
             MissionStatus::Open(if evidence.len() < now.world.servers().count() {
                 "A server is down. All of them must be running.".to_owned()
             } else if leaders.is_empty() {
-                format!("There is no leader. Failed elections so far: {tries} of the {IN_VAIN} required.")
+                format!(
+                    "There is no leader. Failed elections so far: {tries} of the {FAILED_ATTEMPTS_MAX} required."
+                )
             } else {
                 format!(
                     "{}. Cut a link so that no election can finish, and then crash and restart the leader.",
-                    told(&leaders)
+                    describe_leaders(&leaders)
                 )
             })
         },

@@ -42,7 +42,7 @@ fn broken(run: &DemoRun) -> Vec<String> {
 
 /// All three algorithms assume accurate clocks and no partitions or pauses. Any node may crash, including the store.
 #[test]
-fn while_the_assumptions_hold_one_leads_at_a_time_whoever_crashes_and_comes_back() {
+fn while_the_assumptions_hold_there_is_one_leader_despite_crashes() {
     for (algorithm, nodes) in ALGORITHMS.into_iter().flat_map(|algorithm| [(algorithm, 3), (algorithm, 5)]) {
         for seed in 0..200 {
             let mut run = open(algorithm, nodes, seed);
@@ -95,7 +95,7 @@ fn however_late_messages_are_a_lease_has_one_holder_at_a_time() {
 }
 
 #[test]
-fn after_a_crash_the_next_highest_leads_or_nobody_or_whoever_gets_the_lease() {
+fn after_a_crash_the_leader_is_the_next_highest_or_none_or_the_lease_holder() {
     for (algorithm, expected) in [("bully", Some(NodeId(1))), ("ring", None)] {
         let mut run = open(algorithm, 3, 1);
         run.intervene(run.now(), Intervention::Crash(NodeId(2)));
@@ -110,7 +110,7 @@ fn after_a_crash_the_next_highest_leads_or_nobody_or_whoever_gets_the_lease() {
 }
 
 #[test]
-fn a_frozen_holder_is_one_of_two_believers_but_no_lease_has_two_holders() {
+fn a_paused_holder_is_one_of_two_leaders_but_no_lease_has_two_holders() {
     let mut run = open("lease", 3, 1);
     let first = believers(&run)[0];
     run.intervene(run.now(), Intervention::Pause(first));
@@ -126,7 +126,7 @@ fn a_frozen_holder_is_one_of_two_believers_but_no_lease_has_two_holders() {
 }
 
 #[test]
-fn a_cue_is_heard_even_if_its_last_act_cannot_be_done() {
+fn a_note_is_shown_even_if_the_last_action_of_its_cue_is_impossible() {
     let settings = Settings { scenario: Some("frozen-holder".to_owned()), ..Settings::default() };
     let mut run = find_run("leader-election").unwrap().open(&settings).unwrap();
     play_until(&mut run, 5_000);

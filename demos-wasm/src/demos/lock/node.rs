@@ -17,9 +17,9 @@ const KEY: &str = "lock";
 /// The duration of a lease. All times in this module are in milliseconds.
 pub(super) const LEASE: u64 = 300;
 /// The time that a client waits for the next customer.
-const REST: RangeInclusive<u64> = 100..=500;
+const IDLE_TIME: RangeInclusive<u64> = 100..=500;
 /// The time that a client waits for a response or for the lock.
-const PATIENCE: RangeInclusive<u64> = 90..=140;
+const RETRY_TIMEOUT: RangeInclusive<u64> = 90..=140;
 /// The time that a client takes to add an order to the contents that it has read.
 const ADDING: RangeInclusive<u64> = 50..=90;
 /// The delay between checking the clock and sending the write, which represents a few lines of code.
@@ -142,13 +142,13 @@ impl Till {
         explain!(routine, out, "has an order to save and requests the lock");
         self.phase = Phase::Asks;
         out.send(LOCK, Message::Acquire(out.clock()));
-        out.set_timer(Timer::Work, PATIENCE);
+        out.set_timer(Timer::Work, RETRY_TIMEOUT);
     }
 
     fn step(&mut self, rules: Rules, event: Event<Node>, out: &mut Effects<Node>) {
         let (clock, token) = (out.clock(), self.token);
         match event {
-            Event::Start => out.set_timer(Timer::Work, REST),
+            Event::Start => out.set_timer(Timer::Work, IDLE_TIME),
             Event::Command(()) if self.phase == Phase::Rests => {
                 self.ask(out);
             }
@@ -177,22 +177,22 @@ impl Till {
                 Phase::Sends(orders) => {
                     explain!(routine, out, "writes the order file{}", rules.with_token(token));
                     out.send(FILE, Message::Write(token, orders));
-                    out.set_timer(Timer::Work, PATIENCE);
+                    out.set_timer(Timer::Work, RETRY_TIMEOUT);
                 }
                 Phase::Rests | Phase::Asks | Phase::Reads | Phase::Waits => self.ask(out),
             },
-            Event::Receive { message, .. } => self.hear(rules, message, out),
+            Event::Receive { message, .. } => self.handle_message(rules, message, out),
         }
     }
 
-    fn hear(&mut self, rules: Rules, message: Message, out: &mut Effects<Node>) {
+    fn handle_message(&mut self, rules: Rules, message: Message, out: &mut Effects<Node>) {
         match message {
             Message::Granted(asked, token) if self.phase == Phase::Asks && token > self.token => {
                 explain!(out, "acquires the lock{} and reads the order file", rules.with_token(token));
                 *self = Self { phase: Phase::Reads, token, until: asked + LEASE };
                 out.persist(Disk::Till(token));
                 out.send(FILE, Message::Read(token));
-                out.set_timer(Timer::Work, PATIENCE);
+                out.set_timer(Timer::Work, RETRY_TIMEOUT);
             }
             Message::Contents(token, mut orders) if self.phase == Phase::Reads && token == self.token => {
                 explain!(routine, out, "has read the file and adds an order to its copy");
@@ -208,7 +208,7 @@ impl Till {
                 }
                 self.phase = Phase::Rests;
                 out.send(LOCK, Message::Release(token));
-                out.set_timer(Timer::Work, REST);
+                out.set_timer(Timer::Work, IDLE_TIME);
             }
             // Ignore stale responses and messages that aren't meant for clients.
             _ => {}

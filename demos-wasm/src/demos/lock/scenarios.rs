@@ -10,9 +10,9 @@ use crate::parts::store::Revision;
 use crate::sim::{EventKind, Intervention, Links, NodeId, Record};
 
 /// The time after which no further change is expected, in milliseconds.
-const LONG: u64 = 2_000;
+const SETTLE_TIME: u64 = 2_000;
 
-fn tills<'a>(now: &NowOf<'a, Lock>) -> impl Iterator<Item = (NodeId, bool, &'a Till)> {
+fn lock_clients<'a>(now: &NowOf<'a, Lock>) -> impl Iterator<Item = (NodeId, bool, &'a Till)> {
     let world = now.world;
     world.ids().filter_map(|id| match &world.node(id).process {
         Node::Till(rules, till) => Some((id, rules.looks, till)),
@@ -22,9 +22,9 @@ fn tills<'a>(now: &NowOf<'a, Lock>) -> impl Iterator<Item = (NodeId, bool, &'a T
 
 /// The clients that believe they hold the lock, lowest token first. Only a paused client can hold a stale token for
 /// long.
-fn believers(now: &NowOf<'_, Lock>) -> Vec<(Revision, NodeId)> {
-    let believers = tills(now).filter(|(.., till)| till.believes());
-    in_order(believers.map(|(id, _, till)| (till.token, id)), |believer| *believer)
+fn presumed_holders(now: &NowOf<'_, Lock>) -> Vec<(Revision, NodeId)> {
+    let presumed_holders = lock_clients(now).filter(|(.., till)| till.believes());
+    in_order(presumed_holders.map(|(id, _, till)| (till.token, id)), |believer| *believer)
 }
 
 /// The client that has read the file and will write regardless of its clock.
@@ -34,27 +34,28 @@ fn about_to_write(now: &NowOf<'_, Lock>) -> Option<NodeId> {
         Phase::Adds(_) => !looks,
         _ => false,
     };
-    tills(now).find(is_it).map(|(id, ..)| id)
+    lock_clients(now).find(is_it).map(|(id, ..)| id)
 }
 
 /// Whether another client has written since the paused client acquired the lock.
 fn another_has_written(now: &NowOf<'_, Lock>) -> bool {
     let Node::File(_, file) = &now.world.node(FILE).process else { return false };
     let last = file.orders.last().map(|order| order.token);
-    now.since_cue() > LONG || believers(now).first().is_some_and(|(token, _)| last > Some(*token))
+    now.since_cue() > SETTLE_TIME
+        || presumed_holders(now).first().is_some_and(|(token, _)| last > Some(*token))
 }
 
 /// Whether another client has read the file since the paused client acquired the lock, but has not written yet.
 fn another_has_read(now: &NowOf<'_, Lock>) -> bool {
-    let frozen = believers(now).first().map(|(_, id)| *id);
-    let mut others = tills(now).filter(|(id, ..)| Some(*id) != frozen);
-    now.since_cue() > LONG || others.any(|(.., till)| matches!(till.phase, Phase::Adds(_)))
+    let frozen = presumed_holders(now).first().map(|(_, id)| *id);
+    let mut others = lock_clients(now).filter(|(id, ..)| Some(*id) != frozen);
+    now.since_cue() > SETTLE_TIME || others.any(|(.., till)| matches!(till.phase, Phase::Adds(_)))
 }
 
 /// The paused client, followed by the other client.
-fn both(now: &NowOf<'_, Lock>) -> [NodeId; 2] {
+fn paused_and_other(now: &NowOf<'_, Lock>) -> [NodeId; 2] {
     let (first, second) = (NodeId(2), NodeId(3));
-    if believers(now).first().is_some_and(|(_, id)| *id == second) {
+    if presumed_holders(now).first().is_some_and(|(_, id)| *id == second) {
         [second, first]
     } else {
         [first, second]
@@ -62,10 +63,10 @@ fn both(now: &NowOf<'_, Lock>) -> [NodeId; 2] {
 }
 
 const NORMAL: CueOf<Lock> = Cue {
-    when: |now| !believers(now).is_empty(),
+    when: |now| !presumed_holders(now).is_empty(),
     act: |_| Vec::new(),
     say: |now| {
-        let (token, id) = believers(now).first().copied().unwrap_or((Revision::NONE, FILE));
+        let (token, id) = presumed_holders(now).first().copied().unwrap_or((Revision::NONE, FILE));
         format!(
             "{id} has acquired the lock{}, and its lease lasts 300 ms. It will read the order file, add an \
              order, and write the file back.",
@@ -78,7 +79,7 @@ const FREEZE: CueOf<Lock> = Cue {
     when: |now| about_to_write(now).is_some(),
     act: |now| about_to_write(now).map(Intervention::Pause).into_iter().collect(),
     say: |now| {
-        let [frozen, _] = both(now);
+        let [frozen, _] = paused_and_other(now);
         format!(
             "{frozen} has read the file. Just before writing, the client hits a garbage-collection \
                  pause."
@@ -88,9 +89,9 @@ const FREEZE: CueOf<Lock> = Cue {
 
 const WAKE: CueOf<Lock> = Cue {
     when: |_| true,
-    act: |now| vec![Intervention::Resume(both(now)[0])],
+    act: |now| vec![Intervention::Resume(paused_and_other(now)[0])],
     say: |now| {
-        let [frozen, _] = both(now);
+        let [frozen, _] = paused_and_other(now);
         format!(
             "{frozen} resumes, unaware that its lease has expired, and is about to write{}.",
             with_old_token(now, frozen)
@@ -99,7 +100,7 @@ const WAKE: CueOf<Lock> = Cue {
 };
 
 const OUTCOME: CueOf<Lock> = Cue {
-    when: |now| now.ghost.lost.is_some() || now.ghost.refused.is_some() || now.since_cue() > LONG,
+    when: |now| now.ghost.lost.is_some() || now.ghost.refused.is_some() || now.since_cue() > SETTLE_TIME,
     act: |_| Vec::new(),
     say: |now| match (now.ghost.lost, now.ghost.refused) {
         (Some((order, by)), _) => {
@@ -125,7 +126,7 @@ const LATE: &[CueOf<Lock>] = &[
         when: another_has_written,
         act: |_| Vec::new(),
         say: |now| {
-            let [frozen, other] = both(now);
+            let [frozen, other] = paused_and_other(now);
             format!(
                 "{frozen}’s lease has expired. {other} has acquired the lock{} and saved its order.",
                 with_token(now, format!("{{{other}.token}}"))
@@ -137,7 +138,11 @@ const LATE: &[CueOf<Lock>] = &[
 ];
 
 /// Builds a question with two answers, in this order: no order is lost, and an order is lost.
-const fn is_lost(id: &'static str, text: &'static str, answers: &'static [&'static str]) -> QuestionOf<Lock> {
+const fn lost_order_question(
+    id: &'static str,
+    text: &'static str,
+    answers: &'static [&'static str],
+) -> QuestionOf<Lock> {
     Question {
         id,
         text,
@@ -199,7 +204,7 @@ const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<Lock> {
 /// All scenarios. The first is the default.
 pub(super) const ALL: &[ScenarioOf<Lock>] = &[
     Scenario {
-        questions: &[is_lost(
+        questions: &[lost_order_question(
             "order-lost",
             "A client locks the order file, then pauses in the middle of an update. Can an order be lost?",
             &["No, the file is locked", "Yes"],
@@ -214,7 +219,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
     },
     Scenario {
         questions: &[
-            is_lost(
+            lost_order_question(
                 "is-enough",
                 "Now each client checks its lease just before writing, and writes only if the lease is \
                     still valid. Can an order be lost?",
@@ -230,7 +235,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
         ..scenario("looked", "Checking the lease before writing")
     },
     Scenario {
-        questions: &[is_lost(
+        questions: &[lost_order_question(
             "what-happens",
             "Each grant of the lock comes with a higher token, and Storage remembers the highest token \
                 it has seen. A paused client resumes and writes with its old token. What happens?",
@@ -245,7 +250,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
         ..scenario("refused", "Fencing tokens")
     },
     Scenario {
-        questions: &[is_lost(
+        questions: &[lost_order_question(
             "early-waking",
             "Now Storage records the tokens of writes, but not of reads. The paused client resumes after \
                 the other client has read the file but before that client writes. Can an order be lost?",
@@ -261,9 +266,9 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
             FREEZE,
             Cue {
                 when: another_has_read,
-                act: |now| vec![Intervention::Resume(both(now)[0])],
+                act: |now| vec![Intervention::Resume(paused_and_other(now)[0])],
                 say: |now| {
-                    let [frozen, other] = both(now);
+                    let [frozen, other] = paused_and_other(now);
                     format!(
                         "{other} now holds the lock and has read the file. At that moment, {frozen} resumes \
                          and is about to write{}.",
@@ -289,10 +294,10 @@ fn order_is_lost(now: &NowOf<'_, Lock>, _: &Links, _: &[Record]) -> MissionStatu
         ));
     }
     let has_stale_copy = |id| {
-        tills(now)
+        lock_clients(now)
             .any(|(other, _, till)| other == id && matches!(till.phase, Phase::Adds(_) | Phase::Sends(_)))
     };
-    MissionStatus::Open(match &believers(now)[..] {
+    MissionStatus::Open(match &presumed_holders(now)[..] {
         [] => "No client holds the lock. Wait for one to acquire it and read the file.".to_owned(),
         [(_, one)] => format!("Only {one} believes that it holds the lock. No order has been lost."),
         [(_, one), ..] if !has_stale_copy(*one) => format!(
@@ -300,7 +305,7 @@ fn order_is_lost(now: &NowOf<'_, Lock>, _: &Links, _: &[Record]) -> MissionStatu
              reads the file and before it writes."
         ),
         [(_, one), ..]
-            if tills(now)
+            if lock_clients(now)
                 .any(|(id, checks, till)| id == *one && checks && matches!(till.phase, Phase::Adds(_))) =>
         {
             format!(

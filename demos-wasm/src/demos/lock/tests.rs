@@ -5,7 +5,7 @@ use crate::figure::{Settings, Value};
 use crate::run::DemoRun;
 use crate::sim::{Intervention, NodeId, Rng};
 
-const TILLS: [NodeId; 2] = [NodeId(2), NodeId(3)];
+const CLIENTS: [NodeId; 2] = [NodeId(2), NodeId(3)];
 
 fn open(scenario: &str, seed: u64, off: &[&str]) -> DemoRun {
     let options = off.iter().map(|rule| ((*rule).to_owned(), Value::Flag(false))).collect();
@@ -18,7 +18,7 @@ fn broken(run: &DemoRun) -> Vec<&'static str> {
 }
 
 #[test]
-fn what_the_guided_runs_say_of_each_safeguard_is_so_with_every_seed() {
+fn each_safeguard_behaves_as_described_with_every_seed() {
     let late = ["Write order", "Durability of orders"];
     for (scenario, off, expected) in [
         ("frozen", &[][..], &late[..]),
@@ -37,13 +37,13 @@ fn what_the_guided_runs_say_of_each_safeguard_is_so_with_every_seed() {
 
 /// Injects only ordinary faults: no client is paused, and no clock is wrong.
 #[test]
-fn while_nobody_is_late_the_lock_is_enough() {
+fn the_lock_is_enough_without_pauses_or_clock_errors() {
     for seed in 0..100 {
         let mut run = open("lose-an-order", seed, &[]);
         let mut random = Rng::new(seed);
         for _ in 0..8 {
             run.seek(run.position() + usize::try_from(random.within(&(1..=40))).unwrap());
-            let till = TILLS[usize::try_from(random.within(&(0..=1))).unwrap()];
+            let till = CLIENTS[usize::try_from(random.within(&(0..=1))).unwrap()];
             run.intervene(run.now(), Intervention::Crash(till));
             run.seek(run.position() + 10);
             run.intervene(run.now(), Intervention::Restart(till));

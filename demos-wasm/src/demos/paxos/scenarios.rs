@@ -56,7 +56,7 @@ fn which_value(now: &NowOf<'_, Paxos>, _: &[Record], _: Choice) -> Judgement {
 }
 
 /// Makes S1 propose `a` when the run begins.
-const A_IS_CHOSEN: CueOf<Paxos> = Cue {
+const PROPOSE_A: CueOf<Paxos> = Cue {
     when: all_started,
     act: |_| vec![propose(S1, "a")],
     say: |_| {
@@ -166,7 +166,7 @@ const TWO_ROUNDS: ScenarioOf<Paxos> = Scenario {
     now_try: "Now propose Ben at S3. Can Ben still be chosen?",
     opening: all_started,
     cues: &[
-        A_IS_CHOSEN,
+        PROPOSE_A,
         Cue {
             when: |now| accepted(now, S1).is_some(),
             act: |_| Vec::new(),
@@ -221,7 +221,7 @@ const OVERLAP: ScenarioOf<Paxos> = Scenario {
     requires: &[Options::nodes.is(3)],
     opening: all_started,
     cues: &[
-        A_IS_CHOSEN,
+        PROPOSE_A,
         Cue {
             when: |now| late_accept(now).is_some(),
             act: |now| vec![Intervention::Hold(late_accept(now))],
@@ -302,7 +302,7 @@ const SECOND_VALUE: ScenarioOf<Paxos> = Scenario {
     now_try: "Turn off “Adopt accepted values” and replay the run.",
     opening: all_started,
     cues: &[
-        A_IS_CHOSEN,
+        PROPOSE_A,
         Cue {
             when: quiet,
             act: |_| vec![propose(S3, "b")],
@@ -359,7 +359,7 @@ const MINORITY: ScenarioOf<Paxos> = Scenario {
     now_try: "Replay the run, and restart S1 before S2 sends its prepare requests.",
     opening: all_started,
     cues: &[
-        A_IS_CHOSEN,
+        PROPOSE_A,
         Cue {
             when: |now| accepted(now, S1).is_some(),
             act: |now| {

@@ -51,14 +51,14 @@ fn second_proposal(rules: Rules) -> Cluster {
 }
 
 #[test]
-fn whoever_comes_later_has_to_propose_what_was_chosen() {
+fn a_later_proposer_adopts_the_chosen_value() {
     let cluster = second_proposal(ALL);
     assert_eq!(cluster.votes.two_values(), None);
     assert_eq!(cluster.world.node(S3).process.chosen, Some('a'));
 }
 
 #[test]
-fn without_that_rule_two_values_are_chosen() {
+fn two_values_are_chosen_without_the_adopt_rule() {
     let cluster = second_proposal(Rules { adopt: false, ..ALL });
     assert!(cluster.votes.two_values().is_some());
 }
@@ -90,7 +90,7 @@ fn a_lower_ballot_is_refused_and_the_next_one_is_higher() {
 }
 
 #[test]
-fn the_duel_is_one_with_every_seed() {
+fn proposers_duel_with_every_seed() {
     use crate::lesson::Choice;
     for seed in 0..100 {
         let settings = crate::player::parse_settings(&format!("seed={seed};scenario=duel"));

@@ -30,7 +30,7 @@ use seen::Seen;
 const ANN: NodeId = NodeId::client(0);
 const BEN: NodeId = NodeId::client(1);
 
-const LOOK: CommandId = CommandId::new("look");
+const READ_ADDRESS: CommandId = CommandId::new("look");
 const OFFICE: CommandId = CommandId::new("office");
 const HOME: CommandId = CommandId::new("home");
 const OFFICE_2: CommandId = CommandId::new("office-2");
@@ -38,7 +38,7 @@ const OFFICE_900: CommandId = CommandId::new("office-900");
 
 /// The clients’ requests, with their labels.
 const COMMANDS: [(CommandId, &str, Command); 5] = [
-    (LOOK, "Read", Command { order: 1, change: None }),
+    (READ_ADDRESS, "Read", Command { order: 1, change: None }),
     (OFFICE, "Write office", Command { order: 1, change: Some(Address::Office) }),
     (HOME, "Write home", Command { order: 1, change: Some(Address::Home) }),
     (OFFICE_2, "Change order 2", Command { order: 2, change: Some(Address::Office) }),
@@ -171,7 +171,7 @@ impl Demo for Quorum {
     const HINTS: &'static [Hint] = &[Hint::for_rule(Options::strict.name)
         .with_options(&[Options::repair.named("first")])
         .with_faults(&[Fault::Request, Fault::Request, Fault::Split, Fault::Heal])
-        .with_requests(&[LOOK, OFFICE])];
+        .with_requests(&[READ_ADDRESS, OFFICE])];
 
     fn new(values: &Values) -> Self {
         let Options { read_quorum: read, write_quorum: write, repair, strict, trees } = Options::read(values);
@@ -203,8 +203,9 @@ impl Demo for Quorum {
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Seen>> {
-        let requests =
-            |_: &World<Node>| vec![Intervention::Request(ANN, OFFICE), Intervention::Request(BEN, LOOK)];
+        let requests = |_: &World<Node>| {
+            vec![Intervention::Request(ANN, OFFICE), Intervention::Request(BEN, READ_ADDRESS)]
+        };
         Some(
             Liveness::new("reads and writes complete, and the replicas converge", 8_000, unmet)
                 .after(requests),

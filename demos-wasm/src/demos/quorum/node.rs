@@ -234,11 +234,11 @@ impl Node {
                 );
             }
         }
-        self.ask(false, out);
+        self.send_requests(false, out);
     }
 
     /// Sends the request to the replicas that haven’t responded. After a timeout, a sloppy quorum also uses the fallback.
-    fn ask(&self, is_missed: bool, out: &mut Effects<Self>) {
+    fn send_requests(&self, is_missed: bool, out: &mut Effects<Self>) {
         let Some(Operation { command: Command { order, .. }, found, entry, stored, .. }) = &self.operation
         else {
             return;
@@ -280,11 +280,11 @@ impl Node {
             }
             None => {
                 let servers = operation.found.keys().copied().collect();
-                self.answer(newest, servers, out);
+                self.complete_operation(newest, servers, out);
                 return out.set_timer((), REPAIR_AFTER);
             }
         };
-        self.ask(false, out);
+        self.send_requests(false, out);
     }
 
     fn count_stored(&mut self, from: NodeId, out: &mut Effects<Self>) {
@@ -295,13 +295,13 @@ impl Node {
             let servers =
                 if command.change.is_some() { stored.clone() } else { found.keys().copied().collect() };
             let entry = *entry;
-            self.answer(entry, servers, out);
+            self.complete_operation(entry, servers, out);
             self.operation = None;
             out.cancel_timer(());
         }
     }
 
-    fn answer(&mut self, entry: Entry, servers: BTreeSet<NodeId>, out: &mut Effects<Self>) {
+    fn complete_operation(&mut self, entry: Entry, servers: BTreeSet<NodeId>, out: &mut Effects<Self>) {
         let Some(operation) = &mut self.operation else { return };
         operation.is_answered = true;
         let command = operation.command;
@@ -373,7 +373,13 @@ impl Node {
     }
 
     /// Stores the newer entries, and replies with its own where the sender’s are older.
-    fn settle(&mut self, from: NodeId, compared: usize, theirs: Vec<(u16, Entry)>, out: &mut Effects<Self>) {
+    fn reconcile(
+        &mut self,
+        from: NodeId,
+        compared: usize,
+        theirs: Vec<(u16, Entry)>,
+        out: &mut Effects<Self>,
+    ) {
         self.compared = Some((compared, theirs.len()));
         let mut newer = Vec::new();
         for (order, entry) in theirs {
@@ -414,7 +420,7 @@ impl Process for Node {
             Event::Timeout(()) if !self.is_customer => self.spread(out),
             Event::Timeout(()) => match &self.operation {
                 Some(operation) if operation.is_answered => self.repair(out),
-                _ => self.ask(true, out),
+                _ => self.send_requests(true, out),
             },
             Event::Receive { from, message } => match message {
                 Message::Get(number, order) => out.send(from, Message::Got(number, self.entry(order))),
@@ -437,7 +443,7 @@ impl Process for Node {
                 }
                 Message::Stored(number, ..) if number == self.disk.asked => self.count_stored(from, out),
                 Message::Compare(compared, theirs) => self.compare(from, compared, theirs, out),
-                Message::Differ(compared, theirs) => self.settle(from, compared, theirs, out),
+                Message::Differ(compared, theirs) => self.reconcile(from, compared, theirs, out),
                 // Responses to earlier requests.
                 Message::Got(..) | Message::Stored(..) => {}
             },

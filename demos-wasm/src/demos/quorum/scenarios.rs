@@ -1,7 +1,7 @@
 //! Guided runs and missions. The narration is computed from the run, because readers can change R, W and the other options.
 
 use super::node::{Address, HELPER, Message, OWNERS, Reply, Rules};
-use super::{ANN, BEN, LOOK, OFFICE, OFFICE_900, Options, Quorum};
+use super::{ANN, BEN, OFFICE, OFFICE_900, Options, Quorum, READ_ADDRESS};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
 use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::{Groups, Intervention, NodeId};
@@ -42,11 +42,11 @@ fn hold(
 }
 
 /// Delays Ann’s write to the second and third replicas.
-fn late_changes(now: &NowOf<'_, Quorum>) -> Vec<Intervention> {
+fn delay_writes(now: &NowOf<'_, Quorum>) -> Vec<Intervention> {
     hold(now, ANN, &[S2, S3], |message| matches!(message, Message::Put(..)))
 }
 
-fn late_question(now: &NowOf<'_, Quorum>, server: NodeId) -> Vec<Intervention> {
+fn delay_read(now: &NowOf<'_, Quorum>, server: NodeId) -> Vec<Intervention> {
     hold(now, BEN, &[server], |message| matches!(message, Message::Get(..)))
 }
 
@@ -55,7 +55,7 @@ fn rules(now: &NowOf<'_, Quorum>) -> Rules {
 }
 
 /// Delays Ben’s blocking read repair to these replicas.
-fn late_repairs(now: &NowOf<'_, Quorum>, replicas: &[NodeId]) -> Vec<Intervention> {
+fn delay_repairs(now: &NowOf<'_, Quorum>, replicas: &[NodeId]) -> Vec<Intervention> {
     hold(now, BEN, replicas, |message| matches!(message, Message::Put(..)))
 }
 
@@ -77,35 +77,35 @@ const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<Quorum> {
 }
 
 /// The guided runs. The first is the default.
-pub(super) const ALL: &[ScenarioOf<Quorum>] = &[GONE_AGAIN, MENDED_FIRST, SUBSTITUTE, CHECKSUMS];
+pub(super) const ALL: &[ScenarioOf<Quorum>] = &[STALE_SECOND_READ, BLOCKING_REPAIR, SLOPPY_QUORUM, CHECKSUMS];
 
 /// Ben reads twice during Ann’s write, from different quorums.
 const READS_TWICE: &[CueOf<Quorum>] = &[
     Cue { when: settled, act: |_| vec![Intervention::Request(ANN, OFFICE)], say: |_| String::new() },
     Cue {
-        when: |now| !late_changes(now).is_empty(),
-        act: late_changes,
+        when: |now| !delay_writes(now).is_empty(),
+        act: delay_writes,
         say: |_| {
             "Ann changes the delivery address from “home” to “office”. The network delays her write to S2 and S3.".to_owned()
         },
     },
     Cue {
         when: |now| address(now, S1) == Address::Office,
-        act: |_| vec![Intervention::Request(BEN, LOOK)],
+        act: |_| vec![Intervention::Request(BEN, READ_ADDRESS)],
         say: |_| {
             "Only S1 has the new address so far. Ben sends a read to all three replicas, and S3 is slow to respond.".to_owned()
         },
     },
-    Cue { when: |_| true, act: |now| late_question(now, S3), say: |_| String::new() },
+    Cue { when: |_| true, act: |now| delay_read(now, S3), say: |_| String::new() },
     // The worst case for blocking read repair: it reaches only the W replicas that it must wait for.
     Cue {
-        when: |now| !rules(now).repair_first || !late_repairs(now, &OWNERS).is_empty(),
-        act: |now| late_repairs(now, &OWNERS[rules(now).write..]),
+        when: |now| !rules(now).repair_first || !delay_repairs(now, &OWNERS).is_empty(),
+        act: |now| delay_repairs(now, &OWNERS[rules(now).write..]),
         say: |_| String::new(),
     },
     Cue {
         when: |now| told(now, BEN).is_some(),
-        act: |_| vec![Intervention::Request(BEN, LOOK)],
+        act: |_| vec![Intervention::Request(BEN, READ_ADDRESS)],
         say: |now| {
             format!(
                 "Ben’s read returned “{}”. He reads again, and this time S1 is slow.",
@@ -113,7 +113,7 @@ const READS_TWICE: &[CueOf<Quorum>] = &[
             )
         },
     },
-    Cue { when: |_| true, act: |now| late_question(now, S1), say: |_| String::new() },
+    Cue { when: |_| true, act: |now| delay_read(now, S1), say: |_| String::new() },
     Cue {
         when: |now| told(now, BEN).is_some(),
         act: |_| Vec::new(),
@@ -160,7 +160,7 @@ const fn second_read(id: &'static str, text: &'static str) -> QuestionOf<Quorum>
     }
 }
 
-const GONE_AGAIN: ScenarioOf<Quorum> = Scenario {
+const STALE_SECOND_READ: ScenarioOf<Quorum> = Scenario {
     questions: &[second_read(
         "can-it-go-back",
         "Reads and writes each wait for two of three replicas. While Ann is changing an address from “home” to “office”, Ben reads \
@@ -173,7 +173,7 @@ const GONE_AGAIN: ScenarioOf<Quorum> = Scenario {
     ..scenario("gone-again", "Two reads during a write")
 };
 
-const MENDED_FIRST: ScenarioOf<Quorum> = Scenario {
+const BLOCKING_REPAIR: ScenarioOf<Quorum> = Scenario {
     questions: &[second_read(
         "can-it-still-go-back",
         "Now each read writes the newest value back to a write quorum before it returns. During Ann’s write, Ben reads “office”. Can his \
@@ -196,7 +196,7 @@ fn used_fallback(now: &NowOf<'_, Quorum>) -> bool {
     !now.world.node(HELPER).process.disk.entries.is_empty()
 }
 
-const SUBSTITUTE: ScenarioOf<Quorum> = Scenario {
+const SLOPPY_QUORUM: ScenarioOf<Quorum> = Scenario {
     questions: &[Question {
         id: "other-side",
         text: "During a network partition, Ann reaches only one of the three replicas. A fallback node stands in for a second replica, so her \
@@ -242,7 +242,7 @@ const SUBSTITUTE: ScenarioOf<Quorum> = Scenario {
         },
         Cue {
             when: |now| told(now, ANN).is_some() || now.since_cue() > 1_500,
-            act: |_| vec![Intervention::Request(BEN, LOOK)],
+            act: |_| vec![Intervention::Request(BEN, READ_ADDRESS)],
             say: |now| {
                 match told(now, ANN) {
                 Some(_) if used_fallback(now) => {

@@ -29,7 +29,7 @@ fn changed(mut node: Node, random: &mut Rng) -> Node {
 }
 
 #[test]
-fn checksums_find_exactly_what_differs_and_then_nothing_differs() {
+fn checksums_find_exactly_the_differences_and_replicas_converge() {
     for seed in 0..depth(1_000, 10_000) {
         let mut random = Rng::new(seed);
         // The replicas share some changes, and either one may have a newer version of them.
@@ -65,7 +65,7 @@ fn checksums_find_exactly_what_differs_and_then_nothing_differs() {
 }
 
 #[test]
-fn quorums_overlap_and_comparisons_mend_whatever_happens_where_r_and_w_are_more_than_three() {
+fn quorums_overlap_and_replicas_converge_when_r_plus_w_exceeds_three() {
     for (read, write) in [(1, 3), (2, 2), (3, 1), (3, 3)] {
         for seed in 0..100 {
             let settings = format!("scenario=new-then-old;r={read};w={write}");

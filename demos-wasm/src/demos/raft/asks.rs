@@ -81,7 +81,11 @@ pub fn command(ask: CommandId, number: u32) -> Option<Command> {
 
 /// The requests that a node currently accepts, with their button labels. If membership can change, a leader also
 /// accepts membership changes.
-pub(super) fn possible(world: &World<Member>, node: NodeId, has_members: bool) -> Vec<(CommandId, String)> {
+pub(super) fn available_requests(
+    world: &World<Member>,
+    node: NodeId,
+    has_members: bool,
+) -> Vec<(CommandId, String)> {
     if node.is_client() {
         return [
             (WRITE, "Write x"),
@@ -95,34 +99,35 @@ pub(super) fn possible(world: &World<Member>, node: NodeId, has_members: bool) -
     }
     // One tool sends a write from a client or straight to a server, so it needs one name.
     let label = if world.ids().any(NodeId::is_client) { "Write x" } else { "Client write" };
-    let mut possible = vec![(WRITE, label.to_owned())];
+    let mut available_requests = vec![(WRITE, label.to_owned())];
     let Some(server) = world.node(node).process.server().filter(|server| server.is_leader()) else {
-        return possible;
+        return available_requests;
     };
     for other in world.servers() {
         let configuration = server.configuration;
         if other != node && configuration.electors().has(other) {
-            possible.push((transfer(other), format!("Transfer leadership to {other}")));
+            available_requests.push((transfer(other), format!("Transfer leadership to {other}")));
         }
         if !has_members {
             continue;
         }
         let change = if configuration.learners.has(other) {
-            possible.push((reconfigure(Reconfiguration::Promote(other)), format!("Promote {other}")));
+            available_requests
+                .push((reconfigure(Reconfiguration::Promote(other)), format!("Promote {other}")));
             continue;
         } else if configuration.voters.has(other) {
             (Reconfiguration::Remove(other), "Remove")
         } else {
             let learner = reconfigure(Reconfiguration::AddLearner(other));
-            possible.push((learner, format!("Add {other} as learner")));
+            available_requests.push((learner, format!("Add {other} as learner")));
             (Reconfiguration::Add(other), "Add")
         };
-        possible.push((reconfigure(change.0), format!("{} {other}", change.1)));
+        available_requests.push((reconfigure(change.0), format!("{} {other}", change.1)));
     }
     if has_members {
-        possible.push((TAKE_SNAPSHOT, "Take a snapshot".to_owned()));
+        available_requests.push((TAKE_SNAPSHOT, "Take a snapshot".to_owned()));
     }
-    possible
+    available_requests
 }
 
 #[cfg(test)]
@@ -130,7 +135,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_asked_by_a_word_is_what_was_meant() {
+    fn command_ids_map_to_the_intended_commands() {
         let server = NodeId(6);
         assert_eq!(command(transfer(server), 1), Some(Command::Transfer(server)));
         for change in [

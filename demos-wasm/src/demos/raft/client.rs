@@ -45,7 +45,7 @@ impl Client {
     pub(super) fn step(&mut self, event: Event<Member>, out: &mut Out) {
         match event {
             Event::Command(Command::Operate(operation)) => self.begin(operation, out),
-            Event::Timeout(Timer::Retry) => self.ask_another(out),
+            Event::Timeout(Timer::Retry) => self.retry_next_server(out),
             Event::Receive { message: Message::Response { serial, outcome }, .. } => {
                 if self.requests.waits_for(serial) {
                     explain!(routine, out, "receives its response: {}", told(outcome));
@@ -54,11 +54,14 @@ impl Client {
             }
             Event::Receive { from, message: Message::Redirect { serial, leader: Some(leader) } } => {
                 // Follow redirects only from the server contacted last, so that late responses don't multiply requests.
-                if self.requests.waits_for(serial) && from == self.leader && leader != from && self.may_ask()
+                if self.requests.waits_for(serial)
+                    && from == self.leader
+                    && leader != from
+                    && self.has_attempts_left()
                 {
                     explain!(routine, out, "is redirected by {from}");
                     self.leader = leader;
-                    self.ask(out);
+                    self.send_request(out);
                 }
             }
             // If a redirect names no leader, the client waits for its timeout. Server messages and timers don't apply
@@ -67,7 +70,7 @@ impl Client {
         }
     }
 
-    fn may_ask(&self) -> bool {
+    fn has_attempts_left(&self) -> bool {
         self.requests.may_retry(self.config.tries)
     }
 
@@ -78,10 +81,10 @@ impl Client {
             return;
         }
         out.persist(Disk::Client(Session { serial: self.requests.begin(operation) }));
-        self.ask(out);
+        self.send_request(out);
     }
 
-    fn ask(&mut self, out: &mut Out) {
+    fn send_request(&mut self, out: &mut Out) {
         let Some((serial, operation)) = self.requests.next_try() else { return };
         explain!(routine, out, "sends {} its {operation}", self.leader);
         out.send(self.leader, Message::Request { serial, operation });
@@ -90,11 +93,11 @@ impl Client {
 
     /// Handles a timeout by trying the next server, which may be the leader. With no attempts left, the client gives up
     /// without knowing whether the request has taken effect or ever will.
-    fn ask_another(&mut self, out: &mut Out) {
-        if self.may_ask() {
+    fn retry_next_server(&mut self, out: &mut Out) {
+        if self.has_attempts_left() {
             explain!(routine, out, "times out");
             self.leader = NodeId((self.leader.0 + 1) % self.config.servers);
-            self.ask(out);
+            self.send_request(out);
         } else if self.requests.pending().is_some() {
             explain!(routine, out, "gives up without knowing whether its request took effect");
             self.end(Outcome::Unknown, out);

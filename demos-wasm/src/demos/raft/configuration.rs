@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn a_joint_configuration_decides_by_a_majority_of_each() {
+    fn a_joint_quorum_needs_a_majority_of_each_configuration() {
         let joint = Configuration {
             voters: Servers(0b11_1000),
             outgoing: Servers(0b00_0111),
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn outsiders_and_learners_decide_nothing() {
+    fn nonmembers_and_learners_do_not_count_toward_a_quorum() {
         let configuration =
             Configuration { learners: Servers(0b11_1000), ..Configuration::of(Servers(0b111)) };
         assert!(!configuration.decides(Servers(0b11_1001)));
@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn a_change_that_changes_nothing_or_leaves_nobody_is_none() {
+    fn a_change_that_has_no_effect_or_leaves_no_voters_is_rejected() {
         let three = Configuration::of(Servers::first(3));
         assert_eq!(three.changed_by(Reconfiguration::Add(NodeId(1))), None);
         assert_eq!(three.changed_by(Reconfiguration::Remove(NodeId(4))), None);

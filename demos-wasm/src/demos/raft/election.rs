@@ -29,7 +29,7 @@ impl Server {
     }
 
     /// Resets the election timer if this server can become a candidate, and cancels it otherwise.
-    pub(super) fn await_leader(&self, out: &mut Out) {
+    pub(super) fn reset_election_timer(&self, out: &mut Out) {
         if self.may_stand() {
             out.set_timer(Timer::Election, self.config.election_timeout.clone());
         } else {
@@ -59,29 +59,29 @@ impl Server {
                 out,
                 "does not start an election, because the leader’s lease may still be valid"
             );
-            self.await_leader(out);
+            self.reset_election_timer(out);
             return;
         }
         if self.config.additions.pre_vote {
-            self.ask_first(out);
+            self.start_pre_vote(out);
         } else {
-            self.stand_for_election(false, out);
+            self.start_election(false, out);
         }
     }
 
     /// Requests pre-votes without changing the term or the vote (dissertation §9.6).
-    fn ask_first(&mut self, out: &mut Out) {
+    fn start_pre_vote(&mut self, out: &mut Out) {
         let term = self.term();
         explain!(routine, out, "requests pre-votes and stays in term {term}");
         self.role = Role::PreCandidate { votes: Servers::only(self.id) };
-        self.await_leader(out);
+        self.reset_election_timer(out);
         let (last_log_index, last_log_term) = (self.log().last_index(), self.log().last_term());
         self.send_to_electors(&Message::RequestPreVote { term, last_log_index, last_log_term }, out);
         self.count_votes(out);
     }
 
     /// Starts a new term, votes for itself, and requests votes from the other servers (§5.2).
-    fn stand_for_election(&mut self, is_transfer: bool, out: &mut Out) {
+    fn start_election(&mut self, is_transfer: bool, out: &mut Out) {
         self.persistent.current_term = self.term().next();
         self.persistent.voted_for = Some(self.id);
         self.save_vote(out);
@@ -93,7 +93,7 @@ impl Server {
         );
         self.role = Role::Candidate { votes: Servers::only(self.id) };
         self.leader_is_fresh = false;
-        self.await_leader(out);
+        self.reset_election_timer(out);
         let (last_log_index, last_log_term) = (self.log().last_index(), self.log().last_term());
         self.send_to_electors(
             &Message::RequestVote { term, last_log_index, last_log_term, is_transfer },
@@ -112,7 +112,7 @@ impl Server {
     fn count_votes(&mut self, out: &mut Out) {
         match self.role {
             Role::PreCandidate { votes } if self.configuration.decides(votes) => {
-                self.stand_for_election(false, out);
+                self.start_election(false, out);
             }
             Role::Candidate { votes } if self.configuration.decides(votes) => self.become_leader(out),
             Role::PreCandidate { .. } | Role::Candidate { .. } | Role::Follower { .. } | Role::Leader(_) => {}
@@ -135,8 +135,8 @@ impl Server {
         }));
         out.cancel_timer(Timer::Election);
         out.cancel_timer(Timer::Silence);
-        self.await_answers(out);
-        self.wind_up_heartbeat(out);
+        self.reset_quorum_timer(out);
+        self.reset_heartbeat_timer(out);
         if self.config.has_no_op() {
             self.append(Payload::NoOp, out);
         } else {
@@ -149,24 +149,24 @@ impl Server {
     /// Whether this server ignores the message entirely. A leader, or a server that hears from one, doesn't even adopt
     /// the term of a candidate that the leader didn't choose (dissertation §4.2.3). This applies even if the server
     /// already knows the candidate's term from a rejection, because its leader may still rely on it.
-    pub(super) fn disregards(&self, message: &Message) -> bool {
+    pub(super) fn should_ignore(&self, message: &Message) -> bool {
         let Message::RequestVote { term, is_transfer: false, .. } = *message else { return false };
         let is_known = term == self.term() && self.config.rules.promise_outlasts_term;
-        (term > self.term() || is_known) && self.config.is_sticky() && self.hears_leader()
+        (term > self.term() || is_known) && self.config.is_sticky() && self.has_active_leader()
     }
 
     /// Whether the message is a pre-vote request that arrives while this server has a leader. Such a request is
     /// rejected in any term and changes no local state.
-    pub(super) fn only_refuses(&self, message: &Message) -> bool {
-        matches!(message, Message::RequestPreVote { .. }) && self.hears_leader()
+    pub(super) fn rejects_pre_vote(&self, message: &Message) -> bool {
+        matches!(message, Message::RequestPreVote { .. }) && self.has_active_leader()
     }
 
-    fn hears_leader(&self) -> bool {
+    fn has_active_leader(&self) -> bool {
         self.leader_is_fresh || self.is_leader()
     }
 
     /// Records contact from a leader, so that no other leader is needed for the minimum election timeout.
-    pub(super) fn hear_leader(&mut self, out: &mut Out) {
+    pub(super) fn record_leader_contact(&mut self, out: &mut Out) {
         if self.config.additions.pre_vote || self.config.is_sticky() {
             self.leader_is_fresh = true;
             let shortest = self.config.shortest_timeout();
@@ -182,9 +182,9 @@ impl Server {
             self.persistent.voted_for = Some(from);
             self.save_vote(out);
             self.become_follower(None, out);
-            self.await_leader(out);
+            self.reset_election_timer(out);
         } else {
-            explain!(routine, out, "refuses to vote for {from}: {}", self.objection(term, last));
+            explain!(routine, out, "refuses to vote for {from}: {}", self.vote_denial_reason(term, last));
         }
         out.send(from, Message::Vote { term: self.term(), granted });
     }
@@ -202,11 +202,11 @@ impl Server {
     }
 
     /// The reason that this server denies a candidate its vote.
-    fn objection(&self, term: Term, (last_term, last_index): LastEntry) -> String {
+    fn vote_denial_reason(&self, term: Term, (last_term, last_index): LastEntry) -> String {
         let is_behind = self.config.rules.up_to_date_check
             && !self.log().is_at_most_as_up_to_date_as(last_term, last_index);
         match self.persistent.voted_for {
-            _ if term < self.term() => self.is_over(term),
+            _ if term < self.term() => self.stale_term_reason(term),
             _ if is_behind => "the candidate’s log is less up to date".to_owned(),
             Some(other) if other != self.id => format!("it has already voted for {other} in term {term}"),
             Some(_) | None => format!("it has already voted for itself in term {term}"),
@@ -241,12 +241,12 @@ impl Server {
         out: &mut Out,
     ) {
         let granted = term == self.term()
-            && !self.hears_leader()
+            && !self.has_active_leader()
             && self.log().is_at_most_as_up_to_date_as(last_term, last_index);
         if granted {
             explain!(routine, out, "grants {from} a pre-vote");
         } else {
-            let why = if self.hears_leader() {
+            let why = if self.has_active_leader() {
                 "a leader has been in contact recently"
             } else if term < self.term() {
                 "the candidate’s term is stale"
@@ -279,7 +279,7 @@ impl Server {
     }
 
     /// Steps down if no majority has responded within an election timeout (dissertation §6.2).
-    pub(super) fn look_for_quorum(&mut self, out: &mut Out) {
+    pub(super) fn run_quorum_check(&mut self, out: &mut Out) {
         let id = self.id;
         let Some(leader) = self.leader_mut() else { return };
         let answered = std::mem::take(&mut leader.answered).with(id);
@@ -289,7 +289,7 @@ impl Server {
                 out,
                 "has heard from a majority within the election timeout and remains leader"
             );
-            self.await_answers(out);
+            self.reset_quorum_timer(out);
         } else {
             explain!(
                 routine,
@@ -300,7 +300,7 @@ impl Server {
         }
     }
 
-    fn await_answers(&self, out: &mut Out) {
+    fn reset_quorum_timer(&self, out: &mut Out) {
         if self.config.additions.check_quorum {
             out.set_timer(Timer::Quorum, self.config.election_timeout.clone());
         }
@@ -327,11 +327,11 @@ impl Server {
             leader.is_told = false;
         }
         self.replicate_to(target, out);
-        self.hand_over_when_ready(target, out);
+        self.transfer_when_ready(target, out);
     }
 
     /// Sends `TimeoutNow` to the successor once its log is complete.
-    pub(super) fn hand_over_when_ready(&mut self, follower: NodeId, out: &mut Out) {
+    pub(super) fn transfer_when_ready(&mut self, follower: NodeId, out: &mut Out) {
         let (last_index, term) = (self.log().last_index(), self.term());
         if let Some(leader) = self.leader_mut()
             && leader.transferee == Some(follower)
@@ -345,7 +345,7 @@ impl Server {
     }
 
     /// Aborts a transfer whose successor was not elected within an election timeout. This server remains the leader.
-    pub(super) fn give_up_transfer(&mut self) {
+    pub(super) fn abort_transfer(&mut self) {
         if let Some(leader) = self.leader_mut() {
             leader.transferee = None;
         }
@@ -354,7 +354,7 @@ impl Server {
     pub(super) fn receive_timeout_now(&mut self, from: NodeId, term: Term, out: &mut Out) {
         if term == self.term() && matches!(self.role, Role::Follower { .. }) && self.may_stand() {
             explain!(routine, out, "receives a leadership transfer from {from}");
-            self.stand_for_election(true, out);
+            self.start_election(true, out);
         } else {
             explain!(routine, out, "ignores an outdated leadership transfer from {from}");
         }

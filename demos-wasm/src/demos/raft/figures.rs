@@ -342,7 +342,7 @@ impl<S: Subject> Demo for RaftDemo<S> {
     }
 
     fn requests(&self, world: &World<Member>, node: NodeId) -> Vec<(CommandId, String)> {
-        asks::possible(world, node, S::MEMBERSHIP)
+        asks::available_requests(world, node, S::MEMBERSHIP)
     }
 
     fn command(&self, _: NodeId, ask: CommandId, number: u32) -> Option<Command> {

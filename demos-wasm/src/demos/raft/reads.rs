@@ -64,16 +64,16 @@ impl Server {
     ) {
         explain!(routine, out, "receives a {operation} from {client}");
         if !self.is_leader() || self.known_leader().is_some() {
-            self.point_to_leader(out);
+            self.explain_redirect(out);
             out.send(client, Message::Redirect { serial, leader: self.known_leader() });
         } else if operation.kind == Kind::Read && self.config.reads != Reads::Log {
-            self.take_read(client, serial, operation.key, out);
+            self.enqueue_read(client, serial, operation.key, out);
         } else {
             self.append_request(client, serial, operation, out);
         }
     }
 
-    fn take_read(&mut self, client: NodeId, serial: u32, key: Key, out: &mut Out) {
+    fn enqueue_read(&mut self, client: NodeId, serial: u32, key: Key, out: &mut Out) {
         let commit_index = self.commit_index;
         let needs_round = self.config.rules.read_confirmation && !self.holds_lease();
         let Some(leader) = self.leader_mut() else { return };
@@ -83,11 +83,11 @@ impl Server {
             explain!(routine, out, "sends heartbeats to confirm that it is still the leader");
             self.begin_round(out);
         }
-        self.answer_reads(out);
+        self.serve_reads(out);
     }
 
     /// Serves the pending reads that are ready.
-    pub(super) fn answer_reads(&mut self, out: &mut Out) {
+    pub(super) fn serve_reads(&mut self, out: &mut Out) {
         if self.leader().is_none_or(|leader| leader.reads.is_empty()) {
             return;
         }
@@ -139,7 +139,7 @@ impl Server {
 
     /// Starts a lease with the current round, unless one is already awaiting confirmation. If both leases are valid,
     /// the older one is replaced.
-    pub(super) fn time_lease(&mut self, out: &mut Out) {
+    pub(super) fn start_lease(&mut self, out: &mut Out) {
         if self.config.reads != Reads::Lease {
             return;
         }
@@ -156,7 +156,7 @@ impl Server {
     }
 
     /// Handles the expiration of a lease timer.
-    pub(super) fn lease_ends(&mut self, place: usize, out: &mut Out) {
+    pub(super) fn expire_lease(&mut self, place: usize, out: &mut Out) {
         explain!(routine, out, "reaches the end of a lease");
         if let Some(leader) = self.leader_mut() {
             leader.leases.0[place] = None;

@@ -16,13 +16,13 @@ impl Server {
     pub(super) fn send_heartbeats(&mut self, out: &mut Out) {
         if self.is_leader() {
             explain!(routine, out, "sends heartbeats as the leader of term {}", self.term());
-            self.wind_up_heartbeat(out);
+            self.reset_heartbeat_timer(out);
             self.begin_round(out);
-            self.answer_reads(out);
+            self.serve_reads(out);
         }
     }
 
-    pub(super) fn wind_up_heartbeat(&self, out: &mut Out) {
+    pub(super) fn reset_heartbeat_timer(&self, out: &mut Out) {
         out.set_timer(Timer::Heartbeat, self.config.heartbeat_interval..=self.config.heartbeat_interval);
     }
 
@@ -31,7 +31,7 @@ impl Server {
     pub(super) fn begin_round(&mut self, out: &mut Out) {
         let Some(leader) = self.leader_mut() else { return };
         leader.round = leader.round.next();
-        self.time_lease(out);
+        self.start_lease(out);
         for peer in self.configuration.members().without(self.id).iter() {
             self.replicate_to(peer, out);
         }
@@ -56,16 +56,16 @@ impl Server {
     }
 
     /// Follows the sender if it is the leader of the current term, and returns whether it is.
-    fn follows(&mut self, from: NodeId, term: Term, out: &mut Out) -> bool {
+    fn accept_leader(&mut self, from: NodeId, term: Term, out: &mut Out) -> bool {
         if term != self.term() {
-            explain!(routine, out, "rejects the message from {from}: {}", self.is_over(term));
+            explain!(routine, out, "rejects the message from {from}: {}", self.stale_term_reason(term));
             return false;
         }
         if self.is_leader() {
             explain!(routine, out, "steps down because {from} is also a leader of term {term}");
         }
         self.become_follower(Some(from), out);
-        self.hear_leader(out);
+        self.record_leader_contact(out);
         true
     }
 
@@ -76,7 +76,7 @@ impl Server {
     /// Figure 2, "AppendEntries RPC", receiver implementation.
     pub(super) fn receive_entries(&mut self, from: NodeId, sent: &Entries, out: &mut Out) {
         let is_known = self.has_leader(from);
-        let is_current = self.follows(from, sent.term, out);
+        let is_current = self.accept_leader(from, sent.term, out);
         if is_current && sent.entries.is_empty() {
             if is_known {
                 explain!(routine, out, "receives a heartbeat from {from}");
@@ -85,7 +85,7 @@ impl Server {
             }
         }
         let agreement = is_current.then(|| self.accept_entries(from, sent, out));
-        self.answer_leader(from, agreement, sent.round, out);
+        self.respond_to_leader(from, agreement, sent.round, out);
     }
 
     /// Figure 13, receiver implementation.
@@ -97,18 +97,18 @@ impl Server {
         round: Round,
         out: &mut Out,
     ) {
-        let is_current = self.follows(from, term, out);
+        let is_current = self.accept_leader(from, term, out);
         let agreement = is_current.then(|| self.install(from, snapshot, out));
-        self.answer_leader(from, agreement, round, out);
+        self.respond_to_leader(from, agreement, round, out);
     }
 
     /// Responds to a leader. A deposed leader gets no agreement, because it needs only the term. Its round number is
     /// not echoed: it may become the leader of the response's term, and would then mistake this for the response to a
     /// round that it hasn't started.
-    fn answer_leader(&self, to: NodeId, agreement: Option<Agreement>, round: Round, out: &mut Out) {
+    fn respond_to_leader(&self, to: NodeId, agreement: Option<Agreement>, round: Round, out: &mut Out) {
         if agreement.is_some() {
             // Reset the timer only now, because the new entries may change whether this server can become a candidate.
-            self.await_leader(out);
+            self.reset_election_timer(out);
         }
         let round = if agreement.is_some() { round } else { Round(0) };
         let first_index = self.log().last_index().next();
@@ -195,7 +195,7 @@ impl Server {
                 }
                 follower.match_index = follower.match_index.max(index);
                 follower.next_index = follower.next_index.max(follower.match_index.next());
-                self.hand_over_when_ready(from, out);
+                self.transfer_when_ready(from, out);
             }
             Agreement::Conflicts { term, first_index } => {
                 // End of §5.3: skip all of the follower's entries from that term at once, except those that may match
@@ -211,7 +211,7 @@ impl Server {
             }
         }
         self.advance_commit_index(out);
-        self.answer_reads(out);
+        self.serve_reads(out);
     }
 
     /// Commits an entry if a quorum has it **and** it is from the current term (§5.4.2; figure 2, "Rules for Servers",

@@ -119,7 +119,7 @@ pub struct Committed {
 
 /// An operation that has not completed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-struct Open {
+struct PendingOperation {
     at: NodeId,
     /// The request's serial number, or its log index if a server accepted it from a local client.
     ticket: u32,
@@ -182,7 +182,7 @@ pub struct GhostState {
     /// The state that results from applying the committed entries.
     store: Rc<Store>,
     operations: Rc<History>,
-    open: Vec<Open>,
+    open: Vec<PendingOperation>,
     /// The first violation of each property.
     breaches: Vec<Breach>,
     /// The keys that had too many concurrent operations to check, as of the latest response.
@@ -226,7 +226,7 @@ impl GhostState {
         &self.undecided
     }
 
-    fn note(&mut self, breach: Breach) {
+    fn record_violation(&mut self, breach: Breach) {
         if self.breach(breach.property()).is_none() {
             self.breaches.push(breach);
         }
@@ -240,46 +240,46 @@ impl GhostState {
         if !node.up {
             return;
         }
-        self.note_operations(id, &node.process, change);
+        self.record_operations(id, &node.process, change);
         let (Some(after), Some(Member::Server(before))) = (node.process.server(), &change.before) else {
             return;
         };
-        let is_new_leader = self.note_leader(before, after);
-        let is_new_commit = self.note_committed(before, after);
+        let is_new_leader = self.record_leader(before, after);
+        let is_new_commit = self.record_committed(before, after);
         if is_new_leader || is_new_commit {
-            self.judge_leaders();
+            self.check_leader_completeness();
         }
         if before.log() != after.log() {
             self.erased = Erased::between(before, after);
             // This applies even if the server is no longer the leader after the step.
             if before.is_leader() && before.term() == after.term() && !is_extended(before.log(), after.log())
             {
-                self.note(Breach::Overwritten { leader: id });
+                self.record_violation(Breach::Overwritten { leader: id });
             }
-            self.judge_logs(world, after);
+            self.check_log_matching(world, after);
         }
         if (before.log(), before.term(), before.is_leader()) != (after.log(), after.term(), after.is_leader())
         {
-            self.judge_quorums(world);
+            self.check_quorum_overlap(world);
         }
     }
 
     /// Records a new leader. Returns whether the server became the leader in this step.
-    fn note_leader(&mut self, before: &Server, after: &Server) -> bool {
+    fn record_leader(&mut self, before: &Server, after: &Server) -> bool {
         let (id, term) = (after.id, after.term());
         if !after.is_leader() || (before.is_leader() && before.term() == term) {
             return false;
         }
         if let Some(first) = self.leaders.iter().find(|led| led.term == term) {
             let first = first.id;
-            self.note(Breach::TwoLeaders { term, first, second: id });
+            self.record_violation(Breach::TwoLeaders { term, first, second: id });
         }
         Rc::make_mut(&mut self.leaders).push(Elected { term, id, log: after.log().clone() });
         true
     }
 
     /// Records committed entries. Returns whether any entry was committed for the first time.
-    fn note_committed(&mut self, before: &Server, after: &Server) -> bool {
+    fn record_committed(&mut self, before: &Server, after: &Server) -> bool {
         let known = self.committed.len();
         // Entries covered by a snapshot are checked through the state that they produce.
         let mut index = before.commit_index.max(after.log().base_index());
@@ -288,7 +288,7 @@ impl GhostState {
             let Some(&entry) = after.log().get(index) else { break };
             match self.committed.get(index.0 as usize - 1) {
                 Some(first) if first.entry != entry => {
-                    self.note(Breach::Different { server: after.id, index });
+                    self.record_violation(Breach::Different { server: after.id, index });
                 }
                 Some(_) => {}
                 None => {
@@ -306,13 +306,13 @@ impl GhostState {
             && let Some(committed) = self.committed.get(last as usize)
             && committed.state != Fingerprint::of(&after.store)
         {
-            self.note(Breach::Different { server: after.id, index: after.commit_index });
+            self.record_violation(Breach::Different { server: after.id, index: after.commit_index });
         }
         self.committed.len() > known
     }
 
     /// Checks Leader Completeness for every leader ever elected.
-    fn judge_leaders(&mut self) {
+    fn check_leader_completeness(&mut self) {
         let lacks = |led: &Elected| {
             let mut index = LogIndex(0);
             let lacking = self.committed.iter().find(|committed| {
@@ -324,24 +324,24 @@ impl GhostState {
             lacking.map(|_| Breach::Incomplete { leader: led.id, index })
         };
         if let Some(breach) = self.leaders.iter().find_map(lacks) {
-            self.note(breach);
+            self.record_violation(breach);
         }
     }
 
     /// Checks Log Matching for a server whose log has changed.
-    fn judge_logs(&mut self, world: &World<Member>, changed: &Server) {
+    fn check_log_matching(&mut self, world: &World<Member>, changed: &Server) {
         for server in servers(world) {
             if server.id != changed.id
                 && let Some(index) = first_mismatch(changed.log(), server.log())
             {
-                self.note(Breach::Mismatch { one: changed.id, other: server.id, index });
+                self.record_violation(Breach::Mismatch { one: changed.id, other: server.id, index });
             }
         }
     }
 
     /// Checks that all possible quorums overlap. A leader's quorums are drawn from the servers that would still follow
     /// it. Any other server's are drawn from the servers that could elect it, regardless of how they voted.
-    fn judge_quorums(&mut self, world: &World<Member>) {
+    fn check_quorum_overlap(&mut self, world: &World<Member>) {
         let all: Vec<&Server> = servers(world).collect();
         let mut deciding: Vec<(NodeId, Configuration, Servers)> = Vec::with_capacity(all.len());
         for &server in &all {
@@ -369,15 +369,15 @@ impl GhostState {
         }
         for (place, one) in deciding.iter().enumerate() {
             for other in &deciding[place + 1..] {
-                if one.1 != other.1 && can_be_apart((one.1, one.2), (other.1, other.2)) {
-                    self.note(Breach::Apart { one: one.0, other: other.0 });
+                if one.1 != other.1 && can_be_disjoint((one.1, one.2), (other.1, other.2)) {
+                    self.record_violation(Breach::Apart { one: one.0, other: other.0 });
                 }
             }
         }
     }
 
     /// Records invocations and responses, and checks them for linearizability.
-    fn note_operations(&mut self, id: NodeId, process: &Member, change: &Change<Member>) {
+    fn record_operations(&mut self, id: NodeId, process: &Member, change: &Change<Member>) {
         if let Some(Command::Operate(operation)) = change.command {
             let is_refused = matches!(change.replies.first(), Some(Reply::Busy | Reply::NotLeader(_)));
             let ticket = match (process, &change.before) {
@@ -390,7 +390,7 @@ impl GhostState {
                 self.open.retain(|open| open.at != id || open.ticket != ticket);
                 let history = Rc::make_mut(&mut self.operations);
                 let operation = history.invoke(u32::from(id.0), operation.key, operation.kind);
-                self.open.push(Open { at: id, ticket, operation });
+                self.open.push(PendingOperation { at: id, ticket, operation });
             }
         }
         for reply in &change.replies {
@@ -412,7 +412,7 @@ impl GhostState {
                 match verdict_on(&self.operations, key) {
                     Verdict::Linearizable => {}
                     Verdict::Undecided => self.undecided.push(key),
-                    Verdict::NotLinearizable => self.note(Breach::Unexplained { operation }),
+                    Verdict::NotLinearizable => self.record_violation(Breach::Unexplained { operation }),
                 }
             }
         }
@@ -454,7 +454,7 @@ fn first_mismatch(left: &Log, right: &Log) -> Option<LogIndex> {
 }
 
 /// Whether two configurations can form disjoint quorums from the given servers.
-fn can_be_apart(one: (Configuration, Servers), other: (Configuration, Servers)) -> bool {
+fn can_be_disjoint(one: (Configuration, Servers), other: (Configuration, Servers)) -> bool {
     let shared = one.1.and(other.1);
     let mut part = shared;
     loop {
@@ -485,15 +485,15 @@ mod tests {
     use crate::demos::raft::config::Config;
 
     #[test]
-    fn majorities_of_three_and_of_five_can_be_apart() {
+    fn majorities_of_three_and_of_five_can_be_disjoint() {
         let (three, five) = (Servers::first(3), Servers::first(5));
         let of = Configuration::of;
-        assert!(can_be_apart((of(three), three), (of(five), five)));
-        assert!(!can_be_apart((of(three), three), (of(Servers::first(4)), Servers::first(4))));
-        assert!(!can_be_apart((of(three), three), (of(five), three)), "the other one lacks a majority");
+        assert!(can_be_disjoint((of(three), three), (of(five), five)));
+        assert!(!can_be_disjoint((of(three), three), (of(Servers::first(4)), Servers::first(4))));
+        assert!(!can_be_disjoint((of(three), three), (of(five), three)), "the other one lacks a majority");
         let joint = Configuration { outgoing: three, ..of(five) };
-        assert!(!can_be_apart((joint, five), (of(three), three)));
-        assert!(!can_be_apart((joint, five), (of(five), five)));
+        assert!(!can_be_disjoint((joint, five), (of(three), three)));
+        assert!(!can_be_disjoint((joint, five), (of(five), five)));
     }
 
     #[test]
@@ -514,7 +514,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_erased_is_what_neither_the_log_nor_its_snapshot_has() {
+    fn erased_entries_are_in_neither_the_log_nor_its_snapshot() {
         let server = |terms: &[u32]| {
             let mut server = Server::new(NodeId(1), Rc::new(Config::new(3)));
             server.persistent.log =
@@ -539,19 +539,19 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_that_can_be_judged_takes_its_own_key_from_the_undecided() {
+    fn a_decidable_response_clears_only_its_own_undecided_key() {
         let mut operations = History::default();
         let operation = operations.invoke(0, Key(1), Kind::Write(Value(5)));
         let at = NodeId::client(0);
         let mut ghost = GhostState {
             operations: Rc::new(operations),
-            open: vec![Open { at, ticket: 1, operation }],
+            open: vec![PendingOperation { at, ticket: 1, operation }],
             undecided: vec![Key(0), Key(1), Key(2)],
             ..GhostState::default()
         };
         let reply = Reply::Ended { serial: 1, outcome: Outcome::Done };
         let server = Member::Server(Server::new(NodeId(0), Rc::new(Config::new(1))));
-        ghost.note_operations(at, &server, &Change { replies: vec![reply], ..Change::default() });
+        ghost.record_operations(at, &server, &Change { replies: vec![reply], ..Change::default() });
         assert_eq!(ghost.undecided(), [Key(0), Key(2)]);
     }
 }

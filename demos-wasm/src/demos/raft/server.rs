@@ -212,19 +212,19 @@ impl Server {
                     explain!(routine, out, "does not yet know which entries{since} are committed");
                 }
                 if self.leader_is_fresh {
-                    self.hear_leader(out);
+                    self.record_leader_contact(out);
                 }
-                self.await_leader(out);
+                self.reset_election_timer(out);
             }
-            Event::Timeout(timer) => self.ring(timer, out),
-            Event::Command(command) => self.take_command(command, out),
+            Event::Timeout(timer) => self.handle_timer(timer, out),
+            Event::Command(command) => self.handle_command(command, out),
             Event::Receive { from, message } => {
-                if self.disregards(&message) {
+                if self.should_ignore(&message) {
                     let why =
                         if self.is_leader() { "is the leader" } else { "has recently heard from a leader" };
                     return explain!(routine, out, "{why}, so it ignores the vote request from {from}");
                 }
-                if message.term() > self.term() && !self.only_refuses(&message) {
+                if message.term() > self.term() && !self.rejects_pre_vote(&message) {
                     self.enter_term(from, message.term(), out);
                 }
                 self.receive(from, message, out);
@@ -232,11 +232,11 @@ impl Server {
         }
     }
 
-    fn ring(&mut self, timer: Timer, out: &mut Out) {
+    fn handle_timer(&mut self, timer: Timer, out: &mut Out) {
         match timer {
             Timer::Election => self.election_timeout(out),
             Timer::Heartbeat => self.send_heartbeats(out),
-            Timer::Quorum => self.look_for_quorum(out),
+            Timer::Quorum => self.run_quorum_check(out),
             Timer::Silence => {
                 explain!(
                     routine,
@@ -247,16 +247,16 @@ impl Server {
             }
             Timer::Transfer => {
                 explain!(routine, out, "aborts the leadership transfer after a timeout and remains leader");
-                self.give_up_transfer();
+                self.abort_transfer();
             }
-            Timer::Lease => self.lease_ends(0, out),
-            Timer::NextLease => self.lease_ends(1, out),
+            Timer::Lease => self.expire_lease(0, out),
+            Timer::NextLease => self.expire_lease(1, out),
             // Only clients use this timer.
             Timer::Retry => {}
         }
     }
 
-    fn take_command(&mut self, command: Command, out: &mut Out) {
+    fn handle_command(&mut self, command: Command, out: &mut Out) {
         explain!(routine, out, "receives a request for a {command}");
         if command == Command::TakeSnapshot {
             self.take_snapshot(out);
@@ -264,8 +264,8 @@ impl Server {
         }
         let is_handing_over = self.known_leader().is_some();
         match command {
-            _ if !self.is_leader() => self.send_away(out),
-            Command::Operate(_) if is_handing_over => self.send_away(out),
+            _ if !self.is_leader() => self.redirect_to_leader(out),
+            Command::Operate(_) if is_handing_over => self.redirect_to_leader(out),
             Command::Operate(operation) => self.append_request(self.id, 0, operation, out),
             Command::Transfer(target) => self.transfer(target, out),
             Command::Reconfigure(change) => self.reconfigure(change, out),
@@ -274,13 +274,13 @@ impl Server {
     }
 
     /// Rejects a local request and redirects the caller to the leader.
-    fn send_away(&self, out: &mut Out) {
-        self.point_to_leader(out);
+    fn redirect_to_leader(&self, out: &mut Out) {
+        self.explain_redirect(out);
         out.reply(Reply::NotLeader(self.known_leader()));
     }
 
     /// Explains why this server doesn't accept requests, and which server does.
-    pub(super) fn point_to_leader(&self, out: &mut Out) {
+    pub(super) fn explain_redirect(&self, out: &mut Out) {
         match self.known_leader() {
             Some(successor) if self.is_leader() => {
                 explain!(routine, out, "is transferring leadership to {successor}")
@@ -382,13 +382,13 @@ impl Server {
     }
 
     /// Explains why a message from an earlier term is rejected.
-    pub(super) fn is_over(&self, earlier: Term) -> String {
+    pub(super) fn stale_term_reason(&self, earlier: Term) -> String {
         format!("term {earlier} is stale, and {} is in term {}", self.id, self.term())
     }
 
     /// Notifies local clients that the outcome of their pending requests is unknown. Once this leader steps down, the
     /// next one may either commit or erase them.
-    fn give_up_requests(&self, out: &mut Out) {
+    fn abandon_requests(&self, out: &mut Out) {
         let Some(leader) = self.leader() else { return };
         let mut index = self.commit_index.next().max(leader.first_index);
         let mut is_waited_for = false;
@@ -408,12 +408,12 @@ impl Server {
 
     pub(super) fn become_follower(&mut self, leader: Option<NodeId>, out: &mut Out) {
         if self.is_leader() {
-            self.give_up_requests(out);
+            self.abandon_requests(out);
             for timer in [Timer::Heartbeat, Timer::Quorum, Timer::Transfer, Timer::Lease, Timer::NextLease] {
                 out.cancel_timer(timer);
             }
             self.role = Role::Follower { leader };
-            self.await_leader(out);
+            self.reset_election_timer(out);
         } else {
             self.role = Role::Follower { leader };
         }

@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn a_retry_gets_the_first_answer_and_changes_nothing() {
+    fn a_retry_gets_the_original_response_and_changes_nothing() {
         let mut store = Rc::new(Store::default());
         let swap = request(0, 1, Operation::compare_and_swap(X, Value(0), Value(1)));
         assert_eq!(Store::apply(&mut store, &swap, true), Some(Outcome::Done));
@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn a_request_that_its_client_has_given_up_is_not_applied_after_the_next_one() {
+    fn an_abandoned_request_is_not_applied_after_the_next_one() {
         let mut store = Rc::new(Store::default());
         Store::apply(&mut store, &request(0, 2, Operation::write(X, Value(2))), true);
         assert_eq!(Store::apply(&mut store, &request(0, 1, Operation::write(X, Value(1))), true), None);
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_written_and_who_was_served_can_be_looked_up() {
+    fn values_and_sessions_can_be_looked_up() {
         let mut store = Rc::new(Store::default());
         assert_eq!((store.values(), store.sessions()), (&[][..], &[][..]));
         for (client, key, value) in [(1, Key(1), Value(3)), (0, Key(0), Value(2))] {

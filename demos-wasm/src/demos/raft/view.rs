@@ -17,17 +17,17 @@ use crate::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView
 pub(super) fn node(node: &Node<Member>, has_members: bool) -> NodeView {
     match (&node.process, &node.disk) {
         (Member::Server(server), Disk::Server(disk)) => {
-            let view = a_server(server, disk, node.up);
+            let view = server_view(server, disk, node.up);
             let view = if has_members { view.volatile("members", server.configuration) } else { view };
             view.volatile("x", server.store.value(X).0)
         }
-        (Member::Client(client), _) => a_client(client, node.up),
+        (Member::Client(client), _) => client_view(client, node.up),
         // The world never gives a node another node's disk.
         (Member::Server(_), Disk::Client(_)) => NodeView::default(),
     }
 }
 
-fn a_client(client: &Client, is_up: bool) -> NodeView {
+fn client_view(client: &Client, is_up: bool) -> NodeView {
     match client.requests.pending() {
         Some(operation) if is_up => NodeView::new(NodeStyle::Client, "waiting")
             .with_description(format!("a client waiting for the response to its {operation}")),
@@ -35,8 +35,8 @@ fn a_client(client: &Client, is_up: bool) -> NodeView {
     }
 }
 
-fn a_server(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
-    let (look, name) = role(server);
+fn server_view(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
+    let (record_html, name) = role(server);
     let all = server.configuration.electors().count();
     let tally = |votes: &Servers| (format!("{name} {}/{all}", votes.count()), votes.count());
     let (caption, spoken) = match &server.role {
@@ -48,13 +48,13 @@ fn a_server(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
             let (caption, votes) = tally(votes);
             (caption, format!("{name} with {votes} of {all} votes"))
         }
-        Role::Follower { .. } if look == NodeStyle::Outside => (name.to_owned(), name.to_owned()),
+        Role::Follower { .. } if record_html == NodeStyle::Outside => (name.to_owned(), name.to_owned()),
         Role::Follower { leader: Some(leader) } => (name.to_owned(), format!("{name} of {leader}")),
         Role::Follower { leader: None } => (name.to_owned(), format!("{name} without a leader")),
         Role::Leader(_) => (name.to_owned(), name.to_owned()),
     };
     let commit_index = if is_up { server.commit_index } else { LogIndex(0) };
-    NodeView::new(look, &caption)
+    NodeView::new(record_html, &caption)
         .inside(format!("term {}", disk.current_term))
         .with_description(if is_up {
             format!("{spoken}, {disk}, commit index {commit_index}")
@@ -82,19 +82,19 @@ pub(super) fn role(server: &Server) -> (NodeStyle, &'static str) {
 
 /// A node's lane in the timeline. It omits vote counts, because each vote would otherwise appear as a state change.
 pub(super) fn lane(node: &Node<Member>) -> Lane {
-    let (look, label) = match &node.process {
+    let (record_html, label) = match &node.process {
         _ if !node.up => return Lane { class: "crashed", label: "crashed".to_owned() },
         Member::Client(client) if client.requests.pending().is_some() => {
             (NodeStyle::Client, "waiting".to_owned())
         }
         Member::Client(_) => (NodeStyle::Client, String::new()),
         Member::Server(server) => {
-            let ((look, name), term) = (role(server), server.term());
+            let ((record_html, name), term) = (role(server), server.term());
             let is_follower = matches!(server.role, Role::Follower { .. });
-            (look, if is_follower { format!("term {term}") } else { format!("{name}, term {term}") })
+            (record_html, if is_follower { format!("term {term}") } else { format!("{name}, term {term}") })
         }
     };
-    Lane { class: look.class(), label }
+    Lane { class: record_html.class(), label }
 }
 
 fn log(disk: &Persistent, commit_index: LogIndex) -> Vec<Block> {

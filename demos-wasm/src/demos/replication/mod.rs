@@ -29,7 +29,7 @@ const BEN: NodeId = NodeId::client(1);
 const SERVERS: u8 = 3;
 
 const ORDER: CommandId = CommandId::new("order");
-const LOOK: CommandId = CommandId::new("look");
+const READ_ORDERS: CommandId = CommandId::new("look");
 
 options! {
     struct Options {
@@ -211,14 +211,14 @@ impl Demo for Replication {
     }
 
     fn requests(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
-        let asks = [(ORDER, "Place an order"), (LOOK, "Read orders")];
+        let asks = [(ORDER, "Place an order"), (READ_ORDERS, "Read orders")];
         asks.into_iter().filter(|_| node.is_client()).map(|(ask, label)| (ask, label.to_owned())).collect()
     }
 
     fn command(&self, node: NodeId, ask: CommandId, number: u32) -> Option<Command> {
         match ask {
             ORDER if node.is_client() => Some(Command::Order(number)),
-            LOOK if node.is_client() => Some(Command::Look(number)),
+            READ_ORDERS if node.is_client() => Some(Command::Look(number)),
             _ => None,
         }
     }
@@ -266,8 +266,9 @@ impl Demo for Replication {
             return NodeView::new(NodeStyle::Client, caption).volatile("last response", response);
         }
         let is_leader = copies.is_some() && rules.way.has_leader();
-        let (look, caption) = if is_leader { (NodeStyle::Leading, "leader") } else { (NodeStyle::Plain, "") };
-        NodeView::new(look, caption).durable("orders", numbers(node.process.orders()))
+        let (record_html, caption) =
+            if is_leader { (NodeStyle::Leading, "leader") } else { (NodeStyle::Plain, "") };
+        NodeView::new(record_html, caption).durable("orders", numbers(node.process.orders()))
     }
 
     fn message(message: &Message) -> MessageView {

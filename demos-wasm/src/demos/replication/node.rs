@@ -180,7 +180,7 @@ impl Node {
         self.found.is_some()
     }
 
-    fn take(&mut self, order: Order, out: &mut Effects<Self>) {
+    fn accept_order(&mut self, order: Order, out: &mut Effects<Self>) {
         if self.copies.is_none() {
             let leader = self.disk.promised.1;
             if leader != out.id() {
@@ -203,11 +203,11 @@ impl Node {
         if self.rules.way.copies(out) > 0 {
             self.send_copies(out);
         }
-        self.confirm(out);
+        self.acknowledge_orders(out);
     }
 
     /// Acknowledges the orders that enough replicas have stored.
-    fn confirm(&mut self, out: &mut Effects<Self>) {
+    fn acknowledge_orders(&mut self, out: &mut Effects<Self>) {
         let (Some(copies), needed) = (&self.copies, self.rules.way.copies(out)) else { return };
         while let Some(&order) = self.disk.list.1.get(self.disk.confirmed)
             && copies.values().filter(|&&count| count > self.disk.confirmed).count() >= needed
@@ -329,7 +329,7 @@ impl Node {
             Event::Timeout(()) => self.take_over(out),
             Event::Command(_) => {}
             Event::Receive { from, message } => match message {
-                Message::Order(order) => self.take(order, out),
+                Message::Order(order) => self.accept_order(order, out),
                 Message::Look(number) => out.send(from, Message::Orders(number, self.orders().to_vec())),
                 Message::Copy(_, orders, _) if !way.has_leader() => self.join(orders, out),
                 Message::Copy(epoch, orders, confirmed) => self.copy(from, epoch, (orders, confirmed), out),
@@ -342,7 +342,7 @@ impl Node {
                         let known = copies.entry(from).or_default();
                         *known = count.max(*known);
                     }
-                    self.confirm(out);
+                    self.acknowledge_orders(out);
                 }
                 Message::Latest(epoch) if epoch > self.disk.promised => {
                     self.disk.promised = epoch;

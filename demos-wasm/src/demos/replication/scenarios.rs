@@ -1,17 +1,17 @@
 //! Guided runs and missions. The narration is computed from the run, because readers can change the replication mode.
 
 use super::node::{Message, Order, Reply, Way, near, told};
-use super::{ANN, BEN, LOOK, ORDER, Options, Replication, leaders};
+use super::{ANN, BEN, ORDER, Options, READ_ORDERS, Replication, leaders};
 use crate::figure::{Cue, MissionOf, NowOf, Scenario, ScenarioOf};
 use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::{EventKind, Intervention, Links, NodeId, Record};
 
 const ANN_ORDERS: Intervention = Intervention::Request(ANN, ORDER);
 const BEN_ORDERS: Intervention = Intervention::Request(BEN, ORDER);
-const ANN_LOOKS: Intervention = Intervention::Request(ANN, LOOK);
+const ANN_READS: Intervention = Intervention::Request(ANN, READ_ORDERS);
 
 /// The server that accepts Ben's orders.
-fn taker(now: &NowOf<'_, Replication>) -> NodeId {
+fn accepting_server(now: &NowOf<'_, Replication>) -> NodeId {
     match leaders(now.world)[..] {
         [leader] => leader,
         _ => near(BEN),
@@ -20,9 +20,9 @@ fn taker(now: &NowOf<'_, Replication>) -> NodeId {
 
 /// The other two replicas.
 fn others(now: &NowOf<'_, Replication>) -> [NodeId; 2] {
-    let taker = taker(now);
-    let mut others = now.world.servers().filter(|&id| id != taker);
-    [(); 2].map(|()| others.next().unwrap_or(taker))
+    let accepting_server = accepting_server(now);
+    let mut others = now.world.servers().filter(|&id| id != accepting_server);
+    [(); 2].map(|()| others.next().unwrap_or(accepting_server))
 }
 
 /// The server that has crashed.
@@ -32,11 +32,15 @@ fn crashed(now: &NowOf<'_, Replication>) -> NodeId {
 
 /// The leader has just sent its log, and all replicas are up to date.
 fn has_copied(now: &NowOf<'_, Replication>) -> bool {
-    let taker = taker(now);
+    let accepting_server = accepting_server(now);
     let orders = |id: NodeId| now.world.node(id).process.orders().len();
     let is_copy = |message: &Message| matches!(message, Message::Copy(..));
-    now.world.servers().all(|id| orders(id) == orders(taker))
-        && now.world.flights().iter().any(|flight| flight.from == taker && is_copy(&flight.message))
+    now.world.servers().all(|id| orders(id) == orders(accepting_server))
+        && now
+            .world
+            .flights()
+            .iter()
+            .any(|flight| flight.from == accepting_server && is_copy(&flight.message))
 }
 
 /// All replicas have started, and the first heartbeats are in flight.
@@ -53,7 +57,7 @@ fn reply<'a>(now: &NowOf<'a, Replication>, customer: NodeId) -> Option<&'a Reply
     now.world.node(customer).process.customer.as_ref()?.told.as_ref()
 }
 
-fn is_confirmed(now: &NowOf<'_, Replication>, customer: NodeId) -> bool {
+fn is_acknowledged(now: &NowOf<'_, Replication>, customer: NodeId) -> bool {
     matches!(reply(now, customer), Some(Reply::Confirmed(_)))
 }
 
@@ -75,7 +79,7 @@ fn outcome(now: &NowOf<'_, Replication>) -> String {
 /// Which replicas accept orders after a crash, and what became of the acknowledged orders.
 fn after_failover(now: &NowOf<'_, Replication>) -> String {
     if way(now).has_leader() {
-        format!("{} is the new leader. {}", taker(now), outcome(now))
+        format!("{} is the new leader. {}", accepting_server(now), outcome(now))
     } else {
         format!("The other replicas still accept orders. {}", outcome(now))
     }
@@ -86,7 +90,8 @@ const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<Replicati
 }
 
 /// The guided runs. The first is the default.
-pub(super) const ALL: &[ScenarioOf<Replication>] = &[LEADER_DIES, ONE_MORE, ALL_OF_THEM, OWN_ORDER];
+pub(super) const ALL: &[ScenarioOf<Replication>] =
+    &[LEADER_DIES, SEMI_SYNCHRONOUS, FULLY_SYNCHRONOUS, OWN_ORDER];
 
 const LEADER_DIES: ScenarioOf<Replication> = Scenario {
     questions: &[Question {
@@ -120,7 +125,7 @@ const LEADER_DIES: ScenarioOf<Replication> = Scenario {
             say: |_| "Ann places order 1, a lamp.".to_owned(),
         },
         Cue {
-            when: |now| is_confirmed(now, ANN) && has_copied(now),
+            when: |now| is_acknowledged(now, ANN) && has_copied(now),
             act: |_| vec![BEN_ORDERS],
             say: |_| {
                 "Order 1 is acknowledged and stored on all three replicas. Now Ben places order 2, a book."
@@ -128,8 +133,8 @@ const LEADER_DIES: ScenarioOf<Replication> = Scenario {
             },
         },
         Cue {
-            when: |now| is_confirmed(now, BEN),
-            act: |now| vec![Intervention::Crash(taker(now))],
+            when: |now| is_acknowledged(now, BEN),
+            act: |now| vec![Intervention::Crash(accepting_server(now))],
             say: |now| {
                 format!(
                     "Ben receives the acknowledgment for order 2. At that moment, {} crashes.",
@@ -171,7 +176,7 @@ const LEADER_DIES: ScenarioOf<Replication> = Scenario {
     ..scenario("leader-dies", "The leader crashes")
 };
 
-const ONE_MORE: ScenarioOf<Replication> = Scenario {
+const SEMI_SYNCHRONOUS: ScenarioOf<Replication> = Scenario {
     questions: &[Question {
         id: "is-it-lost",
         text: "The leader acknowledges an order as soon as one follower has stored it. Then the leader crashes. The other follower, which never \
@@ -213,21 +218,26 @@ const ONE_MORE: ScenarioOf<Replication> = Scenario {
             say: |_| "Ben places order 1, a lamp.".to_owned(),
         },
         Cue {
-            when: |now| is_confirmed(now, BEN) && has_copied(now),
-            act: |now| vec![Intervention::Cut(taker(now), others(now)[1]), ANN_ORDERS],
+            when: |now| is_acknowledged(now, BEN) && has_copied(now),
+            act: |now| vec![Intervention::Cut(accepting_server(now), others(now)[1]), ANN_ORDERS],
             say: |now| {
                 format!(
                     "All replicas have order 1. Now the link from {} to {} fails, and Ann places order 2.",
-                    taker(now),
+                    accepting_server(now),
                     others(now)[1]
                 )
             },
         },
         Cue {
-            when: |now| is_confirmed(now, ANN) || now.since_cue() > 150,
-            act: |now| vec![Intervention::Crash(taker(now)), Intervention::fire_timer(others(now)[1], None)],
+            when: |now| is_acknowledged(now, ANN) || now.since_cue() > 150,
+            act: |now| {
+                vec![
+                    Intervention::Crash(accepting_server(now)),
+                    Intervention::fire_timer(others(now)[1], None),
+                ]
+            },
             say: |now| {
-                let status = if is_confirmed(now, ANN) { "acknowledged" } else { "not acknowledged yet" };
+                let status = if is_acknowledged(now, ANN) { "acknowledged" } else { "not acknowledged yet" };
                 format!(
                     "Order 2 is {status}. Now {} crashes. S3 lacks the order but is the first to time out.",
                     crashed(now)
@@ -243,13 +253,13 @@ const ONE_MORE: ScenarioOf<Replication> = Scenario {
     ..scenario("one-more", "Semi-synchronous failover")
 };
 
-const ALL_OF_THEM: ScenarioOf<Replication> = Scenario {
+const FULLY_SYNCHRONOUS: ScenarioOf<Replication> = Scenario {
     questions: &[Question {
         id: "next-order",
         text: "The leader acknowledges an order only after all three replicas have stored it. One follower crashes. What happens to the \
                next order?",
         choices: Choices::Answers(&["It is acknowledged", "It has to wait", "It is lost"]),
-        judge: |now, _, _| match is_confirmed(now, BEN) {
+        judge: |now, _, _| match is_acknowledged(now, BEN) {
             true => Judgement::answer(
                 0,
                 "In this mode, an order is acknowledged before all three replicas have it.",
@@ -272,16 +282,16 @@ const ALL_OF_THEM: ScenarioOf<Replication> = Scenario {
             say: |_| "Ann places order 1, a lamp.".to_owned(),
         },
         Cue {
-            when: |now| is_confirmed(now, ANN),
+            when: |now| is_acknowledged(now, ANN),
             act: |now| vec![Intervention::Crash(others(now)[1]), BEN_ORDERS],
             say: |now| {
                 format!("Order 1 is acknowledged. Now {} crashes, and Ben places order 2.", crashed(now))
             },
         },
         Cue {
-            when: |now| is_confirmed(now, BEN) || now.since_cue() > 900,
+            when: |now| is_acknowledged(now, BEN) || now.since_cue() > 900,
             act: |_| Vec::new(),
-            say: |now| match is_confirmed(now, BEN) {
+            say: |now| match is_acknowledged(now, BEN) {
                 true => "Order 2 is acknowledged despite the crash.".to_owned(),
                 false => {
                     "Ben is still waiting, even though two healthy replicas have stored order 2.".to_owned()
@@ -317,8 +327,8 @@ const OWN_ORDER: ScenarioOf<Replication> = Scenario {
             say: |_| "Ann places order 1, a lamp.".to_owned(),
         },
         Cue {
-            when: |now| is_confirmed(now, ANN),
-            act: |_| vec![ANN_LOOKS],
+            when: |now| is_acknowledged(now, ANN),
+            act: |_| vec![ANN_READS],
             say: |_| {
                 format!(
                     "Ann receives the acknowledgment and reads her orders from the nearest replica, {}.",

@@ -21,7 +21,7 @@ fn guided(scenario: &str, options: &str, seed: u64) -> Vec<&'static str> {
 }
 
 #[test]
-fn a_leader_that_confirms_alone_loses_what_it_has_confirmed_and_no_other_does() {
+fn only_a_leader_that_acknowledges_alone_loses_acknowledged_orders() {
     for seed in 0..20 {
         assert_eq!(guided("leader-dies", "way=asynchronous", seed), ["Durability"], "{seed}");
         for way in ["semi-synchronous", "synchronous", "leaderless"] {
@@ -31,7 +31,7 @@ fn a_leader_that_confirms_alone_loses_what_it_has_confirmed_and_no_other_does() 
 }
 
 #[test]
-fn a_second_copy_helps_if_whoever_takes_over_looks_for_it() {
+fn a_second_copy_helps_if_the_new_leader_looks_for_it() {
     for seed in 0..20 {
         assert_eq!(guided("one-more", "", seed), [""; 0], "{seed}");
         assert_eq!(guided("one-more", "latest=false", seed), ["Durability"], "{seed}");
@@ -39,7 +39,7 @@ fn a_second_copy_helps_if_whoever_takes_over_looks_for_it() {
 }
 
 #[test]
-fn two_of_three_and_two_of_three_lose_nothing_whatever_happens() {
+fn overlapping_quorums_lose_nothing_under_random_faults() {
     for (way, seed) in
         ["semi-synchronous", "synchronous"].into_iter().flat_map(|way| (0..300).map(move |seed| (way, seed)))
     {

@@ -40,13 +40,13 @@ impl Process for Node {
 
     fn step(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
-            Event::Start if out.id() == NodeId(0) && self.passed == 0 => self.take(1, out),
+            Event::Start if out.id() == NodeId(0) && self.passed == 0 => self.accept_token(1, out),
             Event::Start => {}
             Event::Receive { message: Message::Token(passed), .. } => {
                 if self.counts && passed <= self.passed {
                     return explain!(out, "ignores a token that it has already seen");
                 }
-                self.take(passed, out);
+                self.accept_token(passed, out);
             }
             Event::Timeout(()) | Event::Command(()) if self.has_token => {
                 let next = NodeId((out.id().0 + 1) % out.roster().servers);
@@ -60,7 +60,7 @@ impl Process for Node {
 }
 
 impl Node {
-    fn take(&mut self, passed: u32, out: &mut Effects<Self>) {
+    fn accept_token(&mut self, passed: u32, out: &mut Effects<Self>) {
         (self.has_token, self.passed) = (true, passed);
         out.persist(passed);
         explain!(out, "holds the token and may write");

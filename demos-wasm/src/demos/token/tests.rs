@@ -19,7 +19,7 @@ fn read(html: &str) -> String {
 }
 
 #[test]
-fn wherever_nodes_are_seen_or_heard_of_they_have_their_names() {
+fn nodes_use_their_display_names_in_text_and_labels() {
     let mut shell = Player::new(TOKEN, "f", Settings::default(), None).unwrap();
     for command in
         ["lab", "more", "select:1", "goto:9", "message:0", "cut:1:2", "next", "select:2", "event:5"]
@@ -40,7 +40,7 @@ fn wherever_nodes_are_seen_or_heard_of_they_have_their_names() {
 }
 
 #[test]
-fn a_guided_run_says_names_and_fields() {
+fn a_guided_run_expands_names_and_fields() {
     let mut run = TOKEN.open(&Settings::default()).unwrap();
     run.seek(60);
     let notes: Vec<&str> = run.records().iter().filter_map(|record| record.note.as_deref()).collect();
@@ -59,7 +59,7 @@ fn a_guided_run_says_names_and_fields() {
 }
 
 #[test]
-fn what_is_asked_is_a_word_in_the_link_and_the_usual_request_is_the_first_button() {
+fn requests_are_named_in_links_and_the_default_is_the_first_button() {
     let link_after = |command: &str| {
         let mut shell = Player::new(TOKEN, "f", Settings::default(), None).unwrap();
         shell.handle("lab", "");

@@ -26,9 +26,9 @@ use node::{BUYER, Buyer, Message, Node, PAYMENT, PRICE, Payment, Purse, Retry, R
 use truth::{Truth, paid, shop};
 
 /// The maximum number of customers to list by name.
-const FEW: usize = 5;
+const NAMED_CUSTOMERS_MAX: usize = 5;
 /// The queue length at which the last request times out before it is answered.
-const TOO_MANY: usize = 8;
+const OVERLOAD_THRESHOLD: usize = 8;
 
 options! {
     /// The options of the demo.
@@ -218,7 +218,7 @@ fn people(buyers: impl Iterator<Item = Buyer>) -> String {
     match &names[..] {
         [] => "none".to_owned(),
         [one] => one.clone(),
-        [rest @ .., last] if names.len() <= FEW => format!("{} and {last}", rest.join(", ")),
+        [rest @ .., last] if names.len() <= NAMED_CUSTOMERS_MAX => format!("{} and {last}", rest.join(", ")),
         more => format!("{} customers", more.len()),
     }
 }
@@ -239,8 +239,8 @@ fn view_of_payment(payment: &Payment) -> NodeView {
     let lamps: usize = payment.ledger.paid.values().sum();
     let taken = if lamps == 0 { String::new() } else { format!("charged €{}", lamps * PRICE) };
     let waiting = payment.queue.len();
-    let look = if waiting >= TOO_MANY { NodeStyle::Busy } else { NodeStyle::Plain };
-    let mut view = NodeView::new(look, taken).durable("total charged", format!("€{}", lamps * PRICE));
+    let record_html = if waiting >= OVERLOAD_THRESHOLD { NodeStyle::Busy } else { NodeStyle::Plain };
+    let mut view = NodeView::new(record_html, taken).durable("total charged", format!("€{}", lamps * PRICE));
     // A single request in progress is normal, so show the queue only if others are waiting behind it.
     if waiting > 1 {
         view.log = payment.queue.iter().map(waiting_request).collect();

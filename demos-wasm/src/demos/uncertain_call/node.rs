@@ -16,15 +16,15 @@ pub const BUYER: NodeId = NodeId(2);
 /// The price of a lamp, in euros.
 pub const PRICE: usize = 30;
 /// The time that the payment service takes to process a request, in milliseconds.
-pub(super) const WORK: u64 = 16;
+pub(super) const PROCESSING_TIME: u64 = 16;
 /// The shop's timeout for the first attempt, in milliseconds.
-const PATIENCE: u64 = 150;
+const RESPONSE_TIMEOUT: u64 = 150;
 /// The number of attempts that the shop makes for one payment before it gives up.
 const TRIES: u8 = 3;
 /// The time between customers, in milliseconds.
 pub(super) const NEXT_BUYER: u64 = 40;
 /// The time for which the payment service retains a request ID if IDs expire, in milliseconds on its own clock.
-const MEMORY: u64 = 1_000;
+const KEY_RETENTION: u64 = 1_000;
 
 /// A customer, numbered in order of arrival.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -160,13 +160,15 @@ impl Shop {
         self.came += 1;
         out.persist(Disk::Shop(self.came));
         explain!(routine, out, "takes {buyer}’s order and sends a request to charge €{PRICE}");
-        self.ask(Sale { buyer, tries: 0, until: 0 }, out);
+        self.send_charge(Sale { buyer, tries: 0, until: 0 }, out);
     }
 
-    fn ask(&mut self, mut sale: Sale, out: &mut Effects<Node>) {
+    fn send_charge(&mut self, mut sale: Sale, out: &mut Effects<Node>) {
         let patience = match self.rules.retry {
-            Retry::Backoff => out.random((PATIENCE << sale.tries)..=(PATIENCE << sale.tries) * 3 / 2),
-            Retry::Steady | Retry::Never => PATIENCE,
+            Retry::Backoff => {
+                out.random((RESPONSE_TIMEOUT << sale.tries)..=(RESPONSE_TIMEOUT << sale.tries) * 3 / 2)
+            }
+            Retry::Steady | Retry::Never => RESPONSE_TIMEOUT,
         };
         sale.tries += 1;
         sale.until = out.clock() + patience;
@@ -196,7 +198,7 @@ impl Shop {
                 let buyer = sale.buyer;
                 if sale.tries < TRIES && self.rules.retry != Retry::Never {
                     explain!(@weight, out, "times out waiting for {buyer}’s payment and retries");
-                    return self.ask(sale, out);
+                    return self.send_charge(sale, out);
                 }
                 explain!(@weight, out, "times out waiting for {buyer}’s payment and reports a failure");
                 self.given_up.push(buyer);
@@ -253,7 +255,7 @@ impl Payment {
         self.ledger
             .done
             .iter()
-            .map(move |(request, at)| (*request, self.rules.forgets && at + MEMORY <= clock))
+            .map(move |(request, at)| (*request, self.rules.forgets && at + KEY_RETENTION <= clock))
     }
 
     fn step(&mut self, event: Event<Node>, out: &mut Effects<Node>) {
@@ -262,7 +264,7 @@ impl Payment {
                 explain!(routine, out, "queues the request to charge {} €{PRICE}", request.buyer);
                 self.queue.push(request);
                 if self.queue.len() == 1 {
-                    out.set_timer(Timer::Work, WORK..=WORK);
+                    out.set_timer(Timer::Work, PROCESSING_TIME..=PROCESSING_TIME);
                 }
             }
             Event::Timeout(Timer::Work) => {
@@ -271,7 +273,7 @@ impl Payment {
                     self.charge(request, out);
                 }
                 if !self.queue.is_empty() {
-                    out.set_timer(Timer::Work, WORK..=WORK);
+                    out.set_timer(Timer::Work, PROCESSING_TIME..=PROCESSING_TIME);
                 }
             }
             Event::Start | Event::Command(()) | Event::Timeout(_) | Event::Receive { .. } => {}
@@ -283,7 +285,7 @@ impl Payment {
     fn charge(&mut self, request: RequestId, out: &mut Effects<Node>) {
         let (weight, buyer, clock) = (self.rules.weight(), request.buyer, out.clock());
         if self.rules.forgets {
-            self.ledger.done.retain(|(_, at)| *at + MEMORY > clock);
+            self.ledger.done.retain(|(_, at)| *at + KEY_RETENTION > clock);
         }
         if self.rules.ids && self.ledger.done.iter().any(|(done, _)| *done == request) {
             explain!(@weight, out, "recognizes the idempotency key and repeats its response without charging again");

@@ -2,7 +2,7 @@
 
 use super::node::{BUYER, Buyer, Message, PAYMENT, PRICE, Retry, SHOP};
 use super::truth::{backlog, paid, queue, shop};
-use super::{FEW, Options, TOO_MANY, UncertainCall, people};
+use super::{NAMED_CUSTOMERS_MAX, OVERLOAD_THRESHOLD, Options, UncertainCall, people};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
 use crate::lesson::{Choice, Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::{Intervention, Links, MessageId, Record};
@@ -13,11 +13,11 @@ const CLEO: Buyer = Buyer(2);
 const DAN: Buyer = Buyer(3);
 
 /// The number of consecutive abandoned requests that indicates a retry storm. A short delay causes fewer.
-const DROWNED: u16 = 60;
+const STORM_THRESHOLD: u16 = 60;
 /// The number of consecutive abandoned requests that is conclusive when the reader has caused them.
-const IN_VAIN: u16 = 20;
+const MISSION_STORM_THRESHOLD: u16 = 20;
 /// The time after which no further change is expected, in milliseconds.
-const LONG: u64 = 2_500;
+const SETTLE_TIME: u64 = 2_500;
 
 /// The number of lamps that a customer has paid for.
 fn lamps(now: &NowOf<'_, UncertainCall>, buyer: Buyer) -> usize {
@@ -25,7 +25,7 @@ fn lamps(now: &NowOf<'_, UncertainCall>, buyer: Buyer) -> usize {
 }
 
 /// The in-flight messages that match a predicate.
-fn under_way(now: &NowOf<'_, UncertainCall>, is_meant: impl Fn(Message) -> bool) -> Vec<MessageId> {
+fn matching_messages(now: &NowOf<'_, UncertainCall>, is_meant: impl Fn(Message) -> bool) -> Vec<MessageId> {
     now.world.flights().iter().filter(|flight| is_meant(flight.message)).map(|flight| flight.id).collect()
 }
 
@@ -35,7 +35,7 @@ fn retries(now: &NowOf<'_, UncertainCall>) -> bool {
 }
 
 /// Whether the shop has no pending payments and all messages have been handled.
-fn is_over(now: &NowOf<'_, UncertainCall>) -> bool {
+fn is_finished(now: &NowOf<'_, UncertainCall>) -> bool {
     let is_waiting = shop(now.world).is_some_and(|shop| shop.waits_for().len() > 0);
     now.world.messages_sent() > 0 && !is_waiting && backlog(now.world) == 0 && now.world.flights().is_empty()
 }
@@ -53,7 +53,7 @@ const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<Uncertain
 }
 
 /// All scenarios. The first is the default.
-pub(super) const ALL: &[ScenarioOf<UncertainCall>] = &[TWICE, SILENCE, KNOWN, STORM];
+pub(super) const ALL: &[ScenarioOf<UncertainCall>] = &[TWICE, SILENCE, DEDUPLICATED, STORM];
 
 const PRICES: Choices = Choices::Answers(&["€30", "€60", "Nothing"]);
 
@@ -76,11 +76,11 @@ fn how_much(now: &NowOf<'_, UncertainCall>, _: &[Record], _: Choice) -> Judgemen
 }
 
 /// A response is lost, and the shop retries.
-const LOST_ANSWER: &[CueOf<UncertainCall>] = &[
+const LOST_RESPONSE: &[CueOf<UncertainCall>] = &[
     Cue {
-        when: |now| lamps(now, ANN) > 0 || is_over(now),
+        when: |now| lamps(now, ANN) > 0 || is_finished(now),
         act: |now| {
-            under_way(now, |message| message == Message::Paid(ANN))
+            matching_messages(now, |message| message == Message::Paid(ANN))
                 .into_iter()
                 .map(Intervention::Drop)
                 .collect()
@@ -90,7 +90,7 @@ const LOST_ANSWER: &[CueOf<UncertainCall>] = &[
         },
     },
     wait(
-        |now| lamps(now, ANN) > 1 || now.ghost.known > 0 || is_over(now),
+        |now| lamps(now, ANN) > 1 || now.ghost.known > 0 || is_finished(now),
         |now| {
             match lamps(now, ANN) {
             2.. => "The shop timed out and retried. Payment treats the retry as a new request and charges another €30.".to_owned(),
@@ -102,7 +102,7 @@ const LOST_ANSWER: &[CueOf<UncertainCall>] = &[
         }
         },
     ),
-    wait(is_over, |now| {
+    wait(is_finished, |now| {
         let charged = lamps(now, ANN) * PRICE;
         if now.ghost.thanked().any(|buyer| buyer == ANN) {
             format!("Ann has paid €{charged} for one lamp. The shop saw a single successful payment.")
@@ -124,11 +124,11 @@ const TWICE: ScenarioOf<UncertainCall> = Scenario {
         request. Retrying is safe only if the operation is idempotent.",
     now_try: "Turn on the “ids” rule to add idempotency keys, then replay.",
     options: &[Options::ids.off()],
-    cues: LOST_ANSWER,
+    cues: LOST_RESPONSE,
     ..scenario("twice", "A timeout and a retry")
 };
 
-const KNOWN: ScenarioOf<UncertainCall> = Scenario {
+const DEDUPLICATED: ScenarioOf<UncertainCall> = Scenario {
     questions: &[Question {
         id: "how-much-with-ids",
         text: "Now each request carries a unique idempotency key, and Payment stores the keys it has \
@@ -139,7 +139,7 @@ const KNOWN: ScenarioOf<UncertainCall> = Scenario {
     answer: "With an idempotency key, a request can arrive twice and still take effect once. A network can’t \
         guarantee exactly-once delivery, but the receiver can discard duplicates.",
     now_try: "Turn off the “same-id” rule, so that each retry gets a new key, then replay.",
-    cues: LOST_ANSWER,
+    cues: LOST_RESPONSE,
     ..scenario("known", "A retry with an idempotency key")
 };
 
@@ -153,7 +153,7 @@ const SILENCE: ScenarioOf<UncertainCall> = Scenario {
             let buyers = || paid(now.world).map(|(buyer, _)| buyer);
             let right = match buyers().count() {
                 0 => 0,
-                FEW.. => 2,
+                NAMED_CUSTOMERS_MAX.. => 2,
                 _ => 1,
             };
             Judgement::answer(
@@ -174,7 +174,7 @@ const SILENCE: ScenarioOf<UncertainCall> = Scenario {
         Cue {
             when: |now| lamps(now, ANN) > 0,
             act: |now| {
-                let lost = under_way(now, |message| match message {
+                let lost = matching_messages(now, |message| match message {
                     Message::Paid(buyer) => buyer == ANN,
                     Message::Charge(id) => id.buyer == BEN,
                     _ => false,
@@ -189,7 +189,7 @@ const SILENCE: ScenarioOf<UncertainCall> = Scenario {
         Cue {
             when: |now| lamps(now, CLEO) > 0,
             act: |now| {
-                let late = under_way(now, |message| message == Message::Paid(CLEO));
+                let late = matching_messages(now, |message| message == Message::Paid(CLEO));
                 late.into_iter().map(|message| Intervention::Hold(Some(message))).collect()
             },
             say: |_| String::new(),
@@ -203,21 +203,21 @@ const SILENCE: ScenarioOf<UncertainCall> = Scenario {
             },
         },
         wait(
-            |now| shop(now.world).is_some_and(|shop| shop.given_up.len() == FEW),
+            |now| shop(now.world).is_some_and(|shop| shop.given_up.len() == NAMED_CUSTOMERS_MAX),
             |_| {
                 "The shop sees five identical timeouts and reports five failures. Each timeout has a different cause.".to_owned()
             },
         ),
         Cue {
-            when: |now| under_way(now, |message| matches!(message, Message::Sorry(_))).is_empty(),
+            when: |now| matching_messages(now, |message| matches!(message, Message::Sorry(_))).is_empty(),
             act: |now| {
-                let late = under_way(now, |message| message == Message::Paid(CLEO));
+                let late = matching_messages(now, |message| message == Message::Paid(CLEO));
                 let late = late.into_iter().map(|message| Intervention::Release(Some(message)));
                 late.chain([Intervention::Resume(PAYMENT)]).collect()
             },
             say: |_| String::new(),
         },
-        wait(is_over, |_| {
+        wait(is_finished, |_| {
             "Payment resumes and charges Dan and Eve, who have already been told that their payments failed."
                 .to_owned()
         }),
@@ -237,7 +237,7 @@ const STORM: ScenarioOf<UncertainCall> = Scenario {
         ]),
         judge: |now, _, _| {
             let vain = now.ghost.in_vain;
-            if vain >= DROWNED {
+            if vain >= STORM_THRESHOLD {
                 Judgement::answer(
                     2,
                     format!("The last {vain} responses all arrived after the shop had given up."),
@@ -272,9 +272,9 @@ const STORM: ScenarioOf<UncertainCall> = Scenario {
             },
         },
         wait(
-            |now| now.ghost.in_vain >= DROWNED || now.since_cue() > LONG,
+            |now| now.ghost.in_vain >= STORM_THRESHOLD || now.since_cue() > SETTLE_TIME,
             |now| {
-                if now.ghost.in_vain < DROWNED {
+                if now.ghost.in_vain < STORM_THRESHOLD {
                     return "Payment has cleared its backlog, and orders succeed again.".to_owned();
                 }
                 let given_up = shop(now.world).map_or(&[][..], |shop| &shop.given_up);
@@ -313,7 +313,7 @@ fn paid_twice(now: &NowOf<'_, UncertainCall>, _: &Links, _: &[Record]) -> Missio
 }
 
 /// Done when retries alone keep the payment service overloaded.
-fn storm_rages(now: &NowOf<'_, UncertainCall>, links: &Links, _: &[Record]) -> MissionStatus {
+fn retry_storm_status(now: &NowOf<'_, UncertainCall>, links: &Links, _: &[Record]) -> MissionStatus {
     let (wasted, queued) = (now.ghost.in_vain, queue(now.world).len());
     if !now.world.is_up(SHOP) || !now.world.is_up(PAYMENT) || links.any_broken() {
         return MissionStatus::Open(
@@ -325,7 +325,7 @@ fn storm_rages(now: &NowOf<'_, UncertainCall>, links: &Links, _: &[Record]) -> M
             "Without retries, the backlog clears by itself. Turn retries back on.".to_owned(),
         );
     }
-    if wasted >= IN_VAIN && queued >= TOO_MANY {
+    if wasted >= MISSION_STORM_THRESHOLD && queued >= OVERLOAD_THRESHOLD {
         let because = format!(
             "The fault is over, but the last {wasted} responses all came too late. With retries, the shop sends requests faster \
              than Payment can process them."
@@ -336,7 +336,9 @@ fn storm_rages(now: &NowOf<'_, UncertainCall>, links: &Links, _: &[Record]) -> M
         0 => format!(
             "Queue length: {queued}. Build up a backlog so long that the shop times out before Payment responds."
         ),
-        _ => format!("Queue length: {queued}. Consecutive late responses: {wasted} (you need {IN_VAIN})."),
+        _ => format!(
+            "Queue length: {queued}. Consecutive late responses: {wasted} (you need {MISSION_STORM_THRESHOLD})."
+        ),
     })
 }
 
@@ -366,7 +368,7 @@ pub(super) const MISSIONS: &[MissionOf<UncertainCall>] = &[
             ..scenario("finish-off", "Start a retry storm")
         },
         task: "Payment has spare capacity. Cause a brief fault after which Payment stays overloaded and every response comes too late.",
-        standing: storm_rages,
+        standing: retry_storm_status,
         solution: Solution::Run("seed=0;do=22.195.z2,59.700.a2"),
     },
 ];

@@ -40,21 +40,25 @@ impl Cluster {
     }
 
     /// Delivers or drops all matching messages.
-    fn post(&mut self, is_meant: impl Fn(&Message) -> bool, how: impl Fn(crate::sim::MessageId) -> Action) {
+    fn apply_to_messages(
+        &mut self,
+        is_meant: impl Fn(&Message) -> bool,
+        how: impl Fn(crate::sim::MessageId) -> Action,
+    ) {
         while let Some(flight) = self.world.flights().iter().find(|flight| is_meant(&flight.message)) {
             self.act(how(flight.id));
         }
     }
 
     fn deliver(&mut self, is_meant: impl Fn(&Message) -> bool) {
-        self.post(is_meant, Action::Deliver);
+        self.apply_to_messages(is_meant, Action::Deliver);
     }
 
     /// The payment service processes the request, its response is lost, and the shop times out.
-    fn lose_answer(&mut self) {
+    fn lose_response(&mut self) {
         self.deliver(|message| matches!(message, Message::Charge(_)));
         self.fire(Timer::Work);
-        self.post(|message| matches!(message, Message::Paid(_)), Action::Lose);
+        self.apply_to_messages(|message| matches!(message, Message::Paid(_)), Action::Lose);
         self.fire(Timer::Patience);
     }
 
@@ -64,7 +68,7 @@ impl Cluster {
 }
 
 #[test]
-fn a_lost_answer_costs_a_lamp_for_each_try_unless_payment_knows_the_request() {
+fn a_lost_response_causes_a_charge_per_attempt_without_deduplication() {
     for (rules, expected) in [
         (ALL, 1),
         (Rules { ids: false, ..ALL }, 3),
@@ -73,7 +77,7 @@ fn a_lost_answer_costs_a_lamp_for_each_try_unless_payment_knows_the_request() {
     ] {
         let mut cluster = Cluster::new(rules);
         while !cluster.world.flights().iter().any(|flight| matches!(flight.message, Message::Sorry(_))) {
-            cluster.lose_answer();
+            cluster.lose_response();
         }
         assert_eq!(cluster.lamps_paid(), expected, "{rules:?}");
         assert_eq!(shop(&cluster.world).unwrap().given_up, [ANN]);
@@ -81,18 +85,18 @@ fn a_lost_answer_costs_a_lamp_for_each_try_unless_payment_knows_the_request() {
 }
 
 #[test]
-fn an_id_protects_for_as_long_as_it_is_remembered() {
+fn an_idempotency_key_protects_until_it_expires() {
     for (clock, expected) in [(999, 1), (1_000, 2)] {
         let mut cluster = Cluster::new(Rules { forgets: true, ..ALL });
-        cluster.lose_answer();
+        cluster.lose_response();
         cluster.clock = clock;
-        cluster.lose_answer();
+        cluster.lose_response();
         assert_eq!(cluster.lamps_paid(), expected, "after {clock} ms");
     }
 }
 
 #[test]
-fn one_silence_has_five_causes() {
+fn a_missing_response_has_five_possible_causes() {
     let mut cluster = Cluster::new(ALL);
     let told = |cluster: &Cluster| fate(&cluster.world, &cluster.truth, ANN);
     let mut fates = vec![told(&cluster)];
@@ -100,10 +104,10 @@ fn one_silence_has_five_causes() {
     fates.push(told(&cluster));
     cluster.fire(Timer::Work);
     fates.push(told(&cluster));
-    cluster.post(|message| matches!(message, Message::Paid(_)), Action::Lose);
+    cluster.apply_to_messages(|message| matches!(message, Message::Paid(_)), Action::Lose);
     fates.push(told(&cluster));
     let mut cluster = Cluster::new(ALL);
-    cluster.post(|message| matches!(message, Message::Charge(_)), Action::Lose);
+    cluster.apply_to_messages(|message| matches!(message, Message::Charge(_)), Action::Lose);
     fates.push(told(&cluster));
     assert_eq!(fates.iter().filter(|fate| fate.starts_with("unpaid")).count(), 3, "{fates:?}");
     fates.sort_unstable();

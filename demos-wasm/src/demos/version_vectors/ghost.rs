@@ -90,7 +90,7 @@ impl GhostState {
             }
             (Action::Request(..), ..) => {
                 if let Some(command) = change.command {
-                    self.note_command(id, command, before.mechanism);
+                    self.record_command(id, command, before.mechanism);
                 }
             }
             (Action::Deliver(_), State::Client(_), Some(Message::Got(read))) => {
@@ -117,17 +117,17 @@ impl GhostState {
                 }
                 let has = &server.siblings.versions;
                 if before.state.siblings() != &server.siblings {
-                    self.note_discarded(id, before.state.siblings(), has);
+                    self.record_discarded(id, before.state.siblings(), has);
                 }
-                self.note_lost(id, &owed, has);
-                self.note_kept(id, has);
-                self.note_order(world, had.chain(told).chain(has));
+                self.check_lost_updates(id, &owed, has);
+                self.check_false_conflicts(id, has);
+                self.check_order(world, had.chain(told).chain(has));
             }
             _ => {}
         }
     }
 
-    fn note_command(
+    fn record_command(
         &mut self,
         client: NodeId,
         Command { deed, mark, server }: Command,
@@ -157,7 +157,7 @@ impl GhostState {
         self.writes.insert(mark, Write { name: WriteId { client, number }, history });
     }
 
-    fn note_discarded(&mut self, server: NodeId, before: &Siblings, after: &[Version]) {
+    fn record_discarded(&mut self, server: NodeId, before: &Siblings, after: &[Version]) {
         let gone = before.versions.iter().filter(|old| after.iter().all(|kept| kept.mark != old.mark));
         let is_lost = |old: &Version| !after.iter().any(|kept| self.has_seen(kept.mark, old.mark));
         let gone: Vec<Discarded> =
@@ -166,7 +166,7 @@ impl GhostState {
     }
 
     /// Checks that every dropped version has been seen by a remaining version.
-    fn note_lost(&mut self, id: NodeId, owed: &[Mark], has: &[Version]) {
+    fn check_lost_updates(&mut self, id: NodeId, owed: &[Mark], has: &[Version]) {
         let is_lost = |write: &&Mark| !has.iter().any(|kept| self.has_seen(kept.mark, **write));
         if let (None, Some(&lost)) = (&self.lost, owed.iter().filter(is_lost).min()) {
             let instead = has.first().map_or("stored nothing in its place".to_owned(), |kept| {
@@ -177,7 +177,7 @@ impl GhostState {
     }
 
     /// Checks that no version on a server has seen another version on that server.
-    fn note_kept(&mut self, id: NodeId, has: &[Version]) {
+    fn check_false_conflicts(&mut self, id: NodeId, has: &[Version]) {
         for (old, new) in has.iter().flat_map(|old| has.iter().map(move |new| (old.mark, new.mark))) {
             if self.kept.is_none() && self.order(old, new) == Order::Before {
                 let (old, new) = (self.name(old), self.name(new));
@@ -187,7 +187,7 @@ impl GhostState {
     }
 
     /// Checks the order of each version that passed through the server against every version on any server.
-    fn note_order<'a>(&mut self, world: &World<Node>, here: impl Iterator<Item = &'a Version>) {
+    fn check_order<'a>(&mut self, world: &World<Node>, here: impl Iterator<Item = &'a Version>) {
         for version in here {
             for node in world.servers().map(|server| &world.node(server).process) {
                 if self.misordered.is_some() || !node.mechanism.compares_versions() {

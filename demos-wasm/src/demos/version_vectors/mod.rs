@@ -109,7 +109,7 @@ const INVARIANTS: [Invariant<Node, GhostState>; 3] = [
 ];
 
 /// The cart actions in button order, with the names that links use for them.
-const DEEDS: [(&str, Deed); 13] = [
+const CART_ACTIONS: [(&str, Deed); 13] = [
     ("add-milk", Deed::Add(Item::Milk)),
     ("add-bread", Deed::Add(Item::Bread)),
     ("add-eggs", Deed::Add(Item::Eggs)),
@@ -128,13 +128,13 @@ const DEEDS: [(&str, Deed); 13] = [
 /// Every possible request: its ID in links (such as `add-milk-S2`), the server that it goes through, and the action.
 fn commands(servers: u8) -> impl Iterator<Item = (CommandId, NodeId, Deed)> {
     NodeId::all(servers).flat_map(|server| {
-        DEEDS.map(|(word, deed)| (CommandId::new(&format!("{word}-{server}")), server, deed))
+        CART_ACTIONS.map(|(word, deed)| (CommandId::new(&format!("{word}-{server}")), server, deed))
     })
 }
 
 /// The id of the request for an action via a server.
 fn request(action: Deed, server: NodeId) -> CommandId {
-    let word = DEEDS.iter().find(|(_, known)| *known == action).map_or("", |(word, _)| word);
+    let word = CART_ACTIONS.iter().find(|(_, known)| *known == action).map_or("", |(word, _)| word);
     CommandId::new(&format!("{word}-{server}"))
 }
 
@@ -249,14 +249,14 @@ impl Demo for VersionVectors {
         let siblings = node.disk.siblings();
         let union = siblings.union();
         let carts: Vec<String> = siblings.versions.iter().map(|version| version.cart.to_string()).collect();
-        let (look, writes) = match &node.disk {
+        let (record_html, writes) = match &node.disk {
             State::Client(client) => (NodeStyle::Client, client.writes),
             // The server has a conflict that a client must resolve.
             State::Server(server) if carts.len() > 1 => (NodeStyle::Busy, server.taken.values().sum()),
             State::Server(server) => (NodeStyle::Plain, server.taken.values().sum()),
         };
         let mut view =
-            NodeView::new(look, if carts.is_empty() { "empty".to_owned() } else { carts.join(" | ") })
+            NodeView::new(record_html, if carts.is_empty() { "empty".to_owned() } else { carts.join(" | ") })
                 .or(format!("merged: {union}"))
                 .or(union.to_string())
                 .or(siblings.count())

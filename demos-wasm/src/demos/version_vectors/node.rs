@@ -142,14 +142,14 @@ impl Process for Node {
             (State::Server(server), Event::Timeout(())) => {
                 explain!(routine, out, "sends its versions to the other servers (anti-entropy)");
                 out.set_timer((), GOSSIP_EVERY);
-                server.tell_the_others(out);
+                server.broadcast_state(out);
             }
             (State::Server(server), Event::Receive { from, message }) => match message {
                 Message::Get => {
                     explain!(routine, out, "replies to {from} with {}", server.siblings);
                     out.send(from, Message::Got(server.siblings.clone()));
                 }
-                Message::Put(put) => server.take(put, mechanism, out),
+                Message::Put(put) => server.accept_write(put, mechanism, out),
                 Message::Sync(theirs) => server.join(from, &theirs, mechanism, out),
                 // Only clients receive these messages.
                 Message::Got(_) | Message::Stored(_) | Message::Overtaken(_) => {}
@@ -168,7 +168,9 @@ impl Process for Node {
                 let servers = out.roster().servers.max(1);
                 out.send(NodeId((out.id().number() - 1) % servers), Message::Get);
             }
-            (State::Client(client), Event::Receive { message, .. }) => client.hear(message, mechanism, out),
+            (State::Client(client), Event::Receive { message, .. }) => {
+                client.handle_message(message, mechanism, out)
+            }
             (State::Client(client), Event::Command(command)) => client.act(command, mechanism, out),
             // Clients have no timers.
             (State::Client(_), Event::Timeout(())) => {}
@@ -181,14 +183,14 @@ impl Server {
         out.persist(State::Server(self.clone()));
     }
 
-    fn tell_the_others(&self, out: &mut Effects<Node>) {
+    fn broadcast_state(&self, out: &mut Effects<Node>) {
         for peer in out.peers() {
             out.send(peer, Message::Sync(self.siblings.clone()));
         }
     }
 
     /// Applies a client's write, unless the server has already accepted it or a later one.
-    fn take(&mut self, put: Put, mechanism: Mechanism, out: &mut Effects<Node>) {
+    fn accept_write(&mut self, put: Put, mechanism: Mechanism, out: &mut Effects<Node>) {
         let write = put.write;
         let latest = self.taken.entry(write.client).or_default();
         if write.number < *latest {
@@ -213,7 +215,7 @@ impl Server {
         }
         self.save(out);
         out.send(write.client, Message::Stored(write));
-        self.tell_the_others(out);
+        self.broadcast_state(out);
     }
 
     /// Merges another server's versions into this server's.
@@ -241,7 +243,7 @@ impl Client {
         out.persist(State::Client(self.clone()));
     }
 
-    fn hear(&mut self, message: Message, mechanism: Mechanism, out: &mut Effects<Node>) {
+    fn handle_message(&mut self, message: Message, mechanism: Mechanism, out: &mut Effects<Node>) {
         match message {
             Message::Got(siblings) => {
                 // With per-client entries, the client's own entry covers all of its writes, so its view must retain

@@ -31,12 +31,12 @@ pub(super) fn settled(now: &NowOf<'_, VersionVectors>) -> bool {
 }
 
 /// Whether no client is waiting and the servers have finished syncing.
-fn told(now: &NowOf<'_, VersionVectors>) -> bool {
+fn is_synced(now: &NowOf<'_, VersionVectors>) -> bool {
     settled(now) && now.world.flights().is_empty()
 }
 
 /// Whether S2 has finished syncing to S1 and no client is waiting.
-fn s1_was_told(now: &NowOf<'_, VersionVectors>) -> bool {
+fn s1_is_synced(now: &NowOf<'_, VersionVectors>) -> bool {
     let is_telling = |message: &Message| matches!(message, Message::Sync(_));
     settled(now) && !now.world.flights().iter().any(|flight| flight.from == S2 && is_telling(&flight.message))
 }
@@ -51,12 +51,12 @@ fn ask(client: u8, deed: Deed, server: u8) -> Intervention {
     Intervention::Request(NodeId::client(client - 1), request(deed, NodeId(server - 1)))
 }
 
-fn cut() -> Vec<Intervention> {
+fn partition_servers() -> Vec<Intervention> {
     vec![Intervention::Cut(S1, S2), Intervention::Cut(S2, S1)]
 }
 
 /// The partition heals, and S2 sends its versions.
-fn meet(_: &NowOf<'_, VersionVectors>) -> Vec<Intervention> {
+fn reconnect_servers(_: &NowOf<'_, VersionVectors>) -> Vec<Intervention> {
     vec![
         Intervention::restore_link(S1, S2),
         Intervention::restore_link(S2, S1),
@@ -86,7 +86,7 @@ const fn silently(act: fn(&NowOf<'_, VersionVectors>) -> Vec<Intervention>) -> C
 }
 
 pub(super) const BOOK_IS_ADDED: CueOf<VersionVectors> = silently(|_| vec![ask(1, Add(Book), 1)]);
-pub(super) const BOOK_IS_READ: CueOf<VersionVectors> = Cue { when: told, ..silently(both_read) };
+pub(super) const BOOK_IS_READ: CueOf<VersionVectors> = Cue { when: is_synced, ..silently(both_read) };
 
 /// Whether the two cues above have fired and no client is waiting.
 pub(super) fn both_show_the_book(now: &NowOf<'_, VersionVectors>) -> bool {
@@ -143,7 +143,7 @@ fn milk_is_there(now: &NowOf<'_, VersionVectors>, lost: &str, kept: &str) -> Jud
 
 const YES_OR_NO: Choices = Choices::Answers(&["Yes", "No"]);
 
-const ANCESTOR_ASKS: QuestionOf<VersionVectors> = Question {
+const ANCESTOR_QUESTION: QuestionOf<VersionVectors> = Question {
     id: "two-writes",
     text: "During a network partition, the phone adds milk via S1 and the laptop adds bread via S2. What does S1 store after the servers sync?",
     choices: Choices::Answers(&[
@@ -161,7 +161,7 @@ const ANCESTOR_ASKS: QuestionOf<VersionVectors> = Question {
     },
 };
 
-const LOST_UPDATE_ASKS: QuestionOf<VersionVectors> = Question {
+const LOST_UPDATE_QUESTION: QuestionOf<VersionVectors> = Question {
     id: "is-the-milk-there",
     text: "Both devices have read the empty cart. The phone adds milk via S1, and then the laptop adds bread via the same server. Is the milk still in the cart?",
     choices: YES_OR_NO,
@@ -174,7 +174,7 @@ const LOST_UPDATE_ASKS: QuestionOf<VersionVectors> = Question {
     },
 };
 
-const EXPLOSION_ASKS: QuestionOf<VersionVectors> = Question {
+const EXPLOSION_QUESTION: QuestionOf<VersionVectors> = Question {
     id: "how-many-versions",
     text: "Two devices take turns editing one cart, and neither sees the other’s latest edit before it writes. How many versions does S1 store after six edits?",
     choices: Choices::Answers(&["One", "Two", "One for every edit"]),
@@ -191,7 +191,7 @@ const EXPLOSION_ASKS: QuestionOf<VersionVectors> = Question {
     },
 };
 
-const RESURRECTION_ASKS: QuestionOf<VersionVectors> = Question {
+const RESURRECTION_QUESTION: QuestionOf<VersionVectors> = Question {
     id: "taken-out",
     text: "While the servers are partitioned, you remove the book on your phone and add bread on your laptop. What is in your cart after the servers reconnect?",
     choices: Choices::Answers(&["Bread", "Book and bread", "Nothing"]),
@@ -209,7 +209,7 @@ const RESURRECTION_ASKS: QuestionOf<VersionVectors> = Question {
     },
 };
 
-const PRUNING_ASKS: QuestionOf<VersionVectors> = Question {
+const PRUNING_QUESTION: QuestionOf<VersionVectors> = Question {
     id: "is-the-milk-back",
     text: "The phone adds milk, and the laptop removes it. S2 misses the removal and later sends its old version to S1. Does the milk come back?",
     choices: YES_OR_NO,
@@ -222,7 +222,7 @@ const PRUNING_ASKS: QuestionOf<VersionVectors> = Question {
     },
 };
 
-const FORGETFUL_ASKS: QuestionOf<VersionVectors> = Question {
+const FORGETFUL_QUESTION: QuestionOf<VersionVectors> = Question {
     id: "lost-cookie",
     text: "The phone adds milk and then loses its cookies, so it shows an empty cart. Then it adds bread. Is the milk still in the cart?",
     choices: YES_OR_NO,
@@ -236,14 +236,14 @@ const FORGETFUL_ASKS: QuestionOf<VersionVectors> = Question {
 };
 
 const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
-    questions: &[ANCESTOR_ASKS],
+    questions: &[ANCESTOR_QUESTION],
     answer: "Neither device had seen the other’s write, and the vectors show that without any timestamps. Both servers keep the two versions until a device merges them.",
     now_try: "On the phone, read from S1 and then add eggs. How many versions remain?",
     options: &[Options::mechanism.named("dotted")],
     opening: has_opened,
     cues: &[
         then(
-            |_| cut(),
+            |_| partition_servers(),
             |_| "A network partition separates S1 from S2. Both devices have read the empty cart.".to_owned(),
         ),
         then(
@@ -252,14 +252,14 @@ const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
                 "The phone adds milk via S1 while the laptop adds bread via S2. Each server will accept its write without consulting the other.".to_owned()
             },
         ),
-        then(meet, |now| {
+        then(reconnect_servers, |now| {
             format!(
                 "S1 has stored the milk, and S2 has stored the bread. {} The partition heals, and S2 sends its version.",
                 legend(now)
             )
         }),
         Cue {
-            when: s1_was_told,
+            when: s1_is_synced,
             act: nothing,
             say: |now| {
                 format!(
@@ -297,8 +297,8 @@ const RECONCILIATION: ScenarioOf<VersionVectors> = Scenario {
     options: &[Options::mechanism.named("per-server")],
     opening: |now| now.cues_given() >= 3,
     cues: &[
-        silently(|_| [cut(), vec![ask(1, Add(Milk), 1), ask(2, Add(Bread), 2)]].concat()),
-        silently(meet),
+        silently(|_| [partition_servers(), vec![ask(1, Add(Milk), 1), ask(2, Add(Bread), 2)]].concat()),
+        silently(reconnect_servers),
         Cue { when: servers_agree, ..silently(nothing) },
         Cue {
             when: |now| now.since_cue() > 100,
@@ -341,7 +341,7 @@ const RECONCILIATION: ScenarioOf<VersionVectors> = Scenario {
 };
 
 const LOST_UPDATE: ScenarioOf<VersionVectors> = Scenario {
-    questions: &[LOST_UPDATE_ASKS],
+    questions: &[LOST_UPDATE_QUESTION],
     answer: "With one vector entry per server, the milk is lost. S1 counts the cart with bread as its second write, and [A:2] dominates [A:1] even though the laptop never saw the milk. A dotted version vector avoids this lost update by recording a write’s identity separately from what the device had seen.",
     now_try: "Change the versioning scheme to “Dotted version vectors”, and then to “One entry per client”. Why does each of them keep the milk?",
     options: &[Options::mechanism.named("per-server")],
@@ -377,7 +377,7 @@ const LOST_UPDATE: ScenarioOf<VersionVectors> = Scenario {
 };
 
 const EXPLOSION: ScenarioOf<VersionVectors> = Scenario {
-    questions: &[EXPLOSION_ASKS],
+    questions: &[EXPLOSION_QUESTION],
     answer: "At most two writes are concurrent at any time, so dotted version vectors keep two siblings. With one vector for all siblings, S1 knows that the device missed a version but not which one, so it keeps all six. This is called sibling explosion.",
     now_try: "On the phone, read from S1 and then add an item, with no other write in between. What happens to the siblings?",
     options: &[Options::mechanism.named("per-object")],
@@ -434,7 +434,7 @@ const EXPLOSION: ScenarioOf<VersionVectors> = Scenario {
 };
 
 const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
-    questions: &[RESURRECTION_ASKS],
+    questions: &[RESURRECTION_QUESTION],
     answer: "The two writes were concurrent, so the server kept both carts. A union of the carts cannot distinguish a removed item from one that was never added, so the book returns. Amazon’s shopping cart had this anomaly (DeCandia et al., 2007, §4.4).",
     now_try: "The phone has now read both versions. Remove the book again. Does it come back this time?",
     options: &[Options::mechanism.named("dotted")],
@@ -444,7 +444,7 @@ const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
         BOOK_IS_READ,
         then(
             |_| {
-                let mut acts = cut();
+                let mut acts = partition_servers();
                 acts.extend([ask(1, Remove(Book), 1), ask(2, Add(Bread), 2)]);
                 acts
             },
@@ -455,14 +455,14 @@ const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
         ),
         // Reading gives each device a context that includes its own write.
         silently(both_read),
-        then(meet, |now| {
+        then(reconnect_servers, |now| {
             format!(
                 "Each server has stored a different cart. {} Overnight, the partition heals.",
                 legend(now)
             )
         }),
         Cue {
-            when: s1_was_told,
+            when: s1_is_synced,
             act: |_| vec![ask(1, Read, 1)],
             say: |now| {
                 format!(
@@ -482,7 +482,7 @@ const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
 };
 
 const PRUNING: ScenarioOf<VersionVectors> = Scenario {
-    questions: &[PRUNING_ASKS],
+    questions: &[PRUNING_QUESTION],
     answer: "Pruning a vector causes false conflicts. Without the entry for the phone, the newest version no longer records that its writer had seen the milk. The old version looks concurrent, and the union brings the milk back.",
     now_try: "Set “Vector size limit” to 2, and then to 3. How many entries do three devices need? Then set it to 0, select S1, and prune its vectors yourself.",
     options: &[Options::mechanism.named("per-client"), Options::clients.is(3), Options::entries.is(1)],
@@ -491,9 +491,9 @@ const PRUNING: ScenarioOf<VersionVectors> = Scenario {
     cues: &[
         silently(|_| vec![ask(1, Add(Milk), 1)]),
         Cue {
-            when: told,
+            when: is_synced,
             act: |_| {
-                let mut acts = cut();
+                let mut acts = partition_servers();
                 acts.push(ask(2, Read, 1));
                 acts
             },
@@ -520,14 +520,14 @@ const PRUNING: ScenarioOf<VersionVectors> = Scenario {
             },
         ),
         silently(|_| vec![ask(3, Add(Bread), 1)]),
-        then(meet, |now| {
+        then(reconnect_servers, |now| {
             format!(
                 "{}, which is out of date. The partition heals, and S2 sends that version to S1.",
                 has(now, S2)
             )
         }),
         Cue {
-            when: s1_was_told,
+            when: s1_is_synced,
             act: nothing,
             say: |now| {
                 let what = match count(now) {
@@ -545,7 +545,7 @@ const PRUNING: ScenarioOf<VersionVectors> = Scenario {
 };
 
 const FORGETFUL: ScenarioOf<VersionVectors> = Scenario {
-    questions: &[FORGETFUL_ASKS],
+    questions: &[FORGETFUL_QUESTION],
     answer: "With one vector entry per device, a write is lost. The second write from the phone dominates the first, although the device had forgotten the milk. A node that assigns numbers to writes must also remember those writes, and servers do that more reliably than clients.",
     now_try: "Replay the run. After the phone loses its cookies, make it read from S1 before you resume.",
     options: &[Options::mechanism.named("per-client")],

@@ -13,7 +13,7 @@ pub const SERVER: NodeId = NodeId(0);
 /// The parent znode of the queue.
 pub const QUEUE: &str = "/lock";
 /// The path prefix of the znodes in the queue, which is followed by a sequence number.
-const PLACE: &str = "/lock/n-";
+const ZNODE_PREFIX: &str = "/lock/n-";
 
 /// The time that a session survives without a heartbeat. All times in this module are in milliseconds.
 pub(super) const TIMEOUT: u64 = 800;
@@ -21,7 +21,7 @@ pub(super) const TIMEOUT: u64 = 800;
 /// ZooKeeper's `ClientCnxn`, this is two thirds of the session timeout.
 const READ_TIMEOUT: u64 = TIMEOUT * 2 / 3;
 /// A client's heartbeat interval, which is also its request timeout.
-const BEAT: RangeInclusive<u64> = 220..=260;
+const HEARTBEAT_INTERVAL: RangeInclusive<u64> = 220..=260;
 /// The time for which a client holds the lock.
 const WORK: RangeInclusive<u64> = 1_000..=1_300;
 /// The time that a client waits before it requests the lock again.
@@ -125,7 +125,7 @@ impl Default for Server {
 
 /// The sequence number of a znode in the queue.
 pub fn number(place: &str) -> u32 {
-    place.trim_start_matches(PLACE).parse().unwrap_or(0)
+    place.trim_start_matches(ZNODE_PREFIX).parse().unwrap_or(0)
 }
 
 /// The display name of a znode in the queue, such as `lock-3`. ZooKeeper pads the number to ten digits.
@@ -172,7 +172,7 @@ impl Server {
                     out.persist(self.disk());
                 }
             }
-            Event::Receive { from, message } => self.answer(rules, from, message, out),
+            Event::Receive { from, message } => self.handle_request(rules, from, message, out),
         }
         let told = self.watches.fire(&self.tree.events_after(before));
         for client in told.iter().filter_map(|(session, ..)| self.clients.get(session)) {
@@ -185,7 +185,7 @@ impl Server {
         }
     }
 
-    fn answer(&mut self, rules: Rules, from: NodeId, message: Message, out: &mut Effects<Node>) {
+    fn handle_request(&mut self, rules: Rules, from: NodeId, message: Message, out: &mut Effects<Node>) {
         let until = out.clock() + TIMEOUT;
         let (Message::Create(session, _)
         | Message::List(session)
@@ -210,7 +210,9 @@ impl Server {
             Message::Create(_, asked) => {
                 if asked > client.created.0 || !rules.once {
                     let owner = rules.ephemeral.then_some(session);
-                    let Ok(place) = self.tree.create(PLACE, &from.to_string(), owner, true) else { return };
+                    let Ok(place) = self.tree.create(ZNODE_PREFIX, &from.to_string(), owner, true) else {
+                        return;
+                    };
                     explain!(out, "creates {} for {from}", znode(&place));
                     client.created = (asked, place);
                     out.persist(self.disk());
@@ -299,7 +301,7 @@ impl Till {
         );
         if self.phase == Phase::Holds {
             explain!(out, "stops using the lock, because its session may expire");
-            self.go_on(Phase::Looks, out);
+            self.enter_phase(Phase::Looks, out);
         }
     }
 
@@ -315,7 +317,7 @@ impl Till {
     }
 
     /// Sends the request for the current phase, and retries it if no response arrives.
-    fn ask(&self, out: &mut Effects<Node>) {
+    fn send_request(&self, out: &mut Effects<Node>) {
         let message = match (self.session, &self.phase) {
             (None, _) => Message::Connect,
             (Some(session), Phase::Joins) => Message::Create(session, self.asked),
@@ -324,19 +326,19 @@ impl Till {
             (Some(_), Phase::Outside | Phase::Waits(_) | Phase::Holds) => return,
         };
         out.send(SERVER, message);
-        out.set_timer(Timer::Work, BEAT);
+        out.set_timer(Timer::Work, HEARTBEAT_INTERVAL);
     }
 
-    fn go_on(&mut self, phase: Phase, out: &mut Effects<Node>) {
+    fn enter_phase(&mut self, phase: Phase, out: &mut Effects<Node>) {
         self.phase = phase;
-        self.ask(out);
+        self.send_request(out);
     }
 
     fn step(&mut self, rules: Rules, event: Event<Node>, out: &mut Effects<Node>) {
         match event {
             Event::Start => {
-                self.ask(out);
-                out.set_timer(Timer::Beat, BEAT);
+                self.send_request(out);
+                out.set_timer(Timer::Beat, HEARTBEAT_INTERVAL);
             }
             Event::Timeout(Timer::Beat) => {
                 explain!(routine, out, "sends a heartbeat");
@@ -347,18 +349,18 @@ impl Till {
                     (Some(session), _) => out.send(SERVER, Message::Ping(session)),
                     (None, _) => {}
                 }
-                out.set_timer(Timer::Beat, BEAT);
+                out.set_timer(Timer::Beat, HEARTBEAT_INTERVAL);
             }
             Event::Timeout(Timer::Connection) => self.disconnect(out),
             Event::Command(()) | Event::Timeout(_) if self.phase == Phase::Holds => {
                 explain!(out, "releases the lock");
-                self.go_on(Phase::Leaves, out);
+                self.enter_phase(Phase::Leaves, out);
             }
             Event::Timeout(_) if self.phase == Phase::Outside && self.session.is_some() => self.join(out),
-            Event::Timeout(_) => self.ask(out),
+            Event::Timeout(_) => self.send_request(out),
             Event::Command(()) => {}
             Event::Receive { message, .. } => {
-                self.hear(rules, message, out);
+                self.handle_message(rules, message, out);
                 self.refresh_connection(out);
             }
         }
@@ -367,10 +369,10 @@ impl Till {
     fn join(&mut self, out: &mut Effects<Node>) {
         explain!(routine, out, "requests the lock by creating a sequential znode");
         self.asked += 1;
-        self.go_on(Phase::Joins, out);
+        self.enter_phase(Phase::Joins, out);
     }
 
-    fn hear(&mut self, rules: Rules, message: Message, out: &mut Effects<Node>) {
+    fn handle_message(&mut self, rules: Rules, message: Message, out: &mut Effects<Node>) {
         match message {
             Message::Connected(session) if self.session.is_none() && Some(session) > self.latest => {
                 (self.session, self.latest) = (Some(session), Some(session));
@@ -381,7 +383,7 @@ impl Till {
                 if self.phase == Phase::Joins && (Some(session), asked) == (self.session, self.asked) =>
             {
                 self.place = place;
-                self.go_on(Phase::Looks, out);
+                self.enter_phase(Phase::Looks, out);
             }
             // A list that lacks the client's own znode is from an earlier attempt.
             Message::Queue(queue) if self.phase == Phase::Looks && queue.contains(&self.place) => {
@@ -403,7 +405,7 @@ impl Till {
             }
             Message::Event if matches!(self.phase, Phase::Waits(_)) => {
                 explain!(out, "is woken by its watch and lists the queue again");
-                self.go_on(Phase::Looks, out);
+                self.enter_phase(Phase::Looks, out);
             }
             Message::Deleted(place) if self.phase == Phase::Leaves && place == self.place => {
                 (self.phase, self.place) = (Phase::Outside, String::new());
@@ -412,7 +414,7 @@ impl Till {
             Message::Expired(session) if self.session == Some(session) => {
                 explain!(out, "learns that its session has expired, and opens a new one");
                 *self = Self { latest: self.latest, ..Self::default() };
-                self.ask(out);
+                self.send_request(out);
             }
             // Ignore responses that the client is no longer waiting for.
             _ => {}

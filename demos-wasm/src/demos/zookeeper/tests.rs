@@ -40,7 +40,7 @@ fn each_question_has_the_answer_that_its_rules_give_with_every_seed() {
 
 /// Messages arrive in the order in which they were sent, and client timers fire only when nothing else is happening.
 #[test]
-fn while_nobody_is_late_one_has_the_lock_and_it_goes_round_in_the_order_of_the_queue() {
+fn without_delays_one_client_at_a_time_holds_the_lock_in_queue_order() {
     let rules = Rules { predecessor: true, once: true, ephemeral: true };
     let tills = vec![Node::Till(rules, Till::default()); 4];
     let mut world = World::new([Node::Server(rules, Server::default())].into_iter().chain(tills));

@@ -210,8 +210,9 @@ impl Demo for ZooKeeperReads {
             Node::Office(..) => NodeView::new(NodeStyle::Plain, ""),
             Node::Shop(shop) => {
                 let price = shop.seen.last().map_or("–".to_owned(), |(_, price)| price.to_string());
-                let look = if shop.phase() == Phase::Idle { NodeStyle::Plain } else { NodeStyle::Asking };
-                NodeView::new(look, format!("shows €{price}"))
+                let record_html =
+                    if shop.phase() == Phase::Idle { NodeStyle::Plain } else { NodeStyle::Asking };
+                NodeView::new(record_html, format!("shows €{price}"))
                     .volatile("price", price)
                     .volatile("notifications", shop.told)
             }

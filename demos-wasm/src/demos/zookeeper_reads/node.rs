@@ -22,7 +22,7 @@ const PRICE: &str = "/price";
 pub(super) const FIRST_PRICE: u32 = 10;
 
 /// The time that a node waits for a response before it retries, in milliseconds.
-const PATIENCE: RangeInclusive<u64> = 400..=500;
+const RETRY_TIMEOUT: RangeInclusive<u64> = 400..=500;
 
 /// The number of times that the follower retransmits a notification before it closes the connection. This takes about
 /// two seconds.
@@ -143,7 +143,7 @@ impl Server {
         self.log.last().copied().unwrap_or(FIRST_PRICE)
     }
 
-    fn carry_out(&mut self, price: u32, out: &mut Effects<Node>) {
+    fn apply_change(&mut self, price: u32, out: &mut Effects<Node>) {
         self.log.push(price);
         if !self.watches.fire(&[(PRICE.to_owned(), EventKind::DataChanged)]).is_empty() {
             self.notify(Message::Event, out);
@@ -206,7 +206,7 @@ impl Server {
     fn follow(&self, out: &mut Effects<Node>) {
         explain!(routine, out, "reports its latest zxid to the leader");
         out.send(LEADER, Message::Follow(self.zxid()));
-        out.set_timer((), PATIENCE);
+        out.set_timer((), RETRY_TIMEOUT);
     }
 
     fn step(&mut self, rules: Rules, event: Event<Node>, out: &mut Effects<Node>) {
@@ -226,7 +226,7 @@ impl Server {
                 if raises == self.zxid() + 1 {
                     let price = self.price() + 1;
                     explain!(out, "commits the price €{price} as zxid {raises}");
-                    self.carry_out(price, out);
+                    self.apply_change(price, out);
                     out.persist(Disk::Server(self.log.clone()));
                     out.send(FOLLOWER, Message::Changes(raises, vec![price]));
                 }
@@ -236,7 +236,7 @@ impl Server {
                 let rest = self.log.iter().skip(known as usize).copied().collect();
                 out.send(from, Message::Changes(known + 1, rest));
             }
-            Message::Changes(first, prices) => self.hear(rules, first, &prices, out),
+            Message::Changes(first, prices) => self.receive_changes(rules, first, &prices, out),
             Message::Sync(number) if out.id() == LEADER => {
                 out.send(from, Message::Synced(number, self.zxid()))
             }
@@ -265,7 +265,7 @@ impl Server {
     }
 
     /// Handles changes from the leader.
-    fn hear(&mut self, rules: Rules, first: Zxid, prices: &[u32], out: &mut Effects<Node>) {
+    fn receive_changes(&mut self, rules: Rules, first: Zxid, prices: &[u32], out: &mut Effects<Node>) {
         if rules.order && first > self.zxid() + 1 {
             explain!(
                 out,
@@ -277,7 +277,7 @@ impl Server {
         let known = if rules.order { self.zxid() + 1 - first } else { 0 };
         for price in prices.iter().skip(known as usize) {
             explain!(routine, out, "applies the price €{price}");
-            self.carry_out(*price, out);
+            self.apply_change(*price, out);
         }
         out.persist(Disk::Server(self.log.clone()));
     }
@@ -312,7 +312,7 @@ impl Shop {
         self.requests.pending().unwrap_or_default()
     }
 
-    fn ask(&mut self, phase: Phase, out: &mut Effects<Node>) {
+    fn begin_request(&mut self, phase: Phase, out: &mut Effects<Node>) {
         out.persist(Disk::Shop(self.requests.begin(phase)));
         self.send(out);
     }
@@ -320,19 +320,19 @@ impl Shop {
     fn send(&mut self, out: &mut Effects<Node>) {
         let Some((number, phase)) = self.requests.next_try() else { return };
         out.send(FOLLOWER, if phase == Phase::Syncs { Message::Sync(number) } else { Message::Get(number) });
-        out.set_timer((), PATIENCE);
+        out.set_timer((), RETRY_TIMEOUT);
     }
 
     fn step(&mut self, event: Event<Node>, out: &mut Effects<Node>) {
         match event {
             Event::Command(Command::SyncAndRead) => {
                 explain!(out, "calls sync before it reads");
-                self.ask(Phase::Syncs, out);
+                self.begin_request(Phase::Syncs, out);
             }
-            Event::Start | Event::Command(_) => self.ask(Phase::Reads, out),
+            Event::Start | Event::Command(_) => self.begin_request(Phase::Reads, out),
             Event::Timeout(()) => self.send(out),
             Event::Receive { message: Message::Synced(number, _), .. } if self.requests.waits_for(number) => {
-                self.ask(Phase::Reads, out);
+                self.begin_request(Phase::Reads, out);
             }
             Event::Receive { message: Message::Price(number, zxid, price), .. }
                 if self.requests.waits_for(number) =>
@@ -347,7 +347,7 @@ impl Shop {
                 self.told += 1;
                 // A pending sync is followed by a read anyway.
                 if self.phase() != Phase::Syncs {
-                    self.ask(Phase::Reads, out);
+                    self.begin_request(Phase::Reads, out);
                 }
             }
             Event::Receive { message: Message::Reconnect, .. } if self.phase() == Phase::Idle => {
@@ -360,7 +360,7 @@ impl Shop {
                     out,
                     "reads the price, because a persistent watch doesn’t report changes made during a disconnect"
                 );
-                self.ask(Phase::Reads, out);
+                self.begin_request(Phase::Reads, out);
             }
             // Ignore responses that the shop is no longer waiting for.
             Event::Receive { .. } => {}
@@ -427,7 +427,7 @@ impl Process for Node {
                     }
                     _ => {}
                 }
-                if done < raises { out.set_timer((), PATIENCE) } else { out.cancel_timer(()) }
+                if done < raises { out.set_timer((), RETRY_TIMEOUT) } else { out.cancel_timer(()) }
             }
         }
     }

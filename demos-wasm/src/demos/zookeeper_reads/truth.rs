@@ -48,11 +48,11 @@ impl Truth {
             && let Node::Shop(after) = &world.node(id).process
         {
             let message = change.envelope.as_ref().map(|envelope| &envelope.message);
-            self.see_shop(world, before, after, matches!(message, Some(Message::Synced(..))));
+            self.observe_shop(world, before, after, matches!(message, Some(Message::Synced(..))));
         }
     }
 
-    fn see_shop(&mut self, world: &World<Node>, before: &Shop, after: &Shop, is_synced: bool) {
+    fn observe_shop(&mut self, world: &World<Node>, before: &Shop, after: &Shop, is_synced: bool) {
         if after.requests.serial() != before.requests.serial() {
             if after.phase() == Phase::Syncs {
                 self.synced = Some(latest(world));

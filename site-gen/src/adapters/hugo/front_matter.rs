@@ -18,7 +18,7 @@ pub(super) fn read(source: &Source<'_>) -> Option<Value> {
     }
     let text = source.text().trim_start();
     if text.starts_with("---") || text.starts_with("+++") {
-        let values = guard::tried(|| front_matter_values(text)).flatten();
+        let values = guard::catch_panic(|| front_matter_values(text)).flatten();
         return Some(values.map_or(Value::Null, Value::from_iter));
     }
     if text.starts_with("#+") {

@@ -12,13 +12,16 @@ const LIST_KINDS: [&str; 4] = ["home", "section", "taxonomy", "term"];
 
 /// The notes for a project. `file` is the name of its main configuration file.
 pub(super) fn report(site: &Located<'_>, settings: &Settings, file: &str) -> Vec<Diagnostic> {
-    let mut lost = vec!["any further pages of long lists (`page/2/`)".to_owned()];
-    lost.extend(other_formats(settings).into_iter().map(|format| match format.as_str() {
+    let mut omission_warning = vec!["any further pages of long lists (`page/2/`)".to_owned()];
+    omission_warning.extend(other_formats(settings).into_iter().map(|format| match format.as_str() {
         "rss" => "the RSS feeds (`index.xml`)".to_owned(),
         _ => format!("the files in the output format `{format}`"),
     }));
-    lost.reverse();
-    [lost_urls(file, &lost.join(" and "))].into_iter().chain(robots_template(site, settings)).collect()
+    omission_warning.reverse();
+    [lost_urls(file, &omission_warning.join(" and "))]
+        .into_iter()
+        .chain(robots_template(site, settings))
+        .collect()
 }
 
 /// Whether `disableKinds` has this kind.

@@ -51,9 +51,9 @@ impl Place {
 }
 
 /// The maximum number of bytes of a line that a place stores. One line can have ten thousand places.
-const LINE_KEPT: usize = 400;
+const SNIPPET_BYTES_MAX: usize = 400;
 /// The number of those bytes that precede the span.
-const KEPT_BEFORE: usize = 120;
+const SNIPPET_BYTES_BEFORE: usize = 120;
 
 /// An index of the lines in a text, built once for any number of lookups.
 #[derive(Debug, Clone, Default)]
@@ -95,11 +95,12 @@ impl Lines {
             self.characters.get(at / STEP).copied().unwrap_or_default()
                 + characters(&text.as_bytes()[counted..at])
         };
-        let kept = match line_end - line_start > LINE_KEPT {
+        let kept = match line_end - line_start > SNIPPET_BYTES_MAX {
             false => line_start..line_end,
             true => {
-                let from = text.floor_char_boundary(start.saturating_sub(KEPT_BEFORE)).max(line_start);
-                from..text.floor_char_boundary(from + LINE_KEPT).min(line_end)
+                let from =
+                    text.floor_char_boundary(start.saturating_sub(SNIPPET_BYTES_BEFORE)).max(line_start);
+                from..text.floor_char_boundary(from + SNIPPET_BYTES_MAX).min(line_end)
             }
         };
         Place {
@@ -370,15 +371,15 @@ pub fn nearest<'a>(written: &str, names: impl IntoIterator<Item = &'a str>) -> O
     let mut best: Option<(f64, &str)> = None;
     for name in names {
         let folded = name.to_lowercase();
-        let least = best.map_or(LIKE_ENOUGH, |(likeness, _)| likeness);
+        let least = best.map_or(SIMILARITY_MIN, |(likeness, _)| likeness);
         // Computing the edit distance takes a hundred times as long as counting letters.
-        if letters.likeness_at_most(&Letters::of(&folded)) < least {
+        if letters.similarity_upper_bound(&Letters::of(&folded)) < least {
             continue;
         }
         let likeness = strsim::normalized_damerau_levenshtein(&written, &folded);
         let is_better =
             best.is_none_or(|(most, other)| likeness > most || (likeness == most && name < other));
-        if likeness >= LIKE_ENOUGH && is_better {
+        if likeness >= SIMILARITY_MIN && is_better {
             best = Some((likeness, name));
         }
     }
@@ -390,7 +391,7 @@ pub fn nearest<'a>(written: &str, names: impl IntoIterator<Item = &'a str>) -> O
 const COMPARED_BYTES_MAX: usize = 300;
 
 /// The minimum similarity for a suggestion, where 1 means identical.
-const LIKE_ENOUGH: f64 = 0.6;
+const SIMILARITY_MIN: f64 = 0.6;
 
 /// A histogram of the letters in a word. Different letters may share a bucket.
 struct Letters {
@@ -411,7 +412,7 @@ impl Letters {
 
     /// An upper bound on the similarity of two words, based on the fact that each edit adds, removes, or replaces one
     /// letter.
-    fn likeness_at_most(&self, other: &Self) -> f64 {
+    fn similarity_upper_bound(&self, other: &Self) -> f64 {
         let counts = || self.counts.iter().zip(&other.counts);
         let more: usize = counts().map(|(one, other)| usize::from(one.saturating_sub(*other))).sum();
         let fewer: usize = counts().map(|(one, other)| usize::from(other.saturating_sub(*one))).sum();
@@ -458,13 +459,13 @@ mod tests {
     }
 
     #[test]
-    fn of_a_long_line_a_place_keeps_what_stands_around_it() {
+    fn a_long_line_is_trimmed_around_the_span() {
         let text = format!("one\n{}here{}\nthree", "ä ".repeat(40_000), " ö".repeat(40_000));
         let start = text.find("here").unwrap();
         let diagnostic = Diagnostic::warning("x", "a.md", "wrong").at(&text, start..start + 4);
         let place = diagnostic.place.as_ref().unwrap();
         assert_eq!((place.line, place.column, place.length), (2, 80_001, 4));
-        assert!(place.text.len() <= LINE_KEPT && place.text.contains(" here "), "{}", place.text);
+        assert!(place.text.len() <= SNIPPET_BYTES_MAX && place.text.contains(" here "), "{}", place.text);
         let shown = diagnostic.to_text(false);
         assert!(shown.contains("a.md:2:80001"), "{shown}");
         let caret = shown.lines().find(|line| line.contains("^^^^")).unwrap();
@@ -474,7 +475,7 @@ mod tests {
     }
 
     #[test]
-    fn many_places_are_found_as_one_is() {
+    fn indexed_lookups_match_single_lookups() {
         let text = format!("a\r\nβ{}\n\n🦀{}", "é x".repeat(500), "y".repeat(2_000));
         let lines = Lines::of(&text);
         for start in (0..text.len() + 3).step_by(7) {
@@ -522,13 +523,13 @@ mod tests {
     }
 
     #[test]
-    fn far_names_are_not_suggested() {
+    fn dissimilar_names_are_not_suggested() {
         assert_eq!(nearest("raft", ["paxos", "vector-clocks"]), None);
         assert_eq!(nearest("raft-electoin", ["raft-election", "raft-log"]), Some("raft-election"));
     }
 
     #[test]
-    fn programs_get_one_object_a_line_with_nulls_for_what_is_unknown() {
+    fn json_has_one_object_per_line_with_nulls_for_missing_fields() {
         let json = Diagnostic::error("encoding", "a.md", "not \"UTF-8\"").to_json();
         let value: serde_json::Value = serde_json::from_str(&json).unwrap();
         assert_eq!(value["severity"], "error");

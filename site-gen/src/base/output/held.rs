@@ -27,7 +27,7 @@ impl Held {
     pub(super) fn new(prefix: &str, around: &Path) -> Result<Self, Error> {
         let folder = tempfile::Builder::new().prefix(prefix).tempdir_in(around);
         let folder = folder.map_err(Error::io("create a folder in", around))?;
-        open_to_readers(folder.path())?;
+        make_world_readable(folder.path())?;
         let name = folder.path().file_name().unwrap_or_default();
         let lock = tempfile::Builder::new().prefix(name).rand_bytes(0).suffix(".lock").tempfile_in(around);
         let lock = lock.map_err(Error::io("create a file in", around))?;
@@ -81,7 +81,7 @@ pub(super) fn is_abandoned(path: &Path) -> bool {
 }
 
 /// Makes a folder world-readable. Temporary folders are private by default, but a site is public.
-fn open_to_readers(folder: &Path) -> Result<(), Error> {
+fn make_world_readable(folder: &Path) -> Result<(), Error> {
     #[cfg(unix)]
     {
         use std::os::unix::fs::PermissionsExt;

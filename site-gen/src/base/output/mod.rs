@@ -215,7 +215,7 @@ impl Place {
 }
 
 /// Whether an error means that a folder can't be replaced, although it may still be writable.
-fn keeps_its_place(error: &Error) -> bool {
+fn is_irreplaceable(error: &Error) -> bool {
     matches!(error, Error::Io { source, .. } if is_immovable(source))
 }
 
@@ -333,7 +333,7 @@ mod tests {
 
     #[cfg(unix)]
     #[test]
-    fn what_stays_the_same_is_not_written_again_and_what_was_damaged_is() {
+    fn unchanged_files_are_reused_and_damaged_files_are_rewritten() {
         use std::os::unix::fs::MetadataExt as _;
         let around = tempfile::tempdir().unwrap();
         let out = around.path().join("dist");
@@ -351,7 +351,7 @@ mod tests {
 
     #[cfg(unix)]
     #[test]
-    fn no_file_of_a_site_is_one_with_a_file_elsewhere() {
+    fn no_output_file_is_linked_to_a_file_elsewhere() {
         let around = tempfile::tempdir().unwrap();
         let (out, other) = (around.path().join("dist"), around.path().join("other"));
         let site = output(&[("a/b.html", "same")]);
@@ -364,7 +364,7 @@ mod tests {
     }
 
     #[test]
-    fn a_site_that_is_given_up_leaves_the_old_one_as_it_was_and_nothing_beside_it() {
+    fn an_abandoned_build_leaves_the_old_site_intact_and_no_staging_folder() {
         let around = tempfile::tempdir().unwrap();
         let out = around.path().join("dist");
         output(&[("a.html", "old")]).write(&out).unwrap();
@@ -388,7 +388,7 @@ mod tests {
     }
 
     #[test]
-    fn two_renames_do_where_the_system_has_no_exchange() {
+    fn two_renames_are_used_without_an_atomic_exchange() {
         let around = tempfile::tempdir().unwrap();
         let (place, fresh) = old_and_fresh(around.path());
         place.exchange_by_renames(&fresh).unwrap();
@@ -410,7 +410,7 @@ mod tests {
     }
 
     #[test]
-    fn a_folder_that_keeps_its_place_has_its_entries_exchanged() {
+    fn an_immovable_folder_has_its_entries_exchanged() {
         let around = tempfile::tempdir().unwrap();
         let out = around.path().join("dist");
         output(&[("old.html", "old"), ("a/old.html", "old"), ("index.html", "old")]).write(&out).unwrap();
@@ -498,7 +498,7 @@ mod tests {
 
     #[cfg(unix)]
     #[test]
-    fn what_a_build_left_at_a_sudden_end_is_removed_by_the_next_and_nothing_else() {
+    fn the_next_build_removes_only_the_leftovers_of_an_interrupted_build() {
         let around = tempfile::tempdir().unwrap();
         let out = around.path().join("dist");
         let old = |path: PathBuf| {
@@ -566,7 +566,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_that_leads_out_is_refused_before_anything_is_written() {
+    fn a_path_outside_the_folder_is_rejected_before_anything_is_written() {
         for name in ["../escaped.html", "a/../../escaped.html", "/tmp/escaped.html", "./a.html"] {
             let around = tempfile::tempdir().unwrap();
             let out = around.path().join("deep/dist");
@@ -577,7 +577,7 @@ mod tests {
     }
 
     #[test]
-    fn a_folder_around_the_sources_is_refused() {
+    fn a_folder_that_contains_the_sources_is_rejected() {
         let root = tempfile::tempdir().unwrap();
         let content = root.path().join("site/content");
         fs::create_dir_all(&content).unwrap();

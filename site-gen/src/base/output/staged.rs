@@ -11,7 +11,7 @@ use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 use walkdir::WalkDir;
 
-use super::{Destination, Held, MARKER, Place, keeps_its_place, mark};
+use super::{Destination, Held, MARKER, Place, is_irreplaceable, mark};
 use crate::Error;
 use crate::base::hash::Key;
 use crate::base::parallel;
@@ -30,7 +30,7 @@ fn stamp(path: &Path) -> io::Result<Stamp> {
 }
 
 /// Writes a file that doesn't exist yet.
-fn written(path: &Path, parts: impl Iterator<Item = impl AsRef<[u8]>>) -> io::Result<Stamp> {
+fn write_new_file(path: &Path, parts: impl Iterator<Item = impl AsRef<[u8]>>) -> io::Result<Stamp> {
     let mut file = File::create_new(path)?;
     for part in parts {
         file.write_all(part.as_ref())?;
@@ -83,7 +83,7 @@ impl Staged {
         let place = Place::of(out)?;
         place.sweep();
         let fresh = match place.fresh() {
-            Err(error) if place.folder.is_dir() && keeps_its_place(&error) => place.fresh_within()?,
+            Err(error) if place.folder.is_dir() && is_irreplaceable(&error) => place.fresh_within()?,
             fresh => fresh?,
         };
         Ok(Self {
@@ -110,7 +110,7 @@ impl Staged {
             place.exchange_within(&fresh)?;
         } else {
             match place.exchange(&fresh) {
-                Err(error) if place.folder.is_dir() && keeps_its_place(&error) => {
+                Err(error) if place.folder.is_dir() && is_irreplaceable(&error) => {
                     place.exchange_within(&place.copy_within(&fresh)?)?;
                 }
                 outcome => outcome?,
@@ -166,13 +166,13 @@ impl Destination for Staged {
         if is_same(&old, &bytes) && self.create(name, key, link).is_ok() {
             return;
         }
-        if let Err(error) = self.create(name, key, |path| written(path, std::iter::once(&bytes))) {
+        if let Err(error) = self.create(name, key, |path| write_new_file(path, std::iter::once(&bytes))) {
             self.failure.get_or_init(|| error);
         }
     }
 
     fn put_parts(&self, name: &str, key: Key, parts: &mut dyn Iterator<Item = String>) {
-        if let Err(error) = self.create(name, key, |path| written(path, &mut *parts)) {
+        if let Err(error) = self.create(name, key, |path| write_new_file(path, &mut *parts)) {
             self.failure.get_or_init(|| error);
         }
     }
@@ -191,7 +191,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn many_threads_may_bring_the_same_file() {
+    fn many_threads_may_write_the_same_file() {
         let folder = tempfile::tempdir().unwrap();
         let staged = Staged::begin(&folder.path().join("out"), Manifest::default()).unwrap();
         parallel::map(0..5_000, |_| staged.add("a/b.js", "the same".into()));

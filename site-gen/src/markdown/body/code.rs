@@ -5,7 +5,7 @@ use std::ops::Range;
 use pulldown_cmark::{CodeBlockKind, Event};
 
 use super::Walker;
-use crate::markdown::mapped_text::Stretched;
+use crate::markdown::mapped_text::MappedText;
 use crate::markdown::metadata::Located;
 use crate::markdown::{Fence, Piece, Problem, attributes, fence, hidden_lines};
 
@@ -15,7 +15,7 @@ impl Walker<'_> {
             CodeBlockKind::Fenced(info) => info,
             CodeBlockKind::Indented => "",
         };
-        let mut text = Stretched::default();
+        let mut text = MappedText::default();
         let is_rust = matches!(fence::label(info), "rust" | "rs");
         let hiding = attributes::value(info, "hidelines")
             .or_else(|| hidden_lines::prefix(self.values?, fence::label(info)))
@@ -94,7 +94,7 @@ impl Walker<'_> {
 
 /// Emits Rust code without the hidden lines that start with `# `, which exist only to be compiled. A leading `##` is an
 /// escaped `#`.
-fn shown_rust(code: &str, offset: usize, text: &mut Stretched) {
+fn shown_rust(code: &str, offset: usize, text: &mut MappedText) {
     if !code.contains('#') {
         return text.push(code, offset);
     }

@@ -5,7 +5,7 @@ use std::ops::Range;
 use pulldown_cmark::Event;
 
 use super::tables::dropped_cells;
-use crate::markdown::emphasis::unhinged;
+use crate::markdown::emphasis::without_flanking_marks;
 use crate::markdown::marks::with_marks;
 use crate::markdown::metadata::Located;
 use crate::markdown::{Dialect, Problem, literal_chars};
@@ -21,7 +21,8 @@ pub(super) fn events(
     let mut events: Vec<Located> = Vec::new();
     let read = literal_chars::events(markdown, dialect);
     problems.extend(dropped_cells(markdown, &read, &place));
-    let mut read = read.into_iter().map(|(event, range)| (unhinged(event), place(range))).peekable();
+    let mut read =
+        read.into_iter().map(|(event, range)| (without_flanking_marks(event), place(range))).peekable();
     while let Some((mut event, mut range)) = read.next() {
         // The parser splits text at every character that could have been markup.
         if let Event::Text(text) = &mut event {

@@ -24,7 +24,7 @@ impl Walker<'_> {
                 start..start + destination.len()
             });
         if destination.contains("{{") && !self.is_raw(whole.start) {
-            self.body.problems.push(foreign::unfilled("{{ … }}", span.clone()));
+            self.body.problems.push(foreign::macro_warning("{{ … }}", span.clone()));
         }
         let folder = self.included_from(whole);
         let link =

@@ -26,7 +26,7 @@ use self::tables::table_label;
 pub use self::word_count::words;
 use super::equations::Labels;
 use super::foreign::GAP;
-use super::mapped_text::Stretched;
+use super::mapped_text::MappedText;
 use super::math::Converter;
 use super::metadata::{self, Located, RawField};
 use super::prepare::{self, Prepared};
@@ -244,7 +244,7 @@ impl<'a> Walker<'a> {
                 self.piece(Piece::Markdown(Event::Code(code)));
             }
             Event::InlineHtml(html) | Event::Html(html) => {
-                let mut raw = Stretched::default();
+                let mut raw = MappedText::default();
                 raw.push(html, span.start);
                 self.raw_html(&raw.within(span), false);
             }
@@ -263,7 +263,7 @@ impl<'a> Walker<'a> {
         match tag {
             Tag::CodeBlock(kind) => self.fence(kind, inside, span),
             Tag::HtmlBlock => {
-                let mut raw = Stretched::default();
+                let mut raw = MappedText::default();
                 for (event, span) in inside {
                     if let Event::Html(html) | Event::Text(html) = event {
                         raw.push(html, span.start);
@@ -313,7 +313,7 @@ impl<'a> Walker<'a> {
                 return 1;
             }
             Tag::Table(alignments) => {
-                self.make_way_for("table");
+                self.close_implied_by("table");
                 self.html.enter();
                 let label = table_label(inside);
                 self.piece(Piece::TableStart { alignments: alignments.clone(), label });

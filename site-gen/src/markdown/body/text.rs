@@ -67,7 +67,7 @@ impl Walker<'_> {
     /// Adds text, turning bare URLs into links.
     fn text_with_urls(&mut self, text: &str, span: &Range<usize>) {
         let mut at = 0;
-        for (range, address) in attributes::addresses(text) {
+        for (range, address) in attributes::bare_urls(text) {
             self.plain(&text[at..range.start]);
             let link = self.link(&address, "", false, span);
             self.piece(Piece::LinkStart(link));
@@ -107,7 +107,7 @@ impl Walker<'_> {
         }
         self.body.is_incomplete |= found == text.trim();
         let start = span.start + self.written(span).find(found).unwrap_or(0);
-        let problem = foreign::unfilled(kind, start..start + found.len());
+        let problem = foreign::macro_warning(kind, start..start + found.len());
         // `<SOME_NAME>` is just as often a placeholder for the reader.
         self.body.problems.push(if found.starts_with('<') { problem.note() } else { problem });
     }
@@ -116,7 +116,7 @@ impl Walker<'_> {
     pub(super) fn is_raw(&self, at: usize) -> bool {
         let edges = self.raw_edges.get_or_init(|| {
             let starts = self.source.match_indices("{%").map(|(start, _)| start);
-            starts.filter(|start| foreign::raw_edge(&self.source[*start..]).is_some()).collect()
+            starts.filter(|start| foreign::raw_tag_length(&self.source[*start..]).is_some()).collect()
         });
         edges.partition_point(|edge| *edge <= at) % 2 == 1
     }

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use foldhash::HashSet;
 
-use super::program::{LONGEST, braces, component, quoted};
-use super::{BADGE, Found, icon, is_ornament, literal};
+use super::program::{MAX_TAG_BYTES, braces, component, quoted};
+use super::{BADGE, Found, icon, is_decorative, literal};
 use crate::base::images::named_in;
 use crate::markdown::html::{self, Tag, Token};
 use crate::markdown::include::fenced;
@@ -27,7 +27,7 @@ impl<'a> Found<'a> {
     pub(super) fn tag(&mut self, start: usize) -> Option<usize> {
         let rest = &self.text[start..];
         if rest.starts_with("<!--") {
-            let line = rest[..rest.floor_char_boundary(LONGEST)].lines().next()?;
+            let line = rest[..rest.floor_char_boundary(MAX_TAG_BYTES)].lines().next()?;
             return Some(start + line.find("-->")?);
         }
         // On a page that may have been written for GitHub, `<KEY>` is a placeholder.
@@ -81,15 +81,17 @@ impl<'a> Found<'a> {
             {
                 format!("{BADGE}{}</sup>", words(tag))
             }
-            Some((Token::Open(parsed), _)) if let Some(picture) = picture(parsed, tag) => picture,
+            Some((Token::Open(parsed), _)) if let Some(image_markdown) = image_markdown(parsed, tag) => {
+                image_markdown
+            }
             Some((Token::Open(tag), _)) => {
                 let is_empty = self.text[end..].trim_start().starts_with("</");
-                let lost = lost(tag, is_empty, start..start + 1 + tag.name.len());
+                let omission_warning = omission_warning(tag, is_empty, start..start + 1 + tag.name.len());
                 // Within a sentence, the reader should see that something is missing.
-                let is_hole = lost.is_some()
+                let is_hole = omission_warning.is_some()
                     && (self.text.starts_with(char::is_alphabetic)
                         || self.text[..start].ends_with(['(', '*', '_']));
-                self.problems.extend(lost);
+                self.problems.extend(omission_warning);
                 // Within a sentence, the component's children serve as its text.
                 let holds_words =
                     !tag.source.ends_with("/>") && !is_empty && self.text.starts_with(char::is_alphabetic);
@@ -118,10 +120,12 @@ impl<'a> Found<'a> {
             let (before, value) = rest.split_at(equals);
             let length = braces(&value[1..]).unwrap_or(value.len() - 1);
             match self
-                .said(value[1..=length].trim_matches(['{', '}', ' ']))
+                .static_value(value[1..=length].trim_matches(['{', '}', ' ']))
                 .filter(|_| !before.ends_with("style"))
             {
-                Some(said) => html.push_str(&format!("{before}=\"{}\"", said.replace('"', "&quot;"))),
+                Some(static_value) => {
+                    html.push_str(&format!("{before}=\"{}\"", static_value.replace('"', "&quot;")))
+                }
                 None => {
                     if before.ends_with(" href")
                         || before.ends_with(" src") && self.text[tag.start..].starts_with("<img")
@@ -143,14 +147,15 @@ impl<'a> Found<'a> {
     }
 
     /// Evaluates an attribute's expression, if that is possible without running code.
-    fn said(&self, expression: &'a str) -> Option<&'a str> {
+    fn static_value(&self, expression: &'a str) -> Option<&'a str> {
         let called =
             ["require(", "useBaseUrl("].iter().find_map(|call| quoted(expression.strip_prefix(call)?));
         let whole = || quoted(expression).filter(|text| text.len() + "''".len() == expression.len());
         let number = || expression.parse::<f64>().ok().map(|_| expression);
         let imported = || self.page.imports.get(expression.trim_end_matches(".src")).copied();
-        let said = called.or_else(whole).or_else(number).or_else(imported).or_else(|| inner_text(expression));
-        said.or_else(|| self.constant(expression)).filter(|text| !text.contains(['\n', '<', '{']))
+        let static_value =
+            called.or_else(whole).or_else(number).or_else(imported).or_else(|| inner_text(expression));
+        static_value.or_else(|| self.constant(expression)).filter(|text| !text.contains(['\n', '<', '{']))
     }
 
     /// Resolves a name in braces to a string that the page exports or to a front matter value.
@@ -169,7 +174,7 @@ impl<'a> Found<'a> {
                 let (name, value) = rest.split_once('=')?;
                 Some((
                     name.trim().to_owned(),
-                    quoted(value.trim_start()).filter(|text| text.len() <= LONGEST)?.to_owned(),
+                    quoted(value.trim_start()).filter(|text| text.len() <= MAX_TAG_BYTES)?.to_owned(),
                 ))
             });
             texts.collect()
@@ -180,30 +185,34 @@ impl<'a> Found<'a> {
     /// Parses ``<Code code={`…`} />`` or `<CodeBlock>…</CodeBlock>`. Returns the number of bytes consumed after the
     /// tag, the label and the code.
     fn code(&self, tag: &'a str, behind: &'a str) -> Option<(usize, String, &'a str)> {
-        let said = |value: &'a str| match value.strip_prefix('{') {
+        let static_value = |value: &'a str| match value.strip_prefix('{') {
             Some(inside) => {
                 quoted(inside.trim_start()).or_else(|| self.constant(inside.split('}').next()?.trim()))
             }
             None => quoted(value),
         };
         let (length, code) = match tag.strip_prefix("<Code")?.split_once("code=") {
-            Some((_, value)) => (0, said(value)?),
+            Some((_, value)) => (0, static_value(value)?),
             None => {
-                let (inside, _) = behind[..behind.floor_char_boundary(LONGEST)].split_once("</CodeBlock>")?;
+                let (inside, _) =
+                    behind[..behind.floor_char_boundary(MAX_TAG_BYTES)].split_once("</CodeBlock>")?;
                 let is_own = tag.starts_with("<CodeBlock") && !tag.ends_with("/>") && !inside.contains("```");
-                let code =
-                    if inside.trim_start().starts_with('{') { said(inside.trim_start())? } else { inside };
+                let code = if inside.trim_start().starts_with('{') {
+                    static_value(inside.trim_start())?
+                } else {
+                    inside
+                };
                 is_own.then_some((inside.len() + "</CodeBlock>".len(), code))?
             }
         };
         let others = tag.replacen(code, "", 1);
-        let said = |key| {
+        let static_value = |key| {
             let value = attributes::value(&others, key)?;
             let value = value.strip_prefix('{').map_or(Some(value), |name| self.constant(name))?;
             (!value.contains(['\n', '"'])).then_some(value)
         };
-        let label = said("lang").or_else(|| said("language")).unwrap_or("text");
-        let title = said("title").map_or(String::new(), |title| format!(" title=\"{title}\""));
+        let label = static_value("lang").or_else(|| static_value("language")).unwrap_or("text");
+        let title = static_value("title").map_or(String::new(), |title| format!(" title=\"{title}\""));
         Some((length, format!("{label}{title}"), code))
     }
 
@@ -237,16 +246,17 @@ fn as_html(tag: &str) -> String {
 /// Converts a component that has a URL and wraps a short text. Returns the number of bytes consumed after the tag and
 /// the Markdown link.
 fn link(tag: &Tag<'_>, behind: &str) -> Option<(usize, String)> {
-    let address = address(tag).filter(|_| !tag.source.ends_with("/>") && tag.attribute("title").is_none())?;
+    let link_target =
+        link_target(tag).filter(|_| !tag.source.ends_with("/>") && tag.attribute("title").is_none())?;
     let end = format!("</{}>", &tag.source[1..=tag.name.len()]);
-    let (inside, _) = behind[..behind.floor_char_boundary(LONGEST)].split_once(&end)?;
+    let (inside, _) = behind[..behind.floor_char_boundary(MAX_TAG_BYTES)].split_once(&end)?;
     let words = inside.split_whitespace().collect::<Vec<_>>().join(" ");
     let is_words = !words.is_empty() && !inside.trim().contains("\n\n") && !words.contains(['{', '[']);
-    is_words.then(|| (inside.len() + end.len(), format!("[{words}](<{address}>)")))
+    is_words.then(|| (inside.len() + end.len(), format!("[{words}](<{link_target}>)")))
 }
 
 /// Converts a component that names an image to Markdown. `written` is the tag including its expressions.
-fn picture(tag: &Tag<'_>, written: &str) -> Option<String> {
+fn image_markdown(tag: &Tag<'_>, written: &str) -> Option<String> {
     let is_for_pictures =
         ["image", "img", "picture", "figure", "screenshot"].iter().any(|word| tag.name.contains(word));
     let mut seen = HashSet::default();
@@ -262,8 +272,12 @@ fn picture(tag: &Tag<'_>, written: &str) -> Option<String> {
 
 /// Returns the warning for a component that would have rendered its own content, or `None` for a link, label, icon or
 /// outline. `is_empty` means that the end tag follows immediately.
-pub(in crate::markdown) fn lost(tag: &Tag<'_>, is_empty: bool, span: Range<usize>) -> Option<Problem> {
-    let is_shown = address(tag).is_some() || tag.attribute("text").is_some() || tag.name == "tocinline";
+pub(in crate::markdown) fn omission_warning(
+    tag: &Tag<'_>,
+    is_empty: bool,
+    span: Range<usize>,
+) -> Option<Problem> {
+    let is_shown = link_target(tag).is_some() || tag.attribute("text").is_some() || tag.name == "tocinline";
     if is_shown || !(is_empty || tag.source.ends_with("/>")) || tag.name == "br" {
         return None;
     }
@@ -282,36 +296,41 @@ pub(in crate::markdown) fn lost(tag: &Tag<'_>, is_empty: bool, span: Range<usize
     let message = format!("the component `<{name}>` is not supported and is omitted");
     let problem =
         Problem::warning("unsupported", span, message).hint("replace it with the equivalent Markdown");
-    Some(if is_ornament(name) { problem.note() } else { problem })
+    Some(if is_decorative(name) { problem.note() } else { problem })
 }
 
 /// Converts the readable attributes of a component to Markdown: a title with its URL, a text or a caption.
 pub(in crate::markdown) fn words(tag: &Tag<'_>) -> String {
-    let said = |names: &[&str]| {
-        names.iter().find_map(|name| tag.attribute(name)).map(str::trim).filter(|said| !said.is_empty())
+    let static_value = |names: &[&str]| {
+        names
+            .iter()
+            .find_map(|name| tag.attribute(name))
+            .map(str::trim)
+            .filter(|static_value| !static_value.is_empty())
     };
-    let mut words = said(&["title", "text", "label", "caption", "summary"]).unwrap_or_default().to_owned();
-    if let Some(number) = said(&["number"]).filter(|_| !words.is_empty()) {
+    let mut words =
+        static_value(&["title", "text", "label", "caption", "summary"]).unwrap_or_default().to_owned();
+    if let Some(number) = static_value(&["number"]).filter(|_| !words.is_empty()) {
         let name = tag.source[1..].split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or_default();
         words = format!("{name} {number}: {words}");
     }
-    if let Some(address) =
-        address(tag).filter(|address| !address.is_empty() && html::is_harmless_address(address))
+    if let Some(link_target) =
+        link_target(tag).filter(|link_target| !link_target.is_empty() && html::is_safe_url(link_target))
     {
-        let shown = if words.is_empty() { &address } else { &words };
-        words = format!("[{shown}](<{address}>)");
+        let shown = if words.is_empty() { &link_target } else { &words };
+        words = format!("[{shown}](<{link_target}>)");
     }
-    if let Some(file) = said(&["file-name", "filename"]) {
+    if let Some(file) = static_value(&["file-name", "filename"]) {
         words = format!("`{file}` {words}").trim_end().to_owned();
     }
-    match said(&["description"]) {
+    match static_value(&["description"]) {
         Some(description) if !words.is_empty() => format!("{words}: {description}"),
         _ => words,
     }
 }
 
 /// Returns a component's link target: its `href`, or the URL of the video that it would embed.
-fn address(tag: &Tag<'_>) -> Option<String> {
+fn link_target(tag: &Tag<'_>) -> Option<String> {
     let film = || {
         let id = tag
             .attribute("id")
@@ -319,13 +338,14 @@ fn address(tag: &Tag<'_>) -> Option<String> {
             .filter(|_| tag.name.contains("youtube"))?;
         Some(if id.contains("://") { id.to_owned() } else { format!("https://youtu.be/{id}") })
     };
-    let said = tag.attribute("href").or_else(|| tag.attribute("to").filter(|_| tag.name.ends_with("link")));
+    let static_value =
+        tag.attribute("href").or_else(|| tag.attribute("to").filter(|_| tag.name.ends_with("link")));
     let elsewhere = || {
         ["url", "link", "src"]
             .iter()
             .find_map(|key| tag.attribute(key).filter(|to| to.starts_with("https://")))
     };
-    said.or_else(elsewhere).map(|address| address.trim().to_owned()).or_else(film)
+    static_value.or_else(elsewhere).map(|link_target| link_target.trim().to_owned()).or_else(film)
 }
 
 /// Splits `<A.B c>` into `<A c>`, which parses as HTML, and the member `B`. The member is empty if the name has no dot.

@@ -5,15 +5,15 @@ mod program;
 
 use std::ops::Range;
 
-pub(super) use self::components::{lost, words};
+pub(super) use self::components::{omission_warning, words};
 pub(super) use self::program::component;
-use self::program::{LONGEST, braces, program};
+use self::program::{MAX_TAG_BYTES, braces, program};
 use super::Problem;
 use super::html::{self, Token};
 use super::include::{directive, fenced, import};
 use super::prepare::{Prepared, code_spans};
 use super::shortcode::Shortcode;
-use super::values::Filled;
+use super::values::Substitution;
 
 /// A placeholder for a part of a URL that only another generator can resolve. It is invisible, in case the URL is
 /// rendered as text.
@@ -64,7 +64,7 @@ fn prose(page: &Prepared<'_>, line: Range<usize>, is_first: bool) -> Range<usize
 const CONTENTS: [&str; 4] = ["[toc]", "[[toc]]", "[[_toc_]]", "{{< toc >}}"];
 
 /// Whether a line requests a list of the pages in its folder, as supported by Docusaurus and Hugo themes.
-pub(super) fn asks_for_pages(line: &str) -> bool {
+pub(super) fn requests_page_list(line: &str) -> bool {
     let line = line.trim();
     let is_cards = line.starts_with("<DocCardList") && line.ends_with("/>") && !line.contains('[');
     let names = ["children", "section", "section-index", "toc-tree"];
@@ -88,7 +88,7 @@ impl Found<'_> {
         if CONTENTS.iter().any(|contents| content.eq_ignore_ascii_case(contents)) {
             return self.change(0..line.trim_end().len(), String::new());
         }
-        if self.page.lists_pages && asks_for_pages(content) {
+        if self.page.lists_pages && requests_page_list(content) {
             return self.change(0..line.trim_end().len(), String::new());
         }
         // mdBook's page title directive, and the column separator of Hugo themes.
@@ -108,7 +108,8 @@ impl Found<'_> {
         }
         // A directive for an mdBook preprocessor may span several lines.
         if content.starts_with("{{#")
-            && let Some((call, _)) = self.text[..self.text.floor_char_boundary(LONGEST)].split_once("}}")
+            && let Some((call, _)) =
+                self.text[..self.text.floor_char_boundary(MAX_TAG_BYTES)].split_once("}}")
             && call.len() + "}}".len() >= line.trim_end().len()
         {
             let name = content.split([' ', '}']).next().unwrap_or_default();
@@ -170,18 +171,20 @@ impl Found<'_> {
             let next_span = spans.get(spans.partition_point(|span| span.end <= start));
             at = match next_span.filter(|span| span.contains(&start)) {
                 Some(span) => {
-                    for (at, Filled { length, text, .. }) in self.page.filled_in(&line[span.clone()]) {
+                    for (at, Substitution { length, text, .. }) in
+                        self.page.substitutions_in(&line[span.clone()])
+                    {
                         self.change(span.start + at..span.start + at + length, text);
                     }
                     span.end
                 }
-                None => self.sign(start, is_mdx).unwrap_or(start + 1),
+                None => self.special_syntax(start, is_mdx).unwrap_or(start + 1),
             };
         }
     }
 
     /// Handles the syntax that starts at a `{`, `<`, `$` or backslash. Returns its end offset if it was recognized.
-    fn sign(&mut self, start: usize, is_mdx: bool) -> Option<usize> {
+    fn special_syntax(&mut self, start: usize, is_mdx: bool) -> Option<usize> {
         let rest = &self.text[start..];
         if self.text[..start].ends_with('\\') {
             return None;
@@ -205,19 +208,19 @@ impl Found<'_> {
             self.change(start..start + length, output.unwrap_or_default());
             return Some(start + length);
         }
-        if let Some(Filled { length, text, is_markup }) = self.page.filled(rest) {
+        if let Some(Substitution { length, text, is_markup }) = self.page.filled(rest) {
             self.change(start..start + length, if is_markup { text } else { literal(&text) });
             return Some(start + length);
         }
         if let Some(shortcode) = Shortcode::at(rest) {
-            if let Some((length, meant)) = shortcode.pair(rest) {
-                self.change(start..start + length, meant);
+            if let Some((length, to_markdown)) = shortcode.pair(rest) {
+                self.change(start..start + length, to_markdown);
                 return Some(start + length);
             }
             self.shortcode(start, &shortcode);
             return Some(start + shortcode.written.len());
         }
-        if let Some(length) = raw_edge(rest) {
+        if let Some(length) = raw_tag_length(rest) {
             self.change(start..start + length, String::new());
             return Some(start + length);
         }
@@ -277,9 +280,9 @@ impl Found<'_> {
         let problem = Problem::warning("unsupported", range.clone(), message);
         let problem = problem.one_of(&format!("uses of `{}`", shortcode.name));
         let problem = problem.hint("replace it with the equivalent Markdown");
-        let is_picture = ["img", "image", "video"].iter().any(|word| shortcode.name.contains(word));
-        let is_small = (holds_text || !words.is_empty()) && !is_picture
-            || is_ornament(shortcode.name)
+        let has_image_extension = ["img", "image", "video"].iter().any(|word| shortcode.name.contains(word));
+        let is_small = (holds_text || !words.is_empty()) && !has_image_extension
+            || is_decorative(shortcode.name)
             || shortcode.name.starts_with("page/");
         self.problems.push(if is_small { problem.note() } else { problem });
         // Within a sentence, the shortcode's subject is better than a gap.
@@ -289,17 +292,18 @@ impl Found<'_> {
         // The URL of a link definition may be on the next line.
         let is_below_name = matches!(self.text[..range.start].trim_start(), "" | "<")
             && self.page.source[..self.page.source.len() - self.text.len()].trim_end().ends_with("]:");
-        if is_below_name || is_in_address(&self.text[..range.start]) { GAP.to_string() } else { words }
+        if is_below_name || is_in_url(&self.text[..range.start]) { GAP.to_string() } else { words }
     }
 
     fn shortcode(&mut self, start: usize, shortcode: &Shortcode<'_>) {
         let range = start..start + shortcode.written.len();
-        let meant = shortcode.meant().unwrap_or_else(|| self.unknown_shortcode(range.clone(), shortcode));
+        let to_markdown =
+            shortcode.to_markdown().unwrap_or_else(|| self.unknown_shortcode(range.clone(), shortcode));
         let before = &self.text[..start];
         let is_alone = before.trim().is_empty()
             && self.text[range.end..].lines().next().is_none_or(|rest| rest.trim().is_empty());
         let is_paragraph = is_alone && shortcode.said(&["title", "link"]).is_some();
-        self.change(range, if is_paragraph { format!("\n{before}{meant}\n") } else { meant });
+        self.change(range, if is_paragraph { format!("\n{before}{to_markdown}\n") } else { to_markdown });
     }
 
     fn change(&mut self, range: Range<usize>, text: String) {
@@ -331,7 +335,7 @@ fn literal(text: &str) -> String {
 }
 
 /// Whether a line prefix ends inside the URL of a link, link definition or tag.
-fn is_in_address(line: &str) -> bool {
+fn is_in_url(line: &str) -> bool {
     const ADDRESS_MAX: usize = 512;
     let line = line[line.floor_char_boundary(line.len().saturating_sub(ADDRESS_MAX))..].trim_start();
     let word = line.rsplit(char::is_whitespace).next().unwrap_or_default();
@@ -345,7 +349,7 @@ fn is_in_address(line: &str) -> bool {
 }
 
 /// Returns the length in bytes of the `{% raw %}` or `{% endraw %}` at the start of `text`.
-pub(super) fn raw_edge(text: &str) -> Option<usize> {
+pub(super) fn raw_tag_length(text: &str) -> Option<usize> {
     let inside = text.strip_prefix("{%")?.trim_start_matches(['-', ' ']);
     let behind = inside.strip_prefix("end").unwrap_or(inside).strip_prefix("raw")?;
     Some(text.len() - behind.trim_start_matches(['-', ' ']).strip_prefix("%}")?.len())
@@ -362,7 +366,7 @@ pub(super) fn icon(span: Range<usize>) -> Problem {
 }
 
 /// Returns the warning for an unsupported macro syntax.
-pub(super) fn unfilled(kind: &str, span: Range<usize>) -> Problem {
+pub(super) fn macro_warning(kind: &str, span: Range<usize>) -> Problem {
     let message = format!("the macro syntax `{kind}` is not supported and is shown as plain text");
     Problem::warning("unsupported", span, message)
         .hint("replace it with the text that it produces, or format it as `code`")
@@ -376,7 +380,7 @@ fn holds_blocks(line: &str) -> bool {
 }
 
 /// Whether the name of a component or shortcode suggests layout or site-wide content rather than page content.
-fn is_ornament(name: &str) -> bool {
+fn is_decorative(name: &str) -> bool {
     const WORDS: [&str; 30] = [
         "popup",
         "footer",

@@ -5,7 +5,7 @@ use crate::markdown::DEPTH_MAX;
 /// The maximum length of an expression, in bytes. Beyond this, the brace is assumed to be unmatched.
 const EXPRESSION_MAX: usize = 32_768;
 /// The maximum length of a tag, in bytes, excluding its expressions.
-pub(super) const LONGEST: usize = 4_096;
+pub(super) const MAX_TAG_BYTES: usize = 4_096;
 
 /// Returns the string literal at the start of `program`, unless it contains an interpolation.
 pub(super) fn quoted(program: &str) -> Option<&str> {
@@ -24,7 +24,7 @@ pub(super) fn program(text: &str) -> usize {
             if depth == 0 && !is_template {
                 return at - 1;
             }
-            if at > *first_blank.get_or_insert(at - 1) + LONGEST {
+            if at > *first_blank.get_or_insert(at - 1) + MAX_TAG_BYTES {
                 break;
             }
         }
@@ -45,7 +45,7 @@ pub(super) fn program(text: &str) -> usize {
 pub(super) fn braces(text: &str) -> Option<usize> {
     // A lone string literal may contain unbalanced braces.
     if let Some(quote) = text[1..].chars().next().filter(|first| matches!(first, '"' | '\''))
-        && let Some((inside, behind)) = text[2..text.floor_char_boundary(LONGEST)].split_once(quote)
+        && let Some((inside, behind)) = text[2..text.floor_char_boundary(MAX_TAG_BYTES)].split_once(quote)
         && behind.starts_with('}')
     {
         return Some(inside.len() + "{''}".len());
@@ -71,7 +71,7 @@ pub(in crate::markdown) fn component(text: &str) -> Option<usize> {
         return None;
     }
     let (mut at, mut expressions) = (1, 0);
-    while at < text.len().min(LONGEST + expressions.min(EXPRESSION_MAX)) {
+    while at < text.len().min(MAX_TAG_BYTES + expressions.min(EXPRESSION_MAX)) {
         match text.as_bytes()[at] {
             b'>' => return Some(at + 1),
             b'<' => return None,

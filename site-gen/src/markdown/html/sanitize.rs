@@ -141,7 +141,7 @@ pub(in crate::markdown) fn allowed_attributes<'a>(tag: &'a Tag<'a>) -> (Vec<(&'a
         let known = ATTRIBUTES.contains(&name)
             || name.strip_prefix("aria-").is_some_and(is_word)
             || (tag.name == "details" && name == "name");
-        if known && (!is_url_attribute(name) || is_harmless_address(&unescaped(&value))) {
+        if known && (!is_url_attribute(name) || is_safe_url(&unescaped(&value))) {
             kept.push((name, value));
         } else if !IGNORED.contains(&name) && !name.starts_with("data-") {
             refused.push(name.to_owned());
@@ -164,7 +164,7 @@ fn is_url_attribute(name: &str) -> bool {
 }
 
 /// Whether following a URL cannot run script.
-pub(crate) fn is_harmless_address(address: &str) -> bool {
+pub(crate) fn is_safe_url(address: &str) -> bool {
     // Browsers ignore whitespace and control characters in a scheme, and a character reference can hide any letter.
     let squeezed: String =
         address.chars().filter(|c| !c.is_whitespace() && !c.is_control()).collect::<String>().to_lowercase();

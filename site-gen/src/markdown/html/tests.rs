@@ -23,20 +23,20 @@ fn tags_comments_and_text_are_distinguished() {
 }
 
 #[test]
-fn what_runs_script_is_refused_and_the_rest_of_the_tag_stays() {
+fn script_attributes_are_removed_and_the_rest_of_the_tag_is_kept() {
     let (html, refused) = clean(&tag("<a href='java\tscript:alert(1)' title=\"t\" onclick=x>"));
     assert_eq!(html, "<a title=\"t\">");
     assert_eq!(refused, ["href", "onclick"]);
     for address in ["javascript:x", " JaVaScRiPt:x", "data:text/html,x", "&#106;avascript:x", "vbscript:x"] {
-        assert!(!is_harmless_address(address), "{address}");
+        assert!(!is_safe_url(address), "{address}");
     }
     for address in ["a:b.md#c", "https://x.example/?javascript:", "#javascript:", "data:image/png;base64,x"] {
-        assert!(is_harmless_address(address), "{address}");
+        assert!(is_safe_url(address), "{address}");
     }
 }
 
 #[test]
-fn names_and_ids_of_authors_are_none_of_the_page() {
+fn author_names_and_ids_do_not_collide_with_reserved_ids() {
     for (written, expected) in [
         ("<img name=\"currentScript\" alt=\"c\" data-engine=\"../notes.txt\">", "<img alt=\"c\">"),
         ("<span id=\"_search\">", "<span id=\"__search\">"),
@@ -57,7 +57,7 @@ fn tags_without_an_end_are_read_once() {
 }
 
 #[test]
-fn placeholders_are_no_html() {
+fn placeholders_are_not_html() {
     assert_eq!(verdict("node-name"), Verdict::Text);
     assert_eq!(verdict("script"), Verdict::Drop);
     assert_eq!(verdict("details"), Verdict::Keep);

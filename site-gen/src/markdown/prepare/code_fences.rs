@@ -42,7 +42,7 @@ impl Scanner<'_> {
             self.at = end;
             return;
         }
-        if self.prepared.dialect.has_macros && foreign::raw_edge(content) == Some(content.len()) {
+        if self.prepared.dialect.has_macros && foreign::raw_tag_length(content) == Some(content.len()) {
             self.at = end;
             return;
         }
@@ -61,7 +61,7 @@ impl Scanner<'_> {
             self.expand_inline_includes(end, prefix, true);
         }
         let start = self.at;
-        for (at, filled) in self.prepared.filled_in(&self.prepared.source[start..end]) {
+        for (at, filled) in self.prepared.substitutions_in(&self.prepared.source[start..end]) {
             self.copy(start + at);
             self.insert(&filled.text);
             self.at += filled.length;

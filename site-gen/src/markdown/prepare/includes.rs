@@ -8,7 +8,7 @@ use super::lines::continued;
 use super::scanner::{Scanner, State};
 use super::{Marker, Prepared};
 use crate::markdown::include::{
-    DEFINITIONS, Include, Included, LIST_EDGES, folder_of, import, include, includes, listed,
+    DEFINITIONS, Include, Included, LIST_DELIMITERS, folder_of, import, include, includes, listed,
 };
 use crate::markdown::shortcode::Shortcode;
 use crate::markdown::{Problem, attributes};
@@ -138,7 +138,7 @@ impl<'a> Includes<'a> {
 impl<'a> Scanner<'a> {
     /// Replaces an include directive with the file’s text. Inside a fence, the text is inserted verbatim.
     pub(super) fn expand_include(&mut self, end: usize, prefix: &str, content: &str) -> bool {
-        let switches = LIST_EDGES.contains(&content) && self.prepared.dialect.syntax().snippets;
+        let switches = LIST_DELIMITERS.contains(&content) && self.prepared.dialect.syntax().snippets;
         // A semicolon comments out an entry of the list.
         if switches || self.includes.is_in_file_list && content.starts_with(';') {
             self.includes.is_in_file_list ^= switches;
@@ -267,16 +267,16 @@ impl<'a> Scanner<'a> {
         (self.prepared.boxes, self.prepared.filled) = (prepared.boxes, prepared.filled);
         self.prepared.is_incomplete |= prepared.is_incomplete;
         let mut said = HashSet::default();
-        let lost = prepared.problems.into_iter().filter(|problem| problem.rule == "unsupported");
-        self.prepared.problems.extend(lost.filter(|problem| said.insert(problem.message.clone())).map(
-            |problem| {
+        let omission_warning = prepared.problems.into_iter().filter(|problem| problem.rule == "unsupported");
+        self.prepared.problems.extend(
+            omission_warning.filter(|problem| said.insert(problem.message.clone())).map(|problem| {
                 let hint = format!(
                     "this comes from the included file `{file}`; {}",
                     problem.hint.as_deref().unwrap_or_default()
                 );
                 Problem { span: place.clone(), ..problem.hint(&hint) }
-            },
-        ));
+            }),
+        );
         for new in &mut self.prepared.boxes[known..] {
             if let (Marker::Start { title_at, .. }, _) = new {
                 *title_at = self.at;

@@ -26,7 +26,7 @@ fn quotes_keep_their_marks() {
 }
 
 #[test]
-fn well_kept_text_fences_comments_and_code_spans_are_left_alone() {
+fn well_formed_text_fences_comments_and_code_spans_are_unchanged() {
     for text in [
         "<details>\n<summary>A</summary>\n\nb\n\n</details>\n\nc\n",
         "```\n<details>\n<summary>A</summary>\nb\n```\n",
@@ -51,21 +51,21 @@ fn boxed(text: &str) -> String {
 }
 
 #[test]
-fn a_box_ends_with_its_line_or_with_what_is_indented_under_it() {
+fn a_container_ends_at_its_closing_line_or_after_its_indented_content() {
     assert_eq!(boxed("a\n:::note\nb\n:::\nc\n"), "a\n[\nb\n]\nc\n");
     assert_eq!(boxed("!!! tip\n\n    a\n\n    ```\n    b\n    ```\nc\n"), "[\n\na\n\n```\nb\n```\n]\nc\n");
     assert_eq!(boxed("??? a\n    x\n\n    !!! b\n\ty\n\n\t\tz\n"), "[\nx\n\n[\n]\ny\n\n\tz\n]\n");
 }
 
 #[test]
-fn a_box_in_a_list_stays_in_its_item_and_one_in_code_is_code() {
+fn a_container_stays_in_its_list_item_and_is_literal_in_code() {
     assert_eq!(boxed("- a\n\n    !!! tip\n        b\n- c\n"), "- a\n\n    [\n    b\n    ]\n- c\n");
     let code = "a\n\n    !!! tip\n        b\n";
     assert_eq!(boxed(code), code);
 }
 
 #[test]
-fn components_are_indented_as_programs_are_and_hold_words_beside_their_tags() {
+fn components_allow_indentation_and_text_beside_their_tags() {
     let mdx = |text: &str| {
         let included = Included::new();
         let mut text = prepare(Prepared::of(text, true, false, Dialect::default()), 0, &included, "").text;
@@ -85,7 +85,7 @@ fn components_are_indented_as_programs_are_and_hold_words_beside_their_tags() {
 }
 
 #[test]
-fn a_file_that_is_brought_in_is_code_in_code_and_else_markdown() {
+fn an_included_file_is_code_in_a_fence_and_markdown_elsewhere() {
     let included = Included::from([("a.md".to_owned(), "!!! tip\n    b\n".to_owned())]);
     let text = "```\n--8<-- 'a.md'\n```\n- --8<-- 'a.md'\n\n--8<-- 'b.md'\n\\{{#include a.md}}\n";
     let prepared = prepare(Prepared::of(text, false, false, Dialect::default()), 0, &included, "");
@@ -97,7 +97,7 @@ fn a_file_that_is_brought_in_is_code_in_code_and_else_markdown() {
 }
 
 #[test]
-fn a_box_that_is_never_closed_ends_with_the_page_and_is_told() {
+fn an_unclosed_container_ends_with_the_page_and_is_reported() {
     let included = Included::new();
     let prepared = prepare(Prepared::of("::: tip\na", false, false, Dialect::default()), 0, &included, "");
     assert_eq!(prepared.boxes.len(), 2);
@@ -105,7 +105,7 @@ fn a_box_that_is_never_closed_ends_with_the_page_and_is_told() {
 }
 
 #[test]
-fn a_box_ends_behind_a_fence_that_nobody_has_closed() {
+fn a_container_ends_after_an_unclosed_fence() {
     assert_eq!(boxed("::: tip\n```\na"), "[\n```\na\n```\n]\n");
     assert_eq!(boxed("!!! tip\n    - ~~~~\n      a\n"), "[\n- ~~~~\n  a\n  ~~~~\n]\n");
 }

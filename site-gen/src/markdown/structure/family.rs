@@ -86,7 +86,7 @@ const PATTERNS: &[(&str, Family)] = &[
 ];
 
 /// The maximum number of extra words before or after a pattern. A heading with more is about something else.
-const MOST_OTHER_WORDS: usize = 3;
+const MAX_EXTRA_WORDS: usize = 3;
 
 impl Family {
     /// Returns the family of a heading, or `None` for an ordinary section.
@@ -130,7 +130,7 @@ fn words(heading: &str) -> Vec<String> {
 fn fits(words: &[String], pattern: &str) -> bool {
     let pattern: Vec<&str> = pattern.split(' ').collect();
     let fixed = pattern.iter().filter(|word| **word != "…").count();
-    words.len() <= fixed + MOST_OTHER_WORDS && matches(words, &pattern)
+    words.len() <= fixed + MAX_EXTRA_WORDS && matches(words, &pattern)
 }
 
 fn matches(words: &[String], pattern: &[&str]) -> bool {

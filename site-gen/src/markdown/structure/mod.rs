@@ -56,9 +56,9 @@ pub enum Mark {
 /// Adds marks for the structures recognized in `pieces`.
 #[must_use]
 pub(super) fn structured(pieces: Vec<Piece>, headings: &[Heading]) -> Vec<Piece> {
-    let (pieces, notes) = notes::apart(pieces);
+    let (pieces, notes) = notes::split_footnotes(pieces);
     let pieces = layout::wrap_for_grid(pieces);
-    let mut weaver = Weaver::default();
+    let mut weaver = PendingMarks::default();
     sections(&pieces, headings, &mut weaver);
     let mut woven = weaver.woven(pieces);
     woven.extend(notes);
@@ -90,7 +90,7 @@ pub(super) fn take_raw_title(pieces: &mut Vec<Piece>) -> Option<String> {
 
 /// Returns the first heading and its range of pieces, if it only repeats the page's title. An H1 may appear anywhere;
 /// any other heading must start the page.
-pub(super) fn title_again(
+pub(super) fn repeated_title(
     pieces: &[Piece],
     headings: &[Heading],
     title: &str,
@@ -108,12 +108,12 @@ pub(super) fn title_again(
         _ => false,
     };
     let heading = &headings[index];
-    let says_it = (is_first || heading.level == 1) && say_the_same(&heading.text, title);
+    let says_it = (is_first || heading.level == 1) && titles_match(&heading.text, title);
     says_it.then(|| (index, start..blocks::end_of(pieces, start)))
 }
 
 /// Whether two titles have the same letters and digits, ignoring case.
-pub(super) fn say_the_same(one: &str, other: &str) -> bool {
+pub(super) fn titles_match(one: &str, other: &str) -> bool {
     let [one, other] = [one, other]
         .map(|text| text.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase));
     one.eq(other)
@@ -121,11 +121,11 @@ pub(super) fn say_the_same(one: &str, other: &str) -> bool {
 
 /// Marks waiting to be inserted before pieces.
 #[derive(Debug, Default)]
-struct Weaver {
+struct PendingMarks {
     before: HashMap<usize, Vec<Mark>>,
 }
 
-impl Weaver {
+impl PendingMarks {
     /// Adds a mark before a piece, after any existing marks. A question's end goes before the end of its section.
     fn mark(&mut self, piece: usize, mark: Mark) {
         let marks = self.before.entry(piece).or_default();
@@ -149,7 +149,7 @@ impl Weaver {
 /// Marks sections. A section runs from an H2 to the next heading of the same or a higher level, or to a horizontal
 /// rule, after which authors usually start a story or sign off. Quizzes and exercises may have rules between their
 /// parts, so only their trailing rules are excluded.
-fn sections(pieces: &[Piece], headings: &[Heading], weaver: &mut Weaver) {
+fn sections(pieces: &[Piece], headings: &[Heading], weaver: &mut PendingMarks) {
     let blocks = blocks(pieces, 0..pieces.len());
     let level = |block: &Block| match pieces[block.start] {
         Piece::HeadingStart(index) => Some((index, headings.get(index)?.level)),
@@ -185,7 +185,7 @@ fn sections(pieces: &[Piece], headings: &[Heading], weaver: &mut Weaver) {
     let mut asked = 0;
     let mut from = 0;
     for quiz in quizzes.into_iter().chain(std::iter::once(blocks.len()..blocks.len())) {
-        quiz::asked_on_the_way(pieces, &blocks[from..quiz.start], true, &mut asked, weaver);
+        quiz::mark_inline_questions(pieces, &blocks[from..quiz.start], true, &mut asked, weaver);
         from = quiz.end;
     }
 }
@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn a_story_behind_a_rule_is_no_part_of_the_section_but_a_quiz_has_rules_inside() {
+    fn a_rule_ends_a_section_but_not_a_quiz() {
         let document = |text: &str| parse(&SourcePath::new("a.md"), text, ParseOptions::default());
         let behind_section = |text: &str| {
             let pieces = document(text).pieces();
@@ -275,7 +275,7 @@ mod tests {
     }
 
     #[test]
-    fn all_four_shapes_of_a_quiz_are_questions_with_answers() {
+    fn all_four_quiz_formats_are_recognized() {
         let details = "<details>\n<summary>Show Answer</summary>\n\nBecause.\n</details>";
         let indented = details.replace('\n', "\n   ");
         let list = format!("## Quiz\n\n1. **Why?**\n   {indented}\n\n2. How?\n   {indented}\n");
@@ -302,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn a_heading_over_several_questions_is_none_and_a_hint_is_no_answer() {
+    fn a_group_heading_is_not_a_question_and_a_hint_is_not_an_answer() {
         let details = "<details><summary>Answer</summary>\n\nx\n</details>";
         let text = format!("## Quiz\n\n### Easy\n\n**1. Why?**\n\n{details}\n\n**2. How?**\n\n{details}\n");
         assert_eq!(marks(&text), ["<quiz", "[1", "answer", "]", "[2", "answer", "]", ">"]);
@@ -312,7 +312,7 @@ mod tests {
     }
 
     #[test]
-    fn a_question_on_the_way_says_which_answer_is_right_or_asks_for_a_pause() {
+    fn an_inline_question_needs_a_correct_answer_or_a_pause_prompt() {
         let answer =
             "<details>\n<summary>Answer</summary>\n\n**Correct answer: 2**\n\nBecause.\n</details>\n";
         let choices =
@@ -361,7 +361,7 @@ mod tests {
     }
 
     #[test]
-    fn footnotes_stand_at_the_end_in_the_order_of_their_references() {
+    fn footnotes_appear_at_the_end_in_reference_order() {
         let found = marks("a[^b] c[^a] d[^b]\n\n[^a]: First written.\n[^b]: First said.\n\n## Next\n\nend\n");
         let expected = [
             "NoteReference(1, 1)",
@@ -382,7 +382,7 @@ mod tests {
     }
 
     #[test]
-    fn of_two_footnotes_with_one_label_the_first_counts_in_any_case_and_the_second_is_told() {
+    fn a_duplicate_footnote_label_is_reported_and_the_first_definition_wins() {
         let text = "a[^a] b[^A]\n\n[^a]: First.\n\n[^A]: Second.\n";
         let document = parse(&SourcePath::new("a.md"), text, ParseOptions::default());
         let words: String = document

@@ -8,20 +8,20 @@ use super::blocks::{end_of, ends_paragraph};
 use crate::markdown::Piece;
 
 /// Splits pieces into the text and a section of footnote definitions, which is empty if there are none.
-pub(super) fn apart(pieces: Vec<Piece>) -> (Vec<Piece>, Vec<Piece>) {
+pub(super) fn split_footnotes(pieces: Vec<Piece>) -> (Vec<Piece>, Vec<Piece>) {
     let is_definition =
         |piece: &Piece| matches!(piece, Piece::Markdown(Event::Start(Tag::FootnoteDefinition(_))));
     if !pieces.iter().any(is_definition) {
         return (pieces, Vec::new());
     }
     let mut notes = Notes::default();
-    let text = notes.taken(&pieces);
-    let text = notes.referring(text);
+    let text = notes.extract_definitions(&pieces);
+    let text = notes.number_references(text);
     // Footnotes may refer to further footnotes. Unreferenced footnotes come last.
     let mut section = vec![Piece::Structure(Mark::NotesStart)];
     let mut written: Vec<(usize, Vec<Piece>)> = Vec::new();
     while let Some((number, definition)) = notes.next() {
-        let definition = notes.referring(definition);
+        let definition = notes.number_references(definition);
         written.push((number, definition));
     }
     for (number, definition) in written {
@@ -57,7 +57,7 @@ struct Notes {
 
 impl Notes {
     /// Extracts the definitions and returns the remaining pieces.
-    fn taken(&mut self, pieces: &[Piece]) -> Vec<Piece> {
+    fn extract_definitions(&mut self, pieces: &[Piece]) -> Vec<Piece> {
         let mut left = Vec::with_capacity(pieces.len());
         let mut at = 0;
         while at < pieces.len() {
@@ -78,7 +78,7 @@ impl Notes {
     }
 
     /// Numbers the footnote references in `pieces`.
-    fn referring(&mut self, pieces: Vec<Piece>) -> Vec<Piece> {
+    fn number_references(&mut self, pieces: Vec<Piece>) -> Vec<Piece> {
         let numbered = pieces.into_iter().map(|piece| match piece {
             Piece::Markdown(Event::FootnoteReference(label)) => {
                 let number = self.number(&label.to_lowercase());

@@ -4,11 +4,11 @@
 use pulldown_cmark::{Event, Tag};
 
 use super::blocks::{Block, text};
-use super::{Mark, Weaver};
+use super::{Mark, PendingMarks};
 use crate::markdown::{Heading, Piece};
 
 /// A summary with more words than this is the question itself, not a button label.
-const MOST_WORDS_OF_A_BUTTON: usize = 8;
+const MAX_BUTTON_WORDS: usize = 8;
 
 /// Marks the questions among the blocks of a quiz. `count` is the number of questions on the page so far.
 pub(super) fn questions(
@@ -16,7 +16,7 @@ pub(super) fn questions(
     headings: &[Heading],
     blocks: &[Block],
     count: &mut usize,
-    weaver: &mut Weaver,
+    weaver: &mut PendingMarks,
 ) {
     let mut quiz = Quiz { pieces, headings, blocks, count, weaver };
     let mut at = 0;
@@ -34,7 +34,7 @@ pub(super) fn questions(
             asked = None;
         } else if quiz.items(block) || block.is_rule(pieces) || quiz.level(at).is_some() {
             asked = None;
-        } else if asked.is_none() && quiz.asks(at) {
+        } else if asked.is_none() && quiz.starts_question(at) {
             asked = Some(at);
         }
         at += 1;
@@ -44,12 +44,12 @@ pub(super) fn questions(
 /// Marks inline questions outside quizzes: those whose answer names the correct choice or number, and prompts to pause
 /// and predict. `count` is the number of such questions so far. Questions in a collapsible section are marked too, but
 /// not those in a nested one.
-pub(super) fn asked_on_the_way(
+pub(super) fn mark_inline_questions(
     pieces: &[Piece],
     blocks: &[Block],
     is_open: bool,
     count: &mut usize,
-    weaver: &mut Weaver,
+    weaver: &mut PendingMarks,
 ) {
     let mut free = 0;
     for (at, block) in blocks.iter().enumerate() {
@@ -57,7 +57,7 @@ pub(super) fn asked_on_the_way(
             continue;
         }
         let before = &blocks[free..at];
-        let asked = match (says_what_is_right(pieces, block), before.last()) {
+        let asked = match (names_correct_answer(pieces, block), before.last()) {
             (true, _) => before.iter().rposition(|block| is_question(pieces, block)),
             (false, Some(last)) if is_pause(pieces, last) => Some(before.len() - 1),
             (false, _) => None,
@@ -71,7 +71,7 @@ pub(super) fn asked_on_the_way(
                 weaver.mark(block.end, Mark::QuestionEnd);
             }
             None if is_open => {
-                asked_on_the_way(pieces, &block.inside(pieces), false, count, weaver);
+                mark_inline_questions(pieces, &block.inside(pieces), false, count, weaver);
             }
             None => {}
         }
@@ -80,10 +80,10 @@ pub(super) fn asked_on_the_way(
 }
 
 /// The prefixes of an answer that the page can check, in each interface language.
-const RIGHT: [&str; 2] = ["correct answer", "правильн"];
+const CORRECT_ANSWER_PREFIXES: [&str; 2] = ["correct answer", "правильн"];
 
 /// Whether an answer starts by naming the correct choice, as in `**Correct answer: 2**`.
-fn says_what_is_right(pieces: &[Piece], details: &Block) -> bool {
+fn names_correct_answer(pieces: &[Piece], details: &Block) -> bool {
     let inside = details.inside(pieces);
     let first = inside.iter().find(|block| {
         matches!(pieces[block.start], Piece::Markdown(Event::Start(Tag::Paragraph)))
@@ -91,7 +91,7 @@ fn says_what_is_right(pieces: &[Piece], details: &Block) -> bool {
     });
     first.is_some_and(|block| {
         let text = block.text(pieces).trim().to_lowercase();
-        text.contains(':') && RIGHT.iter().any(|start| text.starts_with(start))
+        text.contains(':') && CORRECT_ANSWER_PREFIXES.iter().any(|start| text.starts_with(start))
     })
 }
 
@@ -131,7 +131,7 @@ struct Quiz<'a> {
     headings: &'a [Heading],
     blocks: &'a [Block],
     count: &'a mut usize,
-    weaver: &'a mut Weaver,
+    weaver: &'a mut PendingMarks,
 }
 
 impl Quiz<'_> {
@@ -178,7 +178,7 @@ impl Quiz<'_> {
 
     /// Whether a block starts a question whose answer follows: it is bold, has a question mark, or is the only item of
     /// a list that the answer interrupts.
-    fn asks(&self, at: usize) -> bool {
+    fn starts_question(&self, at: usize) -> bool {
         let block = &self.blocks[at];
         match &self.pieces[block.start] {
             Piece::Markdown(Event::Start(Tag::Paragraph)) => {
@@ -215,7 +215,7 @@ fn is_answer(pieces: &[Piece], block: &Block) -> bool {
 
 fn is_asked_by_summary(pieces: &[Piece], details: &Block) -> bool {
     let summary = summary(pieces, details);
-    summary.contains('?') || summary.split_whitespace().count() > MOST_WORDS_OF_A_BUTTON
+    summary.contains('?') || summary.split_whitespace().count() > MAX_BUTTON_WORDS
 }
 
 /// Returns the summary text of a `<details>`, or an empty string if it has no summary.

@@ -123,15 +123,15 @@ mod tests {
     use crate::base::path::SourcePath;
     use crate::markdown::{ParseOptions, parse};
 
-    fn way_of(markdown: &str) -> (Work, Vec<Fold>) {
+    fn reading_path_of(markdown: &str) -> (Work, Vec<Fold>) {
         way(&parse(&SourcePath::new("a.md"), markdown, ParseOptions::default()))
     }
 
     #[test]
-    fn folds_and_parts_with_a_time_of_their_own_are_not_on_the_way() {
+    fn collapsed_and_timed_sections_are_not_on_the_reading_path() {
         let text = "# Title\n\none two\n\n<details>\n<summary>Deeper (2 minutes)</summary>\n\nthree\n\n</details>\n\n\
                     ## Lab\n\nfour\n\n### Do it (9 min)\n\nfive\n\n#### Step\n\nsix\n\n### After\n\nseven\n";
-        let (open, folds) = way_of(text);
+        let (open, folds) = reading_path_of(text);
         assert_eq!(open.words, "one two Lab four After seven".split(' ').count());
         let [fold] = folds.as_slice() else { panic!("{folds:?}") };
         assert_eq!((fold.minutes(), fold.work.words), (Some((2, 2)), 4));
@@ -139,8 +139,8 @@ mod tests {
     }
 
     #[test]
-    fn what_is_folded_in_a_fold_is_no_part_of_it_and_what_stands_open_is() {
-        let (open, folds) = way_of(
+    fn a_nested_section_counts_toward_its_parent_only_if_open() {
+        let (open, folds) = reading_path_of(
             "<details>\n<summary>Outer</summary>\n\none\n\n<details>\n<summary>Inner</summary>\n\ntwo three\n\n\
              </details>\n\n<details open>\n<summary>Seen</summary>\n\nfour\n\n</details>\n\n</details>\n\n\
              <details open><summary>Seen</summary>five</details>\n",
@@ -151,11 +151,11 @@ mod tests {
     }
 
     #[test]
-    fn demos_and_questions_count_where_they_stand() {
+    fn demos_and_questions_count_where_they_appear() {
         let demo = "```demo\nid = \"raft-election\"\n```\n";
         let question =
             "Is it?\n\n<details>\n<summary>Answer</summary>\n\n**Correct answer: 2**\n\n</details>\n";
-        let (open, folds) = way_of(&format!(
+        let (open, folds) = reading_path_of(&format!(
             "{demo}\n{question}\n<details>\n<summary>Deeper</summary>\n\n{demo}\n{question}\n</details>\n\n```rust\nfn\n```\n"
         ));
         assert_eq!((open.demos, open.questions), (vec![0], 1));

@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn an_open_shape_is_no_frame() {
+    fn an_open_shape_is_not_a_frame() {
         assert_eq!(find(&Grid::read("┌───\n│ a\n└───\n")), []);
     }
 }

@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn words_one_blank_apart_are_one_stretch_and_lines_part_them() {
+    fn words_one_space_apart_form_one_run_and_lines_separate_runs() {
         let grid = Grid::read("│ one two  three│four ──► five\n");
         let stretches = grid.stretches(0);
         let expected = [(2, 7, "one two"), (11, 5, "three"), (17, 4, "four"), (26, 4, "five")];

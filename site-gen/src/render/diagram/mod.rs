@@ -15,7 +15,7 @@ use grid::Grid;
 use super::text::{escaped, escaped_text};
 
 /// The minimum number of line cells in a diagram without a frame.
-const FEWEST_LINES: usize = 4;
+const MIN_LINE_CELLS: usize = 4;
 
 /// The limit on frames multiplied by cells, since every frame may be checked for every cell. It is ten times what a
 /// reader could see at once.
@@ -112,7 +112,7 @@ fn is_flow(grid: &Grid) -> bool {
             grid.arms(row, column).is_some_and(|arms| arms.towards(arrow) > 0)
         })
     });
-    lines >= FEWEST_LINES && heads.count() > 0
+    lines >= MIN_LINE_CELLS && heads.count() > 0
 }
 
 #[cfg(test)]
@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn frames_that_name_modules_lead_to_those_there_are() {
+    fn frames_link_to_the_modules_that_exist() {
         let drawing = figure(
             "┌────────────┐  ┌────────────┐\n│ Module 5.1 │─►│ Module 9.9 │\n└────────────┘  └────────────┘\n",
         );
@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn indentation_that_all_lines_share_is_no_part_of_a_drawing() {
+    fn common_indentation_is_ignored() {
         let frame = "┌───┐\n│ a │\n└───┘\n";
         assert_eq!(figure(&format!("    {}", frame.replace('\n', "\n    "))), figure(frame));
     }
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn no_colour_and_no_inline_style_is_in_a_drawing() {
+    fn a_drawing_has_no_colors_or_inline_styles() {
         let html = figure("╔══╗\n║a ║▶ b\n╚══╝\n").unwrap();
         assert!(!html.contains("style=") && !html.contains("#0"), "{html}");
         assert!(html.contains("currentColor"), "{html}");

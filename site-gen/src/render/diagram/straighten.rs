@@ -5,17 +5,17 @@ use super::boxes::{self, Frame};
 use super::grid::{Cell, Grid};
 
 /// The maximum distance of a misplaced border from its frame's edge, in columns.
-const FARTHEST: usize = 12;
+const MAX_DRIFT: usize = 12;
 
 /// The maximum number of rounds, each of which may reveal more frames.
-const MOST_ROUNDS: usize = 16;
+const MAX_ROUNDS: usize = 16;
 
 /// Straightens all frames and returns the updated list. The neighbor of a ragged frame is aligned, and so can be found,
 /// only after that frame is straightened.
 pub(super) fn mended(grid: &mut Grid, mut frames: Vec<Frame>) -> Vec<Frame> {
-    for _ in 0..MOST_ROUNDS {
+    for _ in 0..MAX_ROUNDS {
         let before = grid.rows.clone();
-        mend(grid, &frames);
+        straighten_frames(grid, &frames);
         if grid.rows == before {
             break;
         }
@@ -25,11 +25,11 @@ pub(super) fn mended(grid: &mut Grid, mut frames: Vec<Frame>) -> Vec<Frame> {
 }
 
 /// Straightens all frames, which must be ordered from narrowest to widest.
-fn mend(grid: &mut Grid, frames: &[Frame]) {
+fn straighten_frames(grid: &mut Grid, frames: &[Frame]) {
     for frame in frames {
         let right = intended_right(grid, frame);
         for row in frame.rows() {
-            mend_row(grid, frames, frame, row, right);
+            straighten_row(grid, frames, frame, row, right);
         }
     }
 }
@@ -54,11 +54,11 @@ fn is_border(grid: &Grid, row: usize, column: usize) -> bool {
     grid.arms(row, column).is_some_and(|arms| arms.is_vertical())
 }
 
-fn mend_row(grid: &mut Grid, frames: &[Frame], frame: &Frame, row: usize, right: usize) {
+fn straighten_row(grid: &mut Grid, frames: &[Frame], frame: &Frame, row: usize, right: usize) {
     if closes(grid, row, right) {
         return;
     }
-    let Some(border) = strayed(grid, frame, row, right) else { return };
+    let Some(border) = misplaced_border(grid, frame, row, right) else { return };
     let neighbour = next_frame_left(grid, frames, row, border);
     let cells = &mut grid.rows[row];
     if border < right {
@@ -84,9 +84,9 @@ fn mend_row(grid: &mut Grid, frames: &[Frame], frame: &Frame, row: usize, right:
 }
 
 /// Returns the column of a row's misplaced right border.
-fn strayed(grid: &Grid, frame: &Frame, row: usize, right: usize) -> Option<usize> {
-    let from = right.saturating_sub(FARTHEST).max(frame.left + 1);
-    let candidates = (from..=right + FARTHEST).filter(|column| {
+fn misplaced_border(grid: &Grid, frame: &Frame, row: usize, right: usize) -> Option<usize> {
+    let from = right.saturating_sub(MAX_DRIFT).max(frame.left + 1);
+    let candidates = (from..=right + MAX_DRIFT).filter(|column| {
         // A border directly after a line is a crossing, and inserting spaces would break the line.
         is_border(grid, row, *column) && grid.arms(row, column - 1).is_none_or(|arms| arms.right == 0)
     });
@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn frames_in_a_row_are_mended_one_after_the_other() {
+    fn adjacent_frames_are_straightened_in_turn() {
         assert_eq!(
             mended("┌────┐  ┌────┐  ┌────┐\n│ aaa │  │ bbb │  │ ccc │\n└────┘  └────┘  └────┘\n"),
             "┌────┐  ┌────┐  ┌────┐\n│ aaa│  │ bbb│  │ ccc│\n└────┘  └────┘  └────┘\n"
@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn a_neighbour_in_its_place_stays_there() {
+    fn an_aligned_neighbor_does_not_move() {
         assert_eq!(
             mended("┌────┐  ┌────┐\n│ a │   │ b  │\n└────┘  └────┘\n"),
             "┌────┐  ┌────┐\n│ a  │  │ b  │\n└────┘  └────┘\n"
@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn a_neighbour_that_was_pushed_comes_back() {
+    fn a_displaced_neighbor_is_realigned() {
         assert_eq!(
             mended("┌────┐  ┌────┐\n│ a │  │ b  │\n└────┘  └────┘\n"),
             "┌────┐  ┌────┐\n│ a  │  │ b  │\n└────┘  └────┘\n"
@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn the_outer_frame_is_mended_after_the_inner_one() {
+    fn the_outer_frame_is_straightened_after_the_inner_one() {
         assert_eq!(
             mended("┌──────────┐\n│ ┌────┐   │\n│ │ a │    │\n│ │ b │   │\n│ └────┘   │\n└──────────┘\n"),
             "┌──────────┐\n│ ┌────┐   │\n│ │ a  │   │\n│ │ b  │   │\n│ └────┘   │\n└──────────┘\n"

@@ -19,7 +19,7 @@ const CLEARANCE: (usize, usize) = (40, 20);
 
 const LIGHT: Weight = 1;
 const HEAVY: Weight = 2;
-const TWICE: Weight = 3;
+const DOUBLE_WEIGHT: Weight = 3;
 
 /// Draws the diagram, with a background in each frame. `label` is its text alternative, escaped for an attribute.
 pub(super) fn draw(grid: &Grid, frames: &[Frame], label: &str) -> String {
@@ -116,7 +116,7 @@ impl Pen {
         for side in Side::ALL {
             match arms.towards(side) {
                 0 => {}
-                TWICE => self.double_arm(center, side, arms),
+                DOUBLE_WEIGHT => self.double_arm(center, side, arms),
                 weight => self.arm(center, side, weight),
             }
             if arms.towards(side) > 0 && meets_a_passing_line(grid, (row, column), side) {
@@ -149,7 +149,7 @@ impl Pen {
     /// Draws the two strokes of a double line so that they meet the other arms: shorter inside a corner and longer
     /// outside it.
     fn double_arm(&mut self, (x, y): (usize, usize), side: Side, arms: Arms) {
-        let is_double = |side: Side| arms.towards(side) == TWICE;
+        let is_double = |side: Side| arms.towards(side) == DOUBLE_WEIGHT;
         let (before, after) = match side {
             Side::Left | Side::Right => (Side::Up, Side::Down),
             Side::Up | Side::Down => (Side::Left, Side::Right),

@@ -15,13 +15,13 @@ use super::budget::Condensed;
 use super::{SCOPES, SYNTAXES};
 
 /// The maximum length of a cached line, in bytes. Long lines rarely repeat.
-const REMEMBERED_LINE: usize = 160;
+const MAX_CACHED_LINE_BYTES: usize = 160;
 /// The maximum size of the cache, in bytes.
-const REMEMBERED_MAX: usize = 12 << 20;
+const MAX_CACHE_BYTES: usize = 12 << 20;
 
 thread_local! {
     // The cache is per thread, because a state may contain values that are not `Send`.
-    static MEMORY: RefCell<Memory> = RefCell::default();
+    static LINE_CACHE: RefCell<LineCache> = RefCell::default();
 }
 
 /// The length in bytes and the class of part of a line.
@@ -124,13 +124,13 @@ struct Known {
 }
 
 #[derive(Default)]
-struct Memory {
+struct LineCache {
     states: Vec<Known>,
     by_hash: HashMap<u64, Vec<usize>>,
     bytes: usize,
 }
 
-impl Memory {
+impl LineCache {
     fn read(&mut self, syntax: &SyntaxReference, code: &str, mut write: impl FnMut(&str, Option<char>)) {
         let begin = State::of(syntax);
         let mut number = begin.hash().and_then(|hash| self.number(hash, &begin));
@@ -172,7 +172,7 @@ impl Memory {
         if let Some(known) = alike.iter().find(|number| states[**number].state == *state) {
             return Some(*known);
         }
-        if self.bytes > REMEMBERED_MAX {
+        if self.bytes > MAX_CACHE_BYTES {
             return None;
         }
         self.bytes += 500;
@@ -187,7 +187,7 @@ impl Memory {
     }
 
     fn remember(&mut self, number: usize, line: &str, runs: &Rc<[Run]>, next: usize) {
-        if line.len() <= REMEMBERED_LINE && self.bytes <= REMEMBERED_MAX {
+        if line.len() <= MAX_CACHED_LINE_BYTES && self.bytes <= MAX_CACHE_BYTES {
             self.bytes += line.len() + size_of_val(&**runs) + 100;
             self.states[number].lines.insert(line.into(), Line { runs: Rc::clone(runs), next });
         }
@@ -196,12 +196,12 @@ impl Memory {
 
 /// Passes the code to `write` in runs of one class.
 pub(super) fn read(syntax: &SyntaxReference, code: &str, write: impl FnMut(&str, Option<char>)) {
-    MEMORY.with_borrow_mut(|memory| memory.read(syntax, code, write));
+    LINE_CACHE.with_borrow_mut(|memory| memory.read(syntax, code, write));
 }
 
 /// Clears the caches of all threads.
-pub(in crate::render) fn forget() {
-    rayon::broadcast(|_| drop(MEMORY.take()));
+pub(in crate::render) fn clear_line_caches() {
+    rayon::broadcast(|_| drop(LINE_CACHE.take()));
 }
 
 #[cfg(test)]
@@ -231,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn a_remembered_line_is_what_the_grammar_makes_of_it_in_that_place() {
+    fn cached_lines_match_uncached_parsing() {
         for (label, code) in [
             ("bash", "cat <<EOF\nif [ $x ]; then\nEOF\nif [ $x ]; then\n  echo \"a\nb $x\"\nfi\n"),
             ("python", "x = 1\n'''\nx = 1\n'''\nx = 1\n"),
@@ -246,11 +246,11 @@ mod tests {
     }
 
     #[test]
-    fn a_line_that_stands_there_again_is_not_parsed_again() {
+    fn a_repeated_line_is_not_parsed_again() {
         let code = "let remembered = \"once\";\n";
         runs("rust", code);
         let begin = State::of(super::super::syntax("rust").unwrap());
-        let knows = MEMORY.with_borrow_mut(|memory| {
+        let knows = LINE_CACHE.with_borrow_mut(|memory| {
             let number = memory.number(begin.hash().unwrap(), &begin).unwrap();
             memory.line(number, code).is_some()
         });

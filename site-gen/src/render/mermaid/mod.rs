@@ -30,7 +30,7 @@ use std::ops::Range;
 use serde_json::Value;
 
 use super::text::escaped_text;
-use crate::base::guard::tried_on_stack;
+use crate::base::guard::catch_panic_on_stack;
 use kind::Kind;
 use library::Spacing;
 use source::{Leniency, Prepared, Source};
@@ -75,7 +75,7 @@ impl Fault {
 /// # Errors
 /// If the diagram cannot be parsed, is too large, or would be drawn with a label that cannot be read.
 pub(super) fn figure(source: &str) -> Result<String, Fault> {
-    tried_on_stack(STACK, || unguarded_figure(source)).unwrap_or_else(|| Err(Fault::no_layout()))
+    catch_panic_on_stack(STACK, || unguarded_figure(source)).unwrap_or_else(|| Err(Fault::no_layout()))
 }
 
 fn unguarded_figure(written: &str) -> Result<String, Fault> {

@@ -363,14 +363,14 @@ mod tests {
     }
 
     #[test]
-    fn a_quiz_says_again_what_others_explain_and_so_do_its_questions() {
+    fn a_quiz_and_its_questions_count_as_repeats() {
         let sections = of("# T\n\n## Quiz\n\n### Question 1\nWhy?\n\n## Part 2\n");
         let repeats: Vec<_> = sections.iter().map(|section| section.repeats).collect();
         assert_eq!(repeats, [false, true, true, false]);
     }
 
     #[test]
-    fn a_page_among_modules_that_is_none_says_again_what_they_explain() {
+    fn a_non_module_page_in_a_track_counts_as_a_repeat() {
         let page =
             |path: &str, text: &str| parse(&SourcePath::new(path), text, ParseOptions::default()).into();
         let documents = vec![

@@ -134,7 +134,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn segments_of_any_length_join_to_what_one_would_hold(
+        fn merged_segments_of_any_length_equal_a_single_segment(
             sections in vec(btree_map("[a-fя]{1,2}", 1..=15_u8, 0..3), 0..150),
             length in 1..90_usize,
         ) {

@@ -71,9 +71,11 @@ impl Tokens {
         for word in text.split_ascii_whitespace() {
             match plain(word) {
                 Some("") => {}
-                Some(word) if word.as_bytes()[0].is_ascii_lowercase() => take(cut(word), Role::Piece),
+                Some(word) if word.as_bytes()[0].is_ascii_lowercase() => {
+                    take(truncate_term(word), Role::Piece)
+                }
                 Some(word) => {
-                    cut(word).clone_into(&mut self.term);
+                    truncate_term(word).clone_into(&mut self.term);
                     self.term.make_ascii_lowercase();
                     take(&self.term, Role::Piece);
                 }
@@ -137,9 +139,9 @@ impl Tokens {
             if let Some(version) =
                 self.term.strip_prefix('v').filter(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
             {
-                take(cut(version), Role::Part);
+                take(truncate_term(version), Role::Part);
             }
-            take(cut(&self.term), Role::Piece);
+            take(truncate_term(&self.term), Role::Piece);
             pieces += 1;
             let joins = matches!(self.text.get(at), Some('-' | '_' | '.' | '\u{2010}'));
             if !joins || !self.text.get(at + 1).is_some_and(|next| is_spaced(*next)) {
@@ -148,7 +150,7 @@ impl Tokens {
             at += 1;
         }
         if (2..=PIECES_IN_COMPOUND_MAX).contains(&pieces) {
-            take(cut(&self.whole), Role::Compound);
+            take(truncate_term(&self.whole), Role::Compound);
         }
         at
     }
@@ -183,7 +185,7 @@ impl Tokens {
             }
             if end - start > 1 {
                 lower(&letters[start..end], &mut self.term);
-                take(cut(&self.term), Role::Part);
+                take(truncate_term(&self.term), Role::Part);
             }
             start = end;
         }
@@ -230,7 +232,7 @@ fn lower(letters: &[char], into: &mut String) {
 }
 
 /// Truncates a term to the maximum length.
-fn cut(term: &str) -> &str {
+fn truncate_term(term: &str) -> &str {
     match term.len() > LONGEST_TERM {
         true => term.char_indices().nth(LONGEST_TERM).map_or(term, |(end, _)| &term[..end]),
         false => term,
@@ -248,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn the_table_that_the_browser_agrees_with_holds_here() {
+    fn terms_match_the_table_shared_with_the_browser() {
         let table = include_str!("../../../../tests/fixtures/tokens.json");
         let table: std::collections::BTreeMap<String, Vec<String>> = serde_json::from_str(table).unwrap();
         for (text, expected) in table {
@@ -267,7 +269,7 @@ mod tests {
     }
 
     #[test]
-    fn a_term_is_cut_and_never_within_a_letter() {
+    fn a_term_is_truncated_at_a_character_boundary() {
         assert_eq!(terms(&"ж".repeat(80)), ["ж".repeat(64)]);
     }
 }

@@ -45,7 +45,7 @@ const FIELD_COUNT: usize = 5;
 /// The weight of each [`Field`].
 const WEIGHTS: [f64; FIELD_COUNT] = [2.0, 6.0, 1.5, 1.0, 0.5];
 /// The strength of length normalization for each [`Field`].
-const LENGTH_MATTERS: [f64; FIELD_COUNT] = [0.3, 0.5, 0.3, 0.75, 0.75];
+const LENGTH_NORMALIZATION: [f64; FIELD_COUNT] = [0.3, 0.5, 0.3, 0.75, 0.75];
 /// The count of a whole word, in halves.
 const WHOLE: u16 = 2;
 /// The count of a camel-case part, which is less significant than a whole word.
@@ -222,7 +222,7 @@ fn frequency(
     averages: &[f64; FIELD_COUNT],
 ) -> f64 {
     let in_field = |field: usize| {
-        let matters = LENGTH_MATTERS[field];
+        let matters = LENGTH_NORMALIZATION[field];
         let length = 1.0 - matters + matters * lengths[field] / averages[field];
         WEIGHTS[field] * by_field[field] / length
     };
@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn a_heading_says_more_than_prose_and_prose_more_than_code() {
+    fn a_heading_outweighs_prose_and_prose_outweighs_code() {
         let postings = of(&[
             section("title", 0, "", ""),
             section("quorum", 2, "other words here", "some code here"),
@@ -270,7 +270,7 @@ mod tests {
     }
 
     #[test]
-    fn what_explains_comes_before_what_asks_for_it() {
+    fn an_explanation_outranks_a_quiz() {
         let postings = of(&[
             section("title", 0, "", ""),
             Section { repeats: true, ..section("one", 2, "quorum words here", "") },

@@ -288,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn terms_share_their_beginnings() {
+    fn terms_are_front_coded() {
         assert_eq!(front_coded(["raft", "rafts", "ready", "zab"].into_iter()), "AraftEsBeadyAzab");
         assert_eq!(distinguishing("rafts", "ready"), "re");
         assert_eq!(distinguishing("raft", "rafts"), "rafts");

@@ -97,7 +97,7 @@ impl<'a> LinkIndex<'a> {
             return None;
         }
         // Another diagnostic reports that the real page is missing.
-        if site.stands_in(&site.pages[page]) {
+        if site.replaces_unconverted_page(&site.pages[page]) {
             return None;
         }
         let anchors = |page: PageIndex| self.anchors[page].get_or_init(|| Anchors::of(&site.pages[page]));

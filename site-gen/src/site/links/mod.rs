@@ -57,7 +57,7 @@ pub enum AnchorState {
 }
 
 /// The first segment of a relative link, unless it leads to the parent folder.
-pub(super) fn first_step(destination: &str) -> Option<String> {
+pub(super) fn first_segment(destination: &str) -> Option<String> {
     if has_scheme(destination) || destination.starts_with(['/', '#']) {
         return None;
     }
@@ -127,14 +127,14 @@ mod tests {
     }
 
     #[test]
-    fn paths_are_normal_and_what_leads_out_says_so() {
+    fn normalized_paths_keep_leading_parent_segments() {
         assert_eq!(normal("a/b", "../c/./d.md"), "a/c/d.md");
         assert_eq!(normal("a", "../../x/"), "../x");
         assert_eq!(normal("", "../../x/y.md"), "../../x/y.md");
     }
 
     #[test]
-    fn percent_escapes_are_read_and_broken_ones_left() {
+    fn valid_percent_escapes_are_decoded_and_invalid_ones_kept() {
         assert_eq!(decoded("a%20b%2"), "a b%2");
         assert_eq!(decoded("%D1%89"), "щ");
         assert_eq!(decoded("%FF"), "%FF");

@@ -6,7 +6,7 @@ use serde_json::Value;
 use crate::site::{Page, PageIndex, Site};
 
 /// The maximum number of segments in a permalink: year, month, day and name.
-const STEPS_MAX: usize = 4;
+const MAX_SEGMENTS: usize = 4;
 
 /// Pages by language folder and trailing permalink segments. The value is `None` if several pages match.
 #[derive(Default)]
@@ -28,7 +28,7 @@ impl<'a> Permalinks<'a> {
     /// Returns the page that matches the longest suffix of a path.
     pub(super) fn find(&self, home: &'a str, path: &str) -> Option<PageIndex> {
         let steps: Vec<_> = path.trim_end_matches(".html").split('/').collect();
-        let mut starts = steps.len().saturating_sub(STEPS_MAX)..steps.len();
+        let mut starts = steps.len().saturating_sub(MAX_SEGMENTS)..steps.len();
         starts.find_map(|start| *self.0.get(&(home, steps[start..].join("/")))?)
     }
 }

@@ -12,7 +12,7 @@ use crate::base::allow_list::{Resource, with_scheme};
 use crate::base::images::{outside_url, shared_url};
 use crate::base::path::{SourcePath, linked_path, normal};
 use crate::base::url::decoded;
-use crate::markdown::{Link, is_harmless_address};
+use crate::markdown::{Link, is_safe_url};
 use crate::site::config::Config;
 use crate::site::project::{Project, Redirect};
 use crate::site::{NAME_MAX, Page, PageIndex, Site};
@@ -73,7 +73,7 @@ pub(in crate::site) fn targets<'a>(
         Target::External(url) if link.is_image && !(config.trust_raw_html && url.starts_with("https://")) => {
             Target::Blocked(url)
         }
-        Target::Other(url) if !config.trust_raw_html && !is_harmless_address(&url) => Target::Refused,
+        Target::Other(url) if !config.trust_raw_html && !is_safe_url(&url) => Target::Refused,
         target => target,
     });
     targets.collect()
@@ -196,7 +196,7 @@ impl<'a, 's> Resolver<'a, 's> {
         let found = meant
             .iter()
             .find_map(|path| self.at(path, &fragment).or_else(|| self.untranslated(path, &fragment)));
-        let ours = || meant.iter().find(|path| self.is_ours(path)).cloned().map(Target::File);
+        let ours = || meant.iter().find(|path| self.is_generated_file(path)).cloned().map(Target::File);
         let by_pattern = || {
             let home = self.site.home(&self.page.folder);
             let page = meant.iter().find_map(|path| self.named.permalinks.find(home, path))?;
@@ -250,7 +250,7 @@ impl<'a, 's> Resolver<'a, 's> {
     }
 
     /// Whether `path` is a machine-readable file that the build generates.
-    fn is_ours(&self, path: &str) -> bool {
+    fn is_generated_file(&self, path: &str) -> bool {
         match path {
             "llms.txt" => true,
             "sitemap.xml" | "robots.txt" => self.base_path.is_some(),

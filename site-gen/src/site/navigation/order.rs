@@ -130,7 +130,7 @@ pub(crate) fn numbered(title: &str) -> Option<(&str, &str)> {
 /// Returns the first path segment of each link in an index, which names a sibling page or folder.
 fn linked_names(index: &Document) -> Vec<String> {
     let links = index.links.iter().filter(|link| !link.is_image);
-    links.filter_map(|link| links::first_step(&link.destination)).collect()
+    links.filter_map(|link| links::first_segment(&link.destination)).collect()
 }
 
 /// Compares names in natural order, so that `part-2` comes before `part-10`.
@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_of_modules_are_told_from_numbers_in_titles() {
+    fn module_numbers_are_distinguished_from_numbers_in_titles() {
         assert_eq!(numbered("Module 5.1: What Makes It"), Some(("5.1", "What Makes It")));
         assert_eq!(numbered("Module 3 — Clocks"), Some(("3", "Clocks")));
         assert_eq!(numbered("1.10 Tooling"), Some(("1.10", "Tooling")));

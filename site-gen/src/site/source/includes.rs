@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
 use super::{PageTexts, SourceTree, relative, shortcode_bodies};
-use crate::base::images::{self, is_picture, outside_url, shared_files, shared_url};
+use crate::base::images::{self, has_image_extension, outside_url, shared_files, shared_url};
 use crate::base::path::{SourcePath, is_hidden, linked_path};
 use crate::base::rules::RuleId;
 use crate::base::{guard, parallel, text};
@@ -104,7 +104,7 @@ impl SourceTree {
     fn declared_cascades(&self) -> Vec<(SourcePath, serde_json::Value)> {
         let sections = self.pages.iter().filter(|(path, text)| is_section(path) && text.contains("cascade"));
         let declared = parallel::map(sections, |(path, text)| {
-            let mut document = guard::tried(|| parse(path, text, ParseOptions::default()))?;
+            let mut document = guard::catch_panic(|| parse(path, text, ParseOptions::default()))?;
             Some((path.clone(), document.front_matter.extra.remove("cascade")?))
         });
         declared.into_iter().flatten().collect()
@@ -113,8 +113,9 @@ impl SourceTree {
     /// Follows symbolic links to pages and images as far as an include may reach. Many projects link their README or logo this way.
     pub(super) fn follow_links(&mut self, content: &Path, root: &Path, project: &Project) {
         let Some(sandbox) = Sandbox::new(content, root, project) else { return };
-        let kind =
-            |file: &Path| (SourcePath::new(file.display().to_string()).is_markdown(), is_picture(file));
+        let kind = |file: &Path| {
+            (SourcePath::new(file.display().to_string()).is_markdown(), has_image_extension(file))
+        };
         let followed = self.problems.extract_if(.., |problem| {
             let link = sandbox.content.join(&problem.file);
             problem.is(RuleId::Symlink)
@@ -346,7 +347,8 @@ impl<'a> Sandbox<'a> {
             let mut places =
                 beside.into_iter().chain(shared.into_iter().map(|place| (shared_url(written), place)));
             // A symbolic link may have an image's name but point to another kind of file.
-            let is_meant = |file: &PathBuf| is_picture(file) || is_download && file.ends_with(path.name());
+            let is_meant =
+                |file: &PathBuf| has_image_extension(file) || is_download && file.ends_with(path.name());
             places.find_map(|(url, place)| Some((SourcePath::new(url), self.open(&place).filter(is_meant)?)))
         });
         found.collect()

@@ -5,7 +5,7 @@ use std::path::Path;
 use walkdir::WalkDir;
 
 use super::{PageTexts, SourceTree, relative};
-use crate::base::images::is_picture;
+use crate::base::images::has_image_extension;
 use crate::base::path::{SourcePath, is_hidden};
 use crate::site::config::Config;
 use crate::site::project::{Mount, Project};
@@ -75,7 +75,8 @@ impl SourceTree {
     fn add_images(&mut self, folder: &Path) {
         let entries = WalkDir::new(folder).follow_root_links(false).min_depth(1).into_iter();
         let entries = entries.filter_entry(|entry| !is_hidden(entry.file_name())).flatten();
-        for image in entries.filter(|entry| entry.file_type().is_file() && is_picture(entry.path())) {
+        for image in entries.filter(|entry| entry.file_type().is_file() && has_image_extension(entry.path()))
+        {
             if let Ok(bytes) = std::fs::read(image.path()) {
                 self.files.entry(SourcePath::new(relative(folder, image.path()))).or_insert(bytes);
             }

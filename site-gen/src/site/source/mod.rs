@@ -210,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_something_else_to_the_site_is_no_content_and_what_is_well_known_is() {
+    fn excluded_paths_are_not_content_but_well_known_is() {
         let folder = folder(&[
             ("README.md", b"# A"),
             ("dist/index.html", b"old"),
@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn a_byte_order_mark_is_no_text_and_moves_no_column() {
+    fn a_byte_order_mark_is_stripped_and_does_not_shift_columns() {
         let folder =
             folder(&[("good.md", b"\xEF\xBB\xBF---\ntitle: x\n---\n"), ("bad.md", b"\xEF\xBB\xBFa\xFF\n")]);
         let tree = SourceTree::read(folder.path(), &[]).unwrap();
@@ -254,7 +254,7 @@ mod tests {
 
     #[cfg(unix)]
     #[test]
-    fn links_out_and_in_a_circle_are_reported_and_not_followed() {
+    fn escaping_and_cyclic_links_are_reported_and_not_followed() {
         use std::os::unix::fs::symlink;
         let outside = folder(&[("secret.md", b"# Secret"), ("deep/secret.md", b"# Secret")]);
         let inside = folder(&[("a/page.md", b"# Page")]);
@@ -272,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_on_disk_takes_the_place_of_the_built_in_one_and_leaves_the_others() {
+    fn a_file_on_disk_overrides_only_its_built_in_counterpart() {
         let mine = folder(&[("page.html", b"mine")]);
         let theme = Theme::read(mine.path(), Path::new("no such folder")).unwrap();
         assert_eq!(theme.templates["page.html"], "mine");

@@ -1,7 +1,7 @@
 //! Prunes the search by skipping moves that another move can replace (observations 2, 3, and 5), and configurations that a visited one
 //! subsumes (observation 1).
 
-use super::{Configuration, Deed, Held, Placement, Search, Update, is_listed};
+use super::{Configuration, Held, KnownEffect, Placement, Search, Update, is_listed};
 use crate::check::linearizability::Value;
 use crate::sim::Fingerprint;
 
@@ -12,8 +12,8 @@ impl Search {
         let mut open = self.unplaced(configuration);
         open.sort_by_key(|place| self.definite[*place].returned);
         let updates = open.iter().filter_map(|&place| match self.definite[place].deed {
-            Deed::Changed(update) => Some((self.seen_from(update, at), place)),
-            Deed::Found(_) | Deed::Missed(_) => None,
+            KnownEffect::Changed(update) => Some((self.seen_from(update, at), place)),
+            KnownEffect::Found(_) | KnownEffect::Missed(_) => None,
         });
         let updates: Vec<(Update, usize)> = updates.collect();
         let wanted = self.wanted(configuration, &open);
@@ -51,16 +51,18 @@ impl Search {
         let leaves = match placement {
             Placement::Definite(place) | Placement::Overwritten(place) if place == due => return true,
             Placement::Definite(place) => match self.definite[place].deed {
-                Deed::Changed(update) => self.seen_from(update, at).to,
-                Deed::Found(_) | Deed::Missed(_) => None,
+                KnownEffect::Changed(update) => self.seen_from(update, at).to,
+                KnownEffect::Found(_) | KnownEffect::Missed(_) => None,
             },
             Placement::Overwritten(_) => None,
             Placement::Possible { update, .. } => update.to,
         };
         match self.definite[due].deed {
-            Deed::Found(value) | Deed::Changed(Update { from: Some(value), .. }) => leaves == Some(value),
-            Deed::Missed(value) => leaves != Some(value),
-            Deed::Changed(Update { from: None, .. }) => false,
+            KnownEffect::Found(value) | KnownEffect::Changed(Update { from: Some(value), .. }) => {
+                leaves == Some(value)
+            }
+            KnownEffect::Missed(value) => leaves != Some(value),
+            KnownEffect::Changed(Update { from: None, .. }) => false,
         }
     }
 
@@ -151,12 +153,12 @@ impl Search {
         };
         for &place in open {
             match self.definite[place].deed {
-                Deed::Found(value) | Deed::Changed(Update { from: Some(value), .. }) => {
+                KnownEffect::Found(value) | KnownEffect::Changed(Update { from: Some(value), .. }) => {
                     add(&mut wanted.values, value);
                 }
                 // The operation is still unplaced, so the current value is the one that it must not observe.
-                Deed::Missed(_) => wanted.any = configuration.held.is_some(),
-                Deed::Changed(Update { from: None, .. }) => {}
+                KnownEffect::Missed(_) => wanted.any = configuration.held.is_some(),
+                KnownEffect::Changed(Update { from: None, .. }) => {}
             }
         }
         let mut reached = 0;
@@ -212,10 +214,10 @@ impl Seen {
             self.count += 1;
             return true;
         };
-        if known.iter().any(|other| can_stand_in(other, &rest)) {
+        if known.iter().any(|other| subsumes(other, &rest)) {
             return false;
         }
-        known.retain(|other| !can_stand_in(&rest, other));
+        known.retain(|other| !subsumes(&rest, other));
         known.push(rest);
         true
     }
@@ -237,7 +239,7 @@ impl Seen {
     }
 }
 
-fn can_stand_in(this: &Rest, other: &Rest) -> bool {
+fn subsumes(this: &Rest, other: &Rest) -> bool {
     is_within(&other.0, &this.0) && is_within(&this.1, &other.1) && this.2 >= other.2
 }
 

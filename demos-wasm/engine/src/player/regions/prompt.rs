@@ -9,7 +9,7 @@ use crate::view::Html;
 
 pub(super) fn prompt(player: &Player, html: &mut Html) {
     if let Some(mission) = player.run.mission() {
-        heading(&player.dare().unwrap_or("Mission".to_owned()), mission.title, html);
+        heading(&player.challenge_message().unwrap_or("Mission".to_owned()), mission.title, html);
         let caveat = match mission.solution {
             Solution::Nobody(_) => " This mission may be impossible. If it is, find out why.",
             Solution::Run(_) => "",

@@ -290,7 +290,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_a_search_has_seen_is_counted_as_people_write_it() {
+    fn search_counts_have_separators_and_plurals() {
         let counted = [0, 1, 999, 1_000, 12_045, 3_000_009].map(|count| counted(count, "state"));
         let told = ["0 states", "1 state", "999 states", "1,000 states", "12,045 states", "3,000,009 states"];
         assert_eq!(counted, told);

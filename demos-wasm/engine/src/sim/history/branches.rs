@@ -51,6 +51,6 @@ where
         let Some(first) = self.deeds.get(left).map(|deed| deed.step) else { return };
         self.keep_branch();
         self.seek(first);
-        self.cut_off_future();
+        self.truncate_future();
     }
 }

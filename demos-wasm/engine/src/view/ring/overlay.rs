@@ -1,6 +1,6 @@
 //! Annotations over a cluster: the reader's predictions, the latest event and its cause, and the evidence for a mission.
 
-use super::{CENTRE, NODE_RADIUS, NodeMark, Spot, caption_spot, halo, is_above, line, place, radius};
+use super::{CENTER, NODE_RADIUS, NodeMark, Spot, caption_spot, halo, is_above, line, place, radius};
 use crate::put;
 use crate::sim::{NodeId, Tick};
 use crate::view::Html;
@@ -79,8 +79,8 @@ impl Overlay {
             put!(
                 html,
                 "<text class=\"passing\" x=\"{}\" y=\"{}\">{} pass</text>",
-                Tenths(CENTRE.x),
-                Tenths(CENTRE.y + 50),
+                Tenths(CENTER.x),
+                Tenths(CENTER.y + 50),
                 Tick(passing)
             );
         }
@@ -114,7 +114,7 @@ impl Pennant {
 impl Callout {
     /// The areas occupied by the callout and by the message that caused the event.
     pub(super) fn spots(&self, servers: usize) -> Vec<Spot> {
-        let mut spots = vec![Spot { at: CENTRE, wide: WIDE, high: half_height(lines(&self.text).len()) }];
+        let mut spots = vec![Spot { at: CENTER, wide: WIDE, high: half_height(lines(&self.text).len()) }];
         if let (Some(node), Some((from, mark))) = (self.node, &self.cause) {
             spots.push(arrived(place(node, servers), place(*from, servers), mark));
         }
@@ -138,13 +138,13 @@ impl Callout {
                     super::pill(html, mark, spot);
                 }
             }
-            line(html, "tie", CENTRE, at.step(CENTRE, radius(node) + 40));
+            line(html, "tie", CENTER, at.step(CENTER, radius(node) + 40));
         }
         put!(
             html,
             "<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"6\"/>",
-            Tenths(CENTRE.x - WIDE),
-            Tenths(CENTRE.y - high),
+            Tenths(CENTER.x - WIDE),
+            Tenths(CENTER.y - high),
             Tenths(WIDE * 2),
             Tenths(high * 2)
         );
@@ -152,8 +152,8 @@ impl Callout {
             put!(
                 html,
                 "<text x=\"{}\" y=\"{}\">{}</text>",
-                Tenths(CENTRE.x - WIDE + 90),
-                Tenths(CENTRE.y - high + 200 + row * LEADING),
+                Tenths(CENTER.x - WIDE + 90),
+                Tenths(CENTER.y - high + 200 + row * LEADING),
                 words
             );
         }
@@ -212,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn speech_is_broken_between_words_and_loses_none() {
+    fn a_callout_wraps_between_words_and_loses_none() {
         let text = "S3 has waited for 187 ms and heard nobody. It stands for election in term 2.";
         let broken = lines(text);
         assert!(broken.len() > 2 && broken.iter().all(|line| letters(line) <= LINE), "{broken:?}");
@@ -220,11 +220,11 @@ mod tests {
     }
 
     #[test]
-    fn speech_leaves_every_server_free() {
+    fn a_callout_covers_no_server() {
         for servers in 3..=7 {
             for id in (0..servers).filter_map(|place| u8::try_from(place).ok()).map(NodeId) {
                 let at = place(id, servers);
-                let (x, y) = ((at.x - CENTRE.x).abs(), (at.y - CENTRE.y).abs());
+                let (x, y) = ((at.x - CENTER.x).abs(), (at.y - CENTER.y).abs());
                 // With more than five servers, the longest sentences touch two of them.
                 let rows = if servers > 5 { 4 } else { 5 };
                 let high = (rows * LEADING + 140) / 2;

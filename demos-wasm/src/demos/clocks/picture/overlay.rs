@@ -6,7 +6,7 @@ use super::messages::shaft;
 use crate::demos::clocks::cut::Cut;
 use crate::demos::clocks::diagram::{Place, ProcessId};
 use crate::demos::clocks::quiz::Question;
-use crate::demos::clocks::sheet::{Drawing, Pulled};
+use crate::demos::clocks::sheet::{Drag, Drawing};
 use crate::put;
 use crate::view::Html;
 use crate::view::geometry::Point;
@@ -23,9 +23,9 @@ impl Drawing {
         if let Some((cut, is_told)) = asked {
             self.cut_line(html, &grid, cut, is_told, false);
         } else if let Some(cut) = &self.cut {
-            self.cut_line(html, &grid, cut, self.tells_of_cut(), live);
+            self.cut_line(html, &grid, cut, self.may_explain_cut(), live);
         }
-        if let Some((_, evidence)) = self.achieved() {
+        if let Some((_, evidence)) = self.mission_status() {
             for place in evidence.into_iter().filter_map(|event| self.diagram().place(event)) {
                 let Some(Point { x, y }) = grid.point(place) else { continue };
                 put!(html, "<circle class=\"evidence\" cx=\"{}\" cy=\"{}\" r=\"10\"/>", x, y);
@@ -109,15 +109,15 @@ impl Drawing {
         }
     }
 
-    fn drag_line(&self, html: &mut Html, grid: &Grid, pulled: Pulled) {
+    fn drag_line(&self, html: &mut Html, grid: &Grid, pulled: Drag) {
         let point = |end| self.place_of(end).and_then(|place| grid.point(place));
         let (from, to) = match pulled {
-            Pulled::Move(event, at) => {
+            Drag::Move(event, at) => {
                 let Some(place) = self.diagram().place(event) else { return };
                 (None, grid.point(Place { at, ..place }))
             }
-            Pulled::Message(from, to) => (point(from), point(to)),
-            Pulled::Nowhere(from, (x, y)) => (point(from), Some(Point { x, y })),
+            Drag::Message(from, to) => (point(from), point(to)),
+            Drag::Nowhere(from, (x, y)) => (point(from), Some(Point { x, y })),
         };
         let Some(to) = to else { return };
         put!(html, "<g class=\"pulled\">");

@@ -64,7 +64,7 @@ impl editor::Document for Drawing {
                 self.show_only(value);
                 Reply::Quiet
             }
-            "cut" => self.switch_cut(),
+            "cut" => self.toggle_cut(),
             "cut-to" => self.cut_to(process(first), value.parse().unwrap_or(0), true),
             "mend" => {
                 self.cut = self.cut.as_ref().map(|cut| cut.mended(self.document.diagram(), &self.stamps));
@@ -93,7 +93,7 @@ impl editor::Document for Drawing {
             Some(&edit) => {
                 let after = self.diagram().clone();
                 self.document.undo();
-                self.renew();
+                self.update_derived_state();
                 words::edit(&after, edit, self.messages().saturating_sub(after.messages().len()))
             }
             None => {
@@ -109,7 +109,7 @@ impl editor::Document for Drawing {
     fn redo(&mut self) -> Option<String> {
         let before = self.messages();
         let edit = self.document.redo()?;
-        self.renew();
+        self.update_derived_state();
         Some(words::edit(self.diagram(), edit, before.saturating_sub(self.messages())))
     }
 
@@ -149,7 +149,7 @@ impl editor::Document for Drawing {
     }
 
     fn standing(&self) -> Option<MissionStatus> {
-        self.achieved().map(|(standing, _)| standing)
+        self.mission_status().map(|(standing, _)| standing)
     }
 
     fn write(&self, part: &str, live: bool, html: &mut Html) {
@@ -178,7 +178,7 @@ impl editor::Document for Drawing {
     }
 
     fn advance(&mut self, _elapsed: u64) -> Reply {
-        self.read_on()
+        self.read_next_slice()
     }
 
     fn text(&self) -> Option<String> {

@@ -14,7 +14,7 @@ impl Drawing {
         let before = self.messages();
         match self.document.apply(edit) {
             Ok(()) => {
-                self.renew();
+                self.update_derived_state();
                 Reply::Said(words::edit(self.diagram(), edit, before.saturating_sub(self.messages())))
             }
             Err(refusal) => {
@@ -150,7 +150,7 @@ impl Drawing {
     }
 
     /// Toggles a cut through the middle of the drawing.
-    pub(super) fn switch_cut(&mut self) -> Reply {
+    pub(super) fn toggle_cut(&mut self) -> Reply {
         self.cut = match self.cut {
             Some(_) => None,
             None => {

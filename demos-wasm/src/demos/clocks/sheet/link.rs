@@ -35,7 +35,7 @@ impl Drawing {
         self.begin();
         if let Some(from) = field("f").and_then(|from| from.parse().ok()) {
             self.from = from;
-            self.reach_left();
+            self.extend_left_edge();
         }
         if let Some(bits) = field("k").and_then(|bits| bits.parse::<u32>().ok()) {
             self.shows = [0, 1, 2, 3].map(|bit| bits >> bit & 1 == 1);

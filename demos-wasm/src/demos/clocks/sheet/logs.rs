@@ -57,7 +57,7 @@ impl Drawing {
             None => match Reading::new(expression) {
                 Ok(reading) => {
                     self.reading = Some(reading);
-                    let reply = self.read_on();
+                    let reply = self.read_next_slice();
                     return if self.reading.is_some() { said("Reading the log…") } else { reply };
                 }
                 Err(problem) => format!("The regular expression is invalid: {problem}."),
@@ -67,7 +67,7 @@ impl Drawing {
     }
 
     /// Parses the next slice of the log, and draws the log after the last slice.
-    pub(super) fn read_on(&mut self) -> Reply {
+    pub(super) fn read_next_slice(&mut self) -> Reply {
         let Some(mut reading) = self.reading.take() else { return Reply::Quiet };
         let (_, log, lines_before) = self.pasted();
         if reading.go_on(log) {

@@ -8,7 +8,7 @@ use crate::editor::Reply;
 
 /// The subject and destination of a drag.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::demos::clocks) enum Pulled {
+pub(in crate::demos::clocks) enum Drag {
     /// An event that is dragged along its line.
     Move(EventId, Millis),
     /// A message that is dragged to the target under the pointer.
@@ -29,21 +29,21 @@ pub(super) fn pointer(value: &str) -> Option<Pointer> {
 
 impl Drawing {
     /// Interprets a drag that started at `what`: an event such as `e3`, or a line such as `p1`.
-    fn pull(&self, what: &str, ((x, y), (start_x, _)): Pointer) -> Option<Pulled> {
+    fn interpret_drag(&self, what: &str, ((x, y), (start_x, _)): Pointer) -> Option<Drag> {
         let grid = Grid::of(self);
         let (kind, number) = what.split_at_checked(1)?;
         let from = if kind == "e" {
             let event = EventId(number.parse().ok()?);
             let (place, room) = (self.diagram().place(event)?, self.diagram().room(event)?);
             if grid.row(y) == Some(place.process) {
-                return Some(Pulled::Move(event, grid.time(x).clamp(*room.start(), *room.end())));
+                return Some(Drag::Move(event, grid.time(x).clamp(*room.start(), *room.end())));
             }
             End::Event(event)
         } else {
             let process = process(number);
             End::New(process, self.diagram().free_near(process, grid.time(start_x))?)
         };
-        let Some(process) = grid.row(y) else { return Some(Pulled::Nowhere(from, (x, y))) };
+        let Some(process) = grid.row(y) else { return Some(Drag::Nowhere(from, (x, y))) };
         let at = grid.time(x);
         let near = self.nearest(process, at).filter(|&event| {
             self.diagram().place(event).is_some_and(|place| (grid.x(place.at) - x).abs() < 20)
@@ -52,30 +52,30 @@ impl Drawing {
             Some(event) => End::Event(event),
             None => End::New(process, self.diagram().free_near(process, at)?),
         };
-        Some(Pulled::Message(from, to))
+        Some(Drag::Message(from, to))
     }
 
     pub(super) fn drag(&mut self, is_over: bool, what: &str, value: &str) -> Reply {
         let pointer = pointer(value);
         if let (Some(line), Some(((x, _), _))) = (what.strip_prefix('c'), pointer) {
-            return self.cut_to(process(line), self.events_by(process(line), x), is_over);
+            return self.cut_to(process(line), self.events_left_of(process(line), x), is_over);
         }
-        self.pulled = pointer.and_then(|pointer| self.pull(what, pointer));
+        self.pulled = pointer.and_then(|pointer| self.interpret_drag(what, pointer));
         if !is_over {
             return Reply::Quiet;
         }
         match self.pulled.take() {
-            Some(Pulled::Move(event, at)) => {
+            Some(Drag::Move(event, at)) => {
                 self.focus = Some(event);
                 self.edit(Edit::MoveEvent(event, at))
             }
-            Some(Pulled::Message(from, to)) => self.add(self.message(from, to)),
-            Some(Pulled::Nowhere(..)) | None => Reply::Quiet,
+            Some(Drag::Message(from, to)) => self.add(self.message(from, to)),
+            Some(Drag::Nowhere(..)) | None => Reply::Quiet,
         }
     }
 
     /// The number of a line's events to the left of an x coordinate.
-    fn events_by(&self, process: ProcessId, x: i64) -> u32 {
+    fn events_left_of(&self, process: ProcessId, x: i64) -> u32 {
         let grid = Grid::of(self);
         let mut count = 0;
         for &event in self.diagram().line(process).map_or(&[][..], |line| line.events()) {

@@ -87,7 +87,7 @@ proptest! {
     })]
 
     #[test]
-    fn whatever_is_edited_the_diagram_stays_one(edits in prop::collection::vec(an_edit(), 0..60)) {
+    fn edits_preserve_the_invariants(edits in prop::collection::vec(an_edit(), 0..60)) {
         let mut document = Document::new(Diagram::new(2));
         let mut versions = vec![document.diagram().clone()];
         for edit in edits {
@@ -135,7 +135,7 @@ proptest! {
     }
 
     #[test]
-    fn text_that_looks_right_is_read_or_refused_and_what_is_read_is_a_diagram(
+    fn plausible_text_is_rejected_or_parses_to_a_valid_diagram(
         written in "L{1,3}([A-DLMNRX][0-9a-z-]{0,3}){0,20}"
     ) {
         if let Ok(read) = parse(&written) {
@@ -147,7 +147,7 @@ proptest! {
 }
 
 #[test]
-fn random_diagrams_are_diagrams_and_survive_a_link() {
+fn random_diagrams_are_valid_and_survive_a_link() {
     for seed in 0..depth(1_000, 5_000) {
         let drawn = small(seed);
         assert_eq!(flaw(&drawn, true), None, "seed {seed}");
@@ -169,7 +169,7 @@ fn sixty_events_fit_into_1_500_characters_that_a_fragment_holds_as_they_are() {
 }
 
 #[test]
-fn text_that_breaks_a_rule_is_refused_with_its_place() {
+fn invalid_text_is_rejected_with_its_position() {
     let at = |written: &str| parse(written).map_err(|error| error.at);
     assert_eq!(at(""), Err(0));
     assert_eq!(at("LLA1Q"), Err(4), "no such kind");
@@ -198,7 +198,7 @@ fn a_diagram_too_large_for_a_link_has_no_text() {
 }
 
 #[test]
-fn each_rule_refuses_what_it_is_for_and_says_what_to_do() {
+fn each_rule_rejects_invalid_edits_and_suggests_a_fix() {
     // a, b on Ann; c, d on Ben; a → c.
     let mut drawn = diagram("LLA5A9B7BcM0-2");
     let (a, b, c, d) = (event('a'), event('b'), event('c'), event('d'));
@@ -240,7 +240,7 @@ fn each_rule_refuses_what_it_is_for_and_says_what_to_do() {
 }
 
 #[test]
-fn an_id_is_never_given_twice() {
+fn ids_are_never_reused() {
     let mut drawn = Diagram::new(2);
     drawn.apply(Edit::Draw(End::New(ProcessId(0), 1), End::New(ProcessId(1), 2))).unwrap();
     drawn.apply(Edit::DeleteEvent(event('b'))).unwrap();

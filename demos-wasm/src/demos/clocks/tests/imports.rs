@@ -27,7 +27,7 @@ fn refused(log: &[(&str, &str)]) -> String {
 }
 
 #[test]
-fn a_message_is_drawn_where_knowledge_grows_and_only_from_who_told_it() {
+fn messages_are_inferred_only_from_direct_senders() {
     // a sends to b, and b sends to c, so c knows of a without a direct message.
     let log = [("a", r#"{"a":1}"#), ("b", r#"{"a":1,"b":1}"#), ("c", r#"{"a":1,"b":1,"c":1}"#)];
     let imported = import(captured(&log)).unwrap();
@@ -48,7 +48,7 @@ fn lines_may_come_in_any_order() {
 }
 
 #[test]
-fn what_was_not_logged_is_bridged() {
+fn unlogged_events_are_bridged() {
     // The second and third events of a, and all events of x, are missing. b learned of a's third event through x.
     let log = [("a", r#"{"a":1}"#), ("a", r#"{"a":4}"#), ("b", r#"{"a":3,"b":1,"x":2}"#)];
     let imported = import(captured(&log)).unwrap();
@@ -70,7 +70,7 @@ fn one_event_may_stand_for_a_broadcast_and_for_several_receipts() {
 }
 
 #[test]
-fn a_clock_that_is_not_one_is_told_with_its_line_and_place() {
+fn an_invalid_clock_is_reported_with_its_line_and_column() {
     let cases = [
         ("", "line 1: the clock can’t be read at character 1: “{” was expected"),
         ("{", "line 1: the clock can’t be read at character 2: a host’s name in double quotes was expected"),
@@ -149,7 +149,7 @@ fn clocks_that_no_run_could_have_written_are_refused() {
 }
 
 #[test]
-fn limits_are_said() {
+fn exceeded_limits_are_reported() {
     assert_eq!(import(Vec::new()), Err(ImportError::NoEvents));
     let one = captured(&[("a", r#"{"a":1}"#)]).remove(0);
     let many: Vec<Captured> =
@@ -182,7 +182,7 @@ fn limits_are_said() {
 }
 
 #[test]
-fn a_file_may_bring_its_expression() {
+fn a_file_may_start_with_its_expression() {
     let govector = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)";
     let file = format!("{govector}\n\nalice {{\"alice\":1}}\nhello\n");
     assert_eq!(header(&file), (Some(govector), "alice {\"alice\":1}\nhello\n", 2));

@@ -15,7 +15,7 @@ use crate::sim::Rng;
 
 /// Counts the kinds of event pair encountered, so that a test can assert that it covered enough of each.
 #[derive(Default)]
-struct Met {
+struct Coverage {
     before: u64,
     concurrent: u64,
     /// Concurrent pairs that Lamport timestamps order anyway.
@@ -26,7 +26,7 @@ struct Met {
     ahead: u64,
 }
 
-fn check_pairs(diagram: &Diagram, met: &mut Met) {
+fn check_pairs(diagram: &Diagram, met: &mut Coverage) {
     let stamps = Stamps::of(diagram);
     let reached = reachability(diagram);
     for a in diagram.events() {
@@ -52,7 +52,7 @@ fn check_pairs(diagram: &Diagram, met: &mut Met) {
 
 /// Checks that l is the largest physical time in the causal past, and that c is at most the number of past events that
 /// share it.
-fn check_hybrid(diagram: &Diagram, met: &mut Met) {
+fn check_hybrid(diagram: &Diagram, met: &mut Coverage) {
     let stamps = Stamps::of(diagram);
     let reached = reachability(diagram);
     let bound = skew_max(diagram);
@@ -72,13 +72,13 @@ fn check_hybrid(diagram: &Diagram, met: &mut Met) {
 
 #[test]
 fn vector_order_is_reachability_and_lamport_and_hybrid_follow_it_on_100_000_random_diagrams() {
-    let mut met = Met::default();
+    let mut met = Coverage::default();
     for seed in 0..depth(10_000, 100_000) {
         let diagram = small(seed);
         check_pairs(&diagram, &mut met);
         check_hybrid(&diagram, &mut met);
     }
-    let Met { before, concurrent, ordered_for_nothing, effect_before_cause, ahead } = met;
+    let Coverage { before, concurrent, ordered_for_nothing, effect_before_cause, ahead } = met;
     let all = [before, concurrent, ordered_for_nothing, effect_before_cause, ahead];
     let least =
         depth([50_000, 150_000, 50_000, 2_000, 1_250], [1_000_000, 3_000_000, 1_000_000, 40_000, 25_000]);
@@ -152,7 +152,7 @@ fn reached_by(
 }
 
 #[test]
-fn bridges_over_hidden_lines_keep_the_order_of_what_is_shown_and_none_is_too_much() {
+fn bridges_preserve_the_visible_order_and_none_is_redundant() {
     let (mut bridges_met, mut needless) = (0, 0);
     for seed in 0..depth(2_000, 20_000) {
         let processes = u8::try_from(3 + seed % 4).unwrap();
@@ -210,7 +210,7 @@ fn fewest_messages(diagram: &Diagram, from: EventId) -> Vec<Option<u32>> {
 }
 
 #[test]
-fn the_path_given_as_the_reason_is_there_and_has_the_fewest_messages() {
+fn the_explaining_path_exists_and_has_the_fewest_messages() {
     for seed in 0..depth(500, 3_000) {
         let diagram = small(seed);
         let stamps = Stamps::of(&diagram);
@@ -260,7 +260,7 @@ fn concurrent_events_each_know_more_of_their_own_process() {
 }
 
 #[test]
-fn a_hybrid_clock_takes_what_it_sees_or_what_it_hears_or_counts() {
+fn a_hybrid_clock_uses_local_time_received_time_or_its_counter() {
     // Ben is two seconds slow: b hears of 2,500 ms and sees 700 ms.
     let diagram = diagram("LL-1jkA1xgB230B28kA2e4M0-1M2-3");
     let stamps = Stamps::of(&diagram);
@@ -275,7 +275,7 @@ fn a_hybrid_clock_takes_what_it_sees_or_what_it_hears_or_counts() {
 }
 
 #[test]
-fn two_thousand_events_cost_one_row_an_event_and_a_message() {
+fn two_thousand_events_cost_one_row_per_event_and_message() {
     for (processes, events) in [(6, 60), (6, 2_000), (64, 2_000)] {
         let shape = Shape { processes, events, sending_percent: 60, skew_ms: 100, drift_percent: 5 };
         let diagram = random(&mut Rng::new(7), shape);

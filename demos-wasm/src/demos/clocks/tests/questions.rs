@@ -8,7 +8,7 @@ use crate::conformance::depth;
 use crate::sim::Rng;
 
 #[test]
-fn every_answer_is_what_reachability_says() {
+fn every_answer_matches_reachability() {
     for seed in 0..depth(700, 5_000) {
         let diagram = small(seed);
         let (stamps, reached) = (Stamps::of(&diagram), reachability(&diagram));
@@ -78,7 +78,7 @@ fn no_answer_can_be_guessed_from_the_kind_of_question() {
 }
 
 #[test]
-fn a_wrong_answer_is_told_why() {
+fn a_wrong_answer_gets_an_explanation() {
     let diagram = diagram("LLLA1eB2sB5kB8cCdwM3-4");
     let stamps = Stamps::of(&diagram);
     let asked = Question::Lamport(super::event('a'), super::event('d'));

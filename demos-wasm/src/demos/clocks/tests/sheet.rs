@@ -56,7 +56,7 @@ fn place(sheet: &dyn Widget, event: u16) -> (i64, i64) {
 }
 
 #[test]
-fn the_past_and_the_future_of_an_event_are_told_by_shape_and_name() {
+fn causal_past_and_future_are_shown_by_shape_and_label() {
     let mut sheet = sheet("order");
     act(&mut *sheet, &["pick:3"]);
     let text = part(&*sheet, "drawing");
@@ -88,7 +88,7 @@ fn the_past_and_the_future_of_an_event_are_told_by_shape_and_name() {
 }
 
 #[test]
-fn dragging_moves_an_event_within_its_room_and_no_further() {
+fn dragging_moves_an_event_only_within_its_allowed_range() {
     let mut sheet = sheet("order");
     let (x, y) = place(&*sheet, 1);
     // b sends to e at 300 ms, and a precedes b at 100 ms.
@@ -103,7 +103,7 @@ fn dragging_moves_an_event_within_its_room_and_no_further() {
 }
 
 #[test]
-fn dragging_to_another_line_sends_a_message_to_what_is_there_or_to_something_new() {
+fn dragging_to_another_line_sends_a_message_to_an_existing_or_new_event() {
     let mut sheet = sheet("converse");
     let ((ax, ay), (cx, cy)) = (place(&*sheet, 0), place(&*sheet, 2));
     // Drag to the event c.
@@ -126,7 +126,7 @@ fn dragging_to_another_line_sends_a_message_to_what_is_there_or_to_something_new
 }
 
 #[test]
-fn a_message_back_in_time_is_refused_with_what_to_do() {
+fn a_message_back_in_time_is_rejected_with_a_hint() {
     let mut sheet = sheet("converse");
     let ((ax, ay), (cx, cy)) = (place(&*sheet, 0), place(&*sheet, 2));
     let before = drawing(&*sheet);
@@ -171,7 +171,7 @@ fn everything_is_drawn_by_keyboard_too() {
 }
 
 #[test]
-fn a_deleted_event_takes_along_the_messages_that_it_had_and_no_others() {
+fn deleting_an_event_deletes_only_its_own_messages() {
     let mut sheet = sheet("order");
     // a has no messages, and e receives the message that b sent.
     for (event, said) in [(0, "Deleted event a."), (4, "Deleted event e and its message.")] {
@@ -327,7 +327,7 @@ fn four_clocks_are_shown_one_by_one_or_side_by_side() {
 }
 
 #[test]
-fn the_quiz_asks_hides_what_would_tell_counts_and_explains() {
+fn the_quiz_hides_spoilers_keeps_score_and_explains() {
     let mut sheet = sheet("order");
     let mut kinds = 0;
     for round in 0..25 {
@@ -437,7 +437,7 @@ fn lines_of_a_log_that_match_nothing_are_named_and_counted() {
 }
 
 #[test]
-fn what_passed_through_a_hidden_host_is_a_dashed_arrow() {
+fn a_path_through_a_hidden_host_is_a_dashed_arrow() {
     let mut sheet = sheet("order");
     let log = "asks\na {\"a\":1}\npasses on\nb {\"a\":1,\"b\":1}\nhears\nc {\"a\":1,\"b\":1,\"c\":1}\n";
     draw(&mut *sheet, log);
@@ -491,7 +491,7 @@ fn a_log_is_edited_like_a_drawing_and_a_link_keeps_its_hosts() {
 }
 
 #[test]
-fn what_is_wrong_with_a_log_or_an_expression_is_said_with_its_line() {
+fn log_and_expression_errors_are_reported_with_their_line() {
     let mut sheet = sheet("order");
     let before = drawing(&*sheet);
     let broken = "asks\nshop {\"shop\":1}\nasks again\nshop {\"shop\":1}\n";
@@ -512,7 +512,7 @@ fn what_is_wrong_with_a_log_or_an_expression_is_said_with_its_line() {
 }
 
 #[test]
-fn a_long_log_is_read_in_slices_and_can_be_left() {
+fn a_long_log_is_read_in_slices_and_can_be_canceled() {
     let mut sheet = sheet("order");
     let before = drawing(&*sheet);
     let log = "no event\n".repeat(200_000) + TALK;
@@ -528,7 +528,7 @@ fn a_long_log_is_read_in_slices_and_can_be_left() {
 }
 
 /// A log of a token circulating among ten hosts.
-fn rounds(events: usize) -> String {
+fn token_ring_log(events: usize) -> String {
     let (mut log, mut clock) = (String::new(), [0_u32; 10]);
     for number in 0..events {
         clock[number % 10] += 1;
@@ -548,8 +548,8 @@ fn events(sheet: &dyn Widget) -> BTreeSet<u16> {
 }
 
 #[test]
-fn a_log_of_2_000_events_is_drawn_where_it_is_seen_and_one_that_is_larger_says_so() {
-    let mut log = rounds(2_000);
+fn a_log_of_2_000_events_is_drawn_by_viewport_and_a_larger_one_is_rejected() {
+    let mut log = token_ring_log(2_000);
     let mut sheet = sheet("order");
     draw(&mut *sheet, &log);
     says(&*sheet, "said", "10 processes, 2000 events, 1999 messages.");
@@ -581,7 +581,7 @@ fn a_log_of_2_000_events_is_drawn_where_it_is_seen_and_one_that_is_larger_says_s
 fn a_tap_among_2_000_events_writes_as_little_as_among_400() {
     let written = |events: usize| {
         let mut sheet = sheet("order");
-        draw(&mut *sheet, &rounds(events));
+        draw(&mut *sheet, &token_ring_log(events));
         act(&mut *sheet, &["seen 8000 8800"]);
         let chosen = place(&*sheet, 200);
         act(&mut *sheet, &["pick:200"]);
@@ -595,9 +595,9 @@ fn a_tap_among_2_000_events_writes_as_little_as_among_400() {
 }
 
 #[test]
-fn where_keys_lead_out_of_the_window_the_event_is_drawn_all_the_same() {
+fn the_focused_event_is_drawn_even_outside_the_viewport() {
     let mut sheet = sheet("order");
-    draw(&mut *sheet, &rounds(2_000));
+    draw(&mut *sheet, &token_ring_log(2_000));
     for _ in 0..150 {
         act(&mut *sheet, &["go:right"]);
     }
@@ -608,10 +608,10 @@ fn where_keys_lead_out_of_the_window_the_event_is_drawn_all_the_same() {
 }
 
 #[test]
-fn a_drawing_too_large_for_a_link_is_offered_as_none() {
+fn no_link_is_offered_for_a_drawing_that_is_too_large() {
     let mut sheet = sheet("order");
     says(&*sheet, "share", "#demo:clocks:seed=0;scenario=order;d=");
-    draw(&mut *sheet, &rounds(2_000));
+    draw(&mut *sheet, &token_ring_log(2_000));
     assert_eq!(sheet.fragment(), "");
     assert!(!part(&*sheet, "share").contains("#demo:clocks"), "a frame would show the example");
     says(&*sheet, "share", "There is too much data to fit in a link.");
@@ -638,7 +638,7 @@ fn a_link_can_not_put_the_left_edge_where_nothing_is_seen() {
 }
 
 #[test]
-fn processes_come_and_go_from_two_to_six() {
+fn the_number_of_processes_stays_between_two_and_six() {
     let mut sheet = sheet("blank");
     act(&mut *sheet, &["process", "process", "process", "process"]);
     says(&*sheet, "said", "a diagram has at most 6 processes.");
@@ -706,7 +706,7 @@ fn what_it_says_and_shows_was_reviewed() {
                     let (labels, rest): (Vec<&str>, Vec<&str>) =
                         html.split('"').partition(|piece| piece.starts_with("event "));
                     labels.iter().flat_map(|label| label.split(", ")).for_each(|one| said.hear("label", one));
-                    said.look(part.name, &rest.join("\""));
+                    said.record_html(part.name, &rest.join("\""));
                 }
             }
         }

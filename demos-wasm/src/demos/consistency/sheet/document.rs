@@ -64,14 +64,14 @@ impl editor::Document for Drawing {
     fn undo(&mut self) -> Option<String> {
         let was = self.past.pop()?;
         self.future.push(std::mem::replace(&mut self.now, was));
-        self.renew();
+        self.update_derived_state();
         Some(format!("Undone. {}", self.describe()))
     }
 
     fn redo(&mut self) -> Option<String> {
         let next = self.future.pop()?;
         self.past.push(std::mem::replace(&mut self.now, next));
-        self.renew();
+        self.update_derived_state();
         Some(self.describe())
     }
 
@@ -86,7 +86,7 @@ impl editor::Document for Drawing {
     fn judge(&self, answer: usize) -> Judgement {
         let answers = match self.example.task {
             Task::Answer { answers, .. } => answers,
-            Task::Drag { .. } => return self.gone_out(),
+            Task::Drag { .. } => return self.judge_violated_models(),
             Task::Achieve { .. } => return Judgement { right: None, because: String::new() },
         };
         let is_right = |(model, holds): &(Model, bool)| self.holds(*model) == *holds;

@@ -16,7 +16,7 @@ impl Drawing {
             self.past.push(std::mem::replace(&mut self.now, (history, is_another)));
             self.future.clear();
         }
-        self.renew();
+        self.update_derived_state();
         flaw.map_or(Ok(()), Err)
     }
 

@@ -30,7 +30,7 @@ impl Drawing {
             return false;
         };
         self.now = (history, field("o").is_some());
-        self.renew();
+        self.update_derived_state();
         true
     }
 }

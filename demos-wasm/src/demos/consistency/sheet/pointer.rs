@@ -19,7 +19,7 @@ impl Drawing {
         let place = what.strip_prefix('e').and_then(|place| place.parse::<usize>().ok());
         let place = place.filter(|place| *place < self.now.0.operations.len());
         let (Some(place), Some((x, y))) = (place, pointer(value)) else {
-            self.renew();
+            self.update_derived_state();
             return Reply::Quiet;
         };
         let (mut history, at) = (self.now.0.clone(), self.scale().time(x));
@@ -43,7 +43,7 @@ impl Drawing {
             return self.edit(changed, |now| *now = history);
         }
         self.dragged = Some(history);
-        self.renew();
+        self.update_derived_state();
         Reply::Quiet
     }
 }

@@ -100,7 +100,7 @@ impl Drawing {
 
     /// Judges which of the markable models are violated. Explains why the weakest of those fails and why the next
     /// weaker model holds.
-    pub(super) fn gone_out(&self) -> Judgement {
+    pub(super) fn judge_violated_models(&self) -> Judgement {
         let out = self.fits[..MARKED.len()].iter().filter(|fits| !**fits).count();
         let around = Model::ALL[out.saturating_sub(1)..=out].iter();
         let told: Vec<String> = around.map(|model| self.reason(*model)).collect();

@@ -141,7 +141,7 @@ fn by_brute_force(history: &History, model: Model) -> bool {
 }
 
 #[test]
-fn linearizable_is_what_the_checker_of_the_other_demos_says() {
+fn linearizability_agrees_with_the_engine_checker() {
     for seed in 0..depth(600, 3_000) {
         let history = small(seed);
         let mut events: Vec<(u16, bool, usize)> = Vec::new();
@@ -195,7 +195,7 @@ fn a_witness_explains_and_a_contradiction_can_not_be_smaller() {
 }
 
 #[test]
-fn json_lines_are_read_as_the_log_that_says_the_same() {
+fn json_lines_import_like_the_equivalent_log() {
     let json = r#"{"process":0,"type":"invoke","f":"write","key":"y","value":1}
         {"type": "ok", "process": 0}
         {"process":1,"type":"invoke","f":"read","key":"y","value":null}

@@ -119,13 +119,13 @@ fn random(generator: &mut Rng, count: usize, odd: usize) -> History {
     }
     for place in 0..count {
         if draw(generator, odd) == 0 {
-            answer_anything(&mut history, place, generator);
+            randomize_read(&mut history, place, generator);
         }
     }
     history
 }
 
-fn answer_anything(history: &mut History, place: usize, generator: &mut Rng) {
+fn randomize_read(history: &mut History, place: usize, generator: &mut Rng) {
     let Operation { item, is_write, .. } = history.operations[place];
     if !is_write {
         let value = draw(generator, history.fresh(item) as usize);
@@ -199,7 +199,7 @@ fn thirty_calls_are_judged_in_few_steps_with_a_witness_or_a_contradiction() {
         for round in 0..1_200 {
             let mut history =
                 if round < 500 { random(&mut generator, OPERATIONS_MAX, 12) } else { hardest.clone() };
-            answer_anything(&mut history, draw(&mut generator, OPERATIONS_MAX), &mut generator);
+            randomize_read(&mut history, draw(&mut generator, OPERATIONS_MAX), &mut generator);
             let mut search = Search::new(&history);
             contradiction_in(&mut search, model);
             let steps = search.steps;

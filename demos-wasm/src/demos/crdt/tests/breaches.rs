@@ -33,7 +33,7 @@ fn first(kind: Kind, breach: Breach, replication: Replication) -> (Law, usize) {
 }
 
 #[test]
-fn each_missing_rule_breaks_the_law_it_is_there_for() {
+fn each_disabled_rule_violates_the_law_that_it_protects() {
     use Breach::*;
     use Kind::*;
     use Replication::*;
@@ -80,7 +80,7 @@ fn each_missing_rule_breaks_the_law_it_is_there_for() {
 }
 
 #[test]
-fn a_rule_that_does_not_concern_a_type_can_be_missing() {
+fn disabling_an_irrelevant_rule_violates_nothing() {
     for kind in Kind::ALL {
         for breach in Breach::ALL {
             for replication in [Replication::State, Replication::Operation] {
@@ -119,7 +119,7 @@ fn a_sum_counts_what_it_merges_twice() {
 }
 
 #[test]
-fn without_a_context_what_was_removed_is_back_after_a_merge() {
+fn without_a_context_a_merge_restores_removed_elements() {
     let rules = Rules::of(Kind::OrSet).without(Breach::NoContext);
     let counterexample = smallest(rules, Replication::State, 4).counterexample.unwrap();
     let values = counterexample.sides.map(|side| side.value(Kind::OrSet));

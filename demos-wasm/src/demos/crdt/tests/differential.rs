@@ -6,14 +6,14 @@
 use crdts::lwwreg::LWWReg;
 use crdts::{CmRDT, CvRDT, GCounter, GSet, MVReg, Orswot, PNCounter};
 
-use super::{Company, Element, Kind, Update};
+use super::{Element, Kind, ReplicaGroup, Update};
 use crate::conformance::depth;
 use crate::demos::crdt::{Request, Value};
 use crate::sim::Rng;
 
 /// A replica implemented with `crdts`.
 #[derive(Debug, Clone)]
-enum Theirs {
+enum ReferenceReplica {
     GCounter(GCounter<u8>),
     PnCounter(PNCounter<u8>),
     GSet(GSet<u32>),
@@ -23,7 +23,7 @@ enum Theirs {
     LwwRegister(LWWReg<u32, (u64, u8, u32)>),
 }
 
-impl Theirs {
+impl ReferenceReplica {
     fn of(kind: Kind) -> Option<Self> {
         match kind {
             Kind::GCounter => Some(Self::GCounter(GCounter::new())),
@@ -93,13 +93,13 @@ impl Theirs {
 }
 
 #[test]
-fn values_are_those_of_the_crate_crdts_after_every_step_of_twenty_thousand_histories_a_type() {
+fn values_match_the_crdts_crate_after_every_step_of_twenty_thousand_histories_per_type() {
     for kind in Kind::ALL {
-        let Some(blank) = Theirs::of(kind) else { continue };
+        let Some(blank) = ReferenceReplica::of(kind) else { continue };
         for seed in 0..depth(2_000, 20_000) {
             let mut fate = Rng::new(seed);
             let mut pick = |below: u64| usize::try_from(fate.within(&(0..=below - 1))).unwrap();
-            let mut ours = Company::of(kind);
+            let mut ours = ReplicaGroup::of(kind);
             let mut theirs = vec![blank.clone(); 3];
             for _ in 0..12 {
                 let (who, whom) = (pick(3), pick(3));

@@ -2,7 +2,7 @@
 
 use super::super::figure::Crdt;
 use super::super::{Breach, Kind, Replication};
-use crate::demos::text_snapshots::{Folds, compare, compare_notes, one_by_one};
+use crate::demos::text_snapshots::{Folds, compare, compare_notes, single_option_variants};
 use crate::figure::{Demo, Entry, Figure, OptionKind, Settings, Value};
 use crate::player::Player;
 use crate::run::DemoRun;
@@ -53,7 +53,7 @@ fn broken(run: &DemoRun) -> Option<&'static str> {
 }
 
 #[test]
-fn every_guided_run_tells_all_of_itself_with_three_hundred_seeds_and_breaks_no_law_but_the_one_it_is_about() {
+fn every_guided_run_shows_all_notes_and_violates_only_its_own_law_with_three_hundred_seeds() {
     let expected = [
         ("likes", "All replicas read 6 likes. ", None),
         ("duplicates", "All replicas read 3 likes. ", None),
@@ -74,7 +74,7 @@ fn every_guided_run_tells_all_of_itself_with_three_hundred_seeds_and_breaks_no_l
 }
 
 #[test]
-fn what_arrives_twice_counts_once_with_every_type_and_every_replication() {
+fn duplicates_count_once_with_every_type_and_replication_mode() {
     for kind in names("type") {
         for replication in names("replication") {
             for seed in 0..10 {
@@ -150,7 +150,7 @@ fn of_a_set_that_has_six_elements_deltas_are_shorter_than_states_with_every_seed
 }
 
 #[test]
-fn while_nobody_writes_states_are_sent_and_deltas_are_not_and_a_lost_acknowledgement_costs_a_delta() {
+fn idle_replicas_send_states_but_no_deltas_and_a_lost_acknowledgment_costs_a_delta() {
     for seed in 0..50 {
         for (replication, goes_on) in [("state", true), ("delta", false)] {
             let mut run = guided("bytes", vec![text("replication", replication)], seed);
@@ -179,7 +179,7 @@ fn while_nobody_writes_states_are_sent_and_deltas_are_not_and_a_lost_acknowledge
 }
 
 #[test]
-fn a_scenario_is_played_with_the_types_that_it_speaks_of_and_no_others() {
+fn a_scenario_accepts_only_the_types_that_it_describes() {
     for (scenario, kinds) in [
         ("duplicates", names("type")),
         ("add-and-remove", &["2p-set", "lww-set", "or-set"]),
@@ -209,7 +209,7 @@ fn a_scenario_is_played_with_the_types_that_it_speaks_of_and_no_others() {
 }
 
 #[test]
-fn every_cue_that_has_something_to_say_is_heard_with_two_replicas_too() {
+fn every_note_is_also_shown_with_two_replicas() {
     for (scenario, count) in [("duplicates", 3), ("add-and-remove", 3), ("skewed-clock", 3), ("bytes", 3)] {
         for (replication, folded) in [("state", 0), ("delta", 0), ("operation", 1)] {
             for seed in 0..20 {
@@ -225,7 +225,7 @@ fn every_cue_that_has_something_to_say_is_heard_with_two_replicas_too() {
 }
 
 #[test]
-fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
+fn suggested_experiments_have_the_stated_outcome() {
     for seed in 0..20 {
         // If S1's clock is advanced at the start, its removal wins. Otherwise, S2's simultaneous addition wins.
         let options = vec![text("type", "lww-set")];
@@ -264,7 +264,7 @@ fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
 }
 
 #[test]
-fn with_a_rule_taken_away_the_page_names_a_law_and_shows_the_smallest_history() {
+fn with_a_rule_disabled_the_page_names_a_law_and_shows_the_smallest_history() {
     let rules = Crdt::OPTIONS.iter().filter(|spec| spec.is_rule());
     for (rule, breach) in rules.zip(Breach::ALL) {
         for (kind, name) in Kind::ALL.into_iter().zip(names("type")) {
@@ -286,7 +286,7 @@ fn with_a_rule_taken_away_the_page_names_a_law_and_shows_the_smallest_history() 
 }
 
 #[test]
-fn a_sum_in_place_of_the_greater_entry_breaks_idempotence_and_the_sum_goes_astray() {
+fn merging_by_sum_violates_idempotence_and_gives_a_wrong_total() {
     for seed in 0..50 {
         let options = vec![("max".to_owned(), Value::Flag(false))];
         let mut run = FIGURE.open(&settings("duplicates", options, seed)).unwrap();
@@ -351,7 +351,7 @@ fn a_guided_run_opens_on_the_state_that_its_question_describes() {
 }
 
 #[test]
-fn what_is_offered_can_be_done_by_every_type() {
+fn every_type_supports_the_requests_that_it_offers() {
     for kind in names("type") {
         let mut run = guided("duplicates", vec![text("type", kind)], 4);
         let (id, at, position) = (NodeId(0), run.now(), run.position());
@@ -368,7 +368,7 @@ fn what_is_offered_can_be_done_by_every_type() {
 
 #[test]
 fn every_guided_run_comes_to_its_end_and_what_it_tells_was_reviewed_whatever_is_chosen() {
-    let mut variants = one_by_one(FIGURE);
+    let mut variants = single_option_variants(FIGURE);
     for kind in names("type") {
         for replication in names("replication") {
             let chosen = vec![text("type", kind), text("replication", replication)];

@@ -7,7 +7,7 @@ use crate::demos::crdt::{Breach, Config, Replica, Replication};
 use crate::sim::{Action, Change, CommandId, MessageId, NodeId, Rng, StepContext, TimerId, World};
 
 /// A world without a scheduler. The test chooses each action itself, so a history takes only microseconds.
-struct Torment {
+struct FaultyWorld {
     world: World<Replica>,
     ghost: GhostState,
     fate: Rng,
@@ -17,9 +17,9 @@ struct Torment {
 }
 
 /// The name of a violated law, and the evidence.
-type Breakage = (&'static str, String);
+type LawViolation = (&'static str, String);
 
-impl Torment {
+impl FaultyWorld {
     fn new(rules: Rules, replication: Replication, seed: u64) -> Self {
         let config = Config { replicas: 3, rules, replication, gossip: 1..=1 };
         let world = World::new(NodeId::all(3).map(|id| Replica::new(id, config.clone())));
@@ -40,12 +40,12 @@ impl Torment {
         (count > 0).then(|| self.pick(count)).map(|place| self.world.flights()[place].id)
     }
 
-    fn apply(&mut self, action: Action) -> Result<(), Breakage> {
+    fn apply(&mut self, action: Action) -> Result<(), LawViolation> {
         let change = self.world.apply(action);
         self.judge(action, change)
     }
 
-    fn judge(&mut self, action: Action, change: Option<Change<Replica>>) -> Result<(), Breakage> {
+    fn judge(&mut self, action: Action, change: Option<Change<Replica>>) -> Result<(), LawViolation> {
         let Some(change) = change else { return Ok(()) };
         self.ghost.observe(&self.world, action, &change);
         let broken = LAWS
@@ -54,7 +54,7 @@ impl Torment {
         broken.map_or(Ok(()), Err)
     }
 
-    fn ask(&mut self) -> Result<(), Breakage> {
+    fn ask(&mut self) -> Result<(), LawViolation> {
         let updates = self.kind.updates(&[Element(1), Element(2)]);
         let (who, choice, clock) = (self.replica(), self.pick(updates.len()), self.pick(4));
         let context = StepContext { clock: clock as u64, ..StepContext::default() };
@@ -63,14 +63,14 @@ impl Torment {
     }
 
     /// Delivers a message, or drops it if it crosses a partition.
-    fn deliver(&mut self, message: MessageId) -> Result<(), Breakage> {
+    fn deliver(&mut self, message: MessageId) -> Result<(), LawViolation> {
         let Some(flight) = self.world.flight(message) else { return Ok(()) };
         let meet = self.sides[flight.from.index()] == self.sides[flight.to.index()];
         let arrives = meet && self.world.is_up(flight.to);
         self.apply(if arrives { Action::Deliver(message) } else { Action::Lose(message) })
     }
 
-    fn something(&mut self) -> Result<(), Breakage> {
+    fn random_step(&mut self) -> Result<(), LawViolation> {
         match self.pick(100) {
             0..20 => self.ask(),
             20..30 => {
@@ -100,7 +100,7 @@ impl Torment {
     }
 
     /// Heals all faults, and returns the number of gossip rounds until all replicas have seen every update.
-    fn settle(&mut self) -> Result<usize, Breakage> {
+    fn settle(&mut self) -> Result<usize, LawViolation> {
         self.sides = [0; 3];
         for id in NodeId::all(3) {
             self.apply(Action::Restart(id))?;
@@ -121,12 +121,12 @@ impl Torment {
         Err(("Eventual delivery", "a replica still lacks an update after four rounds".to_owned()))
     }
 
-    fn run(mut self, steps: usize) -> Result<usize, Breakage> {
+    fn run(mut self, steps: usize) -> Result<usize, LawViolation> {
         for id in NodeId::all(3) {
             self.apply(Action::Start(id))?;
         }
         for _ in 0..steps {
-            self.something()?;
+            self.random_step()?;
         }
         self.settle()?;
         let values: Vec<_> = self.world.nodes().iter().map(|node| node.process.value()).collect();
@@ -139,7 +139,7 @@ fn sound(kind: Kind, seeds: std::ops::Range<u64>, steps: usize) -> usize {
     let mut updates = 0;
     for seed in seeds {
         let replication = Replication::ALL[usize::try_from(seed % 3).unwrap()];
-        let outcome = Torment::new(Rules::of(kind), replication, seed).run(steps);
+        let outcome = FaultyWorld::new(Rules::of(kind), replication, seed).run(steps);
         updates +=
             outcome.unwrap_or_else(|broken| panic!("{kind:?} by {replication:?}, seed {seed}: {broken:?}"));
     }
@@ -184,7 +184,7 @@ fn random_histories_find_every_missing_rule() {
                 if breach.concerns(kind, replication) {
                     let rules = Rules::of(kind).without(breach);
                     let caught =
-                        (0..2_000).find(|&seed| Torment::new(rules, replication, seed).run(40).is_err());
+                        (0..2_000).find(|&seed| FaultyWorld::new(rules, replication, seed).run(40).is_err());
                     assert!(caught.is_some(), "{kind:?} with {breach:?} by {replication:?}");
                 }
             }

@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-use super::{Company, REPLICAS};
+use super::{REPLICAS, ReplicaGroup};
 use crate::conformance::depth;
 use crate::demos::crdt::meaning::meaning;
 use crate::demos::crdt::{Kind, Payload};
@@ -13,11 +13,11 @@ fn kinds() -> impl Strategy<Value = Kind> {
 }
 
 /// A history of up to thirty steps, with clocks that tie and go backward.
-fn company() -> impl Strategy<Value = Company> {
+fn company() -> impl Strategy<Value = ReplicaGroup> {
     let step = (any::<u8>(), any::<u8>(), any::<u8>(), 0..4_u64);
     (kinds(), proptest::collection::vec(step, 0..30)).prop_map(|(kind, steps)| {
-        let mut company = Company::of(kind);
-        steps.into_iter().for_each(|(what, who, whom, time)| company.wander((what, who, whom), time));
+        let mut company = ReplicaGroup::of(kind);
+        steps.into_iter().for_each(|(what, who, whom, time)| company.random_step((what, who, whom), time));
         company
     })
 }
@@ -67,7 +67,7 @@ proptest! {
     }
 
     #[test]
-    fn a_value_is_what_the_updates_seen_mean(company in company()) {
+    fn a_value_matches_the_specification(company in company()) {
         for (payload, seen) in company.payloads.iter().zip(&company.seen) {
             let kind = company.rules.kind;
             prop_assert_eq!(payload.value(kind), meaning(kind, &company.records, seen));

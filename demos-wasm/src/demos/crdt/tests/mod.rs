@@ -20,7 +20,7 @@ const REPLICAS: u8 = 3;
 
 /// Three replicas without a network. A test can merge any replica into any other.
 #[derive(Debug, Clone)]
-struct Company {
+struct ReplicaGroup {
     rules: Rules,
     payloads: Vec<Payload>,
     seen: Vec<Context>,
@@ -30,7 +30,7 @@ struct Company {
     deltas: Vec<Payload>,
 }
 
-impl Company {
+impl ReplicaGroup {
     fn of(kind: Kind) -> Self {
         Self {
             rules: Rules::of(kind),
@@ -71,7 +71,7 @@ impl Company {
     }
 
     /// Takes one step of a random history, determined by three numbers.
-    fn wander(&mut self, (what, who, whom): (u8, u8, u8), time: u64) {
+    fn random_step(&mut self, (what, who, whom): (u8, u8, u8), time: u64) {
         let (who, whom) = (usize::from(who % REPLICAS), usize::from(whom % REPLICAS));
         if what.is_multiple_of(3) {
             self.merge(who, whom);

@@ -1,6 +1,6 @@
 //! Tests every delivery order of up to six updates.
 
-use super::{Company, Kind, Payload};
+use super::{Kind, Payload, ReplicaGroup};
 use crate::demos::crdt::broadcast::{Broadcast, Log, Promises};
 use crate::demos::crdt::{Element, Rules};
 use crate::sim::Rng;
@@ -22,11 +22,11 @@ pub(crate) fn permutations<T>(items: &mut [T], visit: &mut impl FnMut(&[T])) {
 }
 
 /// One random history per seed, each with exactly `length` updates and with merges between them.
-fn histories(kind: Kind, length: usize, seeds: u64) -> Vec<Company> {
+fn histories(kind: Kind, length: usize, seeds: u64) -> Vec<ReplicaGroup> {
     let draw = |seed: u64| {
         let mut fate = Rng::new(seed);
         let mut pick = |below: usize| usize::try_from(fate.within(&(0..=below as u64 - 1))).unwrap();
-        let mut company = Company::of(kind);
+        let mut company = ReplicaGroup::of(kind);
         while company.operations.len() < length {
             if pick(3) == 0 {
                 company.merge(pick(3), pick(3));
@@ -41,8 +41,8 @@ fn histories(kind: Kind, length: usize, seeds: u64) -> Vec<Company> {
 
 /// All histories of `length` updates, with every choice of merge before each update. This is exhaustive, so `length`
 /// must be small.
-fn all_histories(kind: Kind, length: usize) -> Vec<Company> {
-    let mut all = vec![Company::of(kind)];
+fn all_histories(kind: Kind, length: usize) -> Vec<ReplicaGroup> {
+    let mut all = vec![ReplicaGroup::of(kind)];
     let choices = kind.updates(&[Element(1), Element(2)]).len();
     for time in 0..length {
         let mut longer = Vec::new();
@@ -69,7 +69,7 @@ fn all_histories(kind: Kind, length: usize) -> Vec<Company> {
     all
 }
 
-fn by_operations(company: &Company, order: &[usize], rules: Rules) -> Payload {
+fn by_operations(company: &ReplicaGroup, order: &[usize], rules: Rules) -> Payload {
     let mut payload = Payload::default();
     let mut broadcast = Broadcast::new(4, Promises::KEPT, Log::default());
     for &place in order {
@@ -84,7 +84,7 @@ fn by_operations(company: &Company, order: &[usize], rules: Rules) -> Payload {
 
 /// Asserts that all orders of the operations give one result, and that all orders of the deltas do too, even with one
 /// delta duplicated.
-fn one_result_in_all_orders(company: &Company) -> usize {
+fn one_result_in_all_orders(company: &ReplicaGroup) -> usize {
     let rules = company.rules;
     let mut order: Vec<usize> = (0..company.operations.len()).collect();
     let operations = by_operations(company, &order, rules);

@@ -101,7 +101,7 @@ fn an_addition_wins_over_a_removal_that_has_not_seen_it() {
 }
 
 #[test]
-fn what_a_two_phase_set_has_removed_never_returns() {
+fn an_element_removed_from_a_two_phase_set_never_returns() {
     let mut script = Script::new(Kind::TwoPhaseSet, Replication::State);
     script.ask(S1, Update::Add(APPLE), 0);
     script.ask(S1, Update::Remove(APPLE), 0);
@@ -110,7 +110,7 @@ fn what_a_two_phase_set_has_removed_never_returns() {
 }
 
 #[test]
-fn a_fast_clock_kills_writes_that_come_later_where_stamps_are_the_clock_alone() {
+fn with_raw_clock_timestamps_a_fast_clock_discards_later_writes() {
     let rules = Rules::of(Kind::LwwRegister).without(Breach::ClockAlone);
     let mut script = Script::of(Config { rules, ..config(Kind::LwwRegister, Replication::State) });
     // S1's clock is an hour ahead.
@@ -128,7 +128,7 @@ fn a_fast_clock_kills_writes_that_come_later_where_stamps_are_the_clock_alone() 
 }
 
 #[test]
-fn who_reads_what_it_has_just_removed_or_overwritten_has_a_red_lamp() {
+fn reading_a_value_just_removed_or_overwritten_violates_an_invariant() {
     let set = (Kind::LwwSet, Update::Add(APPLE), Update::Remove(APPLE), elements(&[]));
     let register = (Kind::LwwRegister, Update::Write(APPLE), Update::Write(Element(2)), elements(&[2]));
     for (kind, first, then, meant) in [set, register] {
@@ -151,7 +151,7 @@ fn who_reads_what_it_has_just_removed_or_overwritten_has_a_red_lamp() {
 }
 
 #[test]
-fn of_two_writes_that_did_not_know_of_each_other_one_is_lost_and_an_mv_register_keeps_both() {
+fn lww_loses_one_of_two_concurrent_writes_and_an_mv_register_keeps_both() {
     for (kind, value) in [(Kind::LwwRegister, elements(&[2])), (Kind::MvRegister, elements(&[1, 2]))] {
         let mut script = Script::new(kind, Replication::State);
         script.ask(S1, Update::Write(Element(1)), 10);
@@ -259,7 +259,7 @@ fn a_delta_is_not_sent_back_to_where_it_came_from() {
 }
 
 #[test]
-fn after_a_crash_the_whole_payload_stands_in_for_deltas_that_are_gone() {
+fn after_a_crash_the_whole_payload_replaces_lost_deltas() {
     let mut script = Script::new(Kind::GSet, Replication::Delta);
     script.ask(S1, Update::Add(APPLE), 0);
     script.act(Action::Crash(S1));
@@ -272,7 +272,7 @@ fn after_a_crash_the_whole_payload_stands_in_for_deltas_that_are_gone() {
 }
 
 #[test]
-fn an_update_is_on_disk_before_anyone_hears_of_it() {
+fn an_update_is_on_disk_before_it_is_sent() {
     for kind in Kind::ALL {
         for replication in Replication::ALL {
             let mut replica = Replica::new(S1, config(kind, replication));
@@ -285,7 +285,7 @@ fn an_update_is_on_disk_before_anyone_hears_of_it() {
 }
 
 #[test]
-fn what_a_replica_recovers_is_what_it_had() {
+fn a_replica_recovers_its_previous_state() {
     for kind in Kind::ALL {
         let mut replica = Replica::new(S1, config(kind, Replication::Operation));
         replica.react(Event::Command(kind.updates(&[APPLE])[0]));
@@ -317,7 +317,7 @@ fn bytes_of_full_states_grow_with_the_square_and_those_of_deltas_do_not() {
 }
 
 #[test]
-fn a_replica_that_forgets_how_far_it_has_counted_breaks_the_laws() {
+fn a_replica_that_loses_its_counter_violates_the_laws() {
     let mut script = Script::new(Kind::OrSet, Replication::State);
     script.ask(S1, Update::Add(Element(1)), 0);
     script.gossip(S1);

@@ -34,7 +34,7 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
-    fn whatever_becomes_of_the_box_becomes_of_the_replica(
+    fn the_replica_follows_every_change_to_the_text_box(
         from in "[ab\n é😀]{0,12}", to in "[ab\n é😀]{0,12}", caret in 0_usize..14, once_more in "[ab]{0,9}",
     ) {
         let mut replica = replica(&from);
@@ -49,7 +49,7 @@ proptest! {
     }
 
     #[test]
-    fn every_stroke_is_a_number_and_back(at in proptest::option::of(0_usize..2_000), letter in any::<char>()) {
+    fn every_keystroke_round_trips_through_a_number(at in proptest::option::of(0_usize..2_000), letter in any::<char>()) {
         let letter = if letter < ' ' || letter == '\u{7f}' { '\n' } else { letter };
         for key in [Key::Letter(letter), Key::Backspace, Key::Delete, Key::Undo, Key::Redo] {
             let pressed = Stroke { at, key };
@@ -58,7 +58,7 @@ proptest! {
     }
 
     #[test]
-    fn no_number_does_harm(number in any::<u32>(), nth in any::<u32>()) {
+    fn any_number_is_safe_to_decode(number in any::<u32>(), nth in any::<u32>()) {
         if let Some(pressed) = stroke(CommandId::new(&number.to_string()), nth) {
             let mut replica = replica("ab");
             replica.react(Event::Command(pressed));
@@ -69,7 +69,7 @@ proptest! {
 }
 
 #[test]
-fn the_caret_tells_which_of_equal_letters_was_typed() {
+fn the_caret_determines_which_identical_letter_was_typed() {
     let at = |at| Stroke { at: Some(at), key: Key::Letter('a') };
     assert_eq!(keys("aa", "aaa", 1), [at(0)]);
     assert_eq!(keys("aa", "aaa", 2), [at(1)]);
@@ -78,21 +78,21 @@ fn the_caret_tells_which_of_equal_letters_was_typed() {
 }
 
 #[test]
-fn the_caret_tells_which_of_equal_letters_was_deleted() {
+fn the_caret_determines_which_identical_letter_was_deleted() {
     assert_eq!(keys("aaa", "aa", 0), [Stroke { at: Some(0), key: Key::Delete }]);
     assert_eq!(keys("aaa", "aa", 1), [Stroke { at: Some(1), key: Key::Delete }]);
     assert_eq!(keys("aaa", "aa", 2), [Stroke { at: None, key: Key::Backspace }]);
 }
 
 #[test]
-fn what_is_selected_and_replaced_is_deleted_and_typed_once() {
+fn a_replaced_selection_is_deleted_and_typed_once() {
     let pressed = keys("hello world", "hello you", 9);
     let letters = pressed.iter().filter(|stroke| matches!(stroke.key, Key::Letter(_))).count();
     assert_eq!((pressed.len(), letters), (5 + 3, 3));
 }
 
 #[test]
-fn what_stays_the_same_is_never_typed_anew_wherever_the_caret_is() {
+fn unchanged_text_is_never_retyped() {
     for caret in 0..9 {
         let pressed = keys("Hi !", "Well Hi !", caret);
         assert_eq!(pressed.len(), 5, "caret {caret}: {pressed:?}");
@@ -147,7 +147,7 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
-    fn all_that_was_done_can_be_taken_back_and_done_again(
+    fn every_edit_can_be_undone_and_redone(
         texts in proptest::collection::vec("[ab ]{0,6}", 1..7), carets in proptest::collection::vec(0_usize..8, 7),
         returns in 0_usize..9,
     ) {
@@ -179,7 +179,7 @@ proptest! {
 }
 
 /// Delivers every message in `effects` to a replica.
-fn tell(to: &mut Replica, effects: crate::sim::Effects<Replica>) {
+fn deliver_sent(to: &mut Replica, effects: crate::sim::Effects<Replica>) {
     for effect in effects {
         if let crate::sim::Effect::Send { message, .. } = effect {
             to.react(Event::Receive { from: NodeId(1), message });
@@ -188,7 +188,7 @@ fn tell(to: &mut Replica, effects: crate::sim::Effects<Replica>) {
 }
 
 #[test]
-fn taking_back_leaves_what_others_did() {
+fn undo_preserves_other_editors_changes() {
     for algorithm in [Algorithm::Fugue, Algorithm::Rga] {
         let config = Rc::new(Config { replicas: 2, algorithm, gossip: 1..=1 });
         let mut here = Replica::new(NodeId(0), config.clone());
@@ -198,7 +198,7 @@ fn taking_back_leaves_what_others_did() {
         }
         for letter in "Bob".chars() {
             let effects = there.react(Event::Command(Stroke { at: None, key: Key::Letter(letter) }));
-            tell(&mut here, effects);
+            deliver_sent(&mut here, effects);
         }
         assert!(["AnnBob", "BobAnn"].contains(&here.text().as_str()), "{}", here.text());
         let both = here.text();
@@ -211,7 +211,7 @@ fn taking_back_leaves_what_others_did() {
 }
 
 #[test]
-fn what_is_pasted_and_what_is_new_is_taken_back_by_itself() {
+fn pastes_and_new_gestures_are_undone_separately() {
     let take_back = |is_new: bool, pieces: &[&str]| {
         let mut replica = replica("Hi !");
         for piece in pieces {
@@ -235,7 +235,7 @@ fn what_is_pasted_and_what_is_new_is_taken_back_by_itself() {
 }
 
 #[test]
-fn what_was_deleted_comes_back_in_its_order_whichever_key_deleted_it() {
+fn undo_restores_deleted_text_in_order_for_either_key() {
     for (first, key) in [(Some(1), Key::Delete), (Some(4), Key::Backspace)] {
         for algorithm in [Algorithm::Fugue, Algorithm::Rga] {
             let config = Rc::new(Config { replicas: 2, algorithm, gossip: 1..=1 });
@@ -262,7 +262,7 @@ fn what_was_deleted_comes_back_in_its_order_whichever_key_deleted_it() {
 }
 
 #[test]
-fn a_gesture_stays_one_when_somebody_else_has_deleted_its_beginning() {
+fn a_gesture_stays_whole_when_another_editor_deletes_its_start() {
     let config = Rc::new(Config { replicas: 2, algorithm: Algorithm::Fugue, gossip: 1..=1 });
     let (mut here, mut there) = (Replica::new(NodeId(0), config.clone()), Replica::new(NodeId(1), config));
     for (at, letter) in [(None, 'x'), (Some(1), 'a'), (None, 'b'), (None, 'c')] {
@@ -273,7 +273,7 @@ fn a_gesture_stays_one_when_somebody_else_has_deleted_its_beginning() {
         }
     }
     let effects = there.react(Event::Command(Stroke { at: Some(1), key: Key::Delete }));
-    tell(&mut here, effects);
+    deliver_sent(&mut here, effects);
     assert_eq!(here.text(), "xbc");
     gesture(&mut here, Key::Undo);
     assert_eq!(here.text(), "x");

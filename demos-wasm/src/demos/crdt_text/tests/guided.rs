@@ -3,7 +3,7 @@
 use crate::demos::crdt_text::figure::CrdtText;
 use crate::demos::crdt_text::{Key, Stroke, edit};
 use crate::demos::find_run;
-use crate::demos::text_snapshots::{Folds, below, compare, compare_notes, one_by_one};
+use crate::demos::text_snapshots::{Folds, below, compare, compare_notes, single_option_variants};
 use crate::figure::{Demo, Settings, Value};
 use crate::player::Player;
 use crate::sim::{CommandId, Intervention, NodeId, Rng};
@@ -131,7 +131,7 @@ fn every_scenario_can_be_played_with_every_rule() {
 }
 
 #[test]
-fn what_is_typed_becomes_part_of_the_link_a_run_of_letters_in_little_room() {
+fn typed_text_is_stored_compactly_in_the_link() {
     let figure = find_run("crdt-text").unwrap();
     let mut shell = Player::new(figure, "f", Settings::default(), None).unwrap();
     shell.handle("lab", "");
@@ -165,7 +165,7 @@ fn what_is_typed_becomes_part_of_the_link_a_run_of_letters_in_little_room() {
 
 #[test]
 fn every_guided_run_comes_to_its_end_and_what_it_tells_was_reviewed_whatever_is_chosen() {
-    let mut variants = one_by_one(find_run("crdt-text").unwrap());
+    let mut variants = single_option_variants(find_run("crdt-text").unwrap());
     for replicas in 2..=3 {
         for (latency, jitter) in [(1, 0), (1, 500), (500, 0), (500, 500)] {
             let number = |name: &str, value| (name.to_owned(), Value::Integer(value));

@@ -13,7 +13,7 @@ use crate::demos::crdt_text::safety::{GhostState, LAWS};
 use crate::sim::{Action, Change, Event, MessageId, NodeId, Process, Rng, TimerId, World};
 
 /// A world without a scheduler. The test chooses each action itself, so a history takes only microseconds.
-struct Torment {
+struct FaultyWorld {
     world: World<Replica>,
     ghost: GhostState,
     /// All broadcast operations.
@@ -24,9 +24,9 @@ struct Torment {
 }
 
 /// The name of a violated invariant, and the evidence.
-type Breakage = (&'static str, String);
+type LawViolation = (&'static str, String);
 
-impl Torment {
+impl FaultyWorld {
     fn new(algorithm: Algorithm, seed: u64) -> Self {
         let config = Rc::new(Config { replicas: 3, algorithm, gossip: 1..=1 });
         let world = World::new(NodeId::all(3).map(|id| Replica::new(id, config.clone())));
@@ -47,12 +47,12 @@ impl Torment {
         (count > 0).then(|| self.pick(count)).map(|place| self.world.flights()[place].id)
     }
 
-    fn apply(&mut self, action: Action) -> Result<(), Breakage> {
+    fn apply(&mut self, action: Action) -> Result<(), LawViolation> {
         let change = self.world.apply(action);
         self.judge(action, change)
     }
 
-    fn judge(&mut self, action: Action, change: Option<Change<Replica>>) -> Result<(), Breakage> {
+    fn judge(&mut self, action: Action, change: Option<Change<Replica>>) -> Result<(), LawViolation> {
         let Some(change) = change else { return Ok(()) };
         self.ghost.observe(&self.world, action, &change);
         let broken = LAWS
@@ -61,7 +61,7 @@ impl Torment {
         broken.map_or(Ok(()), Err)
     }
 
-    fn press(&mut self) -> Result<(), Breakage> {
+    fn press(&mut self) -> Result<(), LawViolation> {
         let who = self.replica();
         let count = self.world.node(who).process.text().chars().count();
         let at = match self.pick(4) {
@@ -80,7 +80,7 @@ impl Torment {
         self.stroke(who, Stroke { at, key })
     }
 
-    fn stroke(&mut self, who: NodeId, stroke: Stroke) -> Result<(), Breakage> {
+    fn stroke(&mut self, who: NodeId, stroke: Stroke) -> Result<(), LawViolation> {
         let change = self.world.command(who, stroke);
         let sent = change.iter().find_map(|change| change.sent.first());
         if let Some(Message::Operation(operation)) = sent.map(|sent| &sent.message) {
@@ -90,14 +90,14 @@ impl Torment {
     }
 
     /// Delivers a message, or drops it if it crosses a partition.
-    fn deliver(&mut self, message: MessageId) -> Result<(), Breakage> {
+    fn deliver(&mut self, message: MessageId) -> Result<(), LawViolation> {
         let Some(flight) = self.world.flight(message) else { return Ok(()) };
         let meet = self.sides[flight.from.index()] == self.sides[flight.to.index()];
         let arrives = meet && self.world.is_up(flight.to);
         self.apply(if arrives { Action::Deliver(message) } else { Action::Lose(message) })
     }
 
-    fn step(&mut self) -> Result<(), Breakage> {
+    fn step(&mut self) -> Result<(), LawViolation> {
         match self.pick(20) {
             0..=5 => self.press(),
             6..=11 => self.message().map_or(Ok(()), |message| self.deliver(message)),
@@ -128,7 +128,7 @@ impl Torment {
     }
 
     /// Takes `steps` random steps, then runs without faults until all replicas have every operation.
-    fn run(&mut self, steps: usize) -> Result<(), Breakage> {
+    fn run(&mut self, steps: usize) -> Result<(), LawViolation> {
         for id in NodeId::all(3) {
             self.apply(Action::Start(id))?;
         }
@@ -159,9 +159,9 @@ impl Torment {
 
 fn play(seeds: std::ops::Range<u64>) {
     for seed in seeds {
-        let outcome = Torment::new(Algorithm::Fugue, seed).run(60);
+        let outcome = FaultyWorld::new(Algorithm::Fugue, seed).run(60);
         assert_eq!(outcome, Ok(()), "Fugue, seed {seed}");
-        if let Err((law, evidence)) = Torment::new(Algorithm::Rga, seed).run(60) {
+        if let Err((law, evidence)) = FaultyWorld::new(Algorithm::Rga, seed).run(60) {
             assert_eq!(law, "Backward non-interleaving", "RGA, seed {seed}: {evidence}");
         }
     }
@@ -180,14 +180,14 @@ fn a_hundred_thousand_histories_with_every_fault_break_no_law_that_the_algorithm
 
 #[test]
 fn the_laws_catch_rga_and_spare_what_is_expected() {
-    let caught = (0..500).filter(|&seed| Torment::new(Algorithm::Rga, seed).run(60).is_err()).count();
+    let caught = (0..500).filter(|&seed| FaultyWorld::new(Algorithm::Rga, seed).run(60).is_err()).count();
     assert!(caught > 100, "only {caught} of 500 histories show RGA’s anomaly");
 }
 
 #[test]
 fn three_letters_are_enough_to_be_interleaved_by_rga() {
-    let mut torment = Torment::new(Algorithm::Rga, 0);
-    let press = |torment: &mut Torment, who, letter| {
+    let mut torment = FaultyWorld::new(Algorithm::Rga, 0);
+    let press = |torment: &mut FaultyWorld, who, letter| {
         torment.stroke(NodeId(who), Stroke { at: Some(0), key: Key::Letter(letter) })
     };
     press(&mut torment, 0, 'c').unwrap();
@@ -214,11 +214,11 @@ fn liar(id: NodeId, config: &Rc<Config>, claimed: Dot) -> Replica {
 /// The replicas can't detect this themselves: one ignores an operation that it claims to have, and the other waits for
 /// one that never arrives.
 #[test]
-fn an_operation_that_is_lost_by_a_lie_turns_a_lamp_red() {
+fn an_operation_lost_to_a_false_claim_violates_an_invariant() {
     let typed = Dot { replica: NodeId(0), number: 1 };
     let never = Dot { replica: NodeId(1), number: 9 };
     for (who, claimed) in [(1, typed), (0, never)] {
-        let mut torment = Torment::new(Algorithm::Fugue, 0);
+        let mut torment = FaultyWorld::new(Algorithm::Fugue, 0);
         let config = Rc::new(Config { replicas: 2, algorithm: Algorithm::Fugue, gossip: 1..=1 });
         torment.world = World::new(NodeId::all(2).map(|id| {
             if id == NodeId(who) { liar(id, &config, claimed) } else { Replica::new(id, config.clone()) }
@@ -233,8 +233,8 @@ fn an_operation_that_is_lost_by_a_lie_turns_a_lamp_red() {
 }
 
 #[test]
-fn a_replica_that_takes_another_letter_than_was_pressed_turns_a_lamp_red() {
-    let (mut torment, typist) = (Torment::new(Algorithm::Fugue, 0), NodeId(0));
+fn inserting_the_wrong_letter_violates_an_invariant() {
+    let (mut torment, typist) = (FaultyWorld::new(Algorithm::Fugue, 0), NodeId(0));
     let pressed = Stroke { at: None, key: Key::Letter('b') };
     let taken = torment.world.command(typist, Stroke { key: Key::Letter('a'), ..pressed });
     let change = taken.map(|change| Change { command: Some(pressed), ..change });
@@ -243,9 +243,9 @@ fn a_replica_that_takes_another_letter_than_was_pressed_turns_a_lamp_red() {
 }
 
 #[test]
-fn whoever_gets_an_empty_disk_is_not_blamed_for_what_was_on_it() {
+fn wiping_a_disk_does_not_count_as_losing_operations() {
     let (typist, wiped) = (NodeId(0), NodeId(1));
-    let mut torment = Torment::new(Algorithm::Fugue, 0);
+    let mut torment = FaultyWorld::new(Algorithm::Fugue, 0);
     for letter in ['a', 'b'] {
         torment.stroke(typist, Stroke { at: None, key: Key::Letter(letter) }).unwrap();
         while let Some(message) = torment.message() {

@@ -8,34 +8,34 @@
 use diamond_types::list::OpLog;
 
 use super::oracle::typed;
-use super::{Company, Context, Dot, below};
+use super::{Context, Dot, ReplicaGroup, below};
 use crate::conformance::depth;
 use crate::demos::crdt_text::document::{Algorithm, Edit, Side};
 use crate::sim::Rng;
 
 /// A history that is applied to both implementations.
-struct Twice {
-    company: Company,
+struct MirroredHistory {
+    company: ReplicaGroup,
     log: OpLog,
     /// The library's number for each operation, and the character's right origin.
     known: Vec<(Dot, usize, Option<Dot>)>,
 }
 
-impl Twice {
+impl MirroredHistory {
     fn at_random(seed: u64, replicas: usize, steps: usize) -> Self {
         let mut fate = Rng::new(seed);
-        let company = Company::of(replicas, Algorithm::Fugue);
+        let company = ReplicaGroup::of(replicas, Algorithm::Fugue);
         let mut twice = Self { company, log: OpLog::new(), known: Vec::new() };
         for _ in 0..steps {
             let before = twice.company.clone();
-            twice.company.wander(&mut fate);
-            twice.tell(&before);
+            twice.company.random_step(&mut fate);
+            twice.mirror_latest(&before);
         }
         twice
     }
 
     /// Applies the latest operation to the library, if there is a new one.
-    fn tell(&mut self, before: &Company) {
+    fn mirror_latest(&mut self, before: &ReplicaGroup) {
         if self.company.operations.len() == before.operations.len() {
             return;
         }
@@ -88,11 +88,11 @@ impl Twice {
 }
 
 #[test]
-fn the_text_is_that_of_a_library_in_use() {
+fn the_text_matches_diamond_types() {
     let (mut compared, mut concurrent) = (0, 0);
     for seed in 0..depth(900, 6_000) {
         let steps = 10 + below(&mut Rng::new(seed), 30);
-        let mut twice = Twice::at_random(seed, 2 + usize::try_from(seed % 3).unwrap(), steps);
+        let mut twice = MirroredHistory::at_random(seed, 2 + usize::try_from(seed % 3).unwrap(), steps);
         if !twice.is_comparable() {
             continue;
         }

@@ -20,14 +20,14 @@ const BOTH: [Algorithm; 2] = [Algorithm::Fugue, Algorithm::Rga];
 
 /// Replicas without a network. A test can deliver any operation to any replica that has its dependencies.
 #[derive(Debug, Clone)]
-struct Company {
+struct ReplicaGroup {
     algorithm: Algorithm,
     documents: Vec<Document>,
     applied: Vec<Context>,
     operations: Vec<Operation<Edit>>,
 }
 
-impl Company {
+impl ReplicaGroup {
     fn of(replicas: usize, algorithm: Algorithm) -> Self {
         Self {
             algorithm,
@@ -88,7 +88,7 @@ impl Company {
     }
 
     /// Takes one random action. The caret tends to stay near recent edits, because otherwise there would be no runs.
-    fn wander(&mut self, fate: &mut Rng) {
+    fn random_step(&mut self, fate: &mut Rng) {
         let who = below(fate, self.documents.len());
         let count = self.documents[who].visible(self.algorithm).count();
         match below(fate, 8) {
@@ -127,7 +127,7 @@ impl Company {
         let mut fate = Rng::new(seed);
         let mut company = Self::of(replicas, algorithm);
         for _ in 0..steps {
-            if below(&mut fate, 4) == 0 { company.undo(&mut fate) } else { company.wander(&mut fate) }
+            if below(&mut fate, 4) == 0 { company.undo(&mut fate) } else { company.random_step(&mut fate) }
         }
         company
     }

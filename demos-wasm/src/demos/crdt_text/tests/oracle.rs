@@ -1,7 +1,7 @@
 //! An independent computation of the text from the set of all operations. The order comes from traversing the trees in
 //! the papers, and undone or deleted characters are determined from each operation's causal past.
 
-use super::{BOTH, Company, Context, Dot, Operation};
+use super::{BOTH, Context, Dot, Operation, ReplicaGroup};
 use crate::conformance::depth;
 use crate::demos::crdt_text::document::{Algorithm, Edit, Insertion, Side};
 
@@ -72,10 +72,10 @@ fn rga(all: &[Typed], node: Option<Dot>, order: &mut Vec<Dot>) {
 }
 
 #[test]
-fn both_orders_are_those_of_the_trees_in_the_papers_whoever_undoes_what() {
+fn both_orders_match_the_trees_in_the_papers_under_any_undo() {
     for algorithm in BOTH {
         for seed in 0..depth(2_000, 20_000) {
-            let mut company = Company::at_random(seed, 3, algorithm, 30);
+            let mut company = ReplicaGroup::at_random(seed, 3, algorithm, 30);
             company.meet();
             let all = typed(&company.operations);
             for (shown, walk) in
@@ -95,10 +95,10 @@ fn both_orders_are_those_of_the_trees_in_the_papers_whoever_undoes_what() {
 }
 
 #[test]
-fn what_is_typed_stands_where_it_was_typed() {
+fn a_character_appears_where_it_was_typed() {
     for algorithm in BOTH {
         for seed in 0..depth(400, 2_000) {
-            let mut company = Company::at_random(seed, 3, algorithm, 20);
+            let mut company = ReplicaGroup::at_random(seed, 3, algorithm, 20);
             for (who, at) in [(0, 0), (1, usize::MAX), (2, 3)] {
                 let before = company.text(who);
                 let at = at.min(before.chars().count());

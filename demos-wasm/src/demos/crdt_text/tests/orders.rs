@@ -1,6 +1,6 @@
 //! Tests every delivery order of up to six operations.
 
-use super::{BOTH, Company};
+use super::{BOTH, ReplicaGroup};
 use crate::conformance::depth;
 use crate::demos::crdt::broadcast::{Broadcast, Log, Operation, Promises};
 use crate::demos::crdt_text::document::{Document, Edit};
@@ -34,7 +34,7 @@ fn all_orders_of_six_operations_end_in_the_same_document() {
     let mut tried = 0;
     for algorithm in BOTH {
         for seed in 0..depth(30, 150) {
-            let mut company = Company::at_random(seed, 3, algorithm, 9);
+            let mut company = ReplicaGroup::at_random(seed, 3, algorithm, 9);
             company.operations.truncate(6);
             let expected = received(&company.operations);
             let mut operations = company.operations.clone();

@@ -1,6 +1,6 @@
 //! Tests which algorithms keep concurrently typed runs contiguous.
 
-use super::{BOTH, Company, below};
+use super::{BOTH, ReplicaGroup, below};
 use crate::conformance::depth;
 use crate::demos::crdt_text::document::Algorithm;
 use crate::sim::Rng;
@@ -13,7 +13,7 @@ enum Direction {
 
 /// Makes each replica concurrently type a run of its own letter at the same position in the same text.
 fn concurrent(algorithm: Algorithm, runs: &[(Direction, usize)], at: usize, base: &str) -> String {
-    let mut company = Company::of(runs.len(), algorithm);
+    let mut company = ReplicaGroup::of(runs.len(), algorithm);
     for (place, letter) in base.chars().enumerate() {
         company.type_at(0, place, letter);
     }
@@ -64,16 +64,16 @@ fn rga_keeps_runs_whole_that_are_typed_forwards() {
 }
 
 #[test]
-fn rga_shuffles_runs_that_are_typed_backwards() {
+fn rga_interleaves_runs_that_are_typed_backward() {
     let runs = [(Direction::Backwards, 3), (Direction::Backwards, 3)];
     assert_eq!(concurrent(Algorithm::Rga, &runs, 0, ""), "BABABA");
     assert_eq!(concurrent(Algorithm::Fugue, &runs, 0, ""), "AAABBB");
 }
 
 #[test]
-fn an_insertion_after_a_deleted_character_stands_where_that_was() {
+fn an_insertion_after_a_deleted_character_takes_its_position() {
     for algorithm in BOTH {
-        let mut company = Company::of(2, algorithm);
+        let mut company = ReplicaGroup::of(2, algorithm);
         for (place, letter) in "cat".chars().enumerate() {
             company.type_at(0, place, letter);
         }

@@ -31,12 +31,15 @@ fn every_state_within_the_bounds_keeps_the_laws_with_fugue() {
 }
 
 #[test]
-fn the_shortest_breach_of_rga_is_three_letters_and_a_delivery() {
+fn the_shortest_rga_violation_is_three_letters_and_a_delivery() {
     let (phase, _, found) = check(false, 3);
     assert_eq!(phase, Phase::Found);
     let found = found.unwrap();
     assert!(found.evidence.contains("the concurrently typed"), "{}", found.evidence);
-    let asked = found.deeds.iter().filter(|deed| matches!(deed.what, crate::sim::Intervention::Request(..)));
+    let asked = found
+        .deeds
+        .iter()
+        .filter(|describe_edit| matches!(describe_edit.what, crate::sim::Intervention::Request(..)));
     assert_eq!(asked.count(), 3);
 }
 

@@ -236,7 +236,7 @@ fn try_all(editors: &Editors, algorithm: Algorithm, left: usize, seen: &mut Hash
 }
 
 #[test]
-fn whatever_two_do_in_five_operations_both_show_what_is_specified() {
+fn two_editors_match_the_specification_for_any_five_operations() {
     let (operations, states) = depth((4, 18_043), (5, 202_557));
     for algorithm in BOTH {
         let mut seen = HashSet::new();
@@ -246,7 +246,7 @@ fn whatever_two_do_in_five_operations_both_show_what_is_specified() {
 }
 
 #[test]
-fn an_undo_is_told_with_what_it_is_of() {
+fn the_description_of_an_undo_names_its_target() {
     let mut run = find_run("crdt-text").unwrap().open(&Settings::default()).unwrap();
     let start = run.position();
     for (who, at, key) in [

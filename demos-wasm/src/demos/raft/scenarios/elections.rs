@@ -4,8 +4,8 @@
 use super::{
     Choices, Cue, Intervention, Judgement, NowOf, ONE_ENTRY, Question, Raft, Role, Scenario, ScenarioOf,
     Term, all_started, almost_elected, applied_everywhere, asks, cut_off, first_leader, ids, is_quiet,
-    is_request, leader, leader_or_first, list, next_to, nothing, opened_with_one_entry, options, others,
-    race, server, settled,
+    is_request, judge_election_race, leader, leader_or_first, list, next_to, nothing, opened_with_one_entry,
+    options, others, server, settled,
 };
 use crate::sim::NodeId;
 
@@ -30,7 +30,7 @@ pub(super) const ELECTION: ScenarioOf<Raft> = Scenario {
             hint: "Select a server. The arc around it shows the time left on its election timer.",
             flag: "leader",
         },
-        judge: race,
+        judge: judge_election_race,
     }],
     answer: "The first server to time out becomes a candidate and requests votes. It becomes the leader as \
              soon as a majority has voted for it.",
@@ -210,7 +210,7 @@ pub(super) const LEADER_CRASH: ScenarioOf<Raft> = Scenario {
             text: "The leader is about to crash. Election timeouts are random, so take a guess: which server \
                takes over?",
             choices: Choices::Server { hint: "Select a server.", flag: "leader" },
-            judge: race,
+            judge: judge_election_race,
         },
     ],
     answer: "Followers detect a crash only when heartbeats stop arriving. The new leader has every \

@@ -2,9 +2,9 @@
 
 use super::{
     C1, C2, Choices, Cue, Intervention, Judgement, LogIndex, NowOf, ONE_ENTRY, Question, Raft, S1, S1_LEADS,
-    S2, S3, S4, S5, Scenario, ScenarioOf, Term, all_started, answers, applied_everywhere, asks, cut_off,
-    first_leader, has, ids, is_known_to_match, is_quiet, is_request, leader, leader_or_first, leads, list,
-    minority, nothing, opened_with_one_entry, options, server, settled,
+    S2, S3, S4, S5, Scenario, ScenarioOf, Term, all_started, applied_everywhere, asks, cut_off, first_leader,
+    has, ids, is_known_to_match, is_quiet, is_request, leader, leader_or_first, leads, list, minority,
+    nothing, opened_with_one_entry, options, response_count, server, settled,
 };
 use crate::check::linearizability::Outcome;
 use crate::sim::NodeId;
@@ -355,7 +355,8 @@ pub(super) const WRITE: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| {
-                answers(now) >= 1 && applied_everywhere(now, server(now, leader_or_first(now)).commit_index.0)
+                response_count(now) >= 1
+                    && applied_everywhere(now, server(now, leader_or_first(now)).commit_index.0)
             },
             act: nothing,
             say: |_| {
@@ -456,7 +457,7 @@ pub(super) const FIGURE_7: ScenarioOf<Raft> = Scenario {
 };
 
 /// The response to a client's last operation.
-fn last_answer(now: &NowOf<'_, Raft>, client: NodeId) -> Option<Outcome> {
+fn last_response(now: &NowOf<'_, Raft>, client: NodeId) -> Option<Outcome> {
     let operations = now.ghost.operations().operations();
     let last = operations.iter().rev().find(|operation| operation.process == u32::from(client.0))?;
     last.returned.map(|_| last.outcome)
@@ -506,7 +507,7 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
         options::TRIES.is(8),
         options::TRIES.is(9),
     ],
-    opening: |now| now.cues_given() >= 2 && answers(now) >= 1,
+    opening: |now| now.cues_given() >= 2 && response_count(now) >= 1,
     cues: &[
         S1_LEADS,
         Cue {
@@ -515,7 +516,7 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
             say: |_| String::new(),
         },
         Cue {
-            when: |now| answers(now) >= 1 && applied_everywhere(now, 1),
+            when: |now| response_count(now) >= 1 && applied_everywhere(now, 1),
             act: |now| vec![cut_off(now, &[S1, C2])],
             say: |_| "A partition separates S1 and client C2 from the rest of the cluster.".to_owned(),
         },
@@ -532,7 +533,7 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
             },
         },
         Cue {
-            when: |now| answers(now) >= 2,
+            when: |now| response_count(now) >= 2,
             act: |_| vec![Intervention::Request(C2, asks::READ)],
             say: |_| {
                 "The new value is committed and acknowledged. Now C2 reads x from S1, the only server that \
@@ -541,9 +542,9 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
             },
         },
         Cue {
-            when: |now| now.since_cue() > 250 || last_answer(now, C2).is_some(),
+            when: |now| now.since_cue() > 250 || last_response(now, C2).is_some(),
             act: nothing,
-            say: |now| match last_answer(now, C2) {
+            say: |now| match last_response(now, C2) {
                 Some(Outcome::Saw(value)) => format!(
                     "S1 served the read from its own state and returned the stale value x={}.",
                     value.0
@@ -559,9 +560,9 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
             say: |_| "The partition heals.".to_owned(),
         },
         Cue {
-            when: |now| last_answer(now, C2).is_some() && now.since_cue() > 100,
+            when: |now| last_response(now, C2).is_some() && now.since_cue() > 100,
             act: nothing,
-            say: |now| match last_answer(now, C2) {
+            say: |now| match last_response(now, C2) {
                 Some(Outcome::Saw(value)) if now.ghost.breaches().is_empty() => {
                     format!(
                         "C2 reads x={} from the new leader. C2 had to wait, but it never saw a stale value.",
@@ -632,12 +633,12 @@ pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
             },
         },
         Cue {
-            when: |now| last_answer(now, C2).is_some(),
+            when: |now| last_response(now, C2).is_some(),
             act: |_| vec![Intervention::Request(C2, asks::WRITE)],
             say: |_| "C2 has read the value that C1 wrote, and now writes x=3.".to_owned(),
         },
         Cue {
-            when: |now| last_answer(now, C2) == Some(Outcome::Done),
+            when: |now| last_response(now, C2) == Some(Outcome::Done),
             act: |_| vec![Intervention::restore_link(S1, C1)],
             say: |_| {
                 "C2’s write is committed, and the link to C1 is restored. C1 is still waiting and is about \
@@ -646,16 +647,16 @@ pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
             },
         },
         Cue {
-            when: |now| last_answer(now, C1).is_some(),
+            when: |now| last_response(now, C1).is_some(),
             act: |_| vec![Intervention::Request(C2, asks::READ)],
             say: |_| {
                 "C1 retried with the same serial number and received a response. C2 reads x again.".to_owned()
             },
         },
         Cue {
-            when: |now| matches!(last_answer(now, C2), Some(Outcome::Saw(_))) && now.since_cue() > 20,
+            when: |now| matches!(last_response(now, C2), Some(Outcome::Saw(_))) && now.since_cue() > 20,
             act: nothing,
-            say: |now| match last_answer(now, C2) {
+            say: |now| match last_response(now, C2) {
                 Some(Outcome::Saw(value)) if now.ghost.breaches().is_empty() => {
                     format!(
                         "C2 reads x={}, the value that it wrote. The retry is in the log, but it was not \

@@ -10,10 +10,10 @@ use crate::demos::raft::message::Message;
 use crate::sim::NodeId;
 
 /// A long timeout, so that a server starts an election only when the scenario forces it to.
-const CALM: (&str, i64) = options::TIMEOUT.is(3_000);
+const LONG_TIMEOUT: (&str, i64) = options::TIMEOUT.is(3_000);
 /// Makes servers that hear from a leader ignore candidates (§6). Removed servers hear from no leader, and would
 /// otherwise depose one leader after another.
-const STEADY: (&str, i64) = options::CHECK_QUORUM.on();
+const STICKY_LEADER: (&str, i64) = options::CHECK_QUORUM.on();
 
 fn change(reconfiguration: Reconfiguration) -> Intervention {
     Intervention::Request(S1, asks::reconfigure(reconfiguration))
@@ -44,7 +44,13 @@ pub(super) const LEARNER: ScenarioOf<Raft> = Scenario {
              until it catches up. Adding the server as a non-voting learner first avoids that gap.",
     now_try: "Crash two followers, and then add S5 directly as a voter. How many servers does a majority \
               need before and after the change?",
-    options: &[options::NODES.is(5), options::MEMBERS.is(3), CALM, STEADY, options::NO_OP.on()],
+    options: &[
+        options::NODES.is(5),
+        options::MEMBERS.is(3),
+        LONG_TIMEOUT,
+        STICKY_LEADER,
+        options::NO_OP.on(),
+    ],
     requires: &[options::MEMBERS.is(3)],
     opening: |now| now.cues_given() >= 2 && applied_everywhere(now, 3),
     cues: &[
@@ -130,7 +136,7 @@ pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
              changes the membership.",
     now_try: "Turn off “membership-rule” under Rules and replay the run. A committed configuration is \
               overwritten.",
-    options: &[options::NODES.is(5), options::MEMBERS.is(4), CALM, options::SPREAD.is(500)],
+    options: &[options::NODES.is(5), options::MEMBERS.is(4), LONG_TIMEOUT, options::SPREAD.is(500)],
     requires: &[
         options::NODES.is(5),
         options::MEMBERS.is(4),
@@ -254,8 +260,8 @@ pub(super) const JOINT: ScenarioOf<Raft> = Scenario {
         options::NODES.is(5),
         options::MEMBERS.is(3),
         options::CHANGE.named("joint"),
-        CALM,
-        STEADY,
+        LONG_TIMEOUT,
+        STICKY_LEADER,
         options::NO_OP.on(),
     ],
     requires: &[options::NODES.is(5), options::MEMBERS.is(3), options::CHANGE.named("joint")],
@@ -319,7 +325,13 @@ pub(super) const SNAPSHOT: ScenarioOf<Raft> = Scenario {
              configuration, and the client sessions. Log replication continues from there (§7). This model \
              sends the snapshot in one message; real systems send it in chunks.",
     now_try: "Set “snapshot” to 1 entry. How much of each log remains?",
-    options: &[options::NODES.is(3), options::MEMBERS.is(3), options::SNAPSHOT.is(3), CALM, STEADY],
+    options: &[
+        options::NODES.is(3),
+        options::MEMBERS.is(3),
+        options::SNAPSHOT.is(3),
+        LONG_TIMEOUT,
+        STICKY_LEADER,
+    ],
     requires: &[
         options::NODES.is(3),
         options::MEMBERS.is(3),

@@ -1,10 +1,12 @@
 //! The missions for the Raft demos.
 
-use super::rules::{BROKEN_PROMISE, COMMITTED_AND_LOST, FAST_CLOCKS, FORGOTTEN_VOTE, OTHER_PAST, TWO_VOTES};
+use super::rules::{
+    BROKEN_PROMISE, COMMITTED_AND_LOST, DIVERGENT_HISTORY, FAST_CLOCKS, FORGOTTEN_VOTE, TWO_VOTES,
+};
 use super::{
     C1, Cue, CueOf, Intervention, LogIndex, Mission, MissionOf, NowOf, ONE_ENTRY, Raft, S1_LEADS, Scenario,
-    ScenarioOf, Term, all_started, answers, applied_everywhere, asks, first_leader, hints, ids, leader, list,
-    opened_with_one_entry, options, server, settled, up,
+    ScenarioOf, Term, all_started, applied_everywhere, asks, first_leader, hints, ids, leader, list,
+    opened_with_one_entry, options, response_count, server, settled, up,
 };
 use crate::check::linearizability::{Kind, Outcome};
 use crate::demos::raft::configuration::{Configuration, Servers};
@@ -17,7 +19,7 @@ use crate::order::in_order;
 use crate::sim::{EventKind, Links, NodeId, Record};
 
 /// A running cluster with a leader and one write that is replicated to every server.
-pub(super) const AT_WORK: ScenarioOf<Raft> =
+pub(super) const RUNNING_CLUSTER: ScenarioOf<Raft> =
     Scenario { opening: opened_with_one_entry, cues: &[ONE_ENTRY], ..Scenario::new("", "") };
 
 /// Makes C1 write as soon as all servers follow a leader.
@@ -26,9 +28,9 @@ pub(super) const C1_WRITES: CueOf<Raft> =
 
 /// A running cluster with clients, in which C1 has received the response to one write.
 pub(super) const SERVING: ScenarioOf<Raft> = Scenario {
-    opening: |now| now.cues_given() >= 2 && answers(now) >= 1 && applied_everywhere(now, 1),
+    opening: |now| now.cues_given() >= 2 && response_count(now) >= 1 && applied_everywhere(now, 1),
     cues: &[S1_LEADS, C1_WRITES],
-    ..AT_WORK
+    ..RUNNING_CLUSTER
 };
 
 /// The missions for `raft-election`.
@@ -40,12 +42,12 @@ pub(in crate::demos::raft) const ELECTION: &[MissionOf<Raft>] = &[
     ONE_TERM,
     TWO_VOTES,
     FORGOTTEN_VOTE,
-    OTHER_PAST,
+    DIVERGENT_HISTORY,
     COMMITTED_AND_LOST,
 ];
 /// The missions for `raft-log`.
 pub(in crate::demos::raft) const LOG: &[MissionOf<Raft>] =
-    &[DONE_UNKNOWN, OLD_VALUE, DONE_TWICE, FAST_CLOCKS, BROKEN_PROMISE];
+    &[COMMITTED_UNACKNOWLEDGED, OLD_VALUE, APPLIED_TWICE, FAST_CLOCKS, BROKEN_PROMISE];
 /// The missions for `raft-membership`.
 pub(in crate::demos::raft) const MEMBERSHIP: &[MissionOf<Raft>] = &[NEWCOMER, TWO_CLUSTERS];
 
@@ -68,7 +70,7 @@ pub(super) fn leading(now: &NowOf<'_, Raft>) -> Vec<NodeId> {
 }
 
 const TWO_LEADERS: MissionOf<Raft> = Mission {
-    start: Scenario { id: "two-leaders", title: "Two leaders at once", ..AT_WORK },
+    start: Scenario { id: "two-leaders", title: "Two leaders at once", ..RUNNING_CLUSTER },
     task: "Make two servers act as leader at the same time.",
     standing: |now, links, _| match leading(now)[..] {
         [old, .., new] => MissionStatus::Done {
@@ -103,7 +105,7 @@ const TWO_LEADERS: MissionOf<Raft> = Mission {
 };
 
 const STOP_WRITES: MissionOf<Raft> = Mission {
-    start: Scenario { id: "stop-writes", title: "Stop all writes", ..AT_WORK },
+    start: Scenario { id: "stop-writes", title: "Stop all writes", ..RUNNING_CLUSTER },
     task: "Make it impossible to commit a write, using as few faults as you can.",
     standing: |now, links, _| {
         let largest = up(now).map(|id| reach(now, links, id)).max_by_key(Vec::len).unwrap_or_default();
@@ -129,7 +131,7 @@ const STOP_WRITES: MissionOf<Raft> = Mission {
 };
 
 const DEPOSE: MissionOf<Raft> = Mission {
-    start: Scenario { id: "depose", title: "Depose a healthy leader", ..AT_WORK },
+    start: Scenario { id: "depose", title: "Depose a healthy leader", ..RUNNING_CLUSTER },
     task: "Make the leader step down while it is running and connected to a majority.",
     standing: |now, links, past| {
         let first = first_leader(now);
@@ -165,7 +167,7 @@ const LOSE_A_WRITE: MissionOf<Raft> = Mission {
         id: "lose-a-write",
         title: "Lose an acknowledged write",
         options: &[options::UP_TO_DATE.off()],
-        ..AT_WORK
+        ..RUNNING_CLUSTER
     },
     task: "One rule is off: servers vote for a candidate even if its log is out of date. Elect a leader \
            that is missing a committed write.",
@@ -199,7 +201,7 @@ const ONE_TERM: MissionOf<Raft> = Mission {
         title: "Two leaders in one term",
         opening: all_started,
         cues: &[],
-        ..AT_WORK
+        ..RUNNING_CLUSTER
     },
     task: "Two servers can act as leader at the same time. Can you get two leaders elected in the same term?",
     standing: |now, _, _| {
@@ -253,7 +255,7 @@ pub(super) fn requests(now: &NowOf<'_, Raft>) -> Vec<Request> {
     requests.collect()
 }
 
-const DONE_UNKNOWN: MissionOf<Raft> = Mission {
+const COMMITTED_UNACKNOWLEDGED: MissionOf<Raft> = Mission {
     start: Scenario { id: "done-unknown", title: "Committed, but never acknowledged", ..SERVING },
     task: "Get a client’s write committed, and make the client give up before it receives a response.",
     standing: |now, links, _| {
@@ -315,7 +317,7 @@ pub(super) const OLD_VALUE: MissionOf<Raft> = Mission {
     solution: Solution::Run("seed=0;do=39.250.p257,86.950.w65,126.1350.w66-read"),
 };
 
-const DONE_TWICE: MissionOf<Raft> = Mission {
+const APPLIED_TWICE: MissionOf<Raft> = Mission {
     start: Scenario {
         id: "done-twice",
         title: "Apply a write twice",
@@ -350,7 +352,7 @@ const DONE_TWICE: MissionOf<Raft> = Mission {
 };
 
 const NEWCOMER: MissionOf<Raft> = Mission {
-    start: Scenario { id: "newcomer", title: "Lose the quorum by adding a server", ..AT_WORK },
+    start: Scenario { id: "newcomer", title: "Lose the quorum by adding a server", ..RUNNING_CLUSTER },
     task: "A three-member cluster tolerates one crash. Crash one member, and then stop all writes without \
            disturbing the other two.",
     standing: |now, links, _| {
@@ -390,7 +392,7 @@ const TWO_CLUSTERS: MissionOf<Raft> = Mission {
         id: "two-clusters",
         title: "Cause a split brain",
         options: &[options::MEMBERS.is(4), options::MEMBERSHIP_RULE.off()],
-        ..AT_WORK
+        ..RUNNING_CLUSTER
     },
     task: "One rule is off: a new leader may change the membership before it has committed an entry. \
            Create two majorities with no server in common.",

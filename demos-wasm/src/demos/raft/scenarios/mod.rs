@@ -178,7 +178,7 @@ fn is_known_to_match(now: &NowOf<'_, Raft>, leader: NodeId, follower: NodeId, in
 }
 
 /// Judges which server won the last election, and explains what happened to the other servers' timeouts.
-fn race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -> Judgement {
+fn judge_election_race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -> Judgement {
     let Some(winner) = now.ghost.leaders().last().map(|elected| elected.id) else {
         return Judgement { right: None, because: "No server has won an election yet.".to_owned() };
     };
@@ -228,7 +228,7 @@ fn race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -> Judgement {
 }
 
 /// The number of client operations that have received a response.
-fn answers(now: &NowOf<'_, Raft>) -> usize {
+fn response_count(now: &NowOf<'_, Raft>) -> usize {
     let operations = now.ghost.operations().operations();
     operations.iter().filter(|operation| operation.returned.is_some()).count()
 }

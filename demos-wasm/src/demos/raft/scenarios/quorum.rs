@@ -2,8 +2,8 @@
 
 use super::{
     C1, Choices, Cue, Intervention, Judgement, NowOf, Question, Raft, S1, S4, S5, Scenario, ScenarioOf,
-    all_started, answers, applied_everywhere, asks, ids, is_quiet, is_request, leader_or_first, list,
-    nothing, options, server, settled,
+    all_started, applied_everywhere, asks, ids, is_quiet, is_request, leader_or_first, list, nothing,
+    options, response_count, server, settled,
 };
 use crate::sim::{LinkFault, NodeId};
 
@@ -122,7 +122,7 @@ pub(super) const MAJORITY: ScenarioOf<Raft> = Scenario {
             },
         },
         Cue {
-            when: |now| answers(now) >= 1 && informed(now).len() >= 3,
+            when: |now| response_count(now) >= 1 && informed(now).len() >= 3,
             act: nothing,
             say: |now| {
                 format!(

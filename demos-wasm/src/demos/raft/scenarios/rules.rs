@@ -1,11 +1,11 @@
 //! Missions in which one of Raft's rules is disabled. Each starts a few steps from the goal and ends with the violation
 //! that the rule prevents. The missions for the rules of most interest to readers are in `missions`.
 
-use super::missions::{AT_WORK, C1_WRITES, OLD_VALUE, SERVING, open};
+use super::missions::{C1_WRITES, OLD_VALUE, RUNNING_CLUSTER, SERVING, open};
 use super::{
     Cue, Intervention, LogIndex, Mission, MissionOf, NowOf, ONE_ENTRY, Raft, Role, S1, S1_LEADS, S2, S3,
-    Scenario, ScenarioOf, Term, all_started, answers, applied_everywhere, asks, ids, leader, leads, list,
-    options, server, settled, up,
+    Scenario, ScenarioOf, Term, all_started, applied_everywhere, asks, ids, leader, leads, list, options,
+    response_count, server, settled, up,
 };
 use crate::demos::raft::safety::{Breach, Property};
 use crate::lesson::{MissionStatus, Solution};
@@ -59,7 +59,7 @@ pub(super) const TWO_VOTES: MissionOf<Raft> = Mission {
         options: &[options::ONE_VOTE.off()],
         // Without these cues, two leaders could be elected in term 1 before the reader has done anything.
         cues: &[S1_LEADS, ONE_ENTRY],
-        ..AT_WORK
+        ..RUNNING_CLUSTER
     },
     task: "One rule is off: a server may vote more than once per term. Get two leaders elected in the same \
            term.",
@@ -72,7 +72,7 @@ pub(super) const FORGOTTEN_VOTE: MissionOf<Raft> = Mission {
         id: "forgotten-vote",
         title: "Forget a vote",
         options: &[options::NODES.is(3), options::VOTE_DURABLE.off()],
-        ..AT_WORK
+        ..RUNNING_CLUSTER
     },
     task: "One rule is off: a server sends its vote before syncing it to disk. Get a server elected in a \
            term that already had a leader.",
@@ -93,12 +93,12 @@ pub(super) const FORGOTTEN_VOTE: MissionOf<Raft> = Mission {
     solution: Solution::Run("seed=0;do=27.313.t1,39.402.v1,42.447.r1,43.455.t1"),
 };
 
-pub(super) const OTHER_PAST: MissionOf<Raft> = Mission {
+pub(super) const DIVERGENT_HISTORY: MissionOf<Raft> = Mission {
     start: Scenario {
         id: "other-past",
         title: "Make two logs diverge",
         options: &[options::NODES.is(3), options::CONSISTENCY.off()],
-        ..AT_WORK
+        ..RUNNING_CLUSTER
     },
     task: "One rule is off: a follower appends entries without checking the preceding one. Create two logs \
            that share an entry but differ before it.",
@@ -171,7 +171,7 @@ const TWO_OLD_ENTRIES: ScenarioOf<Raft> = Scenario {
             say: |_| String::new(),
         },
     ],
-    ..AT_WORK
+    ..RUNNING_CLUSTER
 };
 
 pub(super) const COMMITTED_AND_LOST: MissionOf<Raft> = Mission {
@@ -284,7 +284,7 @@ pub(super) const BROKEN_PROMISE: MissionOf<Raft> = Mission {
             },
             C1_WRITES,
             Cue {
-                when: |now| answers(now) == 1 && applied_everywhere(now, 2),
+                when: |now| response_count(now) == 1 && applied_everywhere(now, 2),
                 act: |_| vec![Intervention::Cut(S1, S3), Intervention::Cut(S3, S1)],
                 say: |_| String::new(),
             },

@@ -56,7 +56,7 @@ impl Walk {
 
     /// Runs one epoch and returns the first violation, if any.
     pub(super) fn epoch(&mut self, epochs: &Epochs) -> Option<Breach> {
-        self.cut_at_random();
+        self.partition_at_random();
         if self.dice.chance(epochs.elect) {
             let mut one = self.server();
             for _ in 0..4 {

@@ -23,11 +23,15 @@ fn request(serial: u32) -> Message {
 }
 
 #[test]
-fn a_retry_has_the_number_of_the_first_try_and_the_next_request_another() {
+fn a_retry_reuses_its_serial_number_and_a_new_request_does_not() {
     let mut client = client();
     let effects = step(&mut client, Event::Command(Command::Operate(read())));
     assert_eq!(sent(&effects), [(S1, request(1))]);
-    assert_eq!(sent(&ring(&mut client, Timer::Retry)), [(S2, request(1))], "another server, the same number");
+    assert_eq!(
+        sent(&fire_timer(&mut client, Timer::Retry)),
+        [(S2, request(1))],
+        "another server, the same number"
+    );
     let outcome = Outcome::Saw(Value(0));
     let effects = receive(&mut client, S1, Message::Response { serial: 1, outcome });
     assert_eq!(replies(&effects), [Reply::Ended { serial: 1, outcome }], "a late answer is an answer");
@@ -43,21 +47,21 @@ fn a_member_is_a_server_or_a_client() {
 }
 
 #[test]
-fn a_client_that_gives_up_does_not_know() {
+fn a_client_that_gives_up_reports_an_unknown_outcome() {
     let mut client = client();
     step(&mut client, Event::Command(Command::Operate(read())));
     let busy = step(&mut client, Event::Command(Command::Operate(read())));
     assert_eq!(replies(&busy), [Reply::Busy]);
-    ring(&mut client, Timer::Retry);
-    ring(&mut client, Timer::Retry);
-    let effects = ring(&mut client, Timer::Retry);
+    fire_timer(&mut client, Timer::Retry);
+    fire_timer(&mut client, Timer::Retry);
+    let effects = fire_timer(&mut client, Timer::Retry);
     assert_eq!(replies(&effects), [Reply::Ended { serial: 1, outcome: Outcome::Unknown }]);
     let late = Message::Response { serial: 1, outcome: Outcome::Done };
     assert_eq!(receive(&mut client, S1, late), [], "it is told nothing more");
 }
 
 #[test]
-fn a_client_follows_a_redirection_of_the_server_that_it_asked_last() {
+fn a_client_follows_a_redirect_from_the_server_it_contacted_last() {
     let mut client = client();
     step(&mut client, Event::Command(Command::Operate(read())));
     let redirect = |leader| Message::Redirect { serial: 1, leader };
@@ -81,12 +85,12 @@ fn reads(reads: Reads) -> Config {
 }
 
 /// The outcomes in S1's responses to clients.
-fn answers(effects: &[Effect<Member>]) -> Vec<Outcome> {
-    let answers = sent(effects).into_iter().filter_map(|(_, message)| match message {
+fn response_outcomes(effects: &[Effect<Member>]) -> Vec<Outcome> {
+    let response_outcomes = sent(effects).into_iter().filter_map(|(_, message)| match message {
         Message::Response { outcome, .. } => Some(outcome),
         _ => None,
     });
-    answers.collect()
+    response_outcomes.collect()
 }
 
 /// S1 as the leader of term 2, in round 1. Two older entries and its no-op are committed.
@@ -105,28 +109,32 @@ fn a_read_waits_for_an_entry_of_the_leaders_term() {
     receive(&mut member, C1, request(1));
     for follower in [S2, S3] {
         let effects = receive(&mut member, follower, matches(2, 2, 2));
-        assert_eq!(answers(&effects), [], "confirmed, but what is committed isn't known yet");
+        assert_eq!(response_outcomes(&effects), [], "confirmed, but what is committed isn't known yet");
     }
     receive(&mut member, S2, matches(2, 3, 2));
-    assert_eq!(answers(&receive(&mut member, S3, matches(2, 3, 2))), [Outcome::Saw(Value(2))]);
+    assert_eq!(response_outcomes(&receive(&mut member, S3, matches(2, 3, 2))), [Outcome::Saw(Value(2))]);
 }
 
 #[test]
 fn a_read_is_confirmed_only_by_a_round_that_began_after_it_came() {
     let mut member = ready(reads(Reads::Index));
-    ring(&mut member, Timer::Heartbeat);
+    fire_timer(&mut member, Timer::Heartbeat);
     let effects = receive(&mut member, C1, request(1));
-    assert_eq!(answers(&effects), []);
+    assert_eq!(response_outcomes(&effects), []);
     assert_eq!(sent(&effects).len(), 4, "a round begins at once");
     for follower in [S2, S3] {
-        assert_eq!(answers(&receive(&mut member, follower, matches(2, 3, 2))), [], "the heartbeat before it");
+        assert_eq!(
+            response_outcomes(&receive(&mut member, follower, matches(2, 3, 2))),
+            [],
+            "the heartbeat before it"
+        );
     }
-    assert_eq!(answers(&receive(&mut member, S2, matches(2, 3, 3))), [], "two of five");
-    assert_eq!(answers(&receive(&mut member, S3, matches(2, 3, 3))), [Outcome::Saw(Value(2))]);
+    assert_eq!(response_outcomes(&receive(&mut member, S2, matches(2, 3, 3))), [], "two of five");
+    assert_eq!(response_outcomes(&receive(&mut member, S3, matches(2, 3, 3))), [Outcome::Saw(Value(2))]);
 }
 
 #[test]
-fn a_refusal_of_an_old_heartbeat_confirms_no_round_of_the_leader_that_has_come_back() {
+fn rejecting_an_old_heartbeat_confirms_no_round_of_a_reelected_leader() {
     let mut follower = server(reads(Reads::Index), &[1, 1], 2);
     let mut old = append(1, (2, 1), &[], 0);
     if let Message::AppendEntries(entries) = &mut old {
@@ -137,7 +145,7 @@ fn a_refusal_of_an_old_heartbeat_confirms_no_round_of_the_leader_that_has_come_b
     let mut member = ready(reads(Reads::Index));
     receive(&mut member, S2, refusal.clone());
     receive(&mut member, S3, refusal);
-    assert_eq!(answers(&receive(&mut member, C1, request(1))), []);
+    assert_eq!(response_outcomes(&receive(&mut member, C1, request(1))), []);
     assert_eq!(raft(&member).confirmed_round(), Round(1));
 }
 
@@ -145,33 +153,33 @@ fn a_refusal_of_an_old_heartbeat_confirms_no_round_of_the_leader_that_has_come_b
 fn without_the_round_a_read_is_answered_at_once() {
     let rules = Rules { read_confirmation: false, ..Rules::ALL };
     let mut member = ready(Config { rules, ..reads(Reads::Index) });
-    assert_eq!(answers(&receive(&mut member, C1, request(1))), [Outcome::Saw(Value(2))]);
+    assert_eq!(response_outcomes(&receive(&mut member, C1, request(1))), [Outcome::Saw(Value(2))]);
 }
 
 #[test]
 fn a_lease_begins_with_the_round_that_confirms_it_and_ends_with_its_timer() {
     let mut member = ready(reads(Reads::Lease));
     assert!(raft(&member).holds_lease(), "the first round is confirmed");
-    assert_eq!(answers(&receive(&mut member, C1, request(1))), [Outcome::Saw(Value(2))]);
-    ring(&mut member, Timer::Heartbeat);
+    assert_eq!(response_outcomes(&receive(&mut member, C1, request(1))), [Outcome::Saw(Value(2))]);
+    fire_timer(&mut member, Timer::Heartbeat);
     assert!(raft(&member).holds_lease(), "the next one is on its way, the old one still holds");
-    ring(&mut member, Timer::Lease);
+    fire_timer(&mut member, Timer::Lease);
     assert!(!raft(&member).holds_lease());
     for follower in [S2, S3] {
         receive(&mut member, follower, matches(2, 3, 2));
     }
     assert!(raft(&member).holds_lease());
-    ring(&mut member, Timer::NextLease);
+    fire_timer(&mut member, Timer::NextLease);
     assert!(!raft(&member).holds_lease());
     let effects = receive(&mut member, C1, request(2));
-    assert_eq!(answers(&effects), [], "without a lease, a round");
+    assert_eq!(response_outcomes(&effects), [], "without a lease, a round");
 }
 
 #[test]
-fn a_lease_that_waits_to_be_confirmed_is_not_begun_anew_in_the_place_of_the_one_that_holds() {
+fn an_unconfirmed_lease_is_not_restarted_in_place_of_the_valid_one() {
     let mut member = ready(reads(Reads::Lease));
     for _ in 0..3 {
-        ring(&mut member, Timer::Heartbeat);
+        fire_timer(&mut member, Timer::Heartbeat);
         assert!(raft(&member).holds_lease(), "nobody answers, and the first lease hasn't ended");
     }
 }
@@ -188,13 +196,13 @@ fn a_lease_is_shorter_than_the_election_timeout_by_the_drift_bound() {
 fn after_timeout_now_no_lease_holds_even_if_the_transfer_is_given_up() {
     let mut member = ready(reads(Reads::Lease));
     step(&mut member, Event::Command(Command::Transfer(S2)));
-    ring(&mut member, Timer::Transfer);
+    fire_timer(&mut member, Timer::Transfer);
     assert!(raft(&member).is_leader());
     assert!(!raft(&member).holds_lease(), "the message may still arrive");
 }
 
 #[test]
-fn a_lamp_says_that_clients_answers_are_not_decided_where_too_much_was_open_at_once() {
+fn linearizability_is_shown_as_undecided_with_too_many_concurrent_operations() {
     let figure = &Registered::<crate::demos::raft::figures::RaftLog>::NEW;
     let lamps_after = |writes: usize| {
         let mut shell = Player::new(figure, "raft-log", Settings::default(), None).unwrap();

@@ -20,16 +20,16 @@ fn check_quorum() -> Config {
 #[test]
 fn a_voter_refuses_a_longer_log_whose_last_term_is_older() {
     let mut voter = server(Config::new(5), &[1, 1, 3], 3);
-    assert_eq!(vote_of(&receive(&mut voter, S2, ask_for_vote(4, 9, 2))), Some(false));
-    let granted = vote_of(&receive(&mut voter, S2, ask_for_vote(5, 2, 4)));
+    assert_eq!(vote_of(&receive(&mut voter, S2, vote_request(4, 9, 2))), Some(false));
+    let granted = vote_of(&receive(&mut voter, S2, vote_request(5, 2, 4)));
     assert_eq!(granted, Some(true), "a later last term wins, however short the log");
 }
 
 #[test]
 fn a_voter_refuses_a_shorter_log_of_the_same_last_term() {
     let mut voter = server(Config::new(5), &[1, 1, 1], 1);
-    assert_eq!(vote_of(&receive(&mut voter, S2, ask_for_vote(2, 2, 1))), Some(false));
-    assert_eq!(vote_of(&receive(&mut voter, S2, ask_for_vote(2, 3, 1))), Some(true));
+    assert_eq!(vote_of(&receive(&mut voter, S2, vote_request(2, 2, 1))), Some(false));
+    assert_eq!(vote_of(&receive(&mut voter, S2, vote_request(2, 3, 1))), Some(true));
 }
 
 #[test]
@@ -38,13 +38,13 @@ fn a_compacted_log_is_compared_by_the_last_entry_of_its_snapshot() {
     receive(&mut voter, S2, append(3, (3, 3), &[], 3));
     step(&mut voter, Event::Command(Command::TakeSnapshot));
     assert!(raft(&voter).log().entries().is_empty());
-    assert_eq!(vote_of(&receive(&mut voter, S2, ask_for_vote(4, 9, 2))), Some(false));
-    assert_eq!(vote_of(&receive(&mut voter, S2, ask_for_vote(4, 3, 3))), Some(true));
+    assert_eq!(vote_of(&receive(&mut voter, S2, vote_request(4, 9, 2))), Some(false));
+    assert_eq!(vote_of(&receive(&mut voter, S2, vote_request(4, 3, 3))), Some(true));
 }
 
 fn saved_before_sent(rules: Rules) -> bool {
     let mut voter = server(Config { rules, ..Config::new(5) }, &[], 0);
-    let effects = receive(&mut voter, S2, ask_for_vote(1, 0, 0));
+    let effects = receive(&mut voter, S2, vote_request(1, 0, 0));
     let sent = effects.iter().position(|effect| matches!(effect, Effect::Send { .. })).unwrap();
     effects[..sent]
         .iter()
@@ -60,16 +60,16 @@ fn a_vote_is_durable_before_it_is_sent() {
 #[test]
 fn a_second_candidate_of_the_same_term_gets_no_vote_but_the_first_gets_its_vote_again() {
     let mut voter = server(Config::new(5), &[], 0);
-    assert_eq!(vote_of(&receive(&mut voter, S2, ask_for_vote(1, 0, 0))), Some(true));
-    assert_eq!(vote_of(&receive(&mut voter, S3, ask_for_vote(1, 0, 0))), Some(false));
-    let again = vote_of(&receive(&mut voter, S2, ask_for_vote(1, 0, 0)));
+    assert_eq!(vote_of(&receive(&mut voter, S2, vote_request(1, 0, 0))), Some(true));
+    assert_eq!(vote_of(&receive(&mut voter, S3, vote_request(1, 0, 0))), Some(false));
+    let again = vote_of(&receive(&mut voter, S2, vote_request(1, 0, 0)));
     assert_eq!(again, Some(true), "the answer may have been lost");
 }
 
 #[test]
 fn a_late_vote_of_another_term_is_not_counted() {
     let mut candidate = server(Config::new(5), &[], 1);
-    ring(&mut candidate, Timer::Election);
+    fire_timer(&mut candidate, Timer::Election);
     for voter in [S2, S3] {
         receive(&mut candidate, voter, Message::Vote { term: Term(1), granted: true });
     }
@@ -79,7 +79,7 @@ fn a_late_vote_of_another_term_is_not_counted() {
 #[test]
 fn a_vote_counts_once() {
     let mut candidate = server(Config::new(5), &[], 1);
-    ring(&mut candidate, Timer::Election);
+    fire_timer(&mut candidate, Timer::Election);
     for _ in 0..3 {
         receive(&mut candidate, S2, Message::Vote { term: Term(2), granted: true });
     }
@@ -90,7 +90,7 @@ fn a_vote_counts_once() {
 fn a_restart_keeps_term_vote_and_log_and_forgets_the_rest() {
     let mut member = server(Config::new(5), &[1, 1], 1);
     receive(&mut member, S2, append(1, (2, 1), &[], 2));
-    receive(&mut member, S2, ask_for_vote(2, 2, 1));
+    receive(&mut member, S2, vote_request(2, 2, 1));
     let back = member.recover(&member.disk());
     assert_eq!(raft(&back).persistent, raft(&member).persistent);
     assert_eq!(raft(&back).persistent.voted_for, Some(S2));
@@ -100,9 +100,9 @@ fn a_restart_keeps_term_vote_and_log_and_forgets_the_rest() {
 }
 
 #[test]
-fn who_asks_first_stays_in_its_term_until_a_majority_would_vote() {
+fn a_pre_candidate_stays_in_its_term_until_a_majority_would_vote() {
     let mut member = server(pre_vote(), &[], 3);
-    ring(&mut member, Timer::Election);
+    fire_timer(&mut member, Timer::Election);
     assert_eq!(raft(&member).term(), Term(3));
     receive(&mut member, S2, Message::PreVote { term: Term(3), granted: true });
     assert_eq!(raft(&member).term(), Term(3));
@@ -112,7 +112,7 @@ fn who_asks_first_stays_in_its_term_until_a_majority_would_vote() {
 }
 
 #[test]
-fn who_hears_a_leader_would_not_vote_for_another_whatever_its_term() {
+fn a_follower_with_an_active_leader_denies_pre_votes_in_any_term() {
     let mut voter = server(pre_vote(), &[], 1);
     let ask = |term| Message::RequestPreVote {
         term: Term(term),
@@ -122,7 +122,7 @@ fn who_hears_a_leader_would_not_vote_for_another_whatever_its_term() {
     receive(&mut voter, S2, append(1, (0, 0), &[], 0));
     assert_eq!(vote_of(&receive(&mut voter, S3, ask(9))), Some(false));
     assert_eq!(raft(&voter).term(), Term(1), "a question costs nobody a term");
-    ring(&mut voter, Timer::Silence);
+    fire_timer(&mut voter, Timer::Silence);
     assert_eq!(vote_of(&receive(&mut voter, S3, ask(1))), Some(true));
 }
 
@@ -131,27 +131,27 @@ fn a_leader_that_hears_no_majority_steps_down() {
     let mut member = leader(check_quorum(), &[], 0);
     receive(&mut member, S2, matches(1, 0, 1));
     receive(&mut member, S3, matches(1, 0, 1));
-    ring(&mut member, Timer::Quorum);
+    fire_timer(&mut member, Timer::Quorum);
     assert!(raft(&member).is_leader(), "two answers and itself are three of five");
     receive(&mut member, S2, matches(1, 0, 1));
-    ring(&mut member, Timer::Quorum);
+    fire_timer(&mut member, Timer::Quorum);
     assert!(!raft(&member).is_leader(), "what was answered before the last look doesn't count");
 }
 
 #[test]
-fn who_hears_a_leader_disregards_candidates_until_the_silence_is_long_enough() {
+fn a_follower_ignores_candidates_until_its_leader_has_been_silent_long_enough() {
     let mut voter = server(check_quorum(), &[], 1);
     receive(&mut voter, S2, append(1, (0, 0), &[], 0));
-    assert_eq!(receive(&mut voter, S3, ask_for_vote(2, 0, 0)), []);
+    assert_eq!(receive(&mut voter, S3, vote_request(2, 0, 0)), []);
     assert_eq!(raft(&voter).term(), Term(1), "not even the term is noticed (dissertation §4.2.3)");
-    ring(&mut voter, Timer::Silence);
-    assert_eq!(vote_of(&receive(&mut voter, S3, ask_for_vote(2, 0, 0))), Some(true));
+    fire_timer(&mut voter, Timer::Silence);
+    assert_eq!(vote_of(&receive(&mut voter, S3, vote_request(2, 0, 0))), Some(true));
 }
 
 #[test]
 fn a_leader_disregards_candidates_that_its_followers_do_not_hear() {
     let mut member = leader(check_quorum(), &[], 0);
-    assert_eq!(receive(&mut member, S3, ask_for_vote(7, 5, 5)), []);
+    assert_eq!(receive(&mut member, S3, vote_request(7, 5, 5)), []);
     assert!(raft(&member).is_leader());
 }
 
@@ -160,13 +160,13 @@ fn a_restarted_voter_waits_as_if_it_had_just_heard_a_leader() {
     let config = Config { reads: Reads::Lease, ..Config::new(5) };
     let mut voter = server(config, &[], 1);
     step(&mut voter, Event::Start);
-    assert_eq!(receive(&mut voter, S3, ask_for_vote(2, 0, 0)), [], "a leader's lease may rest on it");
-    ring(&mut voter, Timer::Silence);
-    assert_eq!(vote_of(&receive(&mut voter, S3, ask_for_vote(2, 0, 0))), Some(true));
+    assert_eq!(receive(&mut voter, S3, vote_request(2, 0, 0)), [], "a leader's lease may rest on it");
+    fire_timer(&mut voter, Timer::Silence);
+    assert_eq!(vote_of(&receive(&mut voter, S3, vote_request(2, 0, 0))), Some(true));
 }
 
 #[test]
-fn a_leader_brings_its_successor_up_to_date_before_it_tells_it_to_stand() {
+fn a_leader_updates_its_successor_before_sending_timeout_now() {
     let mut member = leader(Config::new(5), &[1, 1], 1);
     let tells =
         |effects: &[Effect<Member>]| sent(effects).contains(&(S2, Message::TimeoutNow { term: Term(2) }));
@@ -185,13 +185,13 @@ fn a_transfer_that_takes_longer_than_an_election_timeout_is_given_up() {
     step(&mut member, Event::Command(Command::Transfer(S2)));
     let again = step(&mut member, Event::Command(Command::Transfer(S3)));
     assert_eq!(replies(&again), [Reply::Refused(Refusal::HandingOver)]);
-    ring(&mut member, Timer::Transfer);
+    fire_timer(&mut member, Timer::Transfer);
     assert_eq!(raft(&member).known_leader(), None);
     assert!(raft(&member).is_leader());
 }
 
 #[test]
-fn the_successor_stands_at_once_and_is_not_disregarded() {
+fn the_successor_campaigns_immediately_and_is_not_ignored() {
     let mut successor = server(check_quorum(), &[], 1);
     receive(&mut successor, S2, append(1, (0, 0), &[], 0));
     let asked = sent(&receive(&mut successor, S2, Message::TimeoutNow { term: Term(1) }));
@@ -202,14 +202,14 @@ fn the_successor_stands_at_once_and_is_not_disregarded() {
 }
 
 #[test]
-fn a_late_timeout_now_of_an_older_term_moves_nobody() {
+fn a_timeout_now_from_an_older_term_is_ignored() {
     let mut member = server(Config::new(5), &[], 4);
     assert_eq!(receive(&mut member, S2, Message::TimeoutNow { term: Term(3) }), []);
     assert_eq!(raft(&member).term(), Term(4));
 }
 
 /// Every message that can reveal term 2 to a follower of the term 1 leader, except messages from another leader.
-fn news_of_a_later_term() -> Vec<Message> {
+fn messages_from_a_later_term() -> Vec<Message> {
     let (term, round) = (Term(2), Round(1));
     let agreement = Agreement::Conflicts { term: None, first_index: LogIndex(1) };
     vec![
@@ -222,9 +222,9 @@ fn news_of_a_later_term() -> Vec<Message> {
 }
 
 #[test]
-fn whatever_tells_a_voter_of_a_later_term_does_not_free_it_from_the_leader_it_has_answered() {
+fn learning_of_a_later_term_does_not_release_a_voter_from_its_leader() {
     let lease = |rules| Config { reads: Reads::Lease, rules, ..Config::new(5) };
-    for news in news_of_a_later_term() {
+    for news in messages_from_a_later_term() {
         let after_news = |rules| {
             let mut voter = server(lease(rules), &[], 1);
             receive(&mut voter, S2, append(1, (0, 0), &[], 0));
@@ -233,16 +233,16 @@ fn whatever_tells_a_voter_of_a_later_term_does_not_free_it_from_the_leader_it_ha
             voter
         };
         let mut voter = after_news(Rules::ALL);
-        assert_eq!(receive(&mut voter, S3, ask_for_vote(2, 0, 0)), [], "{news:?}");
-        ring(&mut voter, Timer::Election);
+        assert_eq!(receive(&mut voter, S3, vote_request(2, 0, 0)), [], "{news:?}");
+        fire_timer(&mut voter, Timer::Election);
         assert_eq!(raft(&voter).term(), Term(2), "nor does it stand itself");
         let mut back = voter.recover(&voter.disk());
         step(&mut back, Event::Start);
-        assert_eq!(receive(&mut back, S3, ask_for_vote(2, 0, 0)), [], "nor after a restart");
-        ring(&mut voter, Timer::Silence);
-        assert_eq!(vote_of(&receive(&mut voter, S3, ask_for_vote(2, 0, 0))), Some(true), "{news:?}");
+        assert_eq!(receive(&mut back, S3, vote_request(2, 0, 0)), [], "nor after a restart");
+        fire_timer(&mut voter, Timer::Silence);
+        assert_eq!(vote_of(&receive(&mut voter, S3, vote_request(2, 0, 0))), Some(true), "{news:?}");
         let mut forgetful = after_news(Rules { promise_outlasts_term: false, ..Rules::ALL });
-        assert_eq!(vote_of(&receive(&mut forgetful, S3, ask_for_vote(2, 0, 0))), Some(true), "{news:?}");
+        assert_eq!(vote_of(&receive(&mut forgetful, S3, vote_request(2, 0, 0))), Some(true), "{news:?}");
     }
 }
 
@@ -262,7 +262,7 @@ fn a_successor_that_the_leader_has_chosen_gets_the_vote_in_a_term_that_is_known_
 }
 
 #[test]
-fn a_leader_that_leads_no_more_tells_who_waits_beside_it() {
+fn a_deposed_leader_notifies_its_local_client() {
     let mut member = leader(Config::new(5), &[1], 1);
     let asked = step(&mut member, Event::Command(Command::Operate(Operation::write(X, Value(5)))));
     assert_eq!(replies(&asked), []);

@@ -206,7 +206,7 @@ fn a_stale_leader_steps_down_after_the_heal_and_its_write_is_gone() {
 }
 
 #[test]
-fn with_pre_vote_a_returning_server_deposes_nobody() {
+fn with_pre_vote_a_returning_server_does_not_depose_the_leader() {
     for seed in 0..100 {
         let run = play("rejoin", seed, &[("pre-vote", Value::Flag(true))]);
         let deposed = run.records().iter().any(|record| record.sentence.contains("steps down"));
@@ -233,7 +233,7 @@ fn with_check_quorum_and_pre_vote_a_deaf_leader_is_replaced() {
 }
 
 #[test]
-fn every_option_decides_what_it_says() {
+fn every_option_has_its_documented_effect() {
     let of = |name: &str, value: Value| {
         let values = Values::resolve(RaftLog::OPTIONS, &[], &[(name.to_owned(), value)]).unwrap();
         let world = RaftLog::new(&values).world();
@@ -249,7 +249,7 @@ fn every_option_decides_what_it_says() {
 }
 
 #[test]
-fn a_leader_can_be_asked_for_what_could_come_of_it() {
+fn a_leader_offers_the_requests_that_could_succeed() {
     let options = vec![("members".to_owned(), Value::Integer(3)), ("nodes".to_owned(), Value::Integer(4))];
     let asked = |figure: &dyn Figure, options: &[(String, Value)]| {
         let mut run = figure.open(&Settings { options: options.to_vec(), ..Settings::default() }).unwrap();
@@ -318,7 +318,7 @@ fn between<'t>(text: &'t str, before: &'t str, after: &'t str) -> Vec<&'t str> {
 }
 
 #[test]
-fn boxes_of_a_log_say_what_is_in_it_and_what_is_committed() {
+fn log_blocks_show_their_content_and_commit_status() {
     let options =
         vec![("no-op".to_owned(), Value::Flag(true)), ("change".to_owned(), Value::Text("joint".to_owned()))];
     let settings = Settings { options, scenario: Some("joint".to_owned()), ..Settings::default() };
@@ -383,7 +383,7 @@ fn a_client_has_no_disk_to_wipe() {
 }
 
 /// Replays a run from a link's state, which omits the version and position, and returns the finished run.
-fn played(figure: &dyn Figure, state: &str, until: u64) -> DemoRun {
+fn replay_link(figure: &dyn Figure, state: &str, until: u64) -> DemoRun {
     let mut run = figure.open(&crate::player::parse_settings(state)).unwrap();
     let deeds = state.split(";do=").nth(1).unwrap();
     let mut last = (0, 0);
@@ -411,22 +411,23 @@ fn a_lease_holds_when_a_voter_learns_the_term_from_a_refusal() {
     let state = "seed=1;nodes=5;clients=2;reads=lease;no-op=true;timeout=2000;spread=1000;heartbeat=200;retry=100;\
                  tries=9;latency=10;jitter=0;scenario=write;do=7.2000.t2,d0,d1,d3,b2,t1,38.2300.x1-4,x4-1,x1-5,x5-1,\
                  99.4500.l5-2-0,t5,104.4520.g2,106.4535.x1-2,x2-1,x1-3,x3-1,117.4650.x65-1,x1-65,w65,149.5200.w66-read";
-    let kept = played(figure, state, 5_300);
+    let kept = replay_link(figure, state, 5_300);
     assert!(kept.verdicts().iter().all(|verdict| verdict.broken.is_none()));
     assert!(says(&kept, "has recently heard from a leader, so it ignores the vote request from S5"));
-    let broken = played(figure, &state.replace("reads=lease", "stay-with-leader=false;reads=lease"), 5_300);
+    let broken =
+        replay_link(figure, &state.replace("reads=lease", "stay-with-leader=false;reads=lease"), 5_300);
     assert!(broken.verdicts().iter().any(|verdict| verdict.broken.is_some()));
 }
 
 #[test]
-fn a_read_by_index_waits_for_nobody_to_write() {
+fn a_read_index_read_does_not_wait_for_a_write() {
     let state = "seed=3;reads=index;scenario=write;do=57.600.c1,118.1500.w65-read";
-    let run = played(&Registered::<RaftLog>::NEW, state, 6_000);
+    let run = replay_link(&Registered::<RaftLog>::NEW, state, 6_000);
     assert!(says(&run, "responds to C1: the value is 1"));
 }
 
 #[test]
-fn servers_that_were_removed_depose_nobody() {
+fn removed_servers_do_not_depose_the_leader() {
     for seed in 0..50 {
         let settings = Settings { seed, scenario: Some("joint".to_owned()), ..Settings::default() };
         let mut run = Registered::<RaftMembership>::NEW.open(&settings).unwrap();

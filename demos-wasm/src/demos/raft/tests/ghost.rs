@@ -18,7 +18,7 @@ fn culprit(walk: &Walk, property: Property) -> Option<(Server, Server)> {
 }
 
 #[test]
-fn logs_that_stop_matching_are_noted_when_one_of_them_changes() {
+fn a_log_mismatch_is_detected_when_either_log_changes() {
     let rules = Rules { consistency_check: false, ..Rules::ALL };
     let found = (0..300).filter_map(|seed| {
         let mut walk = Walk::new(Config { rules, ..Config::new(3) }, 2, seed);
@@ -33,7 +33,7 @@ fn logs_that_stop_matching_are_noted_when_one_of_them_changes() {
 }
 
 #[test]
-fn quorums_that_stop_overlapping_are_noted_when_what_a_server_decides_by_changes() {
+fn disjoint_quorums_are_detected_when_a_servers_quorums_change() {
     let rules = Rules { commit_before_change: false, ..Rules::ALL };
     let epochs = Epochs {
         elect: 100,
@@ -93,7 +93,7 @@ fn no_op(term: u32) -> Entry {
 }
 
 #[test]
-fn different_entries_at_one_index_are_noted_even_where_they_make_the_same_state() {
+fn different_entries_at_one_index_are_detected_even_if_the_states_match() {
     let mut servers = blank(Config::new(3));
     let mut ghost = GhostState::default();
     let commit = |servers: &mut Vec<Server>, ghost: &mut GhostState, place: usize, term: u32| {
@@ -108,7 +108,7 @@ fn different_entries_at_one_index_are_noted_even_where_they_make_the_same_state(
 }
 
 #[test]
-fn a_state_that_the_committed_entries_do_not_make_is_noted_when_they_are_committed() {
+fn a_state_that_differs_from_the_committed_entries_is_detected_on_commit() {
     let mut servers = blank(Config::new(3));
     let mut ghost = GhostState::default();
     let before = holding(&servers[0], &[entry(1, 5)], 0);
@@ -119,7 +119,7 @@ fn a_state_that_the_committed_entries_do_not_make_is_noted_when_they_are_committ
 }
 
 #[test]
-fn a_leader_that_lacks_what_another_one_commits_after_its_election_is_noted() {
+fn a_leader_missing_an_entry_committed_after_its_election_is_detected() {
     let mut servers = blank(Config::new(3));
     let before = servers[0].clone();
     servers[0] = raft(&leader(Config::new(3), &[], 2)).clone();
@@ -150,7 +150,7 @@ fn a_leader_may_lack_what_was_committed_in_its_own_term_but_not_before_it() {
 }
 
 #[test]
-fn a_leader_that_takes_over_the_log_of_another_one_of_its_term_is_noted() {
+fn a_leader_that_adopts_the_log_of_a_same_term_leader_is_detected() {
     let mut servers = blank(Config::new(3));
     let before = raft(&leader(Config::new(3), &[1], 2)).clone();
     servers[0] = before.clone();
@@ -163,7 +163,7 @@ fn a_leader_that_takes_over_the_log_of_another_one_of_its_term_is_noted() {
 }
 
 #[test]
-fn who_was_elected_twice_in_a_term_is_not_called_two_servers() {
+fn a_server_elected_twice_in_a_term_is_not_reported_as_two_servers() {
     let mut servers = blank(Config::new(3));
     let before = servers[0].clone();
     servers[0] = raft(&leader(Config::new(3), &[], 2)).clone();
@@ -178,7 +178,7 @@ fn who_was_elected_twice_in_a_term_is_not_called_two_servers() {
 }
 
 #[test]
-fn who_leads_decides_with_those_who_follow_it_whatever_they_would_vote() {
+fn a_leaders_quorum_includes_its_followers_however_they_would_vote() {
     let leads = leader(Config::new(4), &[], 4);
     let mut servers = blank(Config::new(4));
     let before = servers[0].clone();
@@ -203,7 +203,7 @@ fn who_leads_decides_with_those_who_follow_it_whatever_they_would_vote() {
 }
 
 #[test]
-fn a_server_that_may_not_stand_decides_nothing() {
+fn a_server_that_cannot_campaign_has_no_quorum() {
     let config =
         Config { servers: 6, first_configuration: Configuration::of(Servers(0b00_0111)), ..Config::new(3) };
     let mut servers = blank(config);
@@ -226,7 +226,7 @@ fn a_server_that_may_not_stand_decides_nothing() {
 }
 
 #[test]
-fn every_write_beside_a_leader_is_answered_when_it_is_committed() {
+fn every_local_write_gets_a_response_when_it_is_committed() {
     let mut walk = Walk::new(Config::new(3), 0, 1);
     for _ in 0..10_000 {
         if walk.world.servers().any(|id| walk.leads(id)) {

@@ -40,7 +40,7 @@ fn a_leader_backs_up_over_a_whole_term_at_once() {
 }
 
 #[test]
-fn a_late_refusal_takes_nothing_back() {
+fn a_late_rejection_does_not_undo_progress() {
     let mut member = leader(Config::new(5), &[1, 1, 1], 1);
     receive(&mut member, S2, matches(2, 3, 1));
     let late = Agreement::Conflicts { term: None, first_index: LogIndex(1) };
@@ -51,7 +51,7 @@ fn a_late_refusal_takes_nothing_back() {
 }
 
 #[test]
-fn an_acknowledgement_of_an_older_term_counts_for_nothing() {
+fn an_acknowledgment_from_an_older_term_is_ignored() {
     let mut member = leader(Config::new(5), &[1, 1, 1], 1);
     receive(&mut member, S2, matches(1, 3, 1));
     assert_eq!(raft(&member).leader().unwrap().progress[1].match_index, LogIndex(0));
@@ -73,7 +73,7 @@ fn every_follower_of_figure_7_ends_with_the_leaders_log() {
         let mut leading = leader(Config::new(7), &leaders_log, 7);
         step(&mut leading, Event::Command(Command::Operate(Operation::write(X, Value(11)))));
         let mut follower = server(Config::new(7), its_log, 7);
-        let mut messages = sent(&ring(&mut leading, Timer::Heartbeat));
+        let mut messages = sent(&fire_timer(&mut leading, Timer::Heartbeat));
         let mut refused = 0;
         while let Some((_, message)) = messages.into_iter().find(|(to, _)| *to == S2) {
             let answer = sent(&receive(&mut follower, S1, message)).pop().unwrap().1;
@@ -183,7 +183,7 @@ fn only_what_is_applied_is_compacted_and_only_past_the_threshold() {
 #[test]
 fn a_follower_that_lacks_compacted_entries_gets_the_snapshot() {
     let mut member = compacted();
-    ring(&mut member, Timer::Election);
+    fire_timer(&mut member, Timer::Election);
     for voter in [S2, S3] {
         receive(&mut member, voter, Message::Vote { term: Term(2), granted: true });
     }
@@ -214,7 +214,7 @@ fn a_snapshot_keeps_what_follows_it_only_if_the_log_agrees_at_its_end() {
 }
 
 #[test]
-fn a_late_snapshot_takes_nothing_back() {
+fn a_late_snapshot_does_not_undo_progress() {
     let snapshot = raft(&compacted()).log().snapshot().unwrap().clone();
     let mut follower = server(Config::new(5), &[1, 1, 1, 1], 1);
     receive(&mut follower, S2, append(1, (4, 1), &[], 4));
@@ -254,7 +254,7 @@ fn the_last_index_of_a_term_may_be_the_snapshots() {
 }
 
 #[test]
-fn a_snapshot_of_what_is_compacted_or_committed_already_changes_nothing() {
+fn a_snapshot_of_compacted_or_committed_entries_changes_nothing() {
     let mut member = compacted();
     assert_eq!(step(&mut member, Event::Command(Command::TakeSnapshot)), [], "nothing new is applied");
     let snapshot = raft(&member).log().snapshot().unwrap().clone();

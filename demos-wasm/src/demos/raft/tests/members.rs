@@ -84,7 +84,7 @@ fn a_joint_configuration_is_followed_by_the_new_one_once_both_majorities_have_it
 }
 
 #[test]
-fn a_configuration_that_is_cut_off_is_in_force_no_longer() {
+fn a_truncated_configuration_is_reverted() {
     let mut follower = server(three_of_five(Transition::SingleServer), &[1], 1);
     let added = Configuration::of(Servers::first(4));
     let payload = Payload::Configuration(added);
@@ -96,7 +96,7 @@ fn a_configuration_that_is_cut_off_is_in_force_no_longer() {
 }
 
 #[test]
-fn a_learner_gets_entries_and_decides_nothing_until_it_has_caught_up() {
+fn a_learner_gets_entries_but_no_vote_until_it_has_caught_up() {
     let mut member = ready(Transition::SingleServer);
     let effects = change(&mut member, Reconfiguration::AddLearner(S4));
     assert!(sent(&effects).iter().any(|(to, _)| *to == S4));
@@ -122,40 +122,40 @@ fn a_leader_that_removes_itself_does_not_count_itself_and_leads_until_that_is_co
     receive(&mut member, S3, matches(2, 3, 3));
     assert_eq!(raft(&member).commit_index, LogIndex(3));
     assert!(!raft(&member).is_leader());
-    ring(&mut member, Timer::Election);
+    fire_timer(&mut member, Timer::Election);
     assert_eq!(raft(&member).role, Role::Follower { leader: None }, "it isn't missed");
 }
 
 /// Dissertation §4.2.2, figure 4.6: S2 can't win without S1, whose log is more up to date.
 #[test]
-fn a_server_that_goes_still_stands_while_its_removal_is_not_committed() {
+fn a_departing_server_campaigns_until_its_removal_is_committed() {
     let two = Config { first_configuration: Configuration::of(Servers::first(2)), ..Config::new(2) };
     let mut member = server(two, &[1], 1);
     let payload = Payload::Configuration(Configuration::of(Servers::only(S2)));
     receive(&mut member, S2, append(1, (1, 1), &[Entry { term: Term(1), payload }], 1));
-    ring(&mut member, Timer::Election);
+    fire_timer(&mut member, Timer::Election);
     assert!(!raft(&member).is_leader(), "its own vote doesn't count");
     receive(&mut member, S2, Message::Vote { term: Term(2), granted: true });
     assert!(raft(&member).is_leader());
 }
 
 #[test]
-fn learners_and_spare_servers_do_not_stand_but_vote_when_asked() {
+fn learners_and_spare_servers_vote_but_do_not_campaign() {
     let mut config = three_of_five(Transition::SingleServer);
     config.first_configuration =
         Configuration { voters: Servers(0b110), learners: Servers::only(S1), ..Configuration::default() };
     for learners in [Servers::only(S1), Servers::NONE] {
         config.first_configuration.learners = learners;
         let mut member = server(config.clone(), &[], 0);
-        ring(&mut member, Timer::Election);
+        fire_timer(&mut member, Timer::Election);
         assert_eq!(raft(&member).term(), Term(0));
-        let granted = vote_of(&receive(&mut member, S2, ask_for_vote(1, 0, 0)));
+        let granted = vote_of(&receive(&mut member, S2, vote_request(1, 0, 0)));
         assert_eq!(granted, Some(true), "the candidate may know a configuration that this one doesn't");
     }
 }
 
 #[test]
-fn nothing_is_taken_for_granted_of_a_server_that_comes_back() {
+fn progress_is_reset_for_a_server_that_rejoins() {
     let mut member = ready(Transition::SingleServer);
     for (index, asked) in [(3, Reconfiguration::AddLearner(S4)), (4, Reconfiguration::Remove(S4))] {
         change(&mut member, asked);

@@ -63,8 +63,8 @@ fn server(config: Config, log_terms: &[u32], term: u32) -> Member {
 fn leader(config: Config, log_terms: &[u32], term: u32) -> Member {
     let voters = config.servers;
     let mut member = server(config, log_terms, term);
-    ring(&mut member, Timer::Silence);
-    ring(&mut member, Timer::Election);
+    fire_timer(&mut member, Timer::Silence);
+    fire_timer(&mut member, Timer::Election);
     for voter in 1..voters {
         receive(&mut member, NodeId(voter), Message::Vote { term: Term(term + 1), granted: true });
     }
@@ -84,11 +84,11 @@ fn receive(member: &mut Member, from: NodeId, message: Message) -> Vec<Effect<Me
     step(member, Event::Receive { from, message })
 }
 
-fn ring(member: &mut Member, timer: Timer) -> Vec<Effect<Member>> {
+fn fire_timer(member: &mut Member, timer: Timer) -> Vec<Effect<Member>> {
     step(member, Event::Timeout(timer))
 }
 
-fn ask_for_vote(term: u32, last_log_index: u32, last_log_term: u32) -> Message {
+fn vote_request(term: u32, last_log_index: u32, last_log_term: u32) -> Message {
     Message::RequestVote {
         term: Term(term),
         last_log_index: LogIndex(last_log_index),

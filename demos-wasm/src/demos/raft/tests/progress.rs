@@ -17,7 +17,7 @@ use crate::sim::network::LinkFault;
 use crate::sim::{Groups, Intervention, NodeId, Rng, Roster, Scheduler, Tick};
 
 /// The duration of the faults, in milliseconds.
-const FAULTS: u64 = 3_000;
+const FAULT_DURATION: u64 = 3_000;
 
 struct Run<S: Subject> {
     stage: DemoCluster<RaftDemo<S>>,
@@ -63,7 +63,7 @@ impl<S: Subject> Run<S> {
         usize::try_from(self.dice.within(&(0..=last))).unwrap()
     }
 
-    fn anybody(&mut self) -> NodeId {
+    fn random_node(&mut self) -> NodeId {
         let place = self.below(self.roster().len());
         self.roster().at(u8::try_from(place).unwrap())
     }
@@ -77,8 +77,8 @@ impl<S: Subject> Run<S> {
         }
     }
 
-    fn harm(&mut self, at: u64) {
-        let (one, other) = (self.anybody(), self.anybody());
+    fn inject_fault(&mut self, at: u64) {
+        let (one, other) = (self.random_node(), self.random_node());
         let groups = Groups(u32::try_from(self.dice.bits() & 0x5555_5555).unwrap());
         let what = match self.below(12) {
             0 => Intervention::Crash(one),
@@ -118,7 +118,7 @@ impl<S: Subject> Run<S> {
 
     /// Ends the faults, so that this majority is running and connected internally and to the clients. The other
     /// servers' links may stay down.
-    fn calm(&mut self, at: u64, majority: Servers) {
+    fn stop_faults(&mut self, at: u64, majority: Servers) {
         self.act(at, Intervention::Heal);
         let ids: Vec<NodeId> = self.roster().ids().collect();
         let is_well = |id: NodeId| id.is_client() || majority.has(id);
@@ -154,13 +154,13 @@ impl<S: Subject> Run<S> {
     /// election timeouts.
     fn recover(&mut self) -> Option<u64> {
         let mut at = 0;
-        while at < FAULTS {
+        while at < FAULT_DURATION {
             at += self.dice.within(&(5..=300));
             self.advance(at);
-            self.harm(at);
+            self.inject_fault(at);
         }
         let majority = self.majority();
-        self.calm(at, majority);
+        self.stop_faults(at, majority);
         let longest = *self.config().election_timeout.end();
         let calm_since = at;
         while self.leader().is_none() {
@@ -177,7 +177,7 @@ impl<S: Subject> Run<S> {
 const NEITHER: [(&str, bool); 2] = [("pre-vote", false), ("check-quorum", false)];
 const BOTH: [(&str, bool); 2] = [("pre-vote", true), ("check-quorum", true)];
 
-fn somebody_leads<S: Subject>(seeds: std::ops::Range<u64>) {
+fn assert_leader_is_elected<S: Subject>(seeds: std::ops::Range<u64>) {
     let mut longest = None;
     for seed in seeds {
         let options = if seed % 2 == 0 { NEITHER } else { BOTH };
@@ -189,14 +189,14 @@ fn somebody_leads<S: Subject>(seeds: std::ops::Range<u64>) {
 }
 
 #[test]
-fn once_faults_stop_somebody_leads_within_ten_election_timeouts() {
-    somebody_leads::<Election>(0..depth(100, 700));
-    somebody_leads::<Replication>(700..depth(800, 1_400));
-    somebody_leads::<Membership>(1_400..depth(1_500, 2_000));
+fn a_leader_is_elected_within_ten_election_timeouts_after_faults_stop() {
+    assert_leader_is_elected::<Election>(0..depth(100, 700));
+    assert_leader_is_elected::<Replication>(700..depth(800, 1_400));
+    assert_leader_is_elected::<Membership>(1_400..depth(1_500, 2_000));
 }
 
 /// Checks that the leader stays in place and serves requests from all clients, including its local client.
-fn leads_on_and_answers<S: Subject>(seed: u64) {
+fn assert_stable_leader_responds<S: Subject>(seed: u64) {
     let what = format!("{}, seed {seed}", S::INFO.id);
     let mut run = Run::<S>::new(seed, &BOTH);
     assert!(run.recover().is_some(), "{what}: nobody leads");
@@ -236,12 +236,12 @@ fn leads_on_and_answers<S: Subject>(seed: u64) {
 #[test]
 fn with_pre_vote_and_check_quorum_the_leader_stays_and_every_request_ends() {
     for seed in 0..depth(100, 700) {
-        leads_on_and_answers::<Election>(seed);
+        assert_stable_leader_responds::<Election>(seed);
     }
     for seed in 700..depth(800, 1_400) {
-        leads_on_and_answers::<Replication>(seed);
+        assert_stable_leader_responds::<Replication>(seed);
     }
     for seed in 1_400..depth(1_500, 2_000) {
-        leads_on_and_answers::<Membership>(seed);
+        assert_stable_leader_responds::<Membership>(seed);
     }
 }

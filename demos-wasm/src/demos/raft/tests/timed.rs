@@ -10,7 +10,7 @@ use crate::demos::raft::tests::walk::Walk;
 use crate::sim::{Action, Change, MessageId, NodeId, TimerId};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Occasion {
+enum ScheduledEvent {
     Arrival(MessageId),
     Ring(NodeId, TimerId),
 }
@@ -20,7 +20,7 @@ struct Timed {
     walk: Walk,
     /// The current time, in microseconds.
     now: u64,
-    due: Vec<(u64, u32, Occasion)>,
+    due: Vec<(u64, u32, ScheduledEvent)>,
     order: u32,
     /// The rate of each server's clock, in percent.
     rates: Vec<u64>,
@@ -32,7 +32,7 @@ impl Timed {
     fn new(config: Config, seed: u64, late: u8) -> Self {
         let bound = config.clock_drift_bound;
         let servers = config.servers;
-        let mut walk = Walk::asleep(config, 3, seed);
+        let mut walk = Walk::unstarted(config, 3, seed);
         // Most clocks run at one extreme of the bound.
         let rates = (0..servers).map(|_| match walk.below(5) {
             0 | 1 => 100,
@@ -48,50 +48,50 @@ impl Timed {
         timed
     }
 
-    fn plan(&mut self, delay: u64, occasion: Occasion) {
+    fn plan(&mut self, delay: u64, occasion: ScheduledEvent) {
         self.due.push((self.now + delay, self.order, occasion));
         self.order += 1;
     }
 
     fn perform(&mut self, action: Action) -> Option<Breach> {
         let change = self.walk.world.apply(action);
-        self.carry_on(change)
+        self.process_change(change)
     }
 
     fn ask(&mut self, id: NodeId, command: Command) -> Option<Breach> {
         let change = self.walk.world.command(id, command);
-        self.carry_on(change)
+        self.process_change(change)
     }
 
-    fn carry_on(&mut self, change: Option<Change<Member>>) -> Option<Breach> {
+    fn process_change(&mut self, change: Option<Change<Member>>) -> Option<Breach> {
         let change = change?;
         for &(node, timer) in &change.cancelled {
-            self.due.retain(|due| due.2 != Occasion::Ring(node, timer));
+            self.due.retain(|due| due.2 != ScheduledEvent::Ring(node, timer));
         }
         for (node, timer, range) in &change.armed {
-            self.due.retain(|due| due.2 != Occasion::Ring(*node, *timer));
+            self.due.retain(|due| due.2 != ScheduledEvent::Ring(*node, *timer));
             if self.walk.world.node(*node).is_armed(*timer) {
                 let rate = if node.is_client() { 100 } else { self.rates[node.index()] };
                 let delay = self.walk.dice.within(range) * 100_000 / rate;
-                self.plan(delay, Occasion::Ring(*node, *timer));
+                self.plan(delay, ScheduledEvent::Ring(*node, *timer));
             }
         }
         for envelope in &change.sent {
-            if self.walk.is_cut(envelope.from, envelope.to) {
+            if self.walk.is_partitioned(envelope.from, envelope.to) {
                 self.walk.world.apply(Action::Lose(envelope.id));
             } else {
                 let is_late = self.walk.dice.chance(self.late);
                 let delay = self.walk.dice.within(&if is_late { 200..=600_000 } else { 200..=2_000 });
-                self.plan(delay, Occasion::Arrival(envelope.id));
+                self.plan(delay, ScheduledEvent::Arrival(envelope.id));
             }
         }
         self.walk.note(Some(change))
     }
 
-    fn meddle(&mut self) -> Option<Breach> {
+    fn inject_fault(&mut self) -> Option<Breach> {
         match self.walk.below(200) {
             0 => {
-                self.walk.cut_at_random();
+                self.walk.partition_at_random();
                 None
             }
             1..=2 => {
@@ -130,14 +130,14 @@ impl Timed {
                     let (at, _, occasion) = self.due.remove(place);
                     self.now = at;
                     match occasion {
-                        Occasion::Arrival(message) => self.perform(Action::Deliver(message)),
-                        Occasion::Ring(node, timer) => self.perform(Action::Fire(node, timer)),
+                        ScheduledEvent::Arrival(message) => self.perform(Action::Deliver(message)),
+                        ScheduledEvent::Ring(node, timer) => self.perform(Action::Fire(node, timer)),
                     }
                 }
                 Some(_) | None => {
                     self.now = next_deed;
                     next_deed += self.walk.dice.within(&(200..=4_000));
-                    self.meddle()
+                    self.inject_fault()
                 }
             };
             if breach.is_some() {
@@ -179,14 +179,14 @@ fn leases_hold_however_late_messages_are() {
 }
 
 #[test]
-fn leases_hold_while_clocks_keep_to_the_bound() {
+fn leases_hold_while_drift_is_within_the_bound() {
     for seed in 0..depth(120, 1_000) {
         assert_eq!(run(Rules::ALL, seed), None, "seed {seed}");
     }
 }
 
 #[test]
-fn those_runs_elect_hold_leases_and_answer() {
+fn timed_runs_elect_leaders_hold_leases_and_serve_reads() {
     let (mut leaders, mut answers, mut leases) = (0, 0, 0);
     for seed in 0..50 {
         let mut timed = Timed::new(config(Rules::ALL, seed), seed, 0);

@@ -23,7 +23,7 @@ fn config(voters: u8, transition: Transition, seed: u64) -> Config {
 
 const STEPS: usize = 1_500;
 
-fn torment(voters: u8, transition: Transition) {
+fn stress_test(voters: u8, transition: Transition) {
     for seed in 0..depth(96, 1_000) {
         let found = walk(config(voters, transition, seed), 2, &Weights::ALL, seed, STEPS);
         assert_eq!(found, None, "{voters} voters, seed {seed}");
@@ -32,47 +32,47 @@ fn torment(voters: u8, transition: Transition) {
 
 #[test]
 fn nothing_breaks_while_one_server_of_three_changes_at_a_time() {
-    torment(3, Transition::SingleServer);
+    stress_test(3, Transition::SingleServer);
 }
 
 #[test]
 fn nothing_breaks_while_one_server_of_four_changes_at_a_time() {
-    torment(4, Transition::SingleServer);
+    stress_test(4, Transition::SingleServer);
 }
 
 #[test]
 fn nothing_breaks_while_one_server_of_five_changes_at_a_time() {
-    torment(5, Transition::SingleServer);
+    stress_test(5, Transition::SingleServer);
 }
 
 #[test]
 fn nothing_breaks_while_one_server_of_seven_changes_at_a_time() {
-    torment(7, Transition::SingleServer);
+    stress_test(7, Transition::SingleServer);
 }
 
 #[test]
 fn nothing_breaks_while_three_change_by_joint_consensus() {
-    torment(3, Transition::JointConsensus);
+    stress_test(3, Transition::JointConsensus);
 }
 
 #[test]
 fn nothing_breaks_while_four_change_by_joint_consensus() {
-    torment(4, Transition::JointConsensus);
+    stress_test(4, Transition::JointConsensus);
 }
 
 #[test]
 fn nothing_breaks_while_five_change_by_joint_consensus() {
-    torment(5, Transition::JointConsensus);
+    stress_test(5, Transition::JointConsensus);
 }
 
 #[test]
 fn nothing_breaks_while_seven_change_by_joint_consensus() {
-    torment(7, Transition::JointConsensus);
+    stress_test(7, Transition::JointConsensus);
 }
 
 /// Each epoch delivers only a few messages, including some from much older terms.
 #[test]
-fn nothing_breaks_when_an_adversary_decides_who_hears_whom() {
+fn nothing_breaks_when_an_adversary_controls_connectivity() {
     let epochs = Epochs {
         elect: 70,
         operate: 40,

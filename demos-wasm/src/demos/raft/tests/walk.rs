@@ -154,7 +154,7 @@ pub(super) struct Walk {
 impl Walk {
     /// Creates a cluster and starts its nodes.
     pub(super) fn new(config: Config, clients: u8, seed: u64) -> Self {
-        let mut walk = Self::asleep(config, clients, seed);
+        let mut walk = Self::unstarted(config, clients, seed);
         let ids: Vec<NodeId> = walk.world.ids().collect();
         for id in ids {
             walk.apply(Action::Start(id));
@@ -163,7 +163,7 @@ impl Walk {
     }
 
     /// Creates a cluster without starting its nodes.
-    pub(super) fn asleep(config: Config, clients: u8, seed: u64) -> Self {
+    pub(super) fn unstarted(config: Config, clients: u8, seed: u64) -> Self {
         let config = Rc::new(config);
         let servers = NodeId::all(config.servers).map(|id| Member::Server(Server::new(id, config.clone())));
         let nodes = (0..clients).map(NodeId::client);
@@ -181,7 +181,7 @@ impl Walk {
         }
     }
 
-    pub(super) fn cut_at_random(&mut self) {
+    pub(super) fn partition_at_random(&mut self) {
         self.side = u32::try_from(self.dice.bits() & 0xffff_ffff).unwrap();
     }
 
@@ -229,7 +229,7 @@ impl Walk {
     }
 
     /// Picks a random server or, occasionally, a client.
-    fn anybody(&mut self) -> NodeId {
+    fn random_node(&mut self) -> NodeId {
         let client = if self.below(5) == 0 { self.client() } else { None };
         client.unwrap_or_else(|| self.server())
     }
@@ -251,7 +251,7 @@ impl Walk {
         self.world.servers().any(|id| self.leads(id))
     }
 
-    pub(super) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+    pub(super) fn is_partitioned(&self, from: NodeId, to: NodeId) -> bool {
         let side = |id: NodeId| {
             let place = if id.is_client() { 16 + id.index() } else { id.index() };
             (self.side >> place) & 1
@@ -266,7 +266,7 @@ impl Walk {
         let flights = self.world.flights();
         (0..count)
             .map(|step| &flights[(start + step) % count])
-            .find(|flight| self.world.node(flight.to).up && !self.is_cut(flight.from, flight.to))
+            .find(|flight| self.world.node(flight.to).up && !self.is_partitioned(flight.from, flight.to))
             .map(|flight| flight.id)
     }
 
@@ -359,7 +359,7 @@ impl Walk {
             2 => self.fire(Timer::Election),
             3 => self.fire_another(),
             4 => {
-                let id = self.anybody();
+                let id = self.random_node();
                 self.apply(Action::Crash(id))
             }
             5 => {
@@ -371,7 +371,7 @@ impl Walk {
                 self.apply(Action::PowerFailure(id))
             }
             7 => {
-                let id = self.anybody();
+                let id = self.random_node();
                 self.apply(Action::Restart(id))
             }
             8 => {
@@ -409,7 +409,7 @@ impl Walk {
             }
             16 => {
                 self.tally.partitions += 1;
-                self.cut_at_random();
+                self.partition_at_random();
                 None
             }
             _ => {

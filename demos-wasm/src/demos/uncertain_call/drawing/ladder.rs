@@ -1,8 +1,8 @@
 //! The drawing for a few customers: a row for each request, from what the shop sees to the coin that lands in Payment’s ledger.
 
 use super::attempts::{self, Attempt, Effect};
-use super::{LAMP, View, color, harm, is_awaited, results};
-use crate::demos::uncertain_call::FEW;
+use super::{LAMP, View, color, is_awaited, results, violation_summary};
+use crate::demos::uncertain_call::NAMED_CUSTOMERS_MAX;
 use crate::demos::uncertain_call::node::{
     BUYER, Message, Node, PAYMENT, PRICE, RequestId, Rules, SHOP, Timer,
 };
@@ -36,7 +36,7 @@ pub(super) fn draw(drawing: &mut Drawing, rules: Rules, moment: &View<'_>) {
 
     let attempts = attempts::all(moment);
     let is_roomy = rules.buyers == 1;
-    let slots = if is_roomy { attempts.len().clamp(1, 3) } else { FEW };
+    let slots = if is_roomy { attempts.len().clamp(1, 3) } else { NAMED_CUSTOMERS_MAX };
     let (earlier, shown) = attempts.split_at(attempts.len().saturating_sub(slots));
     let height = shop.height / i64::try_from(slots).unwrap_or(1);
     let scale = match slots {
@@ -259,11 +259,11 @@ fn stored_key(moment: &View<'_>, attempt: &Attempt<'_>) -> Token {
 /// The sum under the ledger, and the harm that it proves.
 fn total(drawing: &mut Drawing, moment: &View<'_>, rows: &Rows) {
     let sum: usize = paid(moment.world).map(|(_, charges)| charges * PRICE).sum();
-    let harm = harm(moment);
-    let tone = if harm.is_some() { Color::Red } else { Color::Ink };
+    let violation_summary = violation_summary(moment);
+    let tone = if violation_summary.is_some() { Color::Red } else { Color::Ink };
     let (x, top) = (rows.ledger.center().x, rows.shop.bottom() + 4);
     drawing.put(Token::block(rows.ledger.width - 12, 2), (x, top));
-    let scale = if harm.is_some() { drawing.pick(310, 220) } else { 180 };
+    let scale = if violation_summary.is_some() { drawing.pick(310, 220) } else { 180 };
     let amount = Token::text(format!("€{sum}")).bold().color(tone).scaled(scale);
     let parts = [Token::note("total"), amount];
     drawing.hold(
@@ -272,8 +272,10 @@ fn total(drawing: &mut Drawing, moment: &View<'_>, rows: &Rows) {
         (x, (top + rows.ledger.bottom()) / 2 + 3),
     );
     drawing.describe(format!("Payment has charged €{sum} in total"));
-    if let Some(harm) = harm {
-        drawing
-            .headline(Token::text(harm).color(Color::Red).scaled(115), drawing.pick((494, 362), (118, 406)));
+    if let Some(violation_summary) = violation_summary {
+        drawing.headline(
+            Token::text(violation_summary).color(Color::Red).scaled(115),
+            drawing.pick((494, 362), (118, 406)),
+        );
     }
 }

@@ -1,7 +1,7 @@
 //! The drawing for many customers: Payment’s backlog, above a chart of the requests that the shop sends against Payment’s capacity.
 
-use super::{CONFIRMED, FAILED, ORDERED, RETRIED, View, harm, is_awaited, results};
-use crate::demos::uncertain_call::node::{BUYER, Message, NEXT_BUYER, PAYMENT, SHOP, WORK};
+use super::{CONFIRMED, FAILED, ORDERED, RETRIED, View, is_awaited, results, violation_summary};
+use crate::demos::uncertain_call::node::{BUYER, Message, NEXT_BUYER, PAYMENT, PROCESSING_TIME, SHOP};
 use crate::demos::uncertain_call::truth::{queue, shop};
 use crate::scene::OutageKind;
 use crate::scene::drawing::{
@@ -38,8 +38,8 @@ pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>) {
     );
     results(drawing, moment, 0);
     chart(drawing, moment);
-    if let Some(harm) = harm(moment) {
-        drawing.describe(harm);
+    if let Some(violation_summary) = violation_summary(moment) {
+        drawing.describe(violation_summary);
     }
 }
 
@@ -123,7 +123,7 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
         };
         drawing.put(result.scaled(drawing.pick(90, 70)), (from + pitch / 2, base + 16));
     }
-    let capacity = base - unit * i64::try_from(2 * COLUMN / WORK).unwrap_or(0) / 2;
+    let capacity = base - unit * i64::try_from(2 * COLUMN / PROCESSING_TIME).unwrap_or(0) / 2;
     drawing.line(Line::new((left, capacity), (right, capacity)).color(Color::Ink));
     drawing.line(Line::new((left, base + 32), (right, base + 32)).arrow());
     let labels = [
@@ -141,7 +141,7 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
             [ORDERED, RETRIED].map(|kind| count(moment, kind, column) as u64 * 1_000 / COLUMN);
         drawing.describe(format!(
             "The shop sends {orders} orders and {retries} retries per second, and Payment can process {}",
-            1_000 / WORK
+            1_000 / PROCESSING_TIME
         ));
     }
 }

@@ -6,7 +6,7 @@ mod load;
 
 use super::node::{BUYER, Buyer, Message, Node, PAYMENT, Rules, SHOP};
 use super::truth::{paid, shop};
-use super::{FEW, UncertainCall};
+use super::{NAMED_CUSTOMERS_MAX, UncertainCall};
 use crate::figure::Moment;
 use crate::scene::drawing::{Color, Drawing, Fate, Icon, Token};
 use crate::scene::{Fact, Scene};
@@ -62,7 +62,7 @@ pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) 
 
 pub(super) fn draw(rules: Rules, moment: &View<'_>) -> Scene {
     let mut drawing = moment.drawing().with_height(420, 440);
-    if usize::from(rules.buyers) > FEW {
+    if usize::from(rules.buyers) > NAMED_CUSTOMERS_MAX {
         load::draw(&mut drawing, moment);
     } else {
         ladder::draw(&mut drawing, rules, moment);
@@ -71,7 +71,8 @@ pub(super) fn draw(rules: Rules, moment: &View<'_>) -> Scene {
 }
 
 fn color(buyer: Buyer) -> Color {
-    [Color::Gold, Color::Blue, Color::Purple, Color::Teal, Color::Pink][usize::from(buyer.0) % FEW]
+    [Color::Gold, Color::Blue, Color::Purple, Color::Teal, Color::Pink]
+        [usize::from(buyer.0) % NAMED_CUSTOMERS_MAX]
 }
 
 fn is_awaited(moment: &View<'_>, buyer: Buyer) -> bool {
@@ -92,7 +93,7 @@ fn results(drawing: &mut Drawing, moment: &View<'_>, traces: usize) {
 }
 
 /// The worst outcome so far, if any customer was harmed.
-fn harm(moment: &View<'_>) -> Option<String> {
+fn violation_summary(moment: &View<'_>) -> Option<String> {
     let failed: Vec<u64> = moment.log.facts_of(FAILED).map(|fact| fact.number(0)).collect();
     let charged_anyway = paid(moment.world).filter(|(buyer, _)| failed.contains(&buyer.0.into())).count();
     match (paid(moment.world).map(|(_, charges)| charges).max()?, charged_anyway) {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::super::VersionVectors;
-use crate::demos::text_snapshots::{Folds, compare, compare_notes, one_by_one};
+use crate::demos::text_snapshots::{Folds, compare, compare_notes, single_option_variants};
 use crate::figure::{Demo, Entry, Figure, Settings, Value};
 use crate::run::DemoRun;
 use crate::sim::{Intervention, NodeId};
@@ -71,7 +71,7 @@ fn writes_through_different_servers_are_a_conflict_with_every_mechanism() {
 }
 
 #[test]
-fn a_conflict_through_one_server_is_a_lost_update_with_a_vector_a_version_and_an_entry_a_server() {
+fn a_conflict_through_one_server_is_a_lost_update_with_per_server_vectors() {
     check(
         "lost-update",
         "dotted: 2 siblings: milk | bread
@@ -92,7 +92,7 @@ fn six_writes_are_two_siblings_with_dots_and_six_with_one_vector_for_all() {
 }
 
 #[test]
-fn a_union_brings_back_what_was_taken_out_with_every_mechanism() {
+fn a_union_restores_removed_items_with_every_mechanism() {
     check("resurrection", "dotted: 2 siblings: nothing | book, bread
         per-client, pruned: 2 siblings: nothing | book, bread; violates No false conflicts; violates Vectors match causality
         per-client: 2 siblings: nothing | book, bread
@@ -153,7 +153,7 @@ fn the_liveness_property_is_unmet_while_a_server_lacks_a_write() {
 }
 
 #[test]
-fn pruning_brings_back_what_was_taken_out_long_ago() {
+fn pruning_restores_an_item_removed_long_ago() {
     check("pruning", "dotted: one version: bread
         per-client, pruned: 3 siblings: milk | nothing | milk, bread; violates No false conflicts; violates Vectors match causality
         per-client: one version: bread
@@ -174,7 +174,7 @@ fn a_client_that_forgets_loses_its_own_update_with_entries_per_client() {
 }
 
 #[test]
-fn every_guided_run_as_it_is_embedded_tells_all_of_itself_with_three_hundred_seeds() {
+fn every_embedded_guided_run_completes_its_narration_with_three_hundred_seeds() {
     let expected = [
         None,
         None,
@@ -220,7 +220,7 @@ fn press(run: &mut DemoRun, node: NodeId, button: &str) {
 }
 
 #[test]
-fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
+fn suggested_actions_have_the_described_outcome() {
     for (mechanism, _) in MECHANISMS {
         let run = then_try("ancestor-or-conflict", mechanism, &[(0, "Read from A"), (0, "Add eggs via A")]);
         assert_eq!(s1(&run), "one version: milk, bread, eggs");
@@ -268,7 +268,7 @@ fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
 }
 
 #[test]
-fn what_is_offered_can_be_done_and_the_usual_request_comes_first() {
+fn offered_requests_are_valid_and_the_default_comes_first() {
     let mut run = guided("lost-update", Vec::new(), 4);
     let client = NodeId::client(0);
     let asks = run.requests(client);
@@ -285,7 +285,7 @@ fn what_is_offered_can_be_done_and_the_usual_request_comes_first() {
 #[test]
 fn every_guided_run_comes_to_its_end_and_what_it_tells_was_reviewed_whatever_is_chosen() {
     let figure = &Entry::<VersionVectors>::NEW;
-    let mut variants = one_by_one(figure);
+    let mut variants = single_option_variants(figure);
     for (name, entries) in MECHANISMS {
         for servers in 2..=4 {
             for clients in 2..=3 {

@@ -128,7 +128,7 @@ impl Shop {
     }
 
     /// Makes a server send all of its versions to the others.
-    fn tell(&mut self, id: NodeId) {
+    fn broadcast_state(&mut self, id: NodeId) {
         self.act(Action::Start(id));
         self.act(Action::Fire(id, TimerId(0)));
         self.deliver(None);
@@ -147,7 +147,7 @@ impl Shop {
 }
 
 #[test]
-fn a_server_pruned_by_hand_takes_back_what_a_later_version_had_replaced() {
+fn a_manually_pruned_server_restores_a_superseded_version() {
     let mut shop = Shop::new(Mechanism::PER_CLIENT);
     shop.ask(C1, Deed::Add(Item::Milk));
     shop.deliver(None);
@@ -155,11 +155,11 @@ fn a_server_pruned_by_hand_takes_back_what_a_later_version_had_replaced() {
     shop.deliver(None);
     shop.ask(C2, Deed::Add(Item::Bread));
     shop.deliver(Some(S2));
-    shop.tell(S2);
+    shop.broadcast_state(S2);
     assert_eq!(shop.s1(), "one version: milk, bread", "it has seen the milk");
     shop.ask(S1, Deed::Prune);
     assert_eq!(siblings(&shop.world, S1).versions[0].past.to_string(), "{C2:1}");
-    shop.tell(S2);
+    shop.broadcast_state(S2);
     assert_eq!(shop.s1(), "2 siblings: milk | milk, bread", "and now it doesn't know that it has");
     // The last entry is never pruned.
     shop.ask(S1, Deed::Prune);
@@ -167,7 +167,7 @@ fn a_server_pruned_by_hand_takes_back_what_a_later_version_had_replaced() {
 }
 
 #[test]
-fn a_write_is_on_disk_before_anybody_hears_of_it() {
+fn a_write_is_persisted_before_it_is_reported() {
     let world = world(2, 1, Mechanism::Dotted);
     let [mut server, mut client] = [S1, C1].map(|id| world.node(id).process.clone());
     let add = Command { deed: Deed::Add(Item::Milk), server: S1, mark: Mark::new(1) };
@@ -188,7 +188,7 @@ fn a_write_is_on_disk_before_anybody_hears_of_it() {
 /// The server's disk is replaced. It then accepts a write of bread from C2, which has read nothing, and syncs with S2
 /// again.
 #[test]
-fn a_server_that_forgets_gives_a_dot_twice_and_only_entries_per_client_do_not_mind() {
+fn a_wiped_server_reuses_a_dot_and_only_per_client_entries_tolerate_it() {
     let expected = [
         (Mechanism::PerServer, "one version: bread", true),
         (Mechanism::PerObject, "one version: bread", true),
@@ -202,14 +202,14 @@ fn a_server_that_forgets_gives_a_dot_twice_and_only_entries_per_client_do_not_mi
         shop.replace_disk(S1);
         shop.ask(C2, Deed::AddBlindly(Item::Bread));
         shop.deliver(Some(S2));
-        shop.tell(S2);
+        shop.broadcast_state(S2);
         assert_eq!((shop.s1().as_str(), shop.ghost.lost.is_some()), (s1, is_lost), "{mechanism:?}");
     }
 }
 
 /// The server mistakes the client's next write for a duplicate and acknowledges it as stored.
 #[test]
-fn a_client_that_loses_count_loses_a_write_and_that_is_seen() {
+fn a_write_lost_by_a_client_that_loses_count_is_detected() {
     let mut shop = Shop::new(Mechanism::Dotted);
     shop.ask(C1, Deed::Add(Item::Milk));
     shop.deliver(None);
@@ -224,7 +224,7 @@ fn a_client_that_loses_count_loses_a_write_and_that_is_seen() {
 }
 
 #[test]
-fn every_command_has_a_word_of_its_own() {
+fn every_command_has_a_unique_id() {
     let all: Vec<_> = commands(4).collect();
     let words: std::collections::BTreeSet<CommandId> = all.iter().map(|(ask, ..)| *ask).collect();
     assert_eq!(words.len(), all.len());

@@ -27,7 +27,7 @@ const WIPING: Faults = Faults { wiping: true, ..FORGETTING };
 const SKEWED: Faults = Faults { skewed: true, ..NETWORK_AND_CRASHES };
 
 /// The names of the invariants, in the order that [`history`] reports them.
-const LAWS: [&str; 3] = ["lost", "false", "misordered"];
+const INVARIANT_NAMES: [&str; 3] = ["lost", "false", "misordered"];
 
 struct Run {
     world: World<Node>,
@@ -147,7 +147,7 @@ impl Run {
         }
     }
 
-    fn breaches(&self) -> [&Option<String>; 3] {
+    fn violations(&self) -> [&Option<String>; 3] {
         [&self.ghost.lost, &self.ghost.kept, &self.ghost.misordered]
     }
 
@@ -175,16 +175,16 @@ fn history(mechanism: Mechanism, faults: Faults, seed: u64) -> ([bool; 3], bool,
     let marks =
         |id| siblings(&run.world, id).versions.iter().map(|version| version.mark).collect::<BTreeSet<_>>();
     let is_right = run.world.servers().all(|id| marks(id) == right);
-    (run.breaches().map(Option::is_some), is_right, run)
+    (run.violations().map(Option::is_some), is_right, run)
 }
 
 /// Asserts that a mechanism maintains every invariant in the history for each seed.
-fn keeps_all(mechanism: Mechanism, faults: Faults, seeds: std::ops::Range<u64>) {
+fn assert_invariants_hold(mechanism: Mechanism, faults: Faults, seeds: std::ops::Range<u64>) {
     let (mut writes, mut most, mut conflicts) = (0, 0, 0);
     let count = seeds.end - seeds.start;
     for seed in seeds {
         let (broken, is_right, run) = history(mechanism, faults, seed);
-        assert_eq!(broken, [false; 3], "seed {seed}: {:?}", run.breaches());
+        assert_eq!(broken, [false; 3], "seed {seed}: {:?}", run.violations());
         assert!(is_right, "seed {seed}: {:?} would be right", run.latest());
         writes += run.ghost.writes.len() as u64;
         most = most.max(run.siblings_max);
@@ -209,36 +209,36 @@ fn broken(mechanism: Mechanism, faults: Faults, count: u64) -> ([u64; 3], u64) {
 const HISTORIES: u64 = 20_000;
 
 #[test]
-fn dots_keep_every_law_whatever_clients_and_network_do() {
-    keeps_all(Mechanism::Dotted, FORGETTING, 0..depth(HISTORIES / 5, HISTORIES));
+fn dots_maintain_every_invariant_under_client_and_network_faults() {
+    assert_invariants_hold(Mechanism::Dotted, FORGETTING, 0..depth(HISTORIES / 5, HISTORIES));
 }
 
 #[test]
-fn entries_per_client_keep_every_law_while_clients_remember() {
-    keeps_all(Mechanism::PER_CLIENT, NETWORK_AND_CRASHES, 0..depth(HISTORIES / 5, HISTORIES));
+fn per_client_entries_maintain_every_invariant_while_clients_remember() {
+    assert_invariants_hold(Mechanism::PER_CLIENT, NETWORK_AND_CRASHES, 0..depth(HISTORIES / 5, HISTORIES));
 }
 
 #[test]
 #[ignore = "200,000 histories: cargo test --profile bench -p demos-wasm -- --ignored a_hundred_thousand_carts"]
-fn a_hundred_thousand_carts_a_mechanism_keep_every_law() {
-    keeps_all(Mechanism::Dotted, FORGETTING, 0..100_000);
-    keeps_all(Mechanism::PER_CLIENT, NETWORK_AND_CRASHES, 0..100_000);
+fn invariants_hold_for_a_hundred_thousand_carts_per_mechanism() {
+    assert_invariants_hold(Mechanism::Dotted, FORGETTING, 0..100_000);
+    assert_invariants_hold(Mechanism::PER_CLIENT, NETWORK_AND_CRASHES, 0..100_000);
 }
 
 #[test]
-fn entries_per_server_lose_updates_and_put_conflicts_in_order_and_never_keep_too_much() {
+fn per_server_entries_lose_updates_and_order_conflicts_but_keep_no_stale_siblings() {
     let ([lost, kept, misordered], wrong) = broken(Mechanism::PerServer, NETWORK_AND_CRASHES, 1_000);
     assert!(
         lost > 500 && misordered > 500 && wrong > 100,
-        "{LAWS:?}: {lost} {kept} {misordered}, {wrong} end wrong"
+        "{INVARIANT_NAMES:?}: {lost} {kept} {misordered}, {wrong} end wrong"
     );
     assert_eq!(kept, 0);
 }
 
 #[test]
-fn one_vector_for_all_keeps_what_is_covered_and_never_loses() {
+fn a_shared_vector_keeps_superseded_versions_but_loses_no_updates() {
     let ([lost, kept, misordered], wrong) = broken(Mechanism::PerObject, FORGETTING, 1_000);
-    assert!(kept > 450 && wrong > 100, "{LAWS:?}: {lost} {kept} {misordered}, {wrong} end wrong");
+    assert!(kept > 450 && wrong > 100, "{INVARIANT_NAMES:?}: {lost} {kept} {misordered}, {wrong} end wrong");
     assert_eq!((lost, misordered), (0, 0));
 }
 
@@ -249,7 +249,7 @@ fn entries_per_client_lose_updates_when_clients_forget() {
 }
 
 #[test]
-fn pruned_entries_keep_what_is_covered_and_with_wrong_clocks_lose_updates_too() {
+fn pruning_keeps_superseded_versions_and_loses_updates_with_skewed_clocks() {
     let pruned = Mechanism::PerClient { entries_max: 2 };
     let ([_, kept, misordered], wrong) = broken(pruned, NETWORK_AND_CRASHES, 1_000);
     assert!(kept > 150 && misordered > 150 && wrong > 100, "{kept} {misordered}, {wrong} end wrong");
@@ -258,7 +258,7 @@ fn pruned_entries_keep_what_is_covered_and_with_wrong_clocks_lose_updates_too() 
 }
 
 #[test]
-fn a_server_that_loses_its_disk_gives_dots_twice() {
+fn a_server_that_loses_its_disk_reuses_dots() {
     let ([lost, _, misordered], _) = broken(Mechanism::Dotted, WIPING, 1_000);
     assert!(lost > 50 && misordered > 50, "{lost} {misordered}");
 }
@@ -310,7 +310,7 @@ fn where_every_writer_is_a_replica_all_agree_with_the_crdts_crates_register() {
 
 /// Two servers can each appear to be up to date while holding different versions.
 #[test]
-fn one_vector_for_all_can_leave_replicas_apart_for_good() {
+fn a_shared_vector_can_leave_replicas_permanently_diverged() {
     let mut apart = 0;
     for seed in 0..1_000 {
         let (_, _, mut run) = history(Mechanism::PerObject, NETWORK_AND_CRASHES, seed);
