@@ -36,11 +36,14 @@ const REWORDINGS = [
 /**
  * Turns an error from Boa, which is followed by a backtrace, into a message and a position.
  * @param {string} text
- * @param {string} code The reader's code.
+ * @param {{ code: string, model: string }} sources
  * @param {string} [file] The script that was being loaded, if any.
  * @returns {CodeError}
  */
-function interpreterError(text, code, file) {
+function interpreterError(text, { code, model }, file) {
+  if (text.startsWith("SyntaxError: abrupt end") && file === READER_FILE) {
+    return { message: "the code ends too early; a bracket is not closed", line: code.trimEnd().split("\n").length, column: 1 };
+  }
   const [description, ...frames] = text.split("\n    at ");
   const message = REWORDINGS.reduce((text, [old, fresh]) => text.replace(old, fresh), description).slice(0, 300);
   const places = frames.flatMap((frame) => {
@@ -54,7 +57,9 @@ function interpreterError(text, code, file) {
   if (inCode) return locate(message, code, inCode);
   // While the model loads, the harness reports what is missing from either file, which has no position.
   const inModel = file && places[0]?.source === "harness.js" ? undefined : places.find(({ source }) => source === "model.js");
-  return { message: inModel ? `${message} (in model.js, line ${inModel.line})` : message };
+  // What the model throws on purpose is about the reader's code.
+  const isDeliberate = inModel && /\bthrow\b/.test(model.split("\n")[inModel.line - 1] ?? "");
+  return { message: inModel && !isDeliberate ? `${message} (in model.js, line ${inModel.line})` : message };
 }
 
 /**
@@ -83,7 +88,7 @@ class Interpreter {
     this.module = module;
     this.instance = this.instantiate();
     this.snapshot = new Uint8Array();
-    this.code = "";
+    this.sources = { code: "", model: "" };
     /** A trap leaves the stack pointer where it was, and memory can't shrink, so either needs a new instance. */
     this.hasTrapped = false;
   }
@@ -98,7 +103,7 @@ class Interpreter {
    * @returns {CodeError | undefined}
    */
   load(code, model) {
-    this.code = code;
+    this.sources = { code, model };
     const run = (/** @type {string} */ file, /** @type {string} */ source) =>
       this.invoke(this.instance.interpreter_run, `${file}\n${source}`, file);
     const harness = run("harness.js", `(${exerciseHarness})(toJson)`);
@@ -152,7 +157,7 @@ class Interpreter {
       this.hasTrapped = true;
       return { message: this.explain(trap) };
     }
-    return output.startsWith("+") ? output.slice(1) : interpreterError(output.slice(1), this.code, file);
+    return output.startsWith("+") ? output.slice(1) : interpreterError(output.slice(1), this.sources, file);
   }
 
   /** @param {unknown} trap */

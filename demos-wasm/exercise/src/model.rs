@@ -134,7 +134,7 @@ impl Model {
         within("`settle`", self.settle, 1..=10_000)?;
         within("`maxRequests`", self.max_requests, 1..=20)?;
         within("`maxMessages`", self.max_messages, 1..=5_000)?;
-        within("`schedules`", self.schedules, 1..=10_000)?;
+        within("`schedules`", self.schedules, 2..=10_000)?;
         within("the number of requests in `run`", self.run.len() as u64, 0..=self.duration / 100)?;
         if self.safety.is_empty() && self.liveness.is_empty() {
             return Err("it has no `safety` or `liveness` property, so any solution would pass".to_owned());

@@ -147,7 +147,7 @@ class ExerciseSession {
       if (run) this.show(checker.pack, run);
       // A link that was made in the middle of a run opens there.
       const isLinked = outcome.tried === undefined && this.player?.figure.dataset.position !== "0";
-      if (run && !isLinked) this.rewind(outcome.status !== "passed");
+      if (run && !isLinked) this.play();
       return outcome;
     } catch (error) {
       console.error(error);
@@ -170,7 +170,7 @@ class ExerciseSession {
     figure.addEventListener("share", () => this.onShare?.(this.currentRun()));
     figure.addEventListener("again", () => {
       this.show(pack, run);
-      this.rewind(true);
+      this.play();
       /** @type {HTMLElement | null} */ (this.container.querySelector("button.main"))?.focus();
     });
     if (this.player) this.player.isListening = false;
@@ -179,9 +179,9 @@ class ExerciseSession {
     animateTokens(figure);
   }
 
-  /** @param {boolean} plays */
-  rewind(plays) {
-    for (const input of plays ? ["seek 0", "play"] : ["seek 0"]) this.player?.send("page.input", [input]);
+  /** Plays the run on the stage from its start. */
+  play() {
+    for (const input of ["seek 0", "play"]) this.player?.send("page.input", [input]);
   }
 }
 
