@@ -62,7 +62,8 @@ step_clippy() {
   clippy --workspace --all-targets
   # `--all-targets` leaves out the targets with `test = false`.
   clippy --workspace --test '*'
-  clippy --package demos-engine --package demos-wasm --lib --target "$wasm_target"
+  # `demos-interpreter` is left out, because checking it would compile Boa a second time.
+  clippy --package demos-engine --package demos-wasm --package demos-exercise --lib --target "$wasm_target"
   families=$(sed -nE 's/^([a-z_]+) = \["(runs|sheets)"\]$/\1/p' demos-wasm/page/Cargo.toml)
   [[ -n $families ]] || { echo 'found no family of demos in demos-wasm/page/Cargo.toml'; return 1; }
   for family in $families; do
@@ -138,6 +139,13 @@ step_wasm-pack() {
 # Compile demo packs from crates.
 step_packs() {
   cargo_test --test packs -- --ignored
+}
+
+# Check right and wrong solutions to every exercise, and the limits of the interpreter.
+step_exercises() {
+  site_gen build --strict --config tests/exercises/site/site.toml --out "$scratch/exercises"
+  node tests/exercises/check.mjs "$scratch/exercises" exercises/*/ tests/exercises/site/limits
+  node tests/html/exercise.mjs "$scratch/exercises"
 }
 
 # Run the browser tests: every other `test = false` target in tests/Cargo.toml.

@@ -4,9 +4,11 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 lint=tests/lint
+# Solutions and models run in the interpreter, not in a page, and many are wrong on purpose.
+interpreted=(':!exercises' ':!tests/exercises/site')
 
 files() {
-  git ls-files --cached --others --exclude-standard "$@" | { grep -vxFf "$lint/exempt.txt" || true; }
+  git ls-files --cached --others --exclude-standard "$@" "${interpreted[@]}" | { grep -vxFf "$lint/exempt.txt" || true; }
 }
 
 npm ci --prefix "$lint" --ignore-scripts --no-audit --no-fund

@@ -1,0 +1,3 @@
+function count({ disk }) {
+  return (disk.last = (disk.last ?? 0) + 1);
+}

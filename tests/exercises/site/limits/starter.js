@@ -1,0 +1,3 @@
+function count(state) {
+  return (state.last = (state.last ?? 0) + 1);
+}

@@ -1,0 +1,4 @@
+// expect: Date is not available
+function count(state, out) {
+  return Date.now();
+}

@@ -1,0 +1,4 @@
+// expect: runs for too long
+function count(state, out) {
+  for (;;) try { for (;;); } catch {}
+}

@@ -1,0 +1,4 @@
+// expect: state is larger than 16 KB
+function count(state, out) {
+  state.text = "x".repeat(17000);
+}

@@ -1,0 +1,4 @@
+// expect: too much memory
+function count(state, out) {
+  for (let text = "x"; ; ) text += text;
+}

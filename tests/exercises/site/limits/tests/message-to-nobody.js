@@ -1,0 +1,4 @@
+// expect: Bob is not a node
+function count(state, out) {
+  out.send("Bob", {});
+}

@@ -1,0 +1,2 @@
+// expect: Your code must define the function count
+function cuont() {}

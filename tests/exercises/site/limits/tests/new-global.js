@@ -1,0 +1,4 @@
+// expect: TypeError
+function count(state, out) {
+  globalThis.last = 1;
+}

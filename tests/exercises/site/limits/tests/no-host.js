@@ -1,0 +1,4 @@
+// expect: ReferenceError: fetch is not defined
+function count(state, out) {
+  return fetch("page");
+}

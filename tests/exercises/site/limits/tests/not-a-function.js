@@ -1,0 +1,5 @@
+// expect: (line 4)
+function count(state, out) {
+  const first = 1;
+  return state.disk.push(first);
+}

@@ -1,0 +1,4 @@
+// expect: nested too deeply
+function count(state, out) {
+  return count(state, out) + 1;
+}

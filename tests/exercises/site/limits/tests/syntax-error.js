@@ -1,0 +1,4 @@
+// expect: (line 3)
+function count(state, out) {
+  return 1 +;
+}
