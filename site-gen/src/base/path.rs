@@ -92,7 +92,8 @@ pub(crate) fn is_hidden(name: &std::ffi::OsStr) -> bool {
 
 /// Whether a file is a backup or a temporary copy made by an editor or by `patch`, such as `a.md~`, `#a.md#` or `a.md.bak`.
 pub(crate) fn is_backup(path: &str) -> bool {
-    const EXTENSIONS: [&str; 8] = ["bak", "backup", "orig", "rej", "save", "swo", "swp", "kate-swp"];
+    const EXTENSIONS: [&str; 9] =
+        ["autosave", "bak", "backup", "orig", "rej", "save", "swo", "swp", "kate-swp"];
     let is_marked = |name: &str| {
         name.ends_with('~') || name.starts_with("~$") || name.starts_with('#') && name.ends_with('#')
     };

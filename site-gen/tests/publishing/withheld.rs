@@ -289,6 +289,13 @@ fn backups_and_the_owners_patterns_are_withheld_in_any_project() {
 }
 
 #[test]
+fn autosave_files_and_patch_leftovers_are_withheld() {
+    let withheld =
+        ["content/a.md.orig", "content/a.md.rej", "content/a.md.autosave", "static/style.css.autosave"];
+    check(&[("site.toml", "")], &withheld, &["content/a.md", "content/autosave.md"]);
+}
+
+#[test]
 fn a_setting_that_cannot_be_evaluated_stops_the_build_until_site_toml_settles_it() {
     let loader = ("src/content.config.ts", "export const collections = { docs: { loader: mine() } }");
     let french = ("i18n/fr/docusaurus-plugin-content-docs/current/a.md", "");
