@@ -194,7 +194,7 @@ fn the_archive_has_optimized_modules_with_the_flags_of_a_build_even_if_fast_ones
     const IS_BUILD_SCRIPT: &str = "FAST_DEMOS_TEST_IS_BUILD_SCRIPT";
     if env::var_os(IS_BUILD_SCRIPT).is_some() {
         let root = env::current_dir().unwrap();
-        embedded::list(&root, &root.join("out")).unwrap();
+        embedded::list(&root, &root.join("out"), false).unwrap();
         return;
     }
     let checkout = Checkout::new();

@@ -93,9 +93,9 @@ pub struct History<C: ?Sized> {
     checkpoints: Vec<RunState<C>>,
     facts: Vec<Fact>,
     /// The interventions of the reader and of the scenario.
-    interventions: Vec<TimedIntervention>,
+    all_interventions: Vec<TimedIntervention>,
     checkpoint_every: usize,
-    deeds: Vec<TimedIntervention>,
+    interventions: Vec<TimedIntervention>,
     branches: Vec<Branch>,
     /// Whether steps are recorded without narration or appearance data.
     is_hushed: bool,
@@ -130,8 +130,8 @@ where
             flights: Vec::new(),
             contents: Vec::new(),
             facts: Vec::new(),
+            all_interventions: Vec::new(),
             interventions: Vec::new(),
-            deeds: Vec::new(),
             branches: Vec::new(),
             is_hushed: false,
             effort: 0,
@@ -154,9 +154,11 @@ where
     }
 
     fn perform(&mut self, speak: bool) -> Option<(Step, Option<usize>)> {
-        let place = self.deeds.partition_point(|deed| deed.step < self.position);
-        if let Some(deed) = self.deeds.get(place).copied().filter(|deed| deed.step == self.position) {
-            return self.moment.intervene(deed.at, deed.what, speak).map(|step| (step, None));
+        let place = self.interventions.partition_point(|event| event.step < self.position);
+        if let Some(event) =
+            self.interventions.get(place).copied().filter(|event| event.step == self.position)
+        {
+            return self.moment.intervene(event.at, event.what, speak).map(|step| (step, None));
         }
         for place in 0..self.moment.pending.len() {
             let (what, note) = self.moment.pending[place];
@@ -214,8 +216,8 @@ where
     /// The facts and interventions up to the position.
     pub(crate) fn logged(&self) -> (&[Fact], &[TimedIntervention]) {
         let facts = self.facts.partition_point(|fact| fact.step < self.position);
-        let interventions = self.interventions.partition_point(|event| event.step < self.position);
-        (&self.facts[..facts], &self.interventions[..interventions])
+        let interventions = self.all_interventions.partition_point(|event| event.step < self.position);
+        (&self.facts[..facts], &self.all_interventions[..interventions])
     }
 
     pub(crate) fn contents(&self) -> &[Option<Content>] {
@@ -227,10 +229,10 @@ where
         let position = self.position;
         self.records.truncate(position);
         self.facts.retain(|fact| fact.step < position);
-        self.interventions.retain(|event| event.step < position);
+        self.all_interventions.retain(|event| event.step < position);
         self.digests.truncate(position);
         self.seeds.truncate(position);
-        self.deeds.retain(|deed| deed.step < position);
+        self.interventions.retain(|event| event.step < position);
         self.checkpoints.truncate(position / self.checkpoint_every + 1);
         self.flights.truncate(self.moment.cluster.messages_sent() as usize);
         self.contents.truncate(self.flights.len());
@@ -277,25 +279,29 @@ where
 
     fn act(&mut self, at: Tick, what: Intervention) -> bool {
         self.truncate_future();
-        self.deeds.push(TimedIntervention { step: self.position, at, what });
+        self.interventions.push(TimedIntervention { step: self.position, at, what });
         self.forward()
     }
 
     /// Replays the interventions of another run with the same setup, stopping at the first that isn't possible. The prefix that both
     /// runs share isn't replayed.
-    pub fn replay(&mut self, deeds: Vec<TimedIntervention>) {
-        let common = self.deeds.iter().zip(&deeds).take_while(|(ours, theirs)| ours == theirs).count();
-        if let Some(differs) = self.deeds.get(common).map(|deed| deed.step) {
+    pub fn replay(&mut self, interventions: Vec<TimedIntervention>) {
+        let common =
+            self.interventions.iter().zip(&interventions).take_while(|(ours, theirs)| ours == theirs).count();
+        if let Some(differs) = self.interventions.get(common).map(|event| event.step) {
             self.seek(differs.min(self.position));
             self.truncate_future();
         }
-        for deed in deeds.into_iter().skip(common) {
+        for event in interventions.into_iter().skip(common) {
             // Interventions from a link can be in any order.
-            if self.deeds.last().is_some_and(|last| last.step >= deed.step) {
+            if self.interventions.last().is_some_and(|last| last.step >= event.step) {
                 break;
             }
-            self.seek(deed.step);
-            if self.position != deed.step || !self.can(deed.at, deed.what) || !self.act(deed.at, deed.what) {
+            self.seek(event.step);
+            if self.position != event.step
+                || !self.can(event.at, event.what)
+                || !self.act(event.at, event.what)
+            {
                 break;
             }
         }
@@ -344,7 +350,7 @@ where
 
     /// The next scheduled action; `None` at the end of the run, or if an intervention by the reader or the scenario comes next.
     pub fn next_action(&self) -> Option<Action> {
-        let is_done_to = self.deeds.iter().any(|deed| deed.step == self.position);
+        let is_done_to = self.interventions.iter().any(|event| event.step == self.position);
         if is_done_to || !self.moment.pending.is_empty() || self.position >= STEPS_MAX {
             return None;
         }
@@ -373,7 +379,7 @@ where
 
     /// The reader's interventions, in order.
     pub fn interventions(&self) -> &[TimedIntervention] {
-        &self.deeds
+        &self.interventions
     }
 
     #[doc(hidden)]

@@ -82,7 +82,7 @@ impl Lexer<'_> {
             b'"' | b'\'' => self.quoted(byte),
             b'|' | b'>' if !in_flow && self.block_scalar(column) => {}
             b'&' | b'*' | b'!' if !is_separator(self.scanner.peek(1)) => {
-                let is_name = |byte| !is_separator(Some(byte)) && !(in_flow && is_flow_indicator(byte));
+                let is_name = |byte| !(is_separator(Some(byte)) || in_flow && is_flow_indicator(byte));
                 self.scanner.take_while(is_name, if byte == b'!' { KEYWORD } else { VARIABLE });
             }
             _ => self.plain(),

@@ -20,7 +20,7 @@ where
     Box<C>: Clone,
 {
     pub(super) fn keep_branch(&mut self) {
-        let branch = Branch { deeds: self.deeds.clone(), length: self.records.len() };
+        let branch = Branch { deeds: self.interventions.clone(), length: self.records.len() };
         // A new recording of the same branch replaces the earlier one.
         self.branches.retain(|kept| kept.deeds != branch.deeds);
         self.branches.push(branch);
@@ -48,7 +48,7 @@ where
 
     /// Keeps the first `left` interventions and undoes everything from the next one on. Does nothing if there are no more than `left`.
     pub fn undo(&mut self, left: usize) {
-        let Some(first) = self.deeds.get(left).map(|deed| deed.step) else { return };
+        let Some(first) = self.interventions.get(left).map(|event| event.step) else { return };
         self.keep_branch();
         self.seek(first);
         self.truncate_future();

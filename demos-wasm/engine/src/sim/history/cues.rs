@@ -20,7 +20,7 @@ where
     /// The end of the fault-free period, as of `position`; `None` outside that period. A run that already has an intervention has no
     /// such period.
     fn calm_until(&self, position: usize) -> Option<Tick> {
-        let is_untouched = self.deeds.first().is_none_or(|deed| deed.step > self.position);
+        let is_untouched = self.interventions.first().is_none_or(|event| event.step > self.position);
         let until = Tick(self.opened_at?.0 + CALM);
         (is_untouched && position >= self.opening && self.now() < until).then_some(until)
     }

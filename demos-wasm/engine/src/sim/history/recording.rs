@@ -14,7 +14,7 @@ where
     pub(super) fn log(&mut self, taken: &Step) {
         let (step, at) = (self.position, self.now());
         let by = taken.by.filter(|what| what.directive().is_none());
-        self.interventions.extend(by.map(|what| TimedIntervention { step, at, what }));
+        self.all_interventions.extend(by.map(|what| TimedIntervention { step, at, what }));
         // A step that only changes the network or a clock doesn't reach the cluster.
         if taken.action.is_some() && !self.is_hushed {
             self.facts.extend(self.moment.cluster.facts().iter().map(|fact| Fact {
@@ -107,7 +107,7 @@ where
     /// remains important, so that playback treats the partition as a single event.
     fn join_cuts(&mut self) -> usize {
         let (now, is_large) = (self.now(), uses_cuts(self.roster()));
-        let latest = self.interventions.iter().rev().zip((0..=self.position).rev());
+        let latest = self.all_interventions.iter().rev().zip((0..=self.position).rev());
         let cuts = latest.take_while(|(event, step)| {
             is_large && (event.step, event.at) == (*step, now) && matches!(event.what, Intervention::Cut(..))
         });
