@@ -13,11 +13,13 @@ const url = pathToFileURL(join(resolve(process.argv[2]), 'index.html')).href;
 const solution = (name) => readFileSync(new URL(`../exercises/site/limits/${name}.js`, import.meta.url), 'utf8');
 const STAGE = '.exercise-stage figure[data-live]';
 
+const verdict = (tab, status) => tab.locator(`.exercise-verdict[data-status="${status}"] .exercise-message`).textContent();
+
 /** Presses a button of the editor, and returns the verdict once it has this status. */
 async function press(tab, action, status, code) {
   if (code) await tab.locator('.exercise textarea').first().fill(code);
   await tab.click(`[data-action="${action}"]`);
-  return tab.locator(`.exercise-verdict[data-status="${status}"] .exercise-message`).textContent();
+  return verdict(tab, status);
 }
 
 const browser = await chromium.launch(CHROMIUM);
@@ -26,7 +28,7 @@ try {
   const errors = [];
   tab.on('pageerror', (error) => errors.push(error.message));
   tab.on('console', (message) => message.type() === 'error' && /Error|Policy/.test(message.text()) && errors.push(message.text()));
-  await tab.addInitScript(() => (navigator.clipboard.writeText = async (text) => void (window.copied = text)));
+  await tab.addInitScript(() => Object.assign(navigator.clipboard ?? {}, { writeText: async (text) => void (window.copied = text) }));
   await tab.goto(url);
 
   assert.match(await press(tab, 'run', 'ran'), /works in this run/);
@@ -40,6 +42,9 @@ try {
   const link = await (await tab.waitForFunction(() => window.copied)).jsonValue();
   await tab.click(`${STAGE} [data-do="back"]`);
   await tab.waitForSelector(`${STAGE} .violation`, { state: 'detached' });
+  await tab.click(`${STAGE} [data-do="free-play"]`);
+  await tab.click(`${STAGE} [data-do="guided-run"]`);
+  await tab.waitForSelector(`${STAGE} .violation`);
 
   assert.match(await press(tab, 'check', 'passed', solution('solution')), /passed 60 schedules/);
   assert.match(await press(tab, 'check', 'failed', solution('tests/backtracking')), /runs for too long/);
@@ -51,10 +56,14 @@ try {
   assert.ok((await tab.locator(`${STAGE} .violation`).textContent()).includes(markup));
   assert.equal(await tab.locator('.injected').count(), 0);
 
-  // A search that is cached and quick ends before it can be stopped, so each call of this one does some work.
-  const slow = solution('solution').replace('return', 'for (let i = 0; i < 9000; i++) [i].map(String);\n  return');
-  await press(tab, 'check', 'busy', slow);
-  assert.match(await press(tab, 'check', 'stopped'), /Stopped after \d+ of 60 schedules/);
+  // Each call does some work, so that the search needs many slices. The second click comes between two of them.
+  const slow = solution('solution').replace('return', 'for (let i = 0; i < 1000; i++) [i].map(String);\n  return');
+  await tab.locator('.exercise textarea').first().fill(slow);
+  await tab.locator('[data-action="check"]').evaluate((button) => {
+    button.click();
+    setTimeout(() => button.click());
+  });
+  assert.match(await verdict(tab, 'stopped'), /Stopped after \d+ of 60 schedules/);
 
   await tab.goto('about:blank');
   await tab.goto(link);

@@ -174,6 +174,8 @@ class ExerciseSession {
       /** @type {HTMLElement | null} */ (this.container.querySelector("button.main"))?.focus();
     });
     if (this.player) this.player.isListening = false;
+    // After a click, patch.js keeps a figure in view until the reader scrolls, and the old one is about to go.
+    dispatchEvent(new Event("wheel"));
     this.container.replaceChildren(figure);
     this.player = new ExerciseFigure(pack, figure);
     animateTokens(figure);
