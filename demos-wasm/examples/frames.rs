@@ -23,7 +23,7 @@ const STYLE: &str = "body { display: block } \
     .frame > .narrow { outline: 1px solid var(--line) } \
     .frame > figcaption { grid-column: 1 / -1; margin: 0; padding: 6px; font: 15px/1.3 var(--serif) }";
 
-/// Draws the run `microseconds` after its last step.
+/// Draws the state of the run at `microseconds` after its last step.
 fn frame(html: &mut Html, run: &DemoRun, microseconds: u64, caption: &str) {
     let cursor = run.now().0 * 1_000 + microseconds;
     put!(html, "<figure class=\"frame\">");

@@ -1,6 +1,6 @@
 //! Names from the first release that have since been renamed.
 //!
-//! A module here that shares its name with one of the engine re-exports that module whole and adds the old names to it.
+//! If a module here has the same name as an engine module, it re-exports all of that module and adds the old names.
 
 /// Declares deprecated type aliases.
 macro_rules! renamed {
@@ -105,7 +105,7 @@ pub mod sim {
     #[expect(deprecated, reason = "the first release had these names in both modules")]
     pub use history::{Deed, Flight, Happening, Verdict};
 
-    /// A cluster, whatever its protocol.
+    /// A protocol-independent interface to a cluster.
     pub mod cluster {
         pub use demos_engine::sim::cluster::*;
 
@@ -143,7 +143,7 @@ pub mod view {
         pub use demos_engine::view::node_cards::*;
     }
 
-    /// The picture of nodes on a ring.
+    /// The drawing of nodes on a ring.
     pub mod ring {
         pub use demos_engine::view::ring::*;
 
@@ -151,7 +151,7 @@ pub mod view {
     }
 }
 
-/// The families that were merged into one per chapter.
+/// The former demo families, which were merged into one family per chapter.
 pub(crate) mod families {
     macro_rules! families {
         ($($family:ident: $($demo:ty),*;)*) => {$(

@@ -98,7 +98,8 @@ fn root_elements(markup: &str) -> usize {
     roots
 }
 
-/// The declarations of the rules that name at least one class, and only classes that the markup has.
+/// The declarations of the CSS rules whose selectors name at least one class and only use classes that appear in the
+/// markup.
 fn applied_declarations(markup: &str, style: &str) -> String {
     let attributes = markup.split(" class=\"").skip(1).filter_map(|rest| rest.split('"').next());
     let classes: Vec<&str> = attributes.flat_map(str::split_whitespace).collect();

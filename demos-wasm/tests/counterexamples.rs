@@ -36,7 +36,8 @@ fn golden(figure: &dyn Figure, rule: &str) -> PathBuf {
     golden_folder().join(figure.info().id).join(format!("{rule}.txt"))
 }
 
-/// A fingerprint changes with every refactoring of the protocol's types, so the golden files leave it out.
+/// Removes the fingerprint from a report. Golden files omit it because it changes whenever the protocol's types are
+/// refactored.
 fn without_fingerprint(report: &str) -> String {
     report.split(';').filter(|field| !field.starts_with("fp=")).collect::<Vec<_>>().join(";")
 }

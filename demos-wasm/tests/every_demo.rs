@@ -1,4 +1,5 @@
-//! The conformance suite for the book's demos, the rules that only they must follow, and tests of the player that use them.
+//! Tests for the book's demos: the conformance suite, additional rules specific to the book, and player tests that use
+//! these demos.
 
 use demos::conformance::depth;
 use demos::conformance::playing::{action, difference, in_lab, notice, play_at_random, seen, state};

@@ -1,11 +1,12 @@
-//! A reader who follows a mission’s hints, using only the controls on the page, completes the mission.
+//! Checks that a reader can complete each mission by following its hints, using only the controls on the page.
 //!
-//! Each line of `hints/replicas.txt` is `DEMO MISSION: STEP; STEP; …`, and must end with the mission complete. A step is one of:
+//! Each line of `hints/replicas.txt` is `DEMO MISSION: STEP; STEP; …`, and must end with the mission complete. A step
+//! is one of:
 //!
-//! * `COMMAND` or `COMMAND=VALUE`: uses a control, which must be on the page and enabled.
-//! * `request:NODE:REQUEST`: selects the node, unless it is selected, and then uses the request's tool.
-//! * `? TEXT`: the hint must contain the text.
-//! * `until TEXT`: selects “Next event” until the hint or the scene contains the text.
+//! - `COMMAND` or `COMMAND=VALUE`: uses a control, which must be on the page and enabled.
+//! - `request:NODE:REQUEST`: selects the node, unless it is already selected, and then uses the request's tool.
+//! - `? TEXT`: the hint must contain the text.
+//! - `until TEXT`: selects “Next event” until the hint or the scene contains the text.
 
 use demos::figure::{Settings, find_run};
 use demos::player::Player;
@@ -16,7 +17,7 @@ fn page(shell: &Player, regions: &[&str]) -> String {
     regions.iter().map(|region| shell.region(region).into_string()).collect()
 }
 
-/// The HTML of the regions, without the marks that color the actors' names.
+/// The HTML of the regions, without the `span` tags that color the actors' names.
 fn text(shell: &Player, regions: &[&str]) -> String {
     let html = page(shell, regions).replace("</span>", "");
     let mut parts = html.split("<span class=\"actor");

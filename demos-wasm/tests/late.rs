@@ -47,7 +47,7 @@ fn an_old_response_is_not_mistaken_for_a_new_one() {
     assert!(!shows(&shell, "lamps", "broken"));
 }
 
-/// Otherwise the conformance check with the same hint would prove little.
+/// The conformance check that uses the same hint would prove little if the demos were idle.
 #[test]
 fn every_demo_stays_busy_while_old_messages_arrive_again() {
     let harms = &[Fault::Request, Fault::Request, Fault::Lose, Fault::Reboot];

@@ -53,7 +53,7 @@ fn a_completed_mission_can_be_attempted_by_another_reader() {
     assert!(!asks(&other, dare), "another mission is nobody’s");
 }
 
-/// Visits every state within these bounds, or gives up after `states`.
+/// Visits every state within these bounds, stopping after at most `states` states.
 fn visit(figure: &'static dyn Figure, bounds: Bounds, states: usize) -> Progress {
     let mut search = CounterexampleSearch::check(figure, Settings::default(), bounds, states)
         .expect("its defaults can be played");

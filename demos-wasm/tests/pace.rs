@@ -14,7 +14,7 @@ const IDLE_MAX: u64 = 6_000_000;
 /// wants to see the result.
 const FIRST_MAX: u64 = 6_000_000;
 
-/// Every guided run, played to its answer.
+/// Every guided run, played until its answer is shown.
 fn guided() -> Vec<(String, DemoRun)> {
     let mut runs = Vec::new();
     for figure in selected().filter_map(|entry| entry.run()) {

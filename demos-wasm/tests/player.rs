@@ -1,4 +1,5 @@
-//! The player shows progress, keeps its words in step with the picture, and offers the tools that a mission needs.
+//! Checks that the player shows progress, keeps its narration in sync with the scene, and offers the tools that a
+//! mission needs.
 
 use demos::figure::{Figure, OptionKind, Settings, find_run};
 use demos::lesson::Solution;
@@ -131,7 +132,7 @@ fn run_commands(player: &mut Player, commands: &[&str]) {
     }
 }
 
-/// The commands of the messages that a region offers.
+/// The commands in a region that select a message.
 fn messages(player: &Player, region: &str) -> Vec<String> {
     let html = text(player, region);
     let ids = html.split("data-do=\"message:").skip(1).map(|rest| rest.split('"').next().unwrap());

@@ -148,7 +148,7 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
         let certain = end.min(known_before(&there)).saturating_sub(2 * NEAR);
         let at = firsts.into_iter().flatten().map(|first| first.at).min().filter(|at| at.0 < certain);
         let Some(at) = at else {
-            // The player looks further than this test.
+            // The player searches further ahead than this test, so it may find a later divergence.
             let looked_at = here.records().iter().filter(|record| record.at.0 < certain).count();
             let is_later =
                 pair.comparison_html().contains("They diverge") && pair.player.position() >= looked_at;

@@ -1,4 +1,5 @@
-//! Collects what the program includes from outside its crate: the theme, the demos, and where it was built from.
+//! The build script. It collects the inputs from outside the crate: the theme, the demos, and the source repository and
+//! revision.
 
 mod modules;
 mod origin;

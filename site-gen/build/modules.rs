@@ -57,7 +57,8 @@ fn add_target(workspace: &Path) -> Result<(), Box<dyn Error>> {
     Err(format!("the demos require the Rust target {TARGET}; run `rustup target add {TARGET}`").into())
 }
 
-/// A family's script and module, compressed. The module is always optimized.
+/// Builds a demo family's JavaScript bindings and WebAssembly module, and compresses both. The module is always
+/// optimized.
 fn compiled(workspace: &Path, out: &Path, family: &str) -> Result<[PathBuf; 2], Box<dyn Error>> {
     let (target, folder) = (target_folder(workspace, out), out.join(family));
     let mut compile = cargo(workspace, &target)?;
@@ -89,7 +90,8 @@ fn exercise_modules(workspace: &Path, out: &Path) -> Result<[PathBuf; 2], Box<dy
 }
 
 fn target_folder(workspace: &Path, out: &Path) -> PathBuf {
-    // `.ci/archive` shares the checkout's target folder. That is not the default, because Cargo may have it locked.
+    // `.ci/archive` sets this variable to reuse the checkout's target folder. That folder is not the default because
+    // Cargo may hold a lock on it.
     env::var_os("SITE_GEN_DEMOS_TARGET_DIR")
         .map_or_else(|| out.join("target"), |folder| workspace.join(folder))
 }

@@ -7,7 +7,7 @@ use std::process::Command;
 
 /// Sets `BUILT_REPOSITORY` and `BUILT_REVISION` for the compiler, if they are known.
 pub(crate) fn record(package: &Path, checkout: Option<&Path>) {
-    // Following git would recompile a development build after every commit.
+    // Watching Git in a development build would cause a recompile after every commit.
     let is_release = env::var("PROFILE").is_ok_and(|profile| profile == "release");
     let checkout = checkout.filter(|checkout| is_release && checkout.join(".git").exists());
     let repository = given("SITE_GEN_REPOSITORY").or_else(|| checkout.and_then(remote));
@@ -32,7 +32,7 @@ fn git(checkout: &Path, arguments: &[&str]) -> Option<String> {
 }
 
 fn head(checkout: &Path) -> Option<String> {
-    // The reference log changes with every commit, checkout, and reset.
+    // The reflog changes with every commit, checkout, and reset.
     for name in ["HEAD", "logs/HEAD"] {
         let file = checkout.join(git(checkout, &["rev-parse", "--git-path", name])?);
         if file.is_file() {
@@ -51,13 +51,13 @@ fn remote(checkout: &Path) -> Option<String> {
     Some(original.map_or_else(|| url.clone(), str::to_owned))
 }
 
-/// `cargo package` saves the revision as `"sha1": "…"`.
+/// Reads the revision that `cargo package` records as `"sha1": "…"`.
 fn packaged_revision(package: &Path) -> Option<String> {
     let text = fs::read_to_string(package.join(".cargo_vcs_info.json")).ok()?;
     text.split('"').skip_while(|part| *part != "sha1").nth(2).map(str::to_owned)
 }
 
-/// The URL of a remote can contain a token, which must not end up in a program that is handed out.
+/// Removes credentials from a remote's URL, so that an access token is never embedded in a distributed binary.
 fn without_credentials(url: &str) -> String {
     let Some((scheme, rest)) = url.split_once("://") else { return url.to_owned() };
     let authority = rest.split('/').next().unwrap_or(rest);

@@ -21,7 +21,8 @@ pub(crate) fn list(root: &Path) -> io::Result<String> {
         println!("cargo::rerun-if-changed={}", root.join(&source).display());
         add_files(root, &source, &mut paths)?;
     }
-    // Authors get the engine whole. The book's demos are only ever compiled as a library.
+    // Demo authors need the whole engine. The book's demos are only compiled as a library, so their binaries and tests
+    // are omitted.
     let is_needed = |path: &String| {
         !path.starts_with("demos-wasm/src/")
             || !path.split('/').any(|name| matches!(name, "bin" | "tests" | "tests.rs"))

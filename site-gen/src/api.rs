@@ -1,6 +1,7 @@
-//! The public module paths. They are stable, whichever folder an item lives in. Code inside the crate does not use them.
+//! The public module paths, which stay the same when an item moves to another folder. Code inside the crate does not
+//! use these paths.
 
-/// Results that one build keeps for the next.
+/// Results that are cached between builds.
 pub mod cache {
     pub use crate::base::hash::Key;
     pub use crate::site::cache::*;
@@ -29,7 +30,7 @@ pub mod disk {
     pub use crate::base::disk_cache::*;
 }
 
-/// Failures of the environment.
+/// Errors caused by the environment rather than the content.
 pub mod error {
     pub use crate::base::error::*;
 }

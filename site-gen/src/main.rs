@@ -2,7 +2,7 @@
 
 mod cli;
 
-/// A build allocates millions of small strings on all cores.
+/// The mimalloc allocator, used because a build allocates millions of small strings on all cores.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

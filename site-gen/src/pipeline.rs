@@ -31,7 +31,7 @@ pub fn build(options: &BuildOptions, progress: &dyn Progress) -> Result<BuildRep
     Ok(Build::new(options).run(progress)?.report)
 }
 
-/// A build with the inputs that [`BuildOptions`] lacks.
+/// A build, with additional inputs that are not part of [`BuildOptions`].
 #[derive(Debug, Clone, Copy)]
 pub struct Build<'a> {
     options: &'a BuildOptions,
@@ -39,7 +39,7 @@ pub struct Build<'a> {
 }
 
 impl<'a> Build<'a> {
-    /// A build whose date is `SOURCE_DATE_EPOCH`, or else the current time.
+    /// Creates a build whose date is `SOURCE_DATE_EPOCH` if that is set, and otherwise the current time.
     #[must_use]
     pub fn new(options: &'a BuildOptions) -> Self {
         Self { options, date: None }
@@ -96,7 +96,7 @@ impl<'a> Build<'a> {
     }
 }
 
-/// The stages from the text of the pages to a site that is ready to be rendered.
+/// Runs the stages that turn the text of the pages into a site that is ready to be rendered.
 fn prepare(
     inputs: Inputs,
     options: &BuildOptions,

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 
 use site_gen::{BuildOptions, DemoMode, Silent, generate};
 
-/// Keeps the snapshots independent of the built-in theme.
+/// A minimal page template, which keeps the snapshots independent of the built-in theme.
 const TEMPLATE: &str = "{{ site.title }} [{{ site.language }}] / {{ page.title }}\n{{ page.html | safe }}";
 
 fn package() -> PathBuf {

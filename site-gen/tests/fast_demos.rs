@@ -17,7 +17,7 @@ use demos::demos::FAMILIES;
 const VARIABLE: &str = "SITE_GEN_FAST_DEMOS";
 const PROGRAM: &str = env!("CARGO_BIN_EXE_site-gen");
 
-/// Writes a module that consists of the name of its profile, and logs its flags.
+/// A fake `cargo` that logs its flags, and writes a module containing only the name of the build profile.
 const CARGO: &str = r#"#!/bin/sh
 for argument; do
   [ "$previous" = --profile ] && profile=$argument
@@ -43,7 +43,7 @@ esac
 "#;
 const BINDGEN: &str =
     "#!/bin/sh\nmkdir -p \"$2\"\ncp \"$1\" \"$2/demos_bg.wasm\"\necho 'let wasm_bindgen;' >\"$2/demos.js\"\n";
-/// Serves as both the compiler's version and the folder of an installed target.
+/// A fake `rustc`. Its output, `/`, serves as both the compiler's version and the folder of an installed target.
 const RUSTC: &str = "#!/bin/sh\necho /\n";
 
 /// A site with one demo, inside a checkout of the demos.
@@ -65,7 +65,8 @@ impl Checkout {
         ] {
             let path = checkout.path(name);
             fs::create_dir_all(path.parent().unwrap()).unwrap();
-            // A script that this process held open during another test's `fork` could not be executed.
+            // Write the script from a child process. If this process had the file open during another test's `fork`,
+            // the script could not be executed.
             let mut write = Command::new("sh");
             write.args(["-c", "printf %s \"$1\" >\"$2\"", "sh", text]).arg(&path);
             assert!(write.status().unwrap().success());

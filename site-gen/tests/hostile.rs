@@ -336,7 +336,7 @@ fn where_another_tool_has_its_authors_files_nothing_is_trusted() {
         let theirs = ["static/site.js", "static/style.css", "static/x.html"]
             .map(|name| (name, "<script>theirs()</script>"));
         let site = project(&[&[(config, ""), (page, "# A\n\n[x](/x.html)")], &theirs[..]].concat(), &[]);
-        // The script and the style sheet are copied like any download, and no page loads them.
+        // The script and the style sheet are copied like any download, but no page loads them.
         let holding =
             site.output.files.iter().filter(|(_, bytes)| String::from_utf8_lossy(bytes).contains("theirs()"));
         assert_eq!(Vec::from_iter(holding.map(|(name, _)| name)), ["site.js", "style.css"], "{config}");

@@ -7,7 +7,7 @@ use std::path::Path;
 
 use walkdir::WalkDir;
 
-/// Each layer may import those before it.
+/// The layers, in order. Each layer may import the layers before it.
 const LAYERS: [&str; 9] =
     ["base", "markdown", "site", "demos", "render", "lints", "adapters", "pipeline", "serve"];
 
@@ -30,13 +30,13 @@ const TOOLS: [&str; 10] = [
     "zensical",
 ];
 
-/// Methods of `BuildOptions` that run the adapters, and so would be an import in disguise.
+/// Methods of `BuildOptions` that run the adapters. Calling one is an indirect dependency on `adapters/`.
 const DISCOVERING: [&str; 4] = [".content_dir()", ".theme_dir()", ".is_whole_project()", ".not_content()"];
 
 struct Source {
-    /// From `src/`, with `/`.
+    /// The path relative to `src/`, with forward slashes.
     path: String,
-    /// Without comment lines and without the module of unit tests.
+    /// The source code, without comment lines or the unit test module.
     code: String,
 }
 
@@ -67,7 +67,7 @@ fn is_name(character: char) -> bool {
     character.is_alphanumeric() || character == '_'
 }
 
-/// The names that a file takes from the crate's root, through `crate::` or enough `super::`.
+/// The names that a file imports from the crate's root, through `crate::` or a chain of `super::`.
 fn root_names(source: &Source) -> Vec<&str> {
     let depth = source.path.trim_end_matches("/mod.rs").split('/').count();
     let mut names = Vec::new();
@@ -147,7 +147,8 @@ fn every_form_of_a_wrong_import_is_found() {
     }
 }
 
-/// The line in lowercase from the start of each word, in `snake_case` and `CamelCase` names too.
+/// The suffixes of a line that start at a word boundary, in lowercase. Words inside `snake_case` and `CamelCase` names
+/// count too.
 fn words(line: &str) -> Vec<String> {
     let starts = line
         .char_indices()

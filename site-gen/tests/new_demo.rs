@@ -1,4 +1,5 @@
-//! `site-gen new demo`: what it writes, and what it refuses. `tests/toolchain/authoring.rs` compiles and plays the result.
+//! Tests the files that `site-gen new demo` writes and the input that it rejects. `tests/toolchain/authoring.rs`
+//! compiles and runs the result.
 
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 

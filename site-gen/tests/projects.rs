@@ -1,4 +1,4 @@
-//! Projects as the program sees them: text encodings, broken configuration, hidden pages and old URLs.
+//! Tests the command on projects with unusual text encodings, broken configuration, hidden pages and old URLs.
 
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 

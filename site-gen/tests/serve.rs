@@ -321,7 +321,7 @@ fn a_build_never_triggers_the_next_however_its_output_is_named() {
         write(&site, "README.md", "# Home\n");
         std::os::unix::fs::symlink(&site, around.path().join("link")).unwrap();
         let mut served = Served::of(command(&site).args(["--out", out]).env("SITE_GEN_CACHE", cache));
-        // Changes arrive in order, so whatever a build wrote is reported no later than the next edit.
+        // Changes arrive in order, so any change that a build caused is reported no later than the next edit.
         for text in ["First", "Second"] {
             write(&site, "README.md", &format!("# Home\n\n{text}\n"));
             served.wait_for("rebuilt");

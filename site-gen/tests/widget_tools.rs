@@ -1,4 +1,4 @@
-//! Compiling widgets, with the real cargo and shell scripts in place of the other tools.
+//! Tests compiling widgets. Cargo is real, and shell scripts replace the other tools.
 
 #![cfg(unix)]
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
@@ -12,7 +12,7 @@ use tempfile::TempDir;
 
 const SOURCE: &str = "clock/src/lib.rs";
 
-/// Logs its arguments, and writes a package into the folder that the last one names.
+/// A fake `wasm-pack` that logs its arguments, and writes a package into the folder that its last argument names.
 const WASM_PACK: &str = r#"echo "$*" >> ../calls
 for out; do :; done
 echo 'let wasm_bindgen = {}; function mount() {}' > "$out/widget.js"
@@ -66,7 +66,7 @@ impl Site {
         fs::set_permissions(self.path(&path), fs::Permissions::from_mode(0o755)).unwrap();
     }
 
-    /// The real compiler, except that it reports `libraries` as the folder of the WebAssembly target.
+    /// Installs a wrapper around the real compiler that reports `libraries` as the folder of the WebAssembly target.
     fn rustc(&self, libraries: &str) {
         let real = Path::new(env!("CARGO")).with_file_name("rustc");
         let script =

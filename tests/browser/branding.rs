@@ -106,7 +106,8 @@ fn every_link_can_be_reached_exactly_once_and_the_header_fits_at_every_width() {
     });
 }
 
-/// Starts a server that answers by file extension. Returns its origin and the paths that it has been asked for.
+/// Starts a server that chooses its response by file extension. Returns the server's origin and a log of the requested
+/// paths.
 fn other_host() -> (String, Arc<Mutex<Vec<String>>>) {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
     let origin = format!("http://{}", listener.local_addr().unwrap());

@@ -343,7 +343,7 @@ fn a_cut_is_moved_by_mouse_by_finger_and_by_keyboard_and_judged() {
                 )
                 .await;
             assert_eq!((clocks.count(".offender").await, clocks.count(".underway").await), (1, 1));
-            // To the right, past b.
+            // Drag the cut to the right, past event b.
             browser.drag(&handle(0), &handle(1), by_finger).await;
             clocks.until_says("why", "✓ Consistent").await;
             assert_eq!(clocks.count(".offender").await, 0);
@@ -503,7 +503,7 @@ fn nothing_but_the_drawing_scrolls_sideways_and_everything_is_large_enough_to_pr
             let scrolls = format!(
                 "const box = document.querySelector('{FIGURE} .layers'); return box.scrollWidth > box.clientWidth"
             );
-            // A short diagram may be scaled to its box, so add events until that is impossible.
+            // A short diagram may be scaled down to fit its container, so add events until it no longer fits.
             let extend = format!(
                 "for (let added = 0; added < 30; added++) document.querySelector('{FIGURE} [data-do=\"grow:0\"]').click();
                  return document.documentElement.scrollWidth <= innerWidth"

@@ -574,7 +574,8 @@ fn a_search_pauses_while_hidden_and_resumes_when_visible() {
             "document.querySelector('{} .ask').textContent.includes('Without the rule')",
             demo.figure
         );
-        // The search does a fixed amount of work per frame, so its limit is in frames, however slow the machine is.
+        // The search does a fixed amount of work per frame, so waiting for a number of frames works on a machine of any
+        // speed.
         let wait = format!(
             "for (let frame = 0; frame < 50; frame++) await new Promise(requestAnimationFrame); return {found}"
         );

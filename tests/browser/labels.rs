@@ -9,8 +9,9 @@ use whole_site_tests::{book, served};
 /// A function that lists the unreadable labels of a figure.
 const LABELS: &str = include_str!("../src/labels.js");
 
-/// Mounts `figure`, answers its question, and calls `labels` at the opening and at every pause. It jumps to the end with the
-/// slider and visits the pauses with the Back button. Returns the number of pauses and the problems.
+/// A script that mounts `figure`, answers its question, and calls `labels` at the start and at every pause. The script
+/// jumps to the end with the slider and visits the pauses with the Back button. Returns the number of pauses and the
+/// problems.
 const VISIT_PAUSES: &str = r"
   const frame = () => new Promise(requestAnimationFrame);
   const find = (selector) => figure.querySelector(selector);
@@ -57,7 +58,7 @@ async fn check_the_book(browser: &Browser) {
     let (mut report, mut pauses) = (String::new(), 0);
     for (page, html) in book().files.iter().filter(|(name, _)| name.ends_with("index.html")) {
         let figures = String::from_utf8_lossy(html).matches("<figure class=\"demo\"").count();
-        // These pages repeat the figures of the others.
+        // The `embed/` and `all/` pages repeat figures from other pages.
         if figures == 0 || page.starts_with("embed/") || page.starts_with("all/") {
             continue;
         }

@@ -509,7 +509,7 @@ fn a_printed_demo_is_legible_and_has_no_controls() {
             else {
                 panic!("three numbers")
             };
-            // 6.5 points are 8.7 pixels.
+            // The minimum size is 6.5 points, which is 8.7 pixels.
             assert!(
                 least >= 8.7 && told <= 1.0 && shown < 1.0,
                 "{demo}: {least} px, {told}, {shown} to press"
@@ -523,8 +523,9 @@ const KINDS: &str =
     "return [...document.querySelectorAll('figure[data-demo]:not([data-predict], [data-settings*=\"do=\"])')]
   .filter((figure) => figure.checkVisibility()).map((figure) => figure.dataset.demo)";
 
-/// Answers the question of `figure`, plays it with half of its picture below the window, goes on to the verdict, and says where the picture wasn't
-/// between the header and the playback bar, and whether the page moved after the reader had scrolled.
+/// A script that answers the question of `figure`, then plays the run to its verdict, starting with half of the picture
+/// below the window. It reports each point at which the picture wasn't between the header and the playback bar, and
+/// whether the page moved after the reader had scrolled.
 const PLAYED: &str = "
   const part = (name) => figure.querySelector('.demo-shell > ' + name);
   const [picture, bar] = [part(':is(.picture, .layers)'), part('.strip > .bar')];

@@ -11,10 +11,10 @@ use whole_site_tests::browser::{Browser, in_browser};
 
 const FIGURE: &str = "document.querySelector('figure[data-demo]')";
 
-/// Serves the book, but answers requests for modules only after [`SlowServer::release`].
+/// Serves the book, but holds responses for WebAssembly modules until [`SlowServer::release`] is called.
 struct SlowServer {
     url: String,
-    /// Whether modules are served or fail, once that is decided.
+    /// Whether requests for modules succeed or fail. Unset until the server is released.
     serves_modules: Arc<OnceLock<bool>>,
 }
 
@@ -115,7 +115,7 @@ fn a_click_on_a_node_selects_that_node() {
     in_browser(|browser| async move {
         let server = SlowServer::start();
         server.open(&browser, "raft-election").await;
-        // The preview also contains the narrow arrangement, which is hidden.
+        // The preview also contains the hidden narrow layout, so select from the wide layout.
         browser.script("document.querySelectorAll('.wide .node')[2].id = 'third'").await;
         browser.click("#third").await;
         server.finish_loading(&browser).await;

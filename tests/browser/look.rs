@@ -32,8 +32,8 @@ async fn open(browser: &Browser, server: &Server, id: &str) {
     browser.until("document.querySelector('figure.demo')?.dataset.live === 'true'").await;
 }
 
-/// Shows the page of a demo in a frame of any width, which a window can't have. The frame is tall enough that the sticky playback
-/// bar stays in its place.
+/// Opens a demo's page in an iframe, which unlike a window can have any width. The iframe is tall enough that the
+/// sticky playback bar stays in its normal position.
 async fn open_framed(browser: &Browser, server: &Server, id: &str) {
     let url = format!("{}embed/{id}/index.html", server.url());
     browser.open(&url).await;
@@ -124,8 +124,8 @@ const INJECT_FAULTS: &str = "const figure = frames[0].document.querySelector('fi
     for (const command of ['link:1:2', 'trouble:1:2:0', 'trouble:1:2:1', 'trouble:2:1:3', 'link:2:3', 'cut:2:3', 'trouble:3:2:2'])
       press(command)";
 
-/// Checks all guided runs of every second demo. There are two such tests,
-/// because a page keeps only one core busy.
+/// Checks all guided runs of every second demo. The work is split between two tests, because a page keeps only one core
+/// busy.
 fn look_at_half(first: usize) {
     in_browser(|browser| async move {
         let server = serve();
@@ -383,7 +383,7 @@ fn a_line_drawn_over_the_picture_with_the_mouse_cuts_links() {
         open(&browser, &server, "raft-election").await;
         let gates = "document.querySelectorAll('.picture :is(.wall, .barrier)').length";
         assert_eq!(browser.script(&format!("return {gates}")).await, 0);
-        // From the middle of the scene, across the cluster, to the server on its far side.
+        // Drag from the middle of the scene, across the cluster, to the server on the far side.
         browser
             .drag(&format!("{FIGURE} .picture > svg"), &format!("{FIGURE} .node[data-key=S5]"), false)
             .await;
@@ -470,7 +470,7 @@ fn marks_differ_by_shape_and_not_by_colour_alone_in_the_readers_own_colours_too(
             browser.prefer("forced-colors", colours).await;
             open(&browser, &server, "raft-election").await;
             browser.open_lab().await;
-            // Only authors' demos are still made of cards, in a `demo-scene`.
+            // Only authors' demos are drawn as cards in a `demo-scene`.
             browser.until("document.querySelector('svg.demo-drawing') && document.querySelector('svg.demo-timeline')").await;
             for (frame, classes) in FAMILIES {
                 let shapes = shapes(&browser, frame, classes).await;

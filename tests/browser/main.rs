@@ -1,4 +1,5 @@
-//! Tests in real browsers: `cargo test --workspace --test browser`. They are one program, so the book is built once.
+//! Tests in real browsers: `cargo test --workspace --test browser`. They form one test program, so that the book is
+//! built only once.
 
 #![allow(clippy::unwrap_used, reason = "a test fails if it cannot be set up")]
 
@@ -26,6 +27,6 @@ mod sweep;
 mod text;
 mod widgets;
 
-/// The allocator that the program uses.
+/// The same allocator that `site-gen` uses.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

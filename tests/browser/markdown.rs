@@ -89,7 +89,7 @@ fn a_link_opens_the_tabs_around_its_target() {
         let is_visible = "document.getElementById('deep').checkVisibility()";
         browser.open(&format!("{url}#deep")).await;
         assert_eq!(browser.script(&format!("return {is_visible}")).await, Value::Bool(true));
-        // The second click doesn't change the URL.
+        // The link must also work on the second click, which doesn't change the URL.
         browser.open(&url).await;
         for _ in 0..2 {
             browser.click(".tabs > label").await;
@@ -113,7 +113,7 @@ fn nothing_is_cut_off_in_print() {
         "word ".repeat(60),
     ));
     in_browser(|browser| async move {
-        // The text area of an A4 page.
+        // Use the size of the text area of an A4 page.
         browser.become_phone(628, 900).await;
         browser.open(&url).await;
         browser.script("dispatchEvent(new Event('beforeprint'))").await;

@@ -42,8 +42,8 @@ fn serve() -> Server {
     served(book(), Mount::untouched(""))
 }
 
-/// Runs `script` with each simulation of the chapters as `figure`, and fails if it finds problems. The default depth checks
-/// only the first simulation of each chapter.
+/// Runs `script` with each simulation in the chapters as `figure`, and fails if the script finds problems. At the
+/// default depth, only the first simulation of each chapter is checked.
 async fn check_simulations(browser: &Browser, script: &str) {
     let server = serve();
     browser.prefer("prefers-reduced-motion", "reduce").await;
@@ -115,7 +115,7 @@ fn a_notice_that_is_out_of_view_is_repeated_in_the_window() {
         browser.open(&format!("{}embed/raft-election/index.html", server.url())).await;
         browser.until("document.querySelector('figure[data-live]')").await;
         browser.open_lab().await;
-        // The toast removes itself, so each one is recorded as it appears.
+        // A toast removes itself, so record each toast as it appears.
         let record = "navigator.clipboard.writeText = async () => {};
             new MutationObserver(() => (window.toast = document.querySelector('.demo-toast')?.textContent ?? window.toast))
               .observe(document.body, { childList: true })";

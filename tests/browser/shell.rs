@@ -193,7 +193,7 @@ fn a_link_to_a_demo_in_a_collapsed_section_opens_the_section_and_scrolls_to_the_
                  && (({{ top, bottom }}) => top >= 0 && bottom <= innerHeight)({figure}.querySelector('.picture > svg').getBoundingClientRect())"
             );
             browser.until(&shown).await;
-            // The neighboring demos start next, and must not push this one out of the window.
+            // The neighboring demos start next, and must not push the linked demo out of the window.
             let url = browser.url().await;
             assert!(url.contains(&fragment(nodes)), "{url}");
             browser.until(&shown).await;
@@ -285,7 +285,7 @@ fn a_request_in_the_toolbar_is_sent_by_mouse_and_by_keyboard() {
             assert_eq!(browser.script(&has_focus).await, true, "after {key:?}");
         }
 
-        // The link lists what the reader did.
+        // The share link lists the reader's actions.
         browser.open_lab().await;
         let link = browser.script("return document.querySelector('.share textarea[readonly]').value").await;
         assert_eq!(link.as_str().unwrap().matches("w2-more").count(), 3, "{link}");

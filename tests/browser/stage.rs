@@ -1,4 +1,4 @@
-//! The player's stage: what fits in the window, the tools of free play, and the motion of tokens.
+//! Tests the player's stage: the parts that must fit in the window, the free-play tools, and the motion of tokens.
 
 use serde_json::json;
 use site_gen::serve::{Mount, Server};
@@ -75,7 +75,7 @@ async fn open(browser: &Browser, server: &Server, demo: &str) {
         .await;
 }
 
-/// Gives the page 390 × 844 pixels on a phone, or else 1440 × 900.
+/// Sets the viewport to 390 × 844 pixels for a phone, and otherwise to 1440 × 900.
 async fn use_screen(browser: &Browser, is_phone: bool) {
     if is_phone {
         return browser.become_phone(390, 844).await;

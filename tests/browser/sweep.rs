@@ -11,11 +11,11 @@ const LABELS: &str = include_str!("../src/labels.js");
 /// Lists the problems with all of a figure's text and controls.
 const LOOK: &str = include_str!("../src/look.js");
 
-/// Tall enough that the sticky playback bar stays in its place.
+/// A viewport height at which the sticky playback bar stays in its normal position.
 const HEIGHT: u32 = 4_000;
 
-/// Inspects the opening, every pause from the last to the first, and the Lab. Returns the number of pauses and the problems.
-/// It finds controls only by their commands.
+/// A script that inspects the initial state, every pause from the last to the first, and the Lab. It finds controls
+/// only by their commands. Returns the number of pauses and the problems.
 const VISIT: &str = r"
   document.documentElement.dataset.fonts = 'wait';
   await Promise.all(['400', '600', '700'].map((weight) => document.fonts.load(`${weight} 16px 'Atkinson here'`)));

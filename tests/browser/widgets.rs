@@ -1,4 +1,4 @@
-//! The loader in a browser, under the site's Content Security Policy.
+//! Tests the widget loader in a browser, under the site's Content Security Policy.
 
 use serde_json::json;
 use site_gen::Silent;
@@ -59,7 +59,7 @@ fn a_widget_loads_lazily_in_its_reserved_space_and_takes_focus_only_for_the_read
         let requests = "return performance.getEntriesByType('resource').filter((it) => it.name.includes('/widgets/')).length";
         assert_eq!(browser.script(requests).await, 0);
 
-        // Close enough to load, but below the viewport.
+        // Scroll until the widget is close enough to load, but still below the viewport.
         let scroll = "scrollTo({ top: document.querySelector('[data-widget]').getBoundingClientRect().top - innerHeight - 50, behavior: 'instant' });";
         let measure =
             "return [scrollY, document.documentElement.scrollHeight, document.activeElement.tagName,

@@ -26,7 +26,8 @@ impl Starter {
         site
     }
 
-    /// A site with a widget's scaffold and without a demo, which would take much longer to compile. Cargo stays offline.
+    /// Creates a site with a widget scaffold. The site has no demo, because a demo would take much longer to compile.
+    /// Cargo stays offline.
     #[must_use]
     pub fn with_widget(name: &str) -> Self {
         let site = Self::init();
@@ -54,7 +55,7 @@ impl Starter {
         self.folder.path().join(relative)
     }
 
-    /// Replaces text that a file must contain.
+    /// Replaces `old` with `new` in a file. Panics if the file doesn't contain `old`.
     pub fn edit(&self, relative: &str, old: &str, new: &str) {
         let text = fs::read_to_string(self.path(relative)).expect("a readable file");
         assert!(text.contains(old), "{relative} does not contain `{old}`");
@@ -123,7 +124,8 @@ impl Drop for Serving {
     }
 }
 
-/// The program that `cargo test --workspace` has compiled. Cargo gives its path only to the tests of its own package.
+/// The path of the `site-gen` binary that `cargo test --workspace` has compiled. Cargo gives that path only to tests in
+/// the binary's own package.
 fn program() -> PathBuf {
     let test = std::env::current_exe().expect("the path of this test");
     let profile = test.ancestors().nth(2).expect("a test in `target/PROFILE/deps`");

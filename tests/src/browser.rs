@@ -52,7 +52,7 @@ pub enum Engine {
     WebKit,
 }
 
-/// The programs of an engine.
+/// The driver and browser executables of a browser engine.
 struct Programs {
     driver: PathBuf,
     browser: PathBuf,
@@ -248,7 +248,8 @@ impl Driver {
         };
         let mut process = command.spawn().unwrap_or_else(|error| panic!("{engine:?}'s driver: {error}"));
         if let Some(output) = process.stdout.take() {
-            // "ChromeDriver was started successfully on port 37261.", "… Listening on 127.0.0.1:37261".
+            // Drivers print their port as "ChromeDriver was started successfully on port 37261." or "… Listening on
+            // 127.0.0.1:37261".
             let said = |line: &str| {
                 let rest = line
                     .rsplit_once("successfully on port ")
@@ -398,7 +399,7 @@ impl Browser {
         result.unwrap_or_else(|error| panic!("run `{script}`: {error}"))
     }
 
-    /// The value a promise resolves to; the script is the body of an async function. An exception fails the test.
+    /// Runs `script` as the body of an async function, and returns its result. An exception fails the test.
     pub async fn script_async(&self, script: &str) -> Value {
         let wrapped = format!(
             "const done = arguments[arguments.length - 1];\n(async () => {{ {script} }})().then(done, (error) => done({{ uncaught: String(error) }}));"
@@ -430,7 +431,8 @@ impl Browser {
         loop {
             self.client.execute(scroll, vec![target.clone()]).await.expect("an element to scroll to");
             match element.click().await {
-                // The page moved between scrolling and clicking, as it does while it follows a link to a demo.
+                // Retry if the page moved between scrolling and clicking, which happens while it follows a link to a
+                // demo.
                 Err(CmdError::Standard(error))
                     if error.error == ErrorStatus::ElementClickIntercepted && Instant::now() < deadline => {}
                 result => return result.unwrap_or_else(|error| panic!("click `{selector}`: {error}")),

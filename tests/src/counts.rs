@@ -24,7 +24,7 @@ pub struct Counts {
     /// Tables. The source count uses delimiter rows, and the output count includes the card lists made from an index's
     /// module table.
     pub tables: usize,
-    /// `<details>` that an author wrote.
+    /// The number of `<details>` elements that an author wrote.
     pub details: usize,
     /// List items that start with a checkbox.
     pub tasks: usize,

@@ -10,7 +10,7 @@ use site_gen::parse::Link;
 /// An HTML token.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Token {
-    /// Characters, with entities decoded.
+    /// Text, with entities decoded.
     Text(String),
     /// A start tag, including that of a void element.
     Open(String, BTreeMap<String, String>),

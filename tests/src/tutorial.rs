@@ -14,7 +14,8 @@ pub fn read(path: &str) -> String {
     fs::read_to_string(repository().join(path)).expect("a readable file").replace('\r', "")
 }
 
-/// The text of the tutorial's code blocks whose opening line starts with `fence`, each after the rest of that line.
+/// The tutorial's code blocks whose opening line starts with `fence`. Each is a pair: the rest of the opening line, and
+/// the block's text.
 #[must_use]
 pub fn blocks(fence: &str) -> Vec<(String, String)> {
     let end = format!("\n{}\n", fence.trim_end_matches(|character| character != '`'));

@@ -1,4 +1,5 @@
-//! Sites with a widget whose package is a small stand-in, so that no tools are needed. A failure to set one up panics.
+//! Test sites with a widget whose package is a small stub, so that no tools are needed. These helpers panic if setup
+//! fails.
 
 use std::fs;
 
@@ -32,7 +33,8 @@ pub const NO_MODULES: File<'_> = (
      })({});",
 );
 
-/// The same for `--target web`, in the shape of older versions, which take the module directly.
+/// Bindings in the shape of wasm-bindgen's `--target web` output. They follow older versions, which take the module
+/// directly.
 pub const WEB: [File<'_>; 2] = [
     (
         "pkg/clock.js",
@@ -44,13 +46,13 @@ pub const WEB: [File<'_>; 2] = [
     ("pkg/snippets/clock-1/inline0.js", "export const greeting = 'Hello';"),
 ];
 
-/// A valid fence with more lines.
+/// A valid `widget` fence with the additional lines in `more`.
 #[must_use]
 pub fn block(more: &str) -> String {
     format!("```widget\nid = 'clock'\ndescription = 'A clock'\n{more}\n```\n\n")
 }
 
-/// A project with the widget `clock`, and `files` in addition to or in place of its own.
+/// Creates a project with the widget `clock`. `files` add to the project or replace its files.
 #[must_use]
 pub fn project(files: &[File<'_>]) -> TempDir {
     let root = tempfile::tempdir().expect("a temporary folder");

@@ -384,7 +384,7 @@ fn the_sources_are_exactly_what_the_modules_cite_each_with_the_sections_that_do(
 /// The labels of fences that are not programs.
 const NON_PROGRAM_LABELS: [&str; 5] = ["", "text", "demo", "exercise", "style-tokens"];
 
-/// Whether a fence is sound, by the rules of its language.
+/// Checks that the code in a fence is valid in its language.
 fn check_program(fence: &Fence, folder: &Path) -> Result<(), String> {
     let code = fence.code();
     let file = |name: &str| {

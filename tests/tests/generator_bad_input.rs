@@ -386,7 +386,7 @@ fn a_promised_time_that_the_page_contradicts_is_reported_with_its_parts() {
         let report = Sandbox::with(&[index, ("content/module-1-x.md", &module)]).build();
         report.diagnostics.into_iter().map(|diagnostic| (place(&diagnostic), diagnostic.message)).next()
     };
-    // 220 words a minute.
+    // Reading times assume 220 words a minute.
     let words = |minutes: usize| "word ".repeat(220 * minutes - 50);
     let message =
         |promised: &str, what: &str| format!("this module's stated time is {promised} minutes, but {what}");

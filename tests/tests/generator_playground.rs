@@ -1,4 +1,4 @@
-//! The playground: which pages it has, what they link to, and when it is refused.
+//! Tests the playground's pages, their links, and the cases in which the playground is rejected.
 
 use std::fs;
 use std::path::Path;

@@ -45,7 +45,7 @@ fn site() -> Output {
     generate(&options, &Silent).unwrap().output
 }
 
-/// Runs a script of `tests/relevance`; it fails the test by its exit code.
+/// Runs a script in `tests/relevance`. A nonzero exit code fails the test.
 fn node(script: &str, arguments: &[&Path]) {
     let script = repository().join("tests/relevance").join(script);
     let output = whole_site_tests::node().arg(script).args(arguments).output().unwrap();
@@ -153,7 +153,7 @@ fn scripts_of(name: &str) -> usize {
 fn a_page_loads_only_what_opens_search_and_that_is_small() {
     assert!(scripts_of("search-open") <= 1_600);
     for (name, bytes) in static_book().files.iter().filter(|(name, _)| name.ends_with("index.html")) {
-        // A page that shows one demo alone has nothing to search.
+        // A page that shows only a demo has nothing to search.
         if name.starts_with("embed/") || name.starts_with("playground/") && name != "playground/index.html" {
             continue;
         }

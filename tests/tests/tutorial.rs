@@ -10,7 +10,7 @@ fn the_tutorial_shows_all_of_the_example() {
     let mut shown = files();
     for file in fs::read_dir(repository().join(EXAMPLE).join("src")).unwrap() {
         let path = format!("src/{}", file.unwrap().file_name().display());
-        // The scaffold provides this one.
+        // The scaffold provides `src/main.rs`.
         if path != "src/main.rs" {
             assert_eq!(shown.remove(&path), Some(read(&format!("{EXAMPLE}/{path}"))), "{path}");
         }

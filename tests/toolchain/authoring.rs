@@ -1,4 +1,4 @@
-//! The scaffold of `site-gen new demo` and the tutorial, used as an author uses them.
+//! Tests the scaffold of `site-gen new demo` and the tutorial, following the same steps as an author.
 
 use whole_site_tests::author::Starter;
 use whole_site_tests::browser::in_browser;
@@ -8,7 +8,7 @@ const SCENE: &str = "demos/token-ring/src/scene.rs";
 const FIGURE: &str = "document.querySelector('figure[data-demo=token-ring]')";
 const PROBLEMS: &str = "document.getElementById('site-gen-problems')";
 
-/// One test with one site, because each site compiles the engine twice: natively and for WebAssembly.
+/// The checks share one test and one site, because each site compiles the engine twice: natively and for WebAssembly.
 #[test]
 fn the_scaffold_and_the_tutorial_give_working_demos() {
     let (site, target) = (Starter::init(), tempfile::tempdir().unwrap());
@@ -19,7 +19,8 @@ fn the_scaffold_and_the_tutorial_give_working_demos() {
     crate::tutorial::follow(&site);
 }
 
-/// The scaffold passes its tests offline, and its search finds the need for its rule.
+/// Checks that the scaffold passes its tests offline, and that `hunt` finds a violation when deduplication is turned
+/// off.
 fn check_scaffold_natively(site: &Starter) {
     site.cargo(CRATE, &["fmt", "--check"], 0);
     let tests = site.cargo(CRATE, &["test"], 0);

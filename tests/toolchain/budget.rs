@@ -15,11 +15,13 @@ const FONT_BYTES_MAX: usize = 120_000;
 const LAYOUT_GZIP_BYTES_MAX: usize = 118_000;
 /// The amount that a server sends in its first round trip: ten packets, minus their headers.
 const SHEET_GZIP_BYTES_MAX: usize = 14_000;
-/// The style sheet of the demos is linked below the title, so it may take a second round trip.
+/// The maximum gzipped size of the demos' style sheet. It is linked below the title, so it may take a second round
+/// trip.
 const DEMO_SHEET_GZIP_BYTES_MAX: usize = 16_500;
-/// Elements of a page that holds one module. Each preview has two arrangements, of which one is laid out.
+/// The maximum number of elements on a page with one module. Each preview contains two layouts, of which only one is
+/// displayed.
 const ELEMENTS_MAX: usize = 11_000;
-/// All WebAssembly modules of one chapter with their scripts, including packs.
+/// The maximum total size of one chapter's WebAssembly modules and their scripts, including packs.
 const CHAPTER_BYTES_MAX: usize = 610_000;
 /// The editor and its style sheet, which only a page with an exercise loads.
 const EXERCISE_BYTES_MAX: usize = 11_000;
@@ -137,7 +139,7 @@ fn a_phone_has_little_to_wait_for_and_to_lay_out() {
 fn the_style_of_demos_is_linked_once_and_delays_nothing_above_the_first_demo() {
     let is_of_demos = |url: &&str| url.contains("assets/demo-");
     let mut met = 0;
-    // The playground's own layout is in that style sheet.
+    // Skip the playground, whose own layout is in the demos' style sheet.
     for page in pages().filter(|page| !page.starts_with("playground/")) {
         let html = text(page);
         let links = quoted(html, LINK);
@@ -197,7 +199,8 @@ fn families_of(page: &str) -> BTreeSet<&'static str> {
     quoted(text(page), " data-family=\"").into_iter().collect()
 }
 
-/// The script and the module of a family, and the module as a script, which only a page on disk loads.
+/// The URLs of a family's JavaScript bindings, its WebAssembly module, and a copy of that module as a script. Only a
+/// page opened from disk loads the copy.
 fn files_of(page: &str, family: &str) -> Vec<String> {
     let files = quoted(text(page), &format!(" data-{family}=\""))[0];
     files.split(' ').map(|url| url.trim_start_matches("../").to_owned()).collect()

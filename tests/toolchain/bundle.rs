@@ -15,7 +15,7 @@ fn made(root: &Path, demos: DemoMode) -> Bundle {
 #[test]
 fn a_compiler_error_is_reported_with_its_file_and_line() {
     let copy = workspace_copy(Path::new(env!("CARGO_TARGET_TMPDIR")));
-    // Every other crate of the demos waits for the engine, so Cargo stops early.
+    // Every other demo crate depends on the engine, so an error there stops Cargo early.
     let file = "demos-wasm/engine/src/lib.rs";
     std::fs::write(copy.path().join(file), "//! Broken on purpose.\npub fn broken( {").unwrap();
     let error = compile_anew(copy.path(), &demos::demos::FAMILIES[0], DemoMode::BuiltIn).unwrap_err();

@@ -16,6 +16,6 @@ use whole_site_tests::book as built_book;
 /// The demo mode for `built_book`.
 const DEMO_MODE: DemoMode = DemoMode::BuiltIn;
 
-/// The allocator that the program uses.
+/// The same allocator that `site-gen` uses.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -15,7 +15,7 @@ pub(crate) fn follow(site: &Starter) {
     let write = |path: &str, code: &str| fs::write(site.path(&format!("{CRATE}/{path}")), code).unwrap();
     files().iter().for_each(|(path, code)| write(path, code));
 
-    // The search comes before the guided runs are written.
+    // In the tutorial, `hunt` runs before the guided runs are written.
     write("src/lessons.rs", &blocks("```rust\n").pop().map(|(first, rest)| first + "\n" + &rest).unwrap());
     site.cargo(CRATE, &["run", "--", "hunt", "--seeds", "200"], 0);
     let found = site.cargo(CRATE, &["run", "--", "hunt", "--off", "wait-for-decision"], 1);

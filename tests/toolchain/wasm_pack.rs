@@ -44,7 +44,7 @@ fn the_widget_scaffold_compiles_plays_in_the_browser_and_follows_edits() {
         let site = Starter::with_widget("sun-flower");
         site.cargo("widgets/sun-flower", &["fmt", "--check"], 0);
         site.site_gen(&["build", "--strict"]);
-        // Before `serve`, whose first build replaces `dist/` with pages that have only the fallback.
+        // This must run before `serve`, whose first build replaces `dist/` with pages that have only the fallback.
         play(&browser, &format!("file://{}/", site.path("dist").display())).await;
         let server = site.serve();
         let url = server.wait_for("serving on ");
@@ -63,7 +63,8 @@ fn the_widget_scaffold_compiles_plays_in_the_browser_and_follows_edits() {
     });
 }
 
-/// Compiles the last family in `workspace` with wasm-pack, and compares it with the built-in tool's result in this checkout.
+/// Compiles the last demo family in `workspace` with wasm-pack, and compares the result with the built-in tool's output
+/// for this checkout.
 fn assert_same_module(workspace: &Path) {
     let compile = |workspace: &Path, mode| {
         compile_anew(workspace, FAMILIES.last().unwrap(), mode).unwrap_or_else(|error| panic!("{error}"))

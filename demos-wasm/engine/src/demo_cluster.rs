@@ -188,10 +188,11 @@ impl<D: Demo> Cluster for DemoCluster<D> {
         self.inputs = tracked.inputs;
         D::observe(&mut self.ghost, &self.world, action, &change);
         self.judge(change.node);
-        // Messages that this step loses on cut links follow as silent actions, which must not erase its facts.
+        // Message losses on partitioned links follow this step as unnarrated actions, which must not erase the step's
+        // facts.
         if speak {
             self.facts = self.demo.facts(&self.world, &self.ghost, action, &change);
-            // The network's copies follow as actions of the same step.
+            // Duplications by the network follow as separate actions, but belong to the same step.
             if !matches!(action, Action::Duplicate(_)) {
                 self.sent.clear();
             }

@@ -35,7 +35,7 @@ pub type CueOf<D> = Cue<<D as Demo>::Process, <D as Demo>::GhostState>;
 pub type QuestionOf<D> = Question<<D as Demo>::Process, <D as Demo>::GhostState>;
 /// A mission of the demo `D`.
 pub type MissionOf<D> = Mission<<D as Demo>::Process, <D as Demo>::GhostState>;
-/// The state that cues, questions and missions of the demo `D` look at.
+/// The state that the cues, questions, and missions of the demo `D` can read.
 pub type NowOf<'a, D> = Now<'a, <D as Demo>::Process, <D as Demo>::GhostState>;
 
 /// A demo's metadata, shown in the registry, in captions and by `site-gen demos`.
@@ -149,12 +149,12 @@ pub struct Moment<'a, D: Demo> {
     pub world: &'a World<D::Process>,
     /// The ghost state that the invariants use.
     pub ghost: &'a D::GhostState,
-    /// The past, the time, and the state of the network.
+    /// The event log: past events, the current time, and the state of the network.
     pub log: EventLog<'a>,
 }
 
 impl<'a, D: Demo> Moment<'a, D> {
-    /// An empty [drawing](crate::scene::drawing) in the arrangement that is needed.
+    /// Creates an empty [drawing](crate::scene::drawing) in the requested arrangement (wide or narrow).
     pub fn drawing(&self) -> Drawing {
         Drawing::new(&self.log, Names(D::NAMES), D::COLORS)
     }
@@ -211,10 +211,12 @@ pub trait Demo: Sized + Clone + 'static {
     const COLORS: &'static [(NodeId, Color)] = &[];
     /// The name of the option that free play offers next to its tools.
     const MAIN_OPTION: Option<&'static str> = None;
-    /// The requests that have a button in free play, such as `&["add-milk", "read"]`; `""` is the usual request. Three fit on a
-    /// phone. By default, they are the ones that [`Demo::requests`] returns most often during the guided run.
+    /// The requests that have a button in free play, such as `&["add-milk", "read"]`; `""` is the default request.
+    /// Three buttons fit on a phone. By default, free play offers the requests that [`Demo::requests`] returns most
+    /// often during the guided run.
     const MAIN_REQUESTS: &'static [&'static str] = &[];
-    /// The ids of guided runs that better ones have replaced. They are not listed, but links and pages can still open them.
+    /// The IDs of guided runs that have been superseded. These runs are not listed, but links and pages can still open
+    /// them.
     const SUPERSEDED_RUNS: &'static [&'static str] = &[];
     /// How fast messages and routine steps are played.
     const PACE: Pace = Pace::NORMAL;
@@ -229,7 +231,7 @@ pub trait Demo: Sized + Clone + 'static {
     const STATE: &'static str = "The state of each node, on disk and in memory.";
     /// The options and bounds for `check`. The default, [`Bounds::SMALL`], allows only one request.
     const MODEL: Model = Model { options: &[], bounds: Bounds::SMALL };
-    /// The faults that the random search favors for each rule. Without a hint, it favors none.
+    /// The faults that the random search favors for each rule. For a rule without a hint, the search favors no fault.
     const HINTS: &'static [Hint] = &[];
 
     /// Creates the demo with these option values.
@@ -239,7 +241,7 @@ pub trait Demo: Sized + Clone + 'static {
     fn compared_option(_values: &Values) -> Option<&'static str> {
         None
     }
-    /// The nodes before they start.
+    /// Creates the nodes in their initial state, before they start.
     fn world(&self) -> World<Self::Process>;
     /// The initial network. The default is a full mesh with delays of 10 to 30 ms.
     fn links(&self) -> Links {
@@ -281,7 +283,8 @@ pub trait Demo: Sized + Clone + 'static {
     fn invariants() -> &'static [Invariant<Self::Process, Self::GhostState>] {
         &[]
     }
-    /// The index of an invariant that is too expensive to decide, and the reason. It counts as neither violated nor satisfied.
+    /// The index of an invariant that is too expensive to check, and the reason. That invariant counts as neither
+    /// violated nor satisfied.
     fn undecided(_: &Self::GhostState) -> Option<(usize, String)> {
         None
     }
@@ -292,8 +295,8 @@ pub trait Demo: Sized + Clone + 'static {
     }
     /// Updates the ghost state. `world` is the state after the step.
     ///
-    /// The default does nothing. It compiles only if the ghost state is empty, because invariants would otherwise check a past that is
-    /// never recorded.
+    /// The default implementation does nothing. It compiles only if the ghost state is empty, because invariants would
+    /// otherwise check a history that is never recorded.
     fn observe(
         ghost: &mut Self::GhostState,
         world: &World<Self::Process>,
@@ -340,14 +343,17 @@ pub trait Demo: Sized + Clone + 'static {
     fn narrate(&self, _: &World<Self::Process>, action: Action, change: &Change<Self::Process>) -> String {
         narration::sentence(action, change, Self::describe_message)
     }
-    /// Describes what readers see at an instant. It is also the static preview and the text for screen readers.
+    /// Describes what readers see at an instant. The scene also provides the static preview and the text for screen
+    /// readers.
     ///
-    /// By default, the nodes are drawn as [peers](Drawing::peers), according to [`Demo::view`] and [`Demo::message`]. If the scene is
-    /// empty, or the demo implements only [`Demo::picture`], the engine uses that and [`Demo::describe`] instead.
+    /// By default, the nodes are drawn as [peers](Drawing::peers), according to [`Demo::view`] and [`Demo::message`].
+    /// If the scene is empty, or the demo implements only [`Demo::picture`], the engine uses [`Demo::picture`] and
+    /// [`Demo::describe`] instead.
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
         default_scene::scene(self, moment)
     }
-    /// Adds entries to the event log, for a scene that shows the past. `world` and `ghost` are as they are after the step.
+    /// Adds entries to the event log, for a scene that shows past events. `world` and `ghost` hold the state after the
+    /// step.
     fn facts(
         &self,
         _world: &World<Self::Process>,
@@ -380,8 +386,9 @@ pub trait Demo: Sized + Clone + 'static {
     fn describe_message(message: &<Self::Process as Process>::Message) -> String {
         Self::tell(message)
     }
-    /// Writes custom HTML between the picture and the buttons, such as text boxes or a proof. It is updated after every
-    /// step, not every frame. Its buttons send shell commands: `write:1:add-milk` sends the request `add-milk` to `S1`.
+    /// Writes custom HTML between the picture and the buttons, such as text boxes or a proof. The panel is updated
+    /// after every step, not every frame. Its buttons send player commands: `write:1:add-milk` sends the request
+    /// `add-milk` to `S1`.
     #[expect(deprecated, reason = "a demo may implement either name")]
     fn panel(&self, frame: &Frame<'_, Self>, html: &mut Html) {
         self.bench(frame, html);

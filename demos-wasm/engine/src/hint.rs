@@ -10,15 +10,16 @@ pub struct Hint {
     /// The option that disables the rule. A rule that matters in several configurations has one hint for each, and those hints differ
     /// only in their options.
     pub rule: &'static str,
-    /// The option values under which the rule matters. The user's settings take precedence over these, and these take precedence over
-    /// those of the [`Model`](crate::model::Model).
+    /// The option values under which the rule matters. They override the values of the [`Model`](crate::model::Model),
+    /// and the user's settings override both.
     pub options: &'static [(&'static str, i64)],
     /// The faults to inject. List a fault more than once to make it more frequent.
     pub harms: &'static [Fault],
     /// The requests that clients make; empty to allow any request.
     pub asks: &'static [CommandId],
-    /// The clock rate of all servers but one from the start of the run, in percent; the remaining server runs at 100. Use 0 if timing
-    /// is irrelevant. A counterexample is then reported as a sequence of events instead of as timed interventions.
+    /// The clock rate of all servers but one from the start of the run, in percent; the remaining server runs at 100.
+    /// Use 0 if timing is irrelevant, in which case a counterexample is reported as a sequence of events instead of as
+    /// timed interventions.
     pub clock_max: u16,
     /// The percentage of messages to delay. Each is released when another message reaches its recipient, when one of the recipient's
     /// timers fires, or after up to three times the duration of such a timer. In Raft, that is a heartbeat, an election timeout, or
@@ -29,8 +30,8 @@ pub struct Hint {
     /// The percentage of schedules that deliver copies of old messages to a node just after it sends a message, possibly many rounds
     /// and restarts later. This exposes nodes that mistake a stale response for a current one.
     pub echoes: u8,
-    /// Interventions to apply first, as soon as all nodes have started. Use them if the violation requires a rare initial sequence. If
-    /// there are none, schedules begin at the opening of a reader's run.
+    /// Interventions to apply first, as soon as all nodes have started. Use them if the violation requires a rare
+    /// initial sequence. If there are none, schedules begin at the opening state that readers see.
     pub opening: &'static [Intervention],
     /// The upper limit on the fault-free interval that a schedule chooses, in events.
     pub stretch_max: u64,

@@ -49,7 +49,8 @@ pub fn broken_promise(name: &str, how: Option<&str>) -> String {
     violation_message(name, how)
 }
 
-/// An invariant's name for the middle of a sentence. A name with several capitals keeps them.
+/// Lowercases the first letter of an invariant's name, for use in the middle of a sentence. A name with several
+/// capitals is left unchanged.
 pub(crate) fn in_sentence(name: &str) -> String {
     let mut name = name.to_owned();
     if !name.bytes().skip(1).any(|letter| letter.is_ascii_uppercase())

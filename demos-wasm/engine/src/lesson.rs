@@ -282,8 +282,8 @@ pub struct ScenarioText {
 }
 
 impl<P: Process, W> Scenario<P, W> {
-    /// A scenario that opens at once and has no questions, options or cues. Use it as the base of a struct literal:
-    /// `Scenario { cues: &[…], ..Scenario::new("id", "Title") }`.
+    /// Creates a scenario that opens at its first state and has no questions, options, or cues. Use it as the base of a
+    /// struct literal: `Scenario { cues: &[…], ..Scenario::new("id", "Title") }`.
     pub const fn new(id: &'static str, title: &'static str) -> Self {
         Self {
             id,

@@ -15,7 +15,7 @@ pub struct Liveness<P: Process, W> {
     pub within: u64,
     /// Describes what is still missing at the deadline; `None` if the property holds. The last argument is the `baseline`.
     pub unmet: fn(&World<P>, &W, u64) -> Option<String>,
-    /// Measures progress when the faults stop, so that `unmet` can demand more.
+    /// Measures progress at the time that the faults stop, so that `unmet` can require further progress.
     pub baseline: fn(&World<P>, &W) -> u64,
     /// Client requests for protocols that only act on demand. They are sent halfway through the time bound.
     pub requests: fn(&World<P>) -> Vec<Intervention>,

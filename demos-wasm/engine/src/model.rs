@@ -14,20 +14,21 @@ pub struct Model {
 /// The counts used so far are part of each state, so the result does not depend on the order of the search.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Bounds {
-    /// Timeouts, indexed like [`Process::TIMERS`](crate::sim::Process::TIMERS). The fourth and later timers share the
-    /// last limit.
+    /// The maximum number of timeouts of each timer, indexed like [`Process::TIMERS`](crate::sim::Process::TIMERS). The
+    /// fourth and later timers share the last limit.
     pub timeouts: [u8; 4],
-    /// Requests of any kind, to all nodes together.
+    /// The maximum number of requests of any kind, across all nodes.
     pub asks: u8,
-    /// Crashes, which preserve the disk. Restarts are not limited.
+    /// The maximum number of crashes, which preserve the disk. Restarts are not limited.
     pub crashes: u8,
-    /// Power failures, which discard unsynced writes.
+    /// The maximum number of power failures, which discard unsynced writes.
     pub power_failures: u8,
-    /// Lost messages. A message can also be delayed indefinitely.
+    /// The maximum number of lost messages. A message can also be delayed indefinitely.
     pub losses: u8,
-    /// Duplicated messages.
+    /// The maximum number of duplicated messages.
     pub duplications: u8,
-    /// Messages in flight at the same time. A state with more is skipped, unless it violates an invariant.
+    /// The maximum number of messages in flight at the same time. A state with more is skipped, unless it violates an
+    /// invariant.
     pub in_flight: u8,
 }
 

@@ -86,7 +86,8 @@ pub(crate) fn listed(mut items: Vec<String>, conjunction: &str) -> String {
     }
 }
 
-/// Whether a sentence begins after `before`. Text that neither ends like a sentence nor follows one is treated as a label.
+/// Whether a sentence begins after the prefix `before` of `text`. At the start of `text`, this is true only if `text`
+/// has several words and ends like a sentence; other text is treated as a label.
 fn begins_sentence(before: &str, text: &str) -> bool {
     let is_end = |text: &str| text.trim_end_matches([' ', '”', ')']).ends_with(['.', '?', '!']);
     match before.trim_end_matches(['“', '(']) {

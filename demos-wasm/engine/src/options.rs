@@ -182,7 +182,7 @@ impl OptionSpec {
         panic!("the option has no such choice")
     }
 
-    /// An entry for [`Demo::SAFE_OPTIONS`](crate::figure::Demo::SAFE_OPTIONS): the value as a link writes it.
+    /// An entry for [`Demo::SAFE_OPTIONS`](crate::figure::Demo::SAFE_OPTIONS), with the value in link syntax.
     ///
     /// # Panics
     /// If the option is a choice without this value. In a constant, that is a compile error.

@@ -1,6 +1,7 @@
-//! A demo's run: a history whose cluster can be drawn and narrated, and can evaluate the reader's predictions and actions.
+//! A demo's run: a history whose cluster can be drawn and narrated, and can evaluate the reader's predictions and
+//! actions.
 //!
-//! The shell and the searches use a demo only through this interface, so they are compiled once for all demos.
+//! The player and the searches use a demo only through this interface, so they are compiled once for all demos.
 
 use std::hash::{Hash, Hasher};
 
@@ -93,7 +94,8 @@ pub trait ClusterView: Cluster {
     fn names(&self) -> Names {
         Names::default()
     }
-    /// Evaluates the demo's liveness property against an earlier [`LivenessStatus::baseline`]; `None` if it claims none.
+    /// Evaluates the demo's liveness property against an earlier [`LivenessStatus::baseline`]; `None` if the demo has
+    /// no such property.
     fn liveness(&self, _baseline: u64) -> Option<LivenessStatus> {
         None
     }
@@ -229,7 +231,7 @@ impl DemoRun {
         RenderContext { scheduler, cursor, selected, acted, live, names: self.cluster().names(), overlay }
     }
 
-    /// The demo's scene and the run that it is drawn for; `None` if the demo has no scene.
+    /// The demo's scene and the context in which it is drawn; `None` if the demo has no scene.
     fn staged<'a>(&'a self, view: RenderContext<'a>, arrangement: Arrangement) -> Option<(Scene, Stage<'a>)> {
         let (facts, interventions) = self.logged();
         let sent = self.flights().partition_point(|flight| flight.sent_by < self.position());
@@ -280,7 +282,7 @@ impl DemoRun {
         self.layout(cursor, Arrangement::Wide).map(|layout| layout.messages)
     }
 
-    /// Finds what a line across the picture separates. Its ends are in the picture's own units.
+    /// Determines which nodes a line across the picture separates. The line's endpoints are in picture coordinates.
     pub(crate) fn cut(&self, arrangement: Arrangement, cursor: u64, ends: [Point; 2]) -> Cut {
         match self.layout(cursor, arrangement) {
             Some(Layout { anchors, .. }) => {
@@ -293,7 +295,8 @@ impl DemoRun {
 
     /// Draws the picture at time `cursor`, in microseconds. `live` makes it interactive.
     ///
-    /// A live [drawing](crate::scene::drawing) is wide. Otherwise both arrangements are written, and the style sheet shows one.
+    /// A live [drawing](crate::scene::drawing) uses the wide arrangement. A static drawing is written in both
+    /// arrangements, and the style sheet shows the one that fits.
     pub fn picture(&self, cursor: u64, selected: Option<NodeId>, live: bool, html: &mut Html) {
         self.picture_with(cursor, selected, live, &Overlay::NONE, html);
     }
@@ -313,7 +316,7 @@ impl DemoRun {
         }
     }
 
-    /// Draws one arrangement, and returns whether the picture has another.
+    /// Draws one arrangement, and returns whether the picture also has a second arrangement.
     fn draw(
         &self,
         view: RenderContext<'_>,

@@ -82,12 +82,12 @@ pub struct OptionLabel {
     pub option: &'static str,
     /// The label of the option.
     pub text: &'static str,
-    /// The labels of its choices, in order; empty for other kinds of options.
+    /// The labels of the option's choices, in order; empty for other kinds of options.
     pub choices: &'static [&'static str],
 }
 
 impl OptionLabel {
-    /// The label of an option. The default is its name, capitalized and with spaces for hyphens.
+    /// The label of an option. The default is the option's name, capitalized and with hyphens replaced by spaces.
     pub(crate) fn of_option(labels: &[Self], option: &str) -> String {
         match labels.iter().find(|label| label.option == option) {
             Some(label) => label.text.to_owned(),
@@ -110,7 +110,7 @@ impl OptionSpec {
     /// An entry for [`Demo::LABELS`](crate::figure::Demo::LABELS) that also labels each choice.
     ///
     /// # Panics
-    /// Unless there is one label per choice. In a constant, that is a compile error.
+    /// If there isn't exactly one label per choice. In a constant, that is a compile error.
     pub const fn label_choices(self, text: &'static str, choices: &'static [&'static str]) -> OptionLabel {
         assert!(
             matches!(self.kind, OptionKind::Choice { values } if values.len() == choices.len()),
@@ -186,7 +186,8 @@ impl SettingsError {
 }
 
 impl SettingsError {
-    /// The message and the hint as sentences for readers of a page, where backticks would be shown as they are.
+    /// Formats the message and the hint as sentences for readers of a page. Backticks are removed, because the page
+    /// would show them literally.
     pub(crate) fn notice(&self) -> String {
         let hint = self.hint.as_ref().map_or_else(String::new, |hint| format!(" {}.", capital(hint.clone())));
         let mut notice = format!("Invalid setting: {}.{hint}", self.message);

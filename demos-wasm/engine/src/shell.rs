@@ -1,4 +1,4 @@
-//! The former name of [`player`](crate::player), with the former names of its items.
+//! Compatibility aliases for [`player`](crate::player) and its items.
 
 #![allow(deprecated, reason = "the whole module is deprecated")]
 
@@ -28,7 +28,7 @@ pub fn still(
     preview(entry, settings, ask, predict, run)
 }
 
-/// The former module of static previews.
+/// Compatibility aliases for static previews.
 pub mod still {
     pub use super::{Still, still};
 }

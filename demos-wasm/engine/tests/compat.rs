@@ -1,5 +1,5 @@
-//! Holds the engine to what has been released, as a crate that depends on nothing else. See `tests/compat/README.md` in the
-//! repository's root.
+//! Checks that the engine stays compatible with its released API, from a crate that has no other dependency. See
+//! `tests/compat/README.md` in the repository's root.
 
 #![allow(clippy::unwrap_used, reason = "a fixture that cannot be set up fails its test")]
 

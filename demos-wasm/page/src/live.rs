@@ -9,7 +9,7 @@ use crate::page;
 use crate::{family, open};
 use demos::page::{FigureFacts, Host, LiveDemo};
 
-/// The page around one figure.
+/// The DOM elements and the browser callback of one figure.
 struct Dom {
     figure: Element,
     root: Element,
@@ -31,7 +31,7 @@ pub(super) fn mount(figure: Element) -> Result<(), JsValue> {
     // The demo lives as long as the page.
     let slot: &'static RefCell<Option<LiveDemo<Dom>>> = Box::leak(Box::new(RefCell::new(None)));
     let callback = Closure::<dyn FnMut(JsValue)>::new(move |argument: JsValue| {
-        // Events that a patch itself causes, such as the blur of a removed field, are ignored.
+        // Ignore events that a DOM patch itself causes, such as the blur event of a removed field.
         if let Ok(mut live) = slot.try_borrow_mut()
             && let Some(live) = live.as_mut()
         {

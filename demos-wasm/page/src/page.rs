@@ -65,7 +65,7 @@ extern "C" {
     #[wasm_bindgen(js_name = demoIsCalm)]
     pub(super) fn is_calm() -> bool;
 
-    /// The input that names the arrangement which fits the scene's container; empty for an editor.
+    /// Returns the input that selects the arrangement that fits the scene's container; empty for an editor.
     #[wasm_bindgen(js_name = demoArrangement)]
     pub(super) fn arrangement(root: &Element) -> String;
 

@@ -4,15 +4,16 @@ use crate::put;
 use crate::view::Html;
 use crate::view::geometry::Point;
 
-/// The width of a diagram that is scaled to its box. On a phone, its units are then at least one pixel each.
+/// The width of a diagram that is scaled to fit its container. At this width, one unit is at least one pixel on a
+/// phone.
 pub(super) const FIT_WIDTH: i64 = 360;
 
 /// The size of one layer of a diagram.
 #[derive(Clone, Copy)]
 pub(super) enum Frame {
-    /// Scaled to its box. `left` is the x coordinate of the left edge.
+    /// A layer that is scaled to fit its container. `left` is the x coordinate of the left edge.
     Fit { left: i64, height: i64 },
-    /// Too large to fit, so it is drawn in pixels and scrolls.
+    /// A layer that is too large to fit its container, so it is drawn in pixels and scrolls.
     Scroll { width: i64, height: i64 },
 }
 

@@ -66,7 +66,7 @@ impl Folds {
     }
 }
 
-/// The first text of each kind.
+/// A snapshot of a demo's text, which keeps the first example of each kind of text.
 pub(super) struct TextSnapshot {
     heard: BTreeMap<String, String>,
     folds: Folds,

@@ -3,7 +3,7 @@
 use super::Problem;
 use super::syntax::{Form, Scanner, integer};
 
-/// The fields that decide the verdict, in the order of [`Event`]'s.
+/// The fields that affect the verdict, in the same order as in [`Event`].
 const FIELDS: [&str; 5] = ["process", "type", "f", "key", "value"];
 
 /// An invocation or a completion, not yet interpreted.
@@ -22,9 +22,9 @@ pub(super) struct Event<'a> {
 #[derive(Default)]
 pub(super) struct Events<'a> {
     pub(super) list: Vec<Event<'a>>,
-    /// Entries of the nemesis, the process that injects faults.
+    /// The number of entries from the nemesis, the process that injects faults.
     pub(super) nemesis: usize,
-    /// Log messages and continuation lines of errors.
+    /// The number of log messages and continuation lines of errors.
     pub(super) other_lines: usize,
 }
 
@@ -79,7 +79,8 @@ impl<'a> Events<'a> {
                     return Err(name.problem(format!("duplicate field `{}`", name.name())));
                 }
             } else if let Some(field) = FIELDS[3..].iter().find(|field| is_misspelled(name.name(), field)) {
-                // Tests add their own fields, but without these two optional ones the verdict would be wrong.
+                // Jepsen tests may add custom fields, but ignoring a misspelled `key` or `value` would produce a wrong
+                // verdict.
                 return Err(name.problem(format!("unknown field `{}`; did you mean `{field}`?", name.name())));
             }
         }
@@ -137,7 +138,7 @@ impl<'a> Events<'a> {
         }
         let function = scanner.next_form()?;
         let (mut key, mut value) = (None, None);
-        // After `:fail` and `:info`, the value and the error decide nothing, and they need not be EDN.
+        // After `:fail` and `:info`, the value and the error don't affect the verdict and may not be valid EDN.
         if matches!(stage.name(), "invoke" | "ok") {
             value = scanner.next_form()?;
             let last = scanner.input[scanner.offset..].trim();
@@ -182,7 +183,7 @@ fn has_prefix(line: &str, at: usize) -> bool {
     !line[..at].trim_matches([' ', '\t', '[']).is_empty()
 }
 
-/// Whether a line that isn't an event looks like a damaged one, and so must not be skipped.
+/// Whether a line that isn't an event looks like a malformed event, and so must not be skipped.
 fn resembles_event(line: &str) -> bool {
     let words: Vec<&str> = line.split_ascii_whitespace().collect();
     words.windows(3).any(|three| is_integer(three[0]) && matches!(three[2], ":read" | ":write" | ":cas"))
@@ -192,7 +193,7 @@ fn is_integer(word: &str) -> bool {
     !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Whether `name` is `field` with its letters swapped or in another case.
+/// Whether `name` differs from `field` only in letter order or case.
 fn is_misspelled(name: &str, field: &str) -> bool {
     name.len() == field.len()
         && field.bytes().all(|wanted| name.bytes().any(|byte| byte.to_ascii_lowercase() == wanted))

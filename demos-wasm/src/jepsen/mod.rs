@@ -43,7 +43,8 @@ pub struct Options {
     pub independent_keys: Option<bool>,
     /// The value that every key starts with. The default is nil.
     pub initial: Option<Literal>,
-    /// Whether a read that returns nil is valid in any state, as in Knossos. By default, it must have found nil.
+    /// Whether a read that returns nil is valid in any state, as in Knossos. By default, such a read is valid only if
+    /// the value was nil.
     pub ignore_nil_reads: bool,
 }
 
@@ -63,7 +64,7 @@ impl std::str::FromStr for Literal {
     }
 }
 
-/// Why a history can't be read.
+/// An error that occurred while reading a history.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Error {
@@ -104,7 +105,7 @@ pub struct Log<'a> {
 }
 
 impl<'a> Log<'a> {
-    /// The operations, with at least one among them.
+    /// The parsed history, which has at least one operation.
     pub fn history(&self) -> &History {
         &self.history
     }
@@ -193,7 +194,7 @@ fn parse<'a>(input: &'a str, options: &Options) -> Result<Log<'a>, Problem> {
     })
 }
 
-/// The line that holds a byte offset. Lines end with LF, CRLF or CR.
+/// The number of the line that contains a byte offset. Lines end with LF, CRLF or CR.
 fn line_at(input: &str, offset: usize) -> usize {
     let bytes = input.as_bytes();
     let ends_line =

@@ -7,7 +7,7 @@ use super::syntax::{Form, NIL};
 use super::{Problem, line_at};
 use crate::check::linearizability::{History, Key, Kind, Outcome, Value};
 
-/// Numbers distinct texts in order of appearance.
+/// Assigns a number to each distinct string, in order of first appearance.
 #[derive(Default)]
 pub(super) struct Interner {
     numbers: BTreeMap<String, u32>,
@@ -44,12 +44,12 @@ pub(super) struct Builder<'a> {
     pub(super) processes: Interner,
     pub(super) keys: Interner,
     pub(super) values: Interner,
-    /// By process.
+    /// The pending invocation of each process.
     pending: Vec<Option<Pending>>,
 }
 
 impl<'a> Builder<'a> {
-    /// `initial` is the canonical spelling of the value that every key starts with.
+    /// Creates a builder. `initial` is the canonical form of every key's initial value.
     pub(super) fn new(input: &'a str, has_independent_keys: bool, initial: String) -> Self {
         let mut builder = Self { input, has_independent_keys, ..Self::default() };
         builder.values.number(initial);
@@ -116,7 +116,8 @@ impl<'a> Builder<'a> {
         Ok(())
     }
 
-    /// The outcome of an `ok` or a `mismatch`. Whatever it repeats of the invocation must be the same.
+    /// Returns the outcome of an `ok` or `mismatch` event. Any key or value that the event repeats must match the
+    /// invocation.
     fn result(&mut self, event: &Event<'_>, pending: Pending) -> Result<Outcome, Problem> {
         let invoked = self.history.operations()[pending.operation].clone();
         let is_bare = invoked.kind != Kind::Read && event.value.as_ref().is_none_or(Form::is_nil);
@@ -166,7 +167,7 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// `anchor` is where to report a missing value.
+    /// Parses an operation's kind from its function and value. A missing value is reported at `anchor`.
     fn kind(&mut self, function: &str, value: Option<&Form<'_>>, anchor: &Form<'_>) -> Result<Kind, Problem> {
         match (function, value, value.and_then(Form::pair)) {
             ("read", ..) => Ok(Kind::Read),
@@ -197,8 +198,8 @@ fn function(form: &Form<'_>) -> Result<&'static str, Problem> {
 
 /// Whether the values are `[key value]` pairs, as `jepsen.independent` writes them.
 ///
-/// They are if every invocation has that shape. They also are if any read is invoked with `[key nil]`, which has no other meaning;
-/// the events that lack the shape are then reported as errors instead of being misread.
+/// Returns true if every invocation has that shape, or if any read is invoked with `[key nil]`, which has no other
+/// meaning. In the second case, events with a different shape are reported as errors instead of being misread.
 pub(super) fn has_independent_keys(events: &[Event<'_>]) -> bool {
     let mut all_have_shape = true;
     for event in events.iter().filter(|event| event.stage.name() == "invoke") {

@@ -18,7 +18,7 @@ pub(super) struct Form<'a> {
     pub(super) text: &'a str,
     /// Its byte offset in the input.
     pub(super) offset: usize,
-    /// A tag such as `#inst`, or nothing.
+    /// A tag such as `#inst`, or an empty string.
     tag: &'a str,
     shape: Shape<'a>,
 }
@@ -49,7 +49,7 @@ impl<'a> Form<'a> {
         matches!(self.shape, Shape::Atom(NIL | "null"))
     }
 
-    /// The elements of a sequence of exactly two.
+    /// The elements of a two-element sequence.
     pub(super) fn pair(&self) -> Option<(&Self, &Self)> {
         let Shape::Sequence(items) = &self.shape else { return None };
         let [first, second] = &items[..] else { return None };
@@ -61,7 +61,7 @@ impl<'a> Form<'a> {
         if let Shape::Map(entries) = self.shape { Some(entries) } else { None }
     }
 
-    /// A spelling that is the same for equal values, and different otherwise.
+    /// The canonical text of this value. Two values are equal exactly when their canonical texts are equal.
     pub(super) fn canonical(&self) -> String {
         let body = match &self.shape {
             Shape::Atom("null") => NIL.to_owned(),
@@ -85,14 +85,15 @@ fn spaced(forms: &[Form<'_>]) -> String {
     forms.iter().map(Form::canonical).collect::<Vec<_>>().join(" ")
 }
 
-/// Groups of `size` forms in sorted order.
+/// Splits the forms into groups of `size`, sorts the groups, and joins them with spaces.
 fn sorted(forms: &[Form<'_>], size: usize) -> String {
-    // A heap sorts in a tenth of the WASM code that `sort` takes.
+    // Sorting with a heap needs a tenth as much WebAssembly code as `sort`.
     let groups: std::collections::BinaryHeap<String> = forms.chunks(size).map(spaced).collect();
     groups.into_sorted_vec().join(" ")
 }
 
-/// One spelling for numbers that Clojure considers equal. Integers, floats and big decimals (`1.5M`) never equal each other.
+/// Normalizes a number, so that numbers that are equal in Clojure have the same text. Integers, floats and big decimals
+/// (`1.5M`) never equal each other.
 fn number(text: &str) -> Option<String> {
     let signed = text.strip_prefix('+').unwrap_or(text);
     match signed.strip_suffix('M') {
@@ -101,7 +102,8 @@ fn number(text: &str) -> Option<String> {
     }
 }
 
-/// One spelling for `3`, `+3` and the big integer `3N`. `None` for anything but an integer.
+/// Normalizes an integer, so that `3`, `+3` and the big integer `3N` have the same text. Returns `None` if `text` is
+/// not an integer.
 pub(super) fn integer(text: &str) -> Option<&str> {
     let text = text.strip_suffix('N').unwrap_or(text);
     let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
@@ -113,7 +115,8 @@ pub(super) fn integer(text: &str) -> Option<&str> {
     })
 }
 
-/// One spelling for `1.50`, `1.5` and `15e-1`. `None` for anything else, including integers, which differ from decimals.
+/// Normalizes a decimal, so that `1.50`, `1.5` and `15e-1` have the same text. Returns `None` for anything else,
+/// including integers, which never equal decimals.
 fn decimal(text: &str) -> Option<String> {
     let (sign, unsigned) = text.strip_prefix('-').map_or(("", text), |rest| ("-", rest));
     let (mantissa, exponent) = unsigned.split_once(['e', 'E']).unwrap_or((unsigned, "0"));
@@ -131,7 +134,7 @@ fn decimal(text: &str) -> Option<String> {
     })
 }
 
-/// Decodes escapes. One that is unknown or malformed is kept as written.
+/// Decodes escape sequences. Unknown or malformed sequences are kept as written.
 fn unescape(text: &str) -> String {
     let (mut decoded, mut rest) = (String::new(), text);
     while let Some((plain, escaped)) = rest.split_once('\\') {
@@ -143,7 +146,7 @@ fn unescape(text: &str) -> String {
     decoded + rest
 }
 
-/// The character that the text after a backslash stands for, and how many bytes of that text it takes.
+/// Decodes the escape sequence that follows a backslash. Returns the character and the number of bytes consumed.
 fn escape(text: &str) -> Option<(char, usize)> {
     let unit = |at: usize| u32::from_str_radix(text.get(at..at + 4)?, 16).ok();
     let letter = match text.chars().next()? {
@@ -169,7 +172,7 @@ fn escape(text: &str) -> Option<(char, usize)> {
 
 /// Reads forms one after another.
 pub(super) struct Scanner<'a> {
-    /// The input from its start, so that offsets are absolute, up to where reading must stop.
+    /// The input, truncated where scanning must stop. It always includes the start, so that offsets are absolute.
     pub(super) input: &'a str,
     pub(super) offset: usize,
     pub(super) is_json: bool,

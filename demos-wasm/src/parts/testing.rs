@@ -1,4 +1,4 @@
-//! A harness for the tests of the coordination demos: a run without cues that a test drives by hand.
+//! A test harness for the coordination demos: a run without cues that the test controls directly.
 
 use crate::demo_cluster::DemoCluster;
 use crate::demos::find_run;
@@ -58,9 +58,9 @@ pub(crate) fn assert_final_scene<D: Demo>(scenario: &str, expected: &[&str]) {
     }
 }
 
-/// Plays a mission like a reader: lets time pass until each hint appears, and then uses the given controls, which must be on the
-/// page. Time passes one second at a time, unless the current hint says to step through the events.
-/// Asserts that this completes the mission.
+/// Plays a mission as a reader would, and asserts that it is completed. Each step waits for a hint to appear and then
+/// uses the given controls, which must be on the page. Time advances one second at a time, unless the current hint says
+/// to step through the events.
 pub(crate) fn follow_hints(demo: &str, mission: &str, steps: &[(&str, &[&str])]) {
     let settings = Settings { scenario: Some(mission.to_owned()), ..Settings::default() };
     let mut shell = Player::new(find_run(demo).unwrap(), "f", settings, None).unwrap();

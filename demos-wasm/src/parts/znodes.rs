@@ -153,7 +153,8 @@ impl Tree {
         self.store.transact(&[], &[deletion]).map(|_| ()).map_err(|_| Refusal::Expired)
     }
 
-    /// Discards old versions of znodes, which only [`Tree::events_after`] reads. ZooKeeper keeps none either.
+    /// Discards old versions of znodes, which only [`Tree::events_after`] reads. ZooKeeper doesn't keep old versions
+    /// either.
     pub(crate) fn discard_history(&mut self) {
         // This fails only if nothing has changed since the last call.
         let _ = self.store.compact(self.revision());

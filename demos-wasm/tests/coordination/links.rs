@@ -1,4 +1,4 @@
-//! Shared links that once showed a wrong result. They were recorded with version 2 of each demo.
+//! Regression tests for shared links. The links were recorded with version 2 of each demo.
 
 use demos::demos::find_run;
 use demos::figure::Settings;

@@ -23,7 +23,7 @@ fn shared(figure: &'static dyn Figure) -> String {
     shell.fragment()
 }
 
-/// The link with another value in one field, or without the field.
+/// Returns the link with the field `name` set to `value`, or removed if `value` is `None`.
 fn with(link: &str, name: &str, value: Option<&str>) -> String {
     let fields = link.split(';').filter_map(|field| match field.split_once('=') {
         Some((key, _)) if key == name => value.map(|value| format!("{name}={value}")),
@@ -32,7 +32,7 @@ fn with(link: &str, name: &str, value: Option<&str>) -> String {
     fields.collect::<Vec<_>>().join(";")
 }
 
-/// Opens a link, and returns the notice that the reader sees and the link to what plays.
+/// Opens a link, and returns the notice that the reader sees and the link to the run that is actually played.
 fn open(figure: &'static dyn Figure, link: &str) -> (String, String) {
     let mut shell = Player::new(figure, "f", Settings::default(), None).unwrap();
     assert!(shell.restore(link), "{link}");
@@ -63,7 +63,7 @@ fn a_link_from_another_version_is_replayed_with_a_notice_otherwise() {
                 assert_eq!(played, link);
             }
         }
-        // Within a version, refactored state types don't make it another run.
+        // Within one version, a link still opens the same run after the state types are refactored.
         assert_eq!(open(figure, &with(&link, "fp", Some(&other_states))), (String::new(), link));
     }
 }
@@ -143,7 +143,7 @@ fn renewing_a_counterexample_searches_only_if_it_no_longer_violates_anything() {
     let mut shell = Player::new(figure, "raft-election", Settings::default(), None).unwrap();
     shell.handle("lab", "");
     assert!(shell.restore(&found) && shell.region("lamps").as_str().contains("broken"), "{found}");
-    // An option that the search would not choose shows that the author's own run is kept.
+    // The search would never choose this option value, so its presence shows that the author's run was preserved.
     let own = with(&with(&found, "v", Some("0")), "fp", None).replace(";scenario", ";heartbeat=49;scenario");
     assert!(migrate_link(figure, &own).unwrap().contains("heartbeat=49"));
 }

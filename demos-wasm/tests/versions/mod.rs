@@ -1,8 +1,9 @@
-//! A demo whose behavior changes must get a new version, so that no link plays a different run as if it were the same.
+//! Checks that a demo gets a new version whenever its behavior changes, so that an old link never silently plays a
+//! different run.
 //!
 //! `DEMO.txt` has a line for each guided run and mission: its id, the demo's version, and the two halves of a
-//! [fingerprint](demos::run::RunFingerprint) over many runs with random faults. Wording and pictures are not part of it.
-//! `DEMOS=lock UPDATE_GOLDEN=1 cargo test -p demos-wasm versions::` rewrites one demo's file.
+//! [fingerprint](demos::run::RunFingerprint) over many runs with random faults. The fingerprint doesn't cover wording
+//! or drawings. `DEMOS=lock UPDATE_GOLDEN=1 cargo test -p demos-wasm versions::` rewrites one demo's file.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
@@ -18,7 +19,8 @@ use demos::run::DemoRun;
 use demos::sim::{Fingerprint, Groups, Intervention, NodeId, Rng};
 
 const SCENARIO_SEEDS: u64 = 40;
-/// A mission starts from fixed settings and shares its protocol with the guided runs.
+/// The number of seeds per mission. A few are enough, because a mission starts from fixed settings and uses the same
+/// protocol as the guided runs.
 const MISSION_SEEDS: u64 = 4;
 const STEPS: usize = 400;
 
@@ -36,7 +38,7 @@ fn intervention(run: &DemoRun, generator: &mut Rng) -> Option<Intervention> {
         4 => Intervention::Pause(node),
         5 => Intervention::Resume(node),
         _ => {
-            // The order of the buttons is presentation.
+            // Button order only affects presentation, so it must not change the fingerprint.
             let mut commands: Vec<_> = run.requests(node).into_iter().map(|(command, _)| command).collect();
             commands.sort_unstable();
             Intervention::Request(node, *commands.get(draw(commands.len().max(1)))?)
@@ -44,7 +46,7 @@ fn intervention(run: &DemoRun, generator: &mut Rng) -> Option<Intervention> {
     })
 }
 
-/// The line for a guided run or a mission.
+/// Computes the golden file's line for a guided run or a mission.
 fn line(figure: &dyn Figure, scenario: &str, seeds: u64) -> String {
     let (mut events, mut states) = (Fingerprint::default(), Fingerprint::default());
     for seed in 0..seeds {

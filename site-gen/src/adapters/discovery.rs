@@ -19,7 +19,8 @@ use crate::{BuildOptions, Diagnostic};
 /// Folders that often hold a whole site, with its configuration.
 const SITE_FOLDERS: [&str; 5] = ["docs", "website", "book", "guide", "site"];
 
-/// Content folders that are recognized without any configuration: a path that must exist, and the folder.
+/// Content folders that are recognized without any configuration, as pairs of a path that must exist and the content
+/// folder that it implies.
 const CONTENT_FOLDERS: [(&str, &str); 3] =
     [("content", "content"), ("src/content/docs", "src/content/docs"), ("src/SUMMARY.md", "src")];
 
@@ -31,13 +32,13 @@ pub(crate) struct Discovery {
     pub(crate) rules: Rules,
     /// The content folder.
     pub(crate) content: PathBuf,
-    /// Problems of the configuration. If one is an error, `project` is incomplete and nothing may be published.
+    /// Diagnostics for the configuration. If any is an error, `project` is incomplete and nothing may be published.
     pub(crate) diagnostics: Vec<Diagnostic>,
     /// The configuration files that were looked for, whether or not they exist.
     pub(crate) files: Vec<PathBuf>,
 }
 
-/// Reads the project at the root that `options` name. `config` is its `site.toml`.
+/// Reads the project at the root given in `options`. `config` is the project's `site.toml`.
 pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
     let files = Files::new(options.root());
     let root = Folder { path: options.root().to_owned(), files: &files };
@@ -123,14 +124,15 @@ fn subfolder<'a>(root: &Folder<'a>, name: &str) -> Option<Folder<'a>> {
     Some(Folder { path: root.subfolder(name)?, files: root.files })
 }
 
-/// The nearest folder between the content and the root that has the configuration of a tool.
+/// The nearest folder between the content folder and the root that contains a generator's configuration.
 fn site_above<'a>(root: &Folder<'a>, content: &Path) -> Option<Folder<'a>> {
     let [content, top] = [content, &root.path].map(|path| path.canonicalize().unwrap_or_default());
     let between = content.strip_prefix(top).ok()?.ancestors().skip(1);
     between.filter_map(|name| subfolder(root, name.to_str()?)).find(is_site)
 }
 
-/// The only one of [`SITE_FOLDERS`] that holds a site, if the root has neither a configuration nor a content folder.
+/// The folder in [`SITE_FOLDERS`] that contains a site. Returns `None` unless there is exactly one, and the root has
+/// neither a configuration nor a content folder.
 fn site_below<'a>(root: &Folder<'a>, has_site_toml: bool) -> Option<Folder<'a>> {
     let content = content_folder(root, has_site_toml);
     if is_site(root) || content != root.path && content.is_dir() {
@@ -154,7 +156,8 @@ fn content_folder(folder: &Folder<'_>, has_site_toml: bool) -> PathBuf {
             name => folder.subfolder(&linked_path("", name)),
         }
     });
-    // A `site.toml` implies `content/`. Without one, or with a tool that says so, a folder of Markdown is a site.
+    // A `site.toml` implies `content/`. The folder itself can be the content only if there is no `site.toml`, or if the
+    // detected generator keeps its pages there.
     let is_site = || !has_site_toml || detect(folder).any(|found| found.has_pages_here);
     named
         .or_else(|| conventional_content(folder))
@@ -162,7 +165,7 @@ fn content_folder(folder: &Folder<'_>, has_site_toml: bool) -> PathBuf {
 }
 
 fn conventional_content(folder: &Folder<'_>) -> Option<PathBuf> {
-    // A symbolic link may lead anywhere the owner likes, but not to something hidden in the project.
+    // A symbolic link may point outside the project, but not to a hidden path inside it.
     let is_hidden = |path: &Path| {
         let [root, real] = [&folder.path, path].map(|path: &Path| path.canonicalize().unwrap_or_default());
         real.starts_with(root) && !folder.contains(path)
@@ -177,7 +180,7 @@ fn conventional_content(folder: &Folder<'_>) -> Option<PathBuf> {
     Some(folder.join(if has_only_english { "content/en" } else { name }))
 }
 
-/// Runs the adapters, and adds what applies to every project.
+/// Runs the adapters, and then applies the settings that are common to all projects.
 fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> (Project, Vec<Generator>) {
     let mut loaded = Vec::new();
     for adapter in ADAPTERS {
@@ -189,7 +192,7 @@ fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> (Project, Vec<
     let mut project = projects.into_iter().reduce(merge).unwrap_or_else(|| plain_repository::load(site));
     project.layout.tool_folder = Some(site.folder.path.clone()).filter(|folder| *folder != site.root.path);
     diagnostics.extend(unknown_language(site, &project));
-    // Templates of new projects say English, whatever the pages are later written in.
+    // Project templates default to English, so that setting says nothing about the actual language of the pages.
     project.metadata.language.take_if(|tag| !language::is_tag(tag) || tag.starts_with("en"));
     project.dialect.has_formulas |=
         project.includes.tex_macros.get_or_insert_with(|| site.folder.join("macros.tex")).exists();

@@ -34,7 +34,7 @@ const FILES: &[&str] = &["docusaurus.config", "website/docusaurus.config", "side
 /// The folder below `i18n/<language>/` that holds a language's versions.
 const TRANSLATED_DOCS: &str = "docusaurus-plugin-content-docs";
 
-/// Parts of the names of plugins that we read, or that are known not to hide pages.
+/// Substrings that identify plugins that are either supported or known not to hide pages.
 const KNOWN_PLUGINS: [&str; 6] = ["client-redirects", "content-", "ideal-image", "pwa", "sass", "search"];
 
 const SIDEBAR: Format = Format {
@@ -134,7 +134,7 @@ fn content_folder(folder: &Folder<'_>, scripts: &Scripts) -> Option<String> {
     })
 }
 
-/// Reads what decides which files are published, and adds the static folders to the project.
+/// Reads the settings that determine which files are published, and adds the static folders to the project.
 fn generator(
     site: &Located<'_>,
     scripts: &Scripts,
@@ -216,7 +216,7 @@ fn report_unread_folders(
     diagnostics: &mut Vec<Diagnostic>,
 ) {
     const MOVE: &str = "move it into the content folder";
-    // Further plugins name their folders in `path`.
+    // Additional plugins specify their folders in `path`.
     let of_plugins =
         scripts.texts("path").map(|path| path.trim_start_matches("./")).filter(|path| is_plain(path));
     let mut unread: BTreeMap<_, _> =
@@ -277,7 +277,7 @@ fn sidebar(scripts: &Scripts) -> Option<Sidebar> {
     reader.finish()
 }
 
-/// The labels of sidebars in the navigation bar: by id, or by the last segment of the URL that an item leads to.
+/// The navigation bar's labels for sidebars, keyed by sidebar id or by the last segment of the item's URL.
 fn navbar_labels(script: &Script) -> impl Iterator<Item = (&str, &str)> {
     javascript::objects(script.values("navbar").next().unwrap_or_default()).filter_map(|item| {
         let key = ["sidebarId", "to"].iter().find_map(|key| javascript::text(item, key))?;

@@ -28,7 +28,7 @@ pub(super) const NAME: &str = "Jekyll";
 pub(super) struct Jekyll;
 
 impl Adapter for Jekyll {
-    /// The pages are among the project's other files, so the configuration says nothing about their folder.
+    /// Jekyll keeps its pages among the project's other files, so the configuration doesn't name a content folder.
     fn detect(&self, folder: &Folder<'_>) -> Detection {
         Detection { has_pages_here: folder.has(CONFIG), ..Detection::default() }
     }
@@ -39,10 +39,11 @@ impl Adapter for Jekyll {
         diagnostics.extend(settings.errors());
         let mut project = Project::for_tool(Syntax::default());
         project.dialect.has_macros = true;
-        // Many repositories have this file only to choose a theme for GitHub Pages, next to a docsify site.
+        // Sidebar pages stay enabled, because many docsify sites have a `_config.yml` only to choose a GitHub Pages
+        // theme.
         project.navigation.ignores_sidebar_pages = false;
         project.links.absent = generated(&["sitemap.xml"]);
-        // Another content folder is not the site that this configuration describes.
+        // This configuration describes only the folder that contains it, not a different content folder.
         let is_own_folder = site.content == site.folder.path;
         let exclusions =
             Vec::from_iter(is_own_folder.then(|| exclusion(site, &settings, diagnostics)).flatten());
@@ -71,7 +72,7 @@ struct JekyllPublisher {
     /// The name of the configuration file.
     file: String,
     settings: Value,
-    /// Whether the content is the folder that Jekyll reads.
+    /// Whether the content folder is the folder that Jekyll reads.
     is_own_folder: bool,
 }
 
@@ -96,7 +97,7 @@ impl JekyllPublisher {
             }
             _ => {}
         }
-        // These two are the navigation of a docsify site.
+        // `_sidebar.md` and `_navbar.md` are kept because they define the navigation of a docsify site.
         let name = source.path.name();
         if self.is_own_folder
             && name.starts_with('_')
@@ -141,7 +142,8 @@ impl JekyllPublisher {
             .any(|entry| entry.trim_matches('/').rsplit('/').next() == Some(name))
     }
 
-    /// The value that `defaults` gives to a page. The longest path counts, and then the last entry.
+    /// The value of `key` that `defaults` assigns to a page. The entry with the longest path wins; in a tie, the last
+    /// entry wins.
     fn default_value(&self, source: &Source<'_>, collection: Option<&str>, key: &str) -> Option<&Value> {
         let entries = values::list(&self.settings["defaults"]).iter().filter(|_| self.is_own_folder);
         let matching = entries.filter_map(|entry| {
@@ -156,7 +158,7 @@ impl JekyllPublisher {
         matching.max_by_key(|(length, _)| *length).map(|(_, value)| value)
     }
 
-    /// The file that Jekyll writes; `None` where a pattern decides.
+    /// The path of the file that Jekyll writes; `None` if it depends on a permalink pattern.
     fn url(&self, source: &Source<'_>, permalink: Option<&str>, collection: Option<&str>) -> Option<String> {
         let style = self.settings["permalink"].as_str().unwrap_or_default();
         let stem = without_extension(source.path.as_str());

@@ -71,12 +71,13 @@ impl Adapter for MdBook {
     }
 }
 
-/// mdBook copies every file that is not a chapter. Unlike mdBook, we also publish the chapters that the summary lacks.
+/// The publishing rules of mdBook, which copies every file that is not a chapter. Unlike in mdBook, chapters that are
+/// missing from the summary are also published.
 #[derive(Debug)]
 struct MdBookPublisher {
     /// Whether `README.md` is written as `index.html`.
     renames_readme: bool,
-    /// The chapters and folders that have their own search setting, and its value.
+    /// The chapters and folders that override the search setting, each with its value.
     search: Vec<(String, bool)>,
 }
 

@@ -1,7 +1,7 @@
-//! One adapter per generator. Each reads its tool's configuration and returns a plain [`Project`], and the rules
-//! that say which files the tool publishes.
+//! One adapter per generator. Each adapter reads its generator's configuration and returns a plain [`Project`], along
+//! with the rules for which files the generator publishes.
 //!
-//! To support another tool, add a module that implements [`Adapter`] and list it in [`ADAPTERS`].
+//! To support another generator, add a module that implements [`Adapter`] and list it in [`ADAPTERS`].
 
 mod discovery;
 mod docusaurus;
@@ -28,7 +28,8 @@ use self::shared::settings::Settings;
 use crate::Diagnostic;
 use crate::site::project::Project;
 
-/// If a project has the configuration of several tools, the first one in this list sets the conventions.
+/// All adapters, in order of precedence. If a project is configured for several tools, the first match sets the
+/// conventions.
 const ADAPTERS: &[&dyn Adapter] = &[
     &starlight::Starlight,
     &docusaurus::Docusaurus,
@@ -41,7 +42,7 @@ const ADAPTERS: &[&dyn Adapter] = &[
 
 /// Reads projects that were written for one tool.
 trait Adapter {
-    /// Looks for the tool's configuration in a folder. Several folders may be tried, so this reports nothing.
+    /// Looks for the tool's configuration in a folder. Reports no diagnostics, because several folders may be tried.
     fn detect(&self, folder: &Folder<'_>) -> Detection;
 
     /// Reads the project once its folders are known. Returns `None` if it was not written for this tool.
@@ -55,20 +56,21 @@ trait Adapter {
 struct Detection {
     /// The main configuration file, if the folder has one.
     config: Option<PathBuf>,
-    /// Whether `config` has a name that other programs use too, so that it does not mark a site by itself.
+    /// Whether other programs use the same file name as `config`, so that the file alone does not identify a site.
     is_ambiguous: bool,
-    /// Whether the configuration cannot be parsed, so that the location of the content is unknown.
+    /// Whether the configuration cannot be parsed, in which case the content folder is unknown.
     is_broken: bool,
     /// The content folder that the configuration names, as written.
     named_content: Option<String>,
-    /// Whether the pages are in this very folder, unless the configuration names another.
+    /// Whether the pages are in the same folder as the configuration, unless the configuration names another folder.
     has_pages_here: bool,
     /// The tool's default content folders. The first one that exists is used.
     default_content: &'static [&'static str],
 }
 
 impl Detection {
-    /// For a tool that is configured in YAML, TOML or JSON. Empty if none of its files exists.
+    /// The detection result for a tool that is configured in YAML, TOML or JSON. It is empty if none of the tool's
+    /// files exists.
     fn of(
         settings: &Settings,
         named_content: Option<String>,
@@ -79,7 +81,7 @@ impl Detection {
         Self { config: Some(file.path.clone()), is_broken, named_content, default_content, ..Self::default() }
     }
 
-    /// For a tool that is configured in JavaScript. Empty if it has no main script.
+    /// The detection result for a tool that is configured in JavaScript. It is empty if there is no main script.
     fn of_scripts(scripts: &Scripts) -> Self {
         let is_broken = scripts.errors().next().is_some();
         Self { config: scripts.main_path().map(Path::to_owned), is_broken, ..Self::default() }

@@ -18,7 +18,7 @@ use crate::{Diagnostic, Severity};
 const CONFIGS: [&str; 8] =
     ["_config", "astro.config", "book", "config", "docusaurus.config", "hugo", "mkdocs", "zensical"];
 
-/// A repository that may contain such projects.
+/// A repository that may contain nested projects of other generators.
 #[derive(Debug)]
 pub(super) struct Nested {
     pub(super) root: PathBuf,
@@ -59,7 +59,7 @@ impl Nested {
         }
     }
 
-    /// The folders that have pages, and a file or folder with the name of a configuration.
+    /// The folders that contain both pages and a file or folder named like a generator's configuration.
     fn candidates<'a>(&self, sources: &'a [Source<'_>]) -> BTreeSet<&'a str> {
         let pages = sources.iter().filter(|source| source.path.is_markdown());
         let mut folders: BTreeSet<_> = pages.flat_map(|page| folders_above(page.path.as_str())).collect();
@@ -77,7 +77,8 @@ impl Nested {
         folders
     }
 
-    /// The verdicts on the files that a project does not publish, by their locations; `None` if that cannot be decided.
+    /// The verdicts on the files that a nested project does not publish, keyed by location; `None` if they cannot be
+    /// determined.
     fn verdicts(&self, found: &Discovery, outer: &Context<'_>) -> Option<BTreeMap<PathBuf, Verdict>> {
         let has_errors =
             |problems: &[Diagnostic]| problems.iter().any(|problem| problem.severity == Severity::Error);
@@ -89,7 +90,7 @@ impl Nested {
         let mut verdicts = found.rules.verdicts(&sources, &mut context);
         let restricted = sources.iter().filter_map(|source| {
             let verdict = match verdicts.remove(&source.path)? {
-                // Its original URL belongs to another site.
+                // The page's original URLs belong to the nested site, not to this one.
                 Verdict::Page(mut page) => {
                     page.original_urls.clear();
                     Some(Verdict::Page(page.clone())).filter(|_| page != Default::default())
@@ -104,7 +105,7 @@ impl Nested {
     }
 }
 
-/// Says how the project in `folder` is treated, and how to build it by itself.
+/// Returns a diagnostic that explains how the project in `folder` is treated, and how to build it separately.
 fn report(folder: &str, generator: &str, is_evaluated: bool) -> Diagnostic {
     let hint = format!("to build that project by itself, run `site-gen` in `{folder}`");
     let problem = |what: &str| {

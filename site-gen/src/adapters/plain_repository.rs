@@ -1,23 +1,24 @@
-//! A project without the configuration of any generator, and what any repository says about itself.
+//! Defaults for a project that has no generator configuration, and metadata that can be read from any repository.
 
 use super::shared::files::{Folder, Located};
 use crate::site::project::Project;
 
-/// The longest name that can serve as a title, in bytes.
+/// The maximum length of a name that is used as a title, in bytes.
 const NAME_MAX: usize = 64;
 
 /// Package manifests, and the JSON pointer to the name in each.
 const MANIFESTS: [(&str, &str); 3] =
     [("package.json", "/name"), ("Cargo.toml", "/package/name"), ("pyproject.toml", "/project/name")];
 
-/// The project that applies when no adapter does.
+/// Returns the default project, which is used when no adapter matches.
 pub(super) fn load(site: &Located<'_>) -> Project {
     let mut project = Project::default();
     project.pages.skips_non_documentation = site.is_whole_folder();
     project
 }
 
-/// The name of the project's package, or else of its folder. A site with a `site.toml` is the same in any folder.
+/// The name of the project's package, or else of its folder. The folder name is not used if there is a `site.toml`, so
+/// that the output doesn't depend on the project's location.
 pub(super) fn name(root: &Folder<'_>, has_site_toml: bool) -> Option<String> {
     let read = |name: &str| root.file_at(&root.join(name));
     let package = MANIFESTS.into_iter().find_map(|(file, pointer)| {

@@ -1,4 +1,5 @@
-//! Decides which files are published: those that every generator of the project publishes, and that `site.toml` does not withhold.
+//! Decides which files are published. A file is published if all of the project's generators publish it and `site.toml`
+//! does not withhold it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -27,7 +28,7 @@ const BACKUP: &str = "it is an editor's backup";
 /// The rules that decide which files of a project are published.
 #[derive(Debug, Default)]
 pub(crate) struct Rules {
-    /// The first one gives the pages their original URLs. Each can withhold a file.
+    /// The project's generators. The first determines the pages' original URLs, and any of them can withhold a file.
     pub(super) generators: Vec<Generator>,
     /// The entries of `[withhold]`.
     pub(super) withhold: Vec<Exclusion>,
@@ -40,7 +41,7 @@ pub(crate) struct Rules {
 pub(crate) struct Selected {
     pub(crate) selection: Selection,
     pub(crate) static_files: Vec<StaticFile>,
-    /// If one is an error, nothing may be published.
+    /// The diagnostics from selecting files. If any is an error, nothing may be published.
     pub(crate) diagnostics: Vec<Diagnostic>,
 }
 
@@ -151,14 +152,15 @@ impl Rules {
         }
         let own: Vec<_> =
             sources.iter().filter_map(|source| Some((source, self.own_verdict(source)?))).collect();
-        // The owner has decided, so there is nothing to report about these files.
+        // These files are withheld regardless of the generator, so their diagnostics are irrelevant.
         let names: BTreeSet<_> = own.iter().map(|(source, _)| source.name()).collect();
         context.diagnostics.retain(|problem| !names.contains(&problem.file));
         verdicts.extend(own.into_iter().map(|(source, verdict)| (source.path.clone(), verdict)));
         verdicts
     }
 
-    /// The verdict on a file that is withheld in any project.
+    /// The verdict on a file that is withheld regardless of the generator: a backup file, or a file listed in
+    /// `[withhold]`.
     fn own_verdict(&self, source: &Source<'_>) -> Option<Verdict> {
         let backup = is_backup(source.path.as_str()).then(|| Verdict::withheld(BACKUP));
         backup.or_else(|| self.withhold.iter().find_map(|exclusion| exclusion.verdict(source, false)))
@@ -204,7 +206,7 @@ fn generator_verdicts(generator: &Generator, sources: &[Source<'_>], context: &m
     verdicts
 }
 
-/// The files of a static folder, each with its URL as its path. They are not read yet.
+/// Lists the files of a static folder without reading them. Each file's path is its URL.
 fn static_sources(Mount { target, source }: &Mount) -> Vec<Source<'static>> {
     let is_visible = |entry: &DirEntry| {
         entry.depth() == 0 || !is_hidden(entry.file_name()) && !entry.path().join(MARKER).exists()

@@ -67,7 +67,8 @@ impl Adapter for VitePress {
     }
 }
 
-/// The `.vitepress` folder that belongs to the content: inside it, or above it in the project.
+/// The `.vitepress` folder for the content, which is either in the content folder or in one of its parents within the
+/// project.
 fn own_folder(site: &Located<'_>) -> Option<PathBuf> {
     let candidates =
         [site.content.join(FOLDER), site.folder.join("docs/.vitepress"), site.folder.join(FOLDER)];

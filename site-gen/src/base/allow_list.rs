@@ -1,4 +1,4 @@
-//! The other hosts that pages may load from: the `[allow]` table of `site.toml`.
+//! The external hosts that pages may load resources from, as listed in the `[allow]` table of `site.toml`.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -68,13 +68,13 @@ impl Resource {
     }
 }
 
-/// A scheme, a host and a port. It contains no character that has a meaning in a policy.
+/// A scheme, a host and a port. An origin contains no characters that are special in a Content Security Policy.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Origin {
     scheme: &'static str,
-    /// In lowercase. A leading `*.` stands for any subdomain.
+    /// The host, in lowercase. A leading `*.` matches any subdomain.
     host: String,
-    /// `None` for the scheme's default port.
+    /// The port; `None` for the scheme's default port.
     port: Option<u16>,
 }
 
@@ -154,7 +154,7 @@ pub(crate) fn with_scheme(url: &str) -> String {
     if url.starts_with("//") { format!("https:{url}") } else { url.to_owned() }
 }
 
-/// The origins that the owner allows for each kind of resource.
+/// The origins that the site's owner allows for each kind of resource.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct AllowList(BTreeSet<(Resource, Origin)>);
 
@@ -178,7 +178,8 @@ impl AllowList {
             && Origin::of(url).is_some_and(|to| self.origins(resource).any(|origin| origin.covers(&to)))
     }
 
-    /// Describes a request to another host if the policy blocks it. `trusts_raw_html` is the setting of that name.
+    /// Describes a request to another host if the policy blocks it. `trusts_raw_html` is the value of the setting with
+    /// that name.
     pub(crate) fn blocked(&self, resource: Resource, url: &str, trusts_raw_html: bool) -> Option<Blocked> {
         let origin = Origin::of(url)?;
         let is_trusted = trusts_raw_html
@@ -232,7 +233,7 @@ impl Blocked {
         format!("{} from another host is not loaded; to allow it, {}", self.resource.noun(), self.remedy())
     }
 
-    /// The group that requests with the same remedy are reported in.
+    /// The key for grouping blocked requests that have the same remedy.
     pub(crate) fn cause(&self) -> String {
         format!("{} from {}", self.resource.key(), self.origin)
     }

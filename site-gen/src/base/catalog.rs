@@ -10,11 +10,12 @@ use demos::player::Preview;
 use super::guard::catch_panic;
 use super::hash::{Key, Parts};
 
-/// A source of demos: the built-in ones, or a pack. All operations are deterministic.
+/// A source of demos: either the built-in demos or a pack. All operations are deterministic.
 pub(crate) trait Provider: Send + Sync {
-    /// Describes its demos.
+    /// The manifests of this provider's demos.
     fn manifests(&self) -> &[Manifest];
-    /// Checks what a fence asks for. If this finds no errors, [`Provider::preview`] and [`Provider::duration`] can be called.
+    /// Validates a demo fence's request. If there are no errors, [`Provider::preview`] and [`Provider::duration`] can
+    /// be called.
     fn validate(&self, request: &Request) -> Result<Validation, Failure>;
     /// Renders the static preview.
     fn preview(&self, request: &Request) -> Result<Preview, Failure>;
@@ -26,11 +27,11 @@ pub(crate) trait Provider: Send + Sync {
     fn migrate(&self, request: &Request) -> Result<Migration, Failure>;
     /// The name of the module that runs a demo in the browser.
     fn family(&self, id: &str) -> &str;
-    /// A hash of its code, for cache keys. `None` for code that is part of this program.
+    /// A hash of the provider's code, for cache keys; `None` if the code is part of this program.
     fn fingerprint(&self) -> Option<Key>;
 }
 
-/// Why a provider could not complete an operation.
+/// The error from a failed provider operation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Failure {
     pub(crate) message: String,
@@ -65,7 +66,7 @@ impl Demo {
         self.provider.fingerprint().is_none()
     }
 
-    /// A text for cache keys, which changes whenever the demo's code does.
+    /// A string for cache keys that changes whenever the demo's code changes.
     pub(crate) fn key(&self) -> String {
         format!("{} {:?}", self.id(), self.provider.fingerprint())
     }
@@ -77,11 +78,11 @@ impl fmt::Debug for Demo {
     }
 }
 
-/// The built-in demos, followed by those of the site's packs.
+/// The built-in demos, followed by the demos from the site's packs.
 #[derive(Debug, Clone)]
 pub(crate) struct Catalog {
     demos: Vec<Demo>,
-    /// The packs that could not be loaded. Their demos are unknown.
+    /// The errors for packs that could not be loaded, and whose demos are therefore unknown.
     failures: Vec<Failure>,
 }
 
@@ -97,7 +98,7 @@ impl Catalog {
         &CATALOG
     }
 
-    /// Adds a provider's demos. The caller has checked that their ids are new.
+    /// Adds a provider's demos. The caller must ensure that their ids are not already in use.
     pub(crate) fn add(&mut self, provider: Arc<dyn Provider>) {
         let indexes = 0..provider.manifests().len();
         self.demos.extend(indexes.map(move |index| Demo { provider: Arc::clone(&provider), index }));

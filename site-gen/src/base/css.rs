@@ -18,7 +18,7 @@ pub(crate) struct Reference<'a> {
 
 /// The references of a style sheet, in order. Comments and other strings are skipped.
 pub(crate) fn references(css: &str) -> Vec<Reference<'_>> {
-    // For each open parenthesis, whether it belongs to `image-set` or a prefixed form of it.
+    // For each open parenthesis, whether it belongs to `image-set` or a vendor-prefixed variant.
     let mut functions: Vec<bool> = Vec::new();
     let mut found = Vec::new();
     let (mut at, mut rule) = (0, "");
@@ -103,7 +103,7 @@ pub(crate) struct Declaration {
     pub(crate) value: String,
 }
 
-/// The declarations in the innermost blocks of a style sheet. Braces in strings are not recognized as text.
+/// The declarations in the innermost blocks of a style sheet. Braces inside strings are mistaken for block delimiters.
 pub(crate) fn declarations(css: &str) -> Vec<Declaration> {
     let css = minify::css(css);
     let mut found = Vec::new();

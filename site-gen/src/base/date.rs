@@ -14,7 +14,7 @@ use super::error::Error;
 /// The standard variable for reproducible builds: seconds since 1970.
 const VARIABLE: &str = "SOURCE_DATE_EPOCH";
 
-/// The forms that are tried after RFC 3339 and RFC 2822.
+/// The date formats to try after RFC 3339 and RFC 2822.
 const FORMATS: [&str; 9] = [
     "%Y-%m-%d %H:%M:%S%.f %z",
     "%Y-%m-%d %H:%M:%S%.f %:z",
@@ -27,10 +27,10 @@ const FORMATS: [&str; 9] = [
     "%a %b %e %H:%M:%S %Y",
 ];
 
-/// The moment that decides which pages are scheduled or expired.
+/// The point in time that determines which pages are scheduled or expired.
 ///
-/// It is parsed from a date such as `2030-01-31`, or a date and a time such as `2030-01-31T09:00:00+01:00`. The default time zone
-/// is UTC.
+/// It is parsed from a date such as `2030-01-31`, or a date and a time such as `2030-01-31T09:00:00+01:00`. The default
+/// time zone is UTC.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BuildDate(Timestamp);
 
@@ -83,7 +83,7 @@ impl Clock {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct PageDate {
     pub(crate) instant: Timestamp,
-    /// As it was written. URLs use this form.
+    /// The date and time as written, without time zone conversion. URLs use this form.
     pub(crate) local: DateTime,
 }
 

@@ -7,12 +7,12 @@ use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use regex_automata::meta::Regex;
 use regex_automata::util::syntax;
 
-/// The most patterns in a list.
+/// The maximum number of patterns in a list.
 const PATTERNS_MAX: usize = 2_000;
-/// The longest pattern, in bytes.
+/// The maximum length of a pattern, in bytes.
 const BYTES_MAX: usize = 1_024;
 
-/// Stands for `**` inside a name while `globset` translates the rest.
+/// A placeholder for `**` inside a name, used while `globset` translates the rest of the pattern.
 const ANYTHING: &str = "\u{1}";
 
 /// The syntax in which patterns are written.
@@ -20,9 +20,9 @@ const ANYTHING: &str = "\u{1}";
 pub(crate) enum PatternSyntax {
     /// The lines of a `.gitignore`, with `!` to include a file again.
     Gitignore,
-    /// `*` stays within a name, `**` does not, and `{a,b}` is a choice.
+    /// A glob in which `*` doesn't match `/`, `**` does, and `{a,b}` matches either alternative.
     Glob,
-    /// The same, ignoring case.
+    /// Like `Glob`, but case-insensitive.
     CaselessGlob,
     /// `*` also matches `/`, and braces are ordinary characters.
     Fnmatch,
@@ -51,7 +51,7 @@ enum Matcher {
 }
 
 impl Patterns {
-    /// Compiles patterns. Nothing is dropped: a list that is too long is an error.
+    /// Compiles a list of patterns. A list that is too long is an error rather than being truncated.
     pub(crate) fn new(syntax: PatternSyntax, patterns: Vec<String>) -> Result<Self, PatternError> {
         let error = |pattern: &str, reason: String| PatternError {
             pattern: pattern.chars().take(80).collect(),
@@ -93,7 +93,7 @@ impl Patterns {
         Ok(Self { source: (syntax, patterns), matcher })
     }
 
-    /// Each pattern by itself, with its text. Negations and comments are skipped.
+    /// Iterates over the patterns, each as its text and a separate matcher. Negations and comments are skipped.
     pub(crate) fn each(&self) -> impl Iterator<Item = (&str, Self)> {
         let (syntax, patterns) = &self.source;
         let is_skipped = move |pattern: &str| {

@@ -94,7 +94,7 @@ pub(crate) fn declared(name: &str, said: Option<&str>) -> Option<String> {
     (is_formed && (first != "en" || is_tag(name))).then(|| tag.to_owned())
 }
 
-/// A warning if `tag` does not have the form of a BCP 47 tag, or names a country instead of its language.
+/// Returns a warning if `tag` is not a well-formed BCP 47 tag, or is a country code instead of a language code.
 pub(crate) fn check(tag: &str, rule: Rule, file: &str) -> Option<Diagnostic> {
     let first = tag.split(['-', '_']).next()?.to_lowercase();
     let country = COUNTRIES.iter().find(|(country, _)| *country == first).map(|(_, language)| *language);

@@ -1,8 +1,9 @@
-//! Explains syntax errors that are caused by a character that is invisible, or looks like the one that was meant.
+//! Explains syntax errors that are caused by an invisible character, or by a character that looks like the intended
+//! one.
 
 use super::diagnostic::Diagnostic;
 
-/// The name of a character that word processors and web pages put in place of plain syntax, and how to fix it.
+/// The name and fix for a character that word processors and web pages substitute for an ASCII character.
 fn lookalike(character: char) -> Option<(&'static str, &'static str)> {
     Some(match character {
         '\u{a0}' | '\u{202f}' => ("a no-break space", "replace it with an ordinary space"),
@@ -22,7 +23,8 @@ fn lookalike(character: char) -> Option<(&'static str, &'static str)> {
     })
 }
 
-/// Moves a syntax error in `text` to a lookalike on its line, and names that. Returns any other error unchanged.
+/// If the line of a syntax error in `text` contains a lookalike character, points the error at that character and names
+/// it. Otherwise, returns the error unchanged.
 pub(crate) fn explain(error: Diagnostic, text: &str) -> Diagnostic {
     let Some(number) = error.place.as_ref().map(|place| place.line - 1) else { return error };
     let start: usize = text.split_inclusive('\n').take(number).map(str::len).sum();
@@ -36,7 +38,7 @@ pub(crate) fn explain(error: Diagnostic, text: &str) -> Diagnostic {
 /// The first lookalike that is not part of a string, a comment or an unquoted phrase.
 fn in_syntax(line: &str) -> Option<(usize, char)> {
     let (mut quote, mut is_value) = (None, false);
-    // The words of the value so far, since its last punctuation mark.
+    // Whether the value has any words since its last punctuation mark.
     let mut has_words = false;
     for (at, character) in line.char_indices() {
         match character {

@@ -1,4 +1,4 @@
-//! Building blocks that know nothing about Markdown or sites. Every other layer may import them.
+//! Building blocks that don't depend on Markdown or sites. Every other layer may import them.
 
 pub(crate) mod allow_list;
 pub(crate) mod catalog;

@@ -3,7 +3,8 @@
 /// Defines [`RuleId`] and [`RULES`] from one list.
 macro_rules! rules {
     ($($variant:ident = $name:literal,)*) => {
-        /// A rule. [`Diagnostic`](crate::Diagnostic) holds its name, which is the stable, public form.
+        /// Identifies a rule. [`Diagnostic`](crate::Diagnostic) stores the rule's name instead, because names are the
+        /// stable public form.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         pub(crate) enum RuleId {
             $($variant,)*

@@ -10,7 +10,7 @@ use super::diagnostic::{Diagnostic, Place};
 /// The maximum number of bytes examined to guess an encoding.
 const SAMPLE_MAX: usize = 64 << 10;
 
-/// Why a file has no text.
+/// An error from reading or decoding a text file.
 #[derive(Debug)]
 pub(crate) enum ReadError {
     Io(io::Error),
@@ -79,7 +79,7 @@ fn not_utf8(bytes: &[u8]) -> ReadError {
     ReadError::after(&String::from_utf8_lossy(valid), &String::from_utf8_lossy(rest), message)
 }
 
-/// Changes the text of a file that [`decode`] accepts. Its encoding, byte order mark and line endings stay as they are.
+/// Edits the text of a file that [`decode`] accepts, preserving its encoding, byte order mark and line endings.
 pub(crate) fn edit(bytes: &[u8], change: impl FnOnce(String) -> String) -> Vec<u8> {
     let encoding = Encoding::for_bom(bytes).map_or(encoding_rs::UTF_8, |(encoding, _)| encoding);
     let text = change(encoding.decode_without_bom_handling(bytes).0.into_owned());
@@ -105,7 +105,7 @@ fn decode_utf16(encoding: &'static Encoding, bytes: &[u8]) -> Result<String, Rea
     }
 }
 
-/// Recognizes the encodings that could pass for UTF-8 or UTF-16 and turn into garbage.
+/// Detects unsupported encodings that could be mistaken for UTF-8 or UTF-16 and decoded as garbage.
 fn unsupported_unicode(bytes: &[u8]) -> Option<&'static str> {
     if bytes.starts_with(b"\xFF\xFE\0\0") || bytes.starts_with(b"\0\0\xFE\xFF") {
         return Some("UTF-32");

@@ -41,7 +41,7 @@ pub(crate) fn parse(file: &str, text: &str, format: Format) -> Result<Map<String
         Ok(_) => ("expected keys and values".to_owned(), 0),
         Err(failure) => failure,
     };
-    // The position is part of the diagnostic.
+    // Remove the position from the message, because the diagnostic already includes it.
     let reason = reason.lines().next().and_then(|line| line.split(" at line ").next()).unwrap_or_default();
     let name = format!("{format:?}").to_uppercase();
     let problem = Diagnostic::error("config", file, format!("this file is not valid {name}: {reason}"));
@@ -75,7 +75,7 @@ pub(crate) fn colon_hint(text: &str, at: usize) -> Option<String> {
     })
 }
 
-/// On failure, returns the reason and its byte offset.
+/// Parses YAML. On failure, returns the error message and its byte offset.
 fn yaml(text: &str) -> Result<Value, (String, usize)> {
     let parsed = guard::catch_panic(|| guard::yaml(text)).ok_or(("the parser failed".to_owned(), 0))?;
     parsed.map_err(|error| {
@@ -108,7 +108,7 @@ pub(crate) fn at<'a>(value: &'a Value, path: &str) -> Option<&'a Value> {
     path.split('.').try_fold(value, member)
 }
 
-/// The items of a list. Any other value is a list of one.
+/// The items of a list. Any other value is treated as a list with one item.
 pub(crate) fn list(value: &Value) -> &[Value] {
     value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice)
 }

@@ -51,7 +51,8 @@ pub fn say<'a>(words: &'a Words, english: &'a str) -> &'a str {
     words.get(english).or_else(by_alias).map_or(english, String::as_str)
 }
 
-/// The words with their former keys too, for a site's own copy of a script that still uses those.
+/// Returns the interface strings under both their current and former keys, because a site's own copy of a script may
+/// still use the former keys.
 pub(crate) fn with_former_keys(words: &Words) -> Words {
     let former = ALIASES
         .iter()

@@ -1,4 +1,4 @@
-//! `site-gen demos`: the available demos, for people and for programs.
+//! `site-gen demos`: lists the available demos as text or JSON.
 
 use std::fmt::Write as _;
 

@@ -1,4 +1,4 @@
-//! `site-gen files`: what a build does with each source file, for people and for programs.
+//! `site-gen files`: lists how a build handles each source file, as text or JSON.
 
 use site_gen::{FileEntry, FileStatus};
 
@@ -10,7 +10,7 @@ pub(crate) fn for_people(files: &[FileEntry]) -> String {
         let at = url.as_ref().map(|url| format!(" -> {url}")).unwrap_or_default();
         let old = original_url.as_ref().filter(|old| Some(*old) != url.as_ref());
         let old = old.map(|old| format!(", originally at {old}")).unwrap_or_default();
-        // File names must not control the terminal.
+        // Control characters in file names must not reach the terminal.
         format!("{:<9}  {file}{at} ({reason}{old})", name(*status)).replace(char::is_control, " ") + "\n"
     });
     let totals = statuses.map(|status| {

@@ -17,7 +17,7 @@ static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/first-site");
 pub(super) fn write(folder: &Path, origin: &Origin) -> Result<String, Error> {
     let mut report = String::new();
     for file in files(&FILES) {
-        // Under its real name, the file would apply to this repository.
+        // The template is stored as `gitignore`, because a real `.gitignore` would apply to this repository.
         let name = if file.path() == Path::new("gitignore") { Path::new(".gitignore") } else { file.path() };
         let path = folder.join(name);
         let is_workflow = name == Path::new(workflow::PATH);

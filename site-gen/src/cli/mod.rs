@@ -196,7 +196,7 @@ enum Format {
     Json,
 }
 
-/// Runs the command that the arguments name.
+/// Runs the command given in the command-line arguments.
 pub(crate) fn run() -> ExitCode {
     let build = || Command::Build {
         build: BuildArguments::default(),

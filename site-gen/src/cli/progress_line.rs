@@ -9,7 +9,7 @@ use site_gen::Progress;
 
 const DISPLAY_DELAY: Duration = Duration::from_secs(1);
 
-/// Names a stage on standard error once it has taken longer than a second.
+/// Prints the name of a build stage to standard error once the stage has taken longer than a second.
 #[derive(Debug, Default)]
 pub(crate) struct ProgressLine {
     /// A sender that is dropped when the stage ends, which cancels the stage's timer.

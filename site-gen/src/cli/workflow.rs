@@ -17,7 +17,7 @@ pub(super) struct Origin {
 }
 
 impl Origin {
-    /// Fills in what the arguments leave open with the origin of this program.
+    /// Fills in missing arguments with the repository and revision that this program was built from.
     pub(super) fn or_built_from(self) -> Self {
         let (url, commit) = (option_env!("BUILT_REPOSITORY"), option_env!("BUILT_REVISION"));
         Self {
@@ -37,7 +37,7 @@ impl Origin {
         workflow
     }
 
-    /// Returns the flags that would complete a workflow.
+    /// Returns the command-line flags needed to fill in the workflow's remaining variables.
     pub(super) fn missing_flags(&self, workflow: &str) -> Vec<&'static str> {
         let missing = self.settings().into_iter().filter(|(variable, ..)| workflow.contains(variable));
         missing.map(|(_, flag, _)| flag).collect()
@@ -51,7 +51,7 @@ impl Origin {
     }
 }
 
-/// Converts a clone URL to the HTTPS form, which a workflow can read without a key.
+/// Converts a clone URL to its HTTPS form, which a workflow can access without an SSH key.
 fn repository(url: &str) -> Result<String, String> {
     let scp_style = || url.strip_prefix("git@").map(|rest| rest.replacen(':', "/", 1));
     let ssh = || url.strip_prefix("ssh://").map(|rest| rest.trim_start_matches("git@").to_owned());

@@ -1,4 +1,4 @@
-//! The compiled demos as a site's assets, each named after its content.
+//! The compiled demos as site assets. Each file name contains a hash of the file's content.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ use crate::base::hash::hashed_name;
 pub struct Bundle {
     /// The contents of each file, by its name in `assets/`.
     pub files: BTreeMap<String, Vec<u8>>,
-    /// The script that finds figures and fetches the rest.
+    /// The loader script, which finds the figures on a page and fetches their modules.
     pub loader: String,
     /// The files for each demo family, by family name. A page fetches only those that its figures need.
     pub families: BTreeMap<&'static str, Module>,

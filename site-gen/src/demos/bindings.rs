@@ -1,7 +1,7 @@
 //! Compiles families of demos and generates their JavaScript bindings.
 //!
-//! Two tools produce the same bytes: `wasm-pack`, and `wasm-bindgen` as a library (`demos-wasm/bindgen`), which needs
-//! nothing installed. Both ignore the user's compiler flags, so that the module is the same on every machine.
+//! Two tools produce identical output: `wasm-pack`, and `wasm-bindgen` as a library (`demos-wasm/bindgen`), which needs
+//! no installation. Both ignore the user's compiler flags, so that the module is the same on every machine.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -20,11 +20,11 @@ use crate::{DemoMode, Error, Progress};
 /// Makes Cargo list the files that it produces on standard output.
 pub(super) const JSON_MESSAGES: &str = "--message-format=json-render-diagnostics";
 
-/// The script and the module of one family.
+/// The JavaScript bindings and WebAssembly module of one family.
 type Bound = (Vec<u8>, Vec<u8>);
 
-/// Compiles one family without using the cache, for comparing tools and machines. Returns its script and its module,
-/// which is always optimized.
+/// Compiles one family without using the cache, so that output from different tools and machines can be compared.
+/// Returns the JavaScript bindings and the WebAssembly module, which is always optimized.
 ///
 /// # Errors
 /// Returns the same errors as [`bundle`](super::bundle).
@@ -55,7 +55,7 @@ pub(super) fn compile_all(
     if uses_wasm_pack {
         return announced.map(|family| with_wasm_pack(workspace, family, profile)).collect();
     }
-    // Compiling a family rarely keeps more than one core busy, so other threads compile and run the bindings generator.
+    // Compiling a family rarely keeps more than one core busy, so the bindings generator is built and run in parallel.
     let bindgen = OnceLock::new();
     let bindgen = || {
         let compiled = bindgen.get_or_init(|| compile_bindgen(workspace).map_err(|error| error.to_string()));
@@ -137,7 +137,7 @@ fn link(workspace: &Path, family: &Family, profile: Profile) -> Result<Vec<u8>, 
             "cargo compiled the demos but did not produce a `.wasm` file; check that `demos-page` is a cdylib".to_owned(),
         )
     })?;
-    // The next family overwrites this file.
+    // Read the module now, because compiling the next family overwrites the file.
     fs::read(&module).map_err(Error::io("read", &module))
 }
 
@@ -145,7 +145,8 @@ fn link(workspace: &Path, family: &Family, profile: Profile) -> Result<Vec<u8>, 
 fn compile_bindgen(workspace: &Path) -> Result<PathBuf, Error> {
     let mut command = Command::new("cargo");
     command.args(["build", "--package", "demos-bindgen", "--bin", "demos-bindgen"]);
-    // This does not compile `site-gen`. It selects the same features of serde and others, so Cargo reuses those crates.
+    // Naming `site-gen` doesn't compile it, but selects the same features of serde and other dependencies, so Cargo can
+    // reuse their builds.
     if workspace.join("site-gen/Cargo.toml").is_file() {
         command.args(["--package", "site-gen"]);
     }

@@ -22,12 +22,12 @@ const PAGE_SCRIPT: &str = "demos-wasm/page/src/patch.js";
 /// The additional JavaScript for editor demos.
 const EDITOR_SCRIPT: &str = "demos-wasm/page/src/sheet.js";
 
-/// Whether a wanted family has not been compiled, which an empty module stands for.
+/// Whether any wanted family has not been compiled yet, as indicated by an empty module.
 pub(super) fn lacks(modules: &Modules, is_wanted: Wanted<'_>) -> bool {
     FAMILIES.iter().zip(modules).any(|(family, (_, wasm))| is_wanted(family) && wasm.is_empty())
 }
 
-/// The last result for each workspace, mode, and profile, with the sources it was made of.
+/// The latest result for each workspace, mode, and profile, with a hash of the sources that it was compiled from.
 type Memory = BTreeMap<(PathBuf, DemoMode, Profile), (blake3::Hash, Compiled)>;
 
 /// Compiles the demos, unless this process has already compiled the same sources.
@@ -59,7 +59,8 @@ pub(super) fn compile_cached(
 /// The output of either compilation method.
 #[derive(Debug, Clone)]
 pub(super) struct Compiled {
-    /// Script and module of each of [`FAMILIES`]. The module is empty if it has not been needed yet.
+    /// The JavaScript bindings and WebAssembly module of each of [`FAMILIES`]. A module is empty until it is first
+    /// needed.
     pub(super) modules: Modules,
     pub(super) made_by: String,
 }

@@ -1,21 +1,23 @@
-//! Lists the source files of an author's crate, the same in every checkout.
+//! Lists the source files of an author's crate, with the same result in every checkout.
 
 use std::path::{Path, PathBuf};
 
 use ignore::{DirEntry, WalkBuilder};
 
-/// Which files count as sources.
+/// The set of files that count as sources.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Selection {
-    /// Those that Git does not ignore. Another checkout has no others.
+    /// The files that Git does not ignore. Only these files exist in every checkout.
     Shared,
-    /// All of them. Hashes that earlier versions recorded were made this way.
+    /// All files. This is needed to check hashes that were recorded by earlier versions.
     All,
 }
 
-/// The files at or below `root` that `is_source` accepts: the name of each, relative to `root` and with `/`, and its path.
+/// Lists the files at or below `root` that `is_source` accepts. Returns each file's name (relative to `root`, with `/`
+/// as the separator) and path.
 ///
-/// If Git ignores `essential`, a file that every such crate has, the crate is not committed at all, and all files are selected.
+/// `essential` is a file that every such crate has. If Git ignores it, the crate is not committed at all, so all files
+/// are selected.
 pub(super) fn list(
     root: &Path,
     selection: Selection,
@@ -31,7 +33,7 @@ pub(super) fn list(
         .git_exclude(is_shared)
         .git_global(is_shared);
     walk.follow_links(true).sort_by_file_name(Ord::cmp).filter_entry(is_source);
-    // A broken link has no contents. If the crate needs it, the compiler reports that.
+    // Broken symbolic links are skipped. If the crate needs one, the compiler reports the error.
     let files = walk.build().flatten().filter(|entry| entry.file_type().is_some_and(|kind| kind.is_file()));
     let files: Vec<_> = files
         .map(|entry| {

@@ -20,10 +20,11 @@ const SCRIPT_PARTS: [&str; 6] = [
     SCRIPT,
 ];
 
-/// Adds the files to a site that has an exercise. A theme can override them, but no other site publishes them.
+/// Adds the exercise assets to a site that has an exercise. A theme can override these files, but sites without
+/// exercises never publish them.
 ///
 /// # Errors
-/// If the runtime cannot be compiled.
+/// Returns an error if the runtime cannot be compiled.
 pub(crate) fn add(
     site: &mut Site,
     theme: &mut Theme,

@@ -40,7 +40,7 @@ const PLACEHOLDER: &str = "var exerciseRuntime={open:async()=>{throw new Error(\
 pub(crate) struct ExerciseRuntime {
     /// The name in `assets/` of the script that defines `exerciseRuntime`. It loads the other files.
     pub(crate) script: String,
-    /// File name in `assets/` → bytes.
+    /// The contents of each file, keyed by its name in `assets/`.
     pub(crate) files: BTreeMap<String, Vec<u8>>,
 }
 

@@ -35,10 +35,11 @@ struct Outline {
     results: Vec<Option<BlockType>>,
 }
 
-/// Returns the module with its counters, which start at their maximum. The module must be valid, and export something.
+/// Returns the module with the counters added and set to their maximum. The module must be valid and have at least one
+/// export.
 ///
 /// # Errors
-/// If the module cannot be parsed.
+/// Returns an error if the module cannot be parsed.
 pub(super) fn instrument(wasm: &[u8]) -> Result<Vec<u8>, BinaryReaderError> {
     let outline = outline(wasm)?;
     let counters =

@@ -1,4 +1,5 @@
-//! The demos that an installed program brings: compiled by the build script, and finished here as those of a checkout are.
+//! The demos embedded in an installed program. The build script compiles them, and they are then processed like demos
+//! compiled from a checkout.
 
 use miniz_oxide::inflate::decompress_to_vec;
 

@@ -1,4 +1,4 @@
-//! The demos that a site publishes: the built-in ones, packs, and widgets.
+//! The demos that a site publishes: built-in demos, packs, and widgets.
 //!
 //! This file decides where the built-in demos come from: the installed program, the cache, or the compiler.
 
@@ -63,7 +63,8 @@ pub fn bundle(options: &BuildOptions, progress: &dyn Progress) -> Result<Bundle,
 /// Selects the families whose modules are needed.
 type Wanted<'a> = &'a dyn Fn(&Family) -> bool;
 
-/// Like [`bundle`], for some of the families. `statics` is the site's own folder of static files, which may have a loader.
+/// Like [`bundle`], but only for the wanted families. `statics` is the site's folder of static files, which may contain
+/// a custom loader.
 fn bundle_of(
     is_wanted: Wanted<'_>,
     options: &BuildOptions,
@@ -109,7 +110,7 @@ fn has_no_demo_sources(options: &BuildOptions) -> bool {
     !options.root().join("demos-wasm/Cargo.toml").is_file()
 }
 
-/// Whether the site uses the demos that were compiled into this program, so that their source does not matter.
+/// Whether the site uses the demos embedded in this program, in which case the demos' source code is not needed.
 pub(crate) fn are_embedded(options: &BuildOptions) -> bool {
     has_no_demo_sources(options) && installed::has_modules()
 }

@@ -1,6 +1,7 @@
-//! The files that make a demo pack live in the browser.
+//! The files needed to run a demo pack in the browser.
 //!
-//! To the loader, a pack looks like one more family of built-in demos: a script, a module, and the module as a script.
+//! The loader treats a pack like a family of built-in demos, with three files: the JavaScript bindings, the WebAssembly
+//! module, and a copy of the module embedded in a script.
 
 use std::collections::BTreeMap;
 
@@ -13,10 +14,11 @@ use crate::Error;
 use crate::base::hash::hashed_name;
 use crate::base::minify;
 
-/// Drives a pack through its `page.*` operations.
+/// The script that runs a pack by calling its `page.*` operations.
 pub(super) const RUNTIME: &str = include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/pack.js"));
 
-/// Mounts a figure, replays the clicks that its preview received, and animates its tokens. Built-in modules include it too.
+/// The script that mounts a figure, replays the clicks on its static preview, and animates its tokens. Built-in modules
+/// also include this script.
 pub(super) const TAKE_OVER: &str = concat!(
     include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/motion.js")),
     include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/take-over.js")),
@@ -25,26 +27,26 @@ pub(super) const TAKE_OVER: &str = concat!(
 /// The assets of one pack.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct PackAssets {
-    /// The name by which figures and the loader's tag refer to the pack; see [`family`].
+    /// The name that identifies the pack in figures and in the loader's tag; see [`family`].
     pub(crate) family: String,
-    /// The names of its files.
+    /// The names of the pack's files.
     pub(crate) module: Module,
     /// The contents of each file, by its name in `assets/`.
     pub(crate) files: BTreeMap<String, Vec<u8>>,
 }
 
-/// The `data-family` of a pack's figures. It is also part of an attribute name and of JavaScript identifiers, so `pack_name` must
-/// consist of lowercase ASCII letters, digits and hyphens.
+/// The `data-family` of a pack's figures. The value is also used in an attribute name and in JavaScript identifiers, so
+/// `pack_name` must consist of lowercase ASCII letters, digits and hyphens.
 pub(crate) fn family(pack_name: &str) -> String {
     format!("pack_{}", pack_name.replace('-', "_"))
 }
 
-/// Makes the assets for a compiled pack. Each file is named after its content.
+/// Creates the assets for a compiled pack. Each file name contains a hash of the file's content.
 ///
-/// The published module counts fuel, so that `pack.js` can stop an endless loop.
+/// The published module counts fuel, so that `pack.js` can stop an infinite loop.
 ///
 /// # Errors
-/// If the module cannot be parsed.
+/// Returns an error if the module cannot be parsed.
 pub(crate) fn assets(pack_name: &str, wasm: &[u8]) -> Result<PackAssets, Error> {
     let wasm = fuel::instrument(wasm).map_err(|error| {
         Error::Environment(format!(

@@ -1,4 +1,4 @@
-//! Chooses between the modules that are published and those that compile quickly.
+//! Chooses the compilation profile for the demos: optimized for publishing, or fast to compile.
 
 use std::path::Path;
 use std::process::Command;
@@ -6,7 +6,7 @@ use std::process::Command;
 use super::recipe::{OPTIMIZED_PROFILE, reproducible};
 use crate::Error;
 
-/// Selects [`Profile::Fast`] when it is `1`. `cargo book` sets it.
+/// The environment variable that selects [`Profile::Fast`] when set to `1`, as `cargo book` does.
 const VARIABLE: &str = "SITE_GEN_FAST_DEMOS";
 
 /// The profile for compiling the built-in demos. A demo behaves the same in both profiles.
@@ -39,7 +39,8 @@ impl Profile {
         }
     }
 
-    /// The cache of finished modules, inside Cargo's target folder. Separate folders keep one kind from evicting the other.
+    /// The name of the cache folder for finished modules, inside Cargo's target folder. Each profile has a separate
+    /// folder, so that the profiles don't evict each other's modules.
     pub(super) fn cache_folder(self) -> &'static str {
         match self {
             Self::Optimized => "demos",

@@ -14,14 +14,14 @@ use crate::site::Site;
 use crate::site::pack_config::EmitDemos;
 use crate::{BuildOptions, Diagnostic, Error, Progress};
 
-/// The demos that run in the browser, and their files. Each gets an embed page.
+/// The demos that run in the browser, and their files. Each demo gets an embed page.
 pub(crate) struct LiveDemos {
     pub(crate) demos: Vec<Demo>,
     pub(crate) bundle: Bundle,
 }
 
 impl SiteDemos {
-    /// The demos that get a module and an embed page. A site that shows no demo publishes none.
+    /// The demos that get a module and an embed page. The list is empty if no page shows a demo.
     pub(crate) fn published(&self, site: &Site, emit: EmitDemos) -> Vec<Demo> {
         let documents = site.pages.iter().filter_map(|page| page.document.as_deref());
         let fences = documents.flat_map(|document| &document.fences);
@@ -34,7 +34,7 @@ impl SiteDemos {
         self.catalog.demos().iter().filter(is_published).cloned().collect()
     }
 
-    /// Reports the demos of packs that fail with their default settings, which embed pages and the playground use.
+    /// Reports pack demos that fail with their default settings. Embed pages and the playground use these settings.
     pub(crate) fn check_defaults(&self, published: &[Demo]) -> Vec<Diagnostic> {
         let problems = parallel::map(published, |demo| {
             let config = self.config_of(demo)?;
@@ -70,7 +70,8 @@ impl SiteDemos {
     }
 }
 
-/// The keys of [`Bundle::families`] are static. Each name is allocated once, however often a server rebuilds.
+/// Interns a name, because the keys of [`Bundle::families`] are `'static`. Each name is allocated only once, no matter
+/// how often the server rebuilds.
 fn interned(name: &str) -> &'static str {
     static NAMES: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
     let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);

@@ -13,7 +13,7 @@ pub(super) const TARGET: &str = "wasm32-unknown-unknown";
 /// The Cargo profile of published modules.
 pub(super) const OPTIMIZED_PROFILE: &str = "wasm";
 
-/// The Cargo profile of `demos-bindgen`. It is also that of `cargo book`, so the two share compiled dependencies.
+/// The Cargo profile of `demos-bindgen`. `cargo book` uses the same profile, so the two share compiled dependencies.
 pub(super) const BINDGEN_PROFILE: &str = "quick";
 
 /// Adds the arguments with which Cargo compiles one family of demos.
@@ -50,7 +50,8 @@ pub(super) fn build_exercise_modules<'a>(cargo: &'a mut Command, workspace: &Pat
 
 /// Makes a module independent of this machine, by ignoring the user's compiler flags and remapping absolute paths.
 pub(super) fn reproducible<'a>(command: &'a mut Command, workspace: &Path) -> &'a mut Command {
-    // Half the default stack puts all data below 2^20, where an address takes three bytes of code instead of four.
+    // Halving the default stack size puts all data below 2^20, where an address is encoded in three bytes instead of
+    // four.
     with_flags(command, &["-Clink-arg=-zstack-size=524288"], workspace)
 }
 

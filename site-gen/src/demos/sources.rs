@@ -1,4 +1,4 @@
-//! The source of the engine and the built-in demos, which the program includes so that it needs no checkout.
+//! The source code of the engine and the built-in demos, embedded in the program so that no checkout is needed.
 
 use std::fs;
 use std::io::Write as _;
@@ -15,7 +15,7 @@ static FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/sources.rs"
 
 const ENGINE: &str = "demos-wasm/engine/";
 
-/// Marks a workspace that was written completely.
+/// The marker file that shows that a workspace was written completely.
 const COMPLETE: &str = ".complete";
 
 /// A short hash that identifies these sources.
@@ -44,7 +44,7 @@ pub fn write_engine(folder: &Path) -> Result<(), Error> {
             _ => write(&folder.join(path), contents)?,
         }
     }
-    // A file from another version could collide with a module of this one.
+    // Remove files left by another version, which could collide with a module of this version.
     for entry in walkdir::WalkDir::new(folder.join("src")).into_iter().filter_map(Result::ok) {
         if entry.file_type().is_file() && files().all(|(path, _)| folder.join(path) != entry.path()) {
             fs::remove_file(entry.path()).map_err(Error::io("remove", entry.path()))?;
@@ -53,7 +53,7 @@ pub fn write_engine(folder: &Path) -> Result<(), Error> {
     Ok(())
 }
 
-/// Writes a workspace with only the crates of the demos, unless the folder already has it.
+/// Writes a workspace that contains only the demos' crates, unless the folder already contains that workspace.
 pub(super) fn write_workspace(folder: &Path) -> Result<(), Error> {
     if folder.join(COMPLETE).is_file() {
         return Ok(());
@@ -88,7 +88,7 @@ fn library_manifest(contents: &[u8]) -> Result<String, Error> {
     Ok(manifest.to_string())
 }
 
-/// Replaces the values that the engine inherits from its workspace.
+/// Makes the engine's manifest standalone by filling in the values that it inherits from the workspace.
 fn standalone_manifest(contents: &[u8]) -> Result<String, Error> {
     let root = FILES.iter().find(|(path, _)| *path == "Cargo.toml").map(|(_, contents)| *contents);
     let root = parse(root.unwrap_or_default())?;
@@ -118,7 +118,7 @@ fn has_contents(path: &Path, contents: &[u8]) -> bool {
     fs::read(path).is_ok_and(|found| found == contents)
 }
 
-/// Replaces a file in one step if it differs, because two builds may write it at the same time.
+/// Writes a file if its contents differ. The write is atomic, because two builds may write the file at the same time.
 fn write(path: &Path, contents: &[u8]) -> Result<(), Error> {
     if has_contents(path, contents) {
         return Ok(());

@@ -43,7 +43,8 @@ fn located(name: &str, folders: &[PathBuf]) -> String {
     file.map_or_else(|| name.to_owned(), |file| file.display().to_string())
 }
 
-/// The templates that end up in a page with the generated policy. An owner may have written a layout without it.
+/// The templates that are used in pages with the generated Content Security Policy. A custom layout may omit the
+/// policy.
 fn under_policy(theme: &Theme) -> BTreeSet<&str> {
     let all = || theme.templates.iter().map(|(name, text)| (name.as_str(), text.as_str()));
     let mut covered: BTreeSet<&str> =
@@ -82,7 +83,8 @@ fn in_template(text: &str, file: &str, config: &Config) -> Vec<Diagnostic> {
     reported.collect()
 }
 
-/// Replaces Tera's comments, tags and expressions with as many spaces, so that their quotes do not end an attribute.
+/// Replaces Tera's comments, tags and expressions with spaces of the same length, so that quotes inside them do not end
+/// an HTML attribute.
 fn without_template_syntax(text: &str) -> String {
     let mut html = String::with_capacity(text.len());
     let mut rest = text;
@@ -103,7 +105,7 @@ fn in_style_sheet(text: &str, file: &str, config: &Config) -> Vec<Diagnostic> {
     references.filter_map(|it| Some(blocked(it.resource, it.url, file, config)?.at(text, it.span))).collect()
 }
 
-/// Finds connections to URLs that are written out. These are notes, because the code may never run.
+/// Finds connections to literal URLs. These are reported as notes, because the code may never run.
 fn in_script(text: &str, file: &str, config: &Config) -> Vec<Diagnostic> {
     let calls = CONNECTING_CALLS.into_iter().flat_map(|call| text.match_indices(call));
     let reported = calls.filter_map(|(start, call)| {

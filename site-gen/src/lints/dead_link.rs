@@ -118,7 +118,8 @@ fn labels(document: &Document) -> HashSet<String> {
     document.text.lines().filter_map(|line| Some(link_definition(line)?.0)).collect()
 }
 
-/// The hint for a path with backslashes. Markdown removes those before a dot, so the source is searched too.
+/// The hint for a path with backslashes. Markdown removes a backslash before a dot, so the source text is also
+/// searched.
 fn backslashes(document: &Document, link: &Link) -> Option<String> {
     let source = document.text.get(link.span.clone()).unwrap_or_default();
     (link.destination.contains('\\') || source.contains(r".\."))

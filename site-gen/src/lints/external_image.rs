@@ -37,7 +37,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         for (number, (link, target)) in document.links.iter().zip(&page.targets).enumerate() {
             let Target::Blocked(_) = target else { continue };
             let blocked = AllowList::default().blocked(Resource::Images, &link.destination, false);
-            // A badge shows its text instead, and a copy of it would go stale, so this is only a note.
+            // A blocked badge still shows its alt text, and a local copy would go stale, so this is only a note.
             let address = link.destination.to_lowercase().replace('_', "-");
             if BADGES.iter().any(|sign| address.contains(sign)) {
                 found.extend(blocked.map(|blocked| {

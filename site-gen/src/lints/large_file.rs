@@ -7,20 +7,21 @@ use crate::site::source::Theme;
 
 const MIB: usize = 1 << 20;
 
-/// The largest file that Cloudflare Pages accepts, in bytes.
+/// The maximum file size that Cloudflare Pages accepts, in bytes.
 const LIMIT: usize = 25 * MIB;
 
-/// An upper estimate of what `llms-full.txt` adds to a page's text, besides two copies of its URL, in bytes.
+/// An upper bound on the bytes that `llms-full.txt` adds to each page's text, not counting two copies of the page's
+/// URL.
 const PAGE_OVERHEAD: usize = 64;
 
-/// The notes for the content's files.
+/// Returns a note for each content file that is too large.
 pub(crate) fn in_content(site: &Site) -> impl Iterator<Item = Diagnostic> {
     site.files.iter().filter(|(_, bytes)| bytes.len() > LIMIT).map(|(file, bytes)| {
         note(file, "this file is", bytes.len()).hint("compress it, or host it elsewhere and link to it")
     })
 }
 
-/// The notes for static and generated files. They are reported at `config_file`.
+/// Returns a note, located at `config_file`, for each static or generated file that is too large.
 pub(crate) fn elsewhere(site: &Site, config: &Config, theme: &Theme, config_file: &str) -> Vec<Diagnostic> {
     let statics = theme.statics.iter().filter(|(_, bytes)| bytes.len() > LIMIT).map(|(name, bytes)| {
         note(config_file, &format!("the static file `{name}` is"), bytes.len())
@@ -29,7 +30,8 @@ pub(crate) fn elsewhere(site: &Site, config: &Config, theme: &Theme, config_file
     statics.chain(full_text(site, config, config_file, LIMIT)).collect()
 }
 
-/// `llms-full.txt` is written after all diagnostics are known, so its size is estimated.
+/// Checks the size of `llms-full.txt`. The size is estimated, because the file is written after all diagnostics have
+/// been collected.
 fn full_text(site: &Site, config: &Config, config_file: &str, limit: usize) -> Option<Diagnostic> {
     let base = config.base_url.as_ref().map_or(0, String::len);
     let sizes = site.pages.iter().filter(|page| !page.is_borrowed).filter_map(|page| {

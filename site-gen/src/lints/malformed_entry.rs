@@ -9,7 +9,8 @@ use crate::Diagnostic;
 use crate::markdown::Document;
 use crate::site::config::Config;
 
-/// Checks the pages that define the navigation. They do not become pages of the site, so this takes the documents.
+/// Checks the files that define the navigation. This function takes documents because these files do not become pages
+/// of the site.
 pub(crate) fn check(documents: &[Arc<Document>], config: &Config) -> Vec<Diagnostic> {
     let rules = &config.project.navigation;
     let is_navigation = |document: &&Arc<Document>| match document.path.name() {

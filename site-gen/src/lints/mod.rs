@@ -1,4 +1,5 @@
-//! One rule a file: `Site → Diagnostics`. Rules that only need one text are checked by the parser.
+//! The lint rules, one per file: `Site → Diagnostics`. Rules that need only a single document are checked by the
+//! parser.
 
 pub(crate) mod absolute_link;
 mod allow_comments;

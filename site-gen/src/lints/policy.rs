@@ -1,4 +1,5 @@
-//! Which diagnostics are reported, and at what severity. Every rule that drops or downgrades a finished diagnostic is here.
+//! Decides which diagnostics are reported, and at what severity. All logic that drops or downgrades an existing
+//! diagnostic is in this module.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -12,7 +13,7 @@ use crate::site::source::has_pages;
 use crate::site::{Site, is_non_documentation, published_at};
 use crate::{Diagnostic, Severity};
 
-/// Rules whose findings are all matters of taste.
+/// Rules that only give style advice.
 const ADVICE: [RuleId; 5] = [
     RuleId::DuplicateHeading,
     RuleId::ImageAlternative,
@@ -21,7 +22,8 @@ const ADVICE: [RuleId; 5] = [
     RuleId::UnknownLanguage,
 ];
 
-/// Rules whose notes can be caused by a change in the generator, not in the site. They never become warnings by default.
+/// Rules whose notes can appear after a generator upgrade, without any change to the site. These notes never become
+/// warnings by default.
 const UPGRADE_NOTES: [RuleId; 7] = [
     RuleId::AbsoluteLink,
     RuleId::BlockedResource,
@@ -32,17 +34,18 @@ const UPGRADE_NOTES: [RuleId; 7] = [
     RuleId::SavedRun,
 ];
 
-/// The diagnostics of a build, by what their file names are relative to.
+/// The diagnostics of a build, grouped by the folder that their file names are relative to.
 #[derive(Debug, Default)]
 pub(crate) struct Problems {
-    /// Relative to the content folder.
+    /// Diagnostics whose file names are relative to the content folder.
     pub(crate) content: Vec<Diagnostic>,
-    /// Relative to the working directory.
+    /// Diagnostics whose file names are relative to the working directory.
     pub(crate) elsewhere: Vec<Diagnostic>,
 }
 
-/// Of the files that were omitted because they could run script, keeps those worth a diagnostic. A file that would only be
-/// published if a page linked to it is not missed otherwise. That applies to all files of a project that is read as a whole.
+/// Filters the diagnostics for files that were omitted because they could run scripts. If a file would be published
+/// only when linked, its diagnostic is kept only if a page links to it. In a project that is read as a whole, this
+/// applies to every file.
 pub(crate) fn retain_linked(omitted: &mut Vec<Diagnostic>, site: &Site, is_whole_project: bool) {
     let missed = if omitted.is_empty() { BTreeSet::new() } else { site.dead_link_targets() };
     omitted.retain(|Diagnostic { file, .. }| {
@@ -51,7 +54,8 @@ pub(crate) fn retain_linked(omitted: &mut Vec<Diagnostic>, site: &Site, is_whole
 }
 
 impl Problems {
-    /// Adds the diagnostics for `omitted` files. In a foreign project, those that no link asks for are notes, as are such symbolic links.
+    /// Adds the diagnostics for `omitted` files. In another generator's project, the diagnostics for omitted files and
+    /// symbolic links become notes unless a page links to them.
     pub(crate) fn add_omitted(
         &mut self,
         mut omitted: Vec<Diagnostic>,
@@ -67,7 +71,7 @@ impl Problems {
             };
             downgrade_unlinked(self.content.iter_mut().filter(leads_to_no_page).chain(&mut omitted), site);
         }
-        // A file from outside the content is named by its URL.
+        // A file from outside the content folder is identified by its URL.
         self.content.extend(omitted.into_iter().map(|problem| match problem.file.strip_prefix(OUTSIDE) {
             Some(url) => Diagnostic { file: format!("/{url}"), ..problem },
             None => problem,
@@ -79,7 +83,7 @@ impl Problems {
         self.content
             .retain(|problem| problem.severity == Severity::Error || !site.is_superseded(&problem.file));
         let is_repository = config.project.pages.skips_non_documentation;
-        // Among a program's sources, a file in another markup language is rarely meant as a page.
+        // In a source code repository, a file in another markup language is rarely meant to be a page.
         self.content.extend(assembly.into_iter().map(|problem| {
             if is_repository && problem.is(RuleId::Unsupported) { problem.note() } else { problem }
         }));
@@ -89,7 +93,8 @@ impl Problems {
         }
     }
 
-    /// The final, sorted list, with file names as a person would type them. `allowing` has the pages with `allow` comments.
+    /// Returns the final, sorted diagnostics, with file names as a user would type them. `allowing` contains the pages
+    /// that have `allow` comments.
     pub(crate) fn into_report(
         self,
         content: &Path,
@@ -108,7 +113,7 @@ impl Problems {
     }
 }
 
-/// Turns diagnostics about omitted files into notes, unless a dead link has the file's name.
+/// Downgrades diagnostics about omitted files to notes, unless a dead link contains the file's name.
 fn downgrade_unlinked<'a>(problems: impl Iterator<Item = &'a mut Diagnostic>, site: &Site) {
     let names: BTreeSet<_> = site.dead_link_targets().into_iter().flat_map(|path| path.split('/')).collect();
     for problem in problems {
@@ -120,10 +125,10 @@ fn downgrade_unlinked<'a>(problems: impl Iterator<Item = &'a mut Diagnostic>, si
     }
 }
 
-/// Applies the severities in `levels`, and drops the rules that are off.
+/// Applies the severities in `levels`, and drops diagnostics whose rule is turned off.
 ///
-/// For the other rules, `wants_advice` decides: with it, a note with a position becomes a warning; without it, matters of taste
-/// are dropped.
+/// Rules that are not in `levels` depend on `wants_advice`. If it is true, notes with a position become warnings. If it
+/// is false, style advice is dropped.
 #[must_use]
 pub fn with_levels(
     diagnostics: Vec<Diagnostic>,

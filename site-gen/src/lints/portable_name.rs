@@ -40,7 +40,7 @@ struct Published<'a> {
     is_folder: bool,
 }
 
-/// Reports outputs that macOS and Windows store under one name, so that one overwrites the other.
+/// Reports output paths that are equivalent on macOS and Windows, where one file would overwrite the other.
 fn collisions(site: &Site) -> Vec<Diagnostic> {
     let pages =
         site.pages.iter().filter(|page| !page.is_borrowed).map(|page| (page.url.as_str(), page.file()));
@@ -66,7 +66,7 @@ fn collision(this: Published<'_>, other: Published<'_>) -> Option<Diagnostic> {
         Some(source) if source != file && folded(source) == folded(file) => {
             format!("this name differs from `{source}`")
         }
-        // That is either `same-url`, or a file that replaces a generated one.
+        // Identical URLs are either reported by `same-url`, or come from a file that replaces a generated file.
         _ if this.url == other.url => return None,
         Some(source) => format!("the URL `{}` differs from `{}` (of `{source}`)", this.url, other.url),
         None => format!("the URL `{}` differs from the generated `{}`", this.url, other.url),

@@ -137,10 +137,10 @@ fn check_section_time(fold: &Fold, document: &Document, cache: &Cache) -> Option
     Some(if is_certain { finding } else { finding.note() })
 }
 
-/// The time without its demos, and with demos that take three times as long.
+/// The lower and upper bounds of a time estimate: without the demos, and with demos that take three times as long.
 ///
-/// A demo's duration changes between releases, and an upgrade must not fail a site. A finding is therefore only a note
-/// unless it holds for any duration in this range.
+/// A demo's duration changes between releases, and an upgrade must not break a site's build. A finding is therefore
+/// only a note unless it holds for every duration in this range.
 fn extremes(time: Time) -> (Time, Time) {
     (Time { demos: 0, ..time }, Time { demos: 3 * time.demos, ..time })
 }

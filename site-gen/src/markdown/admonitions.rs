@@ -22,7 +22,7 @@ pub(super) enum BoxKind {
     Fold(String, bool),
     /// One tab in a group of tabs.
     Tab,
-    /// The tab that is selected at first.
+    /// The tab that is selected initially.
     SelectedTab,
     /// A container in which every code block is a tab.
     CodeTabs,
@@ -135,7 +135,7 @@ fn indented(line: &str) -> Option<Opening<'_>> {
     let is_known = || look(rest.split([' ', '"']).next().unwrap_or_default()).is_some();
     let rest = (rest.starts_with([' ', '\t', '"']) || is_known()).then(|| rest.trim())?;
     let quoted = rest.split_once('"').and_then(|(_, title)| Some(title.rsplit_once('"')?.0));
-    // With words after the closing quote, the quotes are part of the title.
+    // If words follow the closing quote, the quotes are part of the title.
     let has_more =
         rest.rsplit_once('"').is_some_and(|(_, after)| after.trim_start().starts_with(char::is_alphanumeric));
     let title =
@@ -177,7 +177,8 @@ fn fenced<'a>(line: &'a str, signs: &'static str) -> Option<Opening<'a>> {
     let title = title.strip_prefix('[').and_then(|title| title.strip_suffix(']')).unwrap_or(title).trim();
     let kind = match named(name)? {
         BoxKind::Fold(name, _) => BoxKind::Fold(name, is_open),
-        // A group has no place for a title, so it becomes a plain admonition. Some groups take options there instead.
+        // A group cannot show a title, so a group with a title becomes a plain admonition. Some groups take options in
+        // place of a title.
         BoxKind::Group
             if signs == ":::"
                 && name != "tabs"

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use linkify::{LinkFinder, LinkKind};
 
-/// The only attribute without a value that we know. It keeps content out of the search index.
+/// The only supported attribute without a value. It excludes content from the search index.
 pub(super) const SEARCH_EXCLUDE: &str = "data-search-exclude";
 
 /// Whether a paragraph is only an attribute list for the adjacent block, as in kramdown, Python-Markdown, and Hugo.

@@ -30,7 +30,7 @@ pub struct DemoFence {
 }
 
 impl DemoFence {
-    /// A fence that sets nothing but the id.
+    /// Creates a fence that has only an id.
     pub(crate) fn of(id: &str) -> Self {
         Self {
             id: id.to_owned(),
@@ -137,7 +137,7 @@ impl Reader {
         demo
     }
 
-    /// Has the demo check the fence, and completes the fence with its saved run and its comparison.
+    /// Asks the demo to validate the fence, then adds the saved run and the comparison to the fence.
     fn validate(
         &mut self,
         table: &DeTable<'_>,
@@ -157,7 +157,8 @@ impl Reader {
         }
         let comparison = validation.comparison.map(|value| (COMPARISON_KEY.to_owned(), Value::Text(value)));
         fence.settings.options.extend(comparison);
-        // A pack can fail in any operation, and only here can that be reported at the fence. It caches the results.
+        // A pack can fail in any operation, and this is the only place where the failure can be reported at the fence.
+        // The pack caches the results.
         if self.is_valid() && !demo.is_built_in() {
             demo.provider().preview(&fence.request())?;
             demo.provider().duration(&fence.request())?;
@@ -165,7 +166,7 @@ impl Reader {
         Ok(fence)
     }
 
-    /// `compare` puts a second run next to the first, with one option changed.
+    /// Reads the `compare` key, which shows a second run next to the first, with one option changed.
     fn compare(&mut self, table: &DeTable<'_>, manifest: &Manifest) -> Option<String> {
         let wanted = self.text(table, "compare")?;
         if manifest.is_editor {
@@ -179,7 +180,7 @@ impl Reader {
         Some(wanted)
     }
 
-    /// A question belongs to a guided run, which is played unless the fence names another.
+    /// Reads the `ask` key. The question belongs to a guided run, which is played unless the fence names another run.
     fn ask(&mut self, table: &DeTable<'_>, manifest: &Manifest, settings: &mut Settings) -> Option<String> {
         let ask = self.text(table, "ask")?;
         if let Some(predict) = table.get("predict") {
@@ -204,7 +205,7 @@ impl Reader {
         Some(ask)
     }
 
-    /// The link to a saved run, as the Share button copies it. It includes all settings.
+    /// Reads the `run` key: the link to a saved run, as copied by the Share button. The link includes all settings.
     fn link(&mut self, table: &DeTable<'_>, manifest: &Manifest) -> Option<String> {
         let link = self.text(table, "run")?;
         for (key, _) in table {

@@ -1,4 +1,4 @@
-//! Raw HTML that loads something from another host, which works only if the owner allows that host.
+//! Raw HTML that loads a resource from another host. This works only if the site owner allows that host.
 
 use std::ops::Range;
 
@@ -8,7 +8,7 @@ use super::prepare::Prepared;
 use super::{Piece, Problem, Value};
 use crate::base::allow_list::{AllowList, Origin, Resource, with_scheme};
 
-/// The name among a page's included files of the encoded `AllowList`. No file can have this name.
+/// The key under which the encoded `AllowList` is stored among a page's included files. No file can have this name.
 pub(crate) const ALLOWED_HOSTS: &str = ":allowed-hosts";
 
 /// The hosts that a page may load from.
@@ -29,7 +29,7 @@ impl Walker<'_> {
         self.allowed.permits(resource, &url).then_some(url)
     }
 
-    /// Adds an `<iframe>` if its host is allowed, and returns whether it did.
+    /// Adds an `<iframe>` if its host is allowed. Returns whether the frame was added.
     pub(super) fn embed_frame(&mut self, tag: &Tag<'_>, span: &Range<usize>) -> bool {
         let source = tag.attribute("src").filter(|_| tag.name == "iframe");
         let Some(url) = source.and_then(|value| self.allowed_url(Resource::Frames, value, span)) else {
@@ -39,7 +39,7 @@ impl Walker<'_> {
         true
     }
 
-    /// The `src` of a player or one of its sources. `None` if it is on a host that is not allowed.
+    /// The `src` of a media element or of one of its sources. `None` if the host is not allowed.
     pub(super) fn media_source(&mut self, value: &str, span: &Range<usize>) -> Option<Value> {
         if Origin::of(&html::unescaped(value)).is_none() {
             return Some(Value::Files(vec![(self.link(value, "", true, span), String::new())]));
@@ -47,7 +47,8 @@ impl Walker<'_> {
         Some(Value::Text(self.allowed_url(Resource::Media, value, span)?.replace('&', "&amp;")))
     }
 
-    /// Reports what the policy blocks in a tag that `trust_raw_html` publishes unchanged.
+    /// Reports the resources that the Content Security Policy blocks in a tag that `trust_raw_html` publishes
+    /// unchanged.
     pub(super) fn check_trusted(&mut self, tag: &Tag<'_>, span: &Range<usize>) {
         for request in html::requests(tag) {
             if let Request::Load(resource, url) = request {

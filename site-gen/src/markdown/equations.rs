@@ -35,7 +35,7 @@ fn uses<'a>(tex: &'a str, command: &str) -> Vec<(Range<usize>, &'a str)> {
     found
 }
 
-/// Replaces each use of `command{…}` by a function of its argument.
+/// Replaces each use of `command{…}` with the result of calling `replacement` on its argument.
 fn replace_uses(tex: &str, command: &str, replacement: impl Fn(&str) -> String) -> String {
     let (mut replaced, mut at) = (String::new(), 0);
     for (range, argument) in uses(tex, command) {
@@ -54,7 +54,7 @@ pub(super) fn references_in(text: &str) -> Vec<Range<usize>> {
     ranges
 }
 
-/// Delimits encoded text.
+/// The delimiter before and after encoded text.
 const ENCODED: &str = "ZQZ";
 
 /// Encodes text as letters and digits. The converter accepts few other characters in tags and labels.
@@ -112,7 +112,7 @@ fn with_numbered_environment(tex: String, is_block: bool) -> String {
     if tags.is_empty() && labels.is_empty() && !is_unnumbered {
         return tex;
     }
-    // One formula has room for one number. Any others become text where they are.
+    // A formula can have only one number. If it has several tags or is inline, each tag is replaced with text.
     let tag = tags.first().filter(|_| tags.len() == 1 && is_block).map(|(_, tag)| format!("\\tag{{{tag}}}"));
     let body = replace_uses(&tex, r"\tag", |own| {
         if tag.is_some() { String::new() } else { format!("\\qquad\\text{{({own})}}") }
@@ -143,14 +143,14 @@ fn with_numbered_environment(tex: String, is_block: bool) -> String {
 /// The labeled equations of a page, and the references to them.
 #[derive(Debug, Default)]
 pub(super) struct Labels {
-    /// The number of each label's equation, as HTML, by the equation's id.
+    /// Maps the id of each labeled equation to its number, as HTML.
     numbers: HashMap<String, String>,
     /// Each referenced label, and the range of the formula in the source file.
     references: Vec<(String, Range<usize>)>,
 }
 
 impl Labels {
-    /// Records the labels and references in a converted formula. Returns the ids that it defines.
+    /// Records the labels and references in a converted formula. Returns the ids that the formula defines.
     pub(super) fn record(&mut self, mathml: &str, span: &Range<usize>) -> Vec<String> {
         for (_, prefix, _) in REFERENCES {
             let start = format!("<a href=\"#{prefix}");

@@ -12,7 +12,7 @@ use crate::base::diagnostic::alternatives;
 use crate::base::hash::{Key, Parts};
 use crate::{Diagnostic, Severity};
 
-/// The language of the fence, and the rule of its diagnostics.
+/// The language label of the fence, which is also the rule name of its diagnostics.
 pub(crate) const EXERCISE: &str = "exercise";
 
 /// The contents of an exercise's folder.

@@ -36,13 +36,13 @@ pub struct Fence {
     /// The catalog's entry for `demo`.
     #[serde(skip)]
     provided: Option<Demo>,
-    /// The widget, once the site has accepted this block as one.
+    /// The widget, if this block has been validated as a widget fence.
     #[serde(skip)]
     pub(crate) widget: Option<WidgetFence>,
     /// The exercise, once the site has accepted this block as one.
     #[serde(skip)]
     pub(crate) exercise: Option<ExerciseFence>,
-    /// The folder of the included file that the block comes from; `None` for the page's own.
+    /// The folder of the included file that contains the block; `None` if the block is in the page itself.
     pub(super) included_from: Option<String>,
 }
 

@@ -166,7 +166,8 @@ fn locate(text: &str) -> Option<(&'static str, Range<usize>, usize)> {
     // TOML may start on the same line as its delimiter.
     let is_begun = text.starts_with("+++ ") && text.lines().next()?.contains('=');
     let start = if is_begun { mark.len() } else { blank + text[blank..].find('\n')? + 1 };
-    // Hugo allows blank lines above it. For other tools that is a thematic break, which no `title` or `draft` key follows.
+    // Hugo allows blank lines before the front matter. For other tools, `---` after a blank line is a thematic break,
+    // so it counts as front matter only if a `title` or `draft` key follows.
     if text[..start].trim() != mark
         || blank > 0
             && !text[start..].split(mark).next()?.lines().any(|line| {

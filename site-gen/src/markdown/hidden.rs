@@ -9,16 +9,17 @@ use super::html::{self, Token};
 use super::prepare::Prepared;
 use super::shortcode::{self, Shortcode};
 
-/// The key, among a page's included files, of the names of the shortcodes that hide their bodies, one per line.
+/// The key under which a page's included files store the names of the shortcodes that hide their bodies, one name per
+/// line.
 pub(crate) const HIDING_SHORTCODES: &str = ":hiding-shortcodes";
 
-/// When a shortcode shows the text between its tags.
+/// The condition under which a shortcode shows the text between its tags.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum BodyVisibility {
     Never,
-    /// Depending on the server, the environment or drafts.
+    /// Visibility depends on the preview server, the environment or the drafts setting.
     PreviewOnly,
-    /// Under a condition that cannot be evaluated.
+    /// Visibility depends on a condition that cannot be evaluated.
     Conditional,
     Always,
 }
@@ -36,7 +37,7 @@ pub(crate) struct ShortcodePair<'a> {
     pub(crate) body: Range<usize>,
 }
 
-/// The paired shortcodes in a text, in the order of their opening tags. Those in code count too.
+/// The paired shortcodes in a text, including those inside code, in the order of their opening tags.
 pub(crate) fn shortcode_pairs(text: &str) -> Vec<ShortcodePair<'_>> {
     let mut open: BTreeMap<&str, Vec<Range<usize>>> = BTreeMap::new();
     let mut pairs = Vec::new();
@@ -62,10 +63,12 @@ impl Prepared<'_> {
             && self.has_end(tag.name)
     }
 
-    /// The length of such a shortcode with its body, if `rest`, a suffix of the source, starts with one.
+    /// If `rest`, a suffix of the source, starts with a shortcode that hides its body, returns the length of that
+    /// shortcode including the body.
     pub(super) fn hidden_length(&self, rest: &str) -> Option<usize> {
         let name = Shortcode::at(rest).filter(|tag| self.hides_body(tag))?.name;
-        // A body may be of any length, but those that never end must not each read the whole page.
+        // A body may be of any length. Caching the offset of the last closing tag avoids scanning the whole page for
+        // each unclosed shortcode.
         let mut known = self.last_ends.borrow_mut();
         let last =
             (*known.entry(name.to_owned()).or_insert_with(|| shortcode::ends(self.source, name).last()))?;
@@ -73,7 +76,8 @@ impl Prepared<'_> {
         Some(end + Shortcode::at(&rest[end..]).map_or(0, |last| last.written.len()))
     }
 
-    /// The ranges of the source that a Markdown copy omits. HTML comments count only in another generator's project.
+    /// The ranges of the source that a Markdown copy omits. HTML comments are omitted only in projects written for
+    /// another generator.
     pub(super) fn hidden_ranges(&self) -> Vec<Range<usize>> {
         let mut ranges = self.hidden.clone();
         if self.dialect.tool.is_some() && self.source.contains("<!--") {

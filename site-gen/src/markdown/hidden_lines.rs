@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::Included;
 
-/// The key of the prefixes among a page's included files.
+/// The key under which the line prefixes are stored among a page's included files.
 const KEY: &str = ":hidden-lines";
 
 /// The entries that pass a project's prefixes to the parser, so that they are part of the page's cache key.

@@ -1,7 +1,7 @@
 //! The size and alignment of images.
 //!
 //! The Content Security Policy forbids `style` attributes, so sizes and floats are converted to the HTML attributes
-//! `width`, `height` and `align`. Whatever has no such equivalent is reported.
+//! `width`, `height` and `align`. Styles that have no equivalent attribute are reported.
 
 use std::ops::Range;
 
@@ -31,7 +31,7 @@ pub(super) struct ImageLayout {
 }
 
 impl ImageLayout {
-    /// Reads the attributes of an `<img>` or an attribute list. As in browsers, `style` overrides the others.
+    /// Reads the attributes of an `<img>` or an attribute list. As in browsers, `style` overrides the other attributes.
     pub(super) fn read(attributes: &[(&str, &str)]) -> Self {
         let mut layout = Self::default();
         let first = |name: &str| attributes.iter().find(|(key, _)| *key == name).map(|(_, value)| *value);

@@ -102,7 +102,7 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
             has_slices: false,
         });
     }
-    // codeinclude: `[Title](x.java) inside_block:name`.
+    // The codeinclude plugin's syntax: `[Title](x.java) inside_block:name`.
     if let Some((file, part)) =
         line.strip_prefix('[').and_then(|rest| rest.split_once("](")?.1.split_once(") "))
         && ["block:", "inside_block:", "lines:"]
@@ -161,7 +161,7 @@ pub(super) fn directive(text: &str) -> Option<&str> {
     text.strip_prefix("{{")?.trim_start().strip_prefix('#')
 }
 
-/// The file that the inside of a directive such as `{{#include x.rs}}` names.
+/// Parses the text inside a directive such as `{{#include x.rs}}`, and returns the file to include.
 fn preprocessed(inside: &str) -> Option<Include<'_>> {
     let (name, file) = inside.trim_end().split_once(char::is_whitespace)?;
     match name {
@@ -200,7 +200,7 @@ fn named(written: &str, is_block: bool) -> Option<Include<'_>> {
 /// Returns the name and file of an `import name from "file"` line.
 pub(super) fn import(line: &str) -> Option<(&str, &str)> {
     let (name, file) = line.strip_prefix("import ")?.split_once(" from ")?;
-    // `{ Content as Part }`, `Part, { toc }`
+    // The name may be written as `{ Content as Part }` or `Part, { toc }`.
     let name = name.split(',').next()?.trim_matches(['{', '}', ' ']).rsplit(' ').next()?;
     Some((
         name,
@@ -253,9 +253,9 @@ impl Include<'_> {
         Some(fenced(if ending == "demo" { "text" } else { ending }, &text))
     }
 
-    /// The lines of each slice, in the order written; `None` for a part of another kind.
+    /// The lines of each slice, in the order written; `None` if `part` is not a list of slices.
     ///
-    /// Negative numbers count from the end, where a final line break starts one more, empty line.
+    /// Negative numbers count from the end. A trailing line break counts as starting an extra, empty line.
     fn slices<'t>(&self, lines: &[&'t str], ends_with_break: bool) -> Option<Vec<&'t str>> {
         if !self.has_slices || self.part.split(',').count() > MAX_RANGES {
             return None;

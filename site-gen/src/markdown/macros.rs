@@ -103,7 +103,7 @@ impl Macros {
             | r"\DeclareMathOperator" => {
                 let star = if input.0.pop_if(|next| *next == '*').is_some() { "*" } else { "" };
                 let name = input.argument();
-                // `[2]`, or `#1#2`.
+                // The number of arguments is written as `[2]` or as `#1#2`.
                 let count = input.up_to('{').chars().rev().find_map(|digit| digit.to_digit(10)).unwrap_or(0);
                 let expand = input.argument();
                 let expand = if token.ends_with("Operator") {

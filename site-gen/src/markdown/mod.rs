@@ -117,9 +117,10 @@ pub struct Document {
     pub metadata: Vec<Field>,
     /// Ids of raw HTML elements: anchors that aren't headings.
     pub ids: Vec<String>,
-    /// The ids that the project's generator gave to headings, where they differ from ours, each with the index of its heading.
+    /// The heading ids from the project's original generator that differ from those of `site-gen`, each with the index
+    /// of its heading.
     pub(crate) original_ids: Vec<(usize, String)>,
-    /// The sections that search omits, each as the number of headings before its text.
+    /// The sections that are excluded from search. Each is identified by the number of headings before its text.
     pub(crate) unsearchable: Vec<usize>,
     /// The comments and hidden shortcodes in `text`, which the Markdown copy omits.
     pub(crate) hidden: Vec<Range<usize>>,
@@ -243,7 +244,8 @@ impl Document {
     }
 }
 
-/// The [`Piece::Html`] that ends the title of the tab that is selected at first. It is never written.
+/// A marker, stored as a [`Piece::Html`], that ends the title of the initially selected tab. It never appears in the
+/// output.
 pub(crate) const SELECTED_TAB: &str = "<!--selected tab-->";
 
 /// A part of a body, ready to be rendered.
@@ -329,13 +331,13 @@ pub enum Value {
 /// GitHub's five kinds of alert.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AlertKind {
-    /// Useful to know.
+    /// Information that is useful to know.
     Note,
     /// Helpful advice.
     Tip,
-    /// Needed to succeed.
+    /// Information that the reader needs in order to succeed.
     Important,
-    /// Needs attention now.
+    /// Information that needs immediate attention.
     Warning,
     /// Risks of an action.
     Caution,
@@ -423,7 +425,7 @@ pub fn parse_with(
     parse_for_site(path, text, options, included, Catalog::built_in())
 }
 
-/// Whether a problem is an unsupported call on a line of its own, which may stand for whole sections.
+/// Whether a problem is an unsupported call on a line of its own. Such a call may generate whole sections.
 fn is_unsupported_block(text: &str, problem: &Problem) -> bool {
     let before = text.get(..problem.span.start).unwrap_or_default().trim_end_matches([' ', '\t']);
     let is_call = text.get(problem.span.start..).is_some_and(|rest| rest.starts_with(['<', '{', '-']));
@@ -433,7 +435,7 @@ fn is_unsupported_block(text: &str, problem: &Problem) -> bool {
         && (before.is_empty() || before.ends_with('\n'))
 }
 
-/// As [`parse_with`], for a site with these demos.
+/// Like [`parse_with`], but uses the site's catalog of demos.
 pub(crate) fn parse_for_site(
     path: &SourcePath,
     text: &Arc<str>,
@@ -486,7 +488,7 @@ pub(crate) fn parse_for_site(
     problems.extend(misplaced.iter().map(|problem| problem.diagnostic(path, place)));
     let style = options.dialect.syntax().heading_ids;
     let original_ids = style.map(|style| style.original_ids(&body.derived_ids, &body.headings, &body.ids));
-    // All documents of a site are in memory at once.
+    // Free the spare capacity, because all documents of a site are in memory at once.
     body.headings.shrink_to_fit();
     body.links.shrink_to_fit();
     body.fences.shrink_to_fit();
@@ -521,7 +523,7 @@ pub(crate) fn parse_for_site(
     }
 }
 
-/// Points the links that a home page declares in its front matter at their place in it.
+/// Sets the span of each link that a home page declares in its front matter to the position of the link's URL there.
 fn locate_hero_links(links: &mut [Link], front_matter: &str) {
     let end = front_matter.len();
     for link in links.iter_mut().take_while(|link| link.span == (end..end)).take(DEPTH_MAX) {
@@ -609,7 +611,8 @@ impl Problem {
     }
 }
 
-/// `module-1.2-some-name.md` → `Module 1.2: Some name`; `some_name.md` → `Some name`; an index → its folder's name.
+/// Derives a title from a file name: `module-1.2-some-name.md` gives `Module 1.2: Some name`, and `some_name.md` gives
+/// `Some name`. An index page uses its folder's name.
 fn title_of_file(path: &SourcePath) -> String {
     let stem =
         if path.is_index() { path.folder().rsplit('/').next().unwrap_or_default() } else { path.stem() };

@@ -9,9 +9,9 @@ use super::{Heading, slug};
 /// A generator's algorithm for deriving an id from a heading's text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum IdStyle {
-    /// Punctuation is dropped, and repeats end in `_1`.
+    /// Punctuation is dropped, and duplicate ids get a suffix such as `_1`.
     Numbered {
-        /// Replaces spaces.
+        /// The character that replaces spaces.
         separator: char,
         /// Whether accents are stripped and other non-ASCII letters dropped.
         is_ascii: bool,
@@ -30,15 +30,15 @@ pub(crate) enum IdStyle {
     Words,
     /// Like `Letters`, but combining vowels remain, and older versions lowercase only ASCII.
     Alphanumeric,
-    /// Like ours, without typographic dashes and without a dash at the end.
+    /// Like the `site-gen` slug, but without typographic dashes or a trailing dash.
     Trimmed,
 }
 
 impl IdStyle {
-    /// The id of a heading in the current and in older versions of the generator, before repeats are numbered.
+    /// The ids that the current and older versions of the generator give a heading, before duplicates are numbered.
     fn bases(self, text: &str) -> [String; 2] {
         let text = text.trim();
-        // Smart punctuation turns these into characters that an id lacks.
+        // Smart punctuation turns `--` and `---` into typographic dashes, which are dropped from ids.
         let smart = text.replace("---", "").replace("--", "");
         let letters = |text: &str| -> String {
             let kept =
@@ -86,7 +86,7 @@ impl IdStyle {
         format!("{stem}_{}", first.saturating_add(count))
     }
 
-    /// The ids that headings had and that the page lacks, each with the index of its heading.
+    /// The ids from the original generator that the page does not already have, each with the index of its heading.
     ///
     /// `derived` has the index and the text of each heading without an explicit id. `others` are the page's other ids.
     pub(super) fn original_ids(
@@ -139,7 +139,7 @@ fn numbered_base(text: &str, separator: char, squeezes: bool) -> String {
     id
 }
 
-/// The id of [`IdStyle::Dashed`].
+/// Derives an id from a heading's text in the style of [`IdStyle::Dashed`].
 pub(crate) fn dashed_slug(text: &str) -> String {
     let plain: String = text.to_lowercase().nfkd().filter(|c| !('\u{300}'..='\u{36f}').contains(c)).collect();
     let words = plain.split(|c: char| c.is_whitespace() || c.is_ascii_punctuation() || "“”‘’".contains(c));

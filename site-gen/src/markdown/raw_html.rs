@@ -140,7 +140,7 @@ impl Walker<'_> {
         } else if comment.starts_with("<!--") && !comment.ends_with("-->") && !comment.ends_with("--!>") {
             let message = "this comment is never closed, so it hides the text after it".to_owned();
             let problem = Problem::warning("unbalanced-tag", span, message).hint("close it with `-->`");
-            // Within one paragraph, it hides only what was meant to be hidden.
+            // An unclosed comment that stays within one paragraph hides only the text that the author meant to hide.
             let hides_more = comment.trim_end().lines().any(|line| line.trim().is_empty());
             self.body.problems.push(if hides_more { problem } else { problem.advice() });
         }
@@ -327,7 +327,7 @@ impl Walker<'_> {
                 self.body.problems.push(if is_look { problem.note() } else { problem });
             }
         }
-        // Without an end tag it is a placeholder such as `<title>`, and the text after it is prose.
+        // An element without an end tag is a placeholder such as `<title>`, and the text after it is prose.
         let has_content = || matches!(tag.name.as_str(), "script" | "style") || self.has_end_tag(&tag.name);
         if html::is_opaque(&tag.name) && !tag.source.ends_with("/>") && has_content() {
             self.html.swallowing = Some(tag.name.clone());
@@ -361,7 +361,7 @@ impl Walker<'_> {
             return self.piece(Piece::Markdown(Event::Text(tag.source.to_owned().into())));
         }
         let (written, mut refused) = html::clean(tag);
-        // `image` converts the style, and reports what it can't.
+        // The `image` method converts the style, and reports the declarations that it can't convert.
         refused.retain(|name| tag.name != "img" || name != "style");
         let classes: Vec<&str> = tag.attribute("class").unwrap_or_default().split_whitespace().collect();
         self.report_removed_styling(tag, &refused, &classes, &span);
@@ -477,7 +477,8 @@ impl Walker<'_> {
         self.piece(Piece::Image { link, alternative, attributes: layout.attributes() });
     }
 
-    /// Records the link of an `<a>` or an `<img>`. The renderer writes a new tag for it, so its id gets an element of its own.
+    /// Records the link of an `<a>` or an `<img>`. The renderer writes a new tag for the link, so the original id moves
+    /// to a separate element.
     fn link_of(&mut self, tag: &Tag<'_>, address: &str, span: &Range<usize>) -> usize {
         let id = tag.attribute("id").or_else(|| tag.attribute("name").filter(|_| tag.name == "a"));
         if let Some(id) = id.filter(|id| !id.is_empty()) {

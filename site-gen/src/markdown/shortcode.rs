@@ -55,13 +55,13 @@ impl<'a> Shortcode<'a> {
         keys.iter().find_map(|wanted| Some(arguments.iter().find(|(key, _)| key == wanted)?.1))
     }
 
-    /// The name of the shortcode that it closes, if it is a closing tag.
+    /// If this is a closing tag, the name of the shortcode that it closes.
     pub(super) fn closed_name(&self) -> Option<&'a str> {
         let name = self.name.strip_prefix('/')?;
         Some(if name.is_empty() { self.arguments.trim() } else { name })
     }
 
-    /// Whether it ends with a slash, and so has no body.
+    /// Whether the tag ends with a slash, and so has no body.
     pub(super) fn closes_itself(&self) -> bool {
         self.written.trim_end_matches(['}', '>', '%', ' ']).ends_with('/')
     }

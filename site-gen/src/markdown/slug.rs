@@ -1,4 +1,4 @@
-//! Heading anchors, exactly as GitHub makes them.
+//! Generates heading anchors exactly as GitHub does.
 
 use std::sync::LazyLock;
 

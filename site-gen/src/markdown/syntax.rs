@@ -2,7 +2,8 @@
 
 use super::IdStyle;
 
-/// The features that an adapter enables for a project. Each is named after what it does, never after a tool.
+/// The syntax features that an adapter enables for a project. Each feature is named after its behavior, never after a
+/// tool.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Syntax {

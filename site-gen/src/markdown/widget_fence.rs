@@ -14,12 +14,12 @@ use crate::base::diagnostic::alternatives;
 use crate::base::hash::Parts;
 use crate::{Diagnostic, Severity};
 
-/// The language of the fence, and the rule of its diagnostics.
+/// The language label of the fence, which is also the rule name of its diagnostics.
 pub(crate) const WIDGET: &str = "widget";
 
 const KEYS: [&str; 7] = ["id", "description", "fallback", "caption", "width", "height", "options"];
 
-/// In CSS pixels.
+/// The default height of a widget, in CSS pixels.
 const DEFAULT_HEIGHT: u16 = 360;
 const SIZE_MAX: u16 = 4_000;
 
@@ -36,16 +36,17 @@ pub(crate) struct WidgetFence {
     pub(crate) caption: Option<String>,
     /// The fallback image, as an index into [`Document::links`].
     pub(crate) fallback: Option<usize>,
-    /// In CSS pixels; `None` fills the text column.
+    /// The width in CSS pixels; `None` fills the text column.
     pub(crate) width: Option<u16>,
-    /// In CSS pixels.
+    /// The height in CSS pixels.
     pub(crate) height: u16,
-    /// A JSON object.
+    /// The widget's options, as a JSON object.
     pub(crate) options: String,
 }
 
 impl Document {
-    /// Turns the page's `widget` code blocks into widgets. `enabled` has the names in `site.toml`; without any, nothing changes.
+    /// Turns the page's `widget` code blocks into widgets. `enabled` lists the widget names in `site.toml`. If it is
+    /// empty, nothing changes.
     pub(crate) fn with_widgets(
         self: Arc<Self>,
         enabled: &[&str],
@@ -61,7 +62,7 @@ impl Document {
             let mut found = reader.problems;
             fence.widget = found.is_empty().then_some(widget);
             problems.append(&mut found);
-            // If `[rules]` lets an invalid block through, it is shown as the TOML that it is.
+            // If `[rules]` lets an invalid block through, the block is shown as TOML code.
             "toml".clone_into(&mut fence.label);
         }
         document.key = Parts::default().add(self.key).add(enabled.join(" ")).key();
@@ -78,7 +79,8 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    /// Reads the fence, and adds its fallback image to `links` so that it is resolved and checked like any other.
+    /// Reads the fence, and adds its fallback image to `links` so that the image is resolved and checked like any
+    /// other.
     fn read(&mut self, enabled: &[&str], links: &mut Vec<Link>) -> WidgetFence {
         let mut widget =
             WidgetFence { height: DEFAULT_HEIGHT, options: "{}".to_owned(), ..Default::default() };
@@ -200,7 +202,7 @@ impl Reader<'_> {
         })
     }
 
-    /// Converts a range of the fence's text to a range of the page. `None` stands for the fence's label.
+    /// Converts a range of the fence's text to a range of the page. `None` selects the fence's label.
     fn place(&self, span: Option<Range<usize>>) -> Range<usize> {
         match span {
             // An included fence has no text of its own in the page.
@@ -218,7 +220,7 @@ impl Reader<'_> {
         self.problems.push(self.error(span, message).hint(hint));
     }
 
-    /// Suggests the nearest of `names`, or gives `hint` if none is near.
+    /// Reports an unknown name. Suggests the most similar of `names`, or gives `hint` if none is similar.
     fn report_unknown(&mut self, span: Range<usize>, what: &str, name: &str, names: &[&str], hint: &str) {
         let error = self.error(Some(span), format!("unknown {what} `{name}`"));
         let error = error.did_you_mean(name, names.iter().copied());

@@ -63,7 +63,7 @@ impl Record {
         for (path, bytes) in &inputs.tree.files {
             parts.add(path.as_str()).add(bytes);
         }
-        // The date of the build is an input only through what it selects.
+        // The build date affects the output only through the selection of pages.
         parts.add(format!("{:?}", inputs.context.selection));
         for file in &inputs.context.static_files {
             parts.add(format!("{:?}{}{:?}", file.source, file.url, file.bytes.as_ref().err()));

@@ -43,10 +43,10 @@ impl Builder {
         self.generate_in_steps(discover(options)?, options, progress, |_| {}, |_, _| {})
     }
 
-    /// Like [`Builder::generate`], for a project that has been discovered.
+    /// Like [`Builder::generate`], for a project that has already been discovered.
     ///
-    /// Calls `content_read` with the single files that were looked for, whether or not they exist. Calls `pages_ready` before the
-    /// search index and the Markdown copies are made.
+    /// Calls `content_read` with the individual files that the build looked for, whether or not they exist. Calls
+    /// `pages_ready` before the search index and the Markdown copies are generated.
     pub(crate) fn generate_in_steps(
         &mut self,
         found: Found,

@@ -10,7 +10,7 @@ use crate::{BuildOptions, Diagnostic, Error, Progress, Severity};
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct DemoList {
-    /// The built-in demos, followed by those of the site's packs.
+    /// The built-in demos, followed by the demos from the site's packs.
     pub demos: Vec<Manifest>,
     /// Errors that may have kept a pack's demos out of the list.
     pub diagnostics: Vec<Diagnostic>,

@@ -17,9 +17,9 @@ pub(crate) struct Found {
     pub(crate) rules: Rules,
     /// The date of the build, if the caller has set one.
     pub(crate) date: Option<BuildDate>,
-    /// Problems of the configuration files.
+    /// The problems found in the configuration files.
     pub(crate) diagnostics: Vec<Diagnostic>,
-    /// Whether a configuration file could not be read, so that we do not know which pages may be published.
+    /// Whether a configuration file could not be read. If so, it is unknown which pages may be published.
     pub(crate) is_incomplete: bool,
     /// The configuration files that were looked for, whether or not they exist.
     pub(crate) files: Vec<PathBuf>,
@@ -29,19 +29,19 @@ pub(crate) struct Found {
 #[derive(Debug)]
 pub(crate) struct Folders {
     pub(crate) content: PathBuf,
-    /// Whether the content is the project's root. Only files that pages link to are then published.
+    /// Whether the content folder is the project's root. If so, a file is published only if a page links to it.
     pub(crate) is_whole_project: bool,
-    /// `templates/` at the root, if it is meant for us. Web applications and other generators have such a folder too.
+    /// The root `templates/` folder, unless it may belong to another generator or a web application.
     pub(crate) templates: Option<PathBuf>,
-    /// `static/` at the root, if it is meant for us.
+    /// The root `static/` folder, unless it may belong to another generator or a web application.
     pub(crate) statics: Option<PathBuf>,
-    /// A further folder with `templates/` and `static/`.
+    /// The theme folder, which has its own `templates/` and `static/`.
     pub(crate) theme: Option<PathBuf>,
     /// Paths that are not content, even inside the content folder.
     pub(crate) not_content: Vec<PathBuf>,
 }
 
-/// Reads all configuration, each file once.
+/// Reads each configuration file once.
 ///
 /// # Errors
 /// If `site.toml` exists or is required, and cannot be read.
@@ -82,7 +82,7 @@ fn complete(options: &BuildOptions, config: Config, mut diagnostics: Vec<Diagnos
     Found { config, folders, rules, date: None, diagnostics, is_incomplete, files }
 }
 
-/// Whether a problem of `site.toml` concerns `[withhold]`.
+/// Whether a problem in `site.toml` concerns `[withhold]`.
 fn may_withhold(problem: &Diagnostic) -> bool {
     problem.message.contains("`withhold")
 }
@@ -103,21 +103,23 @@ fn folders(options: &BuildOptions, config: &Config, project: &Project, content: 
     Folders { content, is_whole_project, templates, statics, theme, not_content }
 }
 
-/// Each of these reads the project's configuration from disk. A build does that only once, and does not call them.
+/// Each of these methods reads the project's configuration from disk. A build reads the configuration only once, so it
+/// does not call them.
 impl BuildOptions {
-    /// The content folder: the one in the options, the one that the configuration names, or the conventional one.
+    /// The content folder. It comes from the options if set, then from the configuration, and otherwise is the
+    /// conventional folder.
     #[must_use]
     pub fn content_dir(&self) -> PathBuf {
         discover_leniently(self).folders.content
     }
 
-    /// The theme folder: the one in the options, or the one that `site.toml` names.
+    /// The theme folder. It comes from the options if set, and otherwise from `site.toml`.
     #[must_use]
     pub fn theme_dir(&self) -> Option<PathBuf> {
         discover_leniently(self).folders.theme
     }
 
-    /// Whether the content is the project's root. Only files that pages link to are then published.
+    /// Whether the content folder is the project's root. If so, a file is published only if a page links to it.
     #[must_use]
     pub fn is_whole_project(&self) -> bool {
         discover_leniently(self).folders.is_whole_project

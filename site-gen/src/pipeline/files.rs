@@ -10,7 +10,8 @@ use crate::{Diagnostic, Error, Progress};
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct FileList {
-    /// The files of the content and of the static folders, sorted by path. Hidden files are never published, and are not listed.
+    /// The files in the content folder and the static folders, sorted by path. Hidden files are never published, and
+    /// are not listed.
     pub files: Vec<FileEntry>,
     /// The errors that make the list incomplete.
     pub diagnostics: Vec<Diagnostic>,

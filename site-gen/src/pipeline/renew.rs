@@ -29,7 +29,7 @@ pub struct Renewal {
     pub is_renewed: bool,
 }
 
-/// Replaces the link of every outdated saved run with a current one. Nothing else in a page changes.
+/// Replaces the link of every outdated saved run with an up-to-date link. Nothing else in a page changes.
 ///
 /// # Errors
 /// If the configuration or the content can't be read, a pack fails, or a page can't be written.
@@ -74,7 +74,7 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
         }
         if !links.is_empty() {
             let bytes = fs::read(&file).map_err(Error::io("read", &file))?;
-            // In reverse order a link comes before any other that is a prefix of it.
+            // Use reverse order, so that a link is replaced before any shorter link that is its prefix.
             let bytes = text::edit(&bytes, |text| {
                 links.iter().rev().fold(text, |text, (old, new)| text.replace(old, new))
             });

@@ -45,7 +45,7 @@ pub struct Outcome {
     pub report: BuildReport,
     /// The number of source files that are not published.
     pub withheld: usize,
-    /// The estimated duration of each module that states one. Only a check computes these.
+    /// The estimated duration of each module that declares a duration. Only a check computes these estimates.
     pub times: Vec<ModuleTime>,
 }
 

@@ -1,4 +1,4 @@
-//! The stages of a build, in order. Each takes the result of the one before.
+//! The stages of a build, in order. Each stage takes the result of the previous stage.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -35,15 +35,15 @@ pub(super) struct Context {
     pub(super) theme: Theme,
     pub(super) demos: SiteDemos,
     pub(super) problems: Problems,
-    /// The date of each page's last commit, until the site takes them.
+    /// The date of each page's last commit. The dates are later moved into the site.
     pub(super) dates: last_updated::Dates,
     /// The project's selection of files to publish, until it moves into the site.
     pub(super) selection: Selection,
-    /// The files of the project's static folders, until the site takes them.
+    /// The files in the project's static folders. They are later moved into the site.
     pub(super) static_files: Vec<StaticFile>,
     /// The status of each source file, available once the site is linked.
     inventory: Vec<FileEntry>,
-    /// Whether the configuration does not say for certain what may be published, so that no page was read.
+    /// Whether the configuration leaves it uncertain which files may be published. If so, no page was read.
     is_incomplete: bool,
     /// The text of each page that has an `allow` comment.
     allowing: BTreeMap<SourcePath, String>,
@@ -53,7 +53,7 @@ pub(super) struct Context {
 pub(super) struct Inputs {
     pub(super) context: Context,
     pub(super) tree: SourceTree,
-    /// The single files that were looked for, such as includes, whether or not they exist.
+    /// The individual files that the build looked for, such as includes, whether or not they exist.
     pub(super) requested: Vec<PathBuf>,
 }
 
@@ -144,15 +144,15 @@ fn select(
     Ok((tree, selected))
 }
 
-/// The pages as documents.
+/// The result of the parse stage.
 pub(super) struct Parsed {
     pub(super) context: Context,
     pub(super) documents: Vec<Arc<Document>>,
-    /// Everything but the pages.
+    /// The source files other than pages.
     tree: SourceTree,
 }
 
-/// Parses all pages in parallel. A panic costs one page, and is reported.
+/// Parses all pages in parallel. A panic affects only one page, and is reported.
 pub(super) fn parse(
     Inputs { mut context, mut tree, .. }: Inputs,
     progress: &dyn Progress,
@@ -167,7 +167,7 @@ pub(super) fn parse(
         let parse = || cache.document_for_site(path, text, options, included, &context.demos.catalog);
         match guard::guarded(path.as_str(), parse) {
             Ok(document) => (document, None),
-            // An empty page takes its place, so that links to it are not reported as well.
+            // Substitute an empty page, so that links to the failed page are not also reported.
             Err(crash) => (cache.document(path, &Arc::default(), options, &nothing), Some(*crash)),
         }
     });
@@ -182,7 +182,7 @@ pub(super) struct Linked {
     site: Site,
 }
 
-/// Decides which documents and files are published, places them, and resolves their links.
+/// Decides which documents and files are published, assigns their URLs, and resolves their links.
 pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress: &dyn Progress) -> Linked {
     progress.stage("resolving links");
     let Context { config, folders, mut problems, dates, selection, .. } = context;
@@ -226,7 +226,7 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
 }
 
 impl Context {
-    /// Adds the files of the static folders. They yield to everything else, and the lints do not apply to them.
+    /// Adds the files in the static folders. All other files take precedence over them, and they are not linted.
     fn add_static_files(&mut self, site: &mut Site) {
         let files = std::mem::take(&mut self.static_files);
         self.inventory.extend(site.add_static_files(files, &self.config, &mut self.problems.elsewhere));
@@ -250,7 +250,8 @@ pub(super) struct Checked {
     site: Site,
     live: Option<LiveDemos>,
     pub(super) times: Vec<ModuleTime>,
-    /// Whether the same inputs will always give this site. A commit that git lacks today may be fetched tomorrow.
+    /// Whether the same inputs will always produce this site. False if the Git history lacks a commit that may be
+    /// fetched later.
     is_final: bool,
 }
 

@@ -1,7 +1,7 @@
-//! Rewrites the URLs in finished pages to start at the host's root, for `url_style`.
+//! Implements `url_style` by rewriting the URLs in finished pages to start at the host's root.
 //!
-//! A host that removes the trailing slash changes what a relative URL means. Rewriting the HTML, instead of each place that makes a
-//! URL, also covers the owner's templates and the authors' raw HTML.
+//! A host that removes the trailing slash changes the meaning of relative URLs. Rewriting the finished HTML, instead of
+//! changing all code that generates a URL, also covers the owner's templates and the authors' raw HTML.
 
 use bytes::Bytes;
 
@@ -14,7 +14,7 @@ use crate::site::config::Config;
 use crate::site::url_style::UrlStyle;
 use crate::site::{EMBEDDED, Site, relative_url};
 
-/// A destination that rewrites the generated pages on their way to another one.
+/// A destination that rewrites the URLs in generated pages, then passes the pages to another destination.
 pub(super) struct AbsoluteUrls<'a> {
     destination: &'a dyn Destination,
     site: &'a Site,
@@ -43,7 +43,7 @@ impl<'a> AbsoluteUrls<'a> {
         .into()
     }
 
-    /// The new value of an attribute in a page in `folder`; `None` if it stays.
+    /// The new value of an attribute on a page in `folder`; `None` if the value is unchanged.
     fn attribute(&self, folder: &str, element: &str, attribute: &str, value: &str) -> Option<String> {
         let each = |separator: &str, rewrite: &dyn Fn(&str) -> Option<String>| {
             let parts = value.split(separator).map(|part| rewrite(part).unwrap_or_else(|| part.to_owned()));
@@ -62,7 +62,7 @@ impl<'a> AbsoluteUrls<'a> {
                     value.split_once("; url=").filter(|(delay, _)| delay.parse::<u32>().is_ok())?;
                 Some(format!("{delay}; url={}", self.url(folder, url)?))
             }
-            // The theme's scripts receive the URLs of further files this way.
+            // The theme's scripts receive the URLs of other files through `data-` attributes.
             ("script", _) if attribute.starts_with("data-") => each(" ", &|word| {
                 let url = self.url(folder, word)?;
                 let inside = url.strip_prefix(&self.prefix)?;
@@ -72,7 +72,7 @@ impl<'a> AbsoluteUrls<'a> {
         }
     }
 
-    /// A URL within the site, from the host's root and in the site's style; `None` for any other URL.
+    /// Rewrites an internal URL to start at the host's root, in the site's URL style. Returns `None` for any other URL.
     fn url(&self, folder: &str, url: &str) -> Option<String> {
         // `&#39;` is a character reference, not a fragment.
         let end = url.match_indices(['#', '?']).map(|(at, _)| at).find(|at| !url[..*at].ends_with('&'));
@@ -98,7 +98,7 @@ impl Destination for AbsoluteUrls<'_> {
         self.destination.reuse(name, key)
     }
 
-    /// The key of a page already depends on the configuration.
+    /// Passes `key` through unchanged, because a page's key already depends on the configuration.
     fn put(&self, name: &str, key: Key, bytes: Bytes) {
         self.destination.put(name, key, self.page(name, bytes));
     }

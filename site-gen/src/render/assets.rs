@@ -93,7 +93,7 @@ impl Assets<'_> {
             let (path, suffix) = written.split_at(written.find(['#', '?']).unwrap_or(written.len()));
             match self.place(&within(folder, path), open) {
                 Some(url) => {
-                    // The sheet's own hash isn't known yet, but its folder is.
+                    // The style sheet's hashed name isn't known yet, but a relative URL depends only on its folder.
                     let url = relative_url(&format!("assets/{name}"), &url);
                     rewritten.push_str(&format!("\"{url}{suffix}\""));
                 }

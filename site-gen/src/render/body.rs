@@ -18,7 +18,7 @@ use crate::site::{AnchorState, Page, Site, Target, module_number, relative_url};
 /// The context for rendering pieces.
 #[derive(Clone, Copy)]
 pub(super) struct Sheet<'a> {
-    /// The site, for links.
+    /// The site, used to resolve links.
     pub(super) site: &'a Site,
     /// The page.
     pub(super) page: &'a Page,
@@ -81,12 +81,12 @@ impl<'a> Sheet<'a> {
 /// An open group of tabs. Groups and tabs are counted from 1.
 struct TabGroup {
     number: usize,
-    /// Its tabs so far.
+    /// The number of tabs in the group so far.
     count: usize,
     selected: usize,
 }
 
-/// The tab that the author selected in the group that `pieces` are the rest of.
+/// The number of the tab that the author selected. `pieces` starts inside the tab group.
 fn selected_tab(pieces: &[Piece]) -> Option<usize> {
     let (mut depth, mut count) = (0usize, 0);
     for piece in pieces {
@@ -123,7 +123,7 @@ struct Writer<'a> {
     question_item: Option<usize>,
     /// Whether the next `<details>` is a question's answer.
     is_answer: bool,
-    /// Whether a widget has been written, and with it the files that widgets share.
+    /// Whether a widget has been written, along with the assets that all widgets share.
     has_widget: bool,
     /// The same for exercises.
     has_exercise: bool,
@@ -416,7 +416,7 @@ impl<'a> Writer<'a> {
         match self.sheet.page.targets.get(index) {
             Some(Target::Page { page, anchor }) => {
                 let target = &self.sheet.site.pages[*page].url;
-                // A dead anchor still leads to the right page.
+                // A link with a dead anchor still leads to the right page, so only the anchor is dropped.
                 let anchor = anchor.as_ref().filter(|anchor| anchor.state != AnchorState::Dead);
                 let fragment = anchor.map_or(String::new(), |anchor| format!("#{}", anchor.id));
                 match (target == &self.sheet.page.url, fragment.is_empty()) {
@@ -672,7 +672,7 @@ fn is_inline(tag: &Tag<'_>) -> bool {
     matches!(tag, Tag::Emphasis | Tag::Strong | Tag::Strikethrough | Tag::Superscript | Tag::Subscript)
 }
 
-/// Empty elements with the ids that the project's generator gave to a heading.
+/// Empty elements that carry the ids that the project's original generator gave to a heading.
 pub(super) fn original_anchors(document: &Document, heading: usize) -> String {
     let first = document.original_ids.partition_point(|(index, _)| *index < heading);
     let ids = document.original_ids[first..].iter().take_while(|(index, _)| *index == heading);

@@ -1,7 +1,8 @@
-//! Source code → HTML with a class for each kind of token, no styles. The result depends on label and text alone.
+//! Converts source code to HTML with a class for each kind of token and no inline styles. The result depends only on
+//! the label and the text.
 //!
-//! Shell and YAML make up most of the code in technical courses, so they have lexers of their own. All other languages use syntect's
-//! grammars, which are many times slower.
+//! Shell and YAML make up most of the code in technical courses, so they have dedicated lexers. All other languages use
+//! syntect's grammars, which are many times slower.
 
 mod budget;
 mod lines;
@@ -126,7 +127,7 @@ pub fn knows(label: &str) -> bool {
     is_plain(label) || language(label).is_some()
 }
 
-/// The known label closest to an unknown one.
+/// The known label that is most similar to an unknown label.
 #[must_use]
 pub fn nearest_label(label: &str) -> Option<String> {
     let names = SYNTAXES.syntaxes().iter().map(|syntax| syntax.name.as_str());
@@ -139,7 +140,7 @@ pub fn is_too_long(code: &str) -> bool {
     first_long_line(code).is_some()
 }
 
-/// The byte offset of the first such line.
+/// The byte offset of the first line that exceeds `MAX_LINE`.
 fn first_long_line(code: &str) -> Option<usize> {
     let mut start = 0;
     while code.len() - start > MAX_LINE {
@@ -158,7 +159,7 @@ fn first_long_line(code: &str) -> Option<usize> {
     None
 }
 
-/// The byte offset of the first line that is left plain although `label` names a language.
+/// The byte offset of the first line that is too long to highlight, if `label` names a language that uses a grammar.
 pub(crate) fn first_skipped_line(label: &str, code: &str) -> Option<usize> {
     first_long_line(code)
         .filter(|_| !is_plain(label) && matches!(language(label), Some(Language::Grammar(_))))

@@ -63,7 +63,7 @@ struct PageCopy<'a> {
     title: &'a str,
     document: &'a Document,
     url: String,
-    /// Whether the lists include it.
+    /// Whether the page is included in `llms.txt` and `llms-full.txt`.
     is_searchable: bool,
     /// The URL used in the lists.
     address: String,
@@ -99,7 +99,7 @@ impl<'a> PageCopy<'a> {
         Parts::default().add(key).add(title).add(title_id).add(format!("{:?}", self.edits)).key()
     }
 
-    /// The text as its author wrote it, without its hidden parts, and with links that lead where they led.
+    /// The page's source without its hidden parts, and with links rewritten so that they still reach their targets.
     fn text(&self) -> String {
         let document = self.document;
         let mut text = String::with_capacity(document.text.len() + document.text.len() / 16);

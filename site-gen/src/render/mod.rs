@@ -206,7 +206,7 @@ fn generated_pages(
     rendered
 }
 
-/// Adds the pages of a playground, or reports the author's pages and files that are in their way.
+/// Adds the pages of a playground, or reports the author's pages and files that conflict with their URLs.
 fn playground_pages(
     shared: &Shared<'_>,
     playground: &Playground<'_>,
@@ -300,7 +300,7 @@ pub struct Mistakes {
 }
 
 fn tokens_of(theme: &Theme) -> Tokens {
-    // The first declaration of a token counts.
+    // The first declaration of a token takes precedence.
     let sheets = [GENERATED_SHEET, "style.css"].into_iter().filter_map(|name| theme.statics.get(name));
     Tokens::read(&sheets.filter_map(|css| std::str::from_utf8(css).ok()).collect::<String>())
 }

@@ -110,7 +110,7 @@ struct Card<'a> {
     sheet: Sheet<'a>,
     headers: &'a [String],
     row: &'a [&'a [Piece]],
-    /// The column with the link.
+    /// The index of the column that contains the link to the module.
     title: usize,
     module: PageIndex,
 }

@@ -34,7 +34,7 @@ const OPEN_MAX: usize = 300;
 #[derive(Debug, Default)]
 pub(super) struct Navigation {
     folders: HashMap<String, Vec<Chunk>>,
-    /// For each page, a hash of what other pages can show about it.
+    /// For each page, a hash of its properties that other pages can show.
     names: Vec<Key>,
     /// For each folder, a hash of its pages' names.
     beside: HashMap<String, Key>,
@@ -66,7 +66,7 @@ impl Chunk {
 #[derive(Debug)]
 enum Part {
     Html(String),
-    /// The attributes of an entry for a page.
+    /// The HTML attributes of a page's navigation entry.
     Entry(PageIndex),
     /// The URL of a page.
     Address(PageIndex),
@@ -113,12 +113,12 @@ impl Navigation {
         self.beside.get(folder).copied().unwrap_or_default()
     }
 
-    /// A hash of what other pages can show about this one.
+    /// A hash of the properties of `page` that other pages can show.
     pub(super) fn name(&self, page: PageIndex) -> Key {
         self.names[page]
     }
 
-    /// A hash that changes whenever [`Self::html`] does, and is cheaper to compute.
+    /// A hash that changes whenever the output of [`Self::html`] changes, but is cheaper to compute.
     pub(super) fn key(&self, site: &Site, page: &Page, index: PageIndex) -> Key {
         let mut parts = Parts::default();
         parts.add(&page.url);
@@ -148,7 +148,7 @@ impl Navigation {
         )
     }
 
-    /// The list of the author's pages.
+    /// The navigation list of the author's pages, without the playground entry.
     fn pages(&self, site: &Site, page: &Page, index: PageIndex) -> String {
         if !site.listed(page).is_empty() {
             return listed(site, page, index);

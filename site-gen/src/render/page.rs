@@ -39,7 +39,7 @@ pub const TRUSTING_POLICY: &str = "default-src 'self'; script-src 'self' 'unsafe
      style-src 'self' 'unsafe-inline'; img-src 'self' data: https:; media-src 'self' https:; \
      frame-src 'self' https:; object-src 'none'; base-uri 'none'; form-action 'none'";
 
-/// Everything that pages share.
+/// The data that is shared by all pages during rendering.
 pub(super) struct Shared<'a> {
     /// The site.
     pub(super) site: &'a Site,
@@ -206,7 +206,7 @@ impl Shared<'_> {
             .iter()
             .map(|(name, url)| (name.as_str(), format!("{root}{}", relative_url("", url))))
             .collect();
-        // This page's script loads a single style sheet, so that one has to import the branding too.
+        // The 404 page's script loads only one style sheet, so that sheet must also import the branding.
         urls.extend(urls.get(NOT_FOUND_SHEET).cloned().map(|url| ("style.css", url)));
         context.insert("asset", &urls);
         context
@@ -461,7 +461,7 @@ fn object(parts: Vec<(&'static str, Value)>) -> Value {
     Value::from(BTreeMap::from_iter(parts))
 }
 
-/// A hash of what other pages can show about this one, apart from what an index lists.
+/// A hash of the page's properties that other pages can show, excluding the details that an index page lists.
 pub(super) fn name_key(page: &Page) -> Key {
     // Destructure exhaustively, so that a new field causes a compile error here.
     let Page {

@@ -21,7 +21,7 @@ pub(super) struct Playground<'a> {
     pub(super) home: &'a str,
     /// The language's home page.
     pub(super) home_page: PageIndex,
-    /// In the order in which a reader meets them.
+    /// The demos, in order of first appearance.
     pub(super) demos: Vec<UsedDemo<'a>>,
 }
 
@@ -32,7 +32,7 @@ pub(super) struct UsedDemo<'a> {
 }
 
 impl<'a> Playground<'a> {
-    /// One playground per language, or none unless `site.toml` turns it on.
+    /// Returns one playground per language, or none if `site.toml` doesn't enable the playground.
     pub(super) fn all(site: &'a Site, config: &Config) -> Vec<Self> {
         if !config.playground {
             return Vec::new();
@@ -97,14 +97,14 @@ fn used_demos<'a>(site: &'a Site, home: &str) -> Vec<UsedDemo<'a>> {
     demos
 }
 
-/// The picture of a demo's turning point, without its question and controls.
+/// A demo's thumbnail: a preview of its turning point, without the question and the controls.
 pub(super) fn picture(demo: &Demo) -> String {
     let opening = Request::new(demo.id());
     let mut thumbnail = opening.clone();
     thumbnail.is_thumbnail = true;
     let scenarios = &demo.manifest().scenarios;
     thumbnail.settings.scenario = scenarios.iter().find(|run| !run.is_superseded).map(|run| run.id.clone());
-    // A failure to preview the opening has been reported before rendering.
+    // Any failure to preview the demo's initial state has been reported before rendering.
     let preview = demo.provider().preview(&thumbnail).or_else(|_| demo.provider().preview(&opening));
     let Ok(preview) = preview else { return String::new() };
     let (class, region) = match demo.manifest().is_editor {

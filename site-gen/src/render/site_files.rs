@@ -41,17 +41,18 @@ pub(super) fn add(site: &Site, config: &Config, output: &mut Output) {
     add("robots.txt", format!("User-agent: *\nAllow: /\n\nSitemap: {base}sitemap.xml\n"));
 }
 
-/// The script that keeps the fragment of an old URL.
+/// The redirect script, which preserves the fragment of an old URL.
 const SCRIPT: &str = include_str!("redirect.js");
 
-/// The URL of that script, as seen from a file of the site.
+/// The URL of the redirect script, relative to the file at `from`.
 fn script_url(from: &str) -> String {
     escaped(&relative_url(from, &hashed_name("redirect.js", SCRIPT.as_bytes())))
 }
 
-/// Writes the redirects, and the pages that are `respelled`, at their other URLs.
+/// Writes the redirect pages, and copies each page in `respelled` to its URLs that differ only in case.
 ///
-/// This comes after the pages, because a case-insensitive file system keeps the first spelling of a folder's name.
+/// This runs after the pages are written, because a case-insensitive file system keeps the first spelling of a folder's
+/// name.
 pub(super) fn add_old_urls(
     site: &Site,
     config: &Config,
@@ -78,7 +79,7 @@ pub(super) fn for_any_spelling(html: &str, page: &Page) -> String {
     html.replacen("</head>", &script, 1)
 }
 
-/// A redirect page. It works without scripts, and has a link in case the browser does not follow it.
+/// A redirect page. It works without scripts, and includes a link in case the browser does not redirect.
 fn redirect(from: &str, page: &Page, config: &Config) -> String {
     let script = script_url(from);
     let to = escaped(&relative_url(from, &page.url));

@@ -19,7 +19,7 @@ pub enum Answer<'a> {
     /// A redirect for a folder requested without its trailing slash, which would break relative links. The path is
     /// encoded and relative to the site root, without a leading slash.
     Redirect(String),
-    /// No such file.
+    /// No file exists at the requested path.
     Missing,
 }
 

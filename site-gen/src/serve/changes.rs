@@ -105,7 +105,7 @@ fn renamed_stylesheets(old: &Output, new: &Output) -> BTreeMap<String, String> {
     gone.into_iter().filter_map(|(stem, name)| Some((name, come.remove(&stem)?))).collect()
 }
 
-/// `assets/style-0123abcd.css` → `assets/style`.
+/// Removes the hash and extension from a style sheet's name: `assets/style-0123abcd.css` gives `assets/style`.
 fn without_hash(name: &str) -> Option<String> {
     let (stem, hash) = name.strip_suffix(".css")?.rsplit_once('-')?;
     hash.bytes().all(|byte| byte.is_ascii_hexdigit()).then(|| stem.to_owned())

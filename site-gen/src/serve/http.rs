@@ -96,7 +96,7 @@ struct ServedState {
     builds: u64,
     /// The problems in the latest sources. Empty if the site is up to date.
     problems: Vec<Problem>,
-    /// The path that the pages' URLs start with, without slashes at its ends; empty if they are relative.
+    /// The path that the pages' URLs start with, without leading or trailing slashes; empty if the URLs are relative.
     base_path: String,
 }
 
@@ -221,7 +221,7 @@ impl Server {
     }
 
     fn notify_pages(&self, event: &'static str, value: Value) {
-        // No receiver means that no page is open.
+        // Sending fails only if there is no receiver, which means that no page is open.
         let _ = self.shared.events.send((event, value));
     }
 
@@ -297,7 +297,7 @@ async fn respond(State(shared): State<Arc<Shared>>, request: Request) -> Respons
     }
 }
 
-/// An encoded path without the decoded `base`, if it starts with that.
+/// Removes the prefix `base` from `path`, if present. `path` is percent-encoded, and `base` is not.
 fn without_base<'a>(path: &'a str, base: &str) -> &'a str {
     let length = path.match_indices('/').nth(base.matches('/').count()).map_or(path.len(), |(at, _)| at);
     if !base.is_empty() && decoded(&path[..length]) == base { &path[length..] } else { path }

@@ -57,8 +57,8 @@ enum Event {
     Stop,
 }
 
-/// Builds, serves and watches until interrupted. Without a port, the first free one from 8000 is used. Port 0 means any
-/// free port.
+/// Builds, serves and watches the site until interrupted. If no port is given, the first free port from 8000 upward is
+/// used. Port 0 means any free port.
 ///
 /// # Errors
 /// If the given port is in use or the environment is broken. Content errors don't stop the server: they are shown in
@@ -143,7 +143,7 @@ struct Session<'a> {
 }
 
 impl Session<'_> {
-    /// Reads the configuration for a new build, and watches what it names.
+    /// Reads the configuration for a new build, and watches the files and folders that it names.
     fn discover(&mut self, batch: &Batch) -> Result<Found, Error> {
         self.watcher.begin_build(batch);
         match &self.builder.texts {
@@ -201,7 +201,7 @@ impl Session<'_> {
         let mut changes = Changes::default();
         let base_path = found.config.url_prefix().unwrap_or_default().to_owned();
         let watch = |requested: &[PathBuf]| {
-            // Only a source folder can fail, and `watch_project` has reported that.
+            // This can fail only for a source folder, and `watch_project` has already reported that failure.
             let _ = self.watcher.watch_files(requested);
         };
         // Update the open pages first, because the author is waiting for them.
@@ -278,7 +278,8 @@ impl Session<'_> {
     }
 }
 
-/// The diagnostics that fail a build. Those of packs come first, because they cause errors at the packs' fences.
+/// The diagnostics that fail a build. Pack diagnostics come first, because a broken pack also causes errors at its
+/// demos' fences.
 fn faults(report: &BuildReport, strict: bool) -> Vec<&Diagnostic> {
     let fails = |diagnostic: &&Diagnostic| strict || diagnostic.severity == crate::Severity::Error;
     let mut faults: Vec<_> = report.diagnostics.iter().filter(fails).collect();

@@ -21,9 +21,10 @@ pub(super) struct Sources {
     root: PathBuf,
     /// Folders in which every visible file is a source. They need not exist.
     pub(super) folders: Vec<PathBuf>,
-    /// Single files that the configuration consists of or names. They need not exist.
+    /// The configuration files, and the individual files that they name. These files need not exist.
     configured: BTreeSet<PathBuf>,
-    /// Single files that were looked for while the content was read, such as includes. They need not exist.
+    /// The individual files that the build looked for while reading the content, such as includes. These files need not
+    /// exist.
     requested: BTreeSet<PathBuf>,
     /// The paths that a build writes. Changes there must not trigger another build.
     outputs: Vec<PathBuf>,
@@ -50,7 +51,7 @@ impl Sources {
         let mut has_crates = !outputs.is_empty();
         outputs.extend(demos.map(|folder| folder.join("target")));
         outputs.extend(options.cache.clone().filter(|cache| !real_path(root).starts_with(real_path(cache))));
-        // Our own messages may be redirected to a file among the sources.
+        // The server's own messages may be redirected to a file among the sources, which must not trigger a rebuild.
         outputs.extend(Path::new("/dev/stderr").canonicalize());
 
         for path in config.packs.iter().map(|pack| root.join(&pack.path)) {
@@ -81,24 +82,25 @@ impl Sources {
         }
     }
 
-    /// Keeps the requested files of the previous build, until the current one has read the content.
+    /// Keeps the requested files of the previous build until the current build has read the content.
     pub(super) fn inherit_requested(&mut self, previous: &Self) {
         self.requested.clone_from(&previous.requested);
     }
 
-    /// Sets the files that the build looked for. Those outside the project are never read.
+    /// Sets the files that the build looked for. Files outside the project are omitted, because they are never read.
     pub(super) fn set_requested(&mut self, files: &[PathBuf]) {
         self.requested = resolved(files);
         self.requested.retain(|file| file.starts_with(&self.root));
     }
 
-    /// The single files and the missing folders.
+    /// The individual source files, and the source folders that don't exist yet.
     pub(super) fn entries(&self) -> impl Iterator<Item = &PathBuf> {
         let folders = self.folders.iter().filter(|folder| !folder.is_dir());
         self.configured.iter().chain(&self.requested).chain(folders).filter(|path| !self.is_output(path))
     }
 
-    /// The existing folders that must be watched to see every change. None lies inside a recursive one.
+    /// The existing folders that must be watched to see every change. None of them is inside a recursively watched
+    /// folder.
     ///
     /// A file is watched through its folder, because editors replace files instead of writing to them.
     pub(super) fn watches(&self) -> BTreeMap<PathBuf, RecursiveMode> {
@@ -112,7 +114,8 @@ impl Sources {
         watches
     }
 
-    /// Whether a change to this path can affect the site. `is_structural` is true if it was created, removed or renamed.
+    /// Whether a change to `path` can affect the site. `is_structural` is true if the path was created, removed or
+    /// renamed.
     pub(super) fn are_affected_by(&self, path: &Path, is_structural: bool) -> bool {
         if self.is_output(path) {
             return false;
@@ -153,7 +156,8 @@ fn resolved(files: &[PathBuf]) -> BTreeSet<PathBuf> {
 fn is_source(inside: &Path) -> bool {
     let is_hidden =
         inside.iter().enumerate().any(|(depth, part)| is_hidden(part) && (depth > 0 || part != WELL_KNOWN));
-    // Editors write `a.md~`, `#a.md#` and `4913` next to a file. Only the last name counts, because folders may be named so.
+    // Editors write temporary files such as `a.md~`, `#a.md#` and `4913`. Only the file name is checked, because a
+    // folder may legitimately have such a name.
     let name = inside.file_name().unwrap_or_default().to_string_lossy();
     let is_temporary =
         name.ends_with('~') || (name.starts_with('#') && name.ends_with('#')) || name == "4913";

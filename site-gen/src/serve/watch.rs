@@ -1,4 +1,4 @@
-//! Watches the sources that each build reports, and gathers changes until the disk is quiet.
+//! Watches the sources that each build reports, and batches file changes until no more arrive.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -33,10 +33,10 @@ pub(super) struct Batch {
 pub(super) struct Watcher {
     system: RecommendedWatcher,
     sender: Sender<Event>,
-    /// Shared with the thread that receives the system's events.
+    /// The current sources, shared with the thread that receives file system events.
     sources: Arc<RwLock<Sources>>,
     watches: BTreeMap<PathBuf, RecursiveMode>,
-    /// The single files that were being watched when the current build started.
+    /// The individual files that were being watched when the current build started.
     known: BTreeSet<PathBuf>,
     build_start: SystemTime,
     /// Whether the latest build renewed all watches.
@@ -83,7 +83,7 @@ impl Watcher {
         self.sources.read().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// The configuration file and the source folders, for a message.
+    /// Lists the configuration file and the source folders, for use in a message.
     pub(super) fn describe(&self, options: &BuildOptions) -> String {
         let (root, sources) = (real_path(options.root()), self.sources());
         let folders = sources.folders.iter().filter(|folder| folder.is_dir());
@@ -100,7 +100,7 @@ impl Watcher {
         self.sources().has_crates
     }
 
-    /// Records that a build starts because of these changes.
+    /// Records that a build is starting in response to the changes in `batch`.
     pub(super) fn begin_build(&mut self, batch: &Batch) {
         self.build_start = SystemTime::now();
         // A new folder is not watched if its event was lost. Watching a very large tree can itself overflow the
@@ -122,7 +122,7 @@ impl Watcher {
         self.known = sources.entries().filter(is_watched).cloned().collect();
     }
 
-    /// Watches what the configuration of the current build names.
+    /// Watches the files and folders that the current build's configuration names.
     pub(super) fn watch_project(&mut self, found: &Found, options: &BuildOptions) -> Result<(), Error> {
         let mut sources = Sources::of(found, options, self.demos.as_deref());
         sources.inherit_requested(&self.sources());
@@ -141,7 +141,7 @@ impl Watcher {
         let unknown: Vec<_> = sources.entries().filter(|file| !self.known.contains(*file)).cloned().collect();
         *self.sources.write().unwrap_or_else(PoisonError::into_inner) = sources;
         for (folder, _) in self.watches.extract_if(.., |folder, mode| wanted.get(folder) != Some(&*mode)) {
-            // This fails for a folder that is gone.
+            // Ignore the error, which occurs if the folder has been removed.
             let _ = self.system.unwatch(&folder);
         }
         let mut outcome = Ok(());
@@ -152,7 +152,7 @@ impl Watcher {
             match self.system.watch(&folder, mode) {
                 Ok(()) => drop(self.watches.insert(folder, mode)),
                 Err(error) if mode == RecursiveMode::Recursive => outcome = Err(cannot_watch(&error)),
-                // The files in it are still read by every build.
+                // This failure isn't fatal, because every build still reads the files in the folder.
                 Err(_) => {}
             }
         }

@@ -14,7 +14,7 @@ const ACTIVE: &[&str] = &["htm", "html", "mht", "mhtml", "shtml", "svg", "svgz",
 /// Elements that run scripts or embed content that can.
 const ELEMENTS: [&str; 8] = ["script", "iframe", "frame", "object", "embed", "applet", "base", "handler"];
 
-/// Takes the files away that could run script, and says so.
+/// Removes the files that could run scripts, and returns a warning for each.
 pub(crate) fn without_script(tree: &mut SourceTree) -> Vec<Diagnostic> {
     let active = tree.files.extract_if(.., |path, bytes| could_run_script(path.name(), bytes));
     let reported = active.map(|(path, _)| {
@@ -27,7 +27,8 @@ pub(crate) fn without_script(tree: &mut SourceTree) -> Vec<Diagnostic> {
 
 /// Whether a file with this name could run a script when a reader opens its URL.
 pub(super) fn could_run_script(name: &str, bytes: &[u8]) -> bool {
-    // Some hosts use any of a name's extensions, and without one a browser guesses.
+    // Some hosts choose the content type from any of a name's extensions. If there is no extension, the browser guesses
+    // the type.
     let mut extensions = name.split('.').skip(1);
     let is_guessed = !name.contains('.') && bytes.trim_ascii_start().starts_with(b"<");
     let is_active =

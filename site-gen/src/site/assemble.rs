@@ -53,7 +53,7 @@ impl Site {
             documents.into_iter().map(|page| page.with_exercises(&exercises, &mut problems)).collect();
         problems.extend(site.take_not_found_page(&mut documents, config));
         let contents = take_contents(&mut documents, config);
-        // A withheld list of pages was only read for the navigation.
+        // A withheld page that defines the navigation was kept only so that the navigation could be read from it.
         documents.retain(|document| site.selection.allows(&document.path));
 
         if project.pages.public_folder {
@@ -111,15 +111,15 @@ impl Site {
         problems
     }
 
-    /// Reports entries without a page, if the navigation is a page of the content.
+    /// Reports navigation entries that have no page, if the navigation is defined by a page such as `SUMMARY.md`.
     fn missing_summary_entries(&self, contents: &Contents, config: &Config) -> Vec<Diagnostic> {
         let problems = if *contents == config.contents { Vec::new() } else { contents.missing(self) };
-        // Such a summary may list chapters that are not written yet.
+        // A summary that defines the pages may list chapters that are not written yet.
         let allows_drafts = config.project.pages.summary_defines_pages;
         problems.into_iter().map(|problem| if allows_drafts { problem.note() } else { problem }).collect()
     }
 
-    /// Resolves all links. Returns the redirects of the project that lead to pages.
+    /// Resolves all links. Returns the project's redirects that lead to pages.
     fn resolve_links(&mut self, config: &Config) -> Vec<(String, PageIndex)> {
         let named = links::LinkIndex::of(self, &config.project);
         let targets: Vec<Vec<Target>> =
@@ -147,7 +147,8 @@ impl Site {
         moved
     }
 
-    /// Reports pages in other markup languages. One that is linked is meant as a download.
+    /// Reports pages in other markup languages. A file that a page links to is treated as a download, and is not
+    /// reported.
     fn unread_pages(&self) -> Vec<Diagnostic> {
         let linked = linked_files(self.pages.iter().chain(&self.not_found));
         let unlinked =

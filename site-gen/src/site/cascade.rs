@@ -12,13 +12,14 @@ use crate::base::{language, values};
 /// The maximum number of entries in a cascade whose targets are evaluated.
 const RULES_MAX: usize = 200;
 
-/// The keys of a target that we can evaluate.
+/// The keys of a cascade's target that `site-gen` can evaluate.
 const TARGET_KEYS: [&str; 4] = ["path", "kind", "lang", "environment"];
 
 /// One entry of a cascade.
 pub(crate) struct Rule<'a> {
     pub(crate) values: &'a Value,
-    /// A part of the target that we cannot evaluate. The rule may then apply to fewer pages than it is returned for.
+    /// A part of the target that `site-gen` cannot evaluate. If this is set, the rule may match pages that it does not
+    /// really apply to.
     pub(crate) unknown: Option<String>,
     target: Vec<(&'a str, Patterns)>,
 }
@@ -55,7 +56,7 @@ impl<'a> Rule<'a> {
         rule
     }
 
-    /// Whether the target includes a page. Its path does not start with the folder of its language.
+    /// Whether the target includes a page. The path `page` must not start with a language folder.
     pub(crate) fn matches(&self, page: &SourcePath, language: &str) -> bool {
         let (kind, path) = match name_and_language(page).0 {
             "_index" if page.folder().is_empty() => ("home", String::new()),
@@ -75,14 +76,14 @@ impl<'a> Rule<'a> {
 
 /// All cascades of a site.
 pub(super) struct Cascades<'a> {
-    /// By the folder and the language suffix of their `_index.md`.
+    /// Each section's rules, by the folder and the language suffix of its `_index.md`.
     sections: HashMap<(&'a str, &'a str), Vec<Rule<'a>>>,
     site: Vec<Rule<'a>>,
     config: &'a Config,
 }
 
 impl<'a> Cascades<'a> {
-    /// `pages` has the value of `cascade` in the front matter of each page that has one.
+    /// Collects the cascades. `pages` yields the path and `cascade` value of each page whose front matter has that key.
     pub(super) fn new(pages: impl Iterator<Item = (&'a SourcePath, &'a Value)>, config: &'a Config) -> Self {
         let sections = pages.filter(|(path, _)| is_section(path));
         Self {

@@ -11,7 +11,7 @@ use crate::base::{text, values};
 use crate::markdown::Document;
 
 impl Site {
-    /// Removes the category files from the published files, and parses them into their folders.
+    /// Removes the category files from the published files, and stores each parsed category with its folder.
     pub(super) fn take_categories(
         &mut self,
         grouped: &mut BTreeMap<String, FolderContents>,

@@ -1,4 +1,4 @@
-//! `site.toml`. An unknown key or a wrong value is a diagnostic with its line.
+//! Reads `site.toml`. An unknown key or an invalid value produces a diagnostic with its line number.
 
 mod branding;
 
@@ -50,19 +50,19 @@ pub struct Config {
     pub one_page: bool,
     /// Whether the site has a playground: an overview of its demos, and a full-window page for each.
     pub(crate) playground: bool,
-    /// Which demos get a module and an embed page.
+    /// The set of demos that get a WebAssembly module and an embed page.
     pub(crate) emit_demos: EmitDemos,
     /// The enabled demo packs, by name.
     pub(crate) packs: Vec<PackConfig>,
     /// The logo, the accent color, the links and the extra files.
     pub(crate) branding: Branding,
-    /// The branding keys that `site.toml` sets, and where.
+    /// The branding keys that `site.toml` sets, with their locations.
     pub(crate) branding_keys: BTreeMap<&'static str, Source>,
-    /// The branding's files, once they have been read. This is not a key.
+    /// The branding's files, once they have been read. This is not a key of `site.toml`.
     pub(crate) brand_assets: BrandAssets,
     /// The other hosts that pages may load from.
     pub(crate) allow: AllowList,
-    /// Whether each page is also published as Markdown, and all of them in `llms-full.txt`.
+    /// Whether each page is also published as Markdown, both individually and in `llms-full.txt`.
     pub(crate) markdown_copies: bool,
     /// Whether raw HTML may run script and set styles.
     pub trust_raw_html: bool,
@@ -71,7 +71,8 @@ pub struct Config {
     /// A map from path prefixes outside this site, relative to the content folder, to the URLs where they are
     /// published. Both end with `/`.
     pub external: BTreeMap<String, String>,
-    /// Patterns of files that are never published, by the name of the setting that they replace, or any other name.
+    /// Named groups of patterns for files that are never published. A group that is named after a setting replaces that
+    /// setting; any other name is also allowed.
     pub(crate) withhold: BTreeMap<String, Patterns>,
     /// Whether drafts are published. This is a build option, not a key.
     pub drafts: bool,
@@ -96,11 +97,11 @@ pub struct Config {
 /// The configured severity of a rule's diagnostics.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Level {
-    /// They fail the build.
+    /// The rule's diagnostics fail the build.
     Error,
-    /// They are shown.
+    /// The rule's diagnostics are shown as warnings.
     Warning,
-    /// They are dropped.
+    /// The rule's diagnostics are discarded.
     Off,
 }
 
@@ -196,7 +197,7 @@ impl Config {
         self.project.layout.translation(path).is_some()
     }
 
-    /// Adds the project's own settings where `site.toml` has none, and the options of the build.
+    /// Applies the build options, and uses the project's own settings for keys that `site.toml` does not set.
     pub(crate) fn with_project(mut self, mut project: Project, options: &BuildOptions) -> Self {
         self.branding
             .fill_from(std::mem::take(&mut project.branding), |key| self.branding_keys.contains_key(key));
@@ -234,7 +235,8 @@ impl Config {
         for (key, value) in table.get_ref() {
             reader.entry(&mut config, key.get_ref(), key.span(), value);
         }
-        // On a line with a lookalike, the keys and values are only fragments.
+        // A lookalike character splits its line into meaningless keys and values, so other problems on that line are
+        // dropped.
         let others = reader.problems.split_off(syntax_errors);
         let others = Vec::from_iter(others.into_iter().filter(|problem| !reader.is_explained(problem)));
         reader.problems.extend(others);
@@ -429,7 +431,8 @@ impl Reader<'_> {
         }
     }
 
-    /// Whether a syntax error on the same line has named its cause. Only those have a hint.
+    /// Whether a syntax error on the same line already explains the cause of `problem`. Only syntax errors with a known
+    /// cause have a hint.
     fn is_explained(&self, problem: &Diagnostic) -> bool {
         let line = |problem: &Diagnostic| problem.place.as_ref().map(|place| place.line);
         self.problems.iter().any(|error| error.hint.is_some() && line(error) == line(problem))

@@ -16,13 +16,13 @@ use crate::markdown::title_of_name;
 #[derive(Debug, Default)]
 pub(super) struct FolderContents {
     pub(super) index: Option<Placed>,
-    /// Further candidates for the index. Links to them lead to the index.
+    /// The other candidates for the folder's index. Links to them lead to the chosen index.
     pub(super) also: Vec<SourcePath>,
     /// The pages, by file name.
     pub(super) pages: BTreeMap<String, Placed>,
     /// The names of subfolders that contain pages.
     pub(super) folders: BTreeSet<String>,
-    /// Its `_category_` file: `label`, `position` and `link`.
+    /// The folder's parsed `_category_` file, with the keys `label`, `position` and `link`.
     pub(super) category: serde_json::Value,
 }
 
@@ -69,7 +69,7 @@ pub(super) fn group_by_folder(
     grouped
 }
 
-/// Makes the page with `slug: /` the index of a folder that has none, and returns it.
+/// If a folder has no index, makes the page with `slug: /` its index, and returns that page.
 fn promote_home_page(group: &mut FolderContents) -> Option<&Placed> {
     if group.index.is_some() {
         return None;
@@ -92,7 +92,7 @@ fn duplicate_index(left: &SourcePath, kept: &SourcePath, config: &Config) -> Dia
     Diagnostic { is_advice, ..problem.one_of(format!("`{}` files next to `{}`", left.name(), kept.name())) }
 }
 
-/// Makes `guide.md` the index of the folder `guide` next to it, if that has none.
+/// Makes `guide.md` the index of the sibling folder `guide`, if that folder has no index.
 fn promote_sibling_pages(grouped: &mut BTreeMap<String, FolderContents>) {
     let without = grouped.iter().filter(|(path, group)| !path.is_empty() && group.index.is_none());
     for path in without.map(|(path, _)| path.clone()).collect::<Vec<_>>() {
@@ -113,7 +113,7 @@ fn promote_sibling_pages(grouped: &mut BTreeMap<String, FolderContents>) {
 }
 
 impl Site {
-    /// Applies `slug: /` in the folder of each language. The URL that the page's file name gives it becomes a redirect.
+    /// Applies `slug: /` in the folder of each language. The URL derived from the page's file name becomes a redirect.
     pub(super) fn promote_translated_home_pages(&mut self, grouped: &mut BTreeMap<String, FolderContents>) {
         for home in self.homes.keys() {
             if let Some(placed) = grouped.get_mut(home).and_then(promote_home_page) {
@@ -206,7 +206,7 @@ impl Site {
         page.is_index() && self.folders.get(&page.folder).is_some_and(|folder| !folder.children.is_empty())
     }
 
-    /// Hides a page that has neither text nor children. The other tool's theme would have filled it.
+    /// Hides a page that has neither text nor children. The original generator's theme would have supplied its content.
     fn hide_if_empty(&mut self, index: PageIndex) {
         let is_alone = !self.has_children(&self.pages[index]);
         if let Some(document) = &mut self.pages[index].document
@@ -217,7 +217,8 @@ impl Site {
         }
     }
 
-    /// Replaces a hidden section with its pages if they are most of their language's. The other tool's theme used it as the menu.
+    /// Replaces a hidden section with its pages if the section contains most of the pages in its language. The original
+    /// generator's theme used such a section as the menu.
     pub(super) fn list_hidden_sections(&mut self) {
         let mut totals: BTreeMap<String, usize> = BTreeMap::new();
         for page in self.pages.iter().filter(|page| !page.is_hidden()) {

@@ -1,6 +1,6 @@
-//! Files at the root of a site that are addressed to the host or to crawlers, such as `robots.txt` and `_headers`.
+//! Files at the root of a site that are read by the host or by crawlers, such as `robots.txt` and `_headers`.
 //!
-//! They work only under their exact names, so they are published unchanged, whether or not a page links to them.
+//! These files work only under their exact names, so they are published unchanged, whether or not a page links to them.
 
 use std::collections::BTreeMap;
 use std::ffi::OsStr;
@@ -20,7 +20,7 @@ const RULE: &str = "host-file";
 
 const HTACCESS: &str = ".htaccess";
 
-/// The files outside `.well-known/`, and what each does.
+/// The host files outside `.well-known/`, each with a description of its purpose.
 const FILES: [(&str, &str); 5] = [
     (HTACCESS, "configures an Apache server"),
     ("CNAME", "sets the site's domain on GitHub Pages"),
@@ -44,9 +44,10 @@ pub(crate) struct HostFolders<'a> {
 }
 
 impl HostFolders<'_> {
-    /// Adds the host files in static folders to the content, which takes precedence, or removes all if the owner refuses them.
+    /// Adds the host files from static folders to the content. A file that is already in the content takes precedence.
+    /// Removes all host files if the owner has disabled them.
     ///
-    /// Reports each one, and returns the paths that were tried.
+    /// Reports each host file, and returns the paths that were tried.
     pub(crate) fn load(
         &self,
         config: &Config,
@@ -54,7 +55,7 @@ impl HostFolders<'_> {
         theme: &mut Theme,
         problems: &mut Vec<Diagnostic>,
     ) -> Vec<PathBuf> {
-        // As a hashed asset, such a file would only disclose the server's configuration.
+        // A host file published as a hashed asset would have no effect, and would disclose the server's configuration.
         let Theme { statics, templates, .. } = theme;
         statics.retain(|name, _| {
             !is_host_file(name) || templates.values().any(|text| text.contains(&format!("\"{name}\"")))
@@ -121,13 +122,14 @@ impl HostFolders<'_> {
         if is_blocked(url, &bytes, config) {
             let message = "this file is not published because it could run scripts on the site's origin";
             let hint = "to publish it, set `trust_raw_html = true` in `site.toml`";
-            // A note, because such a file was never published, and the site is correct without it.
+            // This is only a note, because such a file was never published, and the site is correct without it.
             return Err(Diagnostic::warning("raw-html", name, message).hint(hint).note().into());
         }
         Ok(bytes)
     }
 
-    /// Whether a file is really in the project or in one of the owner's folders, and is not a hidden file that may hold secrets.
+    /// Whether a file's canonical path is in the project or in one of the owner's folders, and is not a hidden file
+    /// that may hold secrets.
     fn may_read(&self, file: &Path) -> bool {
         let Ok(real) = file.canonicalize() else { return false };
         let folders = [self.root, self.content].into_iter().chain(self.own.iter().map(PathBuf::as_path));

@@ -1,4 +1,4 @@
-//! Completes the configuration with what only the pages can say: the site's language, name and sidebar.
+//! Completes the configuration with values inferred from the pages: the site's language, name and sidebar.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use crate::markdown::Document;
 /// Roughly how many characters of a site's name fit into the header on a phone.
 const NAME_MAX: usize = 32;
 
-/// The most words above a heading that are just a remark, such as one about translations.
+/// The maximum number of words above a heading that still count as a short remark, such as a note about translations.
 const REMARK_WORDS_MAX: usize = 15;
 
 impl Config {
@@ -42,7 +42,7 @@ impl Config {
         (self.named_by(&published), warning)
     }
 
-    /// Names a site without a title after its first page or its project.
+    /// If the site has no title, derives one from its first page or its project name.
     fn named_by(self, documents: &[Arc<Document>]) -> Self {
         if !self.title.is_empty() {
             return self;

@@ -16,11 +16,11 @@ use crate::base::path::SourcePath;
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum FileStatus {
-    /// It is a page or a download.
+    /// The file is published as a page or a download.
     Published,
-    /// It is a page that only its URL leads to.
+    /// The file is published as a page that can be reached only by its URL.
     Unlisted,
-    /// It is not written as a page or a download.
+    /// The file is not published as a page or a download.
     Withheld,
 }
 
@@ -28,15 +28,15 @@ pub enum FileStatus {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct FileEntry {
-    /// The path as a person would type it.
+    /// The path, in the form shown to the user.
     pub file: String,
-    /// Whether it is part of the site.
+    /// Whether the file is part of the site.
     pub status: FileStatus,
-    /// Why it has this status.
+    /// The reason for the status.
     pub reason: String,
-    /// Its URL from the site's root; `None` if it is withheld.
+    /// The file's URL from the site's root; `None` if the file is withheld.
     pub url: Option<String>,
-    /// The URL that the project's own generator gave to the page, if that is known.
+    /// The URL that the project's original generator gave to the page, if known.
     pub original_url: Option<String>,
 }
 
@@ -95,7 +95,7 @@ impl Site {
     }
 }
 
-/// Why a file is missing from the site, if neither its verdict nor a diagnostic says so.
+/// The reason that a file is missing from the site, for use when neither its verdict nor a diagnostic gives a reason.
 fn unreported_reason(path: &SourcePath) -> &'static str {
     if path.is_markdown() || path.stem() == "_category_" {
         "it only defines the navigation"

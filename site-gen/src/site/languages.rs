@@ -100,7 +100,7 @@ fn withheld(selection: &Selection, language: &str) -> BTreeSet<String> {
     paths.map(|path| key(&without_tag(path, language))).collect()
 }
 
-/// Identifies a page. An index is one, whatever it is called, and `a.md` is `a/index.md`.
+/// A key that identifies a page. All index files in a folder have the same key, as do `a.md` and `a/index.md`.
 fn key(path: &SourcePath) -> String {
     if path.is_index() { path.folder().to_owned() } else { super::join(path.folder(), path.stem()) }
 }
@@ -181,7 +181,7 @@ fn beside(path: &SourcePath, paths: &BTreeSet<&str>, declared: &Homes) -> Option
             .take_while(|other| other.starts_with(&start))
             .any(|other| *other != path.as_str())
     };
-    // The original of a section may be withheld.
+    // A section's translation needs no sibling file, because its original may be withheld.
     let is_section = name == "_index" && declared.len() > 1 && declared.contains_key(tag);
     (is_section || (language::is_tag(tag) || declared.contains_key(tag)) && has_sibling())
         .then(|| (tag.replace('_', "-"), format!("{start}{extension}")))

@@ -13,12 +13,12 @@ use crate::site::config::Config;
 /// Dates in the form `2024-05-31`, by page.
 pub(crate) type Dates = BTreeMap<SourcePath, String>;
 
-/// Starts the line of a commit in the output of `git log`.
+/// The character that starts each commit's line in the output of `git log`.
 const COMMIT_MARK: char = '\u{1}';
 
 /// The dates of the committed pages if `last_updated` is on. Adds a note if the history is incomplete.
 ///
-/// Only commits count, never the time of a file, so that every clone builds the same site.
+/// Dates come only from commits, never from file modification times, so that every clone builds the same site.
 pub(crate) fn dates<'a>(
     pages: impl Iterator<Item = &'a SourcePath>,
     content: &Path,
@@ -100,7 +100,8 @@ fn log(folder: &Path) -> Result<String, &'static str> {
 #[derive(Clone, Copy)]
 struct Commit<'a> {
     date: &'a str,
-    /// Whether a shallow clone ends here. Such a commit appears to add every file, so its date says nothing about them.
+    /// Whether a shallow clone ends at this commit. Such a commit appears to add every file, so its date doesn't show
+    /// when a file last changed.
     is_boundary: bool,
 }
 

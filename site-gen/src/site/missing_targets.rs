@@ -99,7 +99,8 @@ pub(super) const DEPTH_MAX: usize = 8;
 /// The cause for navigation entries whose pages have already been reported as ignored.
 const UNREAD: &str = "entries for ignored pages";
 
-/// The URLs that have no page here: what the other tool has beside the content, and the pages that are withheld.
+/// The URLs that are known to have no page in this site: withheld pages, and pages that the original generator serves
+/// from outside the content.
 pub(super) fn beside(selection: &Selection, config: &Config) -> BTreeMap<String, Absence> {
     let withheld = selection.verdicts.iter().filter_map(|(path, verdict)| match verdict {
         Verdict::Draft => Some((path, Absence::Draft)),
@@ -173,7 +174,7 @@ impl Site {
         self.mark_reported_files(reported.iter().map(|problem| problem.file.as_str()));
     }
 
-    /// Like [`Site::mark_reported`], by the paths of the files.
+    /// Like [`Site::mark_reported`], but takes file paths.
     pub(super) fn mark_reported_files<'a>(&mut self, files: impl Iterator<Item = &'a str>) {
         let paths = files.flat_map(|file| {
             let address =

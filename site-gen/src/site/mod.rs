@@ -1,4 +1,4 @@
-//! The site: which pages there are, in what order, at which URLs, and what links to what.
+//! The site model: its pages, their order, their URLs and the links between them.
 
 pub(crate) mod active_content;
 mod assemble;
@@ -73,18 +73,18 @@ pub struct Site {
     pub files: BTreeMap<String, bytes::Bytes>,
     /// A map from the URL of each redirect file to its target page.
     pub redirects: BTreeMap<String, PageIndex>,
-    /// Original URLs that differ from their page's only in case. A redirect would overwrite the page on some file systems, so the
-    /// page itself is written to both.
+    /// Original URLs that differ from their page's URL only in case. A redirect would overwrite the page on some file
+    /// systems, so the page itself is written to both URLs.
     pub(crate) other_spellings: BTreeMap<String, PageIndex>,
     /// The files that the project publishes.
     selection: publication::Selection,
-    /// The URLs of the files that had to make way for a page, by their paths.
+    /// The new URLs of files that were moved because they conflict with a page, by their paths.
     moved_files: BTreeMap<String, String>,
     /// The URLs of the files that `public/` adds to the root.
     public_files: BTreeSet<String>,
     /// The root folder of each language. Empty for a single-language site.
     pub homes: Homes,
-    /// The author's own page for missing URLs. It is not one of `pages`.
+    /// The author's custom 404 page. It is not in `pages`.
     pub(crate) not_found: Option<Page>,
     /// The links in the header and the footer.
     pub(crate) menus: branding::Menus,
@@ -142,12 +142,12 @@ impl Site {
         dead.collect()
     }
 
-    /// Forgets files that no page shows or links to, except those for the host and those from `public/`.
+    /// Removes the files that no page shows or links to, except host files and files from `public/`.
     pub fn keep_linked_files(&mut self) {
         self.drop_unlinked_files(|_, _| true);
     }
 
-    /// Forgets the files that no page shows or links to, among those that `needs_link`.
+    /// Removes each file for which `needs_link` returns true, unless a page shows it or links to it.
     fn drop_unlinked_files(&mut self, needs_link: impl Fn(&publication::Selection, &str) -> bool) {
         let mut linked = linked_files(self.pages.iter().chain(&self.not_found));
         linked.extend(self.listed.values().flatten().filter_map(|entry| entry.address.as_deref()));

@@ -88,7 +88,7 @@ pub(crate) fn remove_partials(
     reported.collect()
 }
 
-/// `../a/Name.md#part` → `name`.
+/// The lowercase file name in a URL, without the extension: `../a/Name.md#part` gives `name`.
 fn name_in(address: &str) -> String {
     let path = linked_path("", address.split(['#', '?']).next().unwrap_or_default());
     path.rsplit('/').next().and_then(|name| name.split('.').next()).unwrap_or_default().to_lowercase()

@@ -11,7 +11,7 @@ use crate::markdown::Document;
 
 const URL: &str = "404.html";
 
-/// Whether a file is the page for missing URLs, in any language.
+/// Whether a file is the 404 page, in any language.
 pub(super) fn is_not_found(path: &SourcePath, config: &Config) -> bool {
     let name = path
         .stem()
@@ -23,13 +23,14 @@ pub(super) fn is_not_found(path: &SourcePath, config: &Config) -> bool {
 }
 
 impl Site {
-    /// Takes the page out of `documents`. A host has only one, so translations of it are reported as unused.
+    /// Removes the 404 page from `documents`. A host serves only one 404 page, so its translations are reported as
+    /// unused.
     pub(super) fn take_not_found_page(
         &mut self,
         documents: &mut Vec<Arc<Document>>,
         config: &Config,
     ) -> Vec<Diagnostic> {
-        // Next to `403.md`, it is a page about a status code.
+        // If `404.md` is next to a page such as `403.md`, it documents a status code and is an ordinary page.
         let is_status = |path: &SourcePath| {
             path.stem().len() == 3
                 && path.stem().bytes().all(|byte| byte.is_ascii_digit())
@@ -79,7 +80,8 @@ impl Site {
             .collect()
     }
 
-    /// Stores where the page's links lead. The resolver does not know the page itself, so links within it stay as written.
+    /// Stores the targets of the 404 page's links. The resolver does not know that page, so links to its own anchors
+    /// stay as written.
     pub(super) fn set_not_found_targets(&mut self, mut targets: Vec<Target>) {
         let Some(page) = &mut self.not_found else { return };
         for (link, target) in page.document.iter().flat_map(|document| &document.links).zip(&mut targets) {
@@ -90,7 +92,7 @@ impl Site {
         page.targets = targets;
     }
 
-    /// The page with links that start at `root`, because a host serves it at any depth.
+    /// The 404 page, with links that start at `root`, because a host serves that page at any depth.
     pub(crate) fn not_found_at(&self, root: &str) -> Option<Page> {
         let mut page = self.not_found.clone()?;
         for target in &mut page.targets {

@@ -8,16 +8,16 @@ use toml::de::DeValue;
 use crate::Diagnostic;
 use crate::base::diagnostic::Place;
 
-/// The longest name of a pack or a demo, which becomes part of file names.
+/// The maximum length of a pack or demo name. The name becomes part of file names.
 const NAME_MAX: usize = 64;
 
-/// Which demos get a module and an embed page.
+/// The set of demos that get a WebAssembly module and an embed page.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum EmitDemos {
     /// Every built-in demo, and every demo of the site's packs.
     #[default]
     All,
-    /// Those that a published page shows.
+    /// Only the demos that a published page shows.
     Used,
 }
 
@@ -50,7 +50,7 @@ pub(crate) fn is_valid_name(name: &str) -> bool {
         && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-')
 }
 
-/// Reads these keys from the `text` of a configuration `file`.
+/// Reads `[packs.NAME]` and `emit_demos` from the `text` of a configuration `file`.
 pub(super) struct PackKeys<'a> {
     pub(super) file: &'a str,
     pub(super) text: &'a str,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::{Target, time};
 use crate::markdown::Document;
 
-/// A page's place in [`Site::pages`](super::Site::pages), which is its place in the reading order.
+/// A page's index in [`Site::pages`](super::Site::pages), which is also its position in the reading order.
 pub type PageIndex = usize;
 
 /// One page.
@@ -23,7 +23,7 @@ pub struct Page {
     pub language: String,
     /// Whether the page is a fallback in the default language for a missing translation.
     pub is_borrowed: bool,
-    /// Whether its original has changed since it was translated.
+    /// Whether the page is a translation whose original has changed since it was translated.
     pub is_outdated: bool,
     /// The kind of page.
     pub kind: PageKind,

@@ -1,7 +1,7 @@
-//! [`Project`]: what an adapter found out about a project, as plain data.
+//! [`Project`]: the conventions and settings that an adapter detected, as plain data.
 //!
-//! Every field is named after what it does, never after the tool that needs it. The default value of each type describes a site that
-//! was written for `site-gen` itself.
+//! Every field is named after its behavior, never after the tool that needs it. The default value of each type
+//! describes a site that was written for `site-gen` itself.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -18,7 +18,7 @@ use crate::markdown::{BodyVisibility, Dialect, Syntax};
 pub(crate) struct Project {
     pub(crate) layout: Layout,
     pub(crate) metadata: Metadata,
-    /// Moved into the configuration, for each key that `site.toml` does not set.
+    /// The other tool's branding. Each setting is moved into the configuration unless `site.toml` sets that key.
     pub(crate) branding: Branding,
     /// The Markdown syntax that is enabled.
     pub(crate) dialect: Dialect,
@@ -26,7 +26,7 @@ pub(crate) struct Project {
     pub(crate) pages: PageRules,
     pub(crate) navigation: NavigationRules,
     pub(crate) links: LinkPolicy,
-    /// For an old URL that is listed twice, the first entry counts.
+    /// The configured redirects. If an old URL is listed twice, the first entry takes precedence.
     pub(crate) redirects: Vec<Redirect>,
 }
 
@@ -56,7 +56,7 @@ impl Project {
 /// A file or folder that appears under another path.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Mount {
-    /// The path that it appears under; empty for the root.
+    /// The path that the file or folder appears under; empty for the root.
     pub(crate) target: String,
     /// The path on disk.
     pub(crate) source: PathBuf,
@@ -77,9 +77,9 @@ pub(crate) struct Layout {
     pub(crate) tool_folder: Option<PathBuf>,
     /// Whether the project has no `site.toml`.
     pub(crate) lacks_site_toml: bool,
-    /// Folders outside the content with the pages of one language. The target is the language's tag.
+    /// Folders outside the content that each hold the pages of one language. A mount's target is the language tag.
     pub(crate) translations: Vec<Mount>,
-    /// Further folders and files that are part of the content.
+    /// Additional folders and files that are part of the content.
     pub(crate) mounts: Vec<Mount>,
     /// Folders and files that the tool publishes unchanged. Only the files that pages link to are copied.
     pub(crate) statics: Vec<Mount>,
@@ -87,15 +87,15 @@ pub(crate) struct Layout {
     pub(crate) host_folders: Vec<PathBuf>,
     /// The project's own static folders. All their files are copied to the site.
     pub(crate) copied: Vec<Mount>,
-    /// Path prefixes in imports and links that stand for folders.
+    /// Path prefixes that imports and links use as aliases for folders.
     pub(crate) aliases: Vec<Mount>,
     /// Folders whose images are published as if they were in the content folder.
     pub(crate) image_folders: Vec<PathBuf>,
     /// The folder of the tool's own templates. It is not content, even inside the content folder.
     pub(crate) tool_templates: Option<PathBuf>,
-    /// Further folders that the configuration was read from. The development server watches them.
+    /// Additional folders that the configuration was read from. The development server watches them.
     pub(crate) watched: Vec<PathBuf>,
-    /// Whether `static/` holds the authors' files. It then cannot override our theme.
+    /// Whether `static/` holds the authors' content files. If so, it cannot override the built-in theme.
     pub(crate) owns_static: bool,
 }
 
@@ -128,7 +128,7 @@ pub(crate) struct Metadata {
 /// The sources that pages can include from, besides files named by a relative path.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct IncludeRules {
-    /// Further folders to search for included files.
+    /// Additional folders to search for included files.
     pub(crate) folders: Vec<String>,
     /// Files whose link definitions apply to every page.
     pub(crate) definitions: Vec<String>,
@@ -138,9 +138,9 @@ pub(crate) struct IncludeRules {
     pub(crate) hidden_lines: BTreeMap<String, String>,
     /// Trees of values that pages can show, in order of precedence.
     pub(crate) variables: Vec<Variables>,
-    /// The output of the project's own shortcodes, where it is constant.
+    /// The output of each of the project's own shortcodes whose output is constant.
     pub(crate) shortcodes: BTreeMap<String, String>,
-    /// When each of the project's own shortcodes shows the text between its tags.
+    /// For each of the project's own shortcodes, the condition under which it shows the text between its tags.
     pub(crate) shortcode_bodies: BTreeMap<String, BodyVisibility>,
 }
 
@@ -160,14 +160,15 @@ impl IncludeRules {
     }
 }
 
-/// Which Markdown files become pages, and in which language.
+/// The rules that decide which Markdown files become pages, and in which language.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct PageRules {
     /// Test data, vendored packages and similar files are pages only if another page links to them.
     pub(crate) skips_non_documentation: bool,
-    /// Only `SUMMARY.md` makes an included file a page, and it may list chapters that are not written yet.
+    /// An included file becomes a page only if `SUMMARY.md` lists it. The summary may also list chapters that are not
+    /// written yet.
     pub(crate) summary_defines_pages: bool,
-    /// A README next to an index is a page of its own.
+    /// A README next to an index is a separate page.
     pub(crate) readme_beside_index: bool,
     /// `_index.md` takes precedence over `index.md`.
     pub(crate) section_indexes: bool,
@@ -181,11 +182,11 @@ pub(crate) struct PageRules {
     pub(crate) language_suffixes: bool,
     /// The generator is configured to publish some drafts, and the adapter withholds the others.
     pub(crate) publishes_drafts: bool,
-    /// The page for missing URLs, if it is not `404.md`.
+    /// The custom 404 page, if it is not `404.md`.
     pub(crate) not_found: Option<String>,
 }
 
-/// The navigation that the project configures, and how folders fill in the rest.
+/// The navigation that the project configures, and the rules for deriving the rest from folders.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct NavigationRules {
     /// A navigation that names pages by their files.
@@ -194,9 +195,9 @@ pub(crate) struct NavigationRules {
     pub(crate) sidebar: Option<Sidebar>,
     /// The page whose list of links is the navigation.
     pub(crate) list_page: Option<String>,
-    /// Sort weights in lowercase: by `/path`, or by name for an entry without a page.
+    /// Sort weights. Each key is a lowercase `/path`, or the lowercase name of an entry without a page.
     pub(crate) weights: BTreeMap<String, i64>,
-    /// Strings in the configuration. An included file that one of them names remains a page.
+    /// The strings in the configuration. An included file remains a page if one of these strings names it.
     pub(crate) mentions: BTreeSet<String>,
     /// Only a `SUMMARY.md` at the root of the content is a navigation.
     pub(crate) ignores_nested_summaries: bool,
@@ -213,15 +214,15 @@ pub(crate) struct NavigationRules {
 /// The generator's rules for resolving links that are not plain file paths.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct LinkPolicy {
-    /// Prefixes that absolute links may start with, in this order, although no content folder has that name.
+    /// Prefixes that absolute links may start with, in this order, even though no content folder has such a name.
     pub(crate) routes: Vec<String>,
-    /// URLs that the tool serves but we do not. A key that ends with `/` covers everything below it.
+    /// URLs that the other tool serves but `site-gen` does not. A key that ends with `/` covers everything below it.
     pub(crate) absent: BTreeMap<String, Absence>,
     /// The generator's conversion of file names to URL segments.
     pub(crate) url_names: UrlNames,
-    /// The tool publishes an untranslated page in every language, with the language before its URL.
+    /// The tool publishes an untranslated page in every language, with a language prefix in its URL.
     pub(crate) has_fallback_urls: bool,
-    /// The tool fails on dead links, so it must have had a page for each of them.
+    /// The tool rejects dead links, so a link that appears dead must have had a target in the tool's output.
     pub(crate) rejects_dead_links: bool,
     /// URLs follow patterns such as `/:year/:slug`.
     pub(crate) permalinks: bool,
@@ -254,19 +255,19 @@ pub(crate) struct LinkPolicy {
 /// A conversion of file names to URL segments.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum UrlNames {
-    /// Unchanged, except for case and spaces.
+    /// Names are unchanged, except for case and spaces.
     #[default]
     Unchanged,
-    /// Like the anchor of a heading.
+    /// Names are converted to slugs, like the anchors of headings.
     Slugs,
-    /// In lowercase and without most punctuation.
+    /// Names are lowercased, and most punctuation is removed.
     Sanitized,
 }
 
-/// Why nothing is published at a URL, where that is not the fault of the link.
+/// The reason that nothing is published at a URL, in cases where the link itself is correct.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Absence {
-    /// The target is omitted, and another diagnostic says so.
+    /// The target is omitted, and another diagnostic reports that.
     Reported,
     /// The tool generates the target from something other than Markdown.
     Generated,

@@ -8,17 +8,19 @@ use super::redirects::TakenUrls;
 const PUBLIC: &str = "public/";
 
 impl Site {
-    /// Adds the files at the root, so that links can find them. An `index.html` waits until the URLs of the pages are known.
+    /// Adds the files in `public/` at the site's root, so that links can find them. Files named `index.html` are added
+    /// later, once the URLs of the pages are known.
     pub(super) fn publish_public_folder(&mut self) {
         for (url, bytes) in self.public_folder().into_iter().filter(|(url, _)| !url.ends_with("index.html")) {
-            // A file for the host is already there.
+            // A host file may already have been added at this URL.
             if *self.files.entry(url.clone()).or_insert_with(|| bytes.clone()) == bytes {
                 self.public_files.insert(url);
             }
         }
     }
 
-    /// Adds each `index.html` whose URL is free. A file that is at the root stays in `public/` only if a page refers to it there.
+    /// Adds each `index.html` whose URL is unused. A file that is published at the root is also published under
+    /// `public/` only if a page refers to it there.
     pub(super) fn finish_public_folder(&mut self) {
         let mut taken = TakenUrls::of(self);
         for (url, bytes) in self.public_folder() {
@@ -39,7 +41,7 @@ impl Site {
         self.moved_files.get(url).map_or(url, String::as_str)
     }
 
-    /// The files, each with its URL at the root.
+    /// The files in `public/`, each with its URL at the site's root.
     fn public_folder(&self) -> Vec<(String, Bytes)> {
         let files = self.files.iter();
         files

@@ -9,38 +9,39 @@ use crate::base::path::SourcePath;
 pub(crate) enum Visibility {
     #[default]
     Listed,
-    /// Absent from the search index and the `llms` files.
+    /// The page is omitted from the search index and the `llms` files.
     Unsearchable,
-    /// Also absent from the navigation and the sitemap, and marked `noindex`.
+    /// The page is also omitted from the navigation and the sitemap, and is marked `noindex`.
     Unlisted,
 }
 
 /// A page that the project's generator publishes.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Publication {
-    /// The files that serve its original URLs, such as `guide/index.html`. Each becomes a redirect if our URL differs.
+    /// The files that serve the page's original URLs, such as `guide/index.html`. Each becomes a redirect if `site-gen`
+    /// uses a different URL.
     pub(crate) original_urls: Vec<String>,
     pub(crate) visibility: Visibility,
-    /// Whether the sitemap omits it, whatever its visibility.
+    /// Whether the sitemap omits the page, regardless of its visibility.
     pub(crate) skips_sitemap: bool,
-    /// Whether it is marked `noindex` and absent from the sitemap, whatever its visibility.
+    /// Whether the page is marked `noindex` and omitted from the sitemap, regardless of its visibility.
     pub(crate) is_noindex: bool,
 }
 
 /// The publication decision for a source file. A reason completes the sentence "It is withheld because …".
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Verdict {
-    /// It becomes a page.
+    /// The file becomes a page.
     Page(Publication),
-    /// It is copied.
+    /// The file is copied.
     File,
-    /// It is copied if a published page refers to it.
+    /// The file is copied if a published page refers to it.
     IfLinked,
-    /// It is a draft, and the build does not include drafts.
+    /// The file is a draft, and the build does not include drafts.
     Draft,
-    /// The generator converts it to a page and we cannot. A diagnostic says so.
+    /// The original generator converts the file to a page, but `site-gen` cannot. A diagnostic reports this.
     Unconverted,
-    /// It is not published, for this reason.
+    /// The file is not published, for the given reason.
     Withheld(String),
 }
 
@@ -54,7 +55,7 @@ impl Verdict {
         Self::Withheld(reason.into())
     }
 
-    /// Why the file is never published; `None` if it may be.
+    /// The reason that the file is never published; `None` if it may be published.
     pub(crate) fn refusal(&self) -> Option<&str> {
         match self {
             Self::Page(_) | Self::File | Self::IfLinked => None,

@@ -17,7 +17,7 @@ const GENERATED_FILES: &[&str] = &["404.html", "sitemap.xml", "robots.txt"];
 /// The only file in `assets/` whose name has no hash.
 const SEARCH_INDEX: &str = "assets/search/index.js";
 
-/// The aliases that are free, by their URLs, and the problems of the others.
+/// Returns the aliases whose URLs are unused, by URL, and diagnostics for the other aliases.
 pub(super) fn aliases(site: &Site, project: &Project) -> (BTreeMap<String, PageIndex>, Vec<Diagnostic>) {
     let pages: HashMap<&str, &Page> = site.pages.iter().map(|page| (page.url.as_str(), page)).collect();
     let mut redirects: BTreeMap<String, PageIndex> = BTreeMap::new();
@@ -61,8 +61,9 @@ pub(super) fn aliases(site: &Site, project: &Project) -> (BTreeMap<String, PageI
 }
 
 impl Site {
-    /// Adds redirects from the URLs that the project's generator gave to the pages, and from those that its configuration has
-    /// `moved`. An existing page or file wins, as on a host; an original URL that is lost this way is reported.
+    /// Adds redirects from the URLs that the original generator gave to the pages, and from the configured redirects in
+    /// `moved`. An existing page or file takes precedence, as on a host. An original URL that is lost this way is
+    /// reported.
     pub(super) fn add_old_urls(
         &mut self,
         project: &Project,
@@ -76,7 +77,7 @@ impl Site {
         let mut problems = Vec::new();
         for (old, index) in original {
             let page = &self.pages[index];
-            // A released alias or an earlier redirect may already lead there.
+            // An alias or an earlier redirect may already lead from this URL to the page.
             if old == page.url || self.redirects.get(&old) == Some(&index) {
                 continue;
             }
@@ -99,7 +100,7 @@ impl Site {
         problems
     }
 
-    /// The original URLs of all pages. Those of untranslated pages come last.
+    /// The original URLs of all pages. The URLs of untranslated pages come last.
     fn original_urls(&self, project: &Project) -> Vec<(String, PageIndex)> {
         let (mut own, mut fallbacks) = (Vec::new(), Vec::new());
         for (index, page) in self.pages.iter().enumerate() {
@@ -108,7 +109,7 @@ impl Site {
                 own.extend(urls.map(|url| (url.clone(), index)));
             } else if project.links.has_fallback_urls {
                 let urls = urls.filter(|url| self.home(url) == self.own_home);
-                // The original URL may start with the default language, although ours does not.
+                // The original URL may start with the default language, although the new URL does not.
                 let prefix = format!("{}/", page.language.to_lowercase());
                 let below = urls.map(|url| url.strip_prefix(&prefix).unwrap_or(url));
                 fallbacks.extend(below.map(|url| (join(self.home(&page.folder), url), index)));
@@ -144,12 +145,12 @@ impl TakenUrls {
         *self.files.entry(url).or_default() += 1;
     }
 
-    /// Whether no other file has this URL in any spelling.
+    /// Whether exactly one file has this URL, ignoring case.
     fn has_only(&self, url: &str) -> bool {
         self.files.get(&url.to_lowercase()) == Some(&1)
     }
 
-    /// Takes a URL, unless it is reserved or something is in its way.
+    /// Claims a URL, unless it is reserved or conflicts with an existing file or folder.
     pub(super) fn claim(&mut self, url: &str) -> bool {
         let url = url.to_lowercase();
         let is_reserved = url.len() > super::NAME_MAX || url.starts_with(EMBEDDED) || url == SEARCH_INDEX;

@@ -1,4 +1,4 @@
-//! The files in another generator's static folders, which it copies to the root of the site.
+//! The files in another generator's static folders, which that generator copies to the root of the site.
 
 use std::path::PathBuf;
 
@@ -15,14 +15,15 @@ use crate::Diagnostic;
 pub(crate) struct StaticFile {
     /// The path on disk.
     pub(crate) source: PathBuf,
-    /// Its URL from the site's root.
+    /// The file's URL from the site's root.
     pub(crate) url: String,
-    /// Its contents, or the reason why it is withheld.
+    /// The file's contents, or the reason why it is withheld.
     pub(crate) bytes: Result<Vec<u8>, String>,
 }
 
 impl Site {
-    /// Adds the files whose URLs are free, and reports the others. The first file for a URL counts.
+    /// Adds the files whose URLs are unused, and reports the others. If several files have the same URL, the first
+    /// takes precedence.
     pub(crate) fn add_static_files(
         &mut self,
         files: Vec<StaticFile>,

@@ -13,7 +13,7 @@ const QUESTION_SECONDS: usize = 30;
 /// The time in seconds for a demo that doesn't reach an answer by itself: a drawing, a mission or a saved run. The
 /// reader decides when it ends, so it can't be measured. A minute is enough to understand it and try something.
 const OPEN_ENDED_DEMO_SECONDS: usize = 60;
-/// The most seconds that one demo counts for, so that no pack can overflow a sum.
+/// The maximum duration counted for one demo, in seconds. The limit prevents a pack from overflowing the total.
 const DEMO_MAX: u64 = 24 * 60 * 60;
 
 /// Returns the reading time in minutes, rounded up.
@@ -90,7 +90,7 @@ fn playback_seconds(fence: &DemoFence, demo: &Demo, cache: &Cache) -> usize {
         return OPEN_ENDED_DEMO_SECONDS;
     }
     let seconds = cache.block(&["time", &demo.key(), &format!("{:?}", fence.settings)], || {
-        // Parsing has reported any failure.
+        // Any failure was already reported during parsing.
         let seconds = demo.provider().duration(&fence.request()).ok().flatten();
         seconds.map_or(OPEN_ENDED_DEMO_SECONDS.to_string(), |seconds| seconds.min(DEMO_MAX).to_string())
     });

@@ -23,7 +23,7 @@ fn may_be_draft(document: &Document) -> bool {
     if !document.problems.iter().any(|problem| problem.is(RuleId::FrontMatter)) {
         return false;
     }
-    // Front matter that is never closed ends with its paragraph.
+    // If the front matter is never closed, assume that it ends at the first blank line.
     let end = if document.start > 0 {
         document.start
     } else {
@@ -111,7 +111,8 @@ impl Site {
                 || self.unread_indexes.contains(&normal(&page.language, &page.folder)))
     }
 
-    /// A note if a book's first chapter, which its generator also serves at the root, is not our home page.
+    /// Returns a note if a book's first chapter is not the site's home page, although the original generator also
+    /// serves it at the root.
     pub(super) fn lost_home_page(&self, contents: &Contents) -> Option<Diagnostic> {
         self.pages.get(self.folders.get("")?.index).filter(|home| home.document.is_none())?;
         let chapters = self.pages.iter().filter(|page| page.document.is_some());

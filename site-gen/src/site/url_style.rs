@@ -8,12 +8,12 @@ use crate::Diagnostic;
 /// The value of `url_style`.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum UrlStyle {
-    /// `guide/index.html`, relative to the page. This works on most hosts and from disk.
+    /// URLs such as `guide/index.html`, relative to the page. This style works on most hosts and from disk.
     #[default]
     IndexHtml,
-    /// `/guide/`
+    /// URLs such as `/guide/`.
     TrailingSlash,
-    /// `/guide`
+    /// URLs such as `/guide`.
     NoTrailingSlash,
 }
 

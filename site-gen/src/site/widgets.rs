@@ -41,7 +41,7 @@ impl Target {
     }
 }
 
-/// The published files of the widgets that pages show. Empty if no page shows one.
+/// The published files of the widgets that pages show. Empty if no page shows a widget.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Published {
     /// The style sheet's URL, from the site's root.

@@ -144,7 +144,7 @@ fn one_accent_is_kept_where_it_is_readable_and_adapted_to_the_other_scheme() {
         let both = accents(&format!("\"{color}\""));
         let (light, dark) = both.split_once(',').unwrap();
         assert_eq!(if is_for_light { light } else { dark }, color);
-        // A pair is never adapted, so it only builds if both colors are readable.
+        // A pair of colors is never adjusted, so this builds only if both colors are readable.
         assert_eq!(accents(&format!("{{ light = \"{light}\", dark = \"{dark}\" }}")), both);
     }
 }

@@ -23,7 +23,7 @@ fn commit(project: &Project, date: &str) {
     git(&project.path(""), date, &["commit", "--message", "Edit"]);
 }
 
-/// The home page was last committed in January, and the guide in March.
+/// Creates a repository in which the home page was last committed in January, and the guide in March.
 fn repository() -> Project {
     let project = Project::with(ON, &[]);
     git(&project.path(""), "2024-01-01", &["init"]);

@@ -1,4 +1,4 @@
-//! Branding, allowed hosts, and the other settings that make a site its owner's.
+//! Tests of branding, allowed hosts, and the other settings that customize a site.
 
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 

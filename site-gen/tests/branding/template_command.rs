@@ -5,7 +5,7 @@ use std::process::Command;
 
 use crate::{Project, assert_contains};
 
-/// The exit code, and what the command printed.
+/// Runs `site-gen template`, and returns its exit code and output.
 fn template(project: &Project, arguments: &[&str]) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_site-gen"));
     let output = command.arg("template").args(arguments).current_dir(project.path("")).output().unwrap();

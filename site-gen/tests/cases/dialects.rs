@@ -1,4 +1,4 @@
-//! Includes, hidden lines and tabs mean what they mean to the project's own generator.
+//! Includes, hidden lines and tabs behave as they do in the project's original generator.
 
 use crate::{Built, Project, assert_contains, built, line};
 
@@ -89,7 +89,7 @@ fn a_cached_page_follows_a_new_prefix() {
     assert!(!words().contains("setup"));
 }
 
-/// The labels of the tabs that are selected at first.
+/// The labels of the tabs that are initially selected.
 fn selected_tabs(name: &str, page: &str) -> Vec<String> {
     let site = built(&[(name, &format!("# Home\n\n{page}\n"))]);
     let html = site.text("index.html");

@@ -18,7 +18,7 @@ const FILES: [(&str, &str); 7] = [
 
 const STARLIGHT: &str = "import starlight from '@astrojs/starlight';\nexport default { integrations: [starlight({ title: 'T' })] };\n";
 
-/// A configuration file, its text, the home page and the static folder of each kind of project.
+/// For each kind of project: the configuration file, its text, the home page and the static folder.
 const LAYOUTS: [[&str; 4]; 6] = [
     ["site.toml", BASE, "content/index.md", "static"],
     ["hugo.toml", "title = \"T\"\n", "content/_index.md", "static"],

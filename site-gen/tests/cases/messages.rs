@@ -1,4 +1,4 @@
-//! Mistakes that are reported with their place and their real cause.
+//! Mistakes are reported with their location and their root cause.
 
 use site_gen::Severity;
 

@@ -1,4 +1,4 @@
-//! Which built-in demos a site publishes next to its packs.
+//! Tests which built-in demos a site publishes alongside its packs.
 
 use demos::demos::{FAMILIES, REGISTRY, family};
 
@@ -9,7 +9,7 @@ fn count(site: &Site, part: &str) -> usize {
     site.output().keys().filter(|name| name.contains(part)).count()
 }
 
-/// One test, so that the modules are first compiled for one family and then completed.
+/// Both settings are in one test, so that one family's module is compiled first and the remaining modules afterward.
 #[test]
 #[ignore = "compiles WebAssembly: .ci/run packs"]
 fn emit_demos_selects_the_used_demos_or_all_of_them() {

@@ -1,4 +1,4 @@
-//! Packs that are compiled from a crate. The crate implements the ABI by hand, so that it compiles in a moment.
+//! Packs that are compiled from a crate. The crate implements the ABI by hand, so that it compiles quickly.
 
 use std::fs;
 

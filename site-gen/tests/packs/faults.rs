@@ -7,7 +7,8 @@ fn ring() -> Module {
     Module::new("ring", "good picture")
 }
 
-/// Replaces a working pack, and checks that the error is at the fence and that the output stays.
+/// Replaces a working pack with `wasm`, and checks that the error is reported at the fence and that the output is
+/// unchanged.
 fn assert_fails(wasm: &[u8], problem: &str) {
     let site = Site::new(&ring().bytes());
     site.succeed(&["build"]);
@@ -75,7 +76,7 @@ fn another_abi_version_is_refused() {
 fn an_invalid_response_is_reported() {
     for (behavior, problem) in [
         (Behavior::Return(-1), "sent an invalid response: it is outside the module's memory"),
-        // The operation's name, read as a length.
+        // Address 4 holds the operation's name, whose bytes are misread as a huge length.
         (Behavior::Return(4), "sent an invalid response: it is larger than 16 MiB"),
         (Behavior::Respond(Vec::new()), "sent an invalid response: it does not start with"),
         (ok(&["story", ""]), "sent an invalid response: `stage` is missing"),

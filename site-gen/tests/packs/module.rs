@@ -28,7 +28,7 @@ pub(crate) struct Module {
     /// The initial size of the memory, in pages of 64 KiB.
     pub(crate) pages: i32,
     pub(crate) has_import: bool,
-    /// The last entry for an operation counts.
+    /// The behavior of each operation. If an operation has several entries, the last one applies.
     operations: Vec<(&'static str, Behavior)>,
 }
 
@@ -82,7 +82,7 @@ impl Module {
                     panic = store(message.as_bytes());
                     vec![0x00] // unreachable
                 }
-                // loop … br 0. The unused constants cost fuel but no time.
+                // An infinite loop: `loop … br 0`. The unused constants consume fuel but take no time.
                 Behavior::Loop => {
                     [&[0x03, 0x40], &[I32_CONST, 0, 0x1a].repeat(5_000)[..], &[0x0c, 0, END]].concat()
                 }
@@ -118,7 +118,7 @@ impl Module {
         ];
         [
             b"\0asm\x01\0\0\0".to_vec(),
-            // () -> i32 and (i32) -> i32
+            // The function types: `() -> i32` and `(i32) -> i32`.
             section(1, &[vec![0x60, 0, 1, 0x7f], vec![0x60, 1, 0x7f, 1, 0x7f]]),
             section(2, import.as_slice()),
             section(3, &[vec![0], vec![1], vec![0], vec![0]]),
@@ -139,12 +139,12 @@ fn sized(bytes: &[u8]) -> Vec<u8> {
     [&length(bytes.len()), bytes].concat()
 }
 
-/// The signed encoding of a non-negative number is also a valid unsigned one.
+/// Encodes a length as LEB128. The signed encoding of a non-negative number is also a valid unsigned encoding.
 fn length(value: usize) -> Vec<u8> {
     signed(i32::try_from(value).unwrap())
 }
 
-/// Signed LEB128.
+/// Encodes a number as signed LEB128.
 fn signed(value: i32) -> Vec<u8> {
     let byte = value.to_le_bytes()[0] & 0x7f;
     if (-64..64).contains(&value) { vec![byte] } else { [vec![byte | 0x80], signed(value >> 7)].concat() }

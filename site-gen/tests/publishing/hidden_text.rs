@@ -1,4 +1,4 @@
-//! Text that the project's generator drops from a published page is in no file of the site.
+//! Text that the original generator drops from a published page must not appear in any output file.
 
 use super::*;
 

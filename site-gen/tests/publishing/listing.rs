@@ -1,4 +1,4 @@
-//! `site-gen files`, the summary of a build, and the date as an input.
+//! Tests `site-gen files`, the build summary, and the effect of the build date.
 
 use serde_json::json;
 

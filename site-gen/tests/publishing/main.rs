@@ -22,7 +22,7 @@ const VITEPRESS: &str = "docs/.vitepress/config.ts";
 const STARLIGHT: (&str, &str) =
     ("astro.config.mjs", "export default { integrations: [starlight({ title: 'Site' })] }");
 
-/// A `docusaurus.config.js` with these options of the docs plugin, and these further settings.
+/// A `docusaurus.config.js` with the given options for the docs plugin, and additional top-level settings.
 fn docusaurus(options: &str, settings: &str) -> String {
     format!("export default {{ presets: [['classic', {{ docs: {options} }}]], {settings} }}")
 }

@@ -1,4 +1,4 @@
-//! The URLs and anchors that readers have keep working, and pages are only found where their generator lists them.
+//! Existing URLs and anchors keep working, and a page is listed only where its original generator lists it.
 
 use super::*;
 

@@ -2,9 +2,10 @@
 
 use super::*;
 
-/// Builds `config` with some sources, and checks which of them appear in the output. Returns the diagnostics.
+/// Builds `config` with some sources, and checks which sources appear in the output. Returns the diagnostics.
 ///
-/// A source is a path, or a path, `|` and the lines of its front matter. With `||`, the rest is the start of the file as it is.
+/// A source is written as `path`, as `path|front matter lines`, or as `path||text`, where the text starts the file
+/// verbatim.
 #[track_caller]
 fn check(config: &[(&str, &str)], withheld: &[&str], published: &[&str]) -> Vec<String> {
     let project = Project::new(config);

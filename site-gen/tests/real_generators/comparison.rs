@@ -1,4 +1,5 @@
-//! Builds one project with another generator and with ours, and compares the results. Each source has a unique word in its text.
+//! Builds one project with another generator and with `site-gen`, and compares the results. Each source file contains a
+//! unique word.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -18,9 +19,11 @@ pub(crate) struct Project {
     root: TempDir,
     /// The unique word of each source file.
     words: BTreeMap<String, String>,
-    /// The files that we publish although the generator does not, as the manual says.
+    /// The files that `site-gen` publishes although the other generator does not. The manual documents these
+    /// differences.
     pub(crate) also_published: Vec<String>,
-    /// The pages that we may withhold although the generator publishes them, as the manual says.
+    /// The pages that `site-gen` may withhold although the other generator publishes them. The manual documents these
+    /// differences.
     pub(crate) also_withheld: Vec<String>,
 }
 
@@ -52,7 +55,7 @@ impl Project {
         fs::read_to_string(self.root.path().join(path)).unwrap()
     }
 
-    /// Writes a file whose fate is compared.
+    /// Writes a source file with a unique word, so that the comparison can check whether each generator publishes it.
     pub(crate) fn source(&mut self, path: &str, text: &str) {
         let word = format!("word{}x", self.words.len());
         self.write(path, &format!("{text}\n\n{word}\n"));
@@ -86,7 +89,8 @@ impl Project {
         read(self.root.path()).into_iter().map(shown).collect()
     }
 
-    /// Compares the builds. `is_copy` says whether a file of the generator only repeats a page that has another URL.
+    /// Compares the builds. `is_copy` returns whether an output file of the other generator only duplicates a page that
+    /// has another URL.
     pub(crate) fn compare(
         &self,
         program: &str,
@@ -134,7 +138,7 @@ impl Project {
 pub(crate) struct Counts {
     withheld: usize,
     urls: usize,
-    /// The differences, with the project; empty if there are none.
+    /// The differences found, with a description of the project; empty if there are none.
     faults: String,
 }
 
@@ -151,7 +155,8 @@ pub(crate) fn assert_covered(all: impl Iterator<Item = Counts>) {
     assert!(urls > 0 && withheld > 0, "{withheld} withheld files, {urls} URLs");
 }
 
-/// Checks that `url` leads to the page with `word` in our output, and that this has the ids of the headings in `original`.
+/// Checks that `url` leads to the page that contains `word` in the output of `site-gen`, and that the page has the
+/// heading ids of `original`.
 fn check_url(ours: &Files, url: &str, word: &str, original: &str) -> Option<String> {
     let Some(mut html) = ours.get(url) else { return Some(format!("{url} does not exist")) };
     if let Some((_, rest)) = html.split_once("content=\"0; url=") {

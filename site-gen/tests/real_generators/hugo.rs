@@ -1,9 +1,9 @@
-//! Hugo.
+//! Compares the output of `site-gen` with that of Hugo.
 
 use crate::comparison::{Counts, DATE, Project, assert_covered};
 use crate::{HEADINGS, Random, seeds};
 
-/// Top-level settings, each as one line of YAML. At most one of each group applies.
+/// Groups of top-level settings, each setting as one line of YAML. At most one setting from each group applies.
 const SETTINGS: [&[&str]; 12] = [
     &["buildDrafts: true"],
     &["buildFuture: true"],
@@ -11,7 +11,8 @@ const SETTINGS: [&[&str]; 12] = [
     &["disableKinds: [section]", "disableKinds: [home]"],
     &["disableLanguages: [fr]"],
     &["disablePathToLower: true"],
-    // With the first and the last together, Hugo overwrites its own home page with a redirect.
+    // These share a group because, with both the first and the last setting, Hugo overwrites its own home page with a
+    // redirect.
     &["uglyURLs: true", "uglyURLs: {news: true}", "defaultContentLanguageInSubdir: true"],
     &["ignoreFiles: ['deep/']", "ignoreFiles: ['one\\.md$', 'Mixed']"],
     &["timeZone: Pacific/Kiritimati"],
@@ -36,7 +37,7 @@ const MOUNTS: [&str; 3] = [
     "[{source: content, target: content}, {source: extra, target: content/more}]",
 ];
 
-/// Front matter that may decide whether a page is published. `#` stands for a number.
+/// Front matter that may decide whether a page is published. `#` is a placeholder for a number.
 const FRONT_MATTER: [&str; 21] = [
     "draft: true",
     "Draft: 'true'",

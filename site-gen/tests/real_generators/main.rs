@@ -1,6 +1,8 @@
-//! Compares what we publish with what Hugo, MkDocs and mdBook publish, for the fixtures and for seeded combinations of settings.
+//! Compares the output of `site-gen` with that of Hugo, MkDocs and mdBook, for the fixtures and for seeded combinations
+//! of settings.
 //!
-//! The three programs must be on `PATH`; `install.sh` installs them. `SITE_GEN_TEST_DEPTH=full` tries more combinations.
+//! The three programs must be on `PATH`; `install.sh` installs them. `SITE_GEN_TEST_DEPTH=full` tries more
+//! combinations.
 
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 
@@ -15,7 +17,7 @@ use std::ops::Range;
 const HEADINGS: &str = "## Pests & diseases\n\n## Example\n\n## Example\n\n## Crème brûlée\n\n## 1. It's `a_b()` time\n\n\
     ## Fast -- slow\n\n## Вибір лідера\n\n## ???\n\n## *One* [two](https://example.org/)\n";
 
-/// The seeds to try. `count` applies unless the full depth is asked for.
+/// The seeds to try: `count` by default, and ten times as many at full depth.
 fn seeds(count: u64) -> Range<u64> {
     0..if std::env::var("SITE_GEN_TEST_DEPTH").is_ok_and(|depth| depth == "full") {
         count * 10
@@ -24,7 +26,7 @@ fn seeds(count: u64) -> Range<u64> {
     }
 }
 
-/// SplitMix64.
+/// A SplitMix64 random number generator.
 struct Random(u64);
 
 impl Random {
@@ -43,7 +45,7 @@ impl Random {
         choices[self.below(choices.len())]
     }
 
-    /// Each choice with a probability of one in `count`.
+    /// Selects each of `choices` with a probability of one in `count`.
     fn some<'a>(&mut self, choices: &[&'a str], count: usize) -> Vec<&'a str> {
         choices.iter().copied().filter(|_| self.one_in(count)).collect()
     }

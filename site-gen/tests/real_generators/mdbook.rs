@@ -1,4 +1,4 @@
-//! mdBook.
+//! Compares the output of `site-gen` with that of mdBook.
 
 use crate::comparison::{Counts, Project, assert_covered};
 use crate::{HEADINGS, Random, seeds};

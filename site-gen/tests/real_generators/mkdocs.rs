@@ -1,4 +1,4 @@
-//! MkDocs, without plugins.
+//! Compares the output of `site-gen` with that of MkDocs, without plugins.
 
 use crate::comparison::{Counts, Project, assert_covered};
 use crate::{HEADINGS, Random, seeds};

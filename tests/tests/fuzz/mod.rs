@@ -36,7 +36,7 @@ use mutate::Random;
 /// The number of failures that a test finds and minimizes before it stops.
 const FAULTS_MAX: usize = 8;
 
-/// The numbers of the cases to try: `usual` at full depth and a fifth of that by default, unless `FUZZ` is set.
+/// The case numbers to run. Unless `FUZZ` is set, there are `usual` cases at full depth and a fifth as many by default.
 fn cases(usual: u64) -> Range<u64> {
     let asked = std::env::var("FUZZ").unwrap_or_default();
     if asked.is_empty() {

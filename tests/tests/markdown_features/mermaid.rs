@@ -2,7 +2,7 @@
 
 use super::{PLAIN, Page};
 
-/// The diagram starts on line 4.
+/// Builds a page with a Mermaid diagram that starts on line 4.
 fn page(diagram: &str) -> Page {
     Page::build(
         &[PLAIN, ("content/index.md", "[Page](page.md)")],
@@ -15,7 +15,7 @@ fn page(diagram: &str) -> Page {
 fn drawn(diagram: &str, label: &str) -> Page {
     let page = page(diagram);
     page.reports(&[]).has(&[&format!("<svg role=\"img\" aria-label=\"{label}\""), "<summary>As text"]);
-    // A color of the library would not follow the theme.
+    // A color hardcoded by the diagram library would not follow the theme.
     page.lacks("fill=\"#").lacks("stroke=\"#");
     page
 }

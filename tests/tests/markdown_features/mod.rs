@@ -84,7 +84,7 @@ impl Page {
         self
     }
 
-    /// Asserts that there is one diagnostic for each part, and no other.
+    /// Asserts that each of `parts` matches one diagnostic, in order, and that there are no other diagnostics.
     #[track_caller]
     fn reports(&self, parts: &[&str]) -> &Self {
         let matches = self.diagnostics.iter().zip(parts).all(|(found, part)| found.contains(part));

@@ -107,7 +107,8 @@ const LEAVES: &[&str] = &[
     "/// details\n<summary>@</summary> @\n///",
 ];
 
-/// Blocks around other blocks: the text before them, the prefix of their lines, and the text after them.
+/// Templates for blocks that contain other blocks. Each has the text before the inner blocks, the prefix of their
+/// lines, and the text after them.
 const CONTAINERS: &[[&str; 3]] = &[
     ["> @\n>\n", "> ", ""],
     ["- @\n\n", "  ", ""],

@@ -1,4 +1,4 @@
-//! Existing `pkg/` folders.
+//! Tests widgets that use an existing `pkg/` folder.
 
 use std::fs;
 

@@ -11,7 +11,8 @@ use super::linearizability::{History, Key, Kind, Operation, Outcome, Value};
 /// The maximum number of operations that can be open on one key at once.
 const OPEN_MAX: usize = 64;
 
-/// The limit on a key's candidate states, at which the check gives up. Their number can double with every open operation.
+/// The number of candidate states for one key at which the check gives up. The number of states can double with every
+/// open operation.
 const CANDIDATES_MAX: usize = 500;
 
 /// A possible value of a key, and a bit mask of the open operations that have taken effect, indexed like the list of open operations.

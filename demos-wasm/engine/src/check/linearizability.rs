@@ -64,7 +64,7 @@ pub enum Outcome {
 pub struct Operation {
     /// The client.
     pub process: u32,
-    /// The register that it accesses.
+    /// The register that the operation accesses.
     pub key: Key,
     /// The requested operation.
     pub kind: Kind,
@@ -269,7 +269,8 @@ fn smallest_prefix(history: &History, key: Key, stuck: usize, effort: &mut Effor
         // A prefix on which the search gives up isn't known to be a violation.
         !matches!(search(&prefix.of_key(key), effort), Answer::Stuck(_))
     };
-    // If a prefix isn't linearizable, no longer prefix is. The first `low` prefixes are; the one that ends at `high` isn't.
+    // Every extension of a non-linearizable prefix is also non-linearizable, so a binary search works. The first `low`
+    // prefixes are linearizable, and the prefix that ends at `high` is not.
     let (mut low, mut high) = (0, ends.len() - 1);
     let mut guess = ends.partition_point(|&end| end < stuck).min(high);
     while low < high {

@@ -55,9 +55,9 @@ impl Update {
 /// The known effect of an operation.
 #[derive(Debug, Clone, Copy)]
 enum KnownEffect {
-    /// It observed this value and didn't change it.
+    /// The operation observed this value and didn't change it.
     Found(Value),
-    /// It observed some other value and didn't change it.
+    /// The operation observed some other value and didn't change it.
     Missed(Value),
     /// The operation changed the value.
     Changed(Update),
@@ -72,7 +72,7 @@ struct Definite {
     returned: usize,
 }
 
-/// An operation that may have changed the value at any time after its invocation.
+/// An operation with an unknown outcome, which may have changed the value at any time after its invocation.
 #[derive(Debug)]
 struct Possible {
     operation: usize,
@@ -163,7 +163,7 @@ enum End {
     Found(Vec<usize>),
     /// No order exists. Holds the furthest event reached.
     Stuck(usize),
-    /// The order found uses these updates more often than the possible operations provide them.
+    /// The order that was found uses these updates more often than the possible operations can supply them.
     UsedTooMuch(Vec<Update>),
     /// The search reached its limit. Holds the furthest event reached.
     GivenUp(usize),
@@ -181,11 +181,12 @@ pub(super) enum Answer {
 
 /// Counts and limits the configurations that searches visit.
 pub(super) struct Effort<'a> {
-    /// The number visited so far.
+    /// The number of configurations visited so far.
     pub(super) configurations: usize,
-    /// The maximum number for one search of one key.
+    /// The maximum number of configurations for one search of one key.
     pub(super) configurations_max: usize,
-    /// Called periodically with the number visited and the event of the history that the current search has reached.
+    /// Called periodically with the number of configurations visited and the history event that the current search has
+    /// reached.
     pub(super) report: &'a mut dyn FnMut(usize, usize),
 }
 
@@ -214,7 +215,7 @@ struct Search {
     counted: Vec<Update>,
     /// The values that some operation tests for, each with the last event before which it may be tested. Sorted.
     asked: Vec<(Value, usize)>,
-    /// The same, for values that some operation must not observe.
+    /// Like `asked`, but for values that some operation must not observe.
     missed: Vec<(Value, usize)>,
     /// The distinct effects of possible operations, sorted by resulting value, each with the events at which such an operation was
     /// invoked.
@@ -319,9 +320,9 @@ impl Search {
         self.index_tested_values();
     }
 
-    /// A relaxed search of only the events from `first` to the return at `last`. Operations that are open or offered at the start may
-    /// have taken effect already, may do so any number of times, or may never do so. The same holds for those that return after the
-    /// window.
+    /// Builds a relaxed search of only the events from `first` to the return at `last`. Operations that are open at the
+    /// start of the window, or were invoked earlier with an unknown outcome, may have taken effect already, may do so
+    /// any number of times, or may never do so. The same holds for operations that return after the window.
     fn window(&self, first: usize, last: usize) -> Self {
         let mut window = Self { is_window: true, ..Self::default() };
         let mut events = Vec::new();

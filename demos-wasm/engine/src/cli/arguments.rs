@@ -1,4 +1,5 @@
-//! Parses an author's command line. The engine has no dependencies, so that a new demo compiles offline.
+//! Parses the command line of an author's demo program. The parser is custom because the engine has no dependencies,
+//! which lets a new demo compile offline.
 
 use std::str::FromStr;
 
@@ -20,7 +21,7 @@ const REPEATABLE: [&str; 2] = ["--set", "--off"];
 /// A subcommand with the options that it accepts.
 pub(super) struct Arguments<'a> {
     pub(super) subcommand: &'static str,
-    /// The IDs of demos.
+    /// The demo IDs given on the command line.
     pub(super) ids: Vec<String>,
     options: Vec<(&'a str, &'a str)>,
 }

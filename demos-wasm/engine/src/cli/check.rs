@@ -9,7 +9,8 @@ use super::progress::Meter;
 use super::report::report;
 use super::select::{added_options, explain};
 
-/// Visits the demo's model, with `settings` taking precedence, and stops after `states_max` states.
+/// Searches the demo's model exhaustively, stopping after `states_max` states. `settings` take precedence over the
+/// model's options.
 ///
 /// # Errors
 /// If the demo rejects the settings, or a violation can't be reproduced in a run.

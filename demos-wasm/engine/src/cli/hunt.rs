@@ -48,8 +48,9 @@ pub fn hunt(
     Ok(Answer { text: safety + &liveness.text, remark, ..liveness })
 }
 
-/// Tries `schedules` schedules for each demo. Cycles through its guided runs, randomizing the options each time but
-/// keeping those that its invariants require. Outputs one line per demo, and the first violation found in it.
+/// Tries `schedules` schedules for each demo. Cycles through the demo's guided runs and randomizes the options each
+/// time, except the options that the invariants require. Outputs one line per demo, and the demo's first violation, if
+/// any.
 ///
 /// # Errors
 /// If a demo rejects the settings.

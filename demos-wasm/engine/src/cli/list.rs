@@ -5,7 +5,7 @@ use std::fmt::Write;
 use crate::editor::DemoEntry;
 use crate::figure::{OptionKind, OptionSpec};
 
-/// The demos with their scenarios and options.
+/// Lists the demos with their scenarios and options.
 pub fn list(demos: &[DemoEntry]) -> String {
     let demos: Vec<String> = demos.iter().map(|figure| describe(*figure)).collect();
     demos.join("\n")

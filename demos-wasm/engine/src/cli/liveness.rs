@@ -9,9 +9,9 @@ use super::commands::Answer;
 use super::progress::Meter;
 use super::select::explain;
 
-/// A liveness run lasts much longer than a safety schedule, so there is one short run for this many schedules.
+/// The number of safety schedules per short liveness run. A liveness run lasts much longer than a safety schedule.
 const SCHEDULES_PER_SHORT_RUN: u64 = 50;
-/// The same ratio for long runs.
+/// The number of safety schedules per long liveness run.
 const SCHEDULES_PER_LONG_RUN: u64 = 1_000;
 
 /// Checks the demo's liveness property, with an effort in proportion to `schedules`. A stall gives exit code 1.

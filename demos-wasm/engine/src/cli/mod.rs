@@ -88,7 +88,7 @@ pub fn execute(demos: &[DemoEntry], words: &[&str]) -> Result<Answer, String> {
     }
 }
 
-/// The simulation that the arguments name, or the only one that there is.
+/// The simulation that the arguments name or, if they name none, the only simulation in `demos`.
 fn one_simulation(demos: &[DemoEntry], ids: &[String]) -> Result<&'static dyn Figure, String> {
     if let [_, extra, ..] = ids {
         return Err(format!("unexpected argument `{extra}`; name only one demo"));

@@ -1,4 +1,4 @@
-//! `demo svg`: the picture with the styles that it needs, so that any viewer shows it.
+//! `demo svg`: renders the picture with its styles embedded, so that any SVG viewer can display it.
 
 use crate::figure::{Figure, Settings};
 use crate::put;
@@ -8,7 +8,8 @@ use crate::view::Html;
 use super::commands::Answer;
 use super::select::explain;
 
-/// The theme's rules for scenes, in its light colors. The test `picture_style` of `demos-wasm` generates the file.
+/// The theme's CSS rules for scenes, in the light color scheme. The `picture_style` test in `demos-wasm` generates the
+/// file.
 const STYLE: &str = include_str!("picture.css");
 
 /// Renders the state after `at` events, or the page's opening state, as a standalone SVG file.

@@ -44,7 +44,7 @@ pub fn run(
     Ok(Answer { remark, ..Answer::new(text) })
 }
 
-/// One event as a line of JSON. Fields without a value are left out.
+/// Formats one event as a line of JSON. Fields without a value are omitted.
 fn json(run: &DemoRun, place: usize, record: &Record) -> String {
     let (happening, message) = match record.happening {
         EventKind::Start => ("start", None),
@@ -75,7 +75,7 @@ fn json(run: &DemoRun, place: usize, record: &Record) -> String {
     format!("{{{}}}\n", fields.collect::<Vec<_>>().join(","))
 }
 
-/// A JSON string.
+/// Quotes and escapes text as a JSON string.
 fn quoted(text: &str) -> String {
     let mut json = String::from('"');
     for letter in text.chars() {

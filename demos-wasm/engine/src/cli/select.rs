@@ -72,7 +72,7 @@ pub(super) fn added_options(given: &Settings, searched: &Settings) -> String {
     format!("\nnote: invariants were checked with {}; use `--set` for other values", added.join(", "))
 }
 
-/// A settings error, followed by its hint.
+/// Formats a settings error, followed by its hint.
 pub(super) fn explain(problem: SettingsError) -> String {
     match &problem.hint {
         Some(hint) => format!("{problem}; {hint}"),
@@ -80,7 +80,7 @@ pub(super) fn explain(problem: SettingsError) -> String {
     }
 }
 
-/// Suggests a similar name, or lists them all.
+/// Suggests a known name that is similar to `wrong`, or lists all known names.
 pub(super) fn nearest<'a>(wrong: &str, known: impl Iterator<Item = &'a str>) -> String {
     let known: Vec<&str> = known.collect();
     let letters = |name: &str| name.chars().collect::<Vec<_>>();
@@ -104,7 +104,7 @@ fn is_within(a: &[char], b: &[char], edits: u8) -> bool {
     let rest = |skip_a: usize, skip_b: usize, cost: u8| {
         edits.checked_sub(cost).is_some_and(|left| is_within(&a[skip_a..], &b[skip_b..], left))
     };
-    // Two letters are transposed, and one more may stand between them on either side.
+    // Two letters are transposed. In either word, one more letter may separate them.
     let transposed = |i: usize, j: usize, cost: u8| {
         a.get(i) == b.first() && b.get(j) == a.first() && rest(i + 1, j + 1, cost)
     };

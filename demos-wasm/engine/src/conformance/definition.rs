@@ -5,7 +5,7 @@ use super::runner::{each_demo, each_simulation, ensure, rejected};
 use crate::editor::DemoEntry;
 use crate::figure::{OptionKind, Settings};
 
-/// Keys that fences and links use for themselves.
+/// Keys that have a built-in meaning in fences and links, and so can't be option names.
 const RESERVED: [&str; 13] =
     ["id", "seed", "scenario", "predict", "ask", "caption", "v", "at", "t", "do", "fp", "beat", "beside"];
 
@@ -73,7 +73,7 @@ pub fn invariant_names_fit_the_violation_message(demos: &[DemoEntry]) -> Outcome
     })
 }
 
-/// Every hint is for a rule, and hints and the model set only options that exist.
+/// Every hint refers to a rule, and hints and the model set only declared options.
 pub fn hints_and_models_use_declared_options(demos: &[DemoEntry]) -> Outcome {
     each_simulation(demos, |figure| {
         let find = |name: &str| figure.options().iter().find(|option| option.name == name);

@@ -18,7 +18,7 @@ pub fn parts(widget: &dyn Widget) -> Vec<&'static str> {
     (0..).map_while(|index| widget.part(index)).map(|part| part.name).collect()
 }
 
-/// The layers of the drawing, which a link must restore.
+/// The HTML of the drawing's layers, which a link must restore.
 pub fn drawn(widget: &dyn Widget, editor: &dyn Editor) -> String {
     editor.layout().layers.iter().map(|layer| written(widget, layer)).collect()
 }
@@ -30,7 +30,7 @@ pub fn attributes(widget: &dyn Widget, name: &str) -> Vec<String> {
     html.split(&start).skip(1).filter_map(|rest| rest.split('"').next()).map(str::to_owned).collect()
 }
 
-/// Waits until nothing moves by itself, or for an hour of the reader's time.
+/// Advances time until the widget is idle, for at most an hour of playback.
 pub fn settle(widget: &mut dyn Widget) {
     for _ in 0..36_000 {
         if !widget.is_busy() {

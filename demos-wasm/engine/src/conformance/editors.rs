@@ -41,7 +41,7 @@ fn restored(expected: &str, found: &str, link: &str) -> Outcome {
     ))
 }
 
-/// A link restores the opening, and the document after random edits.
+/// A link restores both the initial document and the document after random edits.
 pub fn editor_links_restore_the_document(demos: &[DemoEntry]) -> Outcome {
     each_opening(demos, |editor, settings| {
         let follow = |link: &str| {
@@ -88,7 +88,8 @@ pub fn editor_exports_can_be_imported(demos: &[DemoEntry]) -> Outcome {
     })
 }
 
-/// The keys in the layout work and appear in the help, the browser keeps its own keys, and parts have distinct names.
+/// The layout's keyboard shortcuts work and appear in the help, browser shortcuts aren't intercepted, and parts have
+/// distinct names.
 pub fn editor_keys_and_parts_match_the_layout(demos: &[DemoEntry]) -> Outcome {
     each_opening(demos, |editor, settings| {
         let mut widget = in_lab(editor, "here", &settings)?;

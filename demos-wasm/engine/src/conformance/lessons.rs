@@ -7,7 +7,7 @@ use crate::editor::DemoEntry;
 use crate::figure::Settings;
 use crate::player::{Player, pace, preview};
 
-/// Longer than playback takes from one pause to the next.
+/// An upper bound on the playback time from one pause to the next, in seconds.
 const SECONDS_PER_STRETCH: u64 = 120;
 
 /// Every scenario reaches its last cue, and playback pauses at each note and violation on the way.
@@ -49,7 +49,7 @@ pub fn guided_runs_finish_and_pause_at_every_note(demos: &[DemoEntry]) -> Outcom
     })
 }
 
-/// A scenario's conclusion is shown with the options that it was written for, and with no others.
+/// A scenario's conclusion is shown only with the option values that it was written for.
 pub fn conclusions_are_omitted_when_options_change(demos: &[DemoEntry]) -> Outcome {
     each_scenario(demos, |figure, settings| {
         let Some(original) = pace::guided(figure, &settings) else { return Ok(()) };
@@ -81,7 +81,8 @@ pub fn conclusions_are_omitted_when_options_change(demos: &[DemoEntry]) -> Outco
     })
 }
 
-/// Free play opens with its clock running. Its tools don't come and go, and they leave a paused run paused.
+/// Free play opens with its clock running. The set of tools stays the same, and using a tool doesn't resume a paused
+/// run.
 pub fn free_play_keeps_its_controls_and_respects_pause(demos: &[DemoEntry]) -> Outcome {
     each_simulation(demos, |figure| {
         ensure!(

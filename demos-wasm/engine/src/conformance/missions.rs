@@ -29,8 +29,8 @@ fn words(markup: &str) -> BTreeSet<&str> {
     markup.split(|character: char| !character.is_ascii_alphabetic()).collect()
 }
 
-/// The words, such as class names, that a picture's markup gains when its nodes are highlighted as evidence. There are none if the
-/// demo draws its own picture and ignores evidence.
+/// The strings, such as class names, that are added to a picture's markup when its nodes are highlighted as evidence.
+/// The list is empty if the demo draws a custom picture and ignores evidence.
 fn highlight_markers(figure: &dyn Figure, mission: MissionInfo) -> Result<Vec<String>, String> {
     let run = figure.open(&settings(mission)).map_err(rejected)?;
     let [plain, highlighted] = [Vec::new(), run.roster().ids().collect()].map(|evidence| {
@@ -69,7 +69,7 @@ pub fn mission_solutions_complete_their_missions(demos: &[DemoEntry]) -> Outcome
     })
 }
 
-/// A mission needs an action by the reader.
+/// No mission can be completed without an action by the reader.
 pub fn missions_are_not_completed_by_waiting(demos: &[DemoEntry]) -> Outcome {
     each_mission(demos, |figure, mission| {
         let mut shell = open(figure, mission)?;
@@ -117,7 +117,7 @@ pub fn mission_solutions_need_no_lab(demos: &[DemoEntry]) -> Outcome {
     })
 }
 
-/// The requests in a link: the step, the node and the command.
+/// Parses the client requests in a link, each as a step, a node, and a command.
 fn requests(link: &str) -> Result<Vec<(usize, &str, &str)>, String> {
     let actions = link.split(';').find_map(|field| field.strip_prefix("do=")).unwrap_or_default();
     let (mut next, mut requests) = (0, Vec::new());

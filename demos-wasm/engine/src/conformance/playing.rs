@@ -18,16 +18,16 @@ pub fn seen(player: &Player) -> String {
         .collect()
 }
 
-/// The HTML that depends only on the position, and not on how much of the future is known.
+/// The HTML that depends only on the current position in the run, and not on how many later steps have been computed.
 pub fn state(player: &Player) -> String {
     let wanted = ["picture", "state", "now", "lamps", "story"];
-    // The groups before the table are a partition that the reader has not applied yet.
+    // Skip the groups before the table: they show a partition that the reader has not applied yet.
     let network = player.region("network").into_string();
     let links = network.split_once("<table").map_or("", |(_, table)| table);
     wanted.map(|name| player.region(name).into_string()).concat() + links
 }
 
-/// The player's message about itself, such as why a link was rejected.
+/// The player's status message, such as the reason that a link was rejected.
 pub fn notice(player: &Player) -> String {
     let story = player.region("story").into_string();
     let notice = story.split_once("role=\"status\">").and_then(|(_, rest)| rest.split('<').next());
@@ -40,7 +40,7 @@ pub fn commands(player: &Player) -> Vec<String> {
     html.split(" data-do=\"").skip(1).filter_map(|rest| rest.split('"').next()).map(str::to_owned).collect()
 }
 
-/// The first command of a control that starts with this prefix.
+/// The first control command that starts with `prefix`.
 pub fn action(player: &Player, prefix: &str) -> Option<String> {
     commands(player).into_iter().find(|command| command.starts_with(prefix))
 }
@@ -55,7 +55,7 @@ pub fn difference(expected: &str, found: &str) -> Option<String> {
     (expected != found).then(|| format!("expected: {:?}\n   found: {:?}", around(expected), around(found)))
 }
 
-/// Lets real time pass.
+/// Advances the player by `seconds` of real time.
 pub fn wait(player: &mut Player, seconds: u64) {
     for _ in 0..seconds * 10 {
         player.advance(100_000);
@@ -113,7 +113,7 @@ pub fn play_at_random(player: &mut Player, seed: u64, count: usize) {
     }
 }
 
-/// The command of one of a node's request buttons; empty if it has none.
+/// The command of a random request button of this node; empty if the node has no such buttons.
 fn random_request(player: &mut Player, node: u64, generator: &mut Rng) -> String {
     player.handle("deselect", "");
     player.handle(&format!("select:{node}"), "");

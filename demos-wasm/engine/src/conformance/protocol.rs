@@ -99,8 +99,8 @@ pub fn disabling_a_rule_breaks_an_invariant(demos: &[DemoEntry]) -> Outcome {
     })
 }
 
-/// Lets a search run, and plays what it finds. The default depth presses Stop after more than a minute of the reader's time, which
-/// keeps a counterexample that is still being minimized.
+/// Runs a search and plays its counterexample. At the default test depth, presses Stop after a little over a minute of
+/// playback, which keeps a counterexample that is still being minimized.
 fn finish_search(shell: &mut Player) {
     let frames_max = depth(5_000, u64::MAX);
     let mut frames = 0;

@@ -39,7 +39,7 @@ pub fn runs_are_deterministic(demos: &[DemoEntry]) -> Outcome {
     })
 }
 
-/// Going back to a step shows what was shown the first time.
+/// Rewinding to a step shows the same view as the first visit to that step.
 pub fn rewinding_restores_earlier_states(demos: &[DemoEntry]) -> Outcome {
     let (steps, jumps) = depth((80, 12), (300, 60));
     each_scenario(demos, |figure, settings| {
@@ -158,13 +158,13 @@ pub fn exported_traces_can_be_imported(demos: &[DemoEntry]) -> Outcome {
 pub fn changing_options_keeps_the_player_working(demos: &[DemoEntry]) -> Outcome {
     each_simulation(demos, |figure| {
         let mut changes = setting_changes(figure);
-        // The largest cluster comes first, because it has the most to select.
+        // Change to the largest cluster first, because it has the most items to select.
         changes.sort_by_key(|(command, _)| command != "option:nodes" && command != "option:replicas");
         let mut shell = in_lab(player(figure, Settings::default())?);
         changes.iter().enumerate().try_for_each(|(index, (command, value))| {
             within(&format!("after setting {} to {value}", command.trim_start_matches("option:")), || {
                 let (selections, link) = (selections(&shell), shell.fragment());
-                // The default depth takes a different sample for each change.
+                // At the default test depth, each change is tested with a different sample of the selections.
                 let stride = depth(8, 1);
                 for selection in selections.iter().skip(index % stride).step_by(stride) {
                     shell.handle("deselect", "");
@@ -205,7 +205,7 @@ fn setting_changes(figure: &dyn Figure) -> Vec<(String, String)> {
     changes
 }
 
-/// Commands that select something that another run is likely to lack.
+/// Commands that select a node, link, or message that is unlikely to exist in another run.
 fn selections(shell: &Player) -> Vec<String> {
     let mut offered = commands(shell);
     offered.sort();

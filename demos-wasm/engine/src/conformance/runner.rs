@@ -1,4 +1,4 @@
-//! Applies a check to each demo, scenario or mission, and says where it failed.
+//! Applies a check to each demo, scenario, or mission, and reports where the check failed.
 
 use std::num::NonZero;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -12,7 +12,7 @@ use crate::figure::{Figure, Settings, SettingsError};
 use crate::lesson::MissionInfo;
 use crate::player::Player;
 
-/// Any seed but the default, so that a link has to carry it.
+/// A seed other than the default, so that links must include it.
 const SEED: u64 = 7;
 
 /// Fails the check with a formatted message unless the condition holds.
@@ -92,7 +92,8 @@ pub(super) fn each_scenario(
     })
 }
 
-/// Makes `count` trials with each demo, numbered from 0, and takes its scenarios in turn. Every scenario gets at least one.
+/// Runs `count` trials of each demo, numbered from 0, cycling through the demo's scenarios. Every scenario gets at
+/// least one trial.
 pub(super) fn each_trial(
     demos: &[DemoEntry],
     count: usize,

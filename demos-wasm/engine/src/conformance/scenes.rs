@@ -12,7 +12,7 @@ use crate::view::Html;
 
 const GUIDED_STEPS_MAX: usize = 3_000;
 
-/// Checks every scenario and mission from its opening. Each gets a different number, to use as a seed.
+/// Checks every scenario and mission from its opening state. Each run gets a different number to use as a seed.
 fn each_run(demos: &[DemoEntry], check: impl Fn(DemoRun, u64) -> Outcome + Sync) -> Outcome {
     each_simulation(demos, |figure| {
         let scenarios = figure.scenarios().into_iter().map(|scenario| scenario.id);
@@ -106,7 +106,7 @@ fn random_intervention(run: &DemoRun, random: &mut Rng) -> Intervention {
     }
 }
 
-/// A scene looks the same after rewinding, so it shows nothing of the future.
+/// A scene looks the same after rewinding, so it doesn't depend on later steps.
 pub fn scenes_depend_only_on_the_past(demos: &[DemoEntry]) -> Outcome {
     each_run(demos, |mut run, _| {
         let mut seen = Vec::new();

@@ -300,7 +300,7 @@ impl CounterexampleSearch {
         self.found.as_ref()
     }
 
-    /// The settings of the search: those given, plus the options that the model adds.
+    /// The settings of the search: the caller's settings, plus the options that the model adds.
     pub fn settings(&self) -> &Settings {
         &self.settings
     }

@@ -11,11 +11,12 @@ use crate::sim::{
 
 /// The maximum number of events in a schedule.
 const EVENTS_MAX: usize = 500;
-/// The maximum time that a schedule waits for a fault to take effect, in events.
+/// The maximum number of events that a schedule waits for a fault to take effect.
 const QUIET_MAX: usize = 60;
 /// The maximum delay of a held message, as a multiple of a timer's duration.
 const HELD_MAX: u64 = 3;
-/// The browser only searches for violations of a single rule, which needs no stale copies, so the WASM module omits that code.
+/// Whether the search can deliver stale copies of messages. The browser only searches for violations of a single rule,
+/// which needs no stale copies, so the WASM module omits that code.
 const HAS_STALE_COPIES: bool = cfg!(not(target_arch = "wasm32"));
 
 /// A run that violates an invariant, before shrinking.
@@ -24,7 +25,7 @@ pub struct Finding {
     pub seed: u64,
     /// The cluster after all nodes have started.
     pub root: Box<dyn Cluster>,
-    /// The actions from that point on, excluding message losses.
+    /// The actions after `root`, excluding message losses.
     pub actions: Vec<Action>,
     /// The interventions with which a reader can reproduce the run.
     pub deeds: Vec<TimedIntervention>,
@@ -34,7 +35,8 @@ pub struct Finding {
     pub violation: Violation,
 }
 
-/// An incremental search through random schedules. They use consecutive seeds, starting with the seed in the settings.
+/// An incremental search through random schedules. The schedules use consecutive seeds, starting with the seed in the
+/// settings.
 pub struct RandomSearch {
     figure: &'static dyn Figure,
     settings: Settings,
@@ -120,7 +122,8 @@ pub(super) struct RandomSchedule {
     fate: FaultInjector,
     delays: Delays,
     echoes: Option<StaleCopies>,
-    /// The number of events since the last fault, and the number to wait before the next one.
+    /// `wait` is the number of events since the last fault, and `stretch` is the number of events between that fault
+    /// and the next.
     wait: usize,
     stretch: usize,
     end: usize,
@@ -191,8 +194,9 @@ impl RandomSchedule {
         run.forward() || self.continues_when_idle()
     }
 
-    /// When the cluster is idle, a search that targets no particular rule injects the next fault immediately. Otherwise, a demo that
-    /// only responds to requests would finish after a dozen events.
+    /// Whether the schedule continues when the cluster is idle. A search that targets no particular rule injects the
+    /// next fault immediately, because a demo that only responds to requests would otherwise finish after a dozen
+    /// events.
     fn continues_when_idle(&mut self) -> bool {
         (self.stretch, self.end) = (0, self.end - 1);
         self.fate.hint.rule.is_empty()
@@ -230,7 +234,7 @@ struct Delays {
     late: u8,
     /// If set, only messages that were sent because this timer fired are held.
     after: Option<TimerId>,
-    /// The numbers of messages and of steps examined so far.
+    /// The number of messages and the number of steps examined so far.
     seen: (u32, usize),
     held: Vec<(Until, MessageId)>,
 }
@@ -305,7 +309,8 @@ impl Delays {
                 Until::Arrival(receiver)
             };
         }
-        // If the recipient has no timers, as with a store, use those of the sender, which is waiting for the response.
+        // If the recipient has no timers (a store, for example), use the timers of the sender, which is waiting for the
+        // response.
         let whose = if run.cluster().timers(receiver).is_empty() { sender } else { receiver };
         let timers = run.cluster().timers(whose);
         let last = (timers.len() as u64).saturating_sub(1);
@@ -377,7 +382,7 @@ struct FaultInjector {
     weights: Vec<u64>,
     /// The remaining interventions of the last fault, which are applied immediately.
     then: Vec<Intervention>,
-    /// No more faults are injected until this timer fires on some node.
+    /// A timer that must fire on some node before more faults are injected.
     awaited: Option<TimerId>,
 }
 

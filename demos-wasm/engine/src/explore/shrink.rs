@@ -37,9 +37,11 @@ struct Parcel {
 /// The next removal to try.
 #[derive(Debug, Clone, Copy)]
 enum Next {
-    /// Remove `length` events, starting at index `from`. `gone` records whether a chunk of this length was removed in this pass.
+    /// Remove `length` events, starting at index `from`. `gone` records whether this pass has already removed a chunk
+    /// of this length.
     Widget { length: usize, from: usize, gone: bool },
-    /// Remove two events. If two candidates overtake each other in turn, neither event can be removed alone.
+    /// Remove two events together. For example, if two candidates overtake each other in turn, neither event can be
+    /// removed alone.
     Pair { first: usize, second: usize },
     /// No single event and no pair of events can be removed.
     Nothing,
@@ -239,7 +241,8 @@ pub struct Trimmer {
     found: Counterexample,
     /// The messages of that run.
     messages: MessageMatcher,
-    /// The number of interventions, counted from the end, that were tried without success since the last removal.
+    /// The number of interventions, counted from the end, whose removal has been tried and has failed since the last
+    /// successful removal.
     tried: usize,
 }
 
@@ -284,7 +287,8 @@ impl Trimmer {
         }
     }
 
-    /// Replays the interventions at their original times, skipping impossible ones, for at most as many events as before.
+    /// Replays the interventions at their original times, skipping impossible ones. Plays at most as many events as the
+    /// current counterexample has.
     fn attempt(&self, deeds: &[TimedIntervention]) -> Option<(Counterexample, MessageMatcher)> {
         let Counterexample { settings, events, invariant, .. } = &self.found;
         let mut run = self.figure.open(settings).ok()?;

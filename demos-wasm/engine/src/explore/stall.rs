@@ -22,13 +22,13 @@ pub enum RunLength {
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Stall {
-    /// The property.
+    /// The statement of the liveness property.
     pub claim: &'static str,
-    /// Its time bound, in milliseconds.
+    /// The property's time bound, in milliseconds.
     pub within: u64,
     /// A description of the condition that is unmet at the deadline.
     pub evidence: String,
-    /// When the faults stopped.
+    /// The time at which the faults stopped.
     pub recovered_at: Tick,
     /// The interventions that reproduce the run with the same settings.
     pub interventions: Vec<TimedIntervention>,

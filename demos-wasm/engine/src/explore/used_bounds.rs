@@ -60,7 +60,7 @@ impl Bounds {
         counter(action).is_none_or(|place| spent.0[place] < self.limits()[place])
     }
 
-    /// Returns the usage after an action.
+    /// Returns the amount of each bound that is used after an action.
     pub fn spend(&self, spent: UsedBounds, action: Action) -> UsedBounds {
         let mut after = spent;
         if let Some(place) = counter(action)

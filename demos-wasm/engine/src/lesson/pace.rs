@@ -10,7 +10,7 @@
 /// ```
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Pace {
-    /// In percent.
+    /// The playback speed, as a percentage of the normal speed.
     pub(crate) speed: u64,
     /// In real microseconds.
     pub(crate) hold: u64,
@@ -22,10 +22,10 @@ impl Pace {
     /// A message takes at least 1.2 s, an important step is held for 2 s, and more than 2.4 s of routine steps are fast-forwarded.
     pub const NORMAL: Self = Self { speed: 100, hold: 2_000_000, routine_max: 2_400_000 };
 
-    /// Sets the speed of messages and routine steps, in percent of the normal one.
+    /// Sets the speed of messages and routine steps, as a percentage of the normal speed.
     ///
     /// # Panics
-    /// Unless it is between 10 and 2,000. In a constant, that is a compile error.
+    /// If `percent` is not between 10 and 2,000. In a constant, that is a compile error.
     #[must_use]
     pub const fn with_speed(self, percent: u16) -> Self {
         assert!(10 <= percent && percent <= 2_000, "the speed must be between 10 and 2000 percent");

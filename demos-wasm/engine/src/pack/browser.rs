@@ -1,7 +1,7 @@
 //! The `page.*` operations, through which a script drives a pack's demos in the browser.
 //!
-//! A pack has no imports, so it can't call the page. Each response lists the effects that the script must apply instead, in order.
-//! An effect takes three fields: its name and two arguments, which are empty if unused.
+//! A pack has no imports, so it can't call the page. Instead, each response lists the effects that the script must
+//! apply, in order. An effect consists of three fields: its name and two arguments, which are empty if unused.
 
 use std::cell::RefCell;
 
@@ -14,7 +14,7 @@ thread_local! {
     static MOUNTED: RefCell<Vec<LiveDemo<Recorder>>> = const { RefCell::new(Vec::new()) };
 }
 
-/// A host that records effects, and answers queries from what the last request said.
+/// A host that records effects, and answers queries with the page state that the last request reported.
 #[derive(Default)]
 struct Recorder {
     effects: Vec<String>,

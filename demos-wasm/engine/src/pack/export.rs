@@ -1,4 +1,4 @@
-//! The functions behind a pack's exports. Only [`export!`](crate::export) calls them.
+//! The functions that implement a pack's exports. Only [`export!`](crate::export) calls them.
 
 use std::cell::RefCell;
 use std::panic;
@@ -10,7 +10,8 @@ use crate::editor::DemoEntry;
 thread_local! {
     static REQUEST: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
     static RESPONSE: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
-    /// Separate from the response, because a trap releases no borrows.
+    /// The last panic message. It has a separate cell because a trap releases no borrows, so the response may still be
+    /// borrowed.
     static PANIC: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
 }
 
@@ -85,7 +86,7 @@ pub fn call(demos: &[DemoEntry]) -> *const u8 {
 
 /// Returns the address of the last panic message, which starts with its length. The length is 0 if nothing has panicked.
 pub fn panic_message() -> *const u8 {
-    // Doesn't allocate: the trap may have come from exhausted memory.
+    // A static avoids allocating, because the trap may have been caused by running out of memory.
     static EMPTY: [u8; wire::LENGTH_SIZE] = [0; wire::LENGTH_SIZE];
     PANIC.with(|stored| match stored.try_borrow() {
         Ok(stored) if !stored.is_empty() => stored.as_ptr(),

@@ -19,19 +19,19 @@ pub struct Manifest {
     pub title: String,
     /// A one-sentence summary.
     pub summary: String,
-    /// The work that it implements.
+    /// The publication that the demo implements.
     pub source: String,
-    /// Whether readers edit it instead of playing it.
+    /// Whether the demo is an editor, which readers edit instead of playing.
     pub is_editor: bool,
-    /// Whether its player has free play. Editors and packs built with an earlier engine don't.
+    /// Whether the demo's player has free play. This is false for editors and for packs built with an earlier engine.
     pub has_free_play: bool,
     /// Whether its pack has the operation [`inspect`]. Editors and packs built with an earlier engine don't.
     pub has_inspection: bool,
-    /// Its options.
+    /// The demo's options.
     pub options: Vec<OptionManifest>,
-    /// Its guided runs. The first is the default.
+    /// The demo's guided runs. The first is the default.
     pub scenarios: Vec<ScenarioManifest>,
-    /// Its missions.
+    /// The demo's missions.
     pub missions: Vec<Titled>,
 }
 
@@ -45,7 +45,7 @@ pub struct OptionManifest {
     pub unit: String,
     /// A one-line summary.
     pub summary: String,
-    /// The values that it accepts.
+    /// The values that the option accepts.
     pub values: OptionValues,
 }
 
@@ -85,7 +85,8 @@ pub struct ScenarioManifest {
     pub id: String,
     /// The title.
     pub title: String,
-    /// Whether a better run has replaced it. It is then not listed, but links and pages can still open it.
+    /// Whether another guided run has replaced this one. A superseded run is not listed, but links and pages can still
+    /// open it.
     pub is_superseded: bool,
     /// The questions that a fence can select with `ask`.
     pub questions: Vec<Titled>,
@@ -113,11 +114,13 @@ pub struct Request {
     pub ask: Option<String>,
     /// The author's own question.
     pub predict: Option<String>,
-    /// A saved run: a link for [`validate`] and [`migrate`], and its [state](SavedRun::state) for [`preview`].
+    /// A saved run. [`validate`] and [`migrate`] expect a link, and [`preview`] expects the run's
+    /// [state](SavedRun::state).
     pub run: Option<String>,
-    /// The fence's `compare`, as written.
+    /// The fence's `compare` value, unparsed.
     pub compare: Option<String>,
-    /// Whether [`preview`] should show the run's turning point instead of its opening. Earlier packs ignore this.
+    /// Whether [`preview`] should show the run's turning point instead of its opening. Packs built with an earlier
+    /// engine ignore this field.
     pub is_thumbnail: bool,
 }
 
@@ -134,7 +137,7 @@ impl Request {
 pub struct Validation {
     /// Every setting that the demo rejects.
     pub errors: Vec<SettingsError>,
-    /// For a valid `compare`: the value to add to the options under [`COMPARISON_KEY`].
+    /// The value to add to the options under [`COMPARISON_KEY`], if `compare` is valid.
     pub comparison: Option<String>,
     /// The saved run, if the request has one that can be played.
     pub run: Option<SavedRun>,
@@ -146,7 +149,7 @@ pub struct Validation {
 pub enum Migration {
     /// The link is current, or is not a link to this demo.
     Unchanged,
-    /// The link is outdated. This is its replacement, without the leading `#`.
+    /// The link is outdated. Holds the replacement link, without the leading `#`.
     Renewed(String),
     /// The link is outdated, and no equivalent run was found.
     Failed,
@@ -192,7 +195,7 @@ fn option_manifest(spec: &OptionSpec) -> OptionManifest {
     }
 }
 
-/// Checks the settings, the comparison and the saved run of a fence. An editor ignores the last two.
+/// Checks the settings, the comparison, and the saved run of a fence. For an editor, only the settings are checked.
 pub fn validate(entry: DemoEntry, request: &Request) -> Validation {
     let mut validation =
         Validation { errors: settings_errors(entry, &request.settings), ..Validation::default() };
@@ -207,7 +210,8 @@ pub fn validate(entry: DemoEntry, request: &Request) -> Validation {
     validation
 }
 
-/// A demo stops at the first invalid setting. Authors want to see all of them, so each is tried on its own first.
+/// Collects all errors in the settings. A demo stops at the first invalid setting, so each setting is first validated
+/// separately.
 fn settings_errors(entry: DemoEntry, settings: &Settings) -> Vec<SettingsError> {
     let bare = || Settings { seed: settings.seed, ..Settings::default() };
     let mut errors = Vec::new();
@@ -248,7 +252,8 @@ pub fn duration(entry: DemoEntry, request: &Request) -> Option<u64> {
     )
 }
 
-/// Plays the run twice, and reports differences and labels that don't fit. An editor has nothing to report.
+/// Plays the run twice, and reports any differences between the two runs and any labels that don't fit. The report is
+/// empty for an editor.
 ///
 /// # Errors
 /// If the settings are invalid.

@@ -1,6 +1,6 @@
 //! The encoding of the build-time operations' data, which is part of the ABI.
 //!
-//! Fields come in pairs of a name and a value. Readers skip the names that they don't know, so that later releases can add some.
+//! Fields come in pairs of a name and a value. Decoders skip unknown names, so that later releases can add fields.
 
 use std::str::FromStr;
 

@@ -5,9 +5,10 @@ use crate::player::{PageRequest, Widget};
 use crate::scene::Arrangement;
 use crate::view::Html;
 
-/// Frames between two checks of whether the demo is in the viewport.
+/// The number of frames between two checks of whether the demo is in the viewport.
 const FRAMES_PER_VISIBILITY_CHECK: u32 = 20;
-/// The most time that one frame can advance, in microseconds, so that a run doesn't jump after its tab was in the background.
+/// The maximum time that one frame can advance, in microseconds. The limit keeps a run from jumping after its tab was
+/// in the background.
 const FRAME_TIME_MAX: u64 = 100_000;
 
 /// A demo that is running in a page.
@@ -15,7 +16,7 @@ pub struct LiveDemo<H> {
     host: H,
     widget: Box<dyn Widget>,
     element_id: String,
-    /// When the previous frame was drawn, while frames follow each other.
+    /// The time of the previous frame; `None` if the animation was interrupted.
     last_frame: Option<u64>,
     frames: u32,
     is_frame_due: bool,
@@ -58,7 +59,7 @@ impl<H: Host> LiveDemo<H> {
         match command {
             "" => {}
             "restore" => self.restore(value),
-            // The reader did nothing, so the URL stays as it is.
+            // A change of arrangement isn't an action by the reader, so the URL is not updated.
             "arrangement" => {
                 self.widget.set_arrangement(if value == "wide" {
                     Arrangement::Wide
@@ -107,7 +108,7 @@ impl<H: Host> LiveDemo<H> {
         }
     }
 
-    /// Tells the reader that the link is on the clipboard.
+    /// Shows a notice that the link was copied to the clipboard.
     pub fn link_copied(&mut self) {
         self.widget.say("Link copied.");
         self.show(true);
@@ -127,14 +128,14 @@ impl<H: Host> LiveDemo<H> {
             self.widget.handle("play", "");
             self.show(true);
         }
-        // A search resumes when the demo is visible again, so every following frame checks.
+        // Check visibility on every following frame, so that a search resumes as soon as the demo is visible again.
         if self.widget.is_busy() {
             self.frames = self.frames.wrapping_sub(1);
             self.request_frame();
         }
     }
 
-    /// Opens the run in a link to this figure, or shows what is wrong with the link.
+    /// Opens the run in a link to this figure, or reports why the link is invalid.
     fn restore(&mut self, hash: &str) {
         let fragment = hash.strip_prefix('#').unwrap_or(hash);
         let target = fragment.strip_prefix("demo:").and_then(|rest| rest.split_once(':'));

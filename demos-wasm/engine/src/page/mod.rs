@@ -1,4 +1,4 @@
-//! A demo in a web page, independent of how the page is reached.
+//! A demo in a web page, independent of the mechanism that accesses the page.
 //!
 //! [`LiveDemo`] turns input and animation frames into calls on a [`Host`]. The built-in demos implement the host with
 //! `wasm-bindgen`; a [pack](crate::pack) records the calls for a script. Authors of demos don't need this module.
@@ -11,7 +11,7 @@ pub use live::LiveDemo;
 
 /// The services that a [`LiveDemo`] needs from the page that contains its figure.
 pub trait Host {
-    /// Makes a region show this HTML.
+    /// Replaces the content of a region with this HTML.
     fn show(&mut self, region: &str, html: &str);
     /// Sets an attribute of the `figure` element.
     fn set_figure_attribute(&mut self, name: &str, value: &str);

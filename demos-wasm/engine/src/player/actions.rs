@@ -7,7 +7,8 @@ use crate::scene::Arrangement;
 use crate::sim::{Groups, Intervention, NodeId, Partition, Tick};
 use crate::view::geometry::Point;
 
-/// A ready-made partition: its name, and a function from a server's index and the number of servers to its group.
+/// A preset partition: its name, and a function that maps a server's index and the number of servers to that server's
+/// group.
 type Preset = (&'static str, fn(usize, usize) -> usize);
 
 pub(super) const PRESETS: [Preset; 4] = [
@@ -42,7 +43,8 @@ impl Player {
         }
     }
 
-    /// The first intervention in a guided run cancels its remaining cues.
+    /// Applies an intervention and returns whether it was accepted. The first intervention in a guided run cancels the
+    /// run's remaining cues.
     fn try_intervene(&mut self, what: Intervention) -> bool {
         let at = Tick(self.playback.cursor / 1_000);
         if self.run.is_guided() {
@@ -79,7 +81,8 @@ impl Player {
         self.intervene(change(b, a));
     }
 
-    /// Partitions the cluster if the line divides it in two, and otherwise cuts the links that it crosses.
+    /// Partitions the cluster if the line that the reader drew divides it in two, and otherwise cuts the links that the
+    /// line crosses.
     fn slash(&mut self, ends: [Point; 2]) {
         let arrangement = self.page.arrangement.unwrap_or(Arrangement::Wide);
         let cut = self.run.cut(arrangement, self.playback.cursor, ends);
@@ -130,7 +133,7 @@ impl Player {
         self.pause_free_play();
     }
 
-    /// Handles input from a text box. `is_new` says whether another command has come since the last typing in it.
+    /// Handles input from a text box. `is_new` is false if the previous command was also typing in this box.
     pub(super) fn edit(&mut self, id: NodeId, edit: Edit<'_>, is_new: bool) {
         if !self.run.roster().has(id) {
             return;
@@ -156,7 +159,7 @@ impl Player {
         }
     }
 
-    /// Restores a node's links, and fires every node's timer so that they synchronize at once.
+    /// Restores a node's links, and fires every node's timer so that the nodes synchronize immediately.
     fn rejoin(&mut self, id: NodeId) {
         for other in self.nodes().filter(|other| *other != id) {
             self.both_ways(Intervention::Mend, id, other);

@@ -55,7 +55,7 @@ impl Tally {
     }
 }
 
-/// `one partition and two crashes`; empty where nothing of it was done.
+/// Formats the tally as text, such as `one partition and two crashes`. The text is empty if all counts are zero.
 impl fmt::Display for Tally {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let kinds = KINDS.into_iter().zip(self.0).filter(|(_, count)| *count > 0);

@@ -1,7 +1,7 @@
 //! The commands that controls send, and their syntax.
 //!
-//! A command is a verb and its arguments, separated by colons, such as `cut:1:2`. A field also sends its value. Nodes are numbered
-//! from 1, and clients from 65.
+//! A command is a verb and its arguments, separated by colons, such as `cut:1:2`. A form field also sends its value.
+//! Servers are numbered from 1, and clients from 65.
 
 use super::tools::Tool;
 use crate::sim::{CommandId, Intervention, MessageId, NodeId};
@@ -59,7 +59,7 @@ pub(super) enum Transport {
     Slower,
 }
 
-/// Something that can add interventions to the run.
+/// A command that can add interventions to the run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Action {
     Intervene(Intervention),
@@ -69,7 +69,7 @@ pub(super) enum Action {
     PartitionGroups,
     CutLink(NodeId, NodeId),
     RestoreLink(NodeId, NodeId),
-    /// Cuts the links that a line crosses. Its ends are in the picture's units.
+    /// Cuts the links that a line crosses. The line's endpoints are in picture coordinates.
     Slash([Point; 2]),
     Request(NodeId, CommandId),
     PickTool(Tool),
@@ -90,7 +90,7 @@ pub(super) enum Edit<'a> {
     Rejoin,
 }
 
-/// Replaces the run.
+/// A command that replaces the run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Open<'a> {
     Reset,
@@ -118,7 +118,7 @@ pub(super) enum Open<'a> {
     EarlierRun(usize),
 }
 
-/// Controls the second run.
+/// A command that controls the second run of a comparison.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Compare<'a> {
     /// Compares with any other value of this option.
@@ -127,7 +127,7 @@ pub(super) enum Compare<'a> {
         name: &'a str,
         value: &'a str,
     },
-    /// Chooses the run that is shown where only one fits.
+    /// Chooses which run to show on screens that fit only one.
     Show(Side),
     Close,
 }
@@ -147,7 +147,7 @@ pub(super) enum Panel {
     Legend,
 }
 
-/// The verbs that apply one intervention, with the letter that stands for it in links.
+/// The verbs that apply one intervention, each with the letter that encodes the intervention in links.
 const INTERVENTIONS: [(&str, char); 22] = [
     ("crash", 'c'),
     ("power", 'v'),
@@ -173,7 +173,7 @@ const INTERVENTIONS: [(&str, char); 22] = [
     ("resume", 'a'),
 ];
 
-/// The parts of a command's text. Missing ones are empty.
+/// The parts of a command's text. Missing parts are empty.
 #[derive(Clone, Copy)]
 struct Words<'a> {
     verb: &'a str,
@@ -182,7 +182,7 @@ struct Words<'a> {
 }
 
 impl<'a> Command<'a> {
-    /// Returns `None` if the verb is unknown or an argument is invalid.
+    /// Parses a command. Returns `None` if the verb is unknown or an argument is invalid.
     pub(super) fn parse(command: &'a str, value: &'a str) -> Option<Self> {
         let mut parts = command.split(':');
         let mut next = || parts.next().unwrap_or_default();
@@ -287,12 +287,12 @@ impl<'a> Words<'a> {
             "mend-both" => Action::RestoreLink(node(first)?, node(second)?),
             "slash" => Action::Slash(line(value)?),
             "request" => Action::Request(node(first)?, CommandId::read(second)?),
-            // A menu of requests sends the chosen one as its value.
+            // A menu of requests sends the chosen request as its value.
             "send" => Action::Request(node(first)?, CommandId::read(value)?),
             "tool" => Action::PickTool(Tool::parse(first, second)?),
             "select" => Action::PickNode(node(first)?),
             "message" if value.is_empty() => Action::PickMessage(MessageId(first.parse().ok()?)),
-            // A message's card was dropped on another card, or on a place that is named after a verb.
+            // A message's card was dragged onto another card, or onto a drop target whose name is a verb.
             "message" if value.parse::<u32>().is_ok() => intervention("swap", &[first, value])?,
             "message" => intervention(value, &[first])?,
             "rate" => intervention(verb, &[first, value])?,
@@ -308,7 +308,7 @@ fn intervention(verb: &str, arguments: &[&str]) -> Option<Action> {
     text.strip_suffix('-').unwrap_or(&text).parse().ok().map(Action::Intervene)
 }
 
-/// Parses `x y x y`.
+/// Parses the two endpoints of a line, written as `x y x y`.
 fn line(text: &str) -> Option<[Point; 2]> {
     let mut numbers = text.split(' ');
     let mut next = || numbers.next()?.parse::<i64>().ok();

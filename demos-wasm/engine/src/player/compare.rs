@@ -1,4 +1,4 @@
-//! Two runs side by side: the same seed and the same actions, with another value of one option.
+//! Compares two runs side by side. They have the same seed and actions, but differ in the value of one option.
 
 use super::command::{Compare, Side};
 use super::share::parse_value;
@@ -7,7 +7,7 @@ use crate::figure::{Figure, OptionKind, OptionSpec, Settings, SettingsError, Val
 use crate::run::DemoRun;
 use crate::sim::{Intervention, Record, Tick, TimedIntervention, Weight};
 
-/// The search for a difference covers at least this many steps beyond the position.
+/// The minimum number of steps beyond the current position that are searched for a difference.
 const AHEAD: usize = 2_000;
 /// The number of steps played between checks for a difference.
 const STEPS_PER_CHECK: usize = 200;
@@ -20,7 +20,7 @@ const RECENT_STEPS: usize = 64;
 /// The second run, and where it diverges from the first.
 pub(super) struct Comparison {
     pub(super) option: &'static OptionSpec,
-    /// The run that is shown where only one fits.
+    /// The run that is shown on screens that fit only one.
     pub(super) shown: Side,
     other: Follower,
     /// A copy of the reader's run, played ahead to find a difference.
@@ -75,7 +75,7 @@ impl Follower {
         for deed in first.interventions()[..done].iter().skip(self.followed.len()) {
             let mut at = deed.at;
             if deed.what == Intervention::TakeOver && deed.step == first.opening() {
-                // This run may open earlier than the first, and must not play any cues until then.
+                // This run may open earlier than the first run, so take over before it plays any cues.
                 self.run.seek(self.run.opening());
                 at = at.min(self.run.next_at().unwrap_or(at)).max(self.run.now());
             } else {
@@ -115,6 +115,8 @@ impl Follower {
 }
 
 impl Comparison {
+    /// Opens a second run in which `option` has this value.
+    ///
     /// # Errors
     /// If the demo rejects the value.
     fn open(
@@ -162,7 +164,7 @@ impl Comparison {
         &self.other.run
     }
 
-    /// Whether the reader opened it, and not the author or a link.
+    /// Whether the reader opened the comparison, rather than the author or a link.
     pub(super) fn is_readers(&self) -> bool {
         self.came_from.is_some()
     }
@@ -176,7 +178,7 @@ impl Comparison {
             && first.records()[recent.clone()].iter().zip(&second.records()[recent]).all(is_same)
     }
 
-    /// Brings the second run to the first one's time, in microseconds.
+    /// Moves the second run to the first run's time, `cursor`, in microseconds.
     pub(super) fn follow(&mut self, first: &DemoRun, cursor: u64) {
         self.look_ahead(first);
         self.other.follow(first, cursor);
@@ -259,9 +261,10 @@ fn only_in<'run>(ours: &'run [Record], theirs: &[Record], since: Tick) -> Option
     ours[first..].iter().find(|our| our.weight == Weight::Important && !has_like(our))
 }
 
-/// Describes a run at the divergence, from the first event that only it has and the first one that only the other run has.
+/// Describes what happens in a run where it diverges. `event` is this run's first differing event, and `other` is the
+/// other run's.
 fn describe(run: &DemoRun, event: Option<&Record>, other: Option<&Record>, at: Tick) -> String {
-    // A later event is not the difference yet.
+    // An event that occurs well after the divergence isn't part of it.
     let is_near = |event: &&Record| event.at.0 <= at.0 + TIME_TOLERANCE;
     let Some(event) = event.filter(is_near) else { return "Nothing comparable happens.".to_owned() };
     let is_shared = other.filter(is_near).is_some_and(|other| other.sentence == event.sentence);
@@ -346,11 +349,12 @@ impl Player {
                 Err(problem) => self.refuse(&problem),
             }
         }
-        // A reader who has chosen only the option goes on to its value.
+        // If the reader has chosen only the option, don't scroll away before they choose its value.
         if value.is_none() && !is_flag { PageRequest::None } else { PageRequest::Look }
     }
 
-    /// Opens a second run in which an option has another value. Except in free play, both go to where they diverge.
+    /// Opens a second run in which an option has another value. Except in free play, both runs move to the point where
+    /// they diverge.
     fn open_comparison(&mut self, option: &'static OptionSpec, value: Value) -> Result<(), SettingsError> {
         let mut next = Comparison::open(self.figure, &self.settings, option, value)?;
         next.look_ahead(&self.run);
@@ -358,7 +362,7 @@ impl Player {
         if is_free {
             next.shown = Side::Second;
         }
-        // After several values, Undo returns to the position before the first.
+        // If the reader tries several values, Undo returns to the position before the first comparison.
         let previous = if self.can_undo_comparison() { self.comparison.take() } else { None };
         next.came_from = previous.and_then(|comparison| comparison.came_from).or_else(|| {
             let deeds = self.run.interventions().to_vec();
@@ -372,7 +376,7 @@ impl Player {
         Ok(())
     }
 
-    /// Applies the comparison of the previous run, which had the values `was`, to this run.
+    /// Carries the previous run's comparison over to the current run. `was` holds the previous run's option values.
     pub(super) fn carry_over_comparison(&mut self, compare: &Comparison, was: &Values) {
         let (option, there) = (compare.option, compare.value());
         // If this run now has the second run's value, swap the two values.
@@ -393,7 +397,7 @@ impl Player {
     /// Closes the comparison, and returns to the position at which it was opened.
     pub(super) fn undo_comparison(&mut self) {
         let place = self.comparison.take().and_then(|compare| compare.came_from);
-        // The reader may have moved to another branch since.
+        // The reader may have switched to another branch after opening the comparison.
         if let Some(place) = place.filter(|place| place.deeds == self.run.interventions()) {
             self.seek(place.position);
             self.show_time(place.cursor);

@@ -6,7 +6,8 @@ use crate::lesson::Choice;
 use crate::sim::{CommandId, Intervention};
 
 impl Player {
-    /// Executes a command, with the value of its field if it has one. An invalid command only shows a notice.
+    /// Executes a command. `value` is the value of the form field that sent it, if any. An invalid command only shows a
+    /// notice.
     pub fn handle(&mut self, command: &str, value: &str) -> PageRequest {
         match Command::parse(command, value) {
             Some(command) => return self.execute(command),
@@ -16,7 +17,7 @@ impl Player {
         PageRequest::None
     }
 
-    /// Handles a key while the demo has the focus. Returns `None` if the key is left to the page.
+    /// Handles a key press while the demo has the focus. Returns `None` if the page should handle the key instead.
     pub fn key(&mut self, key: &str) -> Option<PageRequest> {
         let selected = self.selected_node();
         let intervene = |what| Command::Act(Action::Intervene(what));
@@ -43,7 +44,7 @@ impl Player {
     }
 
     fn execute(&mut self, command: Command<'_>) -> PageRequest {
-        // Opening a panel doesn't interrupt reading.
+        // Toggling a panel keeps the notice, which the reader may still be reading.
         if !matches!(command, Command::Toggle(_)) {
             self.notice.clear();
         }

@@ -34,7 +34,7 @@ pub(super) struct EditorPlayer {
     to_show: &'static str,
     /// The number of steps shown, and the time since the last one appeared, in microseconds.
     shown: (usize, u64),
-    /// Whether “Show solution” has done the mission.
+    /// Whether the mission was completed by “Show solution”.
     is_shown: bool,
     lab: bool,
     help: bool,
@@ -42,6 +42,8 @@ pub(super) struct EditorPlayer {
 }
 
 impl EditorPlayer {
+    /// Opens an editor for the element `element_id`.
+    ///
     /// # Errors
     /// The same as [`DemoEntry::validate`](crate::editor::DemoEntry::validate).
     pub(super) fn new(
@@ -75,7 +77,7 @@ impl EditorPlayer {
         Ok(player)
     }
 
-    /// The drawing.
+    /// The document that is being edited.
     pub(super) fn paper(&self) -> &dyn Document {
         &*self.paper
     }
@@ -342,7 +344,7 @@ impl EditorPlayer {
         put!(html, "<div class=\"answers\" role=\"group\" aria-label=\"Answers\">");
         for (place, answer) in answers.iter().enumerate() {
             let chosen = self.choice.filter(|(chosen, _)| *chosen == place);
-            // The mark follows the drawing, which the reader may have edited since answering.
+            // Judge the answer against the current drawing, which the reader may have edited since answering.
             let (class, sign) = match chosen.and_then(|_| self.paper.judge(place).right) {
                 Some(right) if right == Choice::Answer(place) => ("right", "✓ "),
                 Some(_) => ("wrong", "✗ "),

@@ -87,9 +87,9 @@ struct Embedding {
     question: String,
     /// The author's own question.
     predict: Option<String>,
-    /// False in a static preview.
+    /// Whether the player is interactive; false in a static preview.
     is_live: bool,
-    /// The arrangement that the page shows. A preview doesn't know, and draws both.
+    /// The arrangement that the page shows; `None` in a preview, which draws both.
     arrangement: Option<Arrangement>,
 }
 
@@ -124,7 +124,7 @@ pub struct Player {
     page: Embedding,
     settings: Settings,
     run: DemoRun,
-    /// Computed on first use, because it plays a copy of the run.
+    /// The run's outline. It is computed on first use, because that requires playing a copy of the run.
     outline: OnceCell<Outline>,
     mode: Mode,
     playback: Playback,
@@ -195,7 +195,7 @@ impl Player {
         self.playback.is_playing
     }
 
-    /// Whether it needs animation frames, for playback or for a search.
+    /// Whether the player needs animation frames, for playback or for a search.
     pub fn is_busy(&self) -> bool {
         self.playback.is_playing || self.is_searching()
     }
@@ -243,12 +243,12 @@ impl Player {
         self.panels.lab
     }
 
-    /// Shows a notice about the player itself.
+    /// Shows a status message from the player, such as the reason that an action was rejected.
     pub fn say(&mut self, notice: &str) {
         notice.clone_into(&mut self.notice);
     }
 
-    /// The servers, then the clients.
+    /// The IDs of all nodes: first the servers, then the clients.
     fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         self.run.roster().ids()
     }
@@ -257,7 +257,7 @@ impl Player {
         if let Selection::Node(id) = self.input.selection { Some(id) } else { None }
     }
 
-    /// The step that led to the position.
+    /// The step that led to the current position.
     fn last_record(&self) -> Option<&Record> {
         self.run.records().get(self.run.position().checked_sub(1)?)
     }

@@ -10,9 +10,9 @@ use crate::order::in_order;
 use crate::run::DemoRun;
 use crate::sim::{CommandId, Intervention, TimedIntervention};
 
-/// A scenario that never gives its last cue is followed for this many steps.
+/// The maximum number of steps to play, in case a scenario never reaches its last cue.
 const STEPS_MAX: usize = 3_000;
-/// The last cue speaks after its own actions, which take at most this many steps.
+/// The maximum number of steps that the last cue's actions take. The cue's note appears only after those actions.
 const LAST_ACTIONS_MAX: usize = 16;
 /// The maximum number of request buttons, unless a mission needs more.
 const REQUESTS_MAX: usize = 3;
@@ -59,7 +59,8 @@ fn offers(run: &mut DemoRun, positions: &[usize]) -> Vec<Offer> {
     offers
 }
 
-/// Chooses the requests that get a button: those that a mission needs, then the demo's choice, or else the most common ones.
+/// Chooses the requests that get a button: those that a mission needs, followed by those that the demo declares or, if
+/// it declares none, the most common ones.
 fn main_requests(offers: &[Offer], needed: &[CommandId], declared: &[&str]) -> Vec<(CommandId, String)> {
     let rank = |offer: &Offer| declared.iter().position(|word| *word == offer.request.as_str());
     // A request with one variant per server, such as `hand-over-S2`, would crowd out the others.
@@ -75,7 +76,7 @@ fn main_requests(offers: &[Offer], needed: &[CommandId], declared: &[&str]) -> V
     ordered.into_iter().take(count).map(|offer| (offer.request, offer.label.clone())).collect()
 }
 
-/// A request's word without the number at its end.
+/// A request's name without its trailing number.
 fn stem(offer: &Offer) -> &str {
     offer.request.as_str().trim_end_matches(|letter: char| letter.is_ascii_digit())
 }
@@ -103,7 +104,8 @@ impl Player {
         Some(Outline { pauses, requests })
     }
 
-    /// A mission's outline follows its solution, which has settings of its own.
+    /// The settings for computing the outline. A mission's outline follows the solution, so it uses the solution's
+    /// settings.
     fn outline_settings(&self) -> Settings {
         match self.run.mission().map(|mission| mission.solution) {
             Some(Solution::Run(state)) => {
@@ -121,7 +123,8 @@ impl Player {
         }
     }
 
-    /// The position at the right end of the slider. During a guided run, that is where the run will end.
+    /// The position at the right end of the slider. During a guided run, this is the position at which the run will
+    /// end.
     pub(super) fn last_position(&self) -> usize {
         let planned =
             if self.phase() == Phase::Guided { self.outline().pauses.last().copied() } else { None };

@@ -9,7 +9,7 @@ use crate::run::DemoRun;
 use crate::sim::TimedIntervention;
 use crate::sim::history::STEPS_MAX;
 
-/// The speeds, in quarters of the normal one, and their labels.
+/// The playback speeds, in quarters of the normal speed, and their labels.
 pub(super) const SPEEDS: [(u64, &str); 6] =
     [(1, "¼×"), (2, "½×"), (4, "1×"), (8, "2×"), (16, "4×"), (32, "8×")];
 /// The index of 1× in [`SPEEDS`].
@@ -25,7 +25,7 @@ const WAIT: u64 = 1_000_000;
 
 pub(super) struct Playback {
     pub(super) is_playing: bool,
-    /// Whether the reader has paused. Actions then leave the clock stopped.
+    /// Whether the reader has paused. If so, actions don't restart the clock.
     pub(super) is_paused: bool,
     /// Whether playback stops as soon as no message is in flight.
     until_quiet: bool,
@@ -52,10 +52,10 @@ impl Default for Playback {
     }
 }
 
-/// The planned beats, and the progress through them.
+/// The planned beats (intervals of playback), and the progress through them.
 #[derive(Default)]
 pub(super) struct Director {
-    /// The copy of the run that is ahead.
+    /// The copy of the run that plays ahead, for planning.
     scout: Option<DemoRun>,
     beats: Vec<Beat>,
     /// The index of the current beat.
@@ -102,7 +102,8 @@ impl Player {
         self.pause_free_play();
     }
 
-    /// Whether the clock is running, as the reader sees it. An idle cluster in free play is running, although it needs no frames.
+    /// Whether the clock appears to the reader to be running. An idle cluster in free play counts as running, although
+    /// it needs no animation frames.
     pub(super) fn is_running(&self) -> bool {
         let is_idle = self.is_free() && !self.panels.lab && self.run.next_at().is_none();
         self.playback.is_playing || is_idle && !self.playback.is_paused
@@ -117,7 +118,7 @@ impl Player {
         self.deselect_prediction();
     }
 
-    /// A server that was selected as an answer must not bring up its tools once the run starts.
+    /// Deselects a server that was selected as a prediction, so that its tools don't appear when the run starts.
     fn deselect_prediction(&mut self) {
         if self.phase() == Phase::Asking {
             self.input.selection = Selection::None;
@@ -129,7 +130,8 @@ impl Player {
         self.playback.is_paused |= self.is_free();
     }
 
-    /// Starts the clock after an action, unless the reader has paused. Missions and the Lab need exact timing, so they never do.
+    /// Starts the clock after an action, unless the reader has paused. Missions and the Lab need exact timing, so they
+    /// never resume automatically.
     pub(super) fn resume(&mut self) {
         if self.playback.is_paused || self.panels.lab || self.run.mission().is_some() {
             return;
@@ -159,7 +161,7 @@ impl Player {
         now + (next - now) * 6 / 10
     }
 
-    /// Shows this time, in microseconds, or the nearest one between the last step and the next.
+    /// Shows the time `wanted`, in microseconds, clamped to the interval between the last step and the next.
     pub(super) fn show_time(&mut self, wanted: u64) {
         let earliest = self.run.now().0 * 1_000;
         // The reader may have waited in an idle cluster.
@@ -259,7 +261,7 @@ impl Player {
                 self.playback.is_playing = false;
                 break;
             };
-            // A reader who types is waiting for the text to arrive, so nothing is held.
+            // After typing, the reader is waiting for the text to arrive, so skip the pauses on important steps.
             if self.playback.until_quiet && matches!(beat.show, Show::Hold(_)) {
                 beat.lasts = self.playback.director.spent;
             }
@@ -271,7 +273,7 @@ impl Player {
             left -= spent - self.playback.director.spent;
             self.playback.director.spent = spent;
             self.playback.cursor = match beat.show {
-                // Past the middle, so that messages are visibly in flight.
+                // Show a point past the middle of the beat, so that messages are visibly in flight.
                 Show::Flow if is_discrete => beat.at(beat.lasts * 6 / 10),
                 _ => beat.at(spent),
             };

@@ -1,4 +1,4 @@
-//! The static preview, which a page shows before its script has loaded, or without one.
+//! The static preview, which a page shows until its script has loaded, or if scripts are unavailable.
 
 use super::editor::EditorPlayer;
 use super::outline::{pauses, play_to_end};
@@ -51,7 +51,8 @@ pub fn preview(
     Ok(Preview { stage, story: story(player).named(figure.names()).into_string(), summary })
 }
 
-/// A preview of the turning point: the first violation of the guided run, or else its last note. An editor shows its result.
+/// Renders a preview of the turning point: the first violation of the guided run, or else its last note. For an editor,
+/// the preview shows the result.
 pub(crate) fn thumbnail(entry: DemoEntry, settings: &Settings) -> Result<Preview, SettingsError> {
     let figure = match entry {
         DemoEntry::Run(figure) => figure,
@@ -103,9 +104,10 @@ fn player_stage(player: &Player) -> String {
     stage(player, &|region| region == "bench" || !has_scene && matches!(region, "picture" | "compare"))
 }
 
-/// The element that contains all regions, in reading order. The page finds them by `data-region`.
+/// Renders the element that contains all regions, in reading order. The page finds the regions by `data-region`.
 ///
-/// The engine writes no commands into a preview. Only the regions for which `is_custom` holds can contain a demo's own HTML, which may.
+/// The engine writes no commands into a preview, but a demo's custom HTML may contain some. They are removed from the
+/// regions for which `is_custom` returns true, the only regions that can contain such HTML.
 fn stage(widget: &dyn Widget, is_custom: &dyn Fn(&str) -> bool) -> String {
     let mut stage = match widget.phase() {
         Some(phase) => format!("<div class=\"demo-shell player\" data-phase=\"{phase}\">"),
@@ -136,7 +138,7 @@ fn stage(widget: &dyn Widget, is_custom: &dyn Fn(&str) -> bool) -> String {
          </button></div>"
 }
 
-/// The question, the steps and the conclusion, as text.
+/// Renders the question, the steps, and the conclusion as text.
 fn story(mut player: Player) -> Html {
     let question = player.page.predict.as_deref().or(player.question().map(|question| question.text));
     let mut html = Html::new();
@@ -158,7 +160,7 @@ fn story(mut player: Player) -> Html {
     html
 }
 
-/// Every step of a recorded run, up to its first violation.
+/// Writes every step of a recorded run, up to its first violation.
 fn recorded_steps(player: &Player, html: &mut Html) {
     for record in &player.run.records()[player.run.opening()..] {
         put!(html, "<li><span class=\"at\">{}</span> {}</li>", record.at, record.sentence);

@@ -5,7 +5,7 @@ use crate::names::listed;
 use crate::sim::{CommandId, Intervention, NodeId};
 
 impl Player {
-    /// Why the run refused an intervention.
+    /// Explains why the run rejected an intervention.
     pub(super) fn refusal(&self, what: Intervention) -> String {
         let node = what.nodes().0.filter(|id| self.run.roster().has(*id));
         let is_down = node.is_some_and(|id| !self.run.is_up(id));
@@ -41,7 +41,7 @@ impl Player {
         }
     }
 
-    /// Says that a request belongs to other nodes, and names them.
+    /// Explains that this node doesn't accept a request, and names the nodes that do.
     pub(super) fn wrong_node(&self, id: NodeId, request: CommandId) -> String {
         let able = self.nodes_accepting(request);
         let labels = able.first().map(|able| self.run.requests(*able)).unwrap_or_default();
@@ -68,7 +68,7 @@ impl Player {
         }
     }
 
-    /// Explains the loss of the latest request, as long as the link that it needs is cut.
+    /// Explains why the latest request was lost, while the link that the request needs is still cut.
     pub(super) fn blocked_request(&self) -> Option<String> {
         let position = self.run.position();
         let mut past = self.run.interventions().iter().rev().filter(|action| action.step < position);

@@ -76,7 +76,8 @@ impl Player {
         settings
     }
 
-    /// Restarts free play with another value of its option, and says so if that discards the reader's actions.
+    /// Restarts free play with another value of its main option, and shows a notice if that discards the reader's
+    /// actions.
     fn vary(&mut self, settings: Settings) {
         // The first action is the one that began free play.
         let had_actions = self.run.interventions().len() > 1;
@@ -86,7 +87,7 @@ impl Player {
         }
     }
 
-    /// Starts again with these settings, and stays in free play if the reader chose it.
+    /// Restarts with these settings, staying in free play if the player is in that mode.
     fn restart(&mut self, settings: Settings) {
         if let Mode::FreePlay(_) = self.mode {
             self.restart_free_play(settings);
@@ -145,7 +146,7 @@ impl Player {
         }
     }
 
-    /// Keeps a replaced run if it holds actions that the current one lacks.
+    /// Saves a replaced run if it has actions that the current run lacks.
     fn store(&mut self, previous: StoredRun) {
         let actions = previous.run.interventions();
         let is_continued =

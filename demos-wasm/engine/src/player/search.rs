@@ -5,7 +5,7 @@ use super::mode::Mode;
 use crate::explore::{Counterexample, CounterexampleSearch, Hint, StallConfig};
 use crate::figure::{OptionKind, Settings, Value};
 
-/// The search gives up after this many schedules.
+/// The maximum number of schedules that the search tries.
 const SCHEDULES_MAX: u64 = 100_000;
 /// The effort of a search for a stall, which is the same as the default of `hunt`.
 const STALL_SEARCH: StallConfig = StallConfig::new(200).with_long_schedules(10);
@@ -19,8 +19,9 @@ impl Player {
         if self.run.cluster().liveness(0).is_some_and(|property| property.assumptions.rules.contains(&rule)) {
             return self.find_stall(spec.name);
         }
-        // The search uses the default scenario and keeps the reader's enumerated options, unless a hint says that the rule needs
-        // others. Among several hints, the first one that is closest to the reader's options wins.
+        // The search uses the default scenario and keeps the reader's enumerated options, unless a hint says that the
+        // rule needs other values. If there are several hints, it uses the closest match to the reader's options, and
+        // the first in case of a tie.
         let values = self.run.values();
         let likeness = |hint: &&Hint| {
             hint.options.iter().filter(|(name, value)| values.find(name) == Some(*value)).count()
@@ -84,7 +85,7 @@ impl Player {
     fn show_found(&mut self) {
         if let Some(found) = self.search.as_ref().and_then(|(_, search)| search.found()).cloned() {
             self.show_counterexample(found);
-            // Play it from the start, since its scenario has no notes for it.
+            // Play the counterexample from the start, because the scenario's notes don't apply to it.
             self.run.seek(self.run.roster().len());
             self.playback.cursor = self.run.now().0 * 1_000;
             self.playback.is_playing = true;

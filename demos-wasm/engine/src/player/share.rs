@@ -142,7 +142,7 @@ impl Player {
         let mut text = settings_text(&self.settings);
         text.push_str(&self.comparison_field());
         text.push_str(&format!(";scenario={};v={}", self.run.scenario(), self.figure.version()));
-        // The fingerprint comes before the actions, so that it reveals a link whose end was cut off.
+        // The fingerprint comes before the actions, so that a truncated link can be detected.
         let fingerprint = replay::fingerprint(&self.run);
         text.push_str(&format!(";fp={fingerprint};at={};t={}", self.run.position(), self.playback.cursor));
         if !self.run.interventions().is_empty() {
@@ -168,7 +168,7 @@ impl Player {
         let author = self.is_recorded().then(|| self.settings.clone());
         let link = link.filter(|(element, _)| *element == self.page.element_id);
         let Some(replay) = link.and_then(|(_, state)| self.open_link(state)) else { return false };
-        // A position in the author's run is still in that run.
+        // A link to a position in the author's saved run still counts as the author's run.
         let is_authors = given.is_some() || author.is_some_and(|settings| settings == self.settings);
         if is_authors && replay != Replay::Guided && !matches!(self.mode, Mode::FreePlay(_)) {
             self.mode = Mode::Recorded;
@@ -196,12 +196,12 @@ impl Player {
         text
     }
 
-    /// Opens the run in a link's state. Returns `false` if the link is refused.
+    /// Opens the run in a link's state. Returns `false` if the link is rejected.
     pub(super) fn load_link(&mut self, state: &str) -> bool {
         self.open_link(state).is_some()
     }
 
-    /// Opens the run in a link's state at its position, or at the scenario's opening if it has none.
+    /// Opens the run in a link's state, at the link's position or, if the link has none, at the scenario's opening.
     fn open_link(&mut self, state: &str) -> Option<Replay> {
         let opened = replay::replay(self.figure, state).and_then(|opened| {
             let beside =

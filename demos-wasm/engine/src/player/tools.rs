@@ -21,15 +21,15 @@ pub(super) enum Tool {
     Request(CommandId),
 }
 
-/// A tool that injects a fault, and its presentation.
+/// A tool that injects a fault, with its name, label, and icon.
 pub(super) struct Fault {
     pub(super) tool: Tool,
-    /// Its name in commands.
+    /// The tool's name in commands.
     pub(super) name: &'static str,
     pub(super) label: &'static str,
     /// The prompt that says what to select next.
     pub(super) prompt: &'static str,
-    /// An SVG path, 24 units square.
+    /// The icon, as an SVG path on a grid of 24 by 24 units.
     pub(super) icon: &'static str,
 }
 
@@ -122,7 +122,8 @@ impl Tool {
 }
 
 impl Player {
-    /// Applies a tool to the selection, or makes it wait for a target. Picking the current tool puts it down.
+    /// Applies a tool to the selection, or makes the tool wait for a target. Picking the current tool again deselects
+    /// it.
     pub(super) fn pick_tool(&mut self, tool: Tool) {
         let able = if let Tool::Request(request) = tool { self.nodes_accepting(request) } else { Vec::new() };
         match self.input.selection {
@@ -145,7 +146,7 @@ impl Player {
         }
     }
 
-    /// Applies the current tool to a node, or selects the node, which may also be a prediction.
+    /// Applies the current tool to a node, or selects the node. Selecting a node may also make a prediction.
     pub(super) fn pick_node(&mut self, id: NodeId) {
         if !self.run.roster().has(id) {
             return;
@@ -230,7 +231,8 @@ impl Player {
         self.nodes().filter(accepts).collect()
     }
 
-    /// The messages in flight that readers can act on: those that the scene draws, and those that they have delayed.
+    /// The messages in flight that the reader can act on: those that the scene draws, and those that the reader has
+    /// delayed.
     pub(super) fn selectable_messages(&self) -> Vec<(MessageId, NodeId, NodeId)> {
         let mut flights = self.run.cluster().flights();
         if let Some(drawn) = self.run.drawn_messages(self.playback.cursor.max(self.run.now().0 * 1_000)) {

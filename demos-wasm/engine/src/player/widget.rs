@@ -24,15 +24,15 @@ pub trait Widget {
     fn part(&self, place: usize) -> Option<Part>;
     /// Renders a region. Unknown names produce no output.
     fn write(&self, name: &str, html: &mut Html);
-    /// Executes a command, with the value of its field.
+    /// Executes a command. `value` is the value of the form field that sent it, if any.
     fn handle(&mut self, command: &str, value: &str) -> PageRequest;
     /// Handles a key press while the demo has focus. Returns `None` if the page should handle the key instead.
     fn key(&mut self, key: &str) -> Option<PageRequest>;
-    /// Shows a notice about the player itself.
+    /// Shows a status message from the player, such as “Link copied.”
     fn say(&mut self, notice: &str);
     /// Encodes the whole state as a URL fragment without `#`. Empty if the state is too large.
     fn fragment(&self) -> String;
-    /// A fragment that challenges another reader to this mission, without revealing the solution.
+    /// The URL fragment of a link that challenges another reader to this mission, without revealing the solution.
     fn challenge(&self) -> String {
         self.fragment()
     }
@@ -59,7 +59,7 @@ pub trait Widget {
     fn phase(&self) -> Option<&'static str> {
         None
     }
-    /// Sets the arrangement that the page shows, so that only that one is drawn.
+    /// Sets the arrangement that the page shows, so that the other arrangement isn't drawn.
     fn set_arrangement(&mut self, _arrangement: Arrangement) {}
     /// The number of steps taken.
     fn position(&self) -> usize {

@@ -10,7 +10,7 @@ use crate::view::{Html, RenderContext, ring};
 
 /// The height of a tag: a short label in a rounded box.
 pub(super) const TAG_HEIGHT: i64 = 18;
-/// The strip at the bottom that shows when time is fast-forwarded.
+/// The height of the strip at the bottom that indicates when time is being fast-forwarded.
 const FOOTER: i64 = 12;
 
 /// The run that a scene is drawn for.
@@ -18,7 +18,8 @@ pub(crate) struct Stage<'a> {
     pub(crate) log: EventLog<'a>,
     pub(crate) cluster: &'a dyn Cluster,
     pub(crate) view: RenderContext<'a>,
-    /// The node behind the curtain. Nothing that is drawn may reveal its state or that of its links.
+    /// The node whose state is hidden from readers. Nothing that is drawn may reveal the state of this node or its
+    /// links.
     pub(crate) hidden: Option<NodeId>,
 }
 
@@ -36,7 +37,7 @@ impl Stage<'_> {
         self.hidden.is_some_and(|hidden| hidden == a || hidden == b)
     }
 
-    /// `crashed`, `paused`, or nothing for a running node.
+    /// Returns `crashed`, `paused`, or an empty string for a running or hidden node.
     pub(super) fn outage(&self, node: NodeId) -> &'static str {
         if self.hidden == Some(node) {
             ""
@@ -82,7 +83,7 @@ impl Stage<'_> {
         put!(html, ">");
     }
 
-    /// The faults of a node in a few words.
+    /// A short description of a node's faults.
     pub(super) fn status(&self, node: NodeId) -> String {
         let outage = self.outage(node);
         if self.hidden == Some(node) || !outage.is_empty() {
@@ -95,7 +96,7 @@ impl Stage<'_> {
     }
 }
 
-/// The layer that a shape goes to.
+/// The layer on which a shape is drawn.
 #[derive(Clone, Copy)]
 pub(super) enum Layer {
     /// Links, arrows and axes.
@@ -115,7 +116,7 @@ pub(super) struct Canvas<'a> {
     obstacles: Vec<Rect>,
     labels: Vec<(Rect, String)>,
     anchors: Vec<(NodeId, Point)>,
-    /// The nodes that have a card. Other panels don't offer a second control for them.
+    /// The nodes that have a card. The card already selects the node, so other panels don't add a second control.
     carded: Vec<NodeId>,
     /// The messages in flight that have been drawn.
     messages: Vec<MessageId>,
@@ -145,12 +146,12 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// The text with display names in place of node ids. Measure text only after this.
+    /// Replaces the node IDs in the text with display names. Call this before measuring text.
     pub(super) fn named(&self, text: &Text) -> Text {
         text.reworded(self.stage.name(&text.words))
     }
 
-    /// Writes one line whose top is at `y`.
+    /// Writes one line of text whose top is at `y`.
     pub(super) fn text(&mut self, layer: Layer, text: &Text, (x, y): (i64, i64), align: Align) {
         if text.is_empty() {
             return;
@@ -163,7 +164,7 @@ impl<'a> Canvas<'a> {
             Align::End => ("end", x - width),
         };
         let (classes, baseline) = (text.classes(), y + text.baseline());
-        // `textLength` keeps the label inside its box in any font, also before the web font has loaded.
+        // `textLength` keeps the label inside its box in any font, even before the web font has loaded.
         put!(
             self.layer(layer),
             "<text class=\"{}{}\" x=\"{}\" y=\"{}\" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\">{}</text>",
@@ -296,7 +297,8 @@ impl<'a> Canvas<'a> {
         !self.obstacles.iter().any(|obstacle| obstacle.overlaps(rect))
     }
 
-    /// The first of `centers` at which a box of this size is free and between the rows `top` and `bottom`.
+    /// Places a box of this size at the first of `centers` where it overlaps nothing and is vertically between `top`
+    /// and `bottom`.
     pub(super) fn find_room(
         &self,
         (width, height): (i64, i64),
@@ -311,7 +313,7 @@ impl<'a> Canvas<'a> {
         (self.named(text).width() + 12, TAG_HEIGHT)
     }
 
-    /// Draws a short label in a rounded box. With `message`, readers can select that message by it.
+    /// Draws a short label in a rounded box. If `message` is given, clicking the label selects that message.
     pub(super) fn tag(&mut self, class: &str, text: &Text, rect: Rect, message: Option<MessageId>) {
         self.messages.extend(message);
         put!(self.front, "<g class=\"{}{}\"", class, text.tone.class());
@@ -344,14 +346,15 @@ impl<'a> Canvas<'a> {
         put!(self.back, "</g>");
     }
 
-    /// Starts the group of a node that readers can select. The caller closes it with `</g>`.
+    /// Starts the SVG group of a node that readers can select. The caller closes the group with `</g>`.
     pub(super) fn open_node(&mut self, node: NodeId, tone: Tone, (rect, radius): (Rect, i64), words: &str) {
         self.stage.open_node(&mut self.main, node, tone.class(), words);
         self.rect(Layer::Main, "halo", rect.grown(3), radius + 3);
         self.anchors.push((node, rect.center()));
     }
 
-    /// Writes a node's name as the heading of a row or column. It selects the node, unless another element already does.
+    /// Writes a node's name as the heading of a row or column. Clicking the heading selects the node, unless another
+    /// element already does so.
     pub(super) fn node_label(&mut self, node: Option<NodeId>, text: &Text, rect: Rect, align: Align) {
         let is_new =
             |node: &NodeId| !self.carded.contains(node) && self.anchors.iter().all(|(id, _)| id != node);

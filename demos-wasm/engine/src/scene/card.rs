@@ -1,4 +1,4 @@
-//! A node and its state.
+//! Cards, which show a node and its state.
 
 use super::canvas::{Canvas, Layer, Rect, Stage, TAG_HEIGHT};
 use super::{Align, Item, Text, Tone, join, units};
@@ -34,7 +34,8 @@ enum Line {
     Meter(u64, Tone),
 }
 
-/// A node with its state as labeled rows and items. The engine marks it when it crashes, pauses or has a faulty clock.
+/// A box that shows a node's state as labeled rows and items. The engine marks the card when the node crashes, pauses,
+/// or has a faulty clock.
 #[derive(Debug, Clone, Default)]
 pub struct Card {
     pub(super) node: Option<NodeId>,
@@ -56,7 +57,7 @@ impl Card {
         Self { node: Some(node), ..Self::default() }
     }
 
-    /// A card that is not a node, such as a table that summarizes several.
+    /// A card that doesn't represent a node, such as a table that summarizes several nodes.
     pub fn titled(title: impl Into<String>) -> Self {
         Self::default().title(title)
     }
@@ -97,7 +98,8 @@ impl Card {
         Self { max_width: Some(width), ..self }
     }
 
-    /// Reserves height for state that comes later. The title takes 27 units, a row 19, an item 23 and a row of buttons 31.
+    /// Reserves height for content that appears later in the run. The title takes 27 units, a row 19, an item 23, and a
+    /// row of buttons 31.
     #[must_use]
     pub fn min_height(self, min_height: i64) -> Self {
         Self { min_height, ..self }
@@ -133,13 +135,13 @@ impl Card {
         self.line(Line::Chips(items.into_iter().collect()))
     }
 
-    /// Adds a bar that is filled to `part` of `whole`.
+    /// Adds a progress bar that is `part / whole` full.
     #[must_use]
     pub fn meter(self, part: u64, whole: u64, tone: Tone) -> Self {
         self.line(Line::Meter(thousandths(part, whole), tone))
     }
 
-    /// Shows the rest of a timer as an arc around the disc on a ring. Label it with a line of text.
+    /// Shows a timer's remaining time as an arc around the disc on a ring. Add a line of text to label the arc.
     #[must_use]
     pub fn timer(self, left: u64, total: u64) -> Self {
         Self { timer: Some(thousandths(left, total)), ..self }
@@ -196,7 +198,7 @@ impl Card {
     pub(super) fn height(&self, canvas: &Canvas<'_>, width: i64) -> i64 {
         let inner = width - 2 * PADDING;
         let header = canvas.pair_height(&self.heading(canvas.stage), &self.badge, inner) + 8;
-        // The height must not reveal what is behind a curtain.
+        // The height must not reveal a hidden node's state.
         if self.is_hidden(canvas.stage) {
             return self.min_height.max(56);
         }
@@ -282,7 +284,7 @@ impl Card {
         flow(self.buttons.iter().map(size), width)
     }
 
-    /// Buttons follow the node's group, because one control may not contain another.
+    /// Draws the card's buttons. They come after the node's SVG group, because one control must not contain another.
     fn draw_buttons(&self, canvas: &mut Canvas<'_>, node: NodeId, outer: Rect) {
         let rects = self.button_rects(outer.width - 2 * PADDING);
         let Some(last) = rects.last() else { return };
@@ -323,7 +325,7 @@ fn draw_tags(canvas: &mut Canvas<'_>, node: NodeId, outer: Rect) {
     }
 }
 
-/// The node's faults, and the reader's prediction about it. Either may be empty.
+/// The tags for the node's faults and for the reader's prediction about the node. Either tag may be empty.
 pub(super) fn node_tags(stage: &Stage<'_>, node: NodeId) -> [Text; 2] {
     let tone = if stage.outage(node) == "crashed" { Tone::Bad } else { Tone::Warn };
     let pennant = stage.view.overlay.pennants.iter().find(|pennant| pennant.node == node);

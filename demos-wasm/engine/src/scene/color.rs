@@ -1,8 +1,8 @@
 //! The palette of drawings.
 
-/// A color of the theme. Each one is legible as text in the light and the dark theme.
+/// A color of the theme. Every color is legible as text in both the light and the dark theme.
 ///
-/// The first five identify actors and their data. The others have one meaning in every demo.
+/// The first five colors identify actors and their data. The others have the same meaning in every demo.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub enum Color {
@@ -23,7 +23,7 @@ pub enum Color {
     Gray,
     /// Success: an acknowledgment, a quorum, or a commit.
     Green,
-    /// Harm: a violation, a rejection, or a loss.
+    /// Failure: a violation, a rejection, or a loss.
     Red,
 }
 

@@ -25,12 +25,13 @@ fn point((x, y): (i64, i64)) -> Point {
 }
 
 impl Diagram {
-    /// An empty diagram. Screen readers get `description` in its place.
+    /// Creates an empty diagram. `description` is its text alternative for screen readers.
     pub fn new(height: i64, description: impl Into<String>) -> Self {
         Self { height, description: description.into(), shapes: Vec::new() }
     }
 
-    /// Adds a box around `center`, with the given width or as wide as its text. It is 20 units high, and 15 more per detail.
+    /// Adds a box centered on `center`, with the given width or as wide as its text. The box is 20 units high, plus 15
+    /// for each detail line.
     pub fn item(&mut self, center: (i64, i64), width: Option<i64>, item: Item) {
         self.shapes.push(Shape::Item { center: point(center), width, item });
     }

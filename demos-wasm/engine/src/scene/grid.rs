@@ -6,7 +6,7 @@ use super::{Align, INNER, Item, MARGIN, Text, Tone, join, units};
 use crate::sim::NodeId;
 
 const GAP: i64 = 3;
-/// The width of the ellipsis that stands for columns outside the window.
+/// The width of the ellipsis that represents the columns outside the visible window.
 const ELLIPSIS: i64 = 14;
 
 /// One row of a [`Grid`].
@@ -26,7 +26,7 @@ impl GridRow {
         Self { label: label.into(), ..Self::default() }
     }
 
-    /// The row of a node. Its label selects the node if the scene has no card for it.
+    /// Creates a row for a node. If the scene has no card for the node, clicking the row's label selects the node.
     pub fn node(node: NodeId, label: impl Into<Text>) -> Self {
         Self { node: Some(node), ..Self::new(label.into().bold()) }
     }
@@ -43,13 +43,14 @@ impl GridRow {
         Self { note: note.into(), ..self }
     }
 
-    /// Draws a thick bar after the first `count` cells, such as a commit index. Explain it in a legend.
+    /// Draws a thick bar after the first `count` cells, for example to mark a commit index. Explain the bar in a
+    /// legend.
     #[must_use]
     pub fn bar_after(self, count: usize) -> Self {
         Self { bar: Some(count), ..self }
     }
 
-    /// Draws a small triangle below a column, such as a cursor. Explain it in a legend.
+    /// Draws a small triangle below a column, for example to mark a cursor. Explain the triangle in a legend.
     #[must_use]
     pub fn pointer(self, column: usize) -> Self {
         Self { pointer: Some(column), ..self }
@@ -113,19 +114,21 @@ impl Grid {
         Self { note_heading: Text::muted(heading), ..self }
     }
 
-    /// Sets the minimum size of a cell, so that the grid keeps its shape while it is empty. An item with one detail is 35 high.
+    /// Sets the minimum size of a cell, so that the grid keeps its shape while it is empty. An item with one detail
+    /// line is 35 units high.
     #[must_use]
     pub fn cell_size(self, width: i64, height: i64) -> Self {
         Self { cell_size: (width, height), ..self }
     }
 
-    /// Keeps this column in the window, instead of the last one.
+    /// Keeps this column visible if the columns don't all fit. By default, the last column is kept visible.
     #[must_use]
     pub fn focus(self, column: usize) -> Self {
         Self { focus: Some(column), ..self }
     }
 
-    /// Draws a labeled line through all rows after the first `count` columns, such as a compaction point. Each takes one line below the grid.
+    /// Draws a labeled line through all rows after the first `count` columns, for example to mark a compaction point.
+    /// Each divider's label takes one line below the grid.
     #[must_use]
     pub fn divider_after(mut self, count: usize, label: impl Into<Text>) -> Self {
         self.dividers.push((count, label.into()));
@@ -197,7 +200,7 @@ impl Grid {
     }
 
     pub(super) fn describe(&self, sentences: &mut Vec<String>) {
-        /// Screen readers get the end of a long row.
+        /// The maximum number of cells of a row that screen readers read. A longer row is cut to its last cells.
         const SPOKEN_CELLS: usize = 12;
         for row in &self.rows {
             let cells =

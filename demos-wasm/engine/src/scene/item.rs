@@ -42,19 +42,19 @@ impl Item {
         Self { tone, ..self }
     }
 
-    /// Gives it a dashed outline, for something tentative or gone.
+    /// Gives the box a dashed outline, for a value that is tentative or has been removed.
     #[must_use]
     pub fn dashed(self) -> Self {
         Self { is_dashed: true, ..self }
     }
 
-    /// Fills it with its color, for something final, such as a committed entry.
+    /// Fills the box with its color, for a final value such as a committed entry.
     #[must_use]
     pub fn filled(self) -> Self {
         Self { is_filled: true, ..self }
     }
 
-    /// Shows it as lost or overwritten: red, dashed and struck out.
+    /// Shows the value as lost or overwritten: red, dashed, and struck out.
     #[must_use]
     pub fn discarded(self) -> Self {
         Self { text: self.text.struck(), tone: Tone::Bad, is_dashed: true, is_filled: false, ..self }
@@ -66,7 +66,7 @@ impl Item {
         join(parts.chain([style.to_owned()]), " ")
     }
 
-    /// The width at which nothing wraps.
+    /// The width that the item needs so that no text wraps.
     pub(super) fn natural_width(&self, canvas: &Canvas<'_>) -> i64 {
         let right = if self.right.is_empty() { 0 } else { canvas.named(&self.right).width() + 6 };
         let details = self.details.iter().map(|detail| canvas.named(detail).width());

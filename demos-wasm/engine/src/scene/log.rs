@@ -1,4 +1,4 @@
-//! The past of a run, as a scene sees it.
+//! The event log, through which a scene reads the past of a run.
 
 use std::any::Any;
 
@@ -20,13 +20,13 @@ pub struct EventLog<'a> {
     pub(crate) arrangement: Arrangement,
 }
 
-/// Why a node took no steps.
+/// The reason that a node took no steps.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum OutageKind {
-    /// It crashed or lost power.
+    /// The node crashed or lost power.
     Crashed,
-    /// It was paused, as by a garbage collector.
+    /// The node was paused, for example by a garbage collector.
     Paused,
 }
 
@@ -36,9 +36,9 @@ pub enum OutageKind {
 pub struct Outage {
     /// The cause.
     pub kind: OutageKind,
-    /// When it began.
+    /// The time at which the outage began.
     pub from: Tick,
-    /// When it ended; `None` while it lasts.
+    /// The time at which the outage ended; `None` if it is ongoing.
     pub to: Option<Tick>,
 }
 
@@ -46,11 +46,11 @@ pub struct Outage {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Fate {
-    /// It has covered this many thousandths of its way.
+    /// The message is in flight, and has traveled this many thousandths of its route.
     InFlight(i64),
-    /// It has arrived.
+    /// The message has arrived.
     Delivered,
-    /// It was dropped, or reached a partition or a crashed node.
+    /// The message was dropped, or reached a partition or a crashed node.
     Lost,
 }
 

@@ -113,7 +113,7 @@ panels!(Network, Grid, Sequence, Timeline, Diagram, Text);
 pub struct Scene {
     panels: Vec<Panel>,
     min_height: i64,
-    /// If there is one, it is shown in place of the panels.
+    /// An optional drawing, which is shown in place of the panels.
     drawing: Option<Drawing>,
 }
 
@@ -132,7 +132,7 @@ pub(crate) struct Layout {
     /// The messages in flight that are drawn.
     pub(crate) messages: Vec<MessageId>,
     labels: Vec<(Rect, String)>,
-    /// Mistakes in the layout, other than those of labels.
+    /// The layout problems that don't involve labels.
     faults: Vec<String>,
 }
 
@@ -171,7 +171,8 @@ impl Scene {
         self.drawing.is_some()
     }
 
-    /// Lays the scene out. With `is_paired`, a drawing is marked as one of two, of which the style sheet shows the one that fits.
+    /// Lays out the scene. If `is_paired` is true, a drawing is marked as one of two arrangements, and the style sheet
+    /// shows the arrangement that fits.
     pub(crate) fn layout(&self, stage: &Stage<'_>, is_paired: bool) -> Layout {
         if let Some(drawing) = &self.drawing {
             let mut layout =
@@ -207,7 +208,7 @@ impl Scene {
         canvas.finish(top.max(self.min_height), &self.describe(stage))
     }
 
-    /// The scene in words, for screen readers.
+    /// Describes the scene as text for screen readers.
     pub(crate) fn describe(&self, stage: &Stage<'_>) -> String {
         let mut sentences = Vec::new();
         if let Some(drawing) = &self.drawing {
@@ -231,7 +232,7 @@ impl Scene {
 }
 
 impl Layout {
-    /// Labels that leave the scene or overlap each other.
+    /// Describes the layout problems, including labels that are clipped or overlap each other.
     pub(crate) fn problems(&self) -> Vec<String> {
         let mut problems = self.faults.clone();
         for (index, (rect, text)) in self.labels.iter().enumerate() {
@@ -246,7 +247,7 @@ impl Layout {
     }
 }
 
-/// A count as a coordinate.
+/// Converts a count to a coordinate.
 fn units(count: usize) -> i64 {
     i64::try_from(count).unwrap_or(i64::MAX)
 }

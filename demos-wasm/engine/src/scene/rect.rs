@@ -43,20 +43,20 @@ impl Rect {
         Point { x: self.x + self.width / 2, y: self.y + self.height / 2 }
     }
 
-    /// The rectangle with every edge moved outward by `by`, or inward if it is negative.
+    /// The rectangle with every edge moved outward by `by`, or inward if `by` is negative.
     #[must_use]
     pub fn grown(self, by: i64) -> Self {
         Self::new(self.x - by, self.y - by, self.width + 2 * by, self.height + 2 * by)
     }
 
-    /// The smallest rectangle that contains both.
+    /// The smallest rectangle that contains both rectangles.
     #[must_use]
     pub fn union(self, other: Self) -> Self {
         let (x, y) = (self.x.min(other.x), self.y.min(other.y));
         Self::new(x, y, self.right().max(other.right()) - x, self.bottom().max(other.bottom()) - y)
     }
 
-    /// Whether the two have any area in common.
+    /// Whether the two rectangles have any area in common.
     pub fn overlaps(self, other: Self) -> bool {
         self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
     }
@@ -74,7 +74,7 @@ impl Rect {
             .map(Point::from)
     }
 
-    /// The same, moved sideways until it is inside a scene of panels.
+    /// The rectangle, moved horizontally until it is inside a scene made of panels.
     pub(super) fn inside_scene(self) -> Self {
         Self { x: self.x.min(WIDTH - 2 - self.width).max(2), ..self }
     }

@@ -38,7 +38,7 @@ impl Route {
         }
     }
 
-    /// The same curve in the right-hand lane, so that opposite directions don't coincide.
+    /// The curve shifted slightly to the right, so that the paths in opposite directions don't coincide.
     pub(super) fn lane(self) -> Self {
         let (from, control, to) = (self.from, self.control, self.to);
         Self {

@@ -14,7 +14,8 @@ const HEADER: i64 = 26;
 /// The maximum number of recent messages that the chart examines.
 const MESSAGES_MAX: usize = 500;
 
-/// The latest messages between a few nodes, each with its fate, interleaved with faults and the demo's own notes.
+/// A chart of the latest messages between a few nodes. It shows whether each message arrived, and interleaves faults
+/// and the demo's notes.
 #[derive(Debug, Clone)]
 pub struct Sequence {
     nodes: Vec<NodeId>,

@@ -7,7 +7,7 @@ const REGULAR: [u8; 95] = [
     78, 63, 62, 65, 67, 57, 56, 70, 70, 40, 52, 64, 55, 83, 70, 72, 60, 73, 62, 60, 56, 69, 60, 86, 63, 58, 61, 32, 39, 35, 56, 38,
     25, 53, 57, 49, 57, 54, 32, 56, 55, 26, 25, 50, 27, 85, 55, 55, 57, 58, 35, 48, 33, 54, 47, 69, 49, 45, 46, 35, 24, 35, 56,
 ];
-/// The same at weight 700.
+/// The advance widths of the same characters in bold (weight 700).
 #[rustfmt::skip]
 const BOLD: [u8; 95] = [
     32, 31, 39, 77, 61, 97, 73, 21, 34, 34, 49, 60, 28, 38, 28, 44, 66, 44, 58, 60, 63, 61, 63, 54, 63, 58, 28, 28, 57, 62, 57, 55,
@@ -85,13 +85,14 @@ impl Tone {
 pub enum Align {
     /// The text starts at the given position.
     Start,
-    /// The text is centered on it.
+    /// The text is centered on the given position.
     Center,
-    /// The text ends at it.
+    /// The text ends at the given position.
     End,
 }
 
-/// A label with one style. Strings convert into it. Node ids such as `S1` are replaced by the nodes' display names.
+/// A label with a single style. Strings convert into labels. Node IDs such as `S1` are replaced by the nodes' display
+/// names.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Text {
     pub(super) words: String,
@@ -118,19 +119,19 @@ impl Text {
         Self { tone, ..self }
     }
 
-    /// Makes it bold.
+    /// Makes the text bold.
     #[must_use]
     pub fn bold(self) -> Self {
         Self { is_bold: true, ..self }
     }
 
-    /// Makes it bold and 18 units high, for the value that a lesson is about.
+    /// Makes the text bold and 18 units high, for the main value in a lesson.
     #[must_use]
     pub fn large(self) -> Self {
         Self { is_bold: true, is_large: true, ..self }
     }
 
-    /// Strikes it out, for a value that was overwritten or discarded.
+    /// Strikes out the text, for a value that was overwritten or discarded.
     #[must_use]
     pub fn struck(self) -> Self {
         Self { is_struck: true, ..self }
@@ -171,7 +172,7 @@ impl Text {
         }
     }
 
-    /// The same style with other words.
+    /// Creates a label with the same style and different text.
     pub(super) fn reworded(&self, words: String) -> Self {
         Self {
             words,

@@ -14,7 +14,8 @@ const BELOW: i64 = 28;
 /// The maximum number of recent messages that the timeline examines.
 const MESSAGES_MAX: usize = 300;
 
-/// One row of a [`Timeline`]. Times are in milliseconds. A track is 55 units high, 37 without bars, and 97 with a plot.
+/// One row of a [`Timeline`]. Times are in milliseconds. A track is 55 units high by default, 37 without bars, and 97
+/// with a plot.
 #[derive(Debug, Clone, Default)]
 pub struct Track {
     node: Option<NodeId>,
@@ -38,12 +39,12 @@ impl Track {
         Self { label: label.into().bold(), has_bars: true, ..Self::default() }
     }
 
-    /// The track of a node. The engine adds its crashes, pauses and messages.
+    /// Creates a track for a node. The engine adds the node's crashes, pauses, and messages.
     pub fn node(node: NodeId, label: impl Into<Text>) -> Self {
         Self { node: Some(node), ..Self::new(label) }
     }
 
-    /// Gives up the room for bars.
+    /// Removes the space reserved for bars.
     #[must_use]
     pub fn without_bars(self) -> Self {
         Self { has_bars: false, ..self }
@@ -79,7 +80,7 @@ impl Track {
     }
 }
 
-/// Tracks that share a time axis. Labels that find no free room are omitted, oldest first.
+/// Tracks that share a time axis. Labels that don't fit are omitted, oldest first.
 #[derive(Debug, Clone)]
 pub struct Timeline {
     from: u64,
@@ -237,7 +238,7 @@ impl Timeline {
             {
                 canvas.text(Layer::Front, label, (whole.x + 4, whole.y + 1), Align::Start);
             } else {
-                // The label goes beside a short bar instead of hiding it.
+                // Reserve the area of a short bar, so that the label goes beside the bar instead of hiding it.
                 canvas.reserve(whole);
                 axis.label(canvas, "tag plain", label, Point { x: whole.center().x, y: whole.center().y });
             }
@@ -350,7 +351,7 @@ impl Plot {
     }
 }
 
-/// Draws up to five round times below the tracks, and a line at the present.
+/// Draws up to five time labels at round values below the tracks, and a line at the current time.
 fn draw_axis(canvas: &mut Canvas<'_>, axis: Axis) {
     const STEPS: [u64; 16] = [
         10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 60_000, 120_000, 300_000, 600_000,

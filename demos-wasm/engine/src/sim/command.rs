@@ -8,10 +8,11 @@ const LENGTH_MAX: usize = 15;
 /// The first character of a reserved ID. [`CommandId::read`] rejects it.
 const RESERVED: u8 = b'#';
 
-/// Identifies a request. The demo defines the meaning of each ID, such as `add-milk`. An ID has at most 15 letters, digits, and
-/// hyphens, and appears unescaped in links and in the page's commands.
+/// Identifies a request. The demo defines the meaning of each ID, such as `add-milk`. An ID has at most 15 letters,
+/// digits, and hyphens, and appears unescaped in links and in the page's commands.
 ///
-/// The empty ID is the default request. If the demo doesn't handle it, it stands for the request of the node's first button.
+/// The empty ID is the default request. If the demo doesn't handle the empty ID, the request of the node's first button
+/// is used.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct CommandId([u8; LENGTH_MAX]);
 

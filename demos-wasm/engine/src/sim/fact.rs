@@ -9,7 +9,7 @@ use super::scheduler::Tick;
 pub struct Fact {
     /// The kind of event, in the demo's own vocabulary, such as `granted`.
     pub kind: &'static str,
-    /// The node that it concerns.
+    /// The node that the fact concerns.
     pub node: NodeId,
     /// Text for the scene.
     pub text: String,

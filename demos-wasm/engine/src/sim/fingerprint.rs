@@ -95,7 +95,8 @@ mod tests {
         assert_eq!(widths, [word; 4]);
     }
 
-    /// The fingerprint of one word is SplitMix64's first output for that seed. The expected values are its published ones.
+    /// The fingerprint of one word is SplitMix64's first output for that seed. The expected values are SplitMix64's
+    /// published outputs.
     #[test]
     fn a_word_is_mixed_as_splitmix64_does() {
         let Fingerprint(start) = Fingerprint::default();

@@ -80,7 +80,7 @@ pub struct History<C: ?Sized> {
     moment: RunState<C>,
     position: usize,
     opening: usize,
-    /// When the opening was reached; `None` if it never was.
+    /// The time at which the opening was reached; `None` if it was never reached.
     opened_at: Option<Tick>,
     records: Vec<Record>,
     /// The [`Cluster::digest`] after each recorded step.
@@ -213,7 +213,7 @@ where
         }
     }
 
-    /// The facts and interventions up to the position.
+    /// The facts and interventions up to the current position.
     pub(crate) fn logged(&self) -> (&[Fact], &[TimedIntervention]) {
         let facts = self.facts.partition_point(|fact| fact.step < self.position);
         let interventions = self.all_interventions.partition_point(|event| event.step < self.position);

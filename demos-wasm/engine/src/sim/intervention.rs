@@ -198,7 +198,8 @@ impl FromStr for Intervention {
         if let Some(directive) = Directive::parse(text) {
             return Ok(directive.into());
         }
-        // Avoid slicing: its panic message links in character-formatting code, which adds 3 KB to the WASM module.
+        // Avoid slicing, because its panic message pulls in character-formatting code that adds 3 KB to the WASM
+        // module.
         let mut characters = text.chars();
         let letter = characters.next().ok_or(NotAnIntervention)?;
         let (rest, word) = match characters.as_str().split_once('-') {

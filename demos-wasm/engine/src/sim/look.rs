@@ -1,4 +1,4 @@
-//! The appearance of steps and messages, as plain data that records carry for the views.
+//! The appearance of steps and messages, as plain data that is stored in records and drawn by the views.
 
 /// The appearance of a node's line in the timeline, starting at some step.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -19,7 +19,7 @@ impl Rng {
         self.0
     }
 
-    /// Derives a seed for another generator, distinguished by `number`, without advancing this one.
+    /// Derives a seed for another generator without advancing this generator. Each `number` gives a different seed.
     pub fn apart(&self, number: u64) -> u64 {
         Self(self.0 ^ number.rotate_left(32)).bits()
     }
@@ -47,7 +47,7 @@ impl Rng {
         low + u64::try_from(scaled).unwrap_or(0)
     }
 
-    /// Returns true with a probability of `percent` percent. 0 and 100 don't advance the generator.
+    /// Returns true with the given probability, in percent. A probability of 0 or 100 doesn't advance the generator.
     pub fn chance(&mut self, percent: u8) -> bool {
         match percent {
             0 => false,

@@ -74,7 +74,7 @@ pub struct Step {
 pub struct Scheduler {
     roster: Roster,
     links: Links,
-    /// Indexed by position in the roster, as is `paused`.
+    /// Each node's local clock. Like `paused`, this is indexed by position in the roster.
     clocks: Vec<Clock>,
     paused: Vec<bool>,
     now: Tick,
@@ -188,7 +188,7 @@ impl Scheduler {
             .position(|due| matches!(due.occasion, ScheduledEvent::Arrival(id, _) if id == message))
     }
 
-    /// When a timer was armed and when it will fire.
+    /// The times at which a timer was armed and at which it will fire.
     pub fn countdown(&self, node: NodeId, timer: TimerId) -> Option<(Tick, Tick)> {
         let due = self.due.iter().find(|due| due.occasion == ScheduledEvent::Ring(node, timer))?;
         Some((due.since, due.at))

@@ -11,9 +11,10 @@ use crate::sim::{EventKind, NodeId, Roster, Tick};
 
 pub use crate::sim::{Lane, MessageMark};
 
-/// The maximum width of the diagram, in tenths of a unit; one unit is one pixel. If the page has less room, it shows the right end.
+/// The maximum width of the diagram, in tenths of a unit; one unit is one pixel. A narrower page shows the right end of
+/// the diagram.
 const WIDTH: i64 = 10_000;
-/// The margin before time 0, in tenths, so that the first axis label isn't clipped.
+/// The margin before time 0, in tenths of a unit. It keeps the first axis label from being clipped.
 const MARGIN: i64 = 200;
 const TOP: i64 = 24;
 const LANE: i64 = 40;

@@ -9,7 +9,8 @@ pub fn begin(html: &mut Html, what: &str) {
     put!(html, "<ul class=\"holdings\" aria-label=\"{}\">", what);
 }
 
-/// Begins a node's card, given its status class and a short summary of its data. Its button selects the node. [`part`]s follow.
+/// Begins a node's card, given the node's status class and a short summary of its data. The card's button selects the
+/// node. Write each item with [`part`].
 pub fn begin_card(html: &mut Html, (id, class): (NodeId, &str), looking: &RenderContext<'_>, value: &str) {
     put!(
         html,

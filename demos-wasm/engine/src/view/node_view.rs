@@ -69,7 +69,7 @@ pub enum BlockState {
     Committed,
     /// The last step removed the entry. Drawn struck through.
     Erased,
-    /// A snapshot that replaces all entries before the next one, which the node has discarded.
+    /// A snapshot that replaces the entries that the node has discarded from the start of its log.
     Snapshot,
 }
 

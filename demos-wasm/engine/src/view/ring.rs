@@ -23,10 +23,11 @@ pub const HEIGHT: i64 = 392;
 
 const CENTER: Point = Point { x: WIDTH * 5, y: 1_880 };
 const RADIUS: (i64, i64) = (1_640, 1_310);
-/// The radii of the clients' ring. Clients sit outside the gaps between servers, so that no server blocks their links to the others.
+/// The radii of the ellipse on which clients are placed. Each client is opposite a gap between two servers, so that no
+/// server blocks the client's links.
 const fn client_ring(servers: usize) -> (i64, i64) {
     match servers {
-        // The sides have no servers, so clients there don't need to be at the edge.
+        // No servers are at the left or right, so clients there don't need to be at the edge.
         ..=2 => (1_450, 1_500),
         // With more servers, there is room only at the edge.
         _ => (1_880, 1_500),
@@ -34,7 +35,7 @@ const fn client_ring(servers: usize) -> (i64, i64) {
 }
 const NODE_RADIUS: i64 = 300;
 const CLIENT_RADIUS: i64 = 200;
-/// The distance by which a log below a node displaces its caption.
+/// The distance by which a node's caption moves down to make room for the node's log.
 const LOG_HEIGHT: i64 = 110;
 /// The distance from the bottom of the picture to the center of a client, which leaves room for the caption below it.
 const CLIENT_FOOT: i64 = 480;
@@ -52,7 +53,7 @@ pub struct NodeMark {
     pub inside: String,
     /// A word or two next to the node, on the side away from the other nodes.
     pub caption: String,
-    /// The remaining fraction of its timer, in thousandths; `None` if it has no timer.
+    /// The remaining fraction of the node's timer, in thousandths; `None` if the node has no timer.
     pub timer: Option<u64>,
     /// Whether the node has unsynced writes that a power failure would lose.
     pub unsynced: bool,
@@ -132,8 +133,9 @@ pub fn draw(
             let links = whole.as_ref().filter(|_| a.is_hidden() || b.is_hidden());
             let links = links.unwrap_or(scheduler.links());
             let (a, b) = (a.id, b.id);
-            // Clients never talk to each other, and only occasionally to a server. If one of a client's links is faulty, draw its
-            // healthy links too, or it would appear to have none.
+            // A client's links are usually hidden, because clients contact servers only occasionally and never contact
+            // each other. If one link is faulty, draw the client's healthy links too, or the client would appear to
+            // have none.
             let is_seen = !b.is_client()
                 || nodes[..servers]
                     .iter()
@@ -185,7 +187,7 @@ fn is_faulty(links: &Links, a: NodeId, b: NodeId) -> bool {
     [links.get(a, b), links.get(b, a)].iter().any(|link| !link.up || link.has_fault())
 }
 
-/// Covers a node, the ends of its links, and the messages next to it.
+/// Draws the curtain that hides a node, the ends of its links, and the messages next to it.
 fn curtain(html: &mut Html, name: &str, at: Point) {
     const HALF: i64 = 740;
     put!(
@@ -233,7 +235,8 @@ pub fn cut(roster: Roster, ends: [Point; 2]) -> Cut {
     cut_between(roster, ends, &|id| Some(place(id, servers)))
 }
 
-/// Finds what a line separates, given the nodes' positions. Nodes without a position stay on side 0 and keep their links.
+/// Finds the nodes and links that a line separates, given the nodes' positions. Nodes without a position stay on side 0
+/// and keep their links.
 pub(crate) fn cut_between(
     roster: Roster,
     [from, to]: [Point; 2],
@@ -272,8 +275,8 @@ fn radius(id: NodeId) -> i64 {
     if id.is_client() { CLIENT_RADIUS } else { NODE_RADIUS }
 }
 
-/// The position of a node. Servers are on the ring and clients are outside its gaps; the first client gets a gap between a caption
-/// above and a caption below.
+/// The position of a node. Servers are on the ring, and clients are outside it, opposite the gaps between servers. The
+/// first client uses the gap between a server with its caption above and a server with its caption below.
 fn place(id: NodeId, servers: usize) -> Point {
     // An odd number of servers leaves the bottom of the ring empty, so shift the ring down slightly.
     let low = on_ring(servers / 2, servers, CENTER, RADIUS).y;
@@ -286,7 +289,7 @@ fn place(id: NodeId, servers: usize) -> Point {
     if servers == 1 {
         return on_ring([3, 1, 2][id.index() % 3], 4, CENTER, ring);
     }
-    // Two servers leave only two gaps.
+    // Two servers leave only two gaps, so the third client needs a separate position.
     if servers == 2 && id.index() % 3 == 2 {
         let outside = on_ring(3, 8, centre, ring);
         return Point { y: outside.y.min(HEIGHT * 10 - CLIENT_FOOT), ..outside };
@@ -494,8 +497,8 @@ fn caption_spot(mark: &NodeMark, at: Point) -> Spot {
     Spot { at: Point { x: (at.x + outward).clamp(wide, WIDTH * 10 - wide), y }, wide, high: 65 }
 }
 
-/// Positions a message. It stays to the right of its link, so that opposing messages don't touch, and clear of both nodes. To avoid the
-/// areas in `taken`, it first moves forward or backward along its own path.
+/// Positions a message to the right of its link, so that opposing messages don't touch, and clear of both nodes. To
+/// avoid the areas in `taken`, the message is first moved forward or backward along its path.
 fn stop(courier: &MovingMessage, from: Point, to: Point, taken: &[Spot]) -> Spot {
     let label = &*courier.mark.label;
     let (wide, high) = if label.is_empty() { (40, 40) } else { (letters(label) * 33 + 55, 90) };
@@ -513,7 +516,7 @@ fn stop(courier: &MovingMessage, from: Point, to: Point, taken: &[Spot]) -> Spot
         wide,
         high,
     };
-    // If its own path is full, try parallel paths.
+    // If the message's path has no room, try parallel paths.
     for aside in [0, 190, 380, -190, 570, -380, 760] {
         for step in 0..=40 {
             for place in [spot(progress - step * 25, aside), spot(progress + step * 25, aside)] {
@@ -606,7 +609,8 @@ mod tests {
         assert!(beside.crossed.is_empty() && !beside.is_whole);
     }
 
-    /// The radius of a client's highlight, and the part of it that must fit in the picture if there are more than two servers.
+    /// The distance that a client must keep from the edge of the picture: the full radius of its highlight with two
+    /// servers, and part of that radius with more.
     const HALO: [i64; 2] = [330, 220];
 
     #[test]

@@ -1,4 +1,4 @@
-//! An author's command line.
+//! The command-line program of an author's crate.
 
 use demos_engine::cli::commands::Answer;
 use demos_engine::cli::execute;

@@ -1,4 +1,4 @@
-//! The conformance suite catches typical mistakes, and says where they are and what to do.
+//! Tests that the conformance suite catches typical mistakes, and reports each one with its location and a fix.
 
 use demos_engine::conformance::{Outcome, checks};
 use demos_engine::editor::DemoEntry;

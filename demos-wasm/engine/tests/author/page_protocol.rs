@@ -20,7 +20,7 @@ impl Figure {
         Self { handle }
     }
 
-    /// The effects of an operation, each with its fields joined by spaces.
+    /// Sends an operation and returns its effects, each with its fields joined by spaces.
     fn send(&self, operation: &str, arguments: &[&str]) -> Vec<String> {
         let response = call(&[&[operation, &self.handle][..], arguments].concat());
         assert_eq!((&*response[0], response.len() % 3), ("ok", 1), "{response:?}");

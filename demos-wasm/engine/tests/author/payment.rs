@@ -1,4 +1,5 @@
-//! A shop repeats a payment request until the bank confirms it. `FLAW` adds one of the mistakes that authors make.
+//! A demo in which a shop retries a payment request until the bank acknowledges it. `FLAW` injects a typical authoring
+//! mistake.
 
 use std::sync::atomic::{AtomicU32, Ordering};
 

@@ -109,7 +109,7 @@ enum Command {
 
 #[derive(Clone, Copy, ValueEnum)]
 enum IndependentKeys {
-    /// Assume that they are if every operation has that shape
+    /// Treat values as [key value] pairs if every operation has that shape
     Auto,
     /// Treat each key as a separate register
     Yes,

@@ -1,11 +1,13 @@
-//! Decodes a history. Logs often have a few bytes in a legacy encoding, in text that decides nothing.
+//! Decodes a history file. Invalid bytes are tolerated, because logs often have a few bytes in a legacy encoding, in
+//! text that doesn't affect the result.
 
 use std::borrow::Cow;
 
 use demos::check::linearizability::{Kind, Operation, Outcome};
 use demos::jepsen::Log;
 
-/// Decodes UTF-8, or UTF-16 with a byte order mark. Invalid bytes become U+FFFD. Also returns whether there were any.
+/// Decodes UTF-8, or UTF-16 with a byte order mark. Invalid bytes become U+FFFD. Returns the text and whether any bytes
+/// were invalid.
 pub(super) fn decode(bytes: &[u8]) -> (Cow<'_, str>, bool) {
     let (rest, unit): (_, fn([u8; 2]) -> u16) = match bytes {
         [0xFF, 0xFE, rest @ ..] => (rest, u16::from_le_bytes),
@@ -16,7 +18,8 @@ pub(super) fn decode(bytes: &[u8]) -> (Cow<'_, str>, bool) {
     (String::from_utf16_lossy(&units).into(), String::from_utf16(&units).is_err())
 }
 
-/// The first line on which an invalid byte is part of a process, key or value. Different ones might compare as equal.
+/// The first line on which an invalid byte is part of a process, key or value. Such a line is an error, because
+/// different values might compare as equal after decoding.
 pub(super) fn first_damaged_line(log: &Log<'_>) -> Option<usize> {
     let is_damaged = |text: &str| text.contains(char::REPLACEMENT_CHARACTER);
     let event = |operation: &Operation| {
@@ -36,7 +39,8 @@ pub(super) fn first_damaged_line(log: &Log<'_>) -> Option<usize> {
     log.history().operations().iter().filter_map(event).min().map(|event| log.line(event))
 }
 
-/// The error for the first invalid byte on a line, as `line:column: problem; fix`; `None` if it has none.
+/// The error for the first invalid byte on a line, as `line:column: problem; fix`; `None` if the line has no invalid
+/// byte.
 pub(super) fn error_on_line(input: &str, line: usize) -> Option<String> {
     let column =
         input.replace("\r\n", "\n").split(['\n', '\r']).nth(line - 1)?.find(char::REPLACEMENT_CHARACTER)? + 1;

@@ -27,7 +27,7 @@ pub(super) fn check_file(file: &Path, options: &Options, states_max: usize) -> R
     let log = jepsen::read(&input, options)
         .map_err(|error| format!("{name}:{}", invalid_on(error.line).unwrap_or_else(|| error.to_string())))?;
     if has_invalid_bytes && let Some(line) = encoding::first_damaged_line(&log) {
-        // In an event that spans lines, the byte may be on a later one.
+        // If the event spans several lines, the invalid byte may not be on the first line.
         let error = invalid_on(line).unwrap_or_else(|| {
             format!("{line}:1: invalid UTF-8 in this event; save the history as UTF-8 text")
         });
@@ -102,7 +102,8 @@ fn violation(name: &str, log: &Log<'_>, prefix: usize, operation: &Operation) ->
     text
 }
 
-/// The value that `operation` found, if no write to its key can have produced it and none had succeeded before.
+/// The value that `operation` observed, if it could be the register's initial value: no write to the key can have
+/// produced it, and no write had succeeded earlier.
 fn possible_initial_value(log: &Log<'_>, prefix: usize, operation: &Operation) -> Option<Value> {
     let found = match (operation.kind, operation.outcome) {
         (Kind::Read, Outcome::Saw(value)) | (Kind::CompareAndSwap { from: value, .. }, Outcome::Done) => {

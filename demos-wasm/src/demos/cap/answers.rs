@@ -20,7 +20,7 @@ struct Latest {
     operation: usize,
     /// The time of the request, by the client's local clock.
     asked_at: u64,
-    /// Its latency in milliseconds, and the number of servers that were down when it completed.
+    /// The request's latency in milliseconds, and the number of servers that were down when it completed.
     answered: Option<(u64, usize)>,
 }
 
@@ -31,15 +31,15 @@ pub struct Answers {
     latest: BTreeMap<NodeId, Latest>,
     /// The prices that each node has set or received. All nodes know the initial price.
     heard: BTreeSet<(NodeId, Price)>,
-    /// The history is not linearizable.
+    /// The violation message if the history is not linearizable.
     pub wrong: Option<String>,
-    /// Too many operations are pending to decide linearizability.
+    /// Whether too many operations are pending to decide linearizability.
     pub is_undecided: bool,
-    /// A request was rejected or got no response.
+    /// The violation message if a request was rejected or got no response.
     pub unanswered: Option<String>,
-    /// A node sent a price that it had never received.
+    /// The violation message if a node sent a price that it had never received.
     pub guessed: Option<String>,
-    /// A message was lost before the first stale read. Gilbert and Lynch model a partition as lost messages.
+    /// Whether a message was lost before the first stale read. Gilbert and Lynch model a partition as lost messages.
     pub(super) was_partitioned: bool,
 }
 
@@ -48,7 +48,8 @@ fn value(price: Price) -> Value {
 }
 
 impl Answers {
-    /// The latency of a client’s latest request in milliseconds, and the number of servers that were down then; zeros while it waits.
+    /// The latency of a client's latest request in milliseconds, and the number of servers that were down when it
+    /// completed. Both are 0 while the request is pending.
     pub fn latest(&self, client: NodeId) -> (u64, usize) {
         self.latest.get(&client).and_then(|latest| latest.answered).unwrap_or_default()
     }
@@ -95,7 +96,8 @@ impl Answers {
         }
     }
 
-    /// Explains a violation. Usually, a write had completed before the read began.
+    /// Explains a linearizability violation. The usual cause is a read that missed a write that had completed before
+    /// the read began.
     fn explain(&self, client: NodeId, operation: usize, answer: Answer) -> String {
         let Answer::Price(price) = answer else {
             return format!("no order of the writes explains the response to {client}");

@@ -96,7 +96,7 @@ impl View<'_, '_> {
         drawing.describe(format!("{id} stores €{price}"));
     }
 
-    /// A client with its latest request and the result.
+    /// Draws a client with its latest request and the result.
     fn client(&self, drawing: &mut Drawing, id: NodeId) {
         let (center, card) = match id {
             ANN => drawing.pick(((58, 110), (72, 170)), ((30, 60), (120, 6))),
@@ -147,7 +147,7 @@ impl View<'_, '_> {
         }
     }
 
-    /// Whether a request is only a client’s initial read, and the story has moved on.
+    /// Whether a request is a client's completed initial read, and a later request has been made.
     fn is_background(&self, request: &Request) -> bool {
         request.number == 0 && request.answer.is_some() && self.requests.iter().any(|other| other.number > 0)
     }
@@ -204,7 +204,7 @@ impl View<'_, '_> {
         }
     }
 
-    /// Draws the messages in flight and, for each link that is idle, the one that explains the current state.
+    /// Draws the messages in flight and, on each idle link, the past message that explains the current state.
     fn messages(&self, drawing: &mut Drawing) {
         let mut links = Vec::new();
         for transit in self.moment.messages().filter(|transit| transit.from != transit.to) {

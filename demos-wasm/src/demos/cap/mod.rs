@@ -96,7 +96,7 @@ impl Demo for Cap {
         Options::alone.label_choices("Without a majority", &["Wait", "Return an error", "Respond anyway"]),
         Options::majority.label("Consult a majority"),
     ];
-    // By the theorem, no replicated configuration keeps all invariants.
+    // By the CAP theorem, no configuration with several replicas satisfies all invariants.
     const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = &[Options::servers.written("one")];
     const NAMES: &'static [(NodeId, &'static str)] = &[
         (ANN, "Ann"),
@@ -236,7 +236,8 @@ impl Demo for Cap {
         }
         let view = match pending {
             Some(pending) if pending.tries > 0 => NodeView::new(NodeStyle::Asking, "no majority"),
-            // The player pauses at each change of look, and normal coordination isn’t worth a pause.
+            // Keep the plain style, because the player pauses at every style change and normal coordination doesn't
+            // need a pause.
             _ => NodeView::new(NodeStyle::Plain, ""),
         };
         view.durable("price", format!("€{}", disk.version.price))

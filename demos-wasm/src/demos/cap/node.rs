@@ -1,7 +1,8 @@
 //! Servers that replicate one price, and clients that read and write it.
 //!
-//! A server first reads the newest version from a majority, and then stores its result on a majority (Attiya, Bar-Noy and Dolev, “Sharing
-//! Memory Robustly in Message-Passing Systems”, 1995). [`Alone`] decides what it does when no majority responds.
+//! A server first reads the newest version from a majority, and then stores its result on a majority (Attiya, Bar-Noy
+//! and Dolev, “Sharing Memory Robustly in Message-Passing Systems”, 1995). [`Alone`] determines a server's behavior
+//! when no majority responds.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -68,7 +69,7 @@ pub enum Message {
 }
 
 impl Message {
-    /// The price that it carries.
+    /// The price that the message carries, if any.
     pub fn price(&self) -> Option<Price> {
         match *self {
             Self::Ask(_, Ask::Set(price)) | Self::Answer(_, Answer::Price(price)) => Some(price),
@@ -92,11 +93,11 @@ pub enum Command {
 choices! {
     /// A server's policy when no majority responds.
     pub enum Alone {
-        /// It keeps the client waiting.
+        /// The server keeps the client waiting.
         Waits = "waits",
-        /// It rejects the request.
+        /// The server rejects the request.
         Refuses = "refuses",
-        /// It responds from its local copy.
+        /// The server responds from its local copy.
         Answers = "answers",
     }
 }
@@ -104,13 +105,13 @@ choices! {
 /// The servers’ policy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// Whether they consult a majority before responding.
+    /// Whether a server consults a majority before responding.
     pub majority: bool,
     /// The servers' policy when no majority responds.
     pub alone: Alone,
 }
 
-/// The server that a client uses: the one with the same number, or else the last.
+/// The server that a client uses: the server with the client's number, or the last server if there is no such server.
 pub fn beside(client: NodeId, servers: u8) -> NodeId {
     NodeId((client.number() - 1).min(servers - 1))
 }
@@ -161,12 +162,12 @@ pub struct Node {
     pub pending: Option<Pending>,
     /// On a client: its latest request.
     pub asked: Option<Ask>,
-    /// On a client: the response to that request; `None` while it waits.
+    /// On a client: the response to its latest request; `None` while the request is pending.
     pub told: Option<Answer>,
 }
 
 impl Node {
-    /// A node that has never run.
+    /// Creates a node in its initial state.
     pub fn new(rules: Rules) -> Self {
         let version = Version { round: 0, by: (NodeId(0), 0), price: FIRST_PRICE };
         let disk = Disk { version, numbers: BTreeMap::new() };
@@ -220,7 +221,7 @@ impl Node {
                 explain!(out, "finds that a majority agrees on €{}", newest.price);
                 return self.answer(Answer::Price(newest.price), out);
             }
-            // Write it back, so that no later read returns an older version.
+            // A read writes the newest version back, so that no later read returns an older version.
             Ask::Price => newest,
             Ask::Set(price) => Version { round: newest.round + 1, by: pending.ticket, price },
         };
@@ -245,7 +246,8 @@ impl Node {
         }
     }
 
-    /// A timeout forces the choice between consistency and availability (Brewer, “CAP Twelve Years Later”, 2012).
+    /// Handles a timeout, which forces the choice between consistency and availability (Brewer, “CAP Twelve Years
+    /// Later”, 2012).
     fn time_out(&mut self, out: &mut Effects<Self>) {
         let Some(pending) = &mut self.pending else { return };
         let client = pending.ticket.0;
@@ -297,7 +299,7 @@ impl Node {
 
 impl Process for Node {
     type Message = Message;
-    /// The timeout for a majority.
+    /// The only timer is the timeout for responses from a majority.
     type Timer = ();
     type Command = Command;
     type Reply = Answer;
@@ -344,7 +346,7 @@ impl Process for Node {
                     self.count_found(from, version, out);
                 }
                 Message::Stored(ticket) if Some(ticket) == current => self.count_stored(from, out),
-                // Responses to a completed request.
+                // Ignore responses to a completed request.
                 Message::Have(..) | Message::Stored(_) => {}
             },
         }

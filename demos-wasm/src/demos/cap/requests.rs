@@ -10,7 +10,7 @@ use crate::sim::{Change, NodeId, World};
 const REQUESTED: &str = "requested";
 /// A client received a response. The numbers are the price of an acknowledged write and the price that a read returned, or 0.
 const RESPONDED: &str = "responded";
-/// A server completed this client’s request. The numbers are the servers that it had heard from.
+/// A server completed this client's request. The numbers identify the servers that had responded.
 const CONSULTED: &str = "consulted";
 
 pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Option<Fact> {
@@ -41,13 +41,13 @@ pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Option<Fact> 
 /// A client’s request.
 pub(super) struct Request {
     pub(super) client: NodeId,
-    /// Its position among the requests of both clients, from 1; 0 for the read with which a client starts.
+    /// The request's position among the requests of both clients, from 1; 0 for a client's initial read.
     pub(super) number: usize,
     pub(super) ask: Ask,
     pub(super) answer: Option<Answer>,
-    /// Its latency, or how long it has been waiting, in milliseconds.
+    /// The request's latency, or its waiting time so far, in milliseconds.
     pub(super) elapsed: u64,
-    /// The servers that its server had heard from when it responded.
+    /// The servers that the client's server had heard from when it responded.
     pub(super) consulted: Option<Vec<NodeId>>,
     pub(super) began: usize,
     ended: Option<usize>,
@@ -93,7 +93,7 @@ impl Request {
         requests
     }
 
-    /// Whether it is a read that returned a price which an acknowledged write had already replaced.
+    /// Whether the request is a read that returned a price that an acknowledged write had already replaced.
     pub(super) fn is_stale(&self, all: &[Self]) -> bool {
         let Some(Answer::Price(price)) = self.answer else { return false };
         let precedes = |write: &Self, step| write.answer == Some(Answer::Done) && write.ended < Some(step);
@@ -102,11 +102,13 @@ impl Request {
         else {
             return false;
         };
-        // A write that is concurrent with the acknowledged one, or later, explains the result.
+        // The read isn't stale if its price comes from a write that is concurrent with, or later than, the acknowledged
+        // write.
         all.iter().filter(|write| write.ask == Ask::Set(price)).all(|write| precedes(write, latest.began))
     }
 
-    /// The servers that have responded to its server so far, and whether that server has timed out waiting for a majority.
+    /// The servers that have responded to `server` for this request, and whether `server` has timed out waiting for a
+    /// majority.
     pub(super) fn progress(&self, moment: &Moment<'_, Cap>, server: NodeId) -> Option<(Vec<NodeId>, bool)> {
         let node = &moment.world.node(server).process;
         match node.pending.as_ref().filter(|_| moment.world.is_up(server) && self.answer.is_none()) {

@@ -44,7 +44,7 @@ fn cut(now: &NowOf<'_, Cap>) -> Vec<Intervention> {
     vec![Intervention::Partition(apart.fold(Groups::default(), |groups, place| groups.with(place, 1)))]
 }
 
-/// Ben has a response, or will get none.
+/// Whether Ben has received a response or will never receive one.
 fn ben_is_done(now: &NowOf<'_, Cap>) -> bool {
     told(now, BEN).is_some() || now.ghost.unanswered.is_some() || is_idle(now)
 }
@@ -124,7 +124,8 @@ const fn bens_response(text: &'static str) -> QuestionOf<Cap> {
     }
 }
 
-/// Which guarantee the partition breaks. The answer depends on the servers’ policy, so `text` must state it.
+/// A question that asks which guarantee the partition violates. `text` must state the servers' policy, because the
+/// answer depends on it.
 const fn broken_guarantee(text: &'static str) -> QuestionOf<Cap> {
     Question {
         id: "which-promise",

@@ -119,7 +119,7 @@ pub enum Hop {
     Message(EventId, EventId),
 }
 
-/// One entry in which one event's vector is ahead of the other's.
+/// A vector entry in which one event's timestamp is greater than another event's.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Ahead {
     /// The process whose events are counted.

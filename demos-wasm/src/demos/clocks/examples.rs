@@ -62,7 +62,7 @@ pub(super) const PHOTO_CAPTIONS: [&str; 8] =
 
 /// The example in which two people talk outside the system.
 pub(super) const TELEPHONE: &str = "telephone";
-/// Their call, from c to d.
+/// The phone call in the telephone example, from event c to event d.
 pub(super) const PHONE_CALL: Message = Message { send: EventId(2), receive: EventId(3) };
 
 /// All examples. The first is the default if a fence selects none.

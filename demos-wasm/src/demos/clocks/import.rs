@@ -67,7 +67,8 @@ pub fn header(log: &str) -> (Option<&str>, &str, u32) {
     }
 }
 
-/// Whether a log starts with a clock and ends with a text. [`EXPRESSION`] would lose its first event and shift every text.
+/// Whether a log starts with a clock and ends with an event's text. On such a log, [`EXPRESSION`] would drop the first
+/// event and pair each text with the wrong clock.
 pub(super) fn is_clock_first(log: &str) -> bool {
     let is_clock = |line: &str| {
         let Some((before, _)) = line.split_once('{') else { return false };

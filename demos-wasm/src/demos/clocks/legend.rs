@@ -1,4 +1,4 @@
-//! The lines under the diagram: what its highlights show, and what its labels mean.
+//! The legend under the diagram, which explains the highlights and labels.
 
 use super::causality::{Relation, relation};
 use super::diagram::Message;

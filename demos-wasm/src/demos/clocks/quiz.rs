@@ -11,7 +11,7 @@ use crate::sim::Rng;
 pub enum Kind {
     /// Does `a` happen before `b`, after it, or neither?
     Order,
-    /// Which of these is concurrent with `c`?
+    /// Which of several events is concurrent with `c`?
     Concurrent,
     /// Is this cut consistent?
     Cut,
@@ -32,7 +32,7 @@ impl Kind {
 pub enum Question {
     /// How is the first event related to the second? Answered by [`Answer::Relation`].
     Order(EventId, EventId),
-    /// Which of these is concurrent with the event? Exactly one is. Answered by [`Answer::Event`].
+    /// Which of the listed events is concurrent with the given event? Exactly one is. Answered by [`Answer::Event`].
     Concurrent(EventId, Vec<EventId>),
     /// Is the cut consistent? Answered by [`Answer::YesNo`].
     Cut(Cut),

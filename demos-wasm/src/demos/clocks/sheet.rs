@@ -48,15 +48,15 @@ pub(super) struct Asked {
     pub(super) given: Option<Answer>,
 }
 
-/// An open drawing.
+/// The state of a diagram that is open in the editor.
 pub(super) struct Drawing {
     /// The example that the drawing started from.
     example: &'static Example,
     /// Whether the drawing may show the answer to the example's question.
     is_revealed: bool,
-    /// The index of the reader's answer to that question.
+    /// The index of the reader's answer to the example's question.
     answer: Option<usize>,
-    /// The verdict on that answer when it was given. Later edits don't change it.
+    /// The verdict on the reader's answer at the time it was given. Later edits don't change the verdict.
     verdict: Option<Judgement>,
     document: Document,
     /// The earlier drawings that logs and random diagrams replaced, with the most recent last.
@@ -64,7 +64,7 @@ pub(super) struct Drawing {
     /// Whether a link replaced the drawing that the opening asks about.
     is_another: bool,
     pub(super) stamps: Stamps,
-    /// Which of the [`Options`] are shown.
+    /// Whether each clock in [`Options`] is shown.
     pub(super) shows: [bool; 4],
     /// The first selected event.
     pub(super) first: Option<EventId>,
@@ -182,7 +182,8 @@ impl Drawing {
         }
     }
 
-    /// The two events whose causal relation is highlighted: the selected ones, or else the ones that the answer is about.
+    /// The two events whose causal relation is highlighted: the selected events, or else the events that the answer
+    /// refers to.
     pub(super) fn compared(&self) -> Option<(EventId, EventId)> {
         let pair = match (self.first, &self.example.task) {
             _ if self.is_asking() => None,
@@ -218,7 +219,8 @@ impl Drawing {
         PHOTO_CAPTIONS.get(event.index()).copied().filter(|_| self.has_captions())
     }
 
-    /// Whether the physical clocks on display make a message seem to travel back in time. False while that is the question.
+    /// Whether the displayed physical clocks show a message arriving before it was sent. Always false while this would
+    /// reveal the answer to the example's question.
     pub(super) fn arrives_before_sent(&self, Message { send, receive }: Message) -> bool {
         (self.is_revealed || !self.is_opening())
             && self.shows[0]
@@ -226,7 +228,7 @@ impl Drawing {
             && self.stamps.physical(receive) < self.stamps.physical(send)
     }
 
-    /// The example's communication outside the system, until the reader draws it as a message.
+    /// The example's phone call, which happens outside the system; `None` once the reader has drawn it as a message.
     pub(super) fn phone_call(&self) -> Option<Message> {
         (self.example.id == TELEPHONE
             && self.is_opening()

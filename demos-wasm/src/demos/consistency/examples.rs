@@ -11,7 +11,7 @@ pub(super) struct Example {
     pub(super) title: &'static str,
     /// The history, encoded as in a link.
     pub(super) history: &'static str,
-    /// The models that it introduces. The timeline shows the evidence for the first.
+    /// The models that the example introduces. The timeline shows the evidence for the first model.
     pub(super) models: &'static [Model],
     /// The question or mission.
     pub(super) task: Task,

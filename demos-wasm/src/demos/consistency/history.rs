@@ -119,7 +119,7 @@ impl History {
         self.first_flaw().map(|(_, reason)| reason)
     }
 
-    /// The index of the first invalid operation, and what is wrong with it.
+    /// The index of the first invalid operation, and a description of the problem.
     pub(super) fn first_flaw(&self) -> Option<(usize, String)> {
         self.operations.iter().enumerate().find_map(|(index, one)| {
             let mut earlier = self.operations[..index].iter();
@@ -212,12 +212,12 @@ pub(super) fn decode_names(text: &str) -> Option<Vec<String>> {
     text.split(',').map(decode).collect()
 }
 
-/// A value as readers see it.
+/// Formats a value for display.
 pub(super) fn value_text(value: Option<u32>) -> String {
     value.map_or_else(|| "nil".to_owned(), |value| value.to_string())
 }
 
-/// A client as readers see it. Jepsen's processes are bare numbers.
+/// Formats a client's name for display. Jepsen's process names are bare numbers, so they get the prefix `client`.
 pub(super) fn client_text(name: &str) -> String {
     if name.starts_with(|letter: char| letter.is_ascii_digit()) {
         format!("client {name}")

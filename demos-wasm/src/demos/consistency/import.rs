@@ -1,10 +1,10 @@
-//! Converts a Jepsen history into one that the demo can draw, or says on which line that fails.
+//! Converts a Jepsen history into a history that the demo can draw, or reports the line that prevents the conversion.
 
 use super::history::{CLIENTS_MAX, History, ITEMS_MAX, LENGTH, OPERATIONS_MAX, Operation};
 use crate::check::linearizability::{self as recorded, Kind, Outcome, Value};
 use crate::jepsen::{self, Log, Options};
 
-/// The longest name of a client or key, in characters.
+/// The maximum length of a client's or key's name, in characters.
 const NAME_MAX: usize = 40;
 
 /// Reads a history in any format that [`jepsen`] supports.
@@ -18,7 +18,7 @@ pub fn import(log: &str) -> Result<History, String> {
     import_with_notes(log).map(|(history, _)| history)
 }
 
-/// Like [`import`], and also lists what was assumed or left out.
+/// Like [`import`], but also returns notes on assumptions and omitted operations.
 pub(super) fn import_with_notes(input: &str) -> Result<(History, Vec<String>), String> {
     let log = jepsen::read(input, &Options::default())
         .map_err(|error| format!("line {}: {}", error.line, error.message))?;
@@ -52,7 +52,8 @@ pub(super) fn import_with_notes(input: &str) -> Result<(History, Vec<String>), S
     Ok((history, notes))
 }
 
-/// An error is the event that can't be drawn, and the reason.
+/// Converts the operations in `kept` to a history. On failure, returns the index of the event that can't be drawn, and
+/// the reason.
 fn convert(log: &Log<'_>, kept: &[&recorded::Operation]) -> Result<History, (usize, String)> {
     if let Some(extra) = kept.get(OPERATIONS_MAX) {
         let reason = format!(
@@ -61,7 +62,8 @@ fn convert(log: &Log<'_>, kept: &[&recorded::Operation]) -> Result<History, (usi
         );
         return Err((extra.invoked, reason));
     }
-    // Only the order of events matters, so they are spaced evenly. An unknown outcome ends after all of them.
+    // Only the order of events matters, so space them evenly. An operation with an unknown outcome ends after all other
+    // events.
     let events = || kept.iter().flat_map(|operation| [Some(operation.invoked), operation.returned]).flatten();
     let time = |event: usize| events().filter(|other| *other < event).fold(1, |time, _| time + LENGTH);
     let mut history = History { clients: Vec::new(), items: Vec::new(), operations: Vec::new() };

@@ -1,4 +1,5 @@
-//! Draws the history as a timeline with one lane per client, the evidence for one model on it, and the list of models below.
+//! Draws the history as a timeline with one lane per client, marks the evidence for one model, and lists the models
+//! below the timeline.
 
 use super::history::{History, Operation, TIME_MAX, client_text, value_text};
 use super::model::{Model, has};
@@ -9,7 +10,7 @@ use crate::scene::Color;
 use crate::view::geometry::{Point, letters};
 use crate::view::{Flag, Html};
 
-/// The space to the left of time 0 and to the right of the last operation.
+/// The margin to the left of time 0 and to the right of the last operation.
 const MARGIN: i64 = 4;
 /// The height of a lane: the client's name, then its operations.
 const LANE: i64 = 76;
@@ -17,14 +18,14 @@ const LANE: i64 = 76;
 const LINE: i64 = 44;
 /// The height of an operation's bar.
 const BAR: i64 = 42;
-/// The height of one key's row in the single copy.
+/// The height of a register row, which shows the values that a single copy of one key would hold.
 const REGISTER: i64 = 26;
-/// The number of time steps that a short history is spread over.
+/// The minimum number of time steps that the timeline spans.
 const STEPS_MIN: i64 = 22;
 /// The height of the verdict below the timeline.
 const VERDICT: i64 = 34;
 
-/// A person and a cylinder, each 16 units wide, standing on the current point.
+/// SVG paths for the person and cylinder icons. Each icon is 16 units wide and has its base at the current point.
 const CLIENT: &str = "a8 7 0 0 1 16 0zm8-15.5a3.7 3.7 0 1 0 .01 0z";
 const STORE: &str = "m0-12v10a8 3 0 0 0 16 0v-10a8 3 0 0 0-16 0a8 3 0 0 0 16 0";
 
@@ -36,7 +37,8 @@ pub(super) struct Scale {
 }
 
 impl Scale {
-    /// Fits the whole history if its labels allow that, and otherwise makes every bar wide enough for its label.
+    /// Chooses a scale that fits the whole history if the labels allow it. Otherwise, the scale makes every bar wide
+    /// enough for its label.
     pub(super) fn of(history: &History) -> Self {
         let end = history.operations.iter().map(|one| i64::from(one.to)).fold(0, i64::max);
         let needed = |one: &Operation| {
@@ -101,7 +103,7 @@ impl Drawing {
         used.min(self.history().clients.len())
     }
 
-    /// The keys for which the picture shows the value of a single copy.
+    /// The keys that get a register row, which shows the values that a single copy would hold.
     fn registers(&self) -> Vec<usize> {
         let is_used = |item: &usize| self.history().operations.iter().any(|one| one.item == *item);
         (0..self.history().items.len())
@@ -109,7 +111,7 @@ impl Drawing {
             .collect()
     }
 
-    /// The top of a row of the single copy.
+    /// The y coordinate of the top of a register row.
     fn register_top(&self, row: usize) -> i64 {
         top(self.lanes()) + 34 + REGISTER * i64::try_from(row).unwrap_or(0)
     }
@@ -132,7 +134,7 @@ impl Drawing {
         if self.scale().fits { Frame::Fit { left: 0, height } } else { Frame::Scroll { width, height } }
     }
 
-    /// The names of the lanes. They stay in place when the diagram scrolls.
+    /// Draws the names of the lanes, which stay in place when the diagram scrolls.
     pub(super) fn names(&self, html: &mut Html) {
         let clients = &self.history().clients[..self.lanes()];
         self.frame(clients.iter().map(|client| letters(&client_text(client)) * 8 + 32).fold(104, i64::max))
@@ -181,7 +183,7 @@ impl Drawing {
             }
         }
         put!(html, "</g><g class=\"register\">");
-        // The rows go on top of the lines that lead to them.
+        // Buffer the rows, so that they are drawn on top of the lines that lead to them.
         let mut rows = Html::new();
         for (row, item) in self.registers().into_iter().enumerate() {
             self.register(&mut rows, html, &scale, item, self.register_top(row));
@@ -211,7 +213,8 @@ impl Drawing {
         put!(html, "</svg>");
     }
 
-    /// The values that a single copy of one key would hold, with a line from each operation to the instant it takes effect.
+    /// Draws the values that a single copy of one key would hold, with a line from each operation to the instant at
+    /// which it takes effect.
     fn register(&self, html: &mut Html, lines: &mut Html, scale: &Scale, item: usize, y: i64) {
         let (history, key) = (self.history(), &self.history().items[item]);
         let segment = |html: &mut Html, from: i64, to: i64, value: &str, class: &str| {
@@ -268,7 +271,7 @@ impl Drawing {
     fn call(&self, html: &mut Html, live: bool, scale: &Scale, index: usize, one: &Operation) {
         let left = scale.x(one.from);
         let (length, is_chosen) = (scale.x(one.to) - left, self.chosen == Some(index));
-        // A value has the color of the client that wrote it, also where it is read.
+        // Both reads and writes show a value in the color of the client that wrote it.
         let source = if one.is_write {
             Some(one)
         } else {
@@ -320,7 +323,8 @@ impl Drawing {
         put!(html, "</g>");
     }
 
-    /// The annotations on top of the bars: the order, the invalid reads, and the operations that complete a mission.
+    /// Draws the annotations on top of the bars: the order, the invalid reads, and the operations that complete a
+    /// mission.
     pub(super) fn over(&self, html: &mut Html) {
         self.frame(1).open_hidden(html);
         let (scale, history, evidence) = (self.scale(), self.history(), self.evidence());
@@ -363,7 +367,7 @@ impl Drawing {
         put!(html, "</svg>");
     }
 
-    /// Explains the annotations.
+    /// Writes the legend for the annotations.
     pub(super) fn legend(&self, html: &mut Html) {
         let text = match self.witness() {
             Some(witness) if !witness.edges.is_empty() => {
@@ -380,7 +384,7 @@ impl Drawing {
         put!(html, "<p>{}</p>", text);
     }
 
-    /// The models that the example is about. The others are in a collapsed section.
+    /// Lists the models that the example features, followed by the other models in a collapsed section.
     pub(super) fn models(&self, live: bool, html: &mut Html) {
         if !self.is_revealed() {
             return;
@@ -436,7 +440,7 @@ fn mismatch(
     );
 }
 
-/// An arrow from one bar to another.
+/// Draws an arrow from one operation's bar to another's.
 fn edge(html: &mut Html, scale: &Scale, first: &Operation, second: &Operation) {
     let (from, to) = (top(first.client) + LINE, top(second.client) + LINE);
     let (end, rim) = (scale.x(first.to), (to - from).signum() * (BAR / 2 + 1));

@@ -87,7 +87,7 @@ impl<'a> Search<'a> {
                     before[read] |= 1 << write;
                     before[write] |= before[read] & rivals;
                 }
-                // An earlier value is read before it is overwritten.
+                // Reads of an earlier write must precede the write that overwrites it.
                 for earlier in places(before[write] & rivals) {
                     before[write] |= self.readers[earlier];
                 }

@@ -23,7 +23,7 @@ const MARKED: [&str; 3] = [name(Model::ALL[0]), name(Model::ALL[1]), name(Model:
 /// A history, and whether it has replaced the opening's history.
 type State = (History, bool);
 
-/// An open drawing.
+/// The state of a history that is open in the editor.
 pub(super) struct Drawing {
     example: &'static Example,
     is_revealed: bool,
@@ -98,7 +98,7 @@ impl Drawing {
         }
     }
 
-    /// The model whose evidence the timeline shows: the selected one, or else the one that the example is about.
+    /// The model whose evidence the timeline shows: the selected model, or else the example's main model.
     pub(super) fn shown_model(&self) -> Model {
         self.model.unwrap_or(if self.is_opening() { self.example.models[0] } else { Model::Linearizable })
     }
@@ -113,7 +113,7 @@ impl Drawing {
         self.is_revealed().then_some(&self.witness)
     }
 
-    /// The scale ignores a drag in progress, so that the bar stays under the pointer.
+    /// The time scale. It ignores a drag in progress, so that the dragged bar stays under the pointer.
     pub(super) fn scale(&self) -> Scale {
         Scale::of(&self.now.0)
     }

@@ -6,13 +6,13 @@ use super::model::{Calls, Model, contradiction, explain, has, places};
 /// The evidence for or against a model.
 #[derive(Default)]
 pub(super) struct Witness {
-    /// Operations in an order that explains them, if the model asks for a single order.
+    /// An order of the operations that explains their results, if the model requires a single order.
     pub(super) order: Vec<usize>,
     /// For linearizability, the instant at which each operation of `order` takes effect, in hundredths of a time step.
     pub(super) instants: Vec<i64>,
     /// The reads whose results the model doesn't allow.
     pub(super) invalid: Calls,
-    /// Pairs of operations in a contradiction, of which the first must come before the second.
+    /// The ordering constraints that form a contradiction. In each pair, the first operation must precede the second.
     pub(super) edges: Vec<(usize, usize)>,
 }
 
@@ -35,7 +35,8 @@ impl Witness {
             edges.extend(previous.into_iter().chain(history.seen(&all[index])).map(|first| (first, index)));
         }
         edges.dedup();
-        // A read of nil must precede every write to its key, which closes the cycle. An arrow across a third lane would be hidden.
+        // A read of nil must precede every write to its key, which closes the cycle. Use only writes in adjacent lanes,
+        // because an arrow that crosses another lane would be hidden.
         for read in places(calls).filter(|index| all[*index].value.is_none()) {
             let is_missed = |write: &usize| {
                 let write = all[*write];
@@ -66,7 +67,7 @@ impl Witness {
             .and_then(|mut orders| orders.pop())
             .unwrap_or_default()
             .1;
-        // Both bounds and the weight grow along the order, so the instants do too.
+        // `earliest`, `latest` and `weight` never decrease along the order, so the instants don't either.
         let count = i64::try_from(order.len()).unwrap_or(0);
         let instant = |(position, rank): (usize, i64)| {
             let earliest = order[..=position].iter().map(|index| all[*index].from).max().unwrap_or(0);

@@ -30,7 +30,7 @@ const LETTERS: u32 = 26;
 /// The maximum number of characters that fit inside a node in the ring.
 const INSIDE_MAX: i64 = 6;
 
-/// A few replicas of one object.
+/// The demo, which runs a few replicas of one object.
 #[derive(Debug, Clone)]
 pub struct Crdt {
     config: Config,

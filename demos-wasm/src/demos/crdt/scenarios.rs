@@ -110,7 +110,7 @@ fn nothing(_: &NowOf<'_, Crdt>) -> Vec<Intervention> {
     Vec::new()
 }
 
-/// Whether the replicas agree after duplicates, and on the right value.
+/// Judges whether the replicas agree after duplicate deliveries, and whether their value is correct.
 fn judge_duplicates(now: &NowOf<'_, Crdt>) -> Judgement {
     if !all_agree(now) {
         return Judgement::answer(2, format!("{}.", all_read(now)));
@@ -138,7 +138,7 @@ fn is_counter(now: &NowOf<'_, Crdt>) -> bool {
     matches!(kind(now), Kind::GCounter | Kind::PnCounter)
 }
 
-/// One update on each replica.
+/// Requests one update on each replica.
 fn one_update_each(now: &NowOf<'_, Crdt>) -> Vec<Intervention> {
     let updates = kind(now).updates(&ELEMENTS);
     let choices = if updates.len() < ELEMENTS.len() { 1 } else { ELEMENTS.len() };
@@ -149,7 +149,7 @@ fn has_spread(now: &NowOf<'_, Crdt>) -> bool {
     now.world.ids().all(|id| knows(now, id) == now.ghost.records().len())
 }
 
-/// The latest merge in words.
+/// Describes the latest merge.
 fn latest_merge(now: &NowOf<'_, Crdt>) -> String {
     let Some(merge) = &now.ghost.trace.merge else { return String::new() };
     let device = words::device(merge.replica);

@@ -35,7 +35,7 @@ pub(super) struct Merge {
 pub(super) struct Trace {
     /// The latest merge that changed a replica's state, discarded a write, or received a duplicate. A later update clears it.
     pub(super) merge: Option<Merge>,
-    /// The messages in flight that have a copy.
+    /// The messages in flight that have been duplicated, and their duplicates.
     copies: Vec<Twin>,
 }
 
@@ -74,7 +74,7 @@ impl Trace {
         self.copies.push(Twin { id, ..source });
     }
 
-    /// Forgets a delivered message, and returns whether a copy of it had arrived before.
+    /// Stops tracking a delivered message, and returns whether a copy of it had already arrived.
     fn take_twin(&mut self, id: MessageId) -> bool {
         let Some(place) = self.copies.iter().position(|twin| twin.id == id) else { return false };
         let delivered = self.copies.remove(place);

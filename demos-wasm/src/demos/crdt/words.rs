@@ -1,7 +1,7 @@
-//! States, updates and messages in words.
+//! Text descriptions of states, updates and messages.
 //!
-//! The protocol knows only numbered elements. Readers see a counter as likes, a set as a shopping cart, and a register as a shipping
-//! address.
+//! The protocol knows only numbered elements. Readers see a counter as likes, a set as a shopping cart, and a register
+//! as a shipping address.
 
 use super::context::{Context, Dot};
 use super::counterexample::Move;
@@ -23,25 +23,25 @@ pub(super) const NAMES: Names = Names(&[
 const ITEMS: [&str; 7] = ["milk", "bread", "eggs", "tea", "rice", "jam", "soap"];
 const ADDRESSES: [&str; 3] = ["12 Old Street", "7 New Road", "3 Park Lane"];
 
-/// The letter that stands for an element in links.
+/// The letter that represents an element in links.
 pub fn element(element: Element) -> char {
     char::from(b'`' + element.0.to_le_bytes()[0] % 27)
 }
 
-/// An element of a set: an item in the cart.
+/// The display name of a set element, which is an item in the cart.
 pub(super) fn item(Element(number): Element) -> String {
     ITEMS
         .get((number as usize).wrapping_sub(1))
         .map_or_else(|| format!("item {number}"), |&item| item.to_owned())
 }
 
-/// The value of a register: an address.
+/// The display name of a register value, which is a shipping address.
 pub(super) fn address(Element(number): Element) -> String {
     let known = ADDRESSES.get((number as usize).wrapping_sub(1));
     known.map_or_else(|| format!("{number} High Street"), |&address| address.to_owned())
 }
 
-/// An element as a value of this type.
+/// The display name of an element in this data type.
 pub(super) fn name(kind: Kind, element: Element) -> String {
     if kind.is_register() { address(element) } else { item(element) }
 }
@@ -58,12 +58,13 @@ pub(super) fn time(milliseconds: u64) -> String {
     )
 }
 
-/// A counter entry. Only a merge that adds entries reaches the maximum, because it doubles them in every round.
+/// Formats a counter entry. An entry overflows only under the faulty merge that sums entries, which doubles them in
+/// every round.
 pub(super) fn count(count: u32) -> String {
     if count == u32::MAX { "overflow".to_owned() } else { count.to_string() }
 }
 
-/// `{milk, bread}`
+/// Formats items as a set, such as `{milk, bread}`.
 fn braces(pieces: impl IntoIterator<Item = String>) -> String {
     format!("{{{}}}", pieces.into_iter().collect::<Vec<_>>().join(", "))
 }
@@ -118,7 +119,8 @@ fn slot(slot: Slot, weight: Weight) -> String {
     }
 }
 
-/// The entries of a state. A tagged element is named only if the type is known, because it can be an item or an address.
+/// Formats the entries of a state. A tagged element is named only if `kind` is given, because an element can be an item
+/// or an address.
 pub(super) fn entries(kind: Option<Kind>, payload: &Payload) -> Vec<String> {
     let slots = payload.slots().iter().map(|&(name, weight)| slot(name, weight));
     let tags = payload.dots().iter().map(|&(tag, one)| match kind {
@@ -139,7 +141,7 @@ pub fn payload(payload: &Payload) -> String {
     braces(parts(payload))
 }
 
-/// A state of a known type.
+/// Formats a state whose data type is known.
 pub(super) fn state(kind: Kind, payload: &Payload) -> String {
     braces(entries(Some(kind), payload))
 }
@@ -167,7 +169,7 @@ pub fn command(update: Update) -> CommandId {
     CommandId::new(&format!("{verb}-{}", element(one)))
 }
 
-/// An update as the predicate of a sentence.
+/// Describes an update as a verb phrase, such as “adds a like”.
 pub fn does(update: Update) -> String {
     match update {
         Update::Increment => "adds a like".to_owned(),
@@ -195,7 +197,7 @@ pub(super) fn effect(effect: &Effect) -> String {
     }
 }
 
-/// An operation in a few characters.
+/// A short label for an operation.
 pub(super) fn operation_label(operation: &Effect) -> String {
     match operation {
         Effect::Raise(slot, weight) => {
@@ -207,7 +209,7 @@ pub(super) fn operation_label(operation: &Effect) -> String {
     }
 }
 
-/// One step of a counterexample.
+/// Describes one step of a counterexample.
 pub fn moved(what: Move) -> String {
     match what {
         Move::Update(id, update) => format!("{id} {}", does(update)),
@@ -216,7 +218,7 @@ pub fn moved(what: Move) -> String {
     }
 }
 
-/// The contents and the size of a message.
+/// Describes the contents and the size of a message.
 pub fn message(message: &Message) -> String {
     let contents = match message {
         Message::State(all) => format!("the state {}", payload(all)),
@@ -229,7 +231,7 @@ pub fn message(message: &Message) -> String {
     format!("{contents} ({} bytes)", message.bytes())
 }
 
-/// The payload of a state or a delta in a few characters.
+/// A short label for the payload of a state or a delta.
 pub(super) fn summary(payload: &Payload) -> String {
     match (payload.slots(), payload.dots()) {
         ([], []) if payload.context().is_empty() => "empty".to_owned(),
@@ -245,7 +247,7 @@ pub(super) fn summary(payload: &Payload) -> String {
     }
 }
 
-/// A replica as a sentence refers to it, such as “the laptop”.
+/// A replica's name for use in a sentence, such as “the laptop”.
 pub(super) fn device(id: NodeId) -> String {
     format!("the {}", NAMES.of(id).to_lowercase())
 }

@@ -1,7 +1,7 @@
-//! The scene: a window for each editor, with its text above its tree, the characters that travel between them, and
-//! the tie-break that orders concurrent insertions.
+//! The scene: a window for each editor with its text above its tree, the characters in flight between editors, and the
+//! tie-break that orders concurrent insertions.
 //!
-//! The scene is low, so that the text areas fit on a phone's screen with it.
+//! The scene's height is small, so that both the scene and the text areas fit on a phone's screen.
 
 use super::document::{Algorithm, Edit, Element};
 use super::figure::CrdtText;
@@ -22,7 +22,7 @@ const ANN: NodeId = NodeId(0);
 const BOB: NodeId = NodeId(1);
 /// The number of parallel lanes in each direction between two editors.
 const LANES: u32 = 3;
-/// The most characters of the text that the other algorithm would produce.
+/// The maximum number of characters shown of the text that the other algorithm would produce.
 const RIVAL_MAX: usize = 11;
 
 pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
@@ -87,7 +87,7 @@ fn window(drawing: &Drawing, is_pair: bool, id: NodeId) -> Rect {
     }
 }
 
-/// The number of characters that a guided run or a mission types before it opens.
+/// The length of the initial text, which a guided run or a mission types before it opens.
 fn initial_length(moment: &View<'_>) -> u32 {
     let events = moment.log.interventions();
     let is_initial = |event: &&crate::sim::TimedIntervention| {
@@ -106,7 +106,8 @@ fn payload(transit: &Transit<'_, Message>, palette: Palette) -> Option<Token> {
     })
 }
 
-/// Draws each operation in its own lane, so that a word travels side by side. Those sent since the editors reconnected remain as arrows.
+/// Draws each operation in its own lane, so that the characters of a word travel side by side. Operations sent since
+/// the editors reconnected remain visible as arrows.
 fn characters_between(drawing: &mut Drawing, moment: &View<'_>, palette: Palette) {
     let last_event =
         moment.log.interventions().iter().rfind(|event| !matches!(event.what, Intervention::Hurry(..)));

@@ -26,7 +26,7 @@ impl Palette {
         Self { initial_length }
     }
 
-    /// The number of edits that an operation's author made before it.
+    /// The number of edits that an operation's author made before this operation.
     pub(super) fn edit_number(self, id: Dot) -> u32 {
         (id.number - 1).saturating_sub(if id.replica == NodeId(0) { self.initial_length } else { 0 })
     }
@@ -48,7 +48,7 @@ pub(super) fn tile(letter: char) -> Token {
     Token::chip(glyph(letter))
 }
 
-/// The position of each character's parent, and whether the character continues its parent's level.
+/// For each character, the position of its parent and whether it is drawn on the same level as its parent.
 fn parents(elements: &[Element], algorithm: Algorithm, palette: Palette) -> Vec<Option<(usize, bool)>> {
     let parent = |element: &Element| {
         let (id, side) = match algorithm {
@@ -64,14 +64,15 @@ fn parents(elements: &[Element], algorithm: Algorithm, palette: Palette) -> Vec<
     elements.iter().map(parent).collect()
 }
 
-/// At most `columns` characters around the latest insertion.
+/// The range of at most `columns` characters around the latest insertion.
 fn window(elements: &[Element], columns: usize) -> Range<usize> {
     let latest = (0..elements.len()).max_by_key(|&index| elements[index].inserted.time).unwrap_or(0);
     let start = latest.saturating_sub(columns / 2).min(elements.len().saturating_sub(columns));
     start..elements.len().min(start + columns)
 }
 
-/// A straight line, or one that passes between two levels if it would otherwise cross the tiles of the lower one.
+/// The line from a parent to a child. If a straight line would cross the tiles of the lower level, the line is routed
+/// between the levels.
 fn edge(parent: Point, child: Point, tile_height: i64) -> Line {
     if child.y - parent.y < tile_height * 3 / 2 {
         return Line::new(parent, child);

@@ -1,5 +1,5 @@
-//! The drawing: etcd’s revisions above those that the shop has received, in the same columns. The watch is the wire between them, at
-//! the next revision that the shop expects.
+//! The drawing: etcd's revisions in one row, and the revisions that the shop has received in the same columns below.
+//! The watch is drawn as a wire between the rows, at the next revision that the shop expects.
 
 use super::Etcd;
 use super::facts::{EVENTS, FAILED, LISTED, WRITE};
@@ -18,13 +18,13 @@ const REVISIONS: usize = 5;
 
 const REPLAY: Icon = Icon::stroked("replayed", "M4 12a8 8 0 1 0 3-6.2M6 1v6h6");
 
-/// An instant of a run, and the areas of the two large actors.
+/// An instant of a run, and the areas in which etcd and the shop are drawn.
 struct View<'a, 'b> {
     moment: &'b Moment<'a, Etcd>,
     rules: Rules,
     server: &'a Server,
     shop: &'a Shop,
-    /// The changes that have a column.
+    /// The changes that are shown, one per column.
     changes: &'a [Version],
     store_body: Rect,
     shop_body: Rect,
@@ -63,7 +63,7 @@ fn euros(versions: &[Version]) -> String {
 }
 
 impl View<'_, '_> {
-    /// The center of a revision’s column, or of the nearest one that is shown.
+    /// The x coordinate of the center of a revision's column, or of the nearest visible column.
     fn column(&self, revision: Revision) -> i64 {
         let index = self.changes.iter().filter(|change| change.revision < revision).count();
         self.store_body.x + 6 + self.pitch * 11 / 20 + self.pitch * i64::try_from(index).unwrap_or(0)
@@ -127,7 +127,7 @@ impl View<'_, '_> {
         cell.min_size(width, height).key(format!("revision {}", change.revision))
     }
 
-    /// Draws a node’s current price and keys at its right end.
+    /// Draws the current price and keys at the right end of a node.
     fn state(&self, drawing: &mut Drawing, id: NodeId, inside: Rect, price: Token, keys: Vec<Token>) {
         let x = inside.right() - drawing.pick(118, 62);
         drawing.line(Line::new((x, inside.y + 6), (x, inside.bottom() - 14)).faint().above_actors());
@@ -186,7 +186,7 @@ impl View<'_, '_> {
         ));
     }
 
-    /// A client’s key in the store, with the time that its lease has left.
+    /// A token for a client's key in the store, with the remaining time of its lease.
     fn lease(&self, drawing: &mut Drawing, id: NodeId) -> Option<Token> {
         self.server.store.get(&key_of(id))?;
         let key = Token::icon(Icon::KEY);
@@ -210,12 +210,13 @@ impl View<'_, '_> {
                     || log.facts_of(LISTED).any(|fact| fact.number(0) == revision))
     }
 
-    /// The first revision that the shop knows nothing about, even while it is listing the keys again.
+    /// The first revision that the shop hasn't seen. This stays valid while the shop is listing the keys again.
     fn cursor(&self) -> Revision {
         self.shop.heard.iter().map(|change| change.revision.next()).fold(self.shop.next, Revision::max)
     }
 
-    /// The revision at which the watch begins. A watch that names none begins in the future.
+    /// The revision at which the watch begins. A watch without a start revision begins after the store's current
+    /// revision.
     fn watched(&self) -> Revision {
         let is_from_now = self.shop.asked == Revision::NONE && self.shop.next > Revision::NONE;
         if is_from_now { self.server.store.revision().next() } else { self.cursor() }
@@ -280,7 +281,7 @@ impl View<'_, '_> {
         !self.shop.heard.is_empty() && euros(&self.shop.heard) != euros(self.server.store.versions())
     }
 
-    /// Whether the shop is only waiting for a single event that is on its way.
+    /// Whether a watch response with a single event is in flight to the shop.
     fn is_updating(&self) -> bool {
         self.moment
             .world

@@ -22,7 +22,7 @@ pub(super) fn of(world: &World<Node>, change: &Change<Node>) -> Option<Fact> {
         let created = if after > before { after } else { Revision::NONE };
         return Some(Fact::new(WRITE, envelope.from).with_number(price).with_number(created.0));
     }
-    // The shop ignores responses to requests that it has replaced.
+    // The shop ignores responses to requests that a newer request has superseded.
     if before.shop()?.next == world.node(SHOP).process.shop()?.next {
         return None;
     }

@@ -57,9 +57,9 @@ pub enum Message {
 /// A command to a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// A desk raises the price by 1.
+    /// Makes a desk raise the price by 1.
     Raise,
-    /// A desk opens.
+    /// Opens a desk.
     Open,
     /// The store compacts its history.
     Compact,
@@ -83,9 +83,9 @@ pub struct Rules {
 pub enum Node {
     /// The store.
     Server(Rules, Server),
-    /// The shop.
+    /// The state of the shop, the client that watches the store.
     Shop(Rules, Shop),
-    /// A desk.
+    /// The state of a desk, a client that updates the price.
     Desk(Desk),
 }
 
@@ -117,7 +117,7 @@ pub struct Server {
     watch: Option<Revision>,
 }
 
-/// The shop.
+/// The state of the shop, the client that watches the store.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Shop {
     /// All changes received, oldest first.
@@ -128,7 +128,7 @@ pub struct Shop {
     pub(super) asked: Revision,
 }
 
-/// A desk.
+/// The state of a desk, a client that updates the price.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Desk {
     /// The progress of the desk's price update.

@@ -8,7 +8,7 @@ use crate::parts::store::Revision;
 use crate::sim::Intervention::{self, Request};
 use crate::sim::{Groups, NodeId};
 
-/// Milliseconds after which a cue stops waiting for its condition.
+/// The time after which a cue stops waiting for its condition, in milliseconds.
 const LONG: u64 = 1_500;
 
 /// The price in the store.
@@ -35,7 +35,7 @@ fn both_write(now: &NowOf<'_, Etcd>) -> bool {
         == DESKS.len()
 }
 
-/// Whether the price has reached this value and its writer knows, or the cue has waited too long.
+/// Whether the stored price has reached `price` and no update is pending, or the cue has timed out.
 fn has_reached(now: &NowOf<'_, Etcd>, price: u32) -> bool {
     stored(now) >= price && all_idle(now) || now.since_cue() > LONG
 }
@@ -61,7 +61,7 @@ const fn silent(
     Cue { when, act, say: |_| String::new() }
 }
 
-/// A write that the shop sees. It misses the next three: [`PARTITIONED`], [`SECOND`] and [`THIRD`].
+/// A write that the shop receives. The shop misses the next three writes: [`PARTITIONED`], [`SECOND`] and [`THIRD`].
 const RAISED: CueOf<Etcd> = Cue {
     when: is_ready,
     act: |_| vec![Request(DESKS[0], RAISE)],
@@ -97,7 +97,7 @@ const THIRD: CueOf<Etcd> = Cue {
     },
 };
 
-/// The message in flight that decides what the shop gets after the partition.
+/// The message in flight that determines which data the shop receives after the partition.
 fn decisive<'a>(now: &NowOf<'a, Etcd>) -> Option<&'a Message> {
     let mut messages = now.world.flights().iter().map(|flight| &flight.message);
     messages.find(|message| {
@@ -143,13 +143,13 @@ const RECONNECTED: CueOf<Etcd> = Cue {
 /// The data that the shop received after the partition healed.
 #[derive(Clone, Copy)]
 enum Outcome {
-    /// Every event.
+    /// The shop received every event.
     Complete,
-    /// An error, and then the current state.
+    /// The shop received an error, and then the current state.
     Relisted,
-    /// The latest event, without this revision and without an error.
+    /// The shop received the latest event, but missed this revision and got no error.
     Skipped(Revision),
-    /// Nothing.
+    /// The shop received nothing.
     Stale,
 }
 

@@ -25,8 +25,8 @@ pub(super) fn revision(world: &World<Node>) -> u64 {
     world.node(STORE).process.server().map_or(0, |server| server.store.revision().0.into())
 }
 
-/// Describes what has not recovered: the price must have been written after revision `since`, the watcher must have caught up, and
-/// exactly the registered clients must have a key.
+/// Describes the first unmet recovery condition. The price must have been written after revision `since`, the watcher
+/// must have caught up, and exactly the registered clients must have a key.
 pub(super) fn unrecovered(world: &World<Node>, since: u64) -> Option<String> {
     let (store, shop) = (&world.node(STORE).process.server()?.store, world.node(SHOP).process.shop()?);
     if price(store.versions()).is_none_or(|(_, written)| u64::from(written.0) <= since) {

@@ -1,4 +1,4 @@
-//! The drawing: the three servers, above a timeline of the heartbeats that one of them receives from another.
+//! The drawing: the three servers, above a timeline of the heartbeats that one server receives from another.
 
 use super::node::{BEAT, Detector, Message, Node};
 use super::timeline::Timeline;
@@ -45,14 +45,15 @@ fn suspects(world: &World<Node>, watcher: NodeId, peer: NodeId) -> bool {
     world.is_up(watcher) && world.node(watcher).process.suspects().any(|id| id == peer)
 }
 
-/// The watcher and the peer to plot: the shop and Payment, unless only another pair has a suspicion.
+/// The watcher and the peer to plot. These are the shop and Payment, unless the only suspicions are between other pairs
+/// of servers.
 fn focus(world: &World<Node>, hidden: Option<NodeId>) -> (NodeId, NodeId) {
     let pairs = world.servers().flat_map(|watcher| world.servers().map(move |peer| (watcher, peer)));
     let mut pairs = pairs.filter(|&(watcher, peer)| suspects(world, watcher, peer));
     pairs.next().filter(|_| hidden.is_none()).unwrap_or((SHOP, PAYMENT))
 }
 
-/// A server, with its opinion of the others. Payment, whose fate is the subject, shows its real state instead.
+/// Draws a server and the peers that it suspects. Payment, the server being monitored, shows its actual state instead.
 fn server(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, hidden: Option<NodeId>) {
     let large = drawing.pick((200, 124), (104, 118));
     let (center, size) = match id {
@@ -73,7 +74,7 @@ fn server(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, hidden: Option<N
         .collect();
     if let Some(first) = suspected.first() {
         drawing.describe(format!("{id} suspects {}", suspected.join(" and ")));
-        // The shop’s opinion of Payment is inside it.
+        // The shop's suspicion of Payment is drawn inside the shop, so it needs no status label.
         if id != SHOP || suspects(moment.world, id, STOCK) {
             actor = actor.status(format!("suspects {}", if suspected.len() > 1 { "both" } else { first }));
         }
@@ -174,7 +175,7 @@ fn trade_off(drawing: &mut Drawing, demo: &FailureDetector, moment: &View<'_>) {
     }
 }
 
-/// Says whether the plotted suspicion is right.
+/// Draws a label that shows whether the plotted suspicion is a real crash or a false alarm.
 fn verdict(drawing: &mut Drawing, moment: &View<'_>, watcher: NodeId, peer: NodeId) {
     let scheduler = moment.log.scheduler();
     let (text, color) =

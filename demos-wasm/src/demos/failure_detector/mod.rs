@@ -146,7 +146,7 @@ impl Demo for FailureDetector {
         &INVARIANTS
     }
 
-    /// Slow messages can cause a false alarm at any time, so the property is that none of them is permanent.
+    /// The liveness property: no false alarm is permanent. Slow messages can cause a temporary false alarm at any time.
     fn liveness(&self) -> Option<Liveness<Node, Truth>> {
         let liveness = Liveness::new(
             "every server hears from and trusts every other server again",

@@ -24,11 +24,12 @@ const TIMEOUT_MAX: u64 = 1_000;
 choices! {
     /// The method by which a server decides that a peer has failed.
     pub enum Detector {
-        /// After a fixed timeout.
+        /// Suspects a peer after a fixed timeout.
         Timeout = "timeout",
-        /// After a silence that is unlikely, given the recent heartbeat intervals (Hayashibara et al. 2004, §4).
+        /// Suspects a peer after a silence that is unlikely, given the recent heartbeat intervals (Hayashibara et al.
+        /// 2004, §4).
         Phi = "phi",
-        /// After a timeout and an unanswered indirect probe (SWIM: Das et al. 2002, §3.1).
+        /// Suspects a peer after a timeout and an unanswered indirect probe (SWIM: Das et al. 2002, §3.1).
         Ask = "ask",
     }
 }
@@ -79,7 +80,7 @@ struct Peer {
     silences: VecDeque<u64>,
     /// The latest interval, even if it was left out of `silences`.
     last_silence: Option<u64>,
-    /// When its timer is due, by the server’s own clock.
+    /// The time at which the timer for this peer expires, by the server's local clock.
     deadline: u64,
     /// Whether an indirect probe of the peer has been requested.
     is_asked_for: bool,
@@ -91,7 +92,7 @@ struct Peer {
 pub struct Node {
     rules: Rules,
     peers: BTreeMap<NodeId, Peer>,
-    /// When it last noticed a local pause, by its own clock.
+    /// The time at which the server last detected that it had been paused, by its local clock.
     resumed_at: Option<u64>,
     /// Whether an operator has inspected the machines.
     pub has_looked: bool,
@@ -147,8 +148,9 @@ impl Node {
         out.set_timer(Timer::Silence(id), delay..=delay);
     }
 
-    /// A timer that fires late means that this server was paused, so the silence says nothing about the peer. Cassandra likewise
-    /// marks no node as down right after a local pause.
+    /// Restarts the timeout for a peer after a local pause. A timer that fires late means that this server was paused,
+    /// so the silence is no evidence that the peer failed. Cassandra likewise marks no node as down right after a local
+    /// pause.
     fn restart_after_pause(&mut self, id: NodeId, out: &mut Effects<Self>) {
         let clock = out.clock();
         let Some(peer) = self.peers.get_mut(&id) else { return };

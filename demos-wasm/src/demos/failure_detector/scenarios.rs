@@ -300,7 +300,7 @@ const DETECTION_DEADLINE: u64 = 1_000;
 /// The time for which there must be no false alarm, in milliseconds.
 const TRIAL: u64 = 3_000;
 
-/// The number of false alarms so far, with its noun.
+/// The number of false alarms so far as a phrase, such as “one false alarm”.
 fn false_alarms(now: &NowOf<'_, FailureDetector>) -> String {
     match now.ghost.false_alarms {
         0 => "no false alarms".to_owned(),
@@ -309,7 +309,8 @@ fn false_alarms(now: &NowOf<'_, FailureDetector>) -> String {
     }
 }
 
-/// Done when every running server suspects a crashed one in time, and there has been no false alarm.
+/// The mission's status. It is complete when every running server suspects a crashed server in time, and there has been
+/// no false alarm.
 fn detected_in_time(now: &NowOf<'_, FailureDetector>, _: &Links, records: &[Record]) -> MissionStatus {
     if now.ghost.false_alarms > 0 {
         return MissionStatus::Open(format!(

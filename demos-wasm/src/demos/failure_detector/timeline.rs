@@ -1,4 +1,4 @@
-//! The facts that the drawing needs, and the timeline of one server’s heartbeats as another receives them.
+//! The facts that the drawing needs, and the timeline of the heartbeats that one server receives from another.
 
 use super::FailureDetector;
 use super::node::{BEAT, Message, Node};
@@ -13,9 +13,10 @@ const PAST: u64 = 1_450;
 
 // The first number of every fact is a peer.
 
-/// A server sent a heartbeat to the peer. The second number is the message.
+/// A server sent a heartbeat to the peer. The second number is the message's ID.
 const SENT: &str = "sent";
-/// A server restarted its timer for the peer. If a message caused that, the second number is its sender, and the third is the message.
+/// A server restarted its timer for the peer. If a message caused the restart, the second number is the sender, and the
+/// third is the message's ID.
 const HEARD: &str = "heard";
 /// A server began to suspect the peer. The second number is 1 if the peer was running.
 const SUSPECTED: &str = "suspected";
@@ -45,9 +46,10 @@ pub(super) struct Timeline<'a, 'b> {
     pub(super) moment: &'b Moment<'a, FailureDetector>,
     pub(super) watcher: NodeId,
     pub(super) peer: NodeId,
-    /// Whether the peer is behind the curtain. The timeline then shows only what the watcher knows.
+    /// Whether the peer's state is hidden behind the curtain. If so, the timeline shows only the watcher's
+    /// observations.
     pub(super) is_hidden: bool,
-    /// From the start to the end of the time axis, and from the peer’s lane to the watcher’s.
+    /// The plot area. It spans the time axis horizontally, and extends from the peer's lane down to the watcher's lane.
     pub(super) area: Rect,
 }
 
@@ -110,7 +112,7 @@ impl<'a> Timeline<'a, '_> {
         Token::icon(Icon::HEART).color(drawing.color_of(self.peer)).scaled(drawing.pick(115, 85))
     }
 
-    /// Covers the peer’s lane, and lists the causes that fit the evidence.
+    /// Hides the peer's lane, and lists the causes that are consistent with the watcher's observations.
     fn curtain(&self, drawing: &mut Drawing) {
         let (area, half) = (self.area, drawing.pick(19, 16));
         drawing.region(
@@ -127,7 +129,7 @@ impl<'a> Timeline<'a, '_> {
         );
     }
 
-    /// The peer’s lane: its heartbeats, including those that haven’t arrived, and its outages.
+    /// Draws the peer's lane: its outages and the heartbeats that it sent, including any that haven't arrived.
     fn sent(&self, drawing: &mut Drawing) {
         let (log, area) = (&self.moment.log, self.area);
         for fact in self.facts(SENT, self.peer, self.watcher).take_while(|fact| fact.at.0 > self.start()) {
@@ -164,7 +166,7 @@ impl<'a> Timeline<'a, '_> {
         }
     }
 
-    /// The watcher’s lane: what arrived, and every suspicion from its start until the next arrival.
+    /// Draws the watcher's lane: the messages that arrived, and each suspicion from its start until the next arrival.
     fn received(&self, drawing: &mut Drawing) {
         let area = self.area;
         let heard = || self.facts(HEARD, self.watcher, self.peer).take_while(|fact| fact.at.0 > self.start());
@@ -209,7 +211,7 @@ impl<'a> Timeline<'a, '_> {
         );
     }
 
-    /// The current silence as a bar that grows past the timeout.
+    /// Draws the current silence as a bar that grows past the timeout.
     fn silence(&self, drawing: &mut Drawing) {
         let (log, y) = (&self.moment.log, self.area.bottom());
         if !self.moment.world.is_up(self.watcher) {

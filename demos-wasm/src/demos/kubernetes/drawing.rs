@@ -13,9 +13,9 @@ use crate::sim::{MessageId, NodeId};
 
 type View<'a> = Moment<'a, Kubernetes>;
 
-/// Milliseconds without a heartbeat after which the controller shows the silence.
+/// The time without a heartbeat after which the drawing shows a node's silence on the controller, in milliseconds.
 const OVERDUE: u64 = 15_000;
-/// The state of a running pod that the API server has given up.
+/// The status label of a pod that is still running although the API server no longer wants it.
 const UNWANTED: &str = "still running";
 const EXCLAMATION: Icon = Icon::stroked("warning", "M12 4v10M12 20v.01");
 
@@ -56,7 +56,7 @@ fn pod(drawing: &Drawing, name: PodName, node: NodeId) -> Token {
     Token::emblem(Icon::HEXAGON, format!("pod {}", name.0)).color(drawing.color_of(node))
 }
 
-/// Places as many tokens side by side as fit, and counts the rest.
+/// Places as many tokens side by side as fit, and shows the number of omitted tokens.
 fn hold_row(drawing: &mut Drawing, id: NodeId, mut tokens: Vec<Token>, area: Rect) {
     let width = |drawing: &Drawing, tokens: &[Token]| drawing.size_of(&Token::row(tokens.to_vec()).gap(8)).0;
     let mut hidden = 0;
@@ -85,7 +85,8 @@ fn silence(moment: &View<'_>) -> Option<(NodeId, u64)> {
     MACHINES.into_iter().map(silent).filter(is_overdue).max_by_key(|(_, time)| *time)
 }
 
-/// The controller, with the silence that it is timing, or else the counts that it compares.
+/// Draws the controller. It shows the duration of a node's silence if a heartbeat is overdue, and otherwise the pod
+/// counts that it compares.
 fn controller(drawing: &mut Drawing, moment: &View<'_>) {
     let node = &moment.world.node(CONTROLLER).process;
     let is_informed = node.has_read && moment.world.is_up(CONTROLLER);
@@ -166,7 +167,7 @@ fn api_server(drawing: &mut Drawing, moment: &View<'_>) {
     drawing.describe(format!("The API server {}", listed([wanted].into_iter().chain(pods))));
 }
 
-/// A node with the pods that really run on it.
+/// Draws a worker node with the pods that are actually running on it.
 fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, center: (i64, i64)) {
     let side = if id == MACHINES[0] { drawing.pick(Side::Above, Side::Below) } else { Side::Below };
     let inside = drawing.actor(
@@ -239,7 +240,7 @@ fn payload(drawing: &Drawing, moment: &View<'_>, transit: &Transit<'_, Message>)
     }
 }
 
-/// Draws the messages in flight, the latest one on each link, and any update that a node still lacks because it was lost.
+/// Draws the messages in flight, the latest message on each link, and any lost update that a node still lacks.
 fn messages(drawing: &mut Drawing, moment: &View<'_>) {
     let mut links = Vec::new();
     for id in [CONTROLLER, MACHINES[0], MACHINES[1]] {
@@ -275,7 +276,7 @@ fn messages(drawing: &mut Drawing, moment: &View<'_>) {
     }
 }
 
-/// Counts the running pods between the nodes, if their number is wrong or none gets traffic.
+/// Draws a headline between the nodes if the number of running pods is wrong or no pod receives traffic.
 fn outcome(drawing: &mut Drawing, moment: &View<'_>) {
     let (objects, pods) = (stored(moment), running(moment.world));
     let (text, color) = match doubled(moment.world) {

@@ -8,9 +8,9 @@ use crate::sim::{Action, Change, Intervention, NodeId, World};
 
 /// The controller saw a heartbeat from a node.
 pub(super) const HEARTBEAT: &str = "heartbeat";
-/// The API server sent a watch event to a node. Number: the message.
+/// The API server sent a watch event to a node. The number is the message's ID.
 pub(super) const NOTIFIED: &str = "notified";
-/// An event worth listing. Text: its label.
+/// An entry in the list of recent events. The text is its label.
 const EVENT: &str = "event";
 
 pub(super) fn facts(world: &World<Node>, truth: &Truth, action: Action, change: &Change<Node>) -> Vec<Fact> {
@@ -36,7 +36,7 @@ pub(super) fn facts(world: &World<Node>, truth: &Truth, action: Action, change: 
     facts
 }
 
-/// Names a step that is worth listing, with the node that it concerns.
+/// The label of a step in the list of recent events, and the node that it concerns; `None` if the step isn't listed.
 fn label(
     world: &World<Node>,
     truth: &Truth,
@@ -55,7 +55,7 @@ fn label(
             let is_from_controller = change.envelope.as_ref()?.from == CONTROLLER;
             is_from_controller.then(|| controller_update(before, after))?
         }
-        // The label of the first pod is empty, because it runs before the story begins.
+        // The start of the first pod gets an empty label below, because it happens before the scenario opens.
         _ if id == CONTROLLER || change.envelope.is_none() || before.on(id) == after.on(id) => None,
         _ if after.on(id).len() < before.on(id).len() => Some((id, "pod stops".to_owned())),
         _ if truth.shifts.len() <= 1 && after.revision == 1 => Some((id, String::new())),

@@ -125,7 +125,8 @@ pub enum Message {
     Taint {
         /// The node.
         machine: NodeId,
-        /// The revision that the controller has read. The API server ignores a request that is based on an older one.
+        /// The revision that the controller has read. The API server ignores a request that is based on an outdated
+        /// revision.
         read: Revision,
     },
 }
@@ -325,7 +326,8 @@ impl Node {
         }
     }
 
-    /// A restarted controller finds unreachable nodes in their Node objects. Its eviction timers were in memory, so they start again.
+    /// Recovers the set of unreachable nodes from the Node objects after the controller restarts. The eviction timers
+    /// were in memory, so they start again.
     fn adopt_taints(&mut self, out: &mut Effects<Self>) {
         let toleration = self.rules.toleration;
         for &id in &self.objects.unreachable {
@@ -336,7 +338,7 @@ impl Node {
         }
     }
 
-    /// Records silent nodes in their Node objects, where that hasn’t happened yet.
+    /// Taints the Node objects of silent nodes that aren't yet marked as unreachable.
     fn taint_silent_nodes(&self, out: &mut Effects<Self>) {
         let Objects { revision, unreachable, .. } = &self.objects;
         let is_silent = |id: &NodeId| self.machine(*id).health > Health::Ready;

@@ -9,8 +9,9 @@ pub(super) enum Step {
     Delete(PodName),
 }
 
-/// A ReplicaSet ignores terminating pods, and gives each new pod a new name. To scale down, it prefers a pod that is pending, then one
-/// that is not ready, then one that shares its node with more replicas, then the newest (`ActivePodsWithRanks` in Kubernetes).
+/// The next step of a ReplicaSet, which ignores terminating pods and gives each new pod a new name. To scale down, it
+/// prefers a pod that is pending, then one that is not ready, then one that shares its node with more replicas, then
+/// the newest (`ActivePodsWithRanks` in Kubernetes).
 pub(super) fn replica_set(objects: &Objects) -> Option<Step> {
     let active = objects.live();
     if active.len() < objects.wanted {

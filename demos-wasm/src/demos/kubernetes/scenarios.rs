@@ -9,11 +9,11 @@ use crate::sim::{CommandId, EventKind, Groups, Intervention, NodeId, Tick};
 
 /// The node that runs the first pod.
 const FIRST: NodeId = MACHINES[0];
-/// Milliseconds after which the pods of a partitioned node have been evicted, with any toleration.
+/// A time after which the pods of a partitioned node have been evicted under any toleration setting, in milliseconds.
 const LONG: u64 = 420_000;
 /// The time of the first lease renewal, in milliseconds.
 const RENEWAL: u64 = 10_000;
-/// Milliseconds in which every node sends at least one heartbeat.
+/// An interval in which every node sends at least one heartbeat, in milliseconds.
 const ROUND: u64 = 11_000;
 
 const fn request(command: CommandId) -> Intervention {
@@ -58,7 +58,7 @@ fn silence(now: &NowOf<'_, Kubernetes>) -> Tick {
     Tick(now.progress.now.0.saturating_sub(now.world.node(CONTROLLER).process.machine(FIRST).heard_at))
 }
 
-/// Whether the first node’s pods have been evicted, and everything that follows from it has happened.
+/// Whether the first node's pods have been evicted and all resulting messages have arrived.
 fn is_evicted(now: &NowOf<'_, Kubernetes>) -> bool {
     now.world.node(CONTROLLER).process.machine(FIRST).health == Health::GivenUp
         && now.world.flights().is_empty()

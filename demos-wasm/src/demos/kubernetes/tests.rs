@@ -188,7 +188,7 @@ fn visit(kind: &str, off: &[&str], states: usize) -> Progress {
 #[test]
 fn no_state_of_a_small_cluster_violates_an_invariant_unless_a_rule_is_off() {
     for kind in ["deployment", "statefulset"] {
-        // The default depth stops early, so it shows only that the states nearest to the start are safe.
+        // At the default depth, the search stops early, so it checks only the states nearest to the initial state.
         let progress = visit(kind, &[], depth(12_000, 500_000));
         let is_stopped = depth(progress.phase == Phase::Stopped, false);
         assert!(progress.phase == Phase::Nothing || is_stopped, "{kind}: {progress:?}");
@@ -245,7 +245,7 @@ fn placement(run: &Harness<Kubernetes>) -> Vec<(u32, NodeId)> {
 
 #[test]
 fn a_restarted_controller_schedules_nothing_on_an_unreachable_node() {
-    // Before and after the eviction.
+    // Test one downtime that ends before the eviction and one that ends after it.
     for downtime in [70_000, 390_000] {
         let mut run = Harness::<Kubernetes>::open(&[], 1);
         run.apply(Intervention::Crash(MACHINES[0]));

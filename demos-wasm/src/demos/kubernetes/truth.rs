@@ -64,7 +64,7 @@ pub fn idle(world: &World<Node>) -> Option<String> {
     let (api, controller) = (&world.node(API).process, &world.node(CONTROLLER).process);
     let knows_all = controller.has_read && controller.objects.revision == api.objects.revision;
     let is_idle = world.is_up(CONTROLLER) && knows_all && controller.asked.is_empty();
-    // It has to wait if no node is schedulable, or if a pod of a StatefulSet is not ready.
+    // The controller has to wait if no node is schedulable, or if a pod of a StatefulSet is not ready.
     let has_machine = MACHINES.iter().any(|id| controller.is_schedulable(*id));
     let has_names = !api.rules.is_named || api.objects.pods.values().all(|pod| api.objects.is_ready(pod));
     let (wanted, live) = (api.objects.wanted, api.objects.live().len());

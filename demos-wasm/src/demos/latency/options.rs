@@ -6,9 +6,9 @@ use crate::put;
 use crate::sim::Rng;
 use crate::view::{Flag, Html};
 
-/// The names of the server locations in fences.
+/// The names of the server locations, as written in demo fences.
 const PLACES: &[&str] = &["next-door", "frankfurt", "new-york", "singapore"];
-/// Their display names, and their distances from London in kilometers.
+/// The display name of each server location, and its distance from London in kilometers.
 const DISTANCES: [(&str, u64); 4] =
     [("London", 0), ("Frankfurt", 638), ("New York", 5_570), ("Singapore", 10_848)];
 
@@ -54,7 +54,7 @@ pub(super) fn random(seed: u64) -> Option<Values> {
     }))
 }
 
-/// The page that the values describe.
+/// The page configuration that these option values specify.
 pub(super) fn page(values: &Values) -> Page {
     let options = Options::read(values);
     Page {

@@ -39,7 +39,7 @@ pub struct Page {
 pub struct Loaded {
     /// The load time.
     pub time: u64,
-    /// Whether any of its calls was slow.
+    /// Whether any call in the page load was slow.
     pub is_slow: bool,
 }
 
@@ -47,11 +47,11 @@ pub struct Loaded {
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Call {
     pub(super) start: u64,
-    /// When the earliest response arrived.
+    /// The time at which the earliest response arrived.
     pub(super) end: u64,
-    /// When the first server responded. This is later than `end` if the hedged request won.
+    /// The time at which the original request's response arrived. This is later than `end` if the hedged request won.
     pub(super) first_end: u64,
-    /// When a hedged request was sent.
+    /// The time at which a hedged request was sent, if any.
     pub(super) hedged_at: Option<u64>,
     pub(super) is_slow: bool,
 }

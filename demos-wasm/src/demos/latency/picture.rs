@@ -71,7 +71,7 @@ fn drops(pages: &[Loaded]) -> String {
     path
 }
 
-/// Half the width of a text.
+/// Half the width of a text label.
 fn half(text: &str) -> i64 {
     letters(text) * 32 + 40
 }
@@ -139,7 +139,7 @@ impl Drawing {
             drops(above)
         );
         let is_done = matches!(self.standing(), Some(MissionStatus::Done { .. }));
-        // The labels go on top of all lines.
+        // Buffer the labels, so that they are drawn on top of all lines.
         let mut labels = Html::new();
         for (row, (name, time, text)) in (0..).zip(self.marks(&page, down)) {
             let (at, y) = (x(column(time)), 13 + row * 14);

@@ -90,7 +90,7 @@ struct Prediction {
     reason: String,
 }
 
-/// An open drawing.
+/// The state of the latency demo while it is open.
 pub(super) struct Drawing {
     pub(super) example: &'static Example,
     /// The opening's page.
@@ -101,7 +101,7 @@ pub(super) struct Drawing {
     future: Vec<State>,
     /// The option that the previous command set, if any.
     moved: Option<&'static str>,
-    /// All pages, in the order in which they fall.
+    /// All page loads, in the order in which the animation drops them into the histogram.
     pub(super) pages: Vec<Loaded>,
     /// The slow pages in a million if the page made only 1 or 10 calls, where that is fewer than it makes.
     pub(super) smaller_fan_outs: Vec<(u64, u64)>,
@@ -186,8 +186,9 @@ impl Drawing {
         self.smaller_fan_outs = [1, 10].into_iter().filter(|calls| *calls < page.calls).map(share).collect();
         let without = page.hedge_after.map(|_| Page { hedge_after: None, ..page }.load(self.now.seed, PAGES));
         self.unhedged = without.as_deref().map(|pages| percentile(pages, 99));
-        // The sample is the first load that meets a slow server, so it stays the same when hedging is turned on. If hedging
-        // makes things worse, it is the load at the 99th percentile, where the overload shows.
+        // Sample the first page load that hits a slow server, so that the sample stays the same when hedging is turned
+        // on. If hedging increases latency, sample the page load at the 99th percentile instead, which shows the
+        // overload.
         let p99 = percentile(&self.pages, 99);
         let sample = match self.unhedged {
             Some(unhedged) if unhedged < p99 => self.pages.iter().position(|page| page.time == p99),

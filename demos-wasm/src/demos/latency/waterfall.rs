@@ -6,12 +6,12 @@ use crate::put;
 use crate::view::Html;
 use crate::view::geometry::Tenths;
 
-/// The chart's area, in tenths of a unit.
+/// The left edge and, in the next three constants, the width, top and height of the chart, in tenths of a unit.
 const LEFT: i64 = 1_800;
 const WIDTH: u64 = 1_700;
 const TOP: i64 = 240;
 const HEIGHT: i64 = 900;
-/// The left edge and the side of the square in which the servers are drawn, in tenths of a unit.
+/// The left edge and the side length of the square in which the servers are drawn, in tenths of a unit.
 const SERVERS: (i64, i64) = (780, 900);
 /// The number of parallel calls that have a row.
 const ROWS: usize = 6;
@@ -90,7 +90,7 @@ fn rows(calls: &[Call]) -> &[Call] {
     &calls[first..first + ROWS]
 }
 
-/// Draws one dot for each server, in a square. Those that were slow are larger.
+/// Draws one dot for each server, in a square. Slow servers get larger dots.
 fn servers(calls: &[Call], html: &mut Html) {
     let count = i64::try_from(calls.len()).unwrap_or(1);
     let columns = (1..).find(|columns| columns * columns >= count).unwrap_or(1);

@@ -1,4 +1,4 @@
-//! The drawing: the servers with their crowns, beside lanes that show who acted as leader when.
+//! The drawing: the servers, with a crown on each leader, beside lanes that show when each server acted as leader.
 
 use super::node::{Algorithm, Message, Node, Role, holder};
 use super::{LeaderElection, believers, describe_leaders};
@@ -17,12 +17,12 @@ type View<'a> = Moment<'a, LeaderElection>;
 
 const PENCIL: Icon = Icon::filled("write", "M2 22l2-7L17 2l5 5L9 20z");
 
-/// A silence this long, in milliseconds, means that a follower has missed a heartbeat.
+/// The length of silence that means that a follower has missed a heartbeat, in milliseconds.
 const SILENCE: u64 = 130;
 
-/// A server began to act as leader, or stopped if the text is empty.
+/// A server began to act as leader. An empty text means that it stopped.
 const LEADS: &str = "leads";
-/// Several servers began to act as leader, or no longer do if the text is empty.
+/// Several servers began to act as leader at once. An empty text means that the overlap ended.
 const SPLIT: &str = "split";
 /// The lease expired in the store.
 const EXPIRED: &str = "expired";
@@ -313,7 +313,8 @@ fn outages(drawing: &mut Drawing, lanes: &mut Lanes, log: &EventLog<'_>, id: Nod
     }
 }
 
-/// Draws the bar of a term as leader, which is red wherever the leader's lease had expired. Returns its area, if it is visible.
+/// Draws a bar for one period of leadership, in red wherever the leader's lease had expired. Returns the bar's area, if
+/// it is visible.
 fn term(
     drawing: &mut Drawing,
     lanes: &mut Lanes,

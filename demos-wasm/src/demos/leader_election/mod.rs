@@ -65,7 +65,7 @@ fn agreed_leader(world: &World<Node>) -> Option<NodeId> {
     servers.all(|node| node.process.leader == Some(leader)).then_some(leader)
 }
 
-/// `S1 acts as leader`, `S1 and S3 act as leaders`.
+/// Describes the current leaders, such as `S1 acts as leader` or `S1 and S3 act as leaders`.
 fn describe_leaders(believers: &[NodeId]) -> String {
     match believers {
         [] => "No server acts as leader".to_owned(),

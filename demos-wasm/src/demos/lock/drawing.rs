@@ -30,7 +30,7 @@ pub(super) fn draw(rules: Rules, moment: &View<'_>) -> Scene {
     }
     history(&mut drawing, rules, moment);
     let blank = moment.drawing();
-    // A reply that has only just left would cover the tip of its write's arrow.
+    // Hide a reply that has only just been sent, because it would cover the tip of the write's arrow.
     let is_clear = |transit: &Transit<'_, Message>| {
         !matches!(
             (transit.message, transit.fate),
@@ -41,7 +41,7 @@ pub(super) fn draw(rules: Rules, moment: &View<'_>) -> Scene {
     drawing.into()
 }
 
-/// A position for the left client, mirrored for the right one.
+/// A position next to a client. The coordinates are given for the left client and mirrored for the right client.
 fn beside(drawing: &Drawing, client: NodeId, wide: (i64, i64), narrow: (i64, i64)) -> Point {
     let (x, y) = drawing.pick(wide, narrow);
     (if client == CLIENTS[0] { x } else { drawing.bounds().width - x }, y).into()
@@ -57,13 +57,13 @@ fn current_holder(moment: &View<'_>) -> Option<(NodeId, Revision)> {
     holder(store).and_then(|(client, token, _)| Some((NodeId::read(client)?, token)))
 }
 
-/// The order whose token and client are a fact's numbers from `index` on.
+/// Reads an order from a fact. The number at `index` is its token, and the next number is its client.
 fn order_in(fact: &Fact, index: usize) -> Option<Order> {
     let &[token, client] = fact.numbers.get(index..index + 2)? else { return None };
     Some(Order { till: NodeId(client.try_into().ok()?), token: Revision(token.try_into().ok()?) })
 }
 
-/// The end of an order file.
+/// The newest orders in an order file, and the file's total length.
 struct Contents {
     newest: Vec<Order>,
     length: usize,
@@ -74,7 +74,7 @@ impl Contents {
         Self { newest: orders[orders.len().saturating_sub(ORDERS_SHOWN)..].to_vec(), length: orders.len() }
     }
 
-    /// The copy that a client made with its current token.
+    /// The copy of the file that a client read with its current token.
     fn copy(moment: &View<'_>, client: NodeId, token: Revision) -> Option<Self> {
         let read = moment.log.facts_of(READ).rfind(|fact| fact.node == client)?;
         let newest: Vec<Order> =
@@ -82,7 +82,7 @@ impl Contents {
         (newest.last()?.token == token).then_some(Self { newest, length: read.number(0).try_into().ok()? })
     }
 
-    /// The file as a card. A large one names its products.
+    /// Draws the file as a card. A large card includes the product names.
     fn token(&self, drawing: &Drawing, is_large: bool) -> Token {
         let older = self.length - self.newest.len();
         let note = match self.length {
@@ -115,7 +115,7 @@ fn order(drawing: &Drawing, order: Order, is_large: bool, is_crowded: bool) -> T
     token.color(drawing.color_of(order.till))
 }
 
-/// A file on its way to Storage, with its fencing token if Storage checks it.
+/// Draws a file that is being sent to Storage, with its fencing token if fencing is on.
 fn write(drawing: &Drawing, rules: Rules, contents: &Contents, token: Revision) -> Token {
     let file = contents.token(drawing, false);
     if rules.fencing { Token::row([file, Token::chip(token.to_string())]).gap(2) } else { file }
@@ -246,7 +246,7 @@ fn client(drawing: &mut Drawing, rules: Rules, moment: &View<'_>, id: NodeId) {
     }
 }
 
-/// Keeps a client's latest write on its wire, with its outcome.
+/// Draws a client's latest write on the client's wire, with its outcome.
 fn past_write(drawing: &mut Drawing, moment: &View<'_>, fact: &Fact, token: Token) {
     let id = fact.node;
     let (from, to) = file_wire(drawing, id);
@@ -275,7 +275,7 @@ fn past_write(drawing: &mut Drawing, moment: &View<'_>, fact: &Fact, token: Toke
     drawing.put(outcome.bold(), beside(drawing, id, (250, 236), (50, 248)));
 }
 
-/// Each client's leases, pauses, reads, and writes.
+/// Draws the timeline of each client's leases, pauses, reads, and writes.
 fn history(drawing: &mut Drawing, rules: Rules, moment: &View<'_>) {
     let log = &moment.log;
     let origin = log.facts_of(HOLDER).next().map_or(0, |fact| fact.at.0);

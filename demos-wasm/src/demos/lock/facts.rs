@@ -4,17 +4,17 @@ use super::node::{Message, Node, Phase, holder};
 use crate::scene::Fact;
 use crate::sim::{Action, Change, NodeId, World};
 
-/// The lock changed hands. The text is the holder, and the number is the token.
+/// The lock's holder changed. The text is the new holder, and the number is the token.
 pub(super) const HOLDER: &str = "holder";
 /// A client's lease expired. The number is its token.
 pub(super) const EXPIRED: &str = "expired";
-/// A client read the file and added its order. The numbers are the length of its copy, and then the token and the client of each of
-/// the last orders, newest first.
+/// A client read the file and added its order. The numbers are the length of the client's copy, followed by the token
+/// and the client of each recent order, newest first.
 pub(super) const READ: &str = "read";
 /// A client checked its lease. The number is 1 if the lease was still valid.
 pub(super) const CHECKED: &str = "checked";
-/// A client's write reached Storage. The numbers are its token, the highest token, and the token and client of an order that it
-/// erased. The text is the outcome.
+/// A client's write reached Storage. The numbers are the write's token, the highest token seen, and the token and
+/// client of an order that the write erased. The text is the outcome.
 pub(super) const WRITE: &str = "write";
 pub(super) const SAVED: &str = "saved";
 pub(super) const REJECTED: &str = "rejected";

@@ -2,16 +2,17 @@
 
 use crate::scene::Fact;
 
-/// The time for which a state lasted, in milliseconds.
+/// A period during which a state lasted. Times are in milliseconds.
 pub(crate) struct Interval<'a> {
     pub(crate) from: u64,
-    /// `None` while the state lasts.
+    /// The end time; `None` if the interval hasn't ended.
     pub(crate) to: Option<u64>,
-    /// The fact that began it.
+    /// The fact that began the interval.
     pub(crate) fact: &'a Fact,
 }
 
-/// Reads facts as changes of one state: each ends the previous interval, and begins a new one unless its text is empty.
+/// Converts a sequence of state changes to intervals. Each fact ends the previous interval, and begins a new interval
+/// unless the fact's text is empty.
 pub(crate) fn intervals<'a>(changes: impl Iterator<Item = &'a Fact>) -> Vec<Interval<'a>> {
     let mut intervals: Vec<Interval<'a>> = Vec::new();
     for fact in changes {

@@ -7,7 +7,8 @@ use crate::sim::{Intervention, NodeId};
 /// The time that the lanes show, in milliseconds.
 const SPAN: u64 = 820;
 
-/// A window of time that follows the present. Labels that have no room are omitted, so add the important ones first.
+/// A timeline that scrolls to keep the current time in view. Labels that don't fit are omitted, so add the important
+/// labels first.
 pub(crate) struct Lanes {
     left: i64,
     right: i64,
@@ -19,13 +20,13 @@ pub(crate) struct Lanes {
 }
 
 impl Lanes {
-    /// Lanes between two horizontal positions, which begin no earlier than the time `origin`.
+    /// Creates lanes that extend from `left` to `right`. The time axis begins no earlier than `origin`.
     pub(crate) fn new((left, right): (i64, i64), thickness: i64, origin: u64, now: u64) -> Self {
         let start = origin.max(now.saturating_sub(SPAN * 86 / 100));
         Self { left, right, thickness, start, now, labels: Vec::new() }
     }
 
-    /// The position of a time, unless it has left the window.
+    /// The x coordinate of a time; `None` if that time has scrolled out of view.
     pub(crate) fn x(&self, time: u64) -> Option<i64> {
         let share = i64::try_from(time.checked_sub(self.start)? * 1_000 / SPAN).ok()?;
         Some(self.left + (self.right - self.left) * share.min(1_000) / 1_000)
@@ -37,7 +38,7 @@ impl Lanes {
         Some(Rect::new(left, y - self.thickness / 2, (right - left).max(6), self.thickness))
     }
 
-    /// Draws a node's name and lane, with its crashes and pauses. Returns their areas and names.
+    /// Draws a node's name and lane, with its crashes and pauses. Returns the area and name of each crash and pause.
     pub(crate) fn lane(
         &mut self,
         drawing: &mut Drawing,
@@ -73,7 +74,7 @@ impl Lanes {
         }
     }
 
-    /// Writes a label if there is room, and returns whether there was.
+    /// Writes a label if there is room, and returns whether it was written.
     pub(crate) fn label(&mut self, drawing: &mut Drawing, label: Token, at: impl Into<Point>) -> bool {
         let ((width, height), at) = (drawing.size_of(&label), at.into());
         let at = Point { x: at.x.min(drawing.bounds().right() - width / 2 - 2), ..at };
@@ -100,7 +101,7 @@ impl Lanes {
         }
     }
 
-    /// Marks the times at which the network broke and healed.
+    /// Marks the times at which network faults began and were healed.
     pub(crate) fn network_faults(&mut self, drawing: &mut Drawing, log: &EventLog<'_>, extent: (i64, i64)) {
         for event in log.interventions() {
             let label = match event.what {

@@ -92,7 +92,7 @@ pub enum Phase {
 pub enum Node {
     /// The lock service.
     Lock(Rules, Store),
-    /// The file.
+    /// The storage service that holds the order file.
     File(Rules, File),
     /// A client.
     Till(Rules, Till),
@@ -121,7 +121,7 @@ pub struct Till {
 }
 
 impl Rules {
-    /// The phrase ` with token 2`, or nothing while fencing is off and tokens play no part.
+    /// A phrase such as ` with token 2`; empty if fencing is off, because tokens then have no effect.
     pub(super) fn with_token(self, token: impl std::fmt::Display) -> String {
         if self.fencing { format!(" with token {token}") } else { String::new() }
     }

@@ -3,7 +3,7 @@
 use crate::parts::store::Revision;
 use crate::scene::drawing::Icon;
 
-/// The shop's best seller.
+/// The icon of the lamp, the shop's main product.
 pub(crate) const LAMP: Icon = Icon::filled("lamp", "M7.5 1h9l4.5 12h-7.8v7H18v3H6v-3h4.8v-7H3z");
 
 const PRODUCTS: [(&str, Icon); 7] = [
@@ -16,7 +16,7 @@ const PRODUCTS: [(&str, Icon); 7] = [
     ("shelf", Icon::filled("shelf", "M3 1h18v22H3zM6 4v6.5h12V4zM6 13.5V20h12v-6.5z")),
 ];
 
-/// The name and picture of the product in the order with this token. Tokens grow in steps of two.
+/// The name and icon of the product in the order with this token. Tokens increase in steps of two.
 pub(super) fn product(token: Revision) -> (&'static str, Icon) {
     PRODUCTS[token.0 as usize / 2 % PRODUCTS.len()]
 }

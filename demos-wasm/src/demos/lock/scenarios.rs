@@ -353,7 +353,7 @@ pub(super) const MISSIONS: &[MissionOf<Lock>] = &[
     },
 ];
 
-/// Mentions a token only while fencing is on.
+/// A phrase that names the token; empty if fencing is off.
 fn with_token(now: &NowOf<'_, Lock>, token: impl std::fmt::Display) -> String {
     let (Node::Lock(rules, _) | Node::File(rules, _) | Node::Till(rules, _)) = &now.world.node(FILE).process;
     rules.with_token(token)

@@ -4,7 +4,7 @@ use super::node::{Ballot, Message, Node, Value};
 use crate::scene::{EventLog, Fact};
 use crate::sim::{Change, NodeId, World};
 
-// The numbers of each fact are a ballot's round and proposer, and a value or zero.
+// The numbers of each fact are the ballot's round, the ballot's proposer, and a value (zero if there is none).
 /// A proposer began phase 1 with the value that it wants.
 const BEGAN: &str = "began";
 /// An acceptor promised, and reported the value that it had accepted.
@@ -15,7 +15,7 @@ const COUNTED: &str = "counted";
 const PROPOSED: &str = "proposed";
 /// An acceptor accepted a value.
 const ACCEPTED: &str = "accepted";
-/// An acceptor rejected a value, or a prepare request if there is none.
+/// An acceptor rejected a request: an accept request if the fact has a value, and otherwise a prepare request.
 const REJECTED: &str = "rejected";
 
 /// The facts of one step. A server's messages to itself never enter the network, so their effects are read from its state.
@@ -66,7 +66,7 @@ fn value(fact: &Fact) -> Option<Value> {
 /// The events of one ballot.
 pub(super) struct History<'a> {
     pub(super) ballot: Ballot,
-    /// The value that its proposer was asked for.
+    /// The value that the ballot's proposer was asked to propose.
     pub(super) wanted: Value,
     facts: Vec<&'a Fact>,
 }
@@ -92,7 +92,7 @@ impl<'a> History<'a> {
         self.facts.iter().filter(move |fact| fact.kind == kind && fact.node == node).map(|fact| value(fact))
     }
 
-    /// The value of phase 2, once it has begun.
+    /// The value proposed in phase 2; `None` before that phase begins.
     pub(super) fn proposed(&self) -> Option<Value> {
         self.values(PROPOSED, self.ballot.proposer).next()?
     }

@@ -9,7 +9,7 @@ use crate::sim::{Effects, Event, NodeId, Process};
 /// A value that the servers can agree on.
 pub type Value = char;
 
-/// The display name of a value: the customer who gets the last lamp. Links keep the letter.
+/// The display name of a value, which is the customer who gets the last lamp. Links use the value's letter instead.
 pub(super) fn name(value: Value) -> &'static str {
     match value {
         'a' => "Ann",
@@ -136,7 +136,7 @@ impl Node {
         self.attempt.as_ref().map(|attempt| (attempt.ballot, attempt.value))
     }
 
-    /// The value that it was asked to propose, until it learns the result.
+    /// The value that the server was asked to propose; `None` once it has learned the result.
     pub(super) fn requested(&self) -> Option<Value> {
         self.requested
     }
@@ -161,7 +161,7 @@ impl Node {
         out.set_timer((), if self.rules.backoff { RETRY_AFTER } else { shortest..=shortest });
     }
 
-    /// Phases 1b and 2b.
+    /// Handles a prepare or accept request as an acceptor (phases 1b and 2b).
     fn accept(&mut self, from: NodeId, message: Message, out: &mut Effects<Self>) {
         let (Message::Prepare(ballot) | Message::Accept(ballot, _)) = message else { return };
         let promised = self.disk.promised;
@@ -194,7 +194,7 @@ impl Node {
         out.send(from, Message::Promise(ballot, self.disk.accepted));
     }
 
-    /// Phase 2a, once a majority has promised.
+    /// Counts a promise, and starts phase 2a once a majority has promised.
     fn count_promise(&mut self, from: NodeId, accepted: Option<(Ballot, Value)>, out: &mut Effects<Self>) {
         let Some(attempt) = &mut self.attempt else { return };
         attempt.highest = attempt.highest.max(accepted);

@@ -10,7 +10,7 @@ use crate::sim::{Action, Change, MessageId, NodeId, World};
 pub struct Trees {
     /// The replica that started the comparison, and its peer.
     pub servers: [NodeId; 2],
-    /// From the root down: ranges of orders, with each replica’s hash.
+    /// For each level from the root down, the compared ranges of orders, with each replica's hash.
     pub levels: Vec<Vec<(Part, [u64; 2])>>,
 }
 
@@ -19,20 +19,21 @@ pub struct Trees {
 struct Round {
     message: MessageId,
     trees: Trees,
-    /// The newest entries that either replica had when it began.
+    /// The newest entries that either replica had when the comparison began.
     owed: BTreeMap<u16, Entry>,
     is_drawn: bool,
 }
 
-/// All comparisons. One that loses a message, or during which a disk is replaced, guarantees nothing.
+/// All Merkle tree comparisons. A comparison guarantees nothing if one of its messages is lost or a disk is replaced
+/// while it runs.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Comparisons {
     rounds: Vec<Round>,
     /// The latest comparison that found a difference.
     pub drawn: Option<Trees>,
-    /// Whether that comparison has ended and another has begun.
+    /// Whether the comparison in `drawn` has ended and another has begun.
     pub is_past: bool,
-    /// A complete comparison left a replica out of date.
+    /// The violation message if a completed comparison left a replica out of date.
     pub unequal: Option<String>,
 }
 
@@ -78,7 +79,7 @@ impl Comparisons {
             round.trees.levels.push(sums.iter().map(|&(part, sum)| (part, both(part, sum))).collect());
             round.is_drawn |= round.trees.levels.len() == 1 && !change.sent.is_empty() && !self.is_drawing();
         } else {
-            // Of two concurrent comparisons, show the one that reaches the leaves.
+            // If two comparisons are concurrent, show the one that reaches the leaves.
             self.rounds.iter_mut().for_each(|other| other.is_drawn = false);
             round.is_drawn = true;
         }

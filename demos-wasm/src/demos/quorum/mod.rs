@@ -53,7 +53,7 @@ pub struct Quorum {
 }
 
 choices! {
-    /// When the scene shows the hashes that replicas compare.
+    /// The setting that controls when the scene shows the hashes that replicas compare.
     enum TreesShown {
         /// Never.
         Hidden = "hidden",
@@ -65,11 +65,11 @@ choices! {
 }
 
 choices! {
-    /// When a read repairs stale replicas.
+    /// The point at which a read repairs stale replicas.
     enum Repair {
-        /// In the background, after it returns.
+        /// In the background, after the read returns.
         Later = "later",
-        /// Before it returns.
+        /// Before the read returns.
         First = "first",
     }
 }

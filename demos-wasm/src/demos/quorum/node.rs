@@ -32,7 +32,7 @@ const BRANCHES: u16 = 4;
 pub enum Address {
     /// The initial address of every order.
     Home,
-    /// The other address.
+    /// The alternative delivery address.
     Office,
 }
 
@@ -46,7 +46,7 @@ impl Address {
     }
 }
 
-/// Completes the phrase “the order goes”.
+/// Formats the address as the end of the phrase “the order goes …”.
 impl fmt::Display for Address {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(if *self == Self::Home { "home" } else { "to the office" })
@@ -77,7 +77,7 @@ impl Entry {
     }
 }
 
-/// A range of keys: the first order and the length.
+/// A range of keys, given as the first order number and the length.
 pub type Part = (u16, u16);
 
 /// A message between nodes. Clients number their requests; 0 marks a background repair.
@@ -92,7 +92,7 @@ pub enum Message {
     Put(u32, u16, Entry, Option<NodeId>),
     /// Acknowledges a write.
     Stored(u32, u16, Entry),
-    /// The number of hashes compared so far, and the next ones.
+    /// The number of hashes compared so far, and the next hashes to compare.
     Compare(usize, Vec<(Part, u64)>),
     /// The number of hashes compared, and the entries that differ.
     Differ(usize, Vec<(u16, Entry)>),
@@ -114,7 +114,7 @@ pub struct Reply {
     pub command: Command,
     /// The address read or written.
     pub entry: Entry,
-    /// The replicas in its quorum.
+    /// The replicas in the request's quorum.
     pub servers: BTreeSet<NodeId>,
 }
 
@@ -136,7 +136,7 @@ pub struct Rules {
 pub struct Disk {
     /// The addresses that have been changed, by order number.
     pub entries: BTreeMap<u16, Entry>,
-    /// The keys that it stores on behalf of other replicas.
+    /// The keys that the node stores on behalf of other replicas, for hinted handoff.
     pub hints: BTreeSet<(NodeId, u16)>,
     /// On a client: the number of requests so far.
     pub asked: u32,
@@ -155,7 +155,7 @@ pub struct Operation {
 }
 
 impl Operation {
-    /// Whether it is still collecting its read quorum.
+    /// Whether the operation is still collecting its read quorum.
     pub(super) fn is_reading(&self) -> bool {
         self.entry.is_none() && !self.is_answered
     }
@@ -173,11 +173,12 @@ pub struct Node {
     pub rules: Rules,
     /// Whether the node is a client.
     pub is_customer: bool,
-    /// Whether it is the [`HELPER`], which owns no keys.
+    /// Whether the node is the [`HELPER`], which owns no keys.
     pub is_helper: bool,
     /// The node's stored state.
     pub disk: Disk,
-    /// On a replica: the numbers of hashes and of differences in the last comparison that found any.
+    /// On a replica: the number of hashes compared and the number of differences found, for the last comparison that
+    /// found a difference.
     pub compared: Option<(usize, usize)>,
     /// On a client: the request in progress.
     pub operation: Option<Operation>,
@@ -186,7 +187,7 @@ pub struct Node {
 }
 
 impl Node {
-    /// A node that has never run.
+    /// Creates a node in its initial state.
     pub fn new(rules: Rules, is_customer: bool) -> Self {
         Self {
             rules,
@@ -237,7 +238,8 @@ impl Node {
         self.send_requests(false, out);
     }
 
-    /// Sends the request to the replicas that haven’t responded. After a timeout, a sloppy quorum also uses the fallback.
+    /// Sends the request to the replicas that haven't responded. After a timeout, a sloppy quorum also includes the
+    /// fallback node.
     fn send_requests(&self, is_missed: bool, out: &mut Effects<Self>) {
         let Some(Operation { command: Command { order, .. }, found, entry, stored, .. }) = &self.operation
         else {
@@ -350,7 +352,7 @@ impl Node {
         }
     }
 
-    /// Descends into the ranges whose hashes differ. At a leaf, it sends the entry itself.
+    /// Descends into the ranges whose hashes differ. At a leaf, sends the entry instead of a hash.
     fn compare(&self, from: NodeId, compared: usize, theirs: Vec<(Part, u64)>, out: &mut Effects<Self>) {
         let compared = compared + theirs.len();
         let (mut parts, mut entries) = (Vec::new(), Vec::new());
@@ -372,7 +374,7 @@ impl Node {
         }
     }
 
-    /// Stores the newer entries, and replies with its own where the sender’s are older.
+    /// Stores the sender's newer entries, and replies with the local entries that are newer than the sender's.
     fn reconcile(
         &mut self,
         from: NodeId,
@@ -444,7 +446,7 @@ impl Process for Node {
                 Message::Stored(number, ..) if number == self.disk.asked => self.count_stored(from, out),
                 Message::Compare(compared, theirs) => self.compare(from, compared, theirs, out),
                 Message::Differ(compared, theirs) => self.reconcile(from, compared, theirs, out),
-                // Responses to earlier requests.
+                // Ignore responses to earlier requests.
                 Message::Got(..) | Message::Stored(..) => {}
             },
         }

@@ -1,4 +1,5 @@
-//! Records each read and write in the event log, so that the scene can show its quorum after it has ended.
+//! Records each read and write in the event log, so that the scene can show an operation's quorum after the operation
+//! has ended.
 
 use super::node::{Entry, Message, Node};
 use crate::scene::{EventLog, Fact};
@@ -8,7 +9,7 @@ use crate::sim::{Change, NodeId, World};
 const BEGAN: &str = "began";
 /// A replica responded to a read. The numbers are the version and the replica; the text is the value.
 const RETURNED: &str = "returned";
-/// A replica acknowledged a write or a blocking read repair, with the same contents as [`RETURNED`].
+/// A replica acknowledged a write or a blocking read repair. The numbers and the text are as for [`RETURNED`].
 const STORED: &str = "stored";
 /// An operation completed. The numbers are the version and the order; the text is the address.
 const COMPLETED: &str = "completed";
@@ -52,9 +53,9 @@ pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Vec<Fact> {
 /// A past or current operation.
 pub(super) struct Logged<'a> {
     began: &'a Fact,
-    /// The responses and the completion.
+    /// The facts that record the operation's responses and its completion.
     events: Vec<&'a Fact>,
-    /// Whether it returned an older version than an operation that had completed before it began.
+    /// Whether this operation returned an older version than another operation that completed before this one began.
     pub(super) is_stale: bool,
 }
 
@@ -83,7 +84,7 @@ impl<'a> Logged<'a> {
         self.began.node
     }
 
-    /// Whether it is the read with which its client starts, rather than one that was requested.
+    /// Whether the operation is a client's automatic initial read.
     pub(super) fn is_initial(&self) -> bool {
         self.began.at.0 == 0
     }
@@ -96,7 +97,7 @@ impl<'a> Logged<'a> {
         !self.began.text.is_empty()
     }
 
-    /// The address that it returned or wrote, once it has completed.
+    /// The address that the operation read or wrote; `None` until it completes.
     pub(super) fn result(&self) -> Option<&'a str> {
         self.events.iter().copied().find(|fact| fact.kind == COMPLETED).map(|fact| fact.text.as_str())
     }
@@ -111,7 +112,7 @@ impl<'a> Logged<'a> {
         self.response(STORED, replica)
     }
 
-    /// The first `size` replicas that responded to it.
+    /// The first `size` replicas that responded to the operation.
     pub(super) fn quorum(&self, size: usize) -> Vec<NodeId> {
         let kind = if self.is_write() { STORED } else { RETURNED };
         let mut replicas = Vec::new();

@@ -19,12 +19,12 @@ fn address(now: &NowOf<'_, Quorum>, server: NodeId) -> Address {
     now.world.node(server).process.entry(1).address
 }
 
-/// Both clients have sent their first read.
+/// Whether both clients have sent their first read.
 fn has_begun(now: &NowOf<'_, Quorum>) -> bool {
     [ANN, BEN].iter().all(|&id| now.world.flights().iter().any(|flight| flight.from == id))
 }
 
-/// Both clients have a result.
+/// Whether both clients have a result.
 fn settled(now: &NowOf<'_, Quorum>) -> bool {
     told(now, ANN).is_some() && told(now, BEN).is_some()
 }
@@ -97,7 +97,8 @@ const READS_TWICE: &[CueOf<Quorum>] = &[
         },
     },
     Cue { when: |_| true, act: |now| delay_read(now, S3), say: |_| String::new() },
-    // The worst case for blocking read repair: it reaches only the W replicas that it must wait for.
+    // This is the worst case for blocking read repair: the repair reaches only the W replicas that the read must wait
+    // for.
     Cue {
         when: |now| !rules(now).repair_first || !delay_repairs(now, &OWNERS).is_empty(),
         act: |now| delay_repairs(now, &OWNERS[rules(now).write..]),
@@ -126,7 +127,8 @@ const READS_TWICE: &[CueOf<Quorum>] = &[
     },
 ];
 
-/// Whether Ben’s second read can return an older value. “No” is right only if the options guarantee it.
+/// Judges whether Ben's second read can return an older value. “No” is correct only if the options rule out an older
+/// value.
 fn judge_second_read(now: &NowOf<'_, Quorum>) -> Judgement {
     let Rules { read, write, repair_first, strict } = rules(now);
     let (_, quorum) = bens_read(now);
@@ -278,7 +280,8 @@ const SLOPPY_QUORUM: ScenarioOf<Quorum> = Scenario {
     ..scenario("substitute", "Sloppy quorum and hinted handoff")
 };
 
-/// The numbers of hashes and of differences in the recent comparison that found the most.
+/// The number of hashes compared and the number of differences found, for the recent comparison that found the most
+/// differences.
 fn compared(now: &NowOf<'_, Quorum>) -> Option<(usize, usize)> {
     now.world.servers().filter_map(|id| now.world.node(id).process.compared).max_by_key(|(_, found)| *found)
 }
@@ -354,7 +357,7 @@ const CHECKSUMS: ScenarioOf<Quorum> = Scenario {
     ..scenario("one-in-a-thousand", "Anti-entropy with Merkle trees")
 };
 
-/// The replicas on which order 1 goes to the office.
+/// The replicas that store the office as the address of order 1.
 fn updated(now: &NowOf<'_, Quorum>) -> Vec<NodeId> {
     OWNERS
         .into_iter()

@@ -94,7 +94,8 @@ fn wires(drawing: &mut Drawing, layout: Layout) {
     }
 }
 
-/// Whether a message still matters. The reads of an operation that has moved on would only distract.
+/// Whether a message should be drawn. Read requests and responses are hidden once their operation's read phase has
+/// ended, because they would be distracting.
 fn is_current(moment: &View<'_>, transit: &Transit<'_, Message>) -> bool {
     let (client, number) = match transit.message {
         Message::Get(number, _) => (transit.from, number),
@@ -177,7 +178,7 @@ fn merkle_trees(drawing: &mut Drawing, shown: TreesShown, moment: &View<'_>) {
     }
 }
 
-/// Outlines the quorum of one of the completed operations that are shown, and draws its result.
+/// Outlines the quorum of one completed operation in `shown`, and draws the operation's result.
 fn quorum(
     drawing: &mut Drawing,
     (layout, rules): (Layout, Rules),

@@ -15,19 +15,20 @@ type Done = (Entry, BTreeSet<NodeId>);
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Seen {
     history: History,
-    /// Each client’s operation in the history, and the latest write to that order that was acknowledged before it began.
+    /// For each client, its latest operation in the history, and the latest write to the same order that was
+    /// acknowledged before the operation began.
     latest: BTreeMap<NodeId, (usize, Option<Done>)>,
     /// The latest acknowledged write to each order.
     done: BTreeMap<u16, Done>,
     /// The newest version of each order that each client has read.
     newest: BTreeMap<(NodeId, u16), Entry>,
-    /// A read quorum did not overlap an earlier write quorum.
+    /// The violation message if a read quorum did not overlap an earlier write quorum.
     pub apart: Option<String>,
-    /// A client read an older version than before.
+    /// The violation message if a client read an older version than it had read before.
     pub older: Option<String>,
-    /// The history is not linearizable.
+    /// The violation message if the history is not linearizable.
     pub wrong: Option<String>,
-    /// Too many operations are pending to decide linearizability.
+    /// Whether too many operations are pending to decide linearizability.
     pub is_undecided: bool,
     /// The Merkle tree comparisons.
     pub comparisons: Comparisons,

@@ -1,4 +1,4 @@
-//! Merkle trees: the shape of one, or the hashes that two replicas have compared, level by level.
+//! Draws Merkle trees: either the shape of a tree, or the hashes that two replicas have compared, level by level.
 
 use super::comparisons::Trees;
 use super::node::Part;
@@ -19,7 +19,7 @@ fn column(area: Rect, index: i64, count: i64) -> i64 {
     area.x + area.width * (2 * index + 1) / (2 * count.max(1))
 }
 
-/// The top three levels of the tree that every replica keeps, above the addresses that it covers.
+/// Draws the top three levels of a replica's Merkle tree, above the addresses that the tree covers.
 pub(super) fn outline(drawing: &mut Drawing, area: Rect) {
     let row = |index: i64| area.y + 14 + (area.height - 30) * index / 4;
     let hash = |text: &str| Token::chip(text).color(Color::Gray).style(Style::Outline);
@@ -40,7 +40,7 @@ pub(super) fn outline(drawing: &mut Drawing, area: Rect) {
     drawing.describe("Each replica’s hash tree has a root hash, 4 hashes below it, 16 below those, and so on down to 1,024 addresses");
 }
 
-/// The pairs of hashes that were compared. The search descends only below a pair that differs.
+/// Draws the pairs of hashes that were compared. A comparison descends only below a pair that differs.
 pub(super) fn compared(drawing: &mut Drawing, area: Rect, Trees { servers: [one, other], levels }: &Trees) {
     let pitch = (area.height - 26) / 6;
     let ranges_width = drawing.pick(86, 70);
@@ -74,7 +74,8 @@ pub(super) fn compared(drawing: &mut Drawing, area: Rect, Trees { servers: [one,
         .describe(format!("The hash trees of {one} and {other} differ for orders {}", path.join(", then ")));
 }
 
-/// Two hashes, shortened to a byte in which they differ. A crowded level has room only for the result.
+/// A token that compares two hashes, each shortened to a byte in which they differ. On a crowded level, it shows only
+/// `=` or `≠`.
 fn pair([one, other]: [u64; 2], is_crowded: bool) -> Token {
     let shift = (one ^ other).trailing_zeros() % 64 / 8 * 8;
     let (sign, style) = if one == other { ("=", Style::Outline) } else { ("≠", Style::Solid) };

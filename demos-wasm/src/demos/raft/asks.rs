@@ -97,7 +97,7 @@ pub(super) fn available_requests(
         .map(|(ask, label)| (ask, label.to_owned()))
         .to_vec();
     }
-    // One tool sends a write from a client or straight to a server, so it needs one name.
+    // The same tool sends a write from a client or directly to a server, so both requests need the same label.
     let label = if world.ids().any(NodeId::is_client) { "Write x" } else { "Client write" };
     let mut available_requests = vec![(WRITE, label.to_owned())];
     let Some(server) = world.node(node).process.server().filter(|server| server.is_leader()) else {

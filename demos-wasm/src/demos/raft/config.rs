@@ -37,7 +37,7 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// Raft as published.
+    /// All safety rules enabled, as in the published algorithm.
     pub const ALL: Self = Self {
         one_vote_per_term: true,
         vote_is_durable: true,
@@ -99,7 +99,7 @@ choices! {
 pub struct Config {
     /// The total number of servers, including those that are not members.
     pub servers: u8,
-    /// The configuration before the first entry.
+    /// The cluster configuration that applies before the first log entry.
     pub first_configuration: Configuration,
     /// The range from which election timeouts are drawn (§5.2).
     pub election_timeout: RangeInclusive<u64>,

@@ -174,7 +174,7 @@ impl Server {
         }
     }
 
-    /// Figure 2, "RequestVote RPC", receiver implementation.
+    /// Handles a vote request (figure 2, "RequestVote RPC", receiver implementation).
     pub(super) fn receive_request_vote(&mut self, from: NodeId, term: Term, last: LastEntry, out: &mut Out) {
         let granted = self.grants_vote(from, term, last);
         if granted {

@@ -23,7 +23,7 @@ use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node, Nod
 use crate::view::diagram::Lane;
 use crate::view::node_view::{MessageView, NodeView};
 
-/// Stands for any of the three demos in type parameters: they share their process and ghost state.
+/// Represents any of the three Raft demos in type parameters. They all have the same process and ghost state.
 pub(super) type Raft = RaftElection;
 
 /// The parts that differ among the Raft demos.
@@ -44,11 +44,11 @@ pub trait Subject: Clone + Sync + 'static {
     const HINTS: &'static [Hint];
     /// Whether configurations are shown and can be changed.
     const MEMBERSHIP: bool;
-    /// The option that free play offers.
+    /// The option that readers can change in free play.
     const MAIN_OPTION: Option<&'static str> = None;
 }
 
-/// Elections and the log that they protect.
+/// The Raft demo about elections and how they protect the log.
 #[derive(Debug, Clone)]
 pub struct Election;
 /// Replication, commitment, clients, and reads.

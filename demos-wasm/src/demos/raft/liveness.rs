@@ -7,11 +7,12 @@ use super::safety::{GhostState, acting_leader};
 use crate::figure::Liveness;
 use crate::sim::{Intervention, Link, World};
 
-/// The time bound, as a multiple of the longest election timeout. Half of it is allowed for the election, which may need several
-/// attempts because of split votes.
+/// The time bound of the liveness property, as a multiple of the longest election timeout. Half of the bound is allowed
+/// for the election, which may need several attempts because of split votes.
 const TIMEOUTS: u64 = 24;
 
-/// The property for a cluster connected by links like `link`, or `None` where Raft does not promise progress.
+/// The liveness property for a cluster whose links are like `link`; `None` if Raft does not guarantee progress with
+/// these settings.
 pub(super) fn property(
     config: &Config,
     link: &Link,
@@ -36,7 +37,8 @@ pub(super) fn property(
     })
 }
 
-/// `earlier` is the number of operations that had been requested when the faults stopped.
+/// Describes the first unmet condition of the liveness property, if any. `earlier` is the number of operations that had
+/// been requested when the faults stopped.
 fn unmet(world: &World<Member>, ghost: &GhostState, earlier: u64) -> Option<String> {
     let Some(leader) = acting_leader(world).and_then(|id| world.node(id).process.server()) else {
         return Some("there is no leader".to_owned());

@@ -1,4 +1,5 @@
-//! The options of the three Raft demos. Each demo offers a subset of them, so they are constants and not the fields of one struct.
+//! The options of the three Raft demos. Each demo offers a different subset, so the options are constants instead of
+//! fields of one struct.
 
 use super::config::{Additions, Config, Reads, Rules, Transition};
 use super::configuration::{Configuration, Servers};
@@ -150,12 +151,12 @@ pub(super) const LABELS: &[OptionLabel] = &[
     SNAPSHOT.label("Snapshot threshold"),
 ];
 
-/// The value of an option, or its default in a demo that does not offer it.
+/// The value of an option, or its default if the demo does not offer the option.
 pub(super) fn read<T: OptionValue>(values: &Values, spec: OptionSpec) -> T {
     T::from_number(values.find(spec.name).unwrap_or(spec.kind.default()))
 }
 
-/// The number of clients. Only `raft-log` has any.
+/// The number of clients. Only `raft-log` has clients.
 pub(super) fn clients(values: &Values) -> u8 {
     values.find(CLIENTS.name).map_or(0, u8::from_number)
 }

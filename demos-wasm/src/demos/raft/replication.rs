@@ -73,7 +73,7 @@ impl Server {
         matches!(self.role, Role::Follower { leader: Some(leader) } if leader == id)
     }
 
-    /// Figure 2, "AppendEntries RPC", receiver implementation.
+    /// Handles entries from a leader (figure 2, "AppendEntries RPC", receiver implementation).
     pub(super) fn receive_entries(&mut self, from: NodeId, sent: &Entries, out: &mut Out) {
         let is_known = self.has_leader(from);
         let is_current = self.accept_leader(from, sent.term, out);
@@ -88,7 +88,7 @@ impl Server {
         self.respond_to_leader(from, agreement, sent.round, out);
     }
 
-    /// Figure 13, receiver implementation.
+    /// Handles a snapshot from a leader (figure 13, receiver implementation).
     pub(super) fn receive_snapshot(
         &mut self,
         from: NodeId,
@@ -116,7 +116,7 @@ impl Server {
         out.send(to, Message::Appended { term: self.term(), agreement, round });
     }
 
-    /// Figure 2, "AppendEntries RPC", receiver implementation, 2 to 5.
+    /// Checks and stores a leader's entries (figure 2, "AppendEntries RPC", receiver implementation, steps 2 to 5).
     fn accept_entries(&mut self, from: NodeId, sent: &Entries, out: &mut Out) -> Agreement {
         let Entries { prev_log_index, prev_log_term, ref entries, leader_commit, .. } = *sent;
         let (last_index, base) = (self.log().last_index(), self.log().base_index());

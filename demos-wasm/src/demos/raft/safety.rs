@@ -55,7 +55,7 @@ pub enum Breach {
     },
     /// A violation of [`Property::LogMatching`].
     Mismatch {
-        /// One of the servers.
+        /// One of the two servers whose logs differ.
         one: NodeId,
         /// The other server.
         other: NodeId,
@@ -111,7 +111,7 @@ impl Breach {
 pub struct Committed {
     /// The first entry committed at its index.
     pub entry: Entry,
-    /// The term of the server that committed it.
+    /// The term of the server that committed the entry.
     pub term: Term,
     /// A fingerprint of the state after applying this entry and all earlier ones.
     state: u64,

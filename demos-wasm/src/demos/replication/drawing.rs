@@ -15,7 +15,7 @@ use crate::sim::{MessageId, NodeId, TimerId};
 /// The number of orders shown per replica.
 const SLOTS: usize = 3;
 
-/// An instant of a run, with the orders that are worth showing.
+/// An instant of a run, with the orders to draw.
 struct View<'a, 'b> {
     moment: &'b Moment<'a, Replication>,
     way: Way,
@@ -80,20 +80,20 @@ fn position(drawing: &Drawing, node: NodeId) -> Point {
     drawing.pick(wide, narrow).into()
 }
 
-/// An order as a replica or a client holds it.
+/// The card that represents an order at a replica or a client.
 fn card(drawing: &Drawing, order: Order) -> Token {
     let picture = Token::icon(products::icon(order.number)).scaled(drawing.pick(150, 115));
     let face = Token::column([picture, Token::text(format!("#{}", order.number)).bold()]).gap(0);
     face.framed().color(drawing.color_of(order.by)).key(products::label(order.number))
 }
 
-/// An order on a wire.
+/// The token that represents an order in flight.
 pub(super) fn parcel(order: Order) -> Token {
     let color = if order.by == ANN { Color::Gold } else { Color::Blue };
     Token::icon(products::icon(order.number)).framed().color(color).key(products::label(order.number))
 }
 
-/// The last of several orders on a wire, with the number of the others.
+/// The token for several orders in flight: the last order, and a count of the others.
 fn parcels(orders: &[Order]) -> Option<Token> {
     let (last, others) = orders.split_last()?;
     let count = Token::text(format!("+{}", others.len()));
@@ -194,7 +194,7 @@ impl<'a> View<'a, '_> {
         drawing.describe(format!("{id} ({role}) has {}", told(self.log(id))));
     }
 
-    /// An order in a replica, or the gap where it belongs.
+    /// The token for an order in a replica, or an empty slot if the replica lacks the order.
     fn slot(&self, drawing: &Drawing, id: NodeId, order: Order) -> Token {
         let card =
             card(drawing, order).scaled(if self.slots.len() < SLOTS { drawing.pick(118, 100) } else { 100 });
@@ -246,7 +246,7 @@ impl<'a> View<'a, '_> {
         let is_idle = |id| self.way.has_leader() && !self.leaders.contains(&id);
         for (a, b) in [(0, 1), (0, 2), (1, 2)].map(|(a, b)| (NodeId(a), NodeId(b))) {
             let wire = Wire::new(a, b).quiet(is_idle(a) && is_idle(b));
-            // The top wire is low, which leaves room above it for a copy that was never sent.
+            // Lower the top wire to leave room above it for a copy that was never sent.
             let is_top = b == NodeId(1) && drawing.pick(true, false);
             drawing.wire(if is_top { wire.ends((485, 128), (663, 128)) } else { wire });
         }
@@ -358,7 +358,8 @@ impl<'a> View<'a, '_> {
             }
         }
         for id in [ANN, BEN].into_iter().filter(|id| self.pending(*id).is_none()) {
-            // Without a leader, the last response is only one of several that were needed.
+            // In leaderless mode, an order needs several responses, so the last response alone isn't shown as the
+            // acknowledgment.
             let acknowledgment = self.latest(ACKNOWLEDGED, id).filter(|fact| {
                 has_newest(fact) && self.way != Way::Leaderless && self.missing != Some(newest)
             });

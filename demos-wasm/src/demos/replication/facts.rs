@@ -5,7 +5,7 @@ use super::node::{Command, Node, Order, Reply};
 use crate::scene::Fact;
 use crate::sim::{Change, World};
 
-/// A client began a read. The numbers are the orders that it must return.
+/// A client began a read. The numbers are the orders that the read must return.
 pub(super) const READ_SENT: &str = "read-sent";
 /// A read returned. The numbers are the response’s id and then the orders.
 pub(super) const READ_RETURNED: &str = "read-returned";

@@ -1,8 +1,9 @@
-//! Replicas that store a log of orders, and clients that place them. [`Way`] decides when an order is acknowledged.
+//! Replicas that store a log of orders, and clients that place orders. [`Way`] determines when an order is
+//! acknowledged.
 //!
-//! A single leader accepts all orders and periodically sends its whole log to the followers. A follower that stops hearing from it takes
-//! over in a new epoch, as in Viewstamped Replication (Liskov and Cowling, 2012, §4.2): it asks a majority for their logs and continues
-//! with the latest one.
+//! A single leader accepts all orders and periodically sends its whole log to the followers. A follower that stops
+//! hearing from the leader takes over in a new epoch, as in Viewstamped Replication (Liskov and Cowling, 2012, §4.2):
+//! it asks a majority for their logs and continues with the latest log.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -20,15 +21,15 @@ const RETRY_AFTER: RangeInclusive<u64> = 250..=250;
 choices! {
     /// The replication mode: which replicas must store an order before it is acknowledged.
     pub enum Way {
-        /// The leader.
+        /// Only the leader must store the order.
         Asynchronous = "asynchronous",
-        /// The leader and one follower.
+        /// The leader and one follower must store the order.
         SemiSynchronous = "semi-synchronous",
-        /// All replicas.
+        /// All replicas must store the order.
         Synchronous = "synchronous",
-        /// Multi-leader replication: the replica nearest to the client.
+        /// Multi-leader replication: only the replica nearest to the client must store the order.
         SeveralLeaders = "several-leaders",
-        /// Any majority. The client sends the order to all replicas.
+        /// Any majority must store the order. The client sends it to all replicas.
         Leaderless = "leaderless",
     }
 }
@@ -52,7 +53,7 @@ impl Way {
 /// The replication settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// When an order is acknowledged.
+    /// The replication mode, which determines when an order is acknowledged.
     pub way: Way,
     /// Whether a new leader first fetches the latest log from a majority.
     pub latest: bool,
@@ -61,9 +62,9 @@ pub struct Rules {
 /// An order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Order {
-    /// Its number in the run, from 1.
+    /// The order's number in the run, from 1.
     pub number: u32,
-    /// The client that placed it.
+    /// The client that placed the order.
     pub by: NodeId,
 }
 
@@ -76,7 +77,7 @@ pub struct Epoch(u32, NodeId);
 pub enum Message {
     /// A client places an order.
     Order(Order),
-    /// Acknowledges an order. In leaderless mode, it only means that the sender stored it.
+    /// Acknowledges an order. In leaderless mode, this means only that the sender has stored the order.
     Confirmed(Order),
     /// A read, with its request number.
     Look(u32),
@@ -84,7 +85,7 @@ pub enum Message {
     Orders(u32, Vec<Order>),
     /// The log of this epoch’s leader, and the number of acknowledged entries.
     Copy(Epoch, Vec<Order>, usize),
-    /// The number of entries that a follower has stored. A later epoch deposes the leader.
+    /// A follower's epoch and the number of entries that it has stored. A later epoch deposes the leader.
     Stored(Epoch, usize),
     /// A candidate for this epoch requests the receiver’s log.
     Latest(Epoch),
@@ -113,7 +114,7 @@ pub enum Reply {
 /// The state that survives a crash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// The replica rejects messages from earlier epochs.
+    /// The latest epoch that the replica has joined. It rejects messages from earlier epochs.
     promised: Epoch,
     /// The epoch that the log is from, and the log.
     list: (Epoch, Vec<Order>),
@@ -147,7 +148,7 @@ pub struct Node {
     pub rules: Rules,
     /// The node's stored state.
     pub disk: Disk,
-    /// The orders that it discarded when it last adopted a leader’s log.
+    /// The orders that the replica discarded when it last adopted a leader's log.
     pub erased: Vec<Order>,
     /// On a leader: the length of each follower’s log.
     pub copies: Option<BTreeMap<NodeId, usize>>,
@@ -158,7 +159,7 @@ pub struct Node {
 }
 
 impl Node {
-    /// A node that has never run.
+    /// Creates a node in its initial state.
     pub fn new(rules: Rules, customer: Option<Customer>) -> Self {
         let first = Epoch(0, NodeId(0));
         let disk = Disk { promised: first, list: (first, Vec::new()), confirmed: 0 };
@@ -351,7 +352,7 @@ impl Node {
                     self.follow(out);
                 }
                 Message::Has(epoch, list) if epoch == self.disk.promised => self.count_found(from, list, out),
-                // Messages from earlier epochs, or for clients.
+                // Ignore messages from earlier epochs and messages intended for clients.
                 _ => {}
             },
         }

@@ -1,8 +1,8 @@
-//! The products that clients order, which make the orders easy to tell apart.
+//! The products that clients order. They make orders easy to distinguish in the drawing.
 
 use crate::scene::drawing::Icon;
 
-/// Each product’s name and picture.
+/// Each product's name and the SVG path of its icon.
 const PRODUCTS: [(&str, &str); 8] = [
     ("lamp", "M7.5 1h9L21 12h-7.7v8H18v3H6v-3h4.7v-8H3z"),
     ("book", "M1 4q6-2 10 1v16q-4-3-10-1zM23 4q-6-2-10 1v16q4-3 10-1z"),

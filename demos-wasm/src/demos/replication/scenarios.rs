@@ -18,7 +18,7 @@ fn accepting_server(now: &NowOf<'_, Replication>) -> NodeId {
     }
 }
 
-/// The other two replicas.
+/// The two replicas other than the one that accepts orders.
 fn others(now: &NowOf<'_, Replication>) -> [NodeId; 2] {
     let accepting_server = accepting_server(now);
     let mut others = now.world.servers().filter(|&id| id != accepting_server);
@@ -30,7 +30,7 @@ fn crashed(now: &NowOf<'_, Replication>) -> NodeId {
     now.world.servers().find(|&id| !now.world.is_up(id)).unwrap_or(NodeId(0))
 }
 
-/// The leader has just sent its log, and all replicas are up to date.
+/// Whether the leader has just sent its log and all replicas are up to date.
 fn has_copied(now: &NowOf<'_, Replication>) -> bool {
     let accepting_server = accepting_server(now);
     let orders = |id: NodeId| now.world.node(id).process.orders().len();
@@ -43,12 +43,12 @@ fn has_copied(now: &NowOf<'_, Replication>) -> bool {
             .any(|flight| flight.from == accepting_server && is_copy(&flight.message))
 }
 
-/// All replicas have started, and the first heartbeats are in flight.
+/// Whether all replicas have started and the first heartbeats are in flight.
 fn has_begun(now: &NowOf<'_, Replication>) -> bool {
     has_copied(now) && now.world.servers().all(|id| now.world.node(id).timers().next().is_some())
 }
 
-/// A later round of heartbeats is in flight.
+/// Whether a later round of heartbeats is in flight.
 fn is_running(now: &NowOf<'_, Replication>) -> bool {
     has_copied(now) && now.since_cue() > 60
 }
@@ -65,7 +65,7 @@ fn way(now: &NowOf<'_, Replication>) -> Way {
     now.world.node(ANN).process.rules.way
 }
 
-/// A sentence about the fate of the acknowledged orders.
+/// A sentence that states whether any acknowledged order is lost or unavailable.
 fn outcome(now: &NowOf<'_, Replication>) -> String {
     match (&now.ghost.lost(now.world)[..], &now.ghost.unavailable(now.world)[..]) {
         ([], []) => "No acknowledged order is lost.".to_owned(),
@@ -76,7 +76,7 @@ fn outcome(now: &NowOf<'_, Replication>) -> String {
     }
 }
 
-/// Which replicas accept orders after a crash, and what became of the acknowledged orders.
+/// Describes which replicas accept orders after a crash, and whether any acknowledged order is lost or unavailable.
 fn after_failover(now: &NowOf<'_, Replication>) -> String {
     if way(now).has_leader() {
         format!("{} is the new leader. {}", accepting_server(now), outcome(now))

@@ -46,7 +46,7 @@ const EXCLUSION: Invariant<Node, ()> = Invariant::new(
 
 impl Demo for Token {
     type Process = Node;
-    /// The invariant does not depend on the past.
+    /// No ghost state is needed, because the invariant depends only on the current state.
     type GhostState = ();
 
     const INFO: Info = Info {

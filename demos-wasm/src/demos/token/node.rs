@@ -1,4 +1,4 @@
-//! The protocol.
+//! The token-passing protocol.
 
 use crate::explain;
 use crate::sim::{Effects, Event, NodeId, Process};
@@ -13,11 +13,11 @@ pub enum Message {
 /// A server.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Node {
-    /// Whether it ignores a token that it has already seen.
+    /// Whether the server ignores a token that it has already seen.
     pub counts: bool,
-    /// Whether it holds the token. This is lost in a crash.
+    /// Whether the server holds the token. This is lost in a crash.
     pub has_token: bool,
-    /// The number of the last token that it held, or 0. This is stored on disk.
+    /// The number of the last token that the server held, or 0. This is stored on disk.
     pub passed: u32,
 }
 

@@ -134,7 +134,8 @@ impl Demo for UncertainCall {
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Truth>> {
-        // Even a retry storm ends once customers stop arriving. Each takes 40 ms to arrive and causes at most 48 ms of work.
+        // Even a retry storm ends once customers stop arriving. Each customer takes 40 ms to arrive and causes at most
+        // 48 ms of work.
         let drained = 2_000 + 90 * u64::from(self.rules.buyers);
         let liveness = Liveness::new(
             "a new order is paid and confirmed",

@@ -250,7 +250,8 @@ pub struct Payment {
 }
 
 impl Payment {
-    /// The stored idempotency keys, oldest first, each with whether it has expired when the service's clock reads `clock`.
+    /// The stored idempotency keys, oldest first. Each is paired with whether it has expired at the service's local
+    /// time `clock`.
     pub(super) fn keys(&self, clock: u64) -> impl Iterator<Item = (RequestId, bool)> + '_ {
         self.ledger
             .done

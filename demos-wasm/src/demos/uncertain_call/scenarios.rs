@@ -312,7 +312,7 @@ fn paid_twice(now: &NowOf<'_, UncertainCall>, _: &Links, _: &[Record]) -> Missio
     }
 }
 
-/// Done when retries alone keep the payment service overloaded.
+/// The mission's status. It is complete when retries alone keep the payment service overloaded.
 fn retry_storm_status(now: &NowOf<'_, UncertainCall>, links: &Links, _: &[Record]) -> MissionStatus {
     let (wasted, queued) = (now.ghost.in_vain, queue(now.world).len());
     if !now.world.is_up(SHOP) || !now.world.is_up(PAYMENT) || links.any_broken() {

@@ -108,7 +108,7 @@ impl Fate {
     }
 }
 
-/// Describes what became of a payment that timed out.
+/// Describes the outcome of a payment that timed out.
 pub fn fate(world: &World<Node>, truth: &Truth, buyer: Buyer) -> &'static str {
     match Fate::of(world, truth, buyer) {
         Fate::ResponseReceived => "paid: response too late",

@@ -5,10 +5,10 @@ use std::fmt;
 
 use crate::sim::NodeId;
 
-/// The number of processes, and so of entries in a vector.
+/// The number of processes, which is also the number of entries in a vector.
 pub(super) const PROCESSES: usize = 3;
 
-/// For each process, the number of its events that are known.
+/// A vector timestamp, which holds the number of known events for each process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Vector(pub(super) [u64; PROCESSES]);
 
@@ -19,12 +19,12 @@ impl Vector {
         self
     }
 
-    /// The larger value of each entry.
+    /// The element-wise maximum of two vectors.
     pub(super) fn maximum(self, other: Self) -> Self {
         Self(std::array::from_fn(|entry| self.0[entry].max(other.0[entry])))
     }
 
-    /// A faulty merge, which keeps only the entry of `process` and copies the others.
+    /// A faulty merge, which keeps only the entry of `process` and copies all other entries from `other`.
     pub(super) fn overwritten(self, mut other: Self, process: NodeId) -> Self {
         other.0[usize::from(process.0)] = self.0[usize::from(process.0)];
         other

@@ -1,4 +1,5 @@
-//! The drawing: a space-time diagram whose events are their vectors. Time runs to the right, or downward on a phone.
+//! The drawing: a space-time diagram in which each event is shown as its vector timestamp. Time runs to the right, or
+//! downward on a phone.
 
 use super::clock::{PROCESSES, Vector};
 use super::ghost::{GhostState, Kind, name};
@@ -49,7 +50,7 @@ fn vector(vector: Vector) -> Token {
     Token::vector(COLORS.into_iter().zip(vector.0))
 }
 
-/// One copy of each message that has not been received, in flight or lost, with the event that sent it.
+/// The messages that are in flight or lost, without duplicates. Each is paired with the event that sent it.
 fn undelivered<'a>(moment: &Moment<'a, VectorClocks>) -> Vec<(usize, Transit<'a, Message>)> {
     let mut messages: Vec<(usize, Transit<'a, Message>)> = Vec::new();
     for transit in moment.messages().filter(|transit| transit.fate != Fate::Delivered) {
@@ -63,7 +64,7 @@ fn undelivered<'a>(moment: &Moment<'a, VectorClocks>) -> Vec<(usize, Transit<'a,
     messages
 }
 
-/// The position of each event on the time axis: after its causes, and not before any earlier event.
+/// The position of each event on the time axis. An event is placed after its causes, and never before an earlier event.
 fn slots(ghost: &GhostState) -> Vec<i64> {
     let mut slots: Vec<i64> = Vec::with_capacity(ghost.events.len());
     for event in &ghost.events {
@@ -83,7 +84,8 @@ fn across(drawing: &Drawing, process: NodeId) -> i64 {
     drawing.pick(58 + 142 * lane, 60 + 120 * lane)
 }
 
-/// The links are invisible, because messages cross between the lanes. A partition is a wall between two lanes.
+/// Adds the links, which are invisible because messages are drawn across the lanes. A partition is drawn as a wall
+/// between two lanes.
 fn links(drawing: &mut Drawing) {
     drawing.wire(Wire::new(ANN, BEN).quiet(true));
     drawing.wire(Wire::new(BEN, CARA).quiet(true));
@@ -135,7 +137,7 @@ impl Diagram<'_> {
         let (earlier, visible): (Vec<usize>, Vec<usize>) =
             own.partition(|&event| self.slots[event] < self.first);
         let mut boxes = Vec::new();
-        // A lane that has no event in the first slot shows the clock that it had by then.
+        // A lane that has no event in the first visible slot shows the process's clock as of that slot.
         if visible.first().is_none_or(|&event| self.slots[event] > self.first) {
             let clock = earlier.last().map(|&event| self.ghost.events[event].timestamp).unwrap_or_default();
             let token = vector(clock).framed().color(Color::Gray).faded(self.ghost.comparison.is_some());
@@ -144,7 +146,7 @@ impl Diagram<'_> {
         }
         boxes.extend(visible.into_iter().map(|event| self.event(drawing, event)));
 
-        // The line stops at each box, because it would show through those that are faded.
+        // Interrupt the line at each box, because it would show through a faded box.
         let mut start = point(drawing, drawing.pick(74, 46), across);
         for rect in boxes {
             let [near, far] = drawing.pick([rect.x, rect.right()], [rect.y, rect.bottom()]);
@@ -195,7 +197,7 @@ impl Diagram<'_> {
 
     fn arrow(&self, drawing: &mut Drawing, send: usize, receive: usize) {
         let (comparison, is_latest) = (self.ghost.comparison, receive + 1 == self.ghost.events.len());
-        // Until the last entry has been compared, the vectors have to speak for themselves.
+        // Hide the arrows until the last entry has been compared, so that readers work from the vectors alone.
         if comparison.is_some_and(|comparison| comparison.entries < PROCESSES) {
             return;
         }

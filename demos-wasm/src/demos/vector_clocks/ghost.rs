@@ -47,7 +47,7 @@ pub(super) struct Comparison {
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct GhostState {
     pub(super) events: Vec<Event>,
-    /// It lasts until the next event.
+    /// The comparison in progress. The next event clears it.
     pub(super) comparison: Option<Comparison>,
     /// The first two events whose vectors contradict the graph, the earlier one first.
     pub(super) misordered: Option<[usize; 2]>,
@@ -105,7 +105,8 @@ impl GhostState {
         past
     }
 
-    /// The latest earlier event whose vector is in the wrong relation to that of `event`.
+    /// Returns the latest earlier event whose vector contradicts its true causal relation to `event`, paired with
+    /// `event`.
     fn contradiction(&self, event: usize) -> Option<[usize; 2]> {
         let (past, timestamp) = (self.past(event), self.events[event].timestamp);
         let is_wrong = |&earlier: &usize| {
@@ -126,7 +127,7 @@ impl GhostState {
         })
     }
 
-    /// Describes a message that its receiver's clock doesn't cover yet.
+    /// Describes a message whose timestamp the receiver has not yet merged into its clock.
     pub(super) fn unmerged_message(&self, world: &World<Node>) -> Option<String> {
         self.events.iter().enumerate().find_map(|(index, event)| {
             let Kind::Send(to, _) = event.kind else { return None };

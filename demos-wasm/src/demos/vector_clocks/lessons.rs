@@ -41,7 +41,7 @@ const fn pause(say: fn(&Now<'_>) -> String) -> CueOf<VectorClocks> {
     step(|_| Vec::new(), say)
 }
 
-/// Explains the latest event, which receives a message.
+/// Explains the latest event, if it is the receipt of a message.
 fn merge(now: &Now<'_>) -> String {
     let Some(event) = now.ghost.events.last() else { return String::new() };
     let Kind::Receive(send) = event.kind else { return String::new() };
@@ -135,7 +135,7 @@ fn entry(now: &Now<'_>, entry: usize) -> String {
     }
 }
 
-/// The index of the right answer, and the reason.
+/// The index of the correct answer for the compared events, and its explanation.
 fn relation(now: &Now<'_>) -> Option<(usize, String)> {
     let [(a, first), (b, second)] = compared(now)?;
     let ordered = |earlier, later| {

@@ -28,7 +28,8 @@ pub enum Command {
     Work,
     /// Sends a message with this unique number.
     Send(NodeId, u32),
-    /// Compares the latest events of this process and another in their first few entries. Only the reader sees the result.
+    /// Compares the first few vector entries of the latest events of this process and another process. The comparison
+    /// is only displayed and doesn't affect the protocol.
     Compare(NodeId, usize),
 }
 
@@ -98,7 +99,7 @@ impl Process for Node {
     type Message = Message;
     type Timer = ();
     type Command = Command;
-    /// Reports that the step was an event.
+    /// A reply signals that the step counts as an event for the vector clock.
     type Reply = ();
     type Disk = Disk;
 

@@ -63,7 +63,7 @@ fn row(drawing: &mut Drawing, row: usize, name: &str, vector: Vector, mark: impl
     }
 }
 
-/// Draws the last row, in which the process has added 1 to its own entry of the row `above`.
+/// Draws the resulting clock in row `below`: the vector in row `above`, with the process's own entry incremented.
 fn increment(drawing: &mut Drawing, event: &Event, above: usize, below: usize) {
     let own = usize::from(event.process.0);
     row(drawing, below, drawing.pick("after", "+1"), event.timestamp, |entry, cell| {
@@ -111,7 +111,7 @@ fn merge(drawing: &mut Drawing, event: &Event, (send, received): (usize, Vector)
     });
     label(drawing, 1, Token::text("message"));
     for (entry, count) in received.0.into_iter().enumerate() {
-        // The receiver holds these cells, so that they move in from the message.
+        // These cells are attached to the receiver so that they are animated from the message into the panel.
         let token =
             cell(drawing, entry, count).faded(count != merged.0[entry]).key(format!("{send} {entry}"));
         drawing.hold(id, token, cell_at(drawing, 1, entry));

@@ -1,4 +1,4 @@
-//! The two most telling versions, enlarged and compared entry by entry.
+//! An enlarged, entry-by-entry comparison of the two versions that best explain the current state.
 
 use std::cmp::Ordering;
 
@@ -13,7 +13,7 @@ use crate::sim::NodeId;
 
 /// One of the two versions.
 struct Side {
-    /// Its role or its server. Without one, the cart is named.
+    /// The version's role or server. If the heading is empty, the cart's contents are shown instead.
     heading: String,
     color: Color,
     mark: Option<Mark>,
@@ -30,7 +30,8 @@ pub(super) struct Comparison {
 }
 
 impl Side {
-    /// A version that has a vector of its own, or else shares that of its siblings.
+    /// Creates one side of a comparison, using the siblings' shared vector if there is one, or else the version's own
+    /// vector.
     fn new(heading: impl Into<String>, version: Option<&Version>, siblings: &Siblings) -> Self {
         let own = version.map(|version| &version.past).filter(|_| siblings.shared.is_empty());
         Self {
@@ -86,7 +87,7 @@ pub(super) fn choose(tokens: &Tokens<'_>, servers: &[(NodeId, &Siblings)]) -> Op
         .or_else(|| Some(between(tokens, [*servers.first()?, *servers.get(1)?])))
 }
 
-/// Compares a version on one server with a version on another, preferably one that the first lacks.
+/// Compares a version from each of two servers, preferring versions that the other server lacks.
 fn between(tokens: &Tokens<'_>, servers: [(NodeId, &Siblings); 2]) -> Comparison {
     let [left, right] = [0, 1].map(|side| {
         let versions = &servers[side].1.versions;
@@ -147,7 +148,7 @@ impl Comparison {
     }
 }
 
-/// Draws one row for each entry: its value in both vectors, and the sign between them.
+/// Draws one row for each vector entry: its value in both vectors, with a comparison operator between them.
 fn entries(drawing: &mut Drawing, tokens: &Tokens<'_>, sides: &[Side; 2], area: Rect) {
     let count = i64::try_from(tokens.actors.len()).unwrap_or(1).max(1);
     let margin = drawing.pick(8, 2);

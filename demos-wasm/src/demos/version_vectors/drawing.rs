@@ -108,7 +108,7 @@ fn siblings<'a>(moment: &View<'a>, node: NodeId) -> &'a Siblings {
     moment.world.node(node).disk.siblings()
 }
 
-/// The versions that a message carries.
+/// The token for the versions that a message carries.
 fn bundle(tokens: &Tokens<'_>, siblings: &Siblings, form: Form) -> Token {
     match siblings.versions.as_slice() {
         [only] => tokens.version(only, form),
@@ -206,7 +206,8 @@ fn lines(drawing: &Drawing, tokens: &[Token], width: i64) -> Vec<(Vec<Token>, i6
     lines
 }
 
-/// Centers the first list of tokens that fits into `area`. If none does, a count replaces the start of the last list.
+/// Centers in `area` the first list of tokens that fits. If no list fits, the leading tokens of the last list are
+/// replaced by a count.
 fn fill(drawing: &mut Drawing, node: NodeId, area: Rect, alternatives: &[Vec<Token>]) {
     let smallest = alternatives.last().map_or(&[][..], Vec::as_slice);
     let shortened = (1..=smallest.len())

@@ -59,7 +59,8 @@ impl GhostState {
         self.writes.get(&write).is_some_and(|write| write.history.contains(&other))
     }
 
-    /// Whether the union of these siblings contains an item although they have seen the removal of every addition of it.
+    /// Whether `item` is in the union of the siblings, even though every addition of it that they have seen was
+    /// followed by a removal that they have also seen.
     pub(super) fn is_resurrected(&self, siblings: &Siblings, item: Item) -> bool {
         let is_known =
             |edit: &&Edit| siblings.versions.iter().any(|version| self.has_seen(version.mark, edit.mark));

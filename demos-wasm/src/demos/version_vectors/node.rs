@@ -77,7 +77,7 @@ pub struct Server {
 /// A client's state. Like a cookie, all of it survives a crash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Client {
-    /// The cart that it shows: the versions that it last read, or its own write since then.
+    /// The cart that the client shows: the versions that it last read, or its own write if that is more recent.
     pub view: Siblings,
     /// The number of writes that the client has made.
     pub writes: u32,
@@ -316,12 +316,13 @@ impl Client {
         if mechanism.is_counted_by_clients() {
             // The client knows the version that the write will create, so it has already seen that version.
             if !matches!(deed, Deed::AddBlindly(_)) {
-                // The write replaces everything that was read, even if its pruned vector no longer says so.
+                // The write replaces every version that the client read, even if pruning has removed them from its
+                // vector.
                 self.view = Siblings::default();
             }
             mechanism.put(&mut self.view, out.id(), put.clone());
         } else {
-            // Only the server can number the write, so the context stays that of the last read.
+            // Only the server can assign the write a counter, so the client keeps the context of its last read.
             let own = Version { write, mark, cart: put.cart.clone(), dot: None, past: put.context.clone() };
             self.view = Siblings { versions: vec![own], shared: VersionVector::default() };
         }

@@ -33,8 +33,8 @@ pub(super) fn vector(vector: &VersionVector) -> String {
     format!("[{}]", vector.entries().map(dot).collect::<Vec<_>>().join(" "))
 }
 
-/// Whether a version's dot has to be shown: its writer had missed an earlier write through the same server. Any other dot just
-/// extends the vector by one.
+/// Whether a version's dot must be shown separately, because the writer missed an earlier write through the same
+/// server. Any other dot is shown by incrementing the server's entry in the vector.
 pub(super) fn needs_dot(version: &Version) -> bool {
     version.dot.is_some_and(|dot| dot.counter > version.past.get(dot.actor) + 1)
 }

@@ -55,7 +55,7 @@ fn partition_servers() -> Vec<Intervention> {
     vec![Intervention::Cut(S1, S2), Intervention::Cut(S2, S1)]
 }
 
-/// The partition heals, and S2 sends its versions.
+/// Heals the partition and makes S2 send its versions.
 fn reconnect_servers(_: &NowOf<'_, VersionVectors>) -> Vec<Intervention> {
     vec![
         Intervention::restore_link(S1, S2),
@@ -98,7 +98,7 @@ pub(super) fn siblings<'a>(now: &NowOf<'a, VersionVectors>, id: NodeId) -> &'a S
     now.world.node(id).process.state.siblings()
 }
 
-/// A server's versions with their metadata, as a clause.
+/// Describes a server's versions and their metadata, as a clause for the narration.
 fn has(now: &NowOf<'_, VersionVectors>, id: NodeId) -> String {
     let versions: Vec<String> = siblings(now, id).versions.iter().map(notation::version).collect();
     let all = if versions.is_empty() { "no versions".to_owned() } else { versions.join(" and ") };
@@ -110,7 +110,7 @@ fn sibling_count(now: &NowOf<'_, VersionVectors>) -> String {
     format!("S1 has {}", siblings(now, S1).count())
 }
 
-/// Explains the notation of the mechanism in force.
+/// Explains the notation of the selected mechanism.
 fn legend(now: &NowOf<'_, VersionVectors>) -> &'static str {
     match now.world.node(S1).process.mechanism {
         Mechanism::Dotted | Mechanism::PerServer => {

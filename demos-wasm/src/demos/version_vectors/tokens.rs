@@ -7,7 +7,7 @@ use super::vector::{Dot, VersionVector};
 use crate::scene::drawing::{Color, Icon, Style, Token};
 use crate::sim::NodeId;
 
-/// A device has the color of its nearest server.
+/// The color of each node. A device has the same color as its nearest server.
 pub(super) const COLORS: &[(NodeId, Color)] = &[
     (NodeId(0), Color::Gold),
     (NodeId(1), Color::Blue),
@@ -42,9 +42,10 @@ fn icon(item: Item) -> Icon {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Counter {
     pub(super) actor: NodeId,
-    /// It includes every write up to this one.
+    /// The version includes all of the actor's writes up to this counter.
     pub(super) count: u32,
-    /// A later write that it also includes. A dot that directly follows `count` is part of the count instead.
+    /// The counter of a later write that the version also includes. A dot that directly follows `count` is added to
+    /// `count` instead.
     pub(super) dot: Option<u32>,
 }
 
@@ -80,7 +81,7 @@ pub(super) enum Form {
     Stacked,
     /// Items next to the vector.
     Flat,
-    /// Items next to a vector without names.
+    /// Items next to a vector whose entries have no actor names.
     Small,
     /// Items only.
     Bare,
@@ -90,7 +91,7 @@ impl Form {
     pub(super) const ALL: [Self; 5] = [Self::Large, Self::Stacked, Self::Flat, Self::Small, Self::Bare];
 }
 
-/// Makes the tokens of one instant.
+/// Builds the tokens for one moment of a run.
 pub(super) struct Tokens<'a> {
     pub(super) ghost: &'a GhostState,
     pub(super) mechanism: Mechanism,
@@ -99,7 +100,8 @@ pub(super) struct Tokens<'a> {
 }
 
 impl Tokens<'_> {
-    /// An item, in the color of the device that first added it. The book was in the cart before the story began.
+    /// The token for an item, in the color of the device that first added it. The book has no device color because it
+    /// is in the cart from the start.
     pub(super) fn item(&self, item: Item) -> Token {
         let addition = self.ghost.trace.additions(item).next().filter(|_| item != Item::Book);
         Token::icon(icon(item)).color(addition.map_or(Color::Ink, |edit| color(edit.client)))
@@ -121,7 +123,7 @@ impl Tokens<'_> {
         Token::row(cart.0.iter().map(item)).gap(2)
     }
 
-    /// A vector. Entries for devices have long names, so those that are 0 are left out.
+    /// The token for a vector. Device names are long, so device entries that are 0 are omitted when names are shown.
     pub(super) fn vector(&self, vector: &VersionVector, dot: Option<Dot>, form: Form) -> Token {
         let has_name = form != Form::Small;
         let counters = self.actors.iter().map(|&actor| Counter::of(actor, vector, dot));
@@ -135,7 +137,7 @@ impl Tokens<'_> {
             .framed()
     }
 
-    /// A version, with a border in the color of the device that wrote it.
+    /// The token for a version, with a border in the color of the device that wrote it.
     pub(super) fn version(&self, version: &Version, form: Form) -> Token {
         let vector =
             self.mechanism.compares_versions().then(|| self.vector(&version.past, version.dot, form));

@@ -12,7 +12,7 @@ use crate::sim::NodeId;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Discarded {
     pub(super) version: Version,
-    /// Whether none of the surviving versions had seen it, which makes it a lost update.
+    /// Whether this is a lost update: none of the surviving versions had seen the discarded version.
     pub(super) is_lost: bool,
 }
 
@@ -30,7 +30,7 @@ pub(super) struct Edit {
 pub(super) struct Trace {
     /// Every write, and every time a client forgot its cart, in order.
     pub(super) edits: Vec<Edit>,
-    /// For each server, the versions that its latest change replaced, after all the updates that it lost.
+    /// For each server, all of its lost updates, followed by the versions that its latest change replaced.
     discarded: BTreeMap<NodeId, Vec<Discarded>>,
 }
 

@@ -37,9 +37,9 @@ pub struct VersionVector(BTreeMap<NodeId, Entry>);
 pub enum Order {
     /// The two are equal.
     Equal,
-    /// The second covers the first.
+    /// The second vector covers the first.
     Before,
-    /// The first covers the second.
+    /// The first vector covers the second.
     After,
     /// Neither covers the other, so they conflict.
     Concurrent,

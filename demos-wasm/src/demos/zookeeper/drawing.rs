@@ -10,9 +10,9 @@ use crate::scene::drawing::{
 use crate::scene::{Fact, Scene};
 use crate::sim::{Change, NodeId};
 
-/// The server created a znode for this client.
+/// The name of the fact that records the creation of a client's znode.
 const CREATED: &str = "created";
-/// The most clients whose full names fit in one row.
+/// The maximum number of clients whose full names fit in one row.
 const ROOMY: usize = 5;
 const ASLEEP: Icon = Icon::stroked("asleep", "M2 13h8l-8 9h8M14 3h7l-7 8h7");
 
@@ -21,7 +21,7 @@ pub(super) fn facts(change: &Change<Node>) -> Vec<Fact> {
     created.map(|sent| Fact::new(CREATED, sent.to)).collect()
 }
 
-/// An instant of a run, and its layout.
+/// The state and layout of one moment of a run.
 struct View<'a, 'b> {
     moment: &'b Moment<'a, ZooKeeper>,
     server: &'a Server,
@@ -164,7 +164,7 @@ impl View<'_, '_> {
         );
     }
 
-    /// Draws each watch as an arrow to its znode. One that has fired points the other way.
+    /// Draws each watch as an arrow to the watched znode. The arrow is reversed once the watch has fired.
     fn watches(&self, drawing: &mut Drawing) {
         if !self.moment.world.is_up(SERVER) {
             return;
@@ -186,7 +186,7 @@ impl View<'_, '_> {
         }
     }
 
-    /// Draws a client’s watch on the znode of `target`, or on the whole queue if there is none.
+    /// Draws a client's watch on the znode of `target`, or on the whole queue if `target` is `None`.
     fn watch(&self, drawing: &mut Drawing, id: NodeId, target: Option<NodeId>, has_fired: bool) {
         let top = |id| Point { y: self.first.y - 6, ..self.slot(id).center() };
         let (from, to, rise) = match target {
@@ -264,7 +264,7 @@ impl View<'_, '_> {
         let corner = center.offset(size.0 * 3 / 5 + drawing.pick(6, -2), -size.1 / 3);
         if is_holder {
             let lock = Token::icon(Icon::LOCK).scaled(drawing.pick(170, 120));
-            // The right corner is where a pause is marked.
+            // The lock goes in the left corner because the right corner is reserved for the pause indicator.
             let left = Point { x: (2 * x - corner.x).max(12), ..corner };
             drawing.hold(id, if is_stale { lock.color(Color::Red) } else { lock }, left);
             drawing.describe(format!(
@@ -274,7 +274,7 @@ impl View<'_, '_> {
         } else if is_waiting && is_up {
             drawing.hold(id, Token::icon(ASLEEP).color(Color::Gray), corner);
         }
-        // The notification stays as an arrow once it has arrived.
+        // A delivered notification remains visible as an arrow.
         let mut events =
             self.moment.messages().filter(|transit| transit.to == id && *transit.message == Message::Event);
         let is_busy = self

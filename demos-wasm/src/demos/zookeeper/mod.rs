@@ -34,7 +34,7 @@ use truth::Truth;
 
 const LEAVE: CommandId = CommandId::new("leave");
 
-/// A watch that has fired, and its notification.
+/// The icon for a fired watch and its notification.
 pub(super) const BELL: Icon =
     Icon::filled("bell", "M12 1.5q7 .8 7 8.5v4l3 4H2l3-4v-4q0-7.7 7-8.5zM9 19.5h6a3 3 0 0 1-6 0z");
 
@@ -181,13 +181,14 @@ impl Demo for ZooKeeper {
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Truth>> {
-        // Two turns of at most 1.5 s for each client, after abandoned sessions have expired.
+        // Allow time for abandoned sessions to expire, and then for each client to hold the lock twice, for at most 1.5
+        // s each time.
         let within = 3_000 * (self.tills as u64 + 1);
         let liveness =
             Liveness::new("every client acquires the lock", within, |world, truth: &Truth, first| {
                 truth.starved(world, first)
             });
-        // Without either rule, an abandoned znode blocks the queue on purpose.
+        // If either rule is disabled, an abandoned znode is expected to block the queue.
         (self.rules.once && self.rules.ephemeral)
             .then(|| liveness.since(|world, _| truth::next_number(world)))
     }

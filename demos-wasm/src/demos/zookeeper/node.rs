@@ -42,7 +42,7 @@ pub enum Message {
     List(Session),
     /// Lists the znodes in the queue, in order of sequence number.
     Queue(Vec<String>),
-    /// Notify me once when this znode is deleted.
+    /// Requests a single notification when this znode is deleted.
     Watch(Session, String),
     /// Notifies a client that its watch has fired.
     Event,
@@ -54,8 +54,8 @@ pub enum Message {
     Delete(Session, String),
     /// Reports that the znode has been deleted.
     Deleted(String),
-    /// The heartbeat of a waiting client. It names the znode ahead, so that the server can restore a watch or repeat a notification
-    /// that was lost. Real clients get the same result from TCP and from `SetWatches`.
+    /// The heartbeat of a waiting client. It names the client's predecessor znode, so that the server can restore a
+    /// lost watch or repeat a lost notification. Real clients rely on TCP and `SetWatches` instead.
     Rewatch(Session, String),
     /// The response to a heartbeat.
     Pong(Session),
@@ -292,7 +292,8 @@ pub struct Till {
 }
 
 impl Till {
-    /// The session may expire at any moment now, so a lock holder must stop. It lists the queue again once it can reach the server.
+    /// Marks the client as disconnected. Its session may now expire at any moment, so a lock holder must stop working.
+    /// The client lists the queue again after it reconnects.
     fn disconnect(&mut self, out: &mut Effects<Node>) {
         self.is_disconnected = true;
         explain!(
@@ -305,7 +306,7 @@ impl Till {
         }
     }
 
-    /// Any message from the server shows that the connection works.
+    /// Records that the connection works. Any message from the server counts as evidence.
     fn refresh_connection(&mut self, out: &mut Effects<Node>) {
         if self.session.is_none() {
             return out.cancel_timer(Timer::Connection);

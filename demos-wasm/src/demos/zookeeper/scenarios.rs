@@ -8,7 +8,7 @@ use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Soluti
 use crate::order::in_order;
 use crate::sim::{Intervention, NodeId};
 
-/// Milliseconds after which a cue stops waiting for its condition.
+/// The time after which a cue stops waiting for its condition, in milliseconds.
 const LONG: u64 = 2_500;
 
 fn client<'a>(now: &NowOf<'a, ZooKeeper>, id: NodeId) -> Option<&'a Till> {

@@ -67,7 +67,7 @@ fn without_delays_one_client_at_a_time_holds_the_lock_in_queue_order() {
     assert!(turns.iter().zip(&turns[4..]).all(|(turn, again)| turn == again), "{turns:?}");
 }
 
-/// A run in which every client has joined the queue, and the client that holds the lock.
+/// Returns a run in which every client has joined the queue, together with the client that holds the lock.
 fn queued(options: &[(&'static str, i64)], seed: u64) -> (Harness<ZooKeeper>, NodeId) {
     let mut run = Harness::<ZooKeeper>::open(options, seed);
     run.wait(150);
@@ -92,7 +92,7 @@ fn a_partitioned_holder_gives_up_the_lock_after_two_thirds_of_the_session_timeou
 #[test]
 fn a_client_that_reconnects_before_its_session_expires_keeps_the_lock() {
     let (mut run, holder) = queued(&[Options::tills.is(3)], 1);
-    // Its heartbeats still arrive, so the session stays open.
+    // The holder's heartbeats still reach the server, so its session stays open.
     run.apply(Intervention::Cut(SERVER, holder));
     run.wait(600);
     assert_eq!(holders(run.world()), []);

@@ -28,11 +28,11 @@ pub struct Truth {
 pub(super) struct Deletion {
     pub(super) znode: String,
     pub(super) owner: Option<NodeId>,
-    /// Whether its session expired; otherwise its owner released it.
+    /// Whether the znode was deleted because its session expired, rather than released by its owner.
     pub(super) is_expired: bool,
     /// The znodes of the clients whose watches fired.
     pub(super) woken: Vec<String>,
-    /// The znode that they were watching: the deleted one, or its parent.
+    /// The znode that the woken clients were watching: the deleted znode or its parent.
     pub(super) watched: String,
 }
 
@@ -55,7 +55,7 @@ pub fn holders(world: &World<Node>) -> Vec<NodeId> {
 }
 
 impl Truth {
-    /// Names a client that has not held the lock with a znode numbered `first` or higher.
+    /// Describes a starved client: one that has not held the lock with a znode numbered `first` or higher.
     pub(super) fn starved(&self, world: &World<Node>, first: u64) -> Option<String> {
         let is_starved = |id: &NodeId| self.grants.get(id).is_none_or(|number| u64::from(*number) < first);
         world
@@ -90,7 +90,7 @@ impl Truth {
                     });
                 }
                 self.most = self.most.max(woken.len());
-                // The lessons are about deletions, so wake-ups by a client that joins the queue don’t count.
+                // The lessons are about deletions, so wake-ups caused by a client joining the queue don't count.
                 if after.tree.births(QUEUE) == before.tree.births(QUEUE) {
                     self.awake.extend(woken);
                 }

@@ -13,11 +13,12 @@ use crate::sim::{Change, NodeId, World};
 
 type View<'a> = Moment<'a, ZooKeeperReads>;
 
-/// The shop completed a read. Numbers: its zxid, its price, and the zxid that had been acknowledged when it began.
+/// The fact for a completed read. Its numbers are the zxid read, the price read, and the latest zxid acknowledged
+/// before the read began.
 const READ_DONE: &str = "read";
-/// The shop completed a sync. Number: the zxid that it covers.
+/// The fact for a completed sync. Its number is the zxid that the sync covers.
 const SYNC_DONE: &str = "sync";
-/// The admin received an acknowledgment. Number: the zxid.
+/// The fact for a write that was acknowledged to the admin. Its number is the write's zxid.
 const WRITE_DONE: &str = "write";
 /// The number of entries that the timeline shows.
 const HISTORY: usize = 5;
@@ -57,7 +58,8 @@ pub(super) fn draw(moment: &View<'_>) -> Scene {
         drawing.wire(link);
     }
     timeline(&mut drawing, moment);
-    // Only the latest message on a link explains its state, and a request that has arrived explains nothing.
+    // Only the latest message on each link is relevant, and delivered requests are hidden because they add no
+    // information.
     let is_shown = |transit: &Transit<'_, Message>| {
         transit.fate != Fate::Delivered
             || !matches!(transit.message, Message::Get(_) | Message::Raise(_) | Message::Sync(_))
@@ -78,7 +80,7 @@ fn is_stale(read: &Fact) -> bool {
     read.number(0) < read.number(2)
 }
 
-/// A price. Those that the admin has written have the admin’s color.
+/// The token for a price. Prices that the admin has written are in the admin's color.
 fn price(euros: impl Into<u64>) -> Token {
     let euros = euros.into();
     Token::chip(format!("€{euros}")).color(if euros == u64::from(FIRST_PRICE) {
@@ -109,7 +111,7 @@ fn server(drawing: &mut Drawing, id: NodeId, server: &Server, lag: u32) -> Rect 
     inside
 }
 
-/// The shop’s watch on the follower.
+/// The token for the shop's watch on the follower.
 fn watch(drawing: &mut Drawing, follower: &Server) -> Token {
     let (icon, word, color) = match follower.unacknowledged {
         _ if follower.has_lost_watch => (Icon::CROSS, "dropped", Color::Red),

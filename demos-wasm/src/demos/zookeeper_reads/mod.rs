@@ -164,7 +164,7 @@ impl Demo for ZooKeeperReads {
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Truth>> {
-        // The write shows that the watch still works.
+        // An extra write checks that the watch still works.
         let liveness =
             Liveness::new("the shop shows the latest price", 30_000, |world, _, _| truth::lag(world))
                 .after(|_| vec![Intervention::Request(OFFICE, RAISE)]);

@@ -54,14 +54,15 @@ pub enum Message {
     Event,
     /// Reports that the connection broke and the watch was lost.
     Reconnect,
-    /// Register the watch again after a reconnect.
+    /// Registers the watch again after the client reconnects.
     SetWatches {
         /// The number of the client’s latest request.
         request: u32,
         /// The latest transaction that the client has seen.
         seen: Zxid,
     },
-    /// A persistent watch is registered again. It doesn’t report changes that happened while the client was disconnected.
+    /// Reports that a persistent watch is registered again. The watch doesn't report changes that happened while the
+    /// client was disconnected.
     Reconnected,
 }
 
@@ -120,8 +121,8 @@ pub struct Server {
     sync: Option<(u32, Zxid)>,
     /// Whether the shop’s connection has been closed since the shop last registered its watch.
     pub(super) has_lost_watch: bool,
-    /// A notification that the shop has not acted on yet, and the number of timeouts since it was sent. Retransmitting it stands for
-    /// TCP, and the shop’s next read for the acknowledgment.
+    /// A notification that the shop has not acted on yet, and the number of timeouts since it was sent. Retransmission
+    /// models TCP, and the shop's next read serves as the acknowledgment.
     pub(super) unacknowledged: Option<(Message, u8)>,
     /// The number of the shop’s latest request.
     latest_request: u32,
@@ -160,7 +161,8 @@ impl Server {
         self.unacknowledged.get_or_insert((notification, 0));
     }
 
-    /// Within a connection, delivery is reliable. If it keeps failing, the connection is closed and its watches are dropped.
+    /// Retransmits the pending notification, because delivery within a connection is reliable. After repeated failures,
+    /// closes the connection and drops its watches.
     fn maintain_connection(&mut self, out: &mut Effects<Node>) {
         if let Some((notification, timeouts)) = &mut self.unacknowledged {
             *timeouts += 1;

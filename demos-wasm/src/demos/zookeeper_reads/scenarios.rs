@@ -7,7 +7,7 @@ use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
 use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::{Intervention, LinkFault, Links};
 
-/// Milliseconds after which a cue stops waiting for its condition.
+/// The time after which a cue stops waiting for its condition, in milliseconds.
 const LONG: u64 = 1_500;
 
 /// The zxid and the price of the shop’s latest read.
@@ -24,7 +24,7 @@ fn has_read(now: &NowOf<'_, ZooKeeperReads>, times: usize) -> bool {
         .is_some_and(|shop| shop.seen.len() >= times && shop.phase() == Phase::Idle)
 }
 
-/// Whether the admin’s writes are acknowledged, or have taken too long.
+/// Whether the admin's writes have been acknowledged, or the wait for them has timed out.
 fn is_acknowledged(now: &NowOf<'_, ZooKeeperReads>) -> bool {
     matches!(now.world.node(OFFICE).process, Node::Office(writes, done) if done > 0 && done == writes)
         || now.since_cue() > LONG
@@ -270,7 +270,7 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeperReads>] = &[
     },
 ];
 
-/// Why no read has been stale so far.
+/// Returns a hint that explains why no read has been stale so far.
 fn stale_read_hint(now: &NowOf<'_, ZooKeeperReads>, links: &Links) -> &'static str {
     let Node::Office(writes, acknowledged) = now.world.node(OFFICE).process else { return "" };
     let applied = now.world.node(FOLLOWER).process.server().map_or(0, |follower| follower.zxid());

@@ -38,7 +38,7 @@ fn shown(run: &Harness<ZooKeeperReads>) -> u32 {
     run.world().node(SHOP).process.shop().unwrap().seen.last().unwrap().1
 }
 
-/// Raises the price during a partition of the shop that lasts `duration` ms, and waits for the shop to recover.
+/// Raises the price while the shop is partitioned for `duration` ms, and then waits for the shop to recover.
 fn after_partition(options: &[(&'static str, i64)], duration: u64) -> Harness<ZooKeeperReads> {
     let mut run = Harness::<ZooKeeperReads>::open(options, 1);
     run.isolate(SHOP);

@@ -24,7 +24,7 @@ pub fn latest(world: &World<Node>) -> Zxid {
     world.node(LEADER).process.server().map_or(0, super::node::Server::zxid)
 }
 
-/// Describes how the shop lags behind; `None` if every write is committed and the shop shows the latest one.
+/// Describes the shop's lag, or returns `None` if every write is committed and the shop shows the latest price.
 pub(super) fn lag(world: &World<Node>) -> Option<String> {
     let Node::Office(writes, _) = world.node(OFFICE).process else { return None };
     let read = world.node(SHOP).process.shop()?.seen.last().map(|(zxid, _)| *zxid);

@@ -51,7 +51,7 @@ pub struct Node {
 impl Process for Node {
     type Message = Message;
     type Timer = ();
-    /// The only command places the order.
+    /// There is only one command: place the order.
     type Command = ();
     type Reply = ();
     type Disk = Disk;

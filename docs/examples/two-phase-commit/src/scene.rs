@@ -27,7 +27,7 @@ pub fn scene(moment: &View<'_>) -> Scene {
     drawing.into()
 }
 
-/// A message looks the same on a wire and in the node that keeps it.
+/// The token for a message. The same token is used on a wire and in the node that stores the message.
 fn token(message: Message) -> Token {
     match message {
         Message::Prepare => Token::chip("prepare").message_label("phase 1"),

@@ -72,7 +72,7 @@ fn add_items(found: &mut Collector<'_>, scripts: &Scripts, menu: Menu, list: &[N
     }
 }
 
-/// The id of the page that an item of the type `kind` leads to, or why it is unknown.
+/// The id of the page that an item of type `kind` links to. The error explains why the page cannot be determined.
 fn page_id(scripts: &Scripts, item: &[Node], kind: &str) -> Result<String, &'static str> {
     if javascript::text(item, "docsPluginId").is_some_and(|id| id != "default") {
         return Err("it belongs to another instance of the docs plugin");

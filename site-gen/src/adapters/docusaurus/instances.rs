@@ -1,4 +1,4 @@
-//! The instances of the docs plugin, with the options that decide what they publish.
+//! The instances of the docs plugin, and the options that determine what each instance publishes.
 
 use std::path::Path;
 
@@ -13,7 +13,7 @@ pub(super) const CURRENT: &str = "current";
 /// An evaluated `docusaurus.config.js`.
 pub(super) struct Configuration<'a> {
     pub(super) evaluator: Evaluator<'a>,
-    /// The folder that the file is in.
+    /// The folder that contains the configuration file.
     pub(super) folder: Folder<'a>,
     pub(super) values: Js,
     /// The options of each instance. The default instance comes first.
@@ -34,7 +34,8 @@ impl<'a> Configuration<'a> {
         let disables_docs = in_presets.contains(&Js::Bool(false));
         let of_plugins = plugins.items().filter_map(entry).filter(|(name, _)| name.ends_with("content-docs"));
         let of_plugins: Vec<_> = of_plugins.map(|(_, options)| options.clone()).collect();
-        // A preset without options may be any preset.
+        // A preset without docs options may not include the docs plugin, so it counts only if no plugin is the default
+        // instance.
         let is_instance = |options: &Js| {
             *options != Js::Bool(false) && (*options != Js::Undefined || !of_plugins.iter().any(is_default))
         };
@@ -83,7 +84,7 @@ impl<'a> Configuration<'a> {
         if is_absent { Ok(false) } else { Err("onlyIncludeVersions") }
     }
 
-    /// The URLs below which an instance may publish a version; `None` if they cannot be evaluated.
+    /// The URL prefixes under which an instance may publish a version; `None` if they cannot be evaluated.
     pub(super) fn routes(&self, options: &Js, version: &str) -> Option<Vec<String>> {
         let (base, last) = (options.get("routeBasePath"), options.get("lastVersion"));
         let released = self.released_versions(options);
@@ -108,7 +109,7 @@ impl<'a> Configuration<'a> {
     }
 }
 
-/// Whether an instance is the one whose folders have no suffix.
+/// Whether these options belong to the default instance, whose folder names have no suffix.
 pub(super) fn is_default(options: &Js) -> bool {
     options.get("id").text().is_none_or(|id| id == "default")
 }

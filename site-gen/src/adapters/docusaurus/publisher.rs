@@ -1,4 +1,5 @@
-//! Which files Docusaurus publishes: the documents of its docs plugin, in the configured languages, and what they refer to.
+//! Determines which files Docusaurus publishes: the docs plugin's documents in the configured languages, and the files
+//! that they refer to.
 
 use std::collections::BTreeSet;
 
@@ -36,11 +37,11 @@ pub(super) struct DocusaurusPublisher {
 struct Instance {
     folder: Location,
     exclusions: Vec<Exclusion>,
-    /// The URLs below which it is published; empty if they are unknown.
+    /// The URL prefixes under which the folder is published; empty if they are unknown.
     routes: Vec<String>,
     /// Whether `01-intro.md` is published as `intro`.
     strips_numbers: bool,
-    /// Why none of its documents is published.
+    /// The reason why no document in this folder is published, if that is the case.
     refusal: Option<&'static str>,
 }
 
@@ -57,7 +58,7 @@ impl DocusaurusPublisher {
         let mut instances = Vec::new();
         for options in &config.instances {
             let path = options.get("path");
-            // The default instance is in `docs/` as far as we know, but any other one is elsewhere.
+            // If the path cannot be evaluated, only the default instance can be assumed to be in `docs/`.
             if path.is_unknown() && !is_default(options) {
                 continue;
             }
@@ -79,7 +80,7 @@ impl DocusaurusPublisher {
                 }
             }
         }
-        // The content folder is not one that we know Docusaurus to read, so its URLs are unknown.
+        // The content folder doesn't match any known docs instance, so its original URLs are unknown.
         if instances.is_empty() {
             let options = config.instances.first().cloned().unwrap_or_else(|| default_options(config));
             let is_standard = Location::of(&config.folder.join("docs")).canonical == content.canonical
@@ -106,7 +107,8 @@ impl DocusaurusPublisher {
         }
     }
 
-    /// The instance that has a file, and the file's path in it. A translation is looked up like its original.
+    /// The instance that contains a file, and the file's path within that instance. A translation is looked up by the
+    /// path of its original.
     fn place<'a>(&'a self, source: &Source<'_>) -> Result<(&'a Instance, SourcePath), Verdict> {
         let original = self.content.join(source.untranslated().as_ref());
         let mut verdict = Verdict::withheld("it is outside the folders of the docs plugin");
@@ -204,7 +206,7 @@ impl Publisher for DocusaurusPublisher {
 }
 
 impl Instance {
-    /// Reads the options for a folder. Its version is `None` if Docusaurus may not read it at all.
+    /// Reads the options for a folder. `version` is `None` if Docusaurus might not read the folder at all.
     fn read(
         site: &Located<'_>,
         config: &Configuration<'_>,
@@ -217,7 +219,7 @@ impl Instance {
         let evaluator = &config.evaluator;
         let Some(main) = evaluator.files.first() else { return instance };
         let [exclude, include] = ["exclude", "include"].map(|key| evaluator.setting(options, key));
-        // Unknown options are one problem, and `withhold.exclude` settles it.
+        // If both options are unknown, report only `exclude`, so that setting `withhold.exclude` resolves the error.
         let include = if exclude.is_unknown() && include.is_unknown() { Js::Undefined } else { include };
         for (key, scope, value) in
             [("exclude", Scope::Pages, exclude), ("include", Scope::OtherPages, include)]
@@ -258,7 +260,7 @@ impl Instance {
         instance
     }
 
-    /// The URL of a document below the route.
+    /// The URL of a document, relative to the instance's route.
     fn slug(&self, path: &SourcePath, source: &Source<'_>) -> String {
         let strips = self.strips_numbers && source.get("parse_number_prefixes") != Some(&Value::Bool(false));
         let plain = |name| if strips { without_number(name) } else { name };
@@ -277,7 +279,8 @@ impl Instance {
     }
 }
 
-/// The options of a project in which no docs plugin was found. They are unknown if the part that we cannot evaluate may set them.
+/// The options to assume when no docs plugin is found. They are unknown if a part of the configuration that cannot be
+/// evaluated might set them.
 fn default_options(config: &Configuration<'_>) -> Js {
     let lists = ["presets", "plugins"].map(|key| config.values.get(key));
     let is_hidden = lists.iter().any(|list| list.is_unknown() || list.items().any(Js::is_unknown));
@@ -287,7 +290,7 @@ fn default_options(config: &Configuration<'_>) -> Js {
     if is_hidden && may_exclude { Js::Unknown } else { Js::Undefined }
 }
 
-/// The languages of `translations` that `i18n.locales` has.
+/// The languages of `translations` that are listed in `i18n.locales`.
 fn locales(
     site: &Located<'_>,
     config: &Configuration<'_>,
@@ -311,7 +314,8 @@ fn locales(
     published
 }
 
-/// `01-intro` becomes `intro`. A date or a version, such as `1.2-notes`, stays.
+/// Removes a number prefix, so that `01-intro` becomes `intro`. A date or a version, such as `1.2-notes`, is left
+/// unchanged.
 fn without_number(name: &str) -> &str {
     const SEPARATORS: [char; 3] = ['-', '_', '.'];
     let rest = name.trim_start_matches(|c: char| c.is_ascii_digit());

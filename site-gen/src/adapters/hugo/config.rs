@@ -11,10 +11,10 @@ use crate::base::values::member;
 
 const EXTENSIONS: [&str; 4] = ["toml", "yaml", "yml", "json"];
 
-/// The most files that are read from a configuration folder.
+/// The maximum number of files to read from a configuration folder.
 const FILES_MAX: usize = 500;
 
-/// Keys that show that a `config.json` is Hugo's.
+/// Keys that identify a `config.json` as a Hugo configuration.
 const TELLTALE_KEYS: [&str; 8] = [
     "baseURL",
     "cascade",
@@ -31,7 +31,7 @@ pub(super) fn read(folder: &Folder<'_>) -> Settings {
     let names = ["hugo", "config"]
         .into_iter()
         .flat_map(|stem| EXTENSIONS.map(|extension| format!("{stem}.{extension}")));
-    // Hugo reads only the first of them.
+    // Hugo reads only the first of these files that exists.
     let root = names.filter_map(|name| folder.file(&name)).find(|file| !is_other_json(folder, file));
     let mut files = Vec::from_iter(root);
     files.extend(in_folder(folder, "config/_default"));
@@ -49,7 +49,7 @@ pub(super) fn has_own_folders(folder: &Folder<'_>) -> bool {
     ["archetypes", "layouts", "config/_default"].iter().any(|name| folder.has(name))
 }
 
-/// Whether a file is the `config.json` of another program.
+/// Whether a file is a `config.json` that belongs to a program other than Hugo.
 fn is_other_json(folder: &Folder<'_>, file: &ConfigFile) -> bool {
     let has_key = |table: Value| TELLTALE_KEYS.iter().any(|key| member(&table, key).is_some());
     file.path.ends_with("config.json") && !has_own_folders(folder) && !has_key(Value::Object(file.table()))
@@ -76,7 +76,8 @@ fn in_folder(folder: &Folder<'_>, name: &str) -> Vec<Rc<ConfigFile>> {
     paths.take(FILES_MAX).filter_map(|path| folder.file_inside(&path)).collect()
 }
 
-/// The top-level keys of a file. `params.toml` holds the value of `params`, and `params.fr.toml` that of `languages.fr.params`.
+/// The top-level keys of a file. For example, `params.toml` provides `params`, and `params.fr.toml` provides
+/// `languages.fr.params`.
 fn keys(file: &ConfigFile) -> Value {
     let mut table = file.table();
     if is_main(file) {
@@ -105,11 +106,11 @@ fn merge(old: &mut Value, new: Value) {
     }
 }
 
-/// The settings of one language: its own, or else those of the site.
+/// The settings of one language, which fall back to the site's settings.
 #[derive(Clone, Copy)]
 pub(super) struct LanguageSettings<'a> {
     pub(super) site: &'a Value,
-    /// In lowercase.
+    /// The language tag, in lowercase.
     pub(super) language: &'a str,
 }
 
@@ -125,7 +126,7 @@ impl<'a> LanguageSettings<'a> {
         self.get(path).is_some_and(|value| *value == true || *value == "true")
     }
 
-    /// Whether a list of names has this one.
+    /// Whether the list at `path` contains `name`, ignoring case.
     pub(super) fn lists(self, path: &str, name: &str) -> bool {
         let mut names =
             crate::adapters::shared::settings::strings(self.get(path)).flat_map(str::split_whitespace);

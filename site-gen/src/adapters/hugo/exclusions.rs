@@ -10,7 +10,7 @@ use crate::adapters::shared::settings::{Settings, strings};
 use crate::base::glob::PatternSyntax;
 use crate::base::values::{self, member};
 
-/// Reads `ignoreFiles`, and reports the settings that hide pages in ways that we do not evaluate.
+/// Reads `ignoreFiles`, and reports unsupported settings that can hide pages.
 pub(super) fn read(
     site: &Located<'_>,
     settings: &Settings,
@@ -28,13 +28,14 @@ pub(super) fn read(
     }
     let setting = Setting { key: "ignoreFiles", syntax: PatternSyntax::Regex, scope: Scope::Files };
     let ignored = setting.read(site, settings, settings.get(setting.key), verbatim, diagnostics);
-    // Hugo compares absolute paths, so a content folder outside the project is covered too.
+    // Hugo matches these patterns against absolute paths, so they also apply to a content folder outside the project.
     let is_inside = Location::of(&site.content).below(&Location::of(&site.folder.path)).is_some();
     let base = if is_inside { site.folder.path.clone() } else { site.content.join("..") };
     Vec::from_iter(ignored.map(|rule| rule.in_folder(&Location::of(&base))))
 }
 
-/// Reads the filters of a mount of the folder `source`. In `files`, a pattern that starts with `! ` excludes, and any other includes.
+/// Reads the filters of a mount whose source folder is `source`. In `files`, a pattern that starts with `! ` excludes
+/// files, and any other pattern includes them.
 pub(super) fn filters(
     site: &Located<'_>,
     settings: &Settings,

@@ -1,4 +1,4 @@
-//! The front matter of a Hugo page in any format, with what it inherits, and its dates.
+//! The front matter of a Hugo page in any format, including inherited values and dates.
 
 use jiff::tz::TimeZone;
 use serde_json::{Map, Value};
@@ -35,16 +35,17 @@ pub(super) fn read(source: &Source<'_>) -> Option<Value> {
     objects.next()?.ok().map(Value::Object)
 }
 
-/// A page's own front matter, followed by the cascades that apply to it. The first that has a key decides its value.
+/// A page's own front matter, followed by the cascades that apply to the page. The first table that contains a key
+/// determines its value.
 pub(super) struct Fields<'a>(pub(super) Vec<&'a Value>);
 
 /// The dates that decide whether a page is published.
 pub(super) struct Dates {
-    /// The date in URLs. `Err` if it comes from Git or from the file system.
+    /// The date used in URLs, or `Err` if the date comes from Git or the file system.
     pub(super) date: Result<Option<PageDate>, ()>,
     pub(super) publish: Option<PageDate>,
     pub(super) expiry: Option<PageDate>,
-    /// The slug that a file name with a date provides.
+    /// The slug taken from a file name that starts with a date.
     pub(super) slug: Option<String>,
 }
 
@@ -56,18 +57,18 @@ impl Fields<'_> {
         if rest.is_empty() { Some(value) } else { values::at(value, rest) }
     }
 
-    /// A string or a number that is not empty.
+    /// The value of a key as text, if it is a number or a nonempty string.
     pub(super) fn text(&self, key: &str) -> Option<String> {
         values::scalar(self.get(key)?).filter(|text| !text.is_empty())
     }
 
-    /// A Boolean. Any value but a clear "no" is true.
+    /// The value at `path` as a Boolean. Every value is true except an empty string, `0`, `f` and `false`.
     pub(super) fn flag(&self, path: &str) -> Option<bool> {
         let text = values::scalar(self.get(path)?).unwrap_or_else(|| "true".to_owned());
         Some(!["", "0", "f", "false"].contains(&text.to_lowercase().as_str()))
     }
 
-    /// An option under `build`, which older versions call `_build`, in lowercase.
+    /// The lowercased value of an option under `build` (`_build` in older versions of Hugo).
     pub(super) fn build_option(&self, name: &str) -> Option<String> {
         let value = ["_build", "build"].iter().find_map(|key| self.get(&format!("{key}.{name}")))?;
         Some(values::scalar(value)?.to_lowercase())
@@ -94,7 +95,8 @@ impl Fields<'_> {
                 found[index] = match (key.as_str(), self.get(&key)) {
                     (":git" | ":filemodtime", _) => {
                         dates.date = dates.date.and_then(|date| if index == 0 { Err(()) } else { Ok(date) });
-                        // In a fresh checkout, these are in the past. An uncommitted file has no date in Git.
+                        // These dates can be ignored: in a fresh checkout they are in the past, and an uncommitted file
+                        // has no Git date.
                         None
                     }
                     (":filename", _) => date::split_name(name, &zone).map(|(date, slug)| {

@@ -1,17 +1,18 @@
-//! Whether the Go template of a shortcode shows the text between the shortcode's tags in a production build.
+//! Determines whether a shortcode's Go template shows the body (the text between the shortcode's tags) in a production
+//! build.
 
 use std::collections::BTreeMap;
 
 use crate::markdown::BodyVisibility::{self, Always, Conditional, Never, PreviewOnly};
 
-/// The ends of the names that are false in a production build.
+/// Suffixes of template variables that are false in a production build.
 const PREVIEW_FLAGS: [&str; 5] = [".IsServer", ".IsDevelopment", ".BuildDrafts", ".Draft", ".draft"];
 
 /// The value that the template's `.` refers to.
 #[derive(Clone, Copy)]
 enum Dot {
     Shortcode,
-    /// Some other value, which holds the body with this visibility.
+    /// Any other value, with the visibility of the shortcode's body in that value.
     Value(BodyVisibility),
 }
 
@@ -34,11 +35,11 @@ struct Reader<'a> {
     variables: BTreeMap<&'a str, BodyVisibility>,
 }
 
-/// Follows `.Inner` through the conditions and variables of a template.
+/// Computes the visibility of the body by tracking `.Inner` through a template's conditions and variables.
 pub(super) fn visibility(template: &str) -> BodyVisibility {
     let (mut reader, mut shown, mut rest, mut is_in_comment) = (Reader::default(), Never, template, false);
     while let Some((text, opened)) = rest.split_once("{{") {
-        // Go removes HTML comments from a template, with the output of the actions in them.
+        // Go removes HTML comments from a template, including the output of any actions inside them.
         let (start, end) = (text.rfind("<!--"), text.rfind("-->"));
         is_in_comment = if start == end { is_in_comment } else { start > end };
         let opened = opened.trim_start_matches('-').trim_start();
@@ -76,7 +77,7 @@ impl<'a> Reader<'a> {
         Never
     }
 
-    /// Opens a branch that is reached with the visibility `runs`. `words` are empty for a plain `else`.
+    /// Opens a branch. `runs` says whether the branch is reached, and `words` is empty for a plain `else`.
     fn open(&mut self, words: &[&'a str], runs: BodyVisibility) {
         let mut block = Block { branch: runs, rest: runs, dot: self.block().dot };
         if let [keyword @ ("if" | "with" | "range"), condition @ ..] = words {
@@ -94,7 +95,8 @@ impl<'a> Reader<'a> {
         self.blocks.push(block);
     }
 
-    /// The visibility of the body in the value of a pipeline, which is also recorded for the variables that it assigns.
+    /// Returns the visibility of the body in a pipeline's value, and records it for the variables that the pipeline
+    /// assigns.
     fn evaluate(&mut self, words: &[&'a str]) -> BodyVisibility {
         let (names, value) =
             words.split_at(words.iter().position(|word| [":=", "="].contains(word)).unwrap_or(0));
@@ -108,12 +110,12 @@ impl<'a> Reader<'a> {
     }
 
     fn body_in(&self, word: &str) -> BodyVisibility {
-        // Nested shortcodes, such as tabs, pass their bodies to their parent through its store.
+        // Nested shortcodes, such as tabs, pass their bodies to the parent shortcode through the parent's store.
         if [".Inner", ".Scratch", ".Store"].iter().any(|name| word.contains(name)) {
             return Always;
         }
         match (word, self.block().dot) {
-            // A partial that gets the whole shortcode may show its body.
+            // A partial that receives the whole shortcode may show the body.
             ("$", _) | (".", Dot::Shortcode) => Always,
             (_, Dot::Value(body)) if word.starts_with('.') => body,
             _ => self.variables.get(word.split('.').next().unwrap_or(word)).copied().unwrap_or(Never),
@@ -121,7 +123,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// The value of a simple condition on the kind of build.
+/// Evaluates a simple condition on the build environment, assuming a production build.
 fn in_production(condition: &[&str]) -> Option<bool> {
     let negations = condition.iter().take_while(|word| **word == "not").count();
     let value = match &condition[negations..] {

@@ -14,7 +14,7 @@ pub(super) fn read(folder: &Folder<'_>, settings: &Settings) -> Settings {
     Settings::read_with(folder, &names, keys)
 }
 
-/// Reports the menu files and the menus in them that are not used.
+/// Reports unused menu files and unused menus in those files.
 pub(super) fn report_unused(
     folder: &Folder<'_>,
     settings: &Settings,

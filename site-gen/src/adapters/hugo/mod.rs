@@ -62,7 +62,8 @@ impl Adapter for Hugo {
 
         project.dialect.has_shortcodes = true;
         project.dialect.brackets = has_math_brackets(&settings).then_some(Brackets::Plain);
-        // With several languages, each page would need the parameters of its own.
+        // A multilingual site would need different parameters for each page's language, so language parameters are only
+        // read for a single language.
         let in_language =
             settings.get(&format!("languages.{own}.params")).filter(|_| project.metadata.locales.len() <= 1);
         let params = settings.get("params").into_iter().chain(in_language);
@@ -92,7 +93,7 @@ impl Adapter for Hugo {
     }
 }
 
-/// Whether a file that cannot be parsed is likely to be Hugo's, although it cannot say so.
+/// Whether the project is probably a Hugo site whose configuration cannot be parsed.
 fn is_broken_site(site: &Located<'_>, settings: &Settings) -> bool {
     let has_own_folders = config::has_own_folders(&site.folder);
     let mut broken = settings.files.iter().filter(|file| file.table_error().is_some());
@@ -120,7 +121,7 @@ fn id_style(settings: &Settings) -> IdStyle {
     }
 }
 
-/// Reads what decides which files are published, and adds the static folders to the project.
+/// Reads the settings that determine which files are published, and adds the static folders to the project.
 fn generator(
     site: &Located<'_>,
     settings: &Settings,
@@ -166,7 +167,7 @@ fn default_language(settings: &Settings) -> String {
     settings.text(&["defaultContentLanguage"]).unwrap_or_else(|| "en".to_owned())
 }
 
-/// A multilingual site also answers at the prefix of its default language, such as `/en/`.
+/// The redirect from the default language's prefix, such as `/en/`, which a multilingual Hugo site also serves.
 fn default_language_redirect(settings: &Settings) -> Option<Redirect> {
     let is_on = |key: &str| settings.get(key).is_some_and(|value| *value == true);
     let is_multilingual = settings.entries("languages").count() > 1;
@@ -180,7 +181,7 @@ fn is_set(settings: &Settings, key: &str) -> bool {
         || settings.entries("languages").any(|(_, language)| member(language, key).is_some())
 }
 
-/// The content folder. If each language has its own, this is the folder that contains them.
+/// The content folder. If each language has a separate content folder, this is their parent.
 fn content_folder(settings: &Settings) -> Option<String> {
     let own = default_language(settings);
     let mut mounted = mounts::under(settings, "content").filter(|mount| mount.target.is_empty());

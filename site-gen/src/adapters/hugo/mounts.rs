@@ -16,10 +16,10 @@ use crate::markdown::is_plain;
 use crate::site::project::{Absence, Mount, Project};
 use crate::site::publication::Verdict;
 
-/// The most mounts, and the most themes, that are read.
+/// The maximum number of mounts to read. The same limit applies to themes.
 const MOUNTS_MAX: usize = 200;
 
-/// A mount as it is written.
+/// A mount as declared in the configuration.
 pub(super) struct Declared<'a> {
     pub(super) source: &'a str,
     /// The path below `content` or `static`.
@@ -37,7 +37,7 @@ pub(super) fn under<'a>(settings: &'a Settings, component: &'a str) -> impl Iter
     })
 }
 
-/// Adds the mounts to the project, and reports those that we must not read.
+/// Adds the mounts to the project, and reports mounts that must not be read.
 pub(super) fn read(
     site: &Located<'_>,
     settings: &Settings,
@@ -84,7 +84,7 @@ pub(super) struct ContentMount {
     source: Location,
     /// The path below `content`.
     pub(super) target: String,
-    /// In lowercase; `None` for the default language.
+    /// The language tag, in lowercase; `None` for the default language.
     pub(super) language: Option<String>,
     pub(super) filters: Vec<Exclusion>,
 }
@@ -132,14 +132,14 @@ impl ContentMount {
                     .map(|(name, language)| plain(Location::of(&site.folder.join(name)), language)),
             );
         }
-        // The user has chosen another folder, which then takes the place of `content`.
+        // The user chose a different content folder, which replaces `content`.
         let content = Location::of(&site.content);
         if (site.is_content_overridden || !are_declared)
             && !all.iter().any(|mount| mount.source.overlaps(&content))
         {
             all.push(plain(content, None));
         }
-        // The innermost mount of a file counts, and the default language comes first.
+        // A file's innermost mount takes precedence, and the default language comes first.
         let default = super::default_language(settings).to_lowercase();
         all.sort_by_key(|mount| {
             (
@@ -150,7 +150,8 @@ impl ContentMount {
         all
     }
 
-    /// The mount that provides a file, and the file's path in it. The error is the verdict on a file that no mount provides.
+    /// Returns the mount that provides a file, and the file's path within the mount. If no mount provides the file,
+    /// returns its verdict as the error.
     pub(super) fn of<'a>(
         mounts: &'a [Self],
         source: &Source<'_>,

@@ -1,4 +1,5 @@
-//! Which files Hugo publishes: those that are mounted, in an enabled language, and not withheld by front matter or a cascade.
+//! Determines which files Hugo publishes: files that are mounted, in an enabled language, and not withheld by front
+//! matter or a cascade.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,7 +21,7 @@ use crate::site::publication::{Publication, Verdict, Visibility};
 const CONTENT_FORMATS: [&str; 12] =
     ["ad", "adoc", "asciidoc", "htm", "html", "markdown", "md", "mdown", "org", "pandoc", "pdc", "rst"];
 
-/// The front matter keys by which common themes keep a page out of their search.
+/// The front matter keys that common themes use to exclude a page from search.
 const SEARCH_EXCLUSIONS: [&str; 4] = ["bookSearchExclude", "exclude_search", "excludeSearch", "searchHidden"];
 
 #[derive(Debug)]
@@ -28,12 +29,13 @@ pub(super) struct HugoPublisher {
     /// The name of the main configuration file.
     pub(super) file: String,
     pub(super) settings: Value,
-    /// In lowercase.
+    /// The default language's tag, in lowercase.
     pub(super) default_language: String,
     pub(super) mounts: Vec<ContentMount>,
     /// The cascades of the configuration, as one list.
     pub(super) cascade: Value,
-    /// Whether an `index.md` turns the other pages in its folder into resources. Not if the project may be another program's.
+    /// Whether an `index.md` turns the other pages in its folder into resources. False if the project might belong to
+    /// another program.
     pub(super) has_leaf_bundles: bool,
 }
 
@@ -43,19 +45,19 @@ pub(super) enum Kind {
     Section,
     /// A regular page, or the index of a leaf bundle.
     Page,
-    /// A file that is not converted.
+    /// A file that is not converted to a page.
     Resource,
 }
 
-/// A file as Hugo sees it.
+/// A file in Hugo's content tree.
 pub(super) struct Entry<'a> {
     pub(super) source: &'a Source<'a>,
-    /// Its path below `content`, without the suffix of its language.
+    /// The path relative to `content`, without the language suffix.
     pub(super) logical: SourcePath,
     pub(super) kind: Kind,
-    /// In lowercase.
+    /// The language tag, in lowercase.
     language: String,
-    /// The language of its mount. Bundles do not extend across such mounts.
+    /// The language of the file's mount. A bundle cannot span mounts with different languages.
     tree: &'a str,
     front_matter: Option<Value>,
 }
@@ -70,7 +72,7 @@ impl Entry<'_> {
         self.kind != Kind::Resource && self.logical.stem().eq_ignore_ascii_case("index")
     }
 
-    /// The path of the page, without an extension. That of a bundle is its folder.
+    /// The path of the page, without an extension. For a bundle, this is the bundle's folder.
     pub(super) fn page_path(&self) -> String {
         normal(self.logical.folder(), if self.is_bundle_index() { "" } else { self.logical.stem() })
     }
@@ -128,7 +130,8 @@ impl Publisher for HugoPublisher {
             verdicts.insert(entry.source.path.clone(), verdict);
         }
         for entry in entries.iter().filter(|entry| entry.kind == Kind::Resource) {
-            // A top-level folder is a section even without an index, so the home page has only the files next to it.
+            // A top-level folder is a section even without an index, so only files in the root folder belong to the
+            // home page.
             let mut owners = folders_above(entry.logical.as_str())
                 .filter(|folder| !folder.is_empty() || entry.logical.folder().is_empty());
             let bundle = owners.find_map(|folder| bundles.get(&(entry.tree, folder)));
@@ -158,7 +161,7 @@ impl HugoPublisher {
         settings.is_on("disabled") || settings.lists("disableLanguages", language)
     }
 
-    /// Places a file in Hugo's content tree. The error is the verdict on a file that is not part of it.
+    /// Locates a file in Hugo's content tree. If the file is not part of the tree, returns its verdict as the error.
     fn entry<'a>(&'a self, source: &'a Source<'a>) -> Result<Entry<'a>, Verdict> {
         let (mount, rest) = ContentMount::of(&self.mounts, source, |language| !self.is_disabled(language))?;
         let path = SourcePath::new(normal(&mount.target, &rest));
@@ -207,7 +210,8 @@ impl HugoPublisher {
         Tree { leaves, sections: sections.collect(), site_rules: Rule::all(&self.cascade) }
     }
 
-    /// The cascades that may apply to a page, nearest first. A translation without its own section inherits from the original's.
+    /// The cascades that may apply to a page, nearest first. If a section is not translated, the cascade of the
+    /// original section applies.
     fn rules<'a>(&self, entry: &'a Entry<'a>, tree: &'a Tree<'a>) -> Vec<&'a Rule<'a>> {
         let sections = folders_above(entry.logical.as_str()).filter_map(|folder| {
             [entry.language.as_str(), entry.tree]
@@ -263,7 +267,7 @@ impl HugoPublisher {
         (verdict, fields)
     }
 
-    /// The dates of a page that Hugo renders. The error is the verdict on any other page.
+    /// Checks that Hugo renders a page, and returns the page's dates. Otherwise, returns its verdict as the error.
     fn check(
         &self,
         entry: &Entry<'_>,
@@ -385,7 +389,7 @@ impl HugoPublisher {
     }
 }
 
-/// Withholds a page that may be hidden, with a warning.
+/// Withholds a page that Hugo might hide, and reports a warning.
 fn in_doubt(entry: &Entry<'_>, reason: String, hint: &str, context: &mut Context<'_>) -> Verdict {
     let message = format!("this page is not published: {reason}");
     context.diagnostics.push(Diagnostic::warning("unsupported", entry.source.name(), message).hint(hint));
@@ -406,7 +410,8 @@ fn bundled_page(entry: &Entry<'_>, folder: &str, context: &mut Context<'_>) -> V
     }
 }
 
-/// The verdict on a file that is not converted. `is_copied` is false in a bundle that does not publish its resources.
+/// The verdict on a file that is not converted to a page. `is_copied` is false if the file's bundle does not publish
+/// its resources.
 fn resource(entry: &Entry<'_>, is_copied: bool, context: &mut Context<'_>) -> Verdict {
     if entry.logical.name() == "_content.gotmpl" {
         context

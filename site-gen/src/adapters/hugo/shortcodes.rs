@@ -6,13 +6,13 @@ use super::inner;
 use crate::adapters::shared::files::Located;
 use crate::site::project::{IncludeRules, Project};
 
-/// In order of precedence.
+/// The folders that contain shortcode templates, in order of precedence.
 const FOLDERS: [&str; 2] = ["shortcodes", "_shortcodes"];
 
-/// The largest template that is read, in bytes.
+/// The maximum size of a template to read, in bytes.
 const TEMPLATE_MAX: u64 = 1 << 18;
 
-/// The largest template whose output is used, in bytes.
+/// The maximum size of a template whose output is used, in bytes.
 const CONSTANT_MAX: usize = 1_024;
 
 /// The prefixes with which a template refers to a site parameter.

@@ -19,14 +19,14 @@ pub(super) struct Page<'a> {
     pub(super) fields: &'a Fields<'a>,
     pub(super) dates: &'a Dates,
     pub(super) settings: LanguageSettings<'a>,
-    /// The folder of the page's language; may be empty.
+    /// The URL prefix of the page's language, which may be empty.
     pub(super) prefix: &'a str,
     /// The path of the nearest section that contains the page.
     pub(super) section: &'a str,
 }
 
 impl Page<'_> {
-    /// The file that Hugo writes; `None` if a pattern cannot be evaluated.
+    /// The path of the file that Hugo writes for the page; `None` if a permalink pattern cannot be evaluated.
     pub(super) fn url(&self) -> Option<String> {
         let Self { entry, prefix, .. } = *self;
         if entry.kind == Kind::Home {

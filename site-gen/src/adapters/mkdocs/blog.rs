@@ -22,14 +22,14 @@ impl Blog {
         self.options[key].as_str().unwrap_or(default)
     }
 
-    /// Whether a file is in the folder of the posts.
+    /// Whether a file is in the posts folder.
     pub(super) fn has(&self, path: &str) -> bool {
         let folder =
             self.option("post_dir", "{blog}/posts").replace("{blog}", self.option("blog_dir", "blog"));
         path.starts_with(&format!("{}/", normal("", &folder)))
     }
 
-    /// Whether a file lists the authors. The plugin does not copy it.
+    /// Whether a file is the list of authors, which the plugin does not copy.
     pub(super) fn is_authors_file(&self, path: &str) -> bool {
         let file = self
             .option("authors_file", "{blog}/.authors.yml")

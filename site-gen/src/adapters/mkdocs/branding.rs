@@ -8,7 +8,8 @@ use crate::base::color::Color;
 use crate::base::values;
 use crate::site::branding::Branding;
 
-/// A shade that works as a text color for each of Material's named colors. Its grays would not stand out as links.
+/// For each of Material's named colors, a shade that works as a text color. Grays are omitted because gray links would
+/// not stand out.
 const PALETTE: [(&str, &str); 18] = [
     ("red", "#c62828"),
     ("pink", "#ad1457"),

@@ -10,10 +10,10 @@ use crate::adapters::shared::settings::Settings;
 use crate::base::glob::PatternSyntax;
 use crate::base::values;
 
-/// MkDocs puts this before the patterns of `exclude_docs`, which can include the folder again.
+/// The default pattern. MkDocs prepends it to `exclude_docs`, so a later pattern can include the folder again.
 const DEFAULT: &str = "/templates/";
 
-/// `settings` must have the values from the environment marked.
+/// Reads the exclusion patterns. Values that come from environment variables must be marked in `settings`.
 pub(super) fn read(
     site: &Located<'_>,
     settings: &Settings,
@@ -56,7 +56,7 @@ pub(super) fn read(
     rules.into_iter().flatten().map(|rule| if is_part { rule.in_folder(&docs) } else { rule }).collect()
 }
 
-/// The patterns in a block of text. The MkDocs manual puts comments after them.
+/// Splits a block of text into patterns. Trailing comments are removed, because the MkDocs manual uses them.
 fn lines(text: &str) -> Vec<String> {
     text.lines().filter_map(|line| line.split(" #").next()).map(|line| line.trim().to_owned()).collect()
 }

@@ -23,10 +23,10 @@ use crate::site::project::{IncludeRules, Mount, Project, Redirect, Variables};
 
 const FILES: &[&str] = &["mkdocs.yml", "mkdocs.yaml", "zensical.toml"];
 
-/// The most include folders, and the most files of link definitions.
+/// The maximum number of include folders. The same limit applies to files of link definitions.
 const INCLUDES_MAX: usize = 16;
 
-/// The longest chain of `INHERIT` files.
+/// The maximum length of a chain of `INHERIT` files.
 const PARENTS_MAX: usize = 8;
 
 pub(super) struct MkDocs;
@@ -75,7 +75,7 @@ impl Adapter for MkDocs {
         let has_file_urls = has_file_urls(&settings);
         project.redirects = redirects(&settings, has_file_urls);
 
-        // The default of an environment variable must not decide what is published.
+        // An environment variable's default value must not determine what is published.
         let marked = read(&site.folder, with_marks);
         let publisher = MkDocsPublisher::read(site, &marked, has_file_urls, diagnostics);
         project.pages.publishes_drafts = publisher.blogs.iter().any(|blog| blog.options["draft"] == true);
@@ -118,14 +118,14 @@ fn inherit(child: &mut Value, parent: Value) {
     }
 }
 
-/// An error if `INHERIT` is left after [`read`]. The file that it names may exclude pages.
+/// Returns an error if [`read`] could not resolve `INHERIT`, because the missing file might exclude pages.
 fn missing_parent(settings: &Settings) -> Option<Diagnostic> {
     settings.values.get("INHERIT")?;
     let problem = settings.error_at("INHERIT", "cannot read the file specified by `INHERIT`".to_owned())?;
     Some(problem.hint("use a literal path to a file inside the project, and make sure that the files do not inherit from each other"))
 }
 
-/// The top-level keys of a file. Zensical has them in the table `project`.
+/// The top-level keys of a file. In Zensical, they are in the `project` table.
 fn keys(file: &ConfigFile, mut table: Table) -> Table {
     match table.remove("project") {
         Some(Value::Object(project)) if file.path.ends_with("zensical.toml") => project,
@@ -133,12 +133,13 @@ fn keys(file: &ConfigFile, mut table: Table) -> Table {
     }
 }
 
-/// The entries of `plugins` or `markdown_extensions` that are not disabled, with their options. Either may be a list or a table.
+/// The enabled entries of `plugins` or `markdown_extensions`, with their options. Both settings may be a list or a
+/// table.
 fn enabled<'a>(settings: &'a Settings, key: &str) -> Vec<(&'a str, &'a Value)> {
     enabled_in(settings.get(key))
 }
 
-/// The enabled plugins, including those in groups, without the prefix of their theme.
+/// The enabled plugins, including those in groups. Theme prefixes such as `material/` are removed from the names.
 fn plugins(settings: &Settings) -> Vec<(&str, &Value)> {
     let mut all = enabled(settings, "plugins");
     let groups = all.iter().filter(|(name, _)| name.trim_start_matches("material/") == "group");
@@ -186,7 +187,7 @@ fn read_dialect(settings: &Settings, dialect: &mut Dialect) {
     dialect.has_shared_references = has_plugin(&["mkdocstrings", "autorefs"]) || appends;
 }
 
-/// A warning if the macros plugin uses its own delimiters, which we do not look for.
+/// Returns a warning if the macros plugin uses custom delimiters, which are not supported.
 fn custom_delimiters(settings: &Settings, file: &ConfigFile) -> Option<Diagnostic> {
     let start = settings.text(&["plugins.macros.j2_variable_start_string"])?;
     let message = format!("macros that start with `{start}` are not supported and are shown as plain text");
@@ -210,7 +211,7 @@ fn includes(settings: &Settings) -> IncludeRules {
     }
 }
 
-/// Reads `theme.custom_dir`. MkDocs publishes its files at the root of the site.
+/// Reads `theme.custom_dir`. MkDocs publishes the files in that folder at the root of the site.
 fn read_theme_folder(folder: &Folder<'_>, settings: &Settings, project: &mut Project) {
     let Some(name) = settings.text(&["theme.custom_dir"]) else { return };
     project.layout.tool_templates = Some(folder.join(&name));
@@ -241,7 +242,7 @@ fn id_style(settings: &Settings) -> IdStyle {
     IdStyle::Numbered { separator, is_ascii: !is_custom, squeezes: !is_pymdownx, keeps_case }
 }
 
-/// Reads the `redirects` plugin. It names an old URL by the Markdown file that used to produce it.
+/// Reads the `redirects` plugin, which identifies each old URL by the Markdown file that used to produce it.
 fn redirects(settings: &Settings, has_file_urls: bool) -> Vec<Redirect> {
     let mut all = Vec::new();
     for (from, to) in settings

@@ -1,4 +1,4 @@
-//! The `nav` setting: a list of paths, of labels with a path, and of labels with another such list.
+//! The `nav` setting: a list whose items are paths, labeled paths, or labeled sublists.
 
 use std::path::Path;
 
@@ -51,7 +51,7 @@ fn add(contents: &mut Contents, value: &Value, label: Option<&str>, indent: usiz
 }
 
 impl Contents {
-    /// Reads the `nav` setting from the text of a `mkdocs.yml`. It is empty if the text is not valid YAML.
+    /// Reads the `nav` setting from the text of a `mkdocs.yml`. The result is empty if the text is not valid YAML.
     #[must_use]
     pub fn of_mkdocs(text: &str) -> Self {
         read(&Value::Object(settings::parse(Path::new("mkdocs.yml"), text).unwrap_or_default()))

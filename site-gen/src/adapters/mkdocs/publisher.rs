@@ -1,4 +1,4 @@
-//! Which files MkDocs publishes: everything in `docs_dir`, except what its plugins withhold.
+//! Determines which files MkDocs publishes: everything in `docs_dir`, except files that plugins withhold.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -19,13 +19,13 @@ use crate::base::path::{SourcePath, normal};
 use crate::base::{language, text, values};
 use crate::site::publication::Verdict;
 
-/// The plugins that we evaluate, or that are known not to hide pages.
+/// The plugins that are either supported or known not to hide pages.
 const KNOWN_PLUGINS: &str = "autorefs awesome-nav awesome-pages blog encryptcontent exclude exclude-search exclude-unused-files \
     git-authors git-committers git-revision-date git-revision-date-localized glightbox group i18n include-markdown info literate-nav \
     macros markdownextradata meta meta-manager mike minify mkdocs-jupyter mkdocstrings mknotebooks offline optimize privacy redirects \
     search section-index social tags typeset";
 
-/// The extensions that MkDocs reads as Markdown and we do not.
+/// The file extensions that MkDocs treats as Markdown but `site-gen` does not.
 const OTHER_FORMATS: [&str; 3] = ["mdown", "mkd", "mkdn"];
 
 #[derive(Debug)]
@@ -42,7 +42,7 @@ pub(super) struct MkDocsPublisher {
 }
 
 impl MkDocsPublisher {
-    /// `settings` must have the values from the environment marked.
+    /// Reads the publishing rules. Values that come from environment variables must be marked in `settings`.
     pub(super) fn read(
         site: &Located<'_>,
         settings: &Settings,
@@ -73,7 +73,7 @@ impl MkDocsPublisher {
                 .flat_map(values::list)
                 .map(|language| &language["build"]);
             let computed = [
-                // This file may give every page a password.
+                // A password file could protect any page.
                 ("password_file", option("encryptcontent.password_file").is_some()),
                 (
                     "build_only_locale",
@@ -162,7 +162,8 @@ impl MkDocsPublisher {
         }
     }
 
-    /// The URL prefix of a file's language, and its path without the language. The error is a language that is not built.
+    /// Returns the URL prefix of a file's language, and the file's path without the language. If that language is not
+    /// built, returns its tag as the error.
     fn localized<'a>(&self, path: &'a SourcePath) -> Result<(&'a str, SourcePath), &'a str> {
         let Some(options) = self.plugins.get("i18n") else { return Ok(("", path.clone())) };
         let split = if options["docs_structure"] == "folder" {
@@ -231,10 +232,10 @@ impl Publisher for MkDocsPublisher {
     }
 }
 
-/// The front matter that each folder gives to its pages.
+/// The default front matter for the pages in each folder.
 type FolderDefaults = BTreeMap<String, Value>;
 
-/// Reads a `.meta.yml`. It may hide pages, so it is an error if it cannot be parsed.
+/// Reads a `.meta.yml`. A parse failure is an error, because the file might hide pages.
 fn read_defaults(file: &Path, context: &mut Context<'_>) -> Value {
     if !file.symlink_metadata().is_ok_and(|metadata| !metadata.is_dir()) {
         return Value::Null;

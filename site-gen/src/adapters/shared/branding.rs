@@ -1,7 +1,7 @@
 //! Collects another tool's logo, color, links and style sheets, with the position of each setting.
 //!
-//! Scripts are never taken over. They are usually written against that tool's theme, and may be in the content folder, whose authors
-//! are not trusted to run code.
+//! Scripts are never imported. They usually depend on that tool's theme, and they may be in the content folder, whose
+//! authors are not trusted to run code.
 
 use std::path::{Path, PathBuf};
 
@@ -17,13 +17,14 @@ use crate::base::url::is_address;
 use crate::markdown::PlainText;
 use crate::site::branding::{Branding, Link, NamedFile, Schemes, Setting, Source};
 
-/// The most entries of one list that are read. Every page repeats them.
+/// The maximum number of entries to read from one list. The limit matters because the entries are repeated on every
+/// page.
 const ENTRIES_MAX: usize = 60;
 
 /// Hosts on which `/OWNER/NAME` is a repository.
 const FORGES: [&str; 4] = ["github.com", "gitlab.com", "codeberg.org", "bitbucket.org"];
 
-/// Which list a link belongs to.
+/// The menu that a link belongs to.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::adapters) enum Menu {
     Header,
@@ -54,7 +55,7 @@ impl<'a> Collector<'a> {
         Self { files: scripts.main().map(|script| &*script.file).collect(), branding: Branding::default() }
     }
 
-    /// Adds files in which the position of a setting is looked up.
+    /// Adds configuration files to search when locating a setting.
     pub(in crate::adapters) fn add_sources(&mut self, settings: &'a Settings) {
         self.files.extend(settings.files.iter().map(|file| &**file));
     }
@@ -78,7 +79,7 @@ impl<'a> Collector<'a> {
         });
     }
 
-    /// Reports a logo that the scripts set at `path`, but not as a literal.
+    /// Reports a logo that the scripts set at `path` to a computed value instead of a literal.
     pub(in crate::adapters) fn report_computed_logo(&mut self, scripts: &Scripts, path: &str) {
         if self.branding.logo.is_none() && value(scripts, path).is_some() {
             self.skip("logo", "logo", "the logo is omitted because its path is computed");
@@ -97,13 +98,13 @@ impl<'a> Collector<'a> {
         self.branding.favicon = name.map(|name| self.file(name, folders));
     }
 
-    /// Uses a color that the configuration calls `name`.
+    /// Sets the accent color. `name` is the color as written in the configuration.
     pub(in crate::adapters) fn accent(&mut self, name: &str, color: Color) {
         self.branding.accent =
             Some(Schemes { light: Setting { value: color, source: self.source(name) }, dark: None });
     }
 
-    /// Uses the value of the theme's custom `property` in a style sheet, if it sets one.
+    /// Sets the accent color from the CSS custom property `property`, if the style sheet defines it.
     pub(in crate::adapters) fn accent_from(&mut self, folder: &Folder<'_>, sheet: &Path, property: &str) {
         let Some(file) = folder.file_at(sheet).filter(|file| file.text.contains(property)) else { return };
         let declared = css::declarations(&file.text);
@@ -137,7 +138,8 @@ impl<'a> Collector<'a> {
         self.branding.extra_css.extend(files);
     }
 
-    /// Adds style sheets that a bundler imports from the project at `home`, and reports those in packages.
+    /// Adds the style sheets that a bundler imports from the project at `home`, and reports style sheets imported from
+    /// packages.
     pub(in crate::adapters) fn imported_styles<'s>(
         &mut self,
         names: impl Iterator<Item = &'s str>,
@@ -155,9 +157,10 @@ impl<'a> Collector<'a> {
         }
     }
 
-    /// Adds the style sheet of a tag in the page's head, or reports it. Other tags are ignored.
+    /// Adds the style sheet from a tag in the page's `head`, or reports it if it cannot be used. Other tags are
+    /// ignored.
     ///
-    /// `base` is the site's base path, which local URLs include.
+    /// `base` is the site's base path, which is part of every local URL.
     pub(in crate::adapters) fn head_style(
         &mut self,
         tag: &str,
@@ -195,7 +198,7 @@ impl<'a> Collector<'a> {
         }
     }
 
-    /// Reports a setting that contains `text` and cannot be used. `key` replaces it in `site.toml`.
+    /// Reports an unusable setting, located by searching for `text`. `key` is the `site.toml` setting that replaces it.
     pub(in crate::adapters) fn skip(&mut self, key: &'static str, text: &str, reason: &str) {
         let message = format!("{reason}; to replace this setting, set `{key}` in `site.toml`");
         self.branding.unused.push((key, self.source(text).ignored(message)));
@@ -215,7 +218,7 @@ impl<'a> Collector<'a> {
         }
     }
 
-    /// Adds a link. Without a label, it is named after its URL.
+    /// Adds a link. If there is no label, one is derived from the URL.
     pub(in crate::adapters) fn link(&mut self, menu: Menu, label: Option<&str>, url: &str) {
         if url.contains("${") || label.is_some_and(|label| label.contains("${")) {
             return self.skip(menu.key(), url, "a computed link is omitted");
@@ -265,7 +268,7 @@ impl<'a> Collector<'a> {
         }
     }
 
-    /// Turns on the dates from Git if `is_on`. `key` is the tool's setting for them.
+    /// Enables last-updated dates from Git if `is_on`. `key` is the name of the tool's corresponding setting.
     pub(in crate::adapters) fn last_updated(&mut self, key: &str, is_on: bool) {
         self.branding.last_updated = is_on.then(|| self.source(key));
     }
@@ -295,7 +298,8 @@ impl<'a> Collector<'a> {
         }
     }
 
-    /// Adds the links in a menu item that is written in HTML, and reports any other content. `None` is computed HTML.
+    /// Adds the links in a menu item that is written in HTML, and reports any other content. `html` is `None` if the
+    /// value is computed.
     pub(in crate::adapters) fn links_in_html(&mut self, menu: Menu, html: Option<&str>) {
         let PlainText { text, links } = PlainText::of(html.unwrap_or_default());
         for (label, url) in &links {
@@ -310,7 +314,8 @@ impl<'a> Collector<'a> {
     }
 }
 
-/// A label for a link that has none: its host. If other links are named after the same host, all of them get their paths too.
+/// Derives a label for a link from its host. If other links are labeled with the same host, the path is added to each
+/// of these labels.
 fn distinct_label(url: &str, others: &mut [Link]) -> String {
     let own = host(url);
     let mut is_shared = false;

@@ -1,4 +1,4 @@
-//! Reads patterns that hide files. If a setting cannot be evaluated, any page might be hidden by it, so that is an error.
+//! Reads the patterns that hide files. A setting that cannot be evaluated is an error, because it might hide any page.
 
 use std::sync::Arc;
 
@@ -21,11 +21,12 @@ const CHECKED_MAX: usize = 200;
 pub(in crate::adapters) struct Exclusion {
     /// The name of the setting.
     key: String,
-    /// The name and the text of the file that has the setting.
+    /// The name and text of the file that contains the setting.
     origin: (String, Arc<str>),
     patterns: Patterns,
     scope: Scope,
-    /// The folder on disk that the patterns are relative to, and limited to; `None` for the content.
+    /// The folder on disk that the patterns are relative to; they don't apply outside it. `None` means the content
+    /// folder.
     pub(in crate::adapters) relative_to: Option<Location>,
 }
 
@@ -51,7 +52,7 @@ impl Exclusion {
         Self { key, origin: (file, Arc::default()), patterns, scope: Scope::Files, relative_to: None }
     }
 
-    /// The same, for the files in a folder.
+    /// Restricts the exclusion to the files in `folder`, and makes its patterns relative to that folder.
     pub(in crate::adapters) fn in_folder(self, folder: &Location) -> Self {
         Self { relative_to: Some(folder.clone()), ..self }
     }
@@ -65,7 +66,7 @@ impl Exclusion {
         }
     }
 
-    /// The verdict on a file, if this hides it. `drafts` says whether the build includes drafts.
+    /// The verdict on a file, if this exclusion hides it. `drafts` is true if the build includes drafts.
     pub(in crate::adapters) fn verdict(&self, source: &Source<'_>, drafts: bool) -> Option<Verdict> {
         let Self { key, origin: (file, _), patterns, scope, .. } = self;
         let is_skipped = match scope {
@@ -87,7 +88,8 @@ impl Exclusion {
         }
     }
 
-    /// A note for each pattern that hides none of `sources`. It may be misspelled, so that a private page is published.
+    /// Returns a note for each pattern that matches none of `sources`, because a misspelled pattern could expose a
+    /// private page.
     pub(in crate::adapters) fn unmatched(&self, sources: &[&Source<'_>]) -> Vec<Diagnostic> {
         if matches!(self.scope, Scope::OtherFiles | Scope::OtherPages) {
             return Vec::new();
@@ -110,7 +112,8 @@ impl Exclusion {
     }
 }
 
-/// Whether a pattern is a generator's default, or names files that are never read, so that it is expected to match nothing.
+/// Whether a pattern is expected to match nothing, because it is a generator's default or names files that are never
+/// read.
 fn is_precaution(pattern: &str) -> bool {
     const COMMON: [&str; 9] = [
         "node_modules",
@@ -130,7 +133,7 @@ fn is_precaution(pattern: &str) -> bool {
 /// A setting that holds patterns.
 #[derive(Clone, Copy)]
 pub(in crate::adapters) struct Setting {
-    /// Its name, for diagnostics and in `[withhold]`.
+    /// The setting's name, as used in diagnostics and in `[withhold]`.
     pub(in crate::adapters) key: &'static str,
     pub(in crate::adapters) syntax: PatternSyntax,
     pub(in crate::adapters) scope: Scope,
@@ -153,7 +156,7 @@ impl Setting {
         self.compile(site, settings.file_with(self.key)?, patterns, diagnostics)
     }
 
-    /// Reads a JavaScript value in `file`. If it depends on a condition, the patterns of all branches hide pages.
+    /// Reads a JavaScript value in `file`. If the value is conditional, the patterns of all branches apply.
     pub(in crate::adapters) fn evaluate(
         self,
         site: &Located<'_>,
@@ -182,7 +185,8 @@ impl Setting {
         self.compile(site, file, patterns, diagnostics)
     }
 
-    /// `patterns` is `None` if the value is computed. Returns `None` if the setting hides nothing that we know of.
+    /// Compiles the patterns into an exclusion. `patterns` is `None` if the value is computed. Returns `None` if the
+    /// setting is not known to hide anything.
     pub(in crate::adapters) fn compile(
         self,
         site: &Located<'_>,
@@ -209,7 +213,8 @@ impl Setting {
     }
 }
 
-/// The error for a setting that controls what is published and cannot be evaluated; `None` if `site.toml` settles it.
+/// The error for a setting that controls what is published but cannot be evaluated; `None` if `site.toml` overrides the
+/// setting.
 pub(in crate::adapters) fn undecided(
     site: &Located<'_>,
     file: &ConfigFile,
@@ -224,7 +229,7 @@ pub(in crate::adapters) fn undecided(
     (!site.withhold.contains_key(key)).then(|| file.error_at(key, message).hint(hint))
 }
 
-/// For [`Setting::read`]: each string is one pattern.
+/// Treats a string as a single pattern. Pass this function to [`Setting::read`] as `expand`.
 pub(in crate::adapters) fn verbatim(pattern: &str) -> Vec<String> {
     vec![pattern.to_owned()]
 }

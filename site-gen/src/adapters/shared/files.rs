@@ -21,7 +21,7 @@ pub(in crate::adapters) struct ConfigFile {
     /// The path as a user would type it.
     pub(in crate::adapters) path: PathBuf,
     pub(in crate::adapters) text: String,
-    /// Why the file could not be read. Its text is then empty.
+    /// The error, if the file could not be read. In that case, `text` is empty.
     pub(in crate::adapters) unreadable: Option<Diagnostic>,
     table: OnceCell<Result<Table, Box<Diagnostic>>>,
     nodes: OnceCell<Vec<Node>>,
@@ -33,7 +33,7 @@ impl ConfigFile {
         self.parsed().clone().unwrap_or_default()
     }
 
-    /// Why [`ConfigFile::table`] is not what the file says.
+    /// The read or parse error that left [`ConfigFile::table`] empty, if any.
     pub(in crate::adapters) fn table_error(&self) -> Option<Diagnostic> {
         self.unreadable.clone().or_else(|| self.parsed().as_ref().err().map(|problem| (**problem).clone()))
     }
@@ -48,7 +48,7 @@ impl ConfigFile {
         Diagnostic::error("config", self.path.display().to_string(), message).at(&self.text, span)
     }
 
-    /// The file as JavaScript. A JSON file is a module that exports its value.
+    /// The file parsed as JavaScript. A JSON file is treated as a module that exports its value.
     pub(in crate::adapters) fn nodes(&self) -> &[Node] {
         self.nodes.get_or_init(|| match self.path.extension().is_some_and(|extension| extension == "json") {
             true => javascript::parse(&format!("export default {}", self.text)),
@@ -57,10 +57,10 @@ impl ConfigFile {
     }
 }
 
-/// All configuration files that were asked for, whether or not they exist.
+/// A cache of all configuration files that were requested, whether or not they exist.
 #[derive(Debug)]
 pub(in crate::adapters) struct Files {
-    /// The project's root, canonical.
+    /// The canonical path of the project's root.
     root: PathBuf,
     cache: RefCell<BTreeMap<PathBuf, Option<Rc<ConfigFile>>>>,
 }
@@ -75,7 +75,8 @@ impl Files {
         Self { root: root.canonicalize().unwrap_or_default(), cache: RefCell::default() }
     }
 
-    /// Returns `None` if there is no such file. A file is only read if it is in the project and not hidden, or if `is_trusted`.
+    /// Reads a file, or returns `None` if it doesn't exist. The file is read only if it is in the project and not
+    /// hidden, or if `is_trusted` returns true.
     fn get(&self, path: &Path, is_trusted: impl FnOnce(&Metadata) -> bool) -> Option<Rc<ConfigFile>> {
         let key = path.components().filter(|part| *part != Component::CurDir).collect();
         let read = || {
@@ -139,24 +140,24 @@ impl Folder<'_> {
         self.entry(name).filter(|path| path.is_dir())
     }
 
-    /// Reads a file of this folder. Symbolic links must not lead to anything hidden or outside.
+    /// Reads a file in this folder. Symbolic links must not point to a hidden path or outside the project.
     pub(in crate::adapters) fn file(&self, name: &str) -> Option<Rc<ConfigFile>> {
         self.file_inside(&self.join(name))
     }
 
-    /// Like [`Folder::file`], by a full path.
+    /// Like [`Folder::file`], but takes a full path.
     pub(in crate::adapters) fn file_inside(&self, path: &Path) -> Option<Rc<ConfigFile>> {
         self.files.get(path, |_| false)
     }
 
-    /// Reads a script that another one imports. It must be in the project, but may be in a hidden folder.
+    /// Reads a script that another script imports. The file must be in the project, but may be in a hidden folder.
     pub(in crate::adapters) fn module(&self, path: &Path) -> Option<Rc<ConfigFile>> {
         let is_script = EXTENSIONS.iter().any(|extension| path.extension() == Some(extension.as_ref()));
         path.canonicalize().ok().filter(|real| is_script && real.starts_with(&self.files.root))?;
         self.file_at(path).filter(|file| file.unreadable.is_none())
     }
 
-    /// Reads a file that an adapter found by itself, possibly in a hidden folder.
+    /// Reads a file at a path that an adapter has found. The file may be in a hidden folder.
     pub(in crate::adapters) fn file_at(&self, path: &Path) -> Option<Rc<ConfigFile>> {
         self.files.get(path, Metadata::is_file)
     }
@@ -165,15 +166,15 @@ impl Folder<'_> {
 /// A project whose folders are known.
 #[derive(Debug, Clone)]
 pub(in crate::adapters) struct Located<'a> {
-    /// The project's root: the folder of `site.toml`, whether or not that exists.
+    /// The project's root: the folder in which `site.toml` is expected, whether or not the file exists.
     pub(in crate::adapters) root: Folder<'a>,
     /// The folder of the tool's configuration.
     pub(in crate::adapters) folder: Folder<'a>,
     /// The content folder.
     pub(in crate::adapters) content: PathBuf,
-    /// Whether the user chose the content folder in place of the tool's own.
+    /// Whether the user specified a content folder that overrides the tool's content folder.
     pub(in crate::adapters) is_content_overridden: bool,
-    /// The entries of `[withhold]`. Each settles the setting of its name.
+    /// The entries of `[withhold]`. Each entry overrides the tool's setting with the same name.
     pub(in crate::adapters) withhold: &'a BTreeMap<String, Patterns>,
     /// Whether an adapter earlier in the list has recognized the project.
     pub(in crate::adapters) has_other_tool: bool,

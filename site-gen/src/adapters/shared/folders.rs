@@ -50,7 +50,7 @@ pub(in crate::adapters) fn file_routes(folder: &Path, markdown: Absence) -> Vec<
     pages.collect()
 }
 
-/// A warning if the front page in `pages` is a program that does more than redirect.
+/// Returns a warning if the front page in `pages` is a script that does more than redirect.
 pub(in crate::adapters) fn scripted_front_page(folder: &Folder<'_>, pages: &Path) -> Option<Diagnostic> {
     let names = ["astro", "js", "jsx", "tsx"].map(|extension| pages.join(format!("index.{extension}")));
     let file = names.iter().find_map(|name| folder.file_at(name))?;
@@ -84,7 +84,8 @@ pub(in crate::adapters) fn other_routes(pages: &Path, counts_markdown: bool) -> 
     (!routes.is_empty()).then(|| lost_urls(pages.display().to_string(), &what))
 }
 
-/// An error if `name`, the content folder that `config` asks for, is above the project's root. Only the user can allow reading it.
+/// Returns an error if `name`, the content folder that `config` specifies, is outside the project's root. Only the user
+/// can allow reading such a folder.
 pub(in crate::adapters) fn content_outside(
     root: &Folder<'_>,
     config: &Path,

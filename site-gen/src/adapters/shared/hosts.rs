@@ -7,7 +7,7 @@ use super::settings::Settings;
 use crate::Diagnostic;
 use crate::site::project::Redirect;
 
-/// Files with a list `redirects`, and the keys of the old and the new URL in it.
+/// Files that contain a `redirects` list, each with the keys for an entry's old and new URL.
 const TABLES: [(&str, [&str; 2]); 2] =
     [("netlify.toml", ["from", "to"]), ("vercel.json", ["source", "destination"])];
 
@@ -33,7 +33,7 @@ pub(in crate::adapters) fn redirects(
     all
 }
 
-/// An entry that applies to every reader and is not an error page.
+/// Converts a table entry to a redirect, unless the entry is conditional or defines an error page.
 fn from_table(entry: &Value, [from, to]: [&str; 2]) -> Option<Redirect> {
     let is_unconditional =
         ["conditions", "query", "has", "missing"].iter().all(|key| entry.get(key).is_none());
@@ -41,7 +41,7 @@ fn from_table(entry: &Value, [from, to]: [&str; 2]) -> Option<Redirect> {
     (is_unconditional && !is_error_page).then_some(Redirect::new(entry[from].as_str()?, entry[to].as_str()?))
 }
 
-/// A line such as `/old /new 301`.
+/// Parses a line such as `/old /new 301`.
 fn from_line(line: &str) -> Option<Redirect> {
     let words: Vec<_> = line.split_whitespace().take_while(|word| !word.starts_with('#')).collect();
     match words[..] {

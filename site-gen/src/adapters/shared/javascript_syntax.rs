@@ -1,9 +1,9 @@
-//! Finds the syntax errors that would make us misread a script: brackets, strings and comments that are not closed.
+//! Finds the syntax errors that would cause a script to be misread: unclosed brackets, strings and comments.
 
 /// Words after which `/` starts a regular expression.
 const KEYWORDS: [&str; 7] = ["await", "case", "else", "in", "of", "return", "typeof"];
 
-/// The byte offset of the first such error, and what is wrong there.
+/// The byte offset and description of the first syntax error.
 pub(super) fn first_error(text: &str) -> Option<(usize, &'static str)> {
     let bytes = text.as_bytes();
     // The offsets of the open brackets, template literals (`` ` ``) and substitutions (`$`).
@@ -49,7 +49,7 @@ pub(super) fn first_error(text: &str) -> Option<(usize, &'static str)> {
     open.last().map(|start| (*start, "unclosed delimiter"))
 }
 
-/// Whether an operand, and not an operator, follows some code.
+/// Whether the token after `code` must be an operand rather than an operator.
 fn starts_operand(code: &[u8]) -> bool {
     let word = code.rsplit(|byte| !byte.is_ascii_alphanumeric() && *byte != b'_').next().unwrap_or_default();
     let is_postfix = code.ends_with(b"++")
@@ -59,7 +59,8 @@ fn starts_operand(code: &[u8]) -> bool {
         || KEYWORDS.iter().any(|keyword| keyword.as_bytes() == word)
 }
 
-/// The length of the string or regular expression that `code` starts with. If it is not closed, the error is the length of its line.
+/// The length of the string or regular expression at the start of `code`. If the literal is unclosed, returns the
+/// length of the line as the error.
 fn literal_length(code: &[u8]) -> Result<usize, usize> {
     let (mut at, mut is_in_class) = (1, false);
     while let Some(&byte) = code.get(at).filter(|byte| **byte != b'\n') {

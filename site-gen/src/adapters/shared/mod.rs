@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 use crate::base::language;
 use crate::site::project::Absence;
 
-/// The most languages that a project can declare. Each gets a copy of every page.
+/// The maximum number of languages in a project. Each language gets a copy of every page.
 const LOCALES_MAX: usize = 50;
 
 /// Builds `Metadata::locales` from the names of languages, each with its tag if the configuration gives one.
@@ -31,7 +31,7 @@ pub(super) fn locales<'a>(all: impl Iterator<Item = (&'a str, Option<&'a str>)>)
         .collect()
 }
 
-/// The path of a base URL: `/docs/` stays, and `https://example.org/docs/` becomes `docs/`.
+/// The path of a base URL: `/docs/` is unchanged, and `https://example.org/docs/` becomes `docs/`.
 pub(super) fn base_path(url: &str) -> String {
     url.split_once("//").map_or(url, |(_, host)| host.split_once('/').unwrap_or_default().1).to_owned()
 }

@@ -1,10 +1,10 @@
-//! Reports the plugins whose effect on the set of published pages we do not know.
+//! Reports plugins whose effect on the set of published pages is unknown.
 
 use super::exclusions::undecided;
 use super::files::{ConfigFile, Located};
 use crate::Diagnostic;
 
-/// A plugin with one of these in its name exists to hide content.
+/// Substrings that identify a plugin whose purpose is to hide content.
 const HIDING: [&str; 10] = [
     "draft",
     "encrypt",
@@ -18,7 +18,8 @@ const HIDING: [&str; 10] = [
     "unpublish",
 ];
 
-/// An error for each of the unknown plugins in `names` that hides content, and one note for the others.
+/// Returns an error for each unknown plugin in `names` that hides content, and a single note for the other unknown
+/// plugins.
 pub(in crate::adapters) fn report(
     site: &Located<'_>,
     file: &ConfigFile,
@@ -39,7 +40,7 @@ pub(in crate::adapters) fn report(
     found
 }
 
-/// The error for a plugin that hides content, unless `site.toml` settles it.
+/// The error for a plugin that hides content; `None` if `site.toml` overrides the plugin.
 pub(in crate::adapters) fn hiding_plugin(
     site: &Located<'_>,
     file: &ConfigFile,

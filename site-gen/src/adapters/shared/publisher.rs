@@ -17,9 +17,9 @@ use crate::site::publication::{Publication, Verdict, Visibility};
 #[derive(Debug)]
 pub(in crate::adapters) struct Generator {
     pub(in crate::adapters) name: &'static str,
-    /// The patterns in its configuration. The publisher does not see the files that they hide.
+    /// The exclusion patterns in the generator's configuration. Files that they hide are not passed to the publisher.
     pub(in crate::adapters) exclusions: Vec<Exclusion>,
-    /// The patterns that hide files of its static folders.
+    /// The patterns that hide files in the generator's static folders.
     pub(in crate::adapters) static_exclusions: Vec<Exclusion>,
     /// The name of the configuration file, if the generator writes a sitemap.
     pub(in crate::adapters) sitemap: Option<String>,
@@ -45,15 +45,15 @@ impl Generator {
 /// A publisher's verdict for each source.
 pub(in crate::adapters) type Verdicts = BTreeMap<SourcePath, Verdict>;
 
-/// Decides what a generator does with the files of the content.
+/// Decides how a generator handles each content file.
 pub(in crate::adapters) trait Publisher: Debug + Send + Sync {
-    /// The verdicts on `sources`. A file that gets none is withheld.
+    /// Returns the verdicts on `sources`. A file without a verdict is withheld.
     ///
-    /// A page with `draft: true` needs no verdict of its own, because drafts are withheld in any project.
+    /// A page with `draft: true` needs no special handling, because drafts are withheld in every project.
     fn publish(&self, sources: &[&Source<'_>], context: &mut Context<'_>) -> Verdicts;
 }
 
-/// The verdicts of a publisher that looks at one file at a time.
+/// Collects verdicts by calling `verdict` on each file independently.
 pub(in crate::adapters) fn each(
     sources: &[&Source<'_>],
     mut verdict: impl FnMut(&Source<'_>) -> Verdict,
@@ -61,19 +61,19 @@ pub(in crate::adapters) fn each(
     sources.iter().map(|source| (source.path.clone(), verdict(source))).collect()
 }
 
-/// The options of the build, and what a publisher reports besides its verdicts.
+/// The build options that a publisher reads, and its output other than verdicts.
 pub(in crate::adapters) struct Context<'a> {
     /// Whether the build includes drafts.
     pub(in crate::adapters) drafts: bool,
     pub(in crate::adapters) clock: &'a Clock,
-    /// An error stops the build.
+    /// The publisher's diagnostics. Any error stops the build.
     pub(in crate::adapters) diagnostics: Vec<Diagnostic>,
     /// The original URLs of generated indexes, each with its folder.
     pub(in crate::adapters) folder_urls: Vec<(String, String)>,
 }
 
 impl Context<'_> {
-    /// Reports a page in a format that the generator converts and we cannot.
+    /// Reports a page in a format that the original generator supports but `site-gen` does not.
     pub(in crate::adapters) fn unconverted(&mut self, source: &Source<'_>) -> Verdict {
         let extension = source.extension();
         let (pages, hint) = match extension.as_str() {
@@ -89,7 +89,8 @@ impl Context<'_> {
     }
 }
 
-/// A note about URLs that the generator publishes and we do not. `what` names them, as in "the tag pages".
+/// A note about URLs that the original generator publishes but `site-gen` does not. `what` describes the pages, as in
+/// "the tag pages".
 pub(in crate::adapters) fn lost_urls(file: impl Into<String>, what: &str) -> Diagnostic {
     let problem = Diagnostic::warning("lost-url", file, format!("{what} are not carried over"));
     problem.hint("if other sites link to these URLs, add them to the `aliases` of a page, or redirect them on your host").note()
@@ -98,30 +99,30 @@ pub(in crate::adapters) fn lost_urls(file: impl Into<String>, what: &str) -> Dia
 /// A file of the project.
 #[derive(Debug)]
 pub(in crate::adapters) struct Source<'a> {
-    /// Its path in the content.
+    /// The file's path in the content.
     pub(in crate::adapters) path: SourcePath,
     /// The source's location on disk.
     pub(in crate::adapters) location: Location,
-    /// Whether it is a translation from outside the content folder. Its path then starts with its language.
+    /// Whether the file is a translation from outside the content folder. If so, `path` starts with the language.
     pub(in crate::adapters) is_translation: bool,
-    /// Empty if it cannot be read.
+    /// The file's contents; empty if the file cannot be read.
     pub(in crate::adapters) bytes: &'a [u8],
     /// The front matter of a Markdown file; null if there is none, or if it cannot be parsed.
     pub(in crate::adapters) front_matter: Value,
 }
 
 impl Source<'_> {
-    /// Its path as a person would type it.
+    /// The file's path as a user would type it.
     pub(in crate::adapters) fn name(&self) -> String {
         self.location.typed.display().to_string()
     }
 
-    /// In lowercase.
+    /// The file extension, in lowercase.
     pub(in crate::adapters) fn extension(&self) -> String {
         self.path.name().rsplit_once('.').map_or(String::new(), |(_, extension)| extension.to_lowercase())
     }
 
-    /// Its path without the folder of a translation.
+    /// The file's path, without the language folder if the file is a translation.
     pub(in crate::adapters) fn untranslated(&self) -> &str {
         let path = self.path.as_str();
         path.split_once('/').filter(|_| self.is_translation).map_or(path, |(_, rest)| rest)
@@ -138,18 +139,18 @@ impl Source<'_> {
     }
 }
 
-/// A file or folder on disk, in the spellings that are needed to compare it with others.
+/// The path of a file or folder on disk, in each of the forms needed to compare it with other paths.
 #[derive(Debug, Clone)]
 pub(in crate::adapters) struct Location {
     /// The path as a user would type it.
     pub(in crate::adapters) typed: PathBuf,
     absolute: PathBuf,
-    /// Without symbolic links in its folders.
+    /// The path with symbolic links in its folders resolved.
     pub(in crate::adapters) canonical: PathBuf,
 }
 
 impl Location {
-    /// A folder, or a file that a configuration names. It need not exist.
+    /// The location of a folder, or of a file that a configuration names. The path doesn't have to exist.
     pub(in crate::adapters) fn of(path: &Path) -> Self {
         let absolute = path::absolute(Path::new(".").join(path)).unwrap_or_default();
         let canonical = absolute.canonicalize().unwrap_or_else(|_| absolute.clone());
@@ -165,7 +166,8 @@ impl Location {
         }
     }
 
-    /// The path relative to `folder`, as written or after following symbolic links; `None` if this is outside it.
+    /// The path relative to `folder`, as written or after following symbolic links; `None` if the location is outside
+    /// `folder`.
     pub(in crate::adapters) fn below(&self, folder: &Self) -> Option<String> {
         let written =
             self.absolute.strip_prefix(&folder.absolute).ok().filter(|rest| !rest.starts_with(".."));
@@ -173,7 +175,7 @@ impl Location {
         Some(Vec::from_iter(rest.iter().map(|name| name.to_string_lossy())).join("/"))
     }
 
-    /// Whether both exist, and one contains the other.
+    /// Whether both locations exist and one contains the other.
     pub(in crate::adapters) fn overlaps(&self, other: &Self) -> bool {
         self.canonical.exists() && (self.below(other).is_some() || other.below(self).is_some())
     }
@@ -184,7 +186,7 @@ pub(in crate::adapters) fn folder_url(url: &str) -> String {
     crate::base::path::normal("", &format!("{url}/index.html"))
 }
 
-/// A page that is searchable or not.
+/// The verdict for a published page with these original URLs. `is_searchable` determines whether it appears in search.
 pub(in crate::adapters) fn page(
     original_urls: impl IntoIterator<Item = String>,
     is_searchable: bool,

@@ -1,5 +1,5 @@
-//! Evaluates the literal parts of a configuration script, through variables, spreads, conditions and the project's own modules.
-//! Nothing is run: whatever needs more is [`Js::Unknown`].
+//! Evaluates the literal parts of a configuration script, following variables, spreads, conditions and the project's
+//! own modules. No code is executed, so any other expression evaluates to [`Js::Unknown`].
 
 use std::path::PathBuf;
 use std::rc::Rc;
@@ -14,7 +14,7 @@ use crate::base::javascript::{self, Node};
 const STEPS_MAX: usize = 20_000;
 const DEPTH_MAX: usize = 48;
 
-/// Properties that can be large, and that do not decide what is published.
+/// Properties that are skipped because they can be large and don't affect what is published.
 const SKIPPED: [&str; 7] =
     ["customFields", "head", "markdown", "redirects", "sidebar", "themeConfig", "vite"];
 
@@ -27,7 +27,7 @@ const MUTATORS: [&str; 3] = ["push", "splice", "unshift"];
 /// Evaluates the scripts of one project.
 pub(in crate::adapters) struct Evaluator<'a> {
     folder: &'a Folder<'a>,
-    /// The scripts that were evaluated, the first one first.
+    /// The scripts that were evaluated, in order.
     pub(in crate::adapters) files: Vec<Rc<ConfigFile>>,
     /// Whether a module of the project was needed and could not be read.
     pub(in crate::adapters) lacks_module: bool,
@@ -71,7 +71,7 @@ impl<'a> Evaluator<'a> {
         }
     }
 
-    /// The property `key` of an object. It is unknown if a statement changes a property of that name.
+    /// The property `key` of an object. The result is unknown if any statement modifies a property with that name.
     pub(in crate::adapters) fn setting(&self, object: &Js, key: &str) -> Js {
         if self.is_assigned(key) { Js::Unknown } else { object.get(key) }
     }
@@ -87,7 +87,7 @@ impl<'a> Evaluator<'a> {
         self.files.iter().any(|file| find(file.nodes(), &|code| changes(code).then_some(())).is_some())
     }
 
-    /// The script that has a word, or else the first one.
+    /// The script that mentions `word`, or else the first script.
     pub(in crate::adapters) fn file_with(&self, word: &str) -> Option<&ConfigFile> {
         self.mention(word).or(self.files.first().map(Rc::as_ref))
     }
@@ -125,7 +125,7 @@ impl<'a> Evaluator<'a> {
         Some(if values.is_empty() { Js::Unknown } else { Js::either(values) })
     }
 
-    /// The value of an expression with an operator; `None` for any other.
+    /// The value of an expression with an operator; `None` for any other expression.
     fn operation(&mut self, file: &Rc<ConfigFile>, code: &[Node]) -> Option<Js> {
         if let Some([condition, yes, no]) = ternary(code) {
             return Some(match self.value(file, condition) {
@@ -164,10 +164,10 @@ impl<'a> Evaluator<'a> {
         }
     }
 
-    /// A literal or a name, followed by any properties and calls.
+    /// Evaluates a literal or a name, followed by any property accesses and calls.
     fn chain(&mut self, file: &Rc<ConfigFile>, code: &[Node]) -> Js {
         let Some((first, mut rest)) = code.split_first() else { return Js::Undefined };
-        // The dotted name so far, while it is not one of the project's own.
+        // The dotted name so far, if it refers to something that the project doesn't define.
         let mut foreign = None;
         let mut value = match first {
             Node::Text(text) if !text.contains("${") => Js::Text(text.clone()),
@@ -218,7 +218,8 @@ impl<'a> Evaluator<'a> {
         }
     }
 
-    /// The result of calling the function named `foreign`, or else one of the project's own that returns `result`.
+    /// The result of a call. The callee is the external function named `foreign`, or else a function in the project
+    /// that returns `result`.
     fn call(&mut self, file: &Rc<ConfigFile>, foreign: Option<String>, result: Js, arguments: Vec<Js>) -> Js {
         match (foreign.as_deref(), &arguments[..]) {
             (Some("require"), [Js::Text(path)]) => self.import(file, path, "default").unwrap_or(Js::Unknown),
@@ -269,7 +270,7 @@ impl<'a> Evaluator<'a> {
         match name {
             "undefined" | "null" => return Some(Js::Undefined),
             "true" | "false" => return Some(Js::Bool(name == "true")),
-            // The default exclusions of Docusaurus, which apply in any case.
+            // This constant holds the default exclusions of Docusaurus, which are always applied anyway.
             "GlobExcludeDefault" => return Some(Js::List(Vec::new())),
             _ => {}
         }
@@ -290,7 +291,7 @@ impl<'a> Evaluator<'a> {
         })
     }
 
-    /// An export of the module at `path`; `None` if that is a package.
+    /// The export `name` of the module at `path`; `None` if `path` refers to a package.
     fn import(&mut self, file: &ConfigFile, path: &str, name: &str) -> Option<Js> {
         let base = path
             .starts_with('.')
@@ -314,7 +315,8 @@ fn is(node: &Node, word: &str) -> bool {
     matches!(node, Node::Name(name) if name == word)
 }
 
-/// The first result of `test` for the code from some token on. Outer tokens come first.
+/// Calls `test` on the code starting at each token, and returns the first match. Outer tokens are tried before nested
+/// tokens.
 fn find<'a, T>(nodes: &'a [Node], test: &impl Fn(&'a [Node]) -> Option<T>) -> Option<T> {
     (0..nodes.len()).find_map(|at| test(&nodes[at..])).or_else(|| {
         nodes
@@ -365,7 +367,8 @@ fn spread(value: &Js) -> Vec<Js> {
     }
 }
 
-/// The expression that `code` starts with. Line breaks are not known, so it also ends where an operand follows another.
+/// The expression at the start of `code`. The tokens don't record line breaks, so an expression also ends where two
+/// operands are adjacent.
 fn expression(code: &[Node]) -> &[Node] {
     let is_any = |node: &Node, words: &[&str]| words.iter().any(|word| is(node, word));
     let ends = |pair: &[Node]| match pair {
@@ -381,7 +384,7 @@ fn expression(code: &[Node]) -> &[Node] {
     code.windows(2).position(ends).map_or(code, |last| &code[..=last])
 }
 
-/// The expressions that the body of a function returns, without those of the functions inside it.
+/// The expressions that a function body returns, excluding returns in nested functions.
 fn returned(block: &[Node]) -> Vec<&[Node]> {
     let mut found = Vec::new();
     for (at, node) in block.iter().enumerate() {
@@ -398,7 +401,8 @@ fn returned(block: &[Node]) -> Vec<&[Node]> {
     found
 }
 
-/// If `code` starts with a declaration of `name`: its value, and whether `name` is a property of that value.
+/// If `code` starts with a declaration of `name`, returns the declared value and whether `name` is destructured from
+/// that value.
 fn declaration<'a>(code: &'a [Node], name: &str) -> Option<(&'a [Node], bool)> {
     let [keyword, declared, rest @ ..] = code else { return None };
     if is(keyword, "function") && is(declared, name) {
@@ -420,9 +424,9 @@ fn declaration<'a>(code: &'a [Node], name: &str) -> Option<(&'a [Node], bool)> {
 
 /// A change that code makes to a variable after its declaration.
 enum Change {
-    /// It adds items to an array.
+    /// The statement adds items to an array.
     Items,
-    /// It replaces the value, or merges another object into it.
+    /// The statement replaces the value or merges another object into it.
     Whole,
 }
 
@@ -446,7 +450,7 @@ fn change_of(nodes: &[Node], name: &str) -> Option<Change> {
     find(nodes, &in_statement)
 }
 
-/// Whether the code after a name assigns to it, or adds to it.
+/// Whether the code after a variable's name assigns to the variable or adds items to it.
 fn is_change(code: &[Node]) -> bool {
     match code {
         [Node::Sign('='), Node::Sign('=' | '>'), ..] => false,
@@ -456,7 +460,7 @@ fn is_change(code: &[Node]) -> bool {
     }
 }
 
-/// The name under which a package exports what `file` imports as `local`.
+/// The original exported name of the item that `file` imports as `local`.
 fn imported_name<'a>(file: &'a ConfigFile, local: &'a str) -> &'a str {
     let imports = javascript::imports(file.nodes());
     let named = imports

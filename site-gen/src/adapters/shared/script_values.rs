@@ -1,14 +1,14 @@
 //! Values of JavaScript expressions, as far as they can be determined without running the code.
 
-/// A value. A function stands for what it returns.
+/// A JavaScript value. A function is represented by its return value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(in crate::adapters) enum Js {
-    /// Also `null`, and a missing property.
+    /// `undefined`, `null`, or a missing property.
     Undefined,
     Bool(bool),
     Text(String),
     List(Vec<Js>),
-    /// The properties in order. One without a name is spread into the object.
+    /// An object's properties, in order. An entry without a name is a value that is spread into the object.
     Object(Vec<(Option<String>, Js)>),
     /// One of several values, depending on a condition.
     Either(Vec<Js>),
@@ -18,7 +18,7 @@ pub(in crate::adapters) enum Js {
 }
 
 impl Js {
-    /// One of `values`, without duplicates and nesting.
+    /// A value that may be any of `values`. Nested alternatives are flattened and duplicates are removed.
     pub(in crate::adapters) fn either(values: impl IntoIterator<Item = Self>) -> Self {
         let mut all = Vec::new();
         for value in values {
@@ -31,12 +31,12 @@ impl Js {
         if all.len() > 1 { Self::Either(all) } else { all.pop().unwrap_or(Self::Undefined) }
     }
 
-    /// The values that this may have.
+    /// The possible values of this expression.
     pub(in crate::adapters) fn branches(&self) -> &[Self] {
         if let Self::Either(branches) = self { branches } else { std::slice::from_ref(self) }
     }
 
-    /// The value at a dotted path. A call such as `defineConfig({ … })` is taken to return its arguments, merged.
+    /// The value at a dotted path. A call such as `defineConfig({ … })` is assumed to return its merged arguments.
     pub(in crate::adapters) fn get(&self, path: &str) -> Self {
         match path.split_once('.') {
             Some((first, rest)) => self.property(first).get(rest),
@@ -63,17 +63,18 @@ impl Js {
         self.branches().iter().any(|branch| matches!(branch, Self::Object(_) | Self::Call(..)))
     }
 
-    /// Whether the value may be something that we do not know.
+    /// Whether any branch of the value could not be evaluated.
     pub(in crate::adapters) fn is_unknown(&self) -> bool {
         self.branches().iter().any(|branch| matches!(branch, Self::Unknown | Self::Call(..)))
     }
 
-    /// The string, if the value is certainly that.
+    /// The value as a string, if it is an unconditional string.
     pub(in crate::adapters) fn text(&self) -> Option<&str> {
         if let Self::Text(text) = self { Some(text) } else { None }
     }
 
-    /// The strings that the value may be, with `default` for none; `None` if it may be anything else.
+    /// The possible strings for this value, with `default` in place of `undefined`; `None` if any branch is of another
+    /// type.
     pub(in crate::adapters) fn texts_or<'a>(&'a self, default: &'a str) -> Option<Vec<&'a str>> {
         let texts = self
             .branches()
@@ -125,14 +126,15 @@ impl Js {
         }
     }
 
-    /// Whether a list has a string, whatever the conditions are.
+    /// Whether the value is a list that contains `text` under every condition.
     pub(in crate::adapters) fn always_has(&self, text: &str) -> bool {
         let has = |list: &Self| matches!(list, Self::List(items) if items.iter().any(|item| item.text() == Some(text)));
         self.branches().iter().all(has)
     }
 }
 
-/// The value of `key` in an object: the last one that is certainly set, or any that a later spread may set.
+/// The possible values of `key` in an object: the last value that is definitely set, and any value that a later spread
+/// may set.
 fn last_property<'a>(
     properties: impl DoubleEndedIterator<Item = (Option<&'a str>, &'a Js)>,
     key: &str,

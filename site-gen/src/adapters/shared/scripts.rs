@@ -15,10 +15,10 @@ use crate::site::project::{Mount, Project, Redirect};
 /// The extensions of scripts, in order of precedence.
 pub(in crate::adapters) const EXTENSIONS: [&str; 6] = ["js", "ts", "mjs", "mts", "cjs", "json"];
 
-/// The most path aliases that are read. Each is tried on every import.
+/// The maximum number of path aliases to read. Every alias is tried on every import.
 const ALIASES_MAX: usize = 200;
 
-/// The longest target of a redirect, in bytes. Many old URLs can share one.
+/// The maximum length of a redirect target, in bytes. The limit matters because many old URLs can share one target.
 pub(in crate::adapters) const TARGET_MAX: usize = 512;
 
 /// One script.
@@ -39,7 +39,7 @@ impl Script {
         self.path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default()
     }
 
-    /// Whether this is the site's configuration, and not that of a language or a plugin.
+    /// Whether this script configures the site, rather than a language or a plugin.
     pub(in crate::adapters) fn is_main(&self) -> bool {
         self.stem().ends_with("config") || matches!(self.stem(), "shared" | "index")
     }
@@ -73,7 +73,8 @@ impl Script {
         })
     }
 
-    /// The title in the object that is passed to `function`, or else exported. Authors and menus have titles too.
+    /// The title in the object that is passed to `function`, or else in the exported object. Other objects are ignored
+    /// because authors and menus also have titles.
     fn title(&self, function: &str) -> Option<String> {
         let value = match javascript::property(javascript::configuration(self.nodes(), function)?, "title")? {
             [Node::Name(name)] => javascript::declarations(self.nodes()).find(|(other, _)| other == name)?.1,
@@ -138,7 +139,7 @@ impl Scripts {
         Self::at(folder, paths)
     }
 
-    /// Reads those of `paths` that are scripts.
+    /// Reads the files in `paths` that are scripts.
     pub(in crate::adapters) fn at(folder: &Folder<'_>, paths: impl Iterator<Item = PathBuf>) -> Self {
         let is_script =
             |path: &PathBuf| EXTENSIONS.iter().any(|extension| path.extension() == Some(extension.as_ref()));
@@ -150,7 +151,8 @@ impl Scripts {
         )
     }
 
-    /// The errors of the scripts that could not be read, or whose brackets or quotes do not match. An adapter must report them.
+    /// The errors for scripts that could not be read or that have unbalanced brackets or quotes. An adapter must report
+    /// these errors.
     pub(in crate::adapters) fn errors(&self) -> impl Iterator<Item = Diagnostic> {
         self.0.iter().filter_map(|Script { path, file }| {
             file.unreadable.clone().or_else(|| {
@@ -174,7 +176,7 @@ impl Scripts {
         self.0.iter().filter(|script| script.is_main())
     }
 
-    /// The path of the first of them.
+    /// The path of the first main script.
     pub(in crate::adapters) fn main_path(&self) -> Option<&Path> {
         self.main().next().map(|script| script.path.as_path())
     }
@@ -200,7 +202,8 @@ impl Scripts {
         values.any(|value| matches!(value, [Node::Name(name)] if name == "true"))
     }
 
-    /// Fills in what JavaScript tools configure alike. `function` is the call that takes the configuration, if it is not exported.
+    /// Reads the settings that JavaScript-based tools have in common. `function` is the function that receives the
+    /// configuration, if the configuration is not exported directly.
     pub(in crate::adapters) fn read_common(&self, function: &str, project: &mut Project) {
         project.metadata.title =
             self.main().find_map(|script| script.title(function)).or_else(|| self.text("title"));

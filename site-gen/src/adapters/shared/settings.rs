@@ -9,7 +9,7 @@ use super::files::{ConfigFile, Folder};
 use crate::Diagnostic;
 use crate::base::values::{self, Format};
 
-/// Stands for a value that comes from the environment, in the result of [`with_marks`].
+/// The placeholder that [`with_marks`] substitutes for a value from an environment variable.
 pub(in crate::adapters) const COMPUTED: &str = "!ENV";
 
 /// The top-level keys of a file.
@@ -23,7 +23,7 @@ pub(in crate::adapters) struct Settings {
 }
 
 impl Settings {
-    /// Reads the files that exist. If several have the same top-level key, the first one counts.
+    /// Reads the files that exist. If several files define the same top-level key, the first file takes precedence.
     pub(in crate::adapters) fn read(folder: &Folder<'_>, names: &[&str]) -> Self {
         Self::read_with(folder, names, ConfigFile::table)
     }
@@ -39,7 +39,7 @@ impl Settings {
         Self { files, values }
     }
 
-    /// The errors of the files that could not be read or parsed. An adapter must report them.
+    /// The errors for files that could not be read or parsed. An adapter must report these errors.
     pub(in crate::adapters) fn errors(&self) -> impl Iterator<Item = Diagnostic> {
         self.files.iter().filter_map(|file| file.table_error())
     }
@@ -64,7 +64,7 @@ impl Settings {
         values::at(&self.values, path)
     }
 
-    /// The string at the first of `paths` that has one.
+    /// The first string found at any of `paths`.
     pub(in crate::adapters) fn text(&self, paths: &[&str]) -> Option<String> {
         paths.iter().find_map(|path| self.get(path)?.as_str()).map(str::to_owned)
     }

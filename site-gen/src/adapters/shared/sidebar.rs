@@ -1,4 +1,4 @@
-//! Reads a sidebar from JavaScript, as far as it is written out. Each adapter supplies its own [`Format`].
+//! Reads the literal parts of a sidebar defined in JavaScript. Each adapter supplies its own [`Format`].
 
 use foldhash::HashMap;
 
@@ -13,20 +13,20 @@ use crate::site::{NAME_MAX, plain_title};
 /// The maximum depth to which lists, and variables that refer to lists, are followed.
 const DEPTH_MAX: usize = 64;
 
-/// The keys of a sidebar entry. Each is a dotted path, and the first one that has a string counts.
+/// The keys of a sidebar entry, as dotted paths. In each list, the first path that holds a string is used.
 pub(in crate::adapters) struct Format {
     pub(in crate::adapters) label: &'static [&'static str],
     /// The page's URL or id.
     pub(in crate::adapters) link: &'static [&'static str],
     /// A folder whose pages are listed automatically.
     pub(in crate::adapters) folder: &'static [&'static str],
-    /// A prefix for the links of this entry and all entries under it.
+    /// A prefix for the links of this entry and its descendants.
     pub(in crate::adapters) base: &'static [&'static str],
-    /// Whether an entry is decoration whose link keys mean something else.
+    /// Tests whether an entry is decorative, such as raw HTML, in which case its link keys are ignored.
     pub(in crate::adapters) is_decoration: fn(&[Node]) -> bool,
 }
 
-/// Returns the heading for a sidebar that follows another, given its key.
+/// A function that maps a sidebar's key to its heading, for any sidebar after the first.
 pub(in crate::adapters) type Heading<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 /// The context in which a value appears.
@@ -34,19 +34,20 @@ pub(in crate::adapters) type Heading<'a> = &'a dyn Fn(&str) -> Option<String>;
 pub(in crate::adapters) struct Context<'a> {
     /// The index of the script.
     pub(in crate::adapters) script: usize,
-    /// Whether the entries are whole sidebars, whose own links only repeat one of their entries.
+    /// Whether each entry is a whole sidebar. The link of such an entry only duplicates the link of one of its
+    /// children.
     pub(in crate::adapters) is_topic: bool,
-    /// Set if the value is an object of sidebars by id.
+    /// The function that names each sidebar, if the value is an object that maps ids to sidebars.
     pub(in crate::adapters) heading: Option<Heading<'a>>,
     base: &'a str,
-    /// The URL prefix that the current sidebar is for.
+    /// The URL prefix that the current sidebar applies to.
     scope: &'a str,
     /// The number of values that enclose this one.
     depth: usize,
 }
 
 impl Context<'_> {
-    /// The top level of a script.
+    /// The context for the top level of a script.
     pub(in crate::adapters) fn of(script: usize) -> Self {
         Self { script, ..Self::default() }
     }
@@ -57,7 +58,7 @@ impl Context<'_> {
 }
 
 impl<'a> Context<'a> {
-    /// An object of sidebars by id.
+    /// The context for an object that maps ids to sidebars.
     pub(in crate::adapters) fn of_ids(script: usize, heading: Heading<'a>) -> Self {
         Self { heading: Some(heading), ..Self::of(script) }
     }
@@ -69,7 +70,7 @@ pub(in crate::adapters) struct Reader<'a> {
     format: &'a Format,
     /// The variables of each script. A variable is emptied when it is read, which breaks cycles.
     declared: Vec<HashMap<&'a str, &'a [Node]>>,
-    /// For a script and a name that it imports: the other script, and the name there.
+    /// Maps a script and a name that it imports to the exporting script and the exported name.
     imported: HashMap<(usize, &'a str), (usize, &'a str)>,
     items: Vec<SidebarItem>,
     /// The last script that defines a sidebar.
@@ -97,7 +98,7 @@ impl<'a> Reader<'a> {
         self.items.extend(items);
     }
 
-    /// Returns `None` if no sidebar was added.
+    /// Returns the combined sidebar, or `None` if no sidebar was added.
     pub(in crate::adapters) fn finish(self) -> Option<Sidebar> {
         let source = |script: &Script| SourceFile {
             name: script.path.display().to_string(),
@@ -115,7 +116,7 @@ impl<'a> Reader<'a> {
         let mut items = Vec::new();
         for (index, node) in value.iter().enumerate().filter(|_| context.depth < DEPTH_MAX) {
             match node {
-                // Next to anything else, a string is part of a computation.
+                // A string next to other tokens is part of a computed value, so only a lone string is a page.
                 Node::Text(url) if value.len() == 1 => items.push(SidebarItem::Page(link(url, context))),
                 Node::Name(name) => items.extend(match &value[..index] {
                     [.., Node::Name(module), Node::Sign('.')]
@@ -171,12 +172,14 @@ impl<'a> Reader<'a> {
         vec![SidebarItem::Entry { link, label, translations: translations(object), children }]
     }
 
-    /// Reads several sidebars by id or URL prefix, or categories by their capitalized labels.
+    /// Reads an object that contains either sidebars, keyed by id or URL prefix, or categories, keyed by capitalized
+    /// label.
     fn lists(&mut self, object: &'a [Node], context: Context<'a>) -> Vec<SidebarItem> {
         let is_only = context.depth <= 2 && javascript::properties(object).count() == 1;
         let mut lists: Vec<_> =
             javascript::properties(object).filter(|(_, value)| !matches!(value, [Node::Text(_)])).collect();
-        // A page is listed once: in the sidebar of the whole site or language, rather than in that of an old version.
+        // Each page is listed only once, so sidebars for the whole site or language take precedence over sidebars for
+        // old versions.
         lists.sort_by_key(|(key, _)| (is_version(key), !is_root(key)));
         let mut items = Vec::new();
         for (index, (key, value)) in lists.into_iter().enumerate() {
@@ -213,7 +216,7 @@ fn link(url: &str, context: Context<'_>) -> SidebarLink {
     }
 }
 
-/// An entry's label in other languages, by tag.
+/// The translations of an entry's label, each with its language tag.
 fn translations(entry: &[Node]) -> Vec<(String, String)> {
     let Some([Node::Group('{', all)]) = javascript::property(entry, "translations") else {
         return Vec::new();
@@ -230,7 +233,7 @@ fn is_root(prefix: &str) -> bool {
     prefix == "/" || prefix.starts_with('/') && is_tag(prefix.trim_matches('/'))
 }
 
-/// Whether a URL prefix is that of a version, such as `/v2/` or `/guide/1.x/`.
+/// Whether a URL prefix names a version, such as `/v2/` or `/guide/1.x/`.
 fn is_version(prefix: &str) -> bool {
     let is_number = |segment: &str| {
         let number = segment.strip_prefix('v').unwrap_or(segment);
@@ -243,7 +246,7 @@ fn is_version(prefix: &str) -> bool {
 
 /// Builds [`Reader::imported`].
 fn imports(scripts: &[Script]) -> HashMap<(usize, &str), (usize, &str)> {
-    // An import may omit the extension, or use another one than its file.
+    // An import may omit the file extension, or use a different extension than the file has.
     let module = |file: &SourcePath| normal(file.folder(), file.stem()).trim_end_matches("/index").to_owned();
     let paths =
         scripts.iter().map(|script| SourcePath::new(script.path.to_string_lossy().replace('\\', "/")));

@@ -1,4 +1,5 @@
-//! Which files Starlight publishes: the entries that the loader of the `docs` collection finds, and what they refer to.
+//! Determines which files Starlight publishes: the entries that the `docs` collection's loader finds, and the files
+//! that they refer to.
 
 use crate::Diagnostic;
 use crate::adapters::shared::exclusions::{Exclusion, Scope, Setting, undecided};
@@ -19,14 +20,14 @@ use crate::site::publication::Verdict;
 /// The files that define the collections.
 const FILES: &[&str] = &["src/content.config", "src/content/config"];
 
-/// The formats that Starlight converts and we do not.
+/// The file extensions of page formats that Starlight supports but `site-gen` does not.
 const OTHER_FORMATS: [&str; 5] = ["mdoc", "mdown", "mdwn", "mkd", "mkdn"];
 
 #[derive(Debug)]
 struct StarlightPublisher {
     /// The folder that the loader reads.
     base: Location,
-    /// Whether the id of an entry, which is its URL, is derived in the usual way.
+    /// Whether entry ids, which determine the URLs, are generated in the default way.
     has_default_ids: bool,
     /// Whether `a.md` is written as `a.html`.
     has_file_urls: bool,
@@ -45,7 +46,7 @@ pub(super) fn read(site: &Located<'_>, config: &Js, diagnostics: &mut Vec<Diagno
         let mut evaluator = Evaluator::new(&site.folder);
         let docs = evaluator.export(&script.file, "collections").get("docs");
         exclusions = publisher.read_loader(site, &script.file, &docs.get("loader"), diagnostics);
-        // A schema that mentions `draft` may make it the default.
+        // A schema that mentions `draft` might make pages drafts by default.
         if let Some(file) = evaluator.mention("draft").filter(|_| docs.get("schema").mentions("draft")) {
             let message = "cannot evaluate how the schema changes `draft`".to_owned();
             diagnostics.extend(undecided(site, file, "draft", message));

@@ -11,7 +11,7 @@ use crate::site::branding::Branding;
 /// The usual names of the style sheet that a theme's script imports.
 const THEME_SHEETS: [&str; 4] = ["custom.css", "style.css", "styles.css", "vars.css"];
 
-/// `own` is the `.vitepress` folder.
+/// Reads the branding. `own` is the `.vitepress` folder.
 pub(super) fn read(site: &Located<'_>, own: &Path, scripts: &Scripts) -> Branding {
     let list = |path| value(scripts, path).unwrap_or_default();
     let public = [site.content.join("public")];
@@ -27,7 +27,7 @@ pub(super) fn read(site: &Located<'_>, own: &Path, scripts: &Scripts) -> Brandin
     };
     let icon = head.iter().find(|(name, attributes)| *name == "link" && is_icon(attributes));
     let icon = icon.and_then(|(_, attributes)| javascript::text(attributes, "href"));
-    // Unlike the logo, this URL includes the site's base path.
+    // Unlike the logo's URL, the favicon's URL includes the site's base path.
     let base = text(scripts, "base").unwrap_or_default();
     found.favicon(icon.map(|url| url.strip_prefix(base).unwrap_or(url)), &["favicon.ico"], &public);
     for (name, attributes) in &head {
@@ -37,7 +37,7 @@ pub(super) fn read(site: &Located<'_>, own: &Path, scripts: &Scripts) -> Brandin
     found.scripts(tags.map(|(_, attributes)| javascript::text(attributes, "src").unwrap_or("head")));
 
     found.links_in(Menu::Header, list("themeConfig.socialLinks"), "ariaLabel", &["link"]);
-    // Social links are icons, and would crowd the header as text.
+    // Social links are icons in VitePress. As text they would crowd the header, so they go in the footer.
     found.branding.footer_links = std::mem::take(&mut found.branding.links);
     match list("themeConfig.nav") {
         [Node::Name(name), ..] => {

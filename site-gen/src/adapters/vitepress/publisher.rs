@@ -1,4 +1,5 @@
-//! Which files VitePress publishes: the `.md` files that `srcExclude` leaves, what they refer to, and `public/`.
+//! Determines which files VitePress publishes: the `.md` files that `srcExclude` doesn't match, the files that they
+//! refer to, and `public/`.
 
 use std::path::Path;
 
@@ -24,7 +25,7 @@ const EXCLUDE: Setting = Setting { key: "srcExclude", syntax: PatternSyntax::Glo
 struct VitePressPublisher {
     /// The folder that paths in the configuration are relative to.
     source_folder: Location,
-    /// `None` if they cannot be evaluated, so that the URLs are unknown.
+    /// The rewrite rules; `None` if they cannot be evaluated, in which case the original URLs are unknown.
     rewrites: Option<Vec<Rewrite>>,
     has_clean_urls: bool,
 }
@@ -66,7 +67,8 @@ pub(super) fn read(
     Generator::new("VitePress", exclusions, VitePressPublisher { source_folder, rewrites, has_clean_urls })
 }
 
-/// Reads every `srcExclude` in the scripts and in the modules that they import. VitePress concatenates them when it merges settings.
+/// Reads every `srcExclude` in the scripts and their imported modules, because VitePress concatenates these lists when
+/// it merges settings.
 fn exclusions(
     site: &Located<'_>,
     scripts: &Scripts,
@@ -128,7 +130,7 @@ impl Publisher for VitePressPublisher {
 }
 
 impl VitePressPublisher {
-    /// A page is written as `a.html`, and most hosts serve it as `a` too.
+    /// The original URLs of a page. VitePress writes the page as `a.html`, which most hosts also serve as `a`.
     fn urls(&self, path: &str) -> Vec<String> {
         let Some(rewrites) = &self.rewrites else { return Vec::new() };
         let path = rewrites.iter().find_map(|rule| rule.apply(path)).unwrap_or_else(|| path.to_owned());

@@ -5,7 +5,7 @@ use regex_automata::util::syntax;
 
 use crate::adapters::shared::script_values::Js;
 
-/// The most rules that are read.
+/// The maximum number of rewrite rules.
 const RULES_MAX: usize = 2_000;
 
 /// One rule.
@@ -20,7 +20,7 @@ pub(super) struct Rewrite {
 #[derive(Debug)]
 enum Token {
     Text(char),
-    /// A name or a number, and the regular expression that it matches.
+    /// A parameter's name or number, and the regular expression for its value.
     Parameter(String, String),
 }
 

@@ -1,4 +1,4 @@
-//! Groups diagnostics that have the same cause, so that people read each cause once.
+//! Groups diagnostics that have the same cause, so that each cause is reported once.
 
 use std::cmp::Reverse;
 
@@ -8,13 +8,15 @@ use super::{Diagnostic, Severity, translations};
 use crate::base::language;
 use crate::base::rules::RuleId;
 
-/// Keeps the first diagnostic of each cause, with a count, and the first of a mistake that translations share.
+/// Keeps only the first diagnostic for each cause, and adds a count to it. A mistake that several translations share is
+/// also reported only once.
 #[must_use]
 pub fn once_a_kind<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>) -> Vec<Diagnostic> {
     counted(diagnostics.into_iter().cloned().collect()).into_iter().map(|(first, _)| first).collect()
 }
 
-/// Like [`once_a_kind`], with the most common causes first. An original represents its translations.
+/// Like [`once_a_kind`], but sorts the most common causes first. A diagnostic in an original page is preferred to one
+/// in a translation.
 pub(crate) fn most_common_first<'a>(
     diagnostics: impl IntoIterator<Item = &'a Diagnostic>,
 ) -> Vec<Diagnostic> {
@@ -54,7 +56,7 @@ fn counted(all: Vec<Diagnostic>) -> Vec<(Diagnostic, usize)> {
     firsts.collect()
 }
 
-/// The key that diagnostics with one cause share; `None` if this one is not grouped.
+/// The grouping key for diagnostics with the same cause; `None` if this diagnostic is never grouped.
 fn kind(found: &Diagnostic) -> Option<(&'static str, String, Severity)> {
     use RuleId::{Diagram, DuplicateId, Math, RawHtml, UnknownLanguage, Unsupported};
     let repeats = matches!(

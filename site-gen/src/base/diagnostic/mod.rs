@@ -216,12 +216,12 @@ impl Diagnostic {
         }
     }
 
-    /// The rule; `None` for a name that a caller of the library made up.
+    /// The diagnostic's rule; `None` if a library caller used an unknown rule name.
     pub(crate) fn rule_id(&self) -> Option<RuleId> {
         RuleId::named(self.rule)
     }
 
-    /// Whether this belongs to a rule.
+    /// Whether this diagnostic belongs to `rule`.
     pub(crate) fn is(&self, rule: RuleId) -> bool {
         self.rule_id() == Some(rule)
     }

@@ -1,4 +1,4 @@
-//! A mistake that translators copied is reported once, with a list of the other places that have it.
+//! Reports a mistake that was copied into translations only once, with a list of its other locations.
 
 use foldhash::HashMap;
 

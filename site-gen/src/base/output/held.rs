@@ -14,7 +14,7 @@ use tempfile::{NamedTempFile, TempDir};
 use crate::Error;
 use crate::base::parallel;
 
-/// The time that may pass between creating a folder and locking it.
+/// The maximum time allowed between creating a folder and locking it.
 const LOCK_DELAY_MAX: Duration = Duration::from_secs(10);
 
 /// A new folder and its lock file. Both are removed on drop, unless the folder is kept.
@@ -66,12 +66,12 @@ impl Held {
     }
 }
 
-/// Whether no running build holds a temporary folder or its lock file.
+/// Whether a temporary folder or its lock file is no longer held by a running build.
 pub(super) fn is_abandoned(path: &Path) -> bool {
     let age = fs::metadata(path).and_then(|meta| meta.modified()).map(|at| at.elapsed().unwrap_or_default());
     let is_unlocked = || match File::options().write(true).open(path.with_extension("lock")) {
         Ok(lock) => lock.try_lock().is_ok(),
-        // Earlier versions lock the folder itself.
+        // Older versions of `site-gen` lock the folder itself instead of a lock file.
         Err(error) => {
             error.kind() == ErrorKind::NotFound
                 && !File::open(path).is_ok_and(|it| matches!(it.try_lock(), Err(TryLockError::WouldBlock)))

@@ -219,7 +219,7 @@ fn is_irreplaceable(error: &Error) -> bool {
     matches!(error, Error::Io { source, .. } if is_immovable(source))
 }
 
-/// Whether a rename failed because of where the entry is, or because a program is using it.
+/// Whether a rename failed because of the entry's location, or because another program is using the entry.
 fn is_immovable(error: &io::Error) -> bool {
     // Windows does not rename a folder that is the working directory of a terminal or a server.
     const SHARING_VIOLATION: i32 = 32;
@@ -466,7 +466,7 @@ mod tests {
         assert!(is_immovable(&io::Error::from_raw_os_error(32)));
     }
 
-    /// Makes a file or folder an hour old.
+    /// Sets the modification time of a file or folder to an hour ago.
     fn backdate(path: &Path) {
         let mut options = File::options();
         // Windows opens a folder only with `FILE_FLAG_BACKUP_SEMANTICS`.

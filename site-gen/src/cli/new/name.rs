@@ -6,7 +6,7 @@ use site_gen::Error;
 
 const LENGTH_MAX: usize = 40;
 
-/// Names that cannot be used, separated by spaces, and why.
+/// Reserved names, as pairs of a space-separated list and the reason why those names cannot be used.
 const RESERVED: [(&str, &str); 5] = [
     (
         "abstract as async await become box break const continue crate do dyn else enum extern false final fn for gen if \

@@ -40,12 +40,14 @@ impl Plan {
         self.changes.push((path, Change::Edit { old, new }));
     }
 
-    /// Creates or refreshes a folder of generated files. If a later change fails, a refreshed folder stays refreshed.
+    /// Creates or regenerates a folder of generated files. Regenerating an existing folder is not reverted if a later
+    /// change fails.
     pub(super) fn generate(&mut self, folder: PathBuf, generator: Generator) {
         self.changes.push((folder, Change::Generate(generator)));
     }
 
-    /// Makes the changes and returns one line for each. If one fails, the earlier ones are reverted.
+    /// Applies the changes and returns one line of output for each. If a change fails, the earlier changes are
+    /// reverted.
     pub(super) fn apply(mut self) -> Result<String, Error> {
         // Edits come last, so that a running `serve` never sees a reference to a file that does not exist yet.
         self.changes.sort_by_key(|(_, change)| matches!(change, Change::Edit { .. }));
@@ -106,7 +108,7 @@ fn create_folders<'a>(folder: &'a Path, undo: &mut Vec<Undo<'a>>) -> Result<(), 
     Ok(())
 }
 
-/// Replaces a file in one step. It keeps its permissions, and a symbolic link keeps pointing to it.
+/// Atomically replaces a file, preserving its permissions and any symbolic link to it.
 fn replace(path: &Path, text: &str) -> io::Result<()> {
     let path = path.canonicalize()?;
     let permissions = path.metadata()?.permissions();

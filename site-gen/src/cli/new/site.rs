@@ -71,7 +71,7 @@ impl Site {
         Ok(())
     }
 
-    /// Appends a table, which leaves the file's comments and formatting as they are.
+    /// Registers the crate by appending a table to `site.toml`. Appending preserves the file's comments and formatting.
     fn register(&self, plan: &mut Plan, table: &str, name: &Name, path: &str) -> Result<(), Error> {
         let file = self.config.display();
         let has_name = |table: &&str| self.table.get(*table).and_then(|it| it.get(name.as_str())).is_some();
@@ -93,7 +93,7 @@ impl Site {
 
     /// Plans the page `NAME.md`, and a link to it in `SUMMARY.md` or else on the home page. Returns the page's path.
     pub(super) fn add_page(&self, plan: &mut Plan, name: &Name, template: &str) -> Result<PathBuf, Error> {
-        // All of these would have the same URL.
+        // Each of these files would have the same URL as the new page.
         for taken in [".md", ".mdx", "/README.md", "/index.md"] {
             require_absent(&self.content.join(format!("{name}{taken}")))?;
         }
@@ -107,7 +107,7 @@ impl Site {
         let mut lists = lists.into_iter().map(|(file, line)| (self.content.join(file), line));
         if let Some((path, line)) = lists.find(|(path, _)| path.is_file()) {
             let old = fs::read_to_string(&path).map_err(Error::io("read", &path))?;
-            // An empty home page lists the other pages by itself.
+            // An empty home page lists the other pages automatically, so it needs no link.
             if !old.trim().is_empty() && !old.contains(&format!("]({name}.md)")) {
                 let new = append(&old, line);
                 plan.edit(path, old, new);

@@ -1,4 +1,4 @@
-//! `site-gen new widget`: a crate that draws on a canvas, for the author to turn into something else.
+//! `site-gen new widget`: a starter crate that draws on a canvas.
 
 use site_gen::Error;
 use site_gen::demos::WASM_BINDGEN;

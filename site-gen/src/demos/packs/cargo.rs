@@ -12,7 +12,7 @@ use crate::demos::toolchain::{TARGET, ensure_target, reproducible};
 use crate::site::pack_config::PackConfig;
 use crate::{BuildOptions, Diagnostic, Error, Progress};
 
-/// A copy of the engine, relative to the crate.
+/// The path of a copy of the engine, relative to the crate.
 const ENGINE_COPY: &str = "target/demos-engine";
 
 /// The profile for compiling a crate. Both profiles inherit from `release`, so a demo behaves the same in each.
@@ -78,14 +78,15 @@ pub(super) fn compile(
     }
     if let Some(engine) = engine {
         write_engine(engine)?;
-        // Cargo hashes the absolute path of a dependency outside the workspace into its symbols, which can change the module.
+        // Use a copy of the engine inside the crate. For a dependency outside the workspace, Cargo hashes its absolute
+        // path into symbol names, which can change the module.
         if profile == Profile::Small {
             write_engine(&folder.join(ENGINE_COPY))?;
             command.arg("--config").arg(format!("paths=['{ENGINE_COPY}']"));
         }
     }
     command.current_dir(folder).stdin(Stdio::null());
-    // Paths in this folder are remapped, so it must also contain the crate's path dependencies.
+    // The folder whose paths are remapped must contain both the crate and its path dependencies.
     let sources: Vec<PathBuf> = super::CrateSources::find(folder).folders().chain([root.clone()]).collect();
     let contains_all = |ancestor: &&Path| sources.iter().all(|source| source.starts_with(ancestor));
     let common = folder.ancestors().find(contains_all).unwrap_or(&root);
@@ -151,7 +152,7 @@ fn compiler_error(
     })
 }
 
-/// A note or a suggestion, with the code that it suggests.
+/// Formats a compiler note or suggestion, including any suggested code.
 fn advice(child: &Value) -> Option<String> {
     let message = child["message"].as_str()?;
     let mut replacements = items(&child["spans"]).filter_map(|span| span["suggested_replacement"].as_str());
@@ -161,7 +162,7 @@ fn advice(child: &Value) -> Option<String> {
     })
 }
 
-/// For an error inside a macro, the call that the author wrote.
+/// The outermost span of a macro expansion, which is the call that the author wrote.
 fn outermost(span: &Value) -> &Value {
     match &span["expansion"]["span"] {
         Value::Null => span,
@@ -169,7 +170,8 @@ fn outermost(span: &Value) -> &Value {
     }
 }
 
-/// The file and position of a span. File names are relative to the Cargo workspace, which is `folder` or one above it.
+/// The file and position of a span. File names are relative to the Cargo workspace, which is `folder` or one of its
+/// ancestors.
 fn locate(span: &Value, folder: &Path) -> Option<(PathBuf, Place)> {
     let name = span["file_name"].as_str()?;
     // Absolute paths are remapped for reproducibility.
@@ -178,7 +180,7 @@ fn locate(span: &Value, folder: &Path) -> Option<(PathBuf, Place)> {
     let text = fs::read_to_string(&file).ok()?;
     let offset = |key: &str| usize::try_from(span[key].as_u64()?).ok();
     let range = offset("byte_start")?..offset("byte_end")?;
-    // The author may have saved the file again in the meantime.
+    // The file may have changed since compilation, so the range may be invalid.
     text.get(range.clone())?;
     Some((file, Place::of(&text, range)))
 }

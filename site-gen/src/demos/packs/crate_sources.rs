@@ -15,14 +15,14 @@ const ENGINE_FOLDER: &str = ".engine";
 /// A crate and its path dependencies.
 #[derive(Debug)]
 pub(crate) struct CrateSources {
-    /// Canonical paths, starting with the crate itself. The engine is not included.
+    /// The canonical paths of the crate and then its path dependencies, excluding the engine.
     crates: Vec<PathBuf>,
     /// The path at which the crate expects the engine that this program provides.
     pub(super) engine: Option<PathBuf>,
 }
 
 impl CrateSources {
-    /// Follows the path dependencies of the crate in a folder. Cargo reports any manifest that cannot be read.
+    /// Finds the crate in `folder` and its path dependencies. Unreadable manifests are left for Cargo to report.
     pub(crate) fn find(folder: &Path) -> Self {
         let mut sources = Self { crates: Vec::new(), engine: None };
         sources.add(folder);
@@ -49,12 +49,12 @@ impl CrateSources {
         self.crates.iter().map(|folder| folder.join("src"))
     }
 
-    /// The sources outside those folders. They need not exist.
+    /// The source files outside the `src` folders. These files may not exist.
     pub(crate) fn files(&self) -> impl Iterator<Item = PathBuf> {
         self.crates.iter().flat_map(|folder| ["Cargo.toml", "build.rs"].map(|name| folder.join(name)))
     }
 
-    /// A hash that is the same in every checkout, whatever its location and line endings.
+    /// A hash of the sources that doesn't depend on the checkout's location or line endings.
     pub(super) fn hash(&self, selection: Selection) -> Result<Key, Error> {
         let mut parts = Parts::default();
         for folder in &self.crates {
@@ -79,7 +79,7 @@ pub(super) fn without_carriage_returns(mut bytes: Vec<u8>) -> Vec<u8> {
     bytes
 }
 
-/// Whether a file belongs to an editor or the operating system.
+/// Whether a file is a temporary or hidden file from an editor or the operating system.
 fn is_junk(name: &str) -> bool {
     name.starts_with(['.', '#']) || name.ends_with('~')
 }

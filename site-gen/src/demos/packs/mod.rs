@@ -24,18 +24,18 @@ use crate::demos::crate_files::Selection;
 use crate::site::pack_config::{NAME_RULE, PackConfig, is_valid_name};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, Progress};
 
-/// The compiled module in a pack's crate folder, which authors commit.
+/// The file name of the compiled module that authors commit in a pack's crate folder.
 const COMMITTED: &str = "pack.wasm";
 
 /// The purpose for which packs are loaded, which determines how crates are compiled.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum Purpose {
-    /// A site in memory. Modules are optimized, but `pack.wasm` is not updated.
+    /// Generating a site in memory. Modules are optimized, but `pack.wasm` is not updated.
     #[default]
     Generate,
-    /// A site on disk. Modules are optimized and saved as `pack.wasm`.
+    /// Building a site on disk. Modules are optimized and saved as `pack.wasm`.
     Build,
-    /// The development server. Modules are compiled quickly.
+    /// Running the development server. Modules are compiled quickly.
     Serve,
 }
 
@@ -47,7 +47,7 @@ pub(crate) struct SiteDemos {
     pub(crate) packs: Vec<(PackConfig, Arc<Pack>)>,
 }
 
-/// Loads packs, and reuses those that have not changed since its last use.
+/// Loads packs, reusing any pack that has not changed since the previous load.
 #[derive(Debug, Default)]
 pub(crate) struct Loader {
     purpose: Purpose,
@@ -56,7 +56,7 @@ pub(crate) struct Loader {
     loaded: BTreeMap<String, Arc<Pack>>,
 }
 
-/// One call of [`Loader::load`].
+/// The arguments of one call to [`Loader::load`].
 struct Job<'a> {
     options: &'a BuildOptions,
     progress: &'a dyn Progress,
@@ -74,7 +74,7 @@ impl Job<'_> {
     }
 }
 
-/// A module, or the reason why there is none, which has been reported.
+/// A module, or a failure that has already been reported.
 type Found = Result<Vec<u8>, Failure>;
 
 impl Loader {
@@ -163,7 +163,8 @@ impl Loader {
             recorded.sources = stamp.sources;
         }
         let is_current = recorded.is_some_and(|recorded| recorded.sources == stamp.sources);
-        // The server compiles even a current crate, so that the first edit is already incremental.
+        // The development server compiles the crate even if its module is up to date, so that the first edit compiles
+        // incrementally.
         let is_enough =
             if is_published { profile == Profile::Small && recorded == Some(stamp) } else { is_current };
         if is_enough || toolchain::tool_version("cargo").is_none() {
@@ -174,7 +175,7 @@ impl Loader {
         self.finish(config, folder, (profile, stamp), compiled, job)
     }
 
-    /// Records what a module was compiled from, and saves it.
+    /// Stamps a module with the sources that it was compiled from, and saves the module.
     fn finish(
         &mut self,
         config: &PackConfig,
@@ -208,7 +209,8 @@ impl Loader {
     }
 }
 
-/// The committed module. A stale one is an error, but is still used, in case `[rules]` makes that a warning.
+/// Returns the committed module. A stale module is reported as an error but is still used, because `[rules]` may
+/// downgrade the error to a warning.
 fn without_compiling(
     config: &PackConfig,
     committed: Option<Vec<u8>>,
@@ -239,7 +241,7 @@ fn dependencies(folder: &Path) -> Key {
     Parts::default().add(sources::version()).add(lock).key()
 }
 
-/// Replaces the committed module in one step.
+/// Atomically replaces the committed module.
 fn save(folder: &Path, wasm: &[u8]) -> Result<(), Error> {
     let path = folder.join(COMMITTED);
     // Unlike the default for temporary files, `File::create_new` gives ordinary permissions.
@@ -258,7 +260,7 @@ impl SiteDemos {
         found.map(|(config, _)| config)
     }
 
-    /// Checks that a pack's ids are valid and not taken.
+    /// Checks that a pack's demo ids are valid and not already in use.
     fn check_ids(&self, pack: &Pack) -> Result<(), Failure> {
         let fail = |problem: String, hint: &str| {
             Err(Failure {

@@ -19,7 +19,7 @@ use crate::demos::pack_assets::{self, PackAssets};
 const FUEL: u64 = 2_000_000_000;
 /// An inspection plays a run twice, and lays out a dozen or so frames.
 const INSPECTION_FUEL: u64 = 10 * FUEL;
-/// Migration may search thousands of schedules for a new counterexample.
+/// The fuel for a migration, which may search thousands of schedules for a new counterexample.
 const MIGRATION_FUEL: u64 = 100 * FUEL;
 
 type Response = Result<Vec<u8>, Fault>;
@@ -35,7 +35,8 @@ pub(crate) struct Pack {
     /// The development server doesn't inspect, because that would delay every reload.
     inspects: bool,
     assets: OnceLock<PackAssets>,
-    /// Parsing, rendering and indexing ask for the same preview, and the module computes it once.
+    /// Cached responses, keyed by request. Parsing, rendering and indexing all request the same preview, which is
+    /// computed only once.
     responses: Mutex<BTreeMap<Vec<u8>, Arc<OnceLock<Response>>>>,
 }
 

@@ -13,15 +13,15 @@ use wasmi::{
 use super::advice;
 
 const MIB: usize = 1 << 20;
-/// The largest linear memory of one call.
+/// The maximum size of linear memory during one call, in bytes.
 const MEMORY_MAX: usize = 256 * MIB;
-/// The largest response. A preview is typically a few tens of kilobytes.
+/// The maximum size of a response, in bytes. A preview is typically a few tens of kilobytes.
 const RESPONSE_MAX: usize = 16 * MIB;
 const TABLE_ELEMENTS_MAX: usize = 100_000;
 /// The maximum length of a displayed panic message, in bytes.
 const PANIC_MESSAGE_MAX: usize = 1_000;
 
-/// Why a module could not be loaded, or a call did not return.
+/// An error from loading or calling a module.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Fault {
     NotWasm(String),

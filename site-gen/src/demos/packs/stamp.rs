@@ -1,15 +1,18 @@
-//! The record of what a `pack.wasm` was compiled from. It is a custom section at the end of the module, which runtimes ignore.
+//! A record of the inputs that a `pack.wasm` was compiled from. The record is stored at the end of the module in a
+//! custom section, which runtimes ignore.
 
 use crate::base::hash::Key;
 
-/// A custom section (0) of 79 bytes: the length of its name, the name, and two hashes.
+/// The header of a custom section (id 0) of 79 bytes. The section contains the length of its name, the name, and two
+/// hashes.
 const HEADER: &[u8] = b"\x00\x4f\x0esite-gen.stamp";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Stamp {
-    /// The author's code. If it differs, the module is stale.
+    /// A hash of the author's code. If the hash changes, the module is stale.
     pub(super) sources: Key,
-    /// The engine and the lock file. If they differ, the module still works, but is recompiled when Rust is available.
+    /// A hash of the engine and the lock file. If the hash changes, the module still works, but is recompiled when Rust
+    /// is available.
     pub(super) dependencies: Key,
 }
 

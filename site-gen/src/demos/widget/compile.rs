@@ -46,7 +46,7 @@ pub(super) fn compile(
         return Err(cannot_compile(name, &missing));
     }
     let other_inputs = metadata.other_inputs(&absolute);
-    // Hashed first, so that a file saved during compilation leaves the package out of date.
+    // Hash the sources before compiling, so that a file saved during compilation makes the package out of date.
     let sources = stamp::hash_sources(folder, &other_inputs)?;
 
     let out = tempfile::tempdir().map_err(Error::io("create a folder in", &env::temp_dir()))?;
@@ -62,8 +62,8 @@ fn wasm_pack(target: Target, out: &Path) -> Command {
     let mut command = Command::new("wasm-pack");
     command.args(["build", "--release", "--target", target.name(), "--mode", "no-install"]);
     command.args(["--no-typescript", "--no-pack", "--out-name", stamp::STEM, "--out-dir"]).arg(out);
-    // Keeps the author's home folder out of panic messages. Unlike `RUSTFLAGS`, this variable does not replace the crate's own
-    // flags. Cargo splits it at spaces.
+    // Keep the author's home folder out of panic messages. Unlike `RUSTFLAGS`, this variable does not replace the
+    // crate's own flags. Cargo splits its value at spaces.
     let home = crate::demos::toolchain::cargo_home().map(|home| home.display().to_string());
     if let Some(home) = home.filter(|home| !home.contains(char::is_whitespace)) {
         let flags = env::var("CARGO_BUILD_RUSTFLAGS").unwrap_or_default();
@@ -115,7 +115,7 @@ fn cannot_compile(name: &str, reasons: &[String]) -> Failure {
     )))
 }
 
-/// The standard output of a tool; `None` if it fails. The folder selects the toolchain.
+/// The standard output of a tool; `None` if it fails. The tool runs in `folder`, which determines the toolchain.
 fn output(tool: &str, arguments: &[&str], folder: &Path) -> Option<String> {
     let output = Command::new(tool).args(arguments).current_dir(folder).output().ok()?;
     String::from_utf8(output.stdout).ok().filter(|_| output.status.success())
@@ -146,7 +146,7 @@ struct Dependency {
 }
 
 impl Metadata {
-    /// The sources outside the crate in the canonical `folder`, relative to it.
+    /// The sources outside the crate, as paths relative to `folder`, which is the crate's canonical path.
     fn other_inputs(&self, folder: &Path) -> Vec<String> {
         let mut inputs =
             BTreeSet::from(["Cargo.toml", "Cargo.lock"].map(|name| self.workspace_root.join(name)));

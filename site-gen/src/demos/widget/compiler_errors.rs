@@ -1,6 +1,6 @@
 //! Converts the output of cargo and wasm-pack to diagnostics.
 //!
-//! wasm-pack consumes cargo's JSON messages itself, so only the text for people is available.
+//! wasm-pack consumes cargo's JSON messages itself, so only the human-readable output is available.
 
 use std::fs;
 use std::path::Path;
@@ -9,7 +9,7 @@ use super::Failure;
 use crate::Diagnostic;
 use crate::markdown::WIDGET;
 
-/// Lines that report progress and say nothing about a failure.
+/// Prefixes of progress lines, which are irrelevant to a failure.
 const PROGRESS: [&str; 8] = [
     "[INFO]",
     "Blocking ",
@@ -56,7 +56,7 @@ fn located(message: &[&str], workspace: &Path) -> Option<Diagnostic> {
     let file = workspace.join(position.next()?);
     let text = fs::read_to_string(&file).ok()?;
 
-    // The primary span is underlined with carets, which its label follows.
+    // The primary span is underlined with carets, followed by its label.
     let mut annotations = message.iter().filter_map(|line| line.trim_start().strip_prefix('|'));
     let underline = annotations.find_map(|line| Some(&line[line.find('^')?..])).unwrap_or_default();
     let label = underline.trim_start_matches('^');

@@ -33,7 +33,7 @@ const STYLE: &str = "widget.css";
 /// The folder in a crate that holds its compiled package.
 const PKG: &str = "pkg";
 
-/// Why a widget is not available.
+/// The reason why a widget is unavailable.
 enum Failure {
     /// The widget's folder is not usable. This is reported at its `path` in `site.toml`.
     Invalid { message: String, hint: String },
@@ -94,7 +94,7 @@ pub(crate) fn add(
             Err(Failure::Environment(error)) => return Err(error),
         }
     }
-    // A theme can override these two, but they are published only with a widget.
+    // A theme can override the loader and the style sheet, but they are published only if the site uses a widget.
     let [loader, style] = [LOADER, STYLE].map(|name| theme.statics.remove(name).unwrap_or_default());
     if !used.is_empty() {
         site.widgets.style = add_asset(STYLE, style, minify::css, site);
@@ -133,7 +133,8 @@ fn is_crate(folder: &Path) -> bool {
     folder.join("Cargo.toml").is_file()
 }
 
-/// The files keep their names, because the bindings import snippets by name. The content hash is in the folder's name instead.
+/// Adds a widget's package to the site. The content hash goes in the folder's name rather than the file names, because
+/// the bindings import snippets by name.
 fn publish(name: &str, package: Package, site: &mut Site) {
     let (target, script, wasm) = (package.target, package.script_name(), package.wasm_name());
     let files = package.into_published();
@@ -162,7 +163,8 @@ fn add_asset(name: &str, bytes: Vec<u8>, minify: fn(&str) -> String, site: &mut 
     url
 }
 
-/// A hash of the widgets' packages; `None` if one is invalid or out of date, so that the build must not be skipped.
+/// A hash of the widgets' packages. Returns `None` if any package is invalid or out of date, in which case the build
+/// must not be skipped.
 pub(crate) fn state(config: &Config, options: &BuildOptions) -> Option<Key> {
     let without_compiling = BuildOptions { demos: DemoMode::None, ..options.clone() };
     let mut parts = Parts::default();
@@ -172,13 +174,13 @@ pub(crate) fn state(config: &Config, options: &BuildOptions) -> Option<Key> {
     Some(parts.key())
 }
 
-/// The files and folders that the widgets are made from, including the path dependencies of their last build.
+/// The widgets' source files and folders, including the path dependencies from their last build.
 pub(crate) fn sources(config: &Config, options: &BuildOptions) -> Vec<PathBuf> {
     let folders = config.widgets.values().map(|widget| options.beside(&widget.path));
     folders.flat_map(|folder| stamp::other_inputs(&folder).into_iter().chain([folder])).collect()
 }
 
-/// The folders that compiling the widgets writes. A change in one of them must not start another build.
+/// The output folders of widget compilation. Changes in these folders must not trigger a rebuild.
 pub(crate) fn outputs(config: &Config, options: &BuildOptions) -> Vec<PathBuf> {
     let folders = config.widgets.values().map(|widget| options.beside(&widget.path));
     let crates = folders.filter(|folder| is_crate(folder)).filter_map(|folder| folder.canonicalize().ok());

@@ -13,7 +13,7 @@ use crate::Error;
 use crate::base::path::is_hidden;
 use crate::site::widgets::Target;
 
-/// The end of the module's file name.
+/// The suffix of the WebAssembly module's file name.
 const WASM: &str = "_bg.wasm";
 
 /// The folder of the JavaScript files that the bindings import.
@@ -104,8 +104,8 @@ impl Package {
         format!("{}{WASM}", self.stem)
     }
 
-    /// The files as the loader expects them. A classic script hands its result to the loader through its own element, so it
-    /// declares no global name, and running it again creates an independent instance.
+    /// Converts the files to the form that the loader expects. A classic script passes its result to the loader through
+    /// its `script` element, so it declares no globals, and running it again creates an independent instance.
     pub(super) fn into_published(mut self) -> BTreeMap<String, Vec<u8>> {
         if self.target == Target::NoModules {
             let (script, wasm) = (self.script_name(), self.wasm_name());
@@ -113,7 +113,7 @@ impl Package {
             let wrapped = format!(
                 "document.currentScript.widget = (() => {{\n{bindings}\nreturn wasm_bindgen;\n}})();\n"
             );
-            // Browsers refuse to fetch a file from disk, but they run a script.
+            // In a page opened from disk, browsers block `fetch` but still load scripts.
             let embedded =
                 format!("document.currentScript.widget = \"{}\";\n", STANDARD.encode(&self.files[&wasm]));
             self.files
@@ -123,7 +123,7 @@ impl Package {
     }
 }
 
-/// Recognizes the wasm-pack target from the bindings, which do not name it.
+/// Infers the wasm-pack target from the bindings, which do not state it explicitly.
 fn target(script: &str, stem: &str) -> Result<Target, Failure> {
     let has = |part: &str| script.contains(part);
     if script.lines().any(|line| line.starts_with("let wasm_bindgen")) {

@@ -1,4 +1,5 @@
-//! `pkg/site-gen.json`, which records what a crate's package was built from. It can be checked without Rust.
+//! `pkg/site-gen.json`, which records the sources that a crate's package was built from. Checking this record doesn't
+//! require Rust.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -17,7 +18,7 @@ use crate::site::widgets::Target;
 
 const FILE: &str = "site-gen.json";
 
-/// The name of the bindings in a package that we compile, without `.js`.
+/// The file name of the bindings in a package that `site-gen` compiles, without `.js`.
 pub(super) const STEM: &str = "widget";
 
 #[derive(Serialize, Deserialize)]
@@ -26,7 +27,7 @@ struct Stamp {
     other_inputs: Vec<String>,
     /// A hash of the crate and of `other_inputs`.
     sources: String,
-    /// A hash of the package, which a manual run of wasm-pack may have replaced.
+    /// A hash of the package, to detect whether a manual run of wasm-pack has replaced it.
     package: String,
 }
 
@@ -51,7 +52,8 @@ pub(super) fn other_inputs(folder: &Path) -> Vec<PathBuf> {
     read(folder).into_iter().flat_map(|stamp| stamp.other_inputs).map(|path| folder.join(path)).collect()
 }
 
-/// Writes a package into the crate's `pkg/`. The stamp is written last, so an interrupted write is never taken as current.
+/// Writes a package into the crate's `pkg/`. The stamp is written last, so a partially written package is never
+/// considered up to date.
 pub(super) fn save(
     folder: &Path,
     package: &Package,

@@ -17,7 +17,7 @@ impl Walker<'_> {
         self.html.enter();
         let written = if self.quotes.len() < DEPTH_MAX { self.written(span) } else { "" };
         let first_line = written.lines().next().unwrap_or_default();
-        // Above a line of dashes, the same words are a heading.
+        // An alert marker followed by a line of dashes is a heading, not an alert.
         let is_paragraph = matches!(events.get(1), Some((Event::Start(Tag::Paragraph), _)));
         let Some((kind, name, title)) = alert(first_line).filter(|_| is_paragraph) else {
             self.quotes.push(Quote::Plain);

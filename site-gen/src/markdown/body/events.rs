@@ -10,7 +10,7 @@ use crate::markdown::marks::with_marks;
 use crate::markdown::metadata::Located;
 use crate::markdown::{Dialect, Problem, literal_chars};
 
-/// Parses `markdown`, merging adjacent text events. `place` maps a range of it to the source file.
+/// Parses `markdown`, merging adjacent text events. `place` maps a range in `markdown` to a range in the source file.
 /// Text that the parser drops is reported in `problems`.
 pub(super) fn events(
     markdown: &str,
@@ -44,7 +44,7 @@ pub(super) fn events(
     with_marks(events, dialect)
 }
 
-/// The events between the first one, which is a start event, and its matching end.
+/// The events between `events[0]`, which must be a start event, and its matching end event.
 pub(super) fn contents(events: &[Located]) -> &[Located] {
     let mut depth = 0usize;
     for (index, (event, _)) in events.iter().enumerate() {

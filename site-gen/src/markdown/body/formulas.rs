@@ -14,7 +14,7 @@ impl Walker<'_> {
         self.converter.get_or_insert_with(|| Converter::new(self.definitions))
     }
 
-    /// Fills in the equation references of the finished page, and reports those without a target.
+    /// Resolves the equation references in the finished page, and reports references that have no target.
     pub(super) fn resolve_equation_references(&mut self) {
         let metadata = self.body.metadata.iter_mut().flat_map(|field| &mut field.pieces);
         for piece in self.body.pieces.iter_mut().chain(&mut self.body.title_pieces).chain(metadata) {
@@ -28,7 +28,7 @@ impl Walker<'_> {
         }));
     }
 
-    /// Adds what is between two dollar signs: a formula, or the text between two prices.
+    /// Adds the content between two dollar signs, which is either a formula or ordinary text between two prices.
     pub(super) fn inline_math(&mut self, tex: &str, span: &Range<usize>) {
         let behind = self.source.get(span.end..).unwrap_or_default();
         if math::is_marked(tex) || math::is_formula(tex, behind, self.options.dialect) {
@@ -39,7 +39,7 @@ impl Walker<'_> {
         self.piece(Piece::Markdown(Event::Text("$".into())));
     }
 
-    /// Adds a formula. If it is invalid, reports it and adds its source.
+    /// Adds a formula. An invalid formula is reported and shown as source text.
     pub(super) fn math(&mut self, tex: &str, is_block: bool, span: &Range<usize>) {
         if tex.trim().is_empty() {
             let written = self.written(span).to_owned();
@@ -77,7 +77,7 @@ impl Walker<'_> {
         }
     }
 
-    /// A heading’s text with its formulas in plain characters, for outlines and titles.
+    /// A heading's text with its formulas converted to plain text, for outlines and titles.
     pub(super) fn text_with_plain_formulas(&mut self, inside: &[Located]) -> String {
         let events = inside.iter().map(|(event, span)| {
             let Event::InlineMath(tex) = event else { return event.clone() };

@@ -10,7 +10,7 @@ use super::events::events;
 use crate::markdown::link_definition;
 
 impl Walker<'_> {
-    /// Parses `text` as blocks and adds the result. `place` maps a range of it to the source file.
+    /// Parses `text` as blocks and adds the result. `place` maps a range in `text` to a range in the source file.
     pub(in crate::markdown) fn fragment(&mut self, text: &str, place: impl Fn(Range<usize>) -> Range<usize>) {
         let events = events(text, self.options.dialect, place, &mut self.body.problems);
         self.walk(&events);
@@ -39,7 +39,7 @@ impl Walker<'_> {
         self.walk(&events);
     }
 
-    /// The definitions of the reference links that a fragment uses, to append to it.
+    /// The definitions of the reference links that a fragment uses, as text to append to the fragment.
     fn definitions_for(&self, text: &str) -> String {
         const DEFINITION_MAX: usize = 512;
         let names = text.split('[').skip(1).filter_map(|rest| Some(rest.split_once(']')?.0.to_lowercase()));

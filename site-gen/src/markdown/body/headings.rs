@@ -10,7 +10,8 @@ use super::events::contents;
 use crate::markdown::metadata::Located;
 use crate::markdown::{Heading, Piece, attributes, authors_id, name, plain_text, slug};
 
-/// The events of the H1 that is the page’s title. If the page `has_title` already, only a leading H1 counts.
+/// The range of events for the H1 that is the page's title. If `has_title` is true, only an H1 at the start of the page
+/// qualifies.
 pub(super) fn title_events(events: &[Located], has_title: bool) -> Option<Range<usize>> {
     let is_h1 =
         |event: &Event<'_>| matches!(event, Event::Start(Tag::Heading { level: HeadingLevel::H1, .. }));
@@ -31,7 +32,7 @@ impl Walker<'_> {
         self.body.title_pieces = self.apart(inside);
     }
 
-    /// A heading’s content, with any trailing braces restored that the parser mistook for attributes.
+    /// A heading's content, including any trailing braces that the parser mistook for attributes.
     pub(super) fn heading_content(
         &self,
         tag: &Tag<'_>,

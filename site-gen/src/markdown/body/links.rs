@@ -33,7 +33,7 @@ impl Walker<'_> {
         self.body.links.len() - 1
     }
 
-    /// The folder of the included file that the source range stands for; `None` for the page's own text.
+    /// The folder of the included file that a source range refers to; `None` for the page's own text.
     pub(super) fn included_from(&self, range: &Range<usize>) -> Option<String> {
         self.parts.get(&range.start).filter(|_| range.is_empty()).map(|folder| (*folder).to_owned())
     }

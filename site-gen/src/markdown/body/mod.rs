@@ -52,13 +52,13 @@ pub(super) struct Body {
     pub(super) question_ids: Vec<super::QuestionId>,
     /// The index and the text of each heading whose id is derived from its text.
     pub(super) derived_ids: Vec<(usize, String)>,
-    /// The sections that search omits, each as the number of headings before its text.
+    /// The sections that are excluded from search, each identified by the number of headings before its text.
     pub(super) unsearchable: Vec<usize>,
-    /// The level of the heading whose subsections search omits too.
+    /// The level of the enclosing heading that is excluded from search, along with its subsections.
     unsearchable_level: Option<u8>,
     pub(super) summaries: Vec<Range<usize>>,
     pub(super) words: usize,
-    /// Whether a paragraph is only a macro, which may generate whole sections.
+    /// Whether any paragraph consists only of a macro, which might have generated whole sections.
     pub(super) is_incomplete: bool,
     pub(super) problems: Vec<Problem>,
 }
@@ -95,7 +95,7 @@ impl Body {
         let mut taken: Vec<Range<usize>> = title.into_iter().collect();
         if let Some((fields, range)) = metadata {
             walker.body.metadata = fields.into_iter().map(|field| walker.field(field)).collect();
-            // A rule that separated the metadata from the text is no longer needed.
+            // A horizontal rule between the metadata and the text is no longer needed.
             let is_rule = matches!(events.get(range.end), Some((Event::Rule, _)));
             taken.push(range.start..range.end + usize::from(is_rule));
         }
@@ -138,12 +138,12 @@ pub(super) struct Walker<'a> {
     definitions: &'a str,
     /// The page's included files, and the values that the project provides.
     values: Option<&'a super::Included>,
-    /// Created for the first formula.
+    /// The formula converter, created when the first formula is found.
     converter: Option<Converter>,
     labels: Labels,
     pub(super) slugs: Slugs,
     quotes: Vec<Quote>,
-    /// The prepared text, and the names of its end tags, computed on first use.
+    /// The prepared text. The names of its end tags are collected in `end_tags` on first use.
     text: &'a str,
     end_tags: OnceCell<HashSet<String>>,
     /// The number of open links.
@@ -254,7 +254,7 @@ impl<'a> Walker<'a> {
     }
 
     fn start(&mut self, tag: &Tag<'static>, events: &[Located], span: &Range<usize>) -> usize {
-        // Elements that can nest deeply are not searched for their end, which would take quadratic time.
+        // Skip the search for the end of elements that can nest deeply, because it would take quadratic time.
         let is_walked = matches!(
             tag,
             Tag::BlockQuote(_) | Tag::List(_) | Tag::Item | Tag::Emphasis | Tag::Strong | Tag::Strikethrough
@@ -271,7 +271,7 @@ impl<'a> Walker<'a> {
                 }
                 self.raw_html(&raw.within(span), true);
             }
-            // The URL has a part that only another tool knows, which is already reported.
+            // Part of the URL can only be computed by another tool. This has already been reported.
             Tag::Link { dest_url, .. } if dest_url.contains(GAP) => self.walk(inside),
             Tag::Image { dest_url, .. } if dest_url.contains(GAP) => {
                 self.plain(&plain_text(inside.iter().map(|(event, _)| event)));

@@ -40,7 +40,7 @@ impl Walker<'_> {
             self.anchor(id);
         }
         self.body.problems.extend(image_layout::size_after_url(text, span));
-        // A table cell has its attribute list at the end.
+        // In a table cell, the attribute list comes at the end.
         let last = text.rfind(" {:").filter(|at| *at >= taken && attributes::is_line(&text[at + 1..]));
         let is_in_cell =
             || self.source.get(span.end..).is_some_and(|rest| rest.trim_start_matches(' ').starts_with('|'));
@@ -71,7 +71,7 @@ impl Walker<'_> {
             self.plain(&text[at..range.start]);
             let link = self.link(&address, "", false, span);
             self.piece(Piece::LinkStart(link));
-            // Typography must not change the dashes in a URL.
+            // Typographic replacements must not change the dashes in a URL.
             self.piece(Piece::Address(text[range.clone()].to_owned()));
             self.piece(Piece::LinkEnd);
             at = range.end;
@@ -108,7 +108,7 @@ impl Walker<'_> {
         self.body.is_incomplete |= found == text.trim();
         let start = span.start + self.written(span).find(found).unwrap_or(0);
         let problem = foreign::macro_warning(kind, start..start + found.len());
-        // `<SOME_NAME>` is just as often a placeholder for the reader.
+        // `<SOME_NAME>` is as likely to be a placeholder for the reader as a macro, so this is only a note.
         self.body.problems.push(if found.starts_with('<') { problem.note() } else { problem });
     }
 

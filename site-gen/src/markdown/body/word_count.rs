@@ -7,7 +7,7 @@ use crate::base::language::{is_ideograph, is_letter};
 #[must_use]
 pub fn words(text: &str) -> usize {
     if text.is_ascii() {
-        // The same count, without branches that depend on the text.
+        // A fast path that gives the same count, without branches that depend on the text.
         let (mut words, mut is_counted) = (0, false);
         for byte in text.bytes() {
             let is_letter = byte.is_ascii_alphanumeric();

@@ -11,7 +11,8 @@ use crate::markdown::html::{self, Tag, Token};
 use crate::markdown::include::fenced;
 use crate::markdown::{DEPTH_MAX, Problem, attributes};
 
-/// The code of a component as a code block if only whitespace comes `before` it on its line, and otherwise as inline code.
+/// Formats a component's code as a code block if `before`, the preceding text on its line, is only whitespace.
+/// Otherwise formats it as inline code.
 fn code_as_markdown(before: &str, label: &str, code: &str) -> String {
     let code = code.replace("\\`", "`");
     let code = code.trim_start_matches(['\r', '\n']).trim_end();
@@ -66,7 +67,7 @@ impl<'a> Found<'a> {
                 self.member(start..end, tag, member);
                 return Some(end);
             }
-            // `List<String>`
+            // A generic type such as `List<String>` is not a component.
             Some((Token::Open(tag), _))
                 if !has_props && tag.is_bare() && !self.page.has_end_tag(&tag.name) =>
             {
@@ -99,7 +100,7 @@ impl<'a> Found<'a> {
                     .filter(|words| !words.is_empty() || !is_hole)
                     .unwrap_or_else(|| "…".to_owned())
             }
-            // `Map<Key, Value>`
+            // A generic type such as `Map<Key, Value>` is not a component.
             _ if tag.contains(", ") => return None,
             _ => {
                 self.unsupported(start..end, tag, "replace it with the equivalent Markdown");
@@ -355,7 +356,7 @@ fn without_member(tag: &str) -> (String, &str) {
     (format!("{family}{}", &tag[end..]), member)
 }
 
-/// `<b>text</b>` → `text`.
+/// The content of an element: `<b>text</b>` gives `text`.
 fn inner_text(element: &str) -> Option<&str> {
     let (name, rest) = element.strip_prefix('<')?.split_once('>')?;
     rest.strip_suffix(&format!("</{name}>"))

@@ -5,13 +5,13 @@ use super::Tag;
 /// The sanitizer's action for an element.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::markdown) enum Verdict {
-    /// Known and harmless.
+    /// A known, harmless element.
     Keep,
-    /// Known, but can run script, take over the page or send data.
+    /// A known element that can run script, take over the page or send data.
     Drop,
-    /// Known, but useless without script: only its content is kept.
+    /// A known element that is useless without script. Only its content is kept.
     Unwrap,
-    /// Not HTML: a placeholder such as `<node-name>`.
+    /// Not an HTML element, but a placeholder such as `<node-name>`.
     Text,
 }
 
@@ -174,7 +174,7 @@ pub(in crate::markdown) fn verdict(name: &str) -> Verdict {
     }
 }
 
-/// Whether an element only structures a whole document.
+/// Whether an element is `html`, `head` or `body`, which only give a document its outer structure.
 pub(in crate::markdown) fn is_document_structure(name: &str) -> bool {
     matches!(name, "body" | "head" | "html")
 }
@@ -232,7 +232,7 @@ pub(in crate::markdown) fn is_opaque(name: &str) -> bool {
     OPAQUE.contains(&name)
 }
 
-/// Whether an element’s end tag may be omitted.
+/// Whether an element's end tag may be omitted.
 pub(in crate::markdown) fn end_is_optional(name: &str) -> bool {
     END_OPTIONAL.contains(&name)
 }

@@ -1,4 +1,4 @@
-//! The `<iframe>` for a page on an allowed host.
+//! Writes the `<iframe>` that embeds a page from an allowed host.
 
 use super::{Tag, unescaped};
 

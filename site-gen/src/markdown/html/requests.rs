@@ -1,11 +1,12 @@
-//! Finds what HTML asks the browser to load or run, so that it can be compared with the Content Security Policy.
+//! Finds the resources and inline code that HTML loads or runs, so that they can be checked against the Content
+//! Security Policy.
 
 use std::ops::Range;
 
 use super::{Tag, Token, tokens, unescaped};
 use crate::base::allow_list::Resource;
 
-/// Something in HTML that the policy restricts.
+/// A resource, inline code or element that the Content Security Policy restricts.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Request {
     Load(Resource, String),

@@ -2,7 +2,8 @@
 
 use super::tokenizer::{Token, tokens};
 
-/// Replaces each value for which `change(element, attribute, value)` returns a new one. Both values are escaped, as in the HTML.
+/// Replaces each attribute value for which `change(element, attribute, value)` returns a new value. The old and new
+/// values are both HTML-escaped.
 pub(crate) fn rewrite_attributes(html: &str, change: impl Fn(&str, &str, &str) -> Option<String>) -> String {
     let mut rewritten = String::with_capacity(html.len());
     let mut copied = 0;

@@ -91,7 +91,7 @@ const IGNORED: &[&str] = &[
     "xmlns",
 ];
 
-/// Serializes a start tag with its allowed attributes. Also returns the names of the removed ones.
+/// Serializes a start tag with its allowed attributes. Also returns the names of the removed attributes.
 pub(in crate::markdown) fn clean(tag: &Tag<'_>) -> (String, Vec<String>) {
     let mut html = format!("<{}", tag.name);
     let (kept, refused) = allowed_attributes(tag);
@@ -109,14 +109,15 @@ pub(in crate::markdown) fn clean(tag: &Tag<'_>) -> (String, Vec<String>) {
     (html, refused)
 }
 
-/// Splits a tag’s attributes into the allowed ones and the names of those to report.
+/// Returns a tag's allowed attributes, and the names of the removed attributes that should be reported.
 pub(in crate::markdown) fn allowed_attributes<'a>(tag: &'a Tag<'a>) -> (Vec<(&'a str, String)>, Vec<String>) {
     let mut kept = Vec::new();
     let mut refused = Vec::new();
     // On GitHub, `name` is a link target, except on these elements.
     let is_place = !matches!(tag.name.as_str(), "details" | "img" | "map");
     for (name, value) in &tag.attributes {
-        // Our scripts find elements by id and `data-` attributes, and a `name` can shadow a property of `document`.
+        // The site's scripts find elements by id and `data-` attributes, and a `name` can shadow a property of
+        // `document`.
         let (name, value) = match (tag.name.as_str(), name.as_str()) {
             (_, "name") if is_place && tag.attribute("id").is_some() => continue,
             (_, "id" | "name") if is_place || name == "id" => ("id", authors_id(value)),
@@ -158,12 +159,12 @@ pub(in crate::markdown) fn has_behavior(attribute: &str) -> bool {
         || attribute.starts_with("on") && !attribute.starts_with("onmouse")
 }
 
-/// Whether an attribute’s value is a URL.
+/// Whether an attribute's value is a URL.
 fn is_url_attribute(name: &str) -> bool {
     matches!(name, "href" | "src" | "srcset" | "cite" | "poster")
 }
 
-/// Whether following a URL cannot run script.
+/// Whether a URL is safe, meaning that following it cannot run script.
 pub(crate) fn is_safe_url(address: &str) -> bool {
     // Browsers ignore whitespace and control characters in a scheme, and a character reference can hide any letter.
     let squeezed: String =

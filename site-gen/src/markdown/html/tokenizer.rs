@@ -53,7 +53,8 @@ impl Tag<'_> {
     }
 }
 
-/// An unterminated tag is read to the end of the input. After this many passes over the input, the rest is text.
+/// The maximum number of passes over the input. Each unterminated tag is read to the end of the input, so once this
+/// limit is reached, the rest is treated as text.
 const MAX_RESCANS: usize = 50;
 
 /// Splits `html` into tokens, each with its byte range. The ranges cover the input without gaps.
@@ -93,7 +94,8 @@ pub(in crate::markdown) fn tokens(html: &str) -> Vec<(Token<'_>, Range<usize>)> 
     tokens
 }
 
-/// The length of the content of a raw text element. `html` starts with its tag. 0 for any other, or if it has no end tag.
+/// The length of the content of a raw text element, whose start tag begins `html`. Returns 0 for any other element, or
+/// if there is no end tag.
 fn raw_text_length(tag: &Tag<'_>, html: &str, rescanned: &mut usize) -> usize {
     let is_raw_text =
         matches!(tag.name.as_str(), "script" | "style" | "textarea" | "title" | "xmp" | "iframe");
@@ -115,7 +117,7 @@ fn starts_markup(html: &str) -> bool {
             && after_name.starts_with(|next: char| matches!(next, '>' | '/') || next.is_ascii_whitespace())
 }
 
-/// An event of the library, without references to its buffers.
+/// An `html5gum` event that owns its data instead of borrowing the tokenizer's buffers.
 enum Event {
     TagName(String),
     AttributeName(String),

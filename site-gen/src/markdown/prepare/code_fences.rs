@@ -9,9 +9,9 @@ use crate::markdown::{Problem, foreign};
 /// The code fence that is open, or was opened last.
 #[derive(Default)]
 pub(super) struct Fences {
-    /// The prefix of its lines.
+    /// The prefix of the fence's lines.
     pub(super) prefix: String,
-    /// Its opening line.
+    /// The range of the fence's opening line.
     pub(super) opening: Range<usize>,
     /// In a Twoslash block, whether the current lines are hidden by a `---cut---` directive.
     twoslash: Option<bool>,
@@ -69,7 +69,7 @@ impl Scanner<'_> {
         self.copy(end);
     }
 
-    /// Whether a line is a Twoslash directive, or is cut by one.
+    /// Whether a line is a Twoslash directive or is hidden by a `---cut---` directive.
     fn is_hidden_by_twoslash(&mut self, end: usize, prefix: &str, content: &str) -> bool {
         let Some(is_cut) = self.fences.twoslash.as_mut() else { return false };
         let comment = content.strip_prefix("//").unwrap_or_default().trim();

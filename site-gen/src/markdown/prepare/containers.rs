@@ -32,13 +32,13 @@ impl Containers {
 /// An open container.
 pub(super) struct Open {
     pub(super) end: End,
-    /// The column of its opening line.
+    /// The column of the container's opening line.
     column: usize,
-    /// The indentation that an enclosing list requires of its lines.
+    /// The indentation that an enclosing list requires of the container's lines.
     pub(super) indent: usize,
-    /// Its opening line.
+    /// The range of the container's opening line.
     place: Range<usize>,
-    /// Whether a reader can see where it ends.
+    /// Whether the end of the container is visible in the rendered page.
     has_visible_end: bool,
     /// Whether the container is `:::tabs`.
     holds_tabs: bool,
@@ -102,7 +102,7 @@ impl<'a> Scanner<'a> {
         true
     }
 
-    /// Applies what the enclosing group says about a tab: whether it is selected, and its label.
+    /// Applies the enclosing group's settings to a tab: whether the tab is selected, and its label.
     fn as_tab(&mut self, kind: BoxKind, title: &str, content: &str) -> (BoxKind, Option<String>) {
         if kind != BoxKind::Tab {
             return (kind, None);
@@ -259,7 +259,7 @@ impl<'a> Scanner<'a> {
         ends.get(ends.partition_point(|(start, _)| *start < self.at)).map_or(0, |(_, spare)| *spare)
     }
 
-    /// Closes the indented containers that a line at `column` is outside of.
+    /// Closes the indented containers that end because the current line starts at `column`.
     pub(super) fn close_indented_containers(&mut self, column: usize) {
         let is_left = |open: &Open| open.end == End::Indented && column < open.column + INDENTATION;
         while let Some(left) = self.containers.open.iter().position(is_left) {
@@ -288,7 +288,7 @@ impl<'a> Scanner<'a> {
         self.insert(&format!("{}{MARK}{number}-->\n", continued(prefix)));
     }
 
-    /// Closes and reports whatever is still open at the end of the file.
+    /// Closes and reports the containers and fences that are still open at the end of the file.
     pub(super) fn finish(mut self) -> Prepared<'a> {
         if !self.prepared.text.ends_with('\n') && !self.containers.open.is_empty() {
             self.insert("\n");
@@ -325,7 +325,8 @@ impl<'a> Scanner<'a> {
                     End::Line(signs) => (*signs).to_owned(),
                     End::Indented | End::NextTab => String::new(),
                 };
-                // Every generator closes it at the end of the page or list item. That is harmless unless it absorbs a section.
+                // Every generator closes an unclosed container at the end of the page or list item. That is harmless
+                // unless the container absorbs a section.
                 let contains_section =
                     open.has_visible_end && self.prepared.source[open.place.end..].contains("\n#");
                 let is_advice = is_reported || open.column > 0 || !contains_section;
@@ -338,7 +339,7 @@ impl<'a> Scanner<'a> {
     }
 }
 
-/// The id in a container’s opening lines: `{#id}` or `attrs: {id: name}`.
+/// The id in a container's opening lines: `{#id}` or `attrs: {id: name}`.
 fn id(lines: &str) -> Option<&str> {
     let rest = ["{#", "{ #", "{id: ", "{ id: "].iter().find_map(|start| Some(lines.rsplit_once(start)?.1))?;
     rest.trim_start_matches(['"', '\''])
@@ -357,7 +358,7 @@ fn last_end(source: &str) -> usize {
         .unwrap_or(0)
 }
 
-/// The offset of each `:::` line, and how many later lines close containers that were opened before it.
+/// For each `:::` line, its offset and the number of later lines that close containers opened before that line.
 fn spare_ends(source: &str) -> Vec<(usize, usize)> {
     let (mut lines, mut at, mut fence) = (Vec::new(), 0, None);
     for line in source.split_inclusive('\n') {

@@ -13,25 +13,25 @@ use crate::markdown::include::{
 use crate::markdown::shortcode::Shortcode;
 use crate::markdown::{Problem, attributes};
 
-/// The most bytes that includes may add to a page.
+/// The maximum number of bytes that includes may add to a page.
 const MAX_INSERTED_BYTES: usize = 1 << 20;
 
-/// The most include directives that are followed for a page, at all levels.
+/// The maximum number of include directives that are followed for a page, across all nesting levels.
 const MAX_DIRECTIVES: usize = 10_000;
 
-/// The levels of nested includes that the project loads.
+/// The maximum nesting depth of includes.
 const MAX_DEPTH: usize = 5;
 
-/// Selecting parts of files may read this many times the bytes that may be added.
+/// The maximum number of bytes read while selecting parts of files, as a multiple of the limit on inserted bytes.
 const READ_FACTOR: usize = 16;
 
-/// Reading a line costs at least as much as this many bytes.
+/// The minimum cost of reading a line, in bytes.
 const LINE_COST: usize = 16;
 
 /// The number of bytes that a page over a limit may add, beyond one copy of each file.
 const REDUCED_ALLOWANCE: usize = 32 << 10;
 
-/// The files that a page may include, and how much of its limits it has used.
+/// The files that a page may include, and the page's usage of the include limits.
 pub(super) struct Includes<'a> {
     files: &'a Included,
     /// The prefix of the keys in `files` for the file being scanned; empty for the page itself.
@@ -44,7 +44,7 @@ pub(super) struct Includes<'a> {
     is_in_file_list: bool,
 }
 
-/// Identifies a part of a file, whatever relative path it was named by.
+/// Identifies a part of a file, regardless of the relative path used to include it.
 #[derive(Clone, PartialEq)]
 struct Identity<'a> {
     folder: Option<&'a String>,
@@ -105,15 +105,17 @@ impl Refusal {
 
 /// The extent to which a scan of a page follows its includes.
 ///
-/// A page whose includes exceed a limit is incomplete in any case, so it gets only a budget in proportion to its files.
-/// That keeps a few files that include each other many times from costing as much as a megabyte of Markdown.
+/// A page whose includes exceed a limit is incomplete anyway, so it gets only a budget proportional to the size of its
+/// files. Otherwise, a few files that include each other many times would cost as much as a megabyte of Markdown.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Pass {
-    /// Up to the size of the distinct files plus [`REDUCED_ALLOWANCE`]. Nearly every page needs no more.
+    /// Follows includes up to the total size of the distinct files plus [`REDUCED_ALLOWANCE`]. This is enough for
+    /// nearly every page.
     Proportional,
-    /// Up to the limits, only to find out whether they are exceeded. Files without includes are counted, but not scanned.
+    /// Follows includes only to find out whether they exceed the limits. Files without includes are counted, but not
+    /// scanned.
     DryRun,
-    /// Up to the limits.
+    /// Follows includes up to the limits.
     Full,
 }
 
@@ -136,7 +138,7 @@ impl<'a> Includes<'a> {
 }
 
 impl<'a> Scanner<'a> {
-    /// Replaces an include directive with the file’s text. Inside a fence, the text is inserted verbatim.
+    /// Replaces an include directive with the file's text. Inside a fence, the text is inserted verbatim.
     pub(super) fn expand_include(&mut self, end: usize, prefix: &str, content: &str) -> bool {
         let switches = LIST_DELIMITERS.contains(&content) && self.prepared.dialect.syntax().snippets;
         // A semicolon comments out an entry of the list.
@@ -179,7 +181,7 @@ impl<'a> Scanner<'a> {
         text.map_err(|refusal| self.prepared.problems.push(refusal.problem(include.file, place))).ok()
     }
 
-    /// The text that replaces the directive at `place`, which is charged to the page's budget.
+    /// The text that replaces the directive at `place`. The text is charged to the page's budget.
     fn included_text(
         &mut self,
         include: &Include<'_>,
@@ -215,8 +217,9 @@ impl<'a> Scanner<'a> {
         Ok(if is_markdown { self.prepare_included(include.file, identity, &text, place) } else { text })
     }
 
-    /// Whether a line is an include even if its file is missing. Otherwise a link stays a link, a shortcode is reported
-    /// by its name, and a comment or Jinja statement in code is an example.
+    /// Whether a line is treated as an include even if its file is missing. If this is false and the file is missing, a
+    /// link stays a link, a shortcode is reported by name, and a comment or Jinja statement in code is treated as an
+    /// example.
     fn is_certain_include(&self, content: &str) -> bool {
         let is_text = self.state == State::Markdown;
         match content {
@@ -226,7 +229,7 @@ impl<'a> Scanner<'a> {
         }
     }
 
-    /// The text of a file, by the name that the file being scanned uses for it.
+    /// Looks up an included file's text by the name used in the file being scanned.
     pub(super) fn file(&self, name: &str) -> Option<&'a String> {
         self.includes.files.get(&format!("{}{name}", self.includes.scope))
     }

@@ -13,12 +13,12 @@ pub(super) struct Layout {
     list_containers: usize,
     /// The columns that are removed from each line. In MDX, nested components are indented like code.
     pub(super) margin: usize,
-    /// The end of the outermost open shortcode. Up to there, lines are indented as in MDX.
+    /// The offset where the outermost open shortcode ends. Before this offset, indentation follows the rules of MDX.
     pub(super) shortcode_end: usize,
     /// The prefix for the later parts of a source line that is split into several logical lines.
     pub(super) line_prefix: String,
     pub(super) last_was_blank: bool,
-    /// Whether a line has started with a tag since the last blank line. Indented lines below it are not code.
+    /// Whether a line has started with a tag since the last blank line. Indented lines below such a line are not code.
     pub(super) is_in_html: bool,
     /// Whether the last line of text was a table row.
     pub(super) is_in_table: bool,
@@ -32,7 +32,7 @@ impl Layout {
 }
 
 impl Scanner<'_> {
-    /// Updates the list state after a line. `containers` is the number that were open before the line.
+    /// Updates the list state after a line. `containers` is the number of containers that were open before the line.
     pub(super) fn track_list(
         &mut self,
         prefix: &str,

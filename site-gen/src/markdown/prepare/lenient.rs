@@ -5,7 +5,8 @@ use super::scanner::Scanner;
 use crate::markdown::Problem;
 
 impl Scanner<'_> {
-    /// Rewrites such a line as CommonMark. Returns false if the rest of the line is still to be copied.
+    /// Rewrites a line that relies on lenient parsing as CommonMark. Returns false if the rest of the line still needs
+    /// to be copied.
     pub(super) fn lenient_line(&mut self, end: usize, prefix: &str, content: &str) -> bool {
         // The delimiter row under a table's header.
         if content.contains('\t') && is_rule(content) {

@@ -6,7 +6,8 @@ use crate::markdown::foreign;
 use crate::markdown::include::{Include, import, imported};
 
 impl<'a> Scanner<'a> {
-    /// Whether a line opens or closes an `mdx-code-block` fence.
+    /// Opens or closes an `mdx-code-block` fence if the line is its delimiter. Returns whether the line is such a
+    /// delimiter.
     pub(super) fn toggle_mdx_wrapper(&mut self, content: &str) -> bool {
         match self.fences.mdx_wrapper {
             Some(State::Fence { mark, length }) => {

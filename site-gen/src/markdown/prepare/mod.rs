@@ -47,7 +47,8 @@ pub(super) struct Prepared<'a> {
     pub(super) boxes: Vec<(Marker, String)>,
     /// Whether the text may contain components and expressions.
     pub(super) is_mdx: bool,
-    /// Whether the page is MDX only because its generator allows components everywhere. Braces and indented code are then kept.
+    /// Whether the page counts as MDX only because its generator allows components everywhere. If so, braces and
+    /// indented code are preserved.
     pub(super) is_loose: bool,
     /// The string constants that the page exports, computed on first use.
     pub(super) constants: OnceCell<BTreeMap<String, String>>,
@@ -63,7 +64,7 @@ pub(super) struct Prepared<'a> {
     pub(super) ended: OnceCell<HashSet<String>>,
     /// The names of the end tags in the source, computed on first use.
     pub(super) end_tags: OnceCell<HashSet<String>>,
-    /// The bytes of all values substituted so far.
+    /// The total size of the values substituted so far, in bytes.
     pub(super) filled: Cell<usize>,
     /// The offset of the last closing tag of each shortcode that hides its body, computed on first use.
     pub(super) last_ends: RefCell<BTreeMap<String, Option<usize>>>,
@@ -75,7 +76,7 @@ pub(super) struct Prepared<'a> {
     pub(super) imports: BTreeMap<&'a str, &'a str>,
     /// The folder of each included Markdown file, by the offset of its directive.
     pub(super) parts: BTreeMap<usize, &'a str>,
-    /// Whether the page asks another tool to generate sections.
+    /// Whether the page has sections that another tool would generate.
     pub(super) is_incomplete: bool,
     /// The problems found.
     pub(super) problems: Vec<Problem>,
@@ -96,11 +97,11 @@ pub(super) enum Marker {
 struct Segment {
     text: usize,
     source: usize,
-    /// Whether the segment is copied from the source, and not generated.
+    /// Whether the segment is copied from the source rather than generated.
     is_written: bool,
 }
 
-/// The start of a marker. Authors don't write control characters in comments.
+/// The prefix of a marker comment. It contains a control character, so that it can't match an author's comment.
 const MARK: &str = "<!--\u{1}";
 
 /// The number of a marker comment; `None` for any other comment.
@@ -127,7 +128,7 @@ pub(super) fn unmark(text: &mut CowStr<'static>, boxes: &[(Marker, String)]) {
 }
 
 impl<'a> Prepared<'a> {
-    /// Describes a page that is yet to be prepared.
+    /// Creates the initial state for a page that has not been prepared yet.
     pub(super) fn of(source: &'a str, is_mdx: bool, lists_pages: bool, dialect: Dialect) -> Self {
         let is_loose = !is_mdx && dialect.has_components;
         Self { source, is_mdx: is_mdx || is_loose, is_loose, lists_pages, dialect, ..Self::default() }

@@ -70,7 +70,7 @@ impl<'a> Scanner<'a> {
         }
     }
 
-    /// The end of the next logical line. A container’s tag may span several lines, or share one with its content.
+    /// The end of the next logical line. A container's tag may span several lines, or share a line with its content.
     fn next_end(&self) -> usize {
         let source = self.prepared.source;
         let line_end = |from: usize| source[from..].find('\n').map_or(source.len(), |end| from + end + 1);

@@ -48,9 +48,9 @@ impl Scanner<'_> {
             .filter(|first| first.written == content && prefix.len() < DEPTH_MAX)
             .and_then(|first| {
                 let (label, length) = (first.language()?, shortcode::end(rest, first.name)?);
-                // A shortcode around fences only arranges them.
+                // A shortcode that wraps fences only affects their layout.
                 (!rest[..length].trim_start().starts_with("```")).then_some(())?;
-                // With a nested shortcode of the same name, the end tag belongs to that one.
+                // If a shortcode of the same name is nested inside, the end tag belongs to the nested shortcode.
                 let mut inner =
                     rest[..length].match_indices("{{").filter_map(|(at, _)| Shortcode::at(&rest[at..]));
                 inner.all(|inner| inner.name != first.name).then_some(())?;

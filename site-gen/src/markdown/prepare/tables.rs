@@ -6,7 +6,8 @@ use super::scanner::Scanner;
 use crate::markdown::foreign::Change;
 
 impl Scanner<'_> {
-    /// Tracks whether the line that ends at `end` is a table row, and returns the backslashes that its code needs.
+    /// Tracks whether the line that ends at `end` is a table row, and returns the changes that escape the pipes in its
+    /// code spans.
     pub(super) fn escape_pipes_in_code(&mut self, end: usize) -> Vec<Change> {
         if !self.prepared.dialect.syntax().lenient_blocks {
             return Vec::new();

@@ -1,4 +1,4 @@
-//! The labels of tabs, and which tab is selected at first.
+//! The labels of tabs, and the initially selected tab.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ pub(super) struct TabGroup {
 }
 
 impl TabGroup {
-    /// Reads the opening line of any container.
+    /// Reads the tab settings from a container's opening line.
     pub(super) fn of(tag: &str) -> Self {
         let values = javascript::parse(tag.split_once("values=").unwrap_or_default().1);
         let text = |tab, key| javascript::text(tab, key).map(str::to_owned);
@@ -29,7 +29,7 @@ impl TabGroup {
         self.labels.remove(value)
     }
 
-    /// Whether the tab with this opening line is selected at first.
+    /// Whether the tab with this opening line is initially selected.
     pub(super) fn selects(&self, line: &str) -> bool {
         match &self.default_value {
             Some(value) => property(line, "value").as_ref() == Some(value),

@@ -31,7 +31,8 @@ pub(super) fn wrap_for_grid(pieces: Vec<Piece>) -> Vec<Piece> {
     })
 }
 
-/// Groups the top-level blocks. Given the remaining ones, `group` returns the next group's length and whether to wrap it.
+/// Groups the top-level blocks. `group` receives the remaining blocks, and returns the next group's length and whether
+/// to wrap that group.
 fn wrap(
     pieces: Vec<Piece>,
     start_tag: &str,

@@ -49,7 +49,7 @@ struct Notes {
     numbers: HashMap<String, usize>,
     /// The reference count of each footnote, by number.
     counts: HashMap<usize, usize>,
-    /// Labels in the order of their numbers.
+    /// The footnote labels, ordered by footnote number.
     order: Vec<String>,
     /// The number of entries in `order` that have been written.
     written: usize,

@@ -20,7 +20,7 @@ pub(super) fn questions(
 ) {
     let mut quiz = Quiz { pieces, headings, blocks, count, weaver };
     let mut at = 0;
-    // The block where the question of the next answer begins.
+    // The block that starts the question for the next answer.
     let mut asked = None;
     while let Some(block) = blocks.get(at) {
         if let Some(end) = quiz.under_heading(at) {

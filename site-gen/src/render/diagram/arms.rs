@@ -1,10 +1,10 @@
 //! Decomposes box-drawing characters into arms: the sides of its cell that a line reaches, and the line's weight at
 //! each.
 
-/// Weight of an arm: 0 none, 1 light, 2 heavy, 3 double.
+/// The weight of an arm: 0 is none, 1 is light, 2 is heavy, and 3 is double.
 pub(super) type Weight = u8;
 
-/// The arms of one line cell.
+/// The arms of a box-drawing character: the lines from the center of its cell to each side.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Arms {
     pub(super) up: Weight,

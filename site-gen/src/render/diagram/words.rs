@@ -11,7 +11,7 @@ const LONGEST: usize = 900;
 /// Returns the words, separated by semicolons.
 pub(super) fn in_reading_order(grid: &Grid, frames: &[Frame]) -> String {
     let mut groups: Vec<Vec<String>> = Vec::new();
-    // The group of each frame that has words.
+    // Maps each frame that contains words to its index in `groups`.
     let mut places: HashMap<usize, usize> = HashMap::default();
     for row in 0..grid.rows.len() {
         for (column, _, text) in grid.stretches(row) {

@@ -7,7 +7,7 @@
 /// Lines of up to this many bytes go to the grammar unchanged.
 const SHORT_LINE: usize = 160;
 
-/// The most bytes of a line that a grammar is given.
+/// The maximum length of a line that is passed to a grammar, in bytes.
 pub(crate) const MAX_LINE: usize = 500;
 
 /// The kinds of characters that form runs.

@@ -165,7 +165,8 @@ impl LineCache {
         }
     }
 
-    /// The number of a state.
+    /// Returns the index of a parser state, adding the state if it is new. Returns `None` if it is new and the cache is
+    /// full.
     fn number(&mut self, hash: u64, state: &State) -> Option<usize> {
         let states = &self.states;
         let alike = self.by_hash.entry(hash).or_default();

@@ -8,10 +8,10 @@ use super::svg::{Drawing, Label, Quad, Role};
 /// How far two boxes may intersect, in pixels, before that counts as an overlap.
 const TOLERANCE: f64 = 1.5;
 
-/// Removes the axis and slice labels for which there is no room, and checks the others.
+/// Removes the axis and slice labels that don't fit, and checks the remaining labels.
 ///
 /// # Errors
-/// If one of `expected` is missing, or a label is outside the canvas, on top of another, or behind a node.
+/// If a label in `expected` is missing, or a label is outside the canvas, on top of another label, or behind a node.
 pub(super) fn labels(drawing: &mut Drawing, expected: &[String]) -> Result<(), Fault> {
     if drawing.labels.is_empty() && expected.is_empty() && drawing.shapes.is_empty() {
         return Err(Fault::whole("the diagram is empty"));

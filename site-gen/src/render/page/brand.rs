@@ -8,7 +8,7 @@ use crate::base::words::say;
 use crate::site::branding::MenuLink;
 use crate::site::{Site, Target, relative_url};
 
-/// The room for links in the header, in characters. The remaining links go into a menu.
+/// The width available for links in the header, in characters. Links that don't fit go into a menu.
 const HEADER_WIDTH: usize = 56;
 
 /// The padding around a link, and the width of the menu's button, in characters.
@@ -47,7 +47,7 @@ struct Link<'a> {
 }
 
 impl Shared<'_> {
-    /// The variable for the page at `url`. `root` is the path from there to the site's root.
+    /// The `brand` variable for the page at `url`. `root` is the path from that page to the site's root.
     pub(super) fn brand(&self, url: &str, root: &str, language: &str) -> Brand<'_> {
         let (assets, words) = (&self.config.brand_assets, self.tables.of(language));
         let from_root = |to: &str| match root.starts_with('/') {
@@ -104,7 +104,7 @@ fn destination<'a>(site: &'a Site, link: &'a MenuLink, home: &str) -> Destinatio
     match &link.target {
         Target::Page { page, anchor } => {
             let translated = site.translation(&site.pages[*page], home).unwrap_or(*page);
-            // A translated heading has another anchor.
+            // A translated heading has a different anchor.
             let anchor =
                 anchor.as_ref().filter(|_| translated == *page || site.pages[translated].is_borrowed);
             let fragment = anchor.map(|anchor| format!("#{}", anchor.id)).unwrap_or_default();
@@ -118,7 +118,7 @@ fn destination<'a>(site: &'a Site, link: &'a MenuLink, home: &str) -> Destinatio
     }
 }
 
-/// Describes where the links lead in every language, for the cache key of the pages.
+/// Describes the targets of the menu links in every language, for use in the pages' cache key.
 pub(in crate::render) fn menu_destinations(site: &Site) -> String {
     let homes = site.homes.keys().map(String::as_str).chain([""]);
     let links = || site.menus.header.iter().chain(&site.menus.footer);

@@ -20,7 +20,7 @@ pub(super) struct Child<'a> {
 }
 
 impl Shared<'_> {
-    /// The pages in an index page’s folder; empty for any other page.
+    /// The pages in an index page's folder; empty for any other page.
     pub(super) fn children(&self, page: &Page) -> Vec<Child<'_>> {
         let folder = self.site.folders.get(&page.folder).filter(|_| page.is_index());
         let children = folder.into_iter().flat_map(|folder| &folder.children).map(|index| {
@@ -59,7 +59,7 @@ impl Shared<'_> {
         html + "</ul>\n"
     }
 
-    /// The items of that list on a home page with an explicit navigation: its top two levels.
+    /// The list items for a home page that has an explicit navigation: the top two levels of that navigation.
     pub(super) fn written_listing(&self, page: &Page) -> Option<String> {
         let site = self.site;
         let listed = site.listed(page);

@@ -19,13 +19,14 @@ struct Card<'a> {
     title: &'a str,
     summary: &'a str,
     url: String,
-    /// HTML.
+    /// The demo's thumbnail, as HTML.
     picture: String,
     lessons: Vec<LinkTo<'a>>,
 }
 
 impl Shared<'_> {
-    /// The HTML of the overview. `playground.html` renders only its body, and `page.html` the rest, so that it fits any theme.
+    /// The HTML of the overview. `playground.html` renders only the body and `page.html` renders the rest, so that the
+    /// overview fits any theme.
     pub(in crate::render) fn playground_overview(
         &self,
         playground: &Playground<'_>,
@@ -87,7 +88,7 @@ impl Shared<'_> {
         templates.render("playground-demo.html", &context, language)
     }
 
-    /// The overview as a page next to the first page of its language.
+    /// Creates a `Page` for the overview, in the same folder as the home page of its language.
     fn overview_page(&self, playground: &Playground<'_>) -> Page {
         let language = self.site.language(&self.site.pages[playground.home_page]);
         let words = self.tables.of(language);

@@ -10,7 +10,8 @@ use crate::render::single_page::Move;
 use crate::site::{Page, PageIndex, PageKind, relative_url};
 
 impl Shared<'_> {
-    /// The URL of that page. `None` unless `track` is a track of two or more modules and the URL is free.
+    /// The URL of the page that shows the whole track. `None` unless `track` is a track with two or more modules and
+    /// the URL is unused.
     #[must_use]
     pub(in crate::render) fn whole_url(&self, track: &Page) -> Option<String> {
         if !self.config.one_page || self.modules(track).count() < 2 {
@@ -23,7 +24,7 @@ impl Shared<'_> {
         (!is_taken).then_some(url)
     }
 
-    /// The template context of that page.
+    /// The template context of the page that shows the whole track.
     #[must_use]
     pub(in crate::render) fn whole(&self, index: PageIndex, url: &str) -> Context {
         let track = &self.site.pages[index];

@@ -66,7 +66,8 @@ pub fn sections(site: &Site, page: &Page) -> Vec<Section> {
     without_unsearchable(collector.finish(), document)
 }
 
-/// Removes the sections that the author has excluded from search. The beginning keeps its title.
+/// Removes the sections that the author has excluded from search. The first section loses only its text, so that the
+/// page's title stays searchable.
 fn without_unsearchable(mut sections: Vec<Section>, document: &Document) -> Vec<Section> {
     let anchor =
         |count: &usize| count.checked_sub(1).map_or("", |index| document.headings[index].id.as_str());

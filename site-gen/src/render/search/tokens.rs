@@ -25,7 +25,7 @@ use crate::base::language::{is_letter, is_unspaced};
 pub enum Role {
     /// A run of letters and digits.
     Piece,
-    /// A part of a piece in camel case, or a version without its `v`.
+    /// A word within a camel-case piece, or a version number without its leading `v`.
     Part,
     /// Several pieces joined together.
     Compound,
@@ -61,7 +61,7 @@ pub struct Tokens {
     /// The letters of a piece.
     letters: Vec<char>,
     term: String,
-    /// The compound so far.
+    /// The compound term built so far.
     whole: String,
 }
 

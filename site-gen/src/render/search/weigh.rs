@@ -35,7 +35,7 @@ enum Field {
     Heading,
     /// The headings of the enclosing sections.
     Above,
-    /// Paragraphs, items, tables.
+    /// Paragraphs, list items and tables.
     Prose,
     /// Code and drawings.
     Code,

@@ -89,7 +89,7 @@ pub(super) struct Segment {
 type File = (String, Key);
 
 impl Segment {
-    /// Writes the places and texts of pages with these [`names`].
+    /// Writes the places files and texts files for the pages that have these [`names`].
     pub(super) fn write(
         names: &[[String; 3]],
         excerpts: Vec<Excerpts>,
@@ -137,7 +137,7 @@ impl Segment {
     }
 }
 
-/// Writes terms, words and the index.
+/// Writes the terms files, the words files and the index file.
 pub(super) fn finish(segments: &[Segment], pages: usize, language: &str, destination: &dyn Destination) {
     let (mut sections, mut places, mut terms) = (0, Vec::new(), Vec::new());
     for segment in segments {
@@ -173,7 +173,7 @@ fn script(data: impl Display) -> String {
     format!("bookSearch({data});\n")
 }
 
-/// Adds a script.
+/// Adds a search data file as a script with a hashed name.
 fn add(destination: &dyn Destination, kind: &str, data: impl Display) -> File {
     let script = script(data);
     let url = hashed_name(&format!("search/{kind}.js"), script.as_bytes());

@@ -15,7 +15,8 @@ const BACKGROUNDS: [&str; 3] = ["--paper", "--paper-raised", "--paper-sunk"];
 struct Scheme {
     name: &'static str,
     backgrounds: Vec<Color>,
-    /// The contrast of a derived color. Text at the minimum looks dim, especially on a dark background.
+    /// The target contrast of a derived color. It is above the minimum, because text at the minimum looks dim,
+    /// especially on a dark background.
     comfortable: f64,
 }
 
@@ -54,12 +55,13 @@ impl Scheme {
         (0..u8::MAX).map(shade).find(|shade| self.contrast(*shade) >= contrast).unwrap_or(shade(u8::MAX))
     }
 
-    /// The color itself if it is readable, and otherwise a shade of it that is.
+    /// Returns `color` if it is readable, and otherwise a readable shade of it.
     fn variant(&self, color: Color) -> Color {
         if self.is_readable(color) { color } else { self.adjusted(color, self.comfortable) }
     }
 
-    /// Such as "3.1:1 in the light scheme". The ratio is rounded down, so that 4.49 does not appear to pass.
+    /// Formats a color's contrast, as in "3.1:1 in the light scheme". The ratio is rounded down, so that 4.49 does not
+    /// appear to pass.
     fn describe(&self, color: Color) -> String {
         format!("{:.1}:1 in the {} scheme", (self.contrast(color) * 10.0).floor() / 10.0, self.name)
     }
@@ -87,7 +89,7 @@ pub(super) fn resolve(
     [light.variant(accent.light.value), dark.variant(accent.dark.as_ref().unwrap_or(&accent.light).value)]
 }
 
-/// Reports a color that is readable in none of `schemes`, and suggests one for the first of them.
+/// Reports a color that is not readable in any of `schemes`, and suggests a readable shade for the first scheme.
 fn unreadable(Setting { value: color, source }: &Setting<Color>, schemes: &[&Scheme]) -> Diagnostic {
     let ratios: Vec<_> = schemes.iter().map(|scheme| scheme.describe(*color)).collect();
     let message = format!(

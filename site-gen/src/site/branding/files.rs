@@ -14,7 +14,7 @@ use crate::base::{images, text};
 use crate::site::active_content::could_run_script;
 use crate::site::config::Config;
 
-/// The longest chain of `@import` rules that is followed.
+/// The maximum nesting depth of `@import` rules.
 const IMPORTS_MAX: usize = 16;
 
 /// A kind of file that a key of `site.toml` names.
@@ -25,7 +25,7 @@ pub(super) struct Kind {
     pub(super) extensions: &'static [&'static str],
 }
 
-/// Why a file cannot be used, and what to do about it.
+/// The reason that a file cannot be used, and a hint for fixing the problem.
 struct Refusal {
     reason: String,
     hint: String,
@@ -37,13 +37,13 @@ impl Refusal {
     }
 }
 
-/// Collects files under the names that they get among the theme's static files.
+/// Collects branding files, and assigns each a name among the theme's static files.
 pub(super) struct Files<'a> {
     config: &'a Config,
-    /// The folder of `site.toml` and the content folder, as a person would type them.
+    /// The folder of `site.toml` and the content folder, in the form shown to the user.
     root: &'a Path,
     content: &'a Path,
-    /// The name of each file so far, by its canonical path.
+    /// The name assigned to each file added so far, by the file's canonical path.
     names: BTreeMap<PathBuf, String>,
     /// The nesting depth of the style sheets being read.
     depth: usize,
@@ -59,7 +59,8 @@ impl<'a> Files<'a> {
         Self { config, root, content, names, depth: 0, statics, requested: Vec::new(), problems: Vec::new() }
     }
 
-    /// Returns the file's name among the static files, or its URL if it is on an allowed host. Reports it otherwise.
+    /// Adds a file and returns its name among the static files, or its URL if it is on an allowed host. Reports a file
+    /// that cannot be used.
     pub(super) fn add(&mut self, file: &NamedFile, kind: Kind) -> Option<String> {
         let added = match Origin::of(&file.written) {
             Some(_) => self.external(&file.written, kind.resource),
@@ -106,12 +107,13 @@ impl<'a> Files<'a> {
             false => vec![self.in_root(relative)],
         };
         let path = self.first_existing(candidates).ok_or_else(|| self.missing(relative))?;
-        // The owner may name any file, even a hidden one. A symbolic link could have been put there by someone else.
+        // The owner may name any file, even a hidden one. Symbolic links don't get this trust, because another
+        // contributor could have added them.
         let is_owners = !source.is_inherited && !self.passes_symbolic_link(relative);
         self.read(&path, is_owners, source)
     }
 
-    /// A path that is relative to `site.toml`, as a person would type it.
+    /// Converts a path relative to `site.toml` to the form shown to the user.
     pub(super) fn in_root(&self, relative: &str) -> PathBuf {
         if self.root == Path::new(".") { relative.into() } else { self.root.join(relative) }
     }
@@ -164,7 +166,7 @@ impl<'a> Files<'a> {
                 let reason = "it sets the colors or the font size of the whole page for another theme";
                 return Err(Refusal::new(reason, ""));
             }
-            // Named before its references are read, because style sheets may import each other.
+            // Record the name before reading the file's references, because style sheets may import each other.
             self.names.insert(real.clone(), name.clone());
             bytes = self.with_references(path, &css, source).into_bytes();
         }
@@ -191,8 +193,8 @@ impl<'a> Files<'a> {
             let replacement = self.reference(path, &reference, source).unwrap_or_else(|problem| {
                 let problem = problem.at(css, reference.span.clone());
                 self.problems.push(if source.is_inherited { problem.note() } else { problem });
-                // Browsers skip an invalid `@import` or `src`, and `none` is a valid image. In an `image-set`, it
-                // would disable the other images.
+                // Browsers skip an invalid `@import` or `src`, and `none` is a valid image. In an `image-set`, however,
+                // `none` would disable the other images.
                 (!reference.is_image_set_string).then(|| "none".to_owned())
             });
             if let Some(replacement) = replacement {
@@ -241,7 +243,8 @@ impl<'a> Files<'a> {
     }
 }
 
-/// Whether a style sheet sets the base colors or font size. Written for another theme, it could make a color scheme unreadable.
+/// Whether a style sheet sets the base colors or font size. If such a sheet was written for another theme, it could
+/// make a color scheme unreadable.
 fn restyles_page(css: &str) -> bool {
     const PAGE: [&str; 6] = ["html", "body", ":root", "main", "p", "*"];
     const PROPERTIES: [&str; 5] = ["color", "background", "background-color", "font", "font-size"];

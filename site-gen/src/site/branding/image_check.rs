@@ -4,7 +4,8 @@
 const SIGNATURES: [&[u8]; 7] =
     [b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"RIFF", b"BM", b"\x00\x00\x01\x00", b"\x00\x00\x02\x00"];
 
-/// Why browsers cannot display a file, and how to fix it. `name` is in lowercase.
+/// Explains why browsers cannot display a file and how to fix it, or returns `None` if no defect is found. `name` must
+/// be lowercase.
 pub(super) fn defect(name: &str, bytes: &[u8]) -> Option<&'static str> {
     if bytes.is_empty() {
         return Some("the file is empty; replace it with an image");

@@ -1,4 +1,5 @@
-//! Turns the branding into static files of the theme, so that they are hashed, cached and published like the others.
+//! Turns the branding into static files of the theme, so that they are hashed, cached and published like any other
+//! static file.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -10,10 +11,11 @@ use crate::base::allow_list::Resource;
 use crate::site::config::Config;
 use crate::site::source::{Theme, is_built_in};
 
-/// The folder among the static files for those that the branding names.
+/// The subfolder of the static files that holds the branding's files.
 pub(crate) const FOLDER: &str = "_brand/";
 
-/// The style sheet with the accent color and the layout of the logo and the links. Other sites do not have it.
+/// The style sheet with the accent color and the layout of the logo and the links. It is generated only for sites that
+/// need it.
 pub(crate) const GENERATED_SHEET: &str = "_brand.css";
 
 const LAYOUT: &str = include_str!("layout.css");
@@ -32,7 +34,7 @@ pub(crate) struct BrandAssets {
     pub(crate) favicon: Option<String>,
     pub(crate) styles: Vec<String>,
     pub(crate) scripts: Vec<String>,
-    /// The path of each script of the project, as a person would type it, by its name in `scripts`.
+    /// Maps each name in `scripts` to the script's path in the project, in the form shown to the user.
     pub(crate) script_files: BTreeMap<String, String>,
 }
 
@@ -78,7 +80,8 @@ fn read(branding: &Branding, files: &mut Files<'_>) -> BrandAssets {
     }
 }
 
-/// Drops another tool's logo, favicon and color if the owner has overridden the theme's file for them.
+/// Drops a logo, favicon or accent color inherited from another tool if the owner has overridden the corresponding
+/// theme file.
 fn prefer_theme(branding: &mut Branding, theme: &Theme) {
     let is_own = |name: &str| theme.statics.get(name).is_some_and(|bytes| !is_built_in(name, bytes));
     let has_mark = theme.has_own_template("mark.html");

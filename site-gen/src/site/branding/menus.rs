@@ -7,7 +7,7 @@ use crate::site::config::Config;
 use crate::site::links::{self, LinkIndex};
 use crate::site::{AnchorState, PageIndex, Site, Target};
 
-/// A link that leads somewhere.
+/// A header or footer link with a resolved target.
 #[derive(Debug, Clone)]
 pub(crate) struct MenuLink {
     pub(crate) label: String,
@@ -19,7 +19,7 @@ pub(crate) struct MenuLink {
 pub(crate) struct Menus {
     pub(crate) header: Vec<MenuLink>,
     pub(crate) footer: Vec<MenuLink>,
-    /// The links that were omitted. File names are relative to the working directory.
+    /// The diagnostics for links that were omitted. File names are relative to the working directory.
     pub(crate) problems: Vec<Diagnostic>,
 }
 
@@ -49,7 +49,7 @@ impl Menus {
             .filter_map(|target| if let Target::Page { page, .. } = target { Some(*page) } else { None })
     }
 
-    /// The other files of the site that the links lead to.
+    /// The files other than pages that the links lead to.
     pub(crate) fn files(&self) -> impl Iterator<Item = &str> {
         self.targets()
             .filter_map(|target| if let Target::File(path) = target { Some(path.as_str()) } else { None })
@@ -60,7 +60,8 @@ impl Menus {
     }
 }
 
-/// Resolves a path relative to the content folder, or else to `site.toml`. The error completes "the link …".
+/// Resolves a path relative to the content folder, or else to `site.toml`. An error message completes the sentence "the
+/// link …".
 fn target<'a>(
     site: &'a Site,
     config: &Config,
@@ -84,7 +85,7 @@ fn target<'a>(
     }
 }
 
-/// The path of the page with this id, which consists of the page's folder and the `id` in its front matter.
+/// The path of the page with this id. An id consists of the page's folder and the `id` in its front matter.
 fn path_of_id<'a>(site: &'a Site, id: &str) -> Option<&'a str> {
     site.pages.iter().find_map(|page| {
         let document = page.document.as_ref()?;

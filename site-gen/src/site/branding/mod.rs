@@ -1,7 +1,7 @@
 //! The settings that give a site its own identity: logo, accent color, links, and extra style sheets and scripts.
 //!
-//! They come from `site.toml` or from an adapter. A mistake in `site.toml` is an error. A setting of another tool that cannot be
-//! used is only a note, because that project must keep building unedited.
+//! These settings come from `site.toml` or from an adapter. A mistake in `site.toml` is an error. An unusable setting
+//! from another tool is only a note, because that tool's project must build without edits.
 
 mod accent;
 mod files;
@@ -20,7 +20,7 @@ use crate::base::diagnostic::Place;
 /// The location of a setting.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Source {
-    /// The configuration file, as a person would type it.
+    /// The path of the configuration file, in the form shown to the user.
     pub(crate) file: String,
     pub(crate) place: Option<Place>,
     /// Whether the file belongs to another tool.
@@ -48,7 +48,7 @@ impl Source {
     }
 }
 
-/// A value and where it is written.
+/// A value and its location in a configuration file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Setting<T> {
     pub(crate) value: T,
@@ -86,7 +86,7 @@ pub(crate) struct Link {
 pub(crate) struct Branding {
     pub(crate) logo: Option<Schemes<NamedFile>>,
     pub(crate) favicon: Option<NamedFile>,
-    /// A single color may suit either scheme.
+    /// The accent colors. If only one color is given, it may be intended for either scheme.
     pub(crate) accent: Option<Schemes<Setting<Color>>>,
     pub(crate) repo_url: Option<String>,
     pub(crate) links: Vec<Link>,
@@ -102,7 +102,7 @@ pub(crate) struct Branding {
 }
 
 impl Branding {
-    /// Takes the settings that `is_set` does not claim from `other`. `is_set` receives keys of `site.toml`.
+    /// Copies from `other` each setting that is not already set. `is_set` returns whether `site.toml` sets a given key.
     pub(crate) fn fill_from(&mut self, other: Self, is_set: impl Fn(&str) -> bool) {
         macro_rules! fill {
             ($($key:ident),*) => {

@@ -152,7 +152,7 @@ impl Reader<'_> {
         Some(Schemes { light: light?, dark: Some(dark?) })
     }
 
-    /// Reads an array. Any other value counts as an array of one.
+    /// Reads an array. Any other value is treated as an array with one element.
     fn list<T>(
         &mut self,
         key: &str,

@@ -23,7 +23,7 @@ const NAME_LENGTH_MAX: usize = 80;
 pub(crate) struct Entry {
     /// The folder, relative to `site.toml`.
     pub(crate) path: String,
-    /// Where `path` is written.
+    /// The location of `path` in `site.toml`.
     place: Place,
     /// The folder's contents, once [`load`] has accepted them.
     loaded: Option<Arc<Exercise>>,

@@ -20,9 +20,9 @@ pub(super) struct Anchors<'a> {
     by_ascii_slug: OnceLock<HashMap<String, &'a Heading>>,
     /// Headings by [`dashed_slug`].
     by_dashed_slug: OnceLock<HashMap<String, &'a Heading>>,
-    /// Ids by their [`letters`]. Tools differ in how they treat all other characters.
+    /// Ids by their [`letters`]. Tools differ in how they treat characters other than letters and digits.
     by_letters: OnceLock<HashMap<String, &'a str>>,
-    /// Ids by those of the page that this one translates.
+    /// Maps each heading id in the original page to the corresponding id in this translation.
     by_original: OnceLock<HashMap<&'a str, &'a str>>,
 }
 

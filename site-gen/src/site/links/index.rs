@@ -20,7 +20,7 @@ pub(in crate::site) struct LinkIndex<'a> {
     pub(super) by_url: HashMap<String, PageIndex>,
     /// Pages by file name or, for an index, by folder name.
     pub(super) by_name: HashMap<&'a str, Vec<PageIndex>>,
-    /// Empty unless URLs follow patterns.
+    /// The lookup table for permalinks; empty unless the project's URLs follow patterns.
     pub(super) permalinks: Permalinks<'a>,
     /// The targets of the project's redirects, by [`canonical_old_url`].
     pub(super) moved: HashMap<String, String>,
@@ -83,7 +83,7 @@ impl<'a> LinkIndex<'a> {
         }
     }
 
-    /// Spells the folders of a URL as they are on disk, so that dead links to one target are grouped.
+    /// Rewrites the folders of a URL to their spelling on disk, so that dead links to the same target are grouped.
     pub(super) fn respelled(&self, path: String) -> String {
         let ends = path.match_indices('/').take(DEPTH_MAX).map(|(end, _)| end);
         let known = ends.filter_map(|end| Some((self.folders.get(&as_served(&path[..end]))?, end))).last();
@@ -134,13 +134,13 @@ pub(super) fn as_served(url: &str) -> String {
     url.to_lowercase().replace(' ', "-")
 }
 
-/// Removes the parts of a URL that tools and authors write in several ways.
+/// Normalizes an old URL by removing the parts that vary between tools and authors, such as the file extension.
 pub(super) fn canonical_old_url(path: &str) -> String {
     let path = [".html", ".md", ".mdx"].iter().find_map(|ending| path.strip_suffix(ending)).unwrap_or(path);
     as_served(path.trim_end_matches("/index").trim_end_matches("/README"))
 }
 
-/// `base/uk/docs/a` → `uk/a`.
+/// Removes the route prefixes from a path: `base/uk/docs/a` gives `uk/a`.
 pub(super) fn without_routes(site: &Site, path: &str) -> String {
     let below = |path: &str| {
         let rest =

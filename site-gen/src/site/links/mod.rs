@@ -41,7 +41,7 @@ pub enum Target {
 pub struct Anchor {
     /// The anchor to link to, either as written or as corrected.
     pub id: String,
-    /// Whether it exists.
+    /// Whether the anchor exists.
     pub state: AnchorState,
 }
 
@@ -50,7 +50,7 @@ pub struct Anchor {
 pub enum AnchorState {
     /// The anchor exists.
     Found,
-    /// Another tool would have given this anchor to a heading.
+    /// The anchor matches the id that another tool would generate for a heading.
     OtherDialect,
     /// The anchor does not exist.
     Dead,
@@ -77,7 +77,7 @@ pub fn relative_url(from: &str, to: &str) -> String {
     encoded(&("../".repeat(steps) + &to[shared..]))
 }
 
-/// `01-guide/2_start` → `guide/start`.
+/// Removes the numeric prefixes from a path: `01-guide/2_start` gives `guide/start`.
 pub(super) fn without_numbers(path: &str) -> String {
     let names = path.split('/').map(|name| {
         let rest = name.trim_start_matches(|c: char| c.is_ascii_digit());

@@ -17,7 +17,7 @@ use crate::site::config::Config;
 use crate::site::project::{Project, Redirect};
 use crate::site::{NAME_MAX, Page, PageIndex, Site};
 
-/// The longest chain of redirects that is followed. They may form a cycle.
+/// The maximum number of redirects to follow. The limit prevents an infinite loop.
 const REDIRECTS_MAX: usize = 5;
 
 /// Resolves each link of a page.
@@ -219,7 +219,7 @@ impl<'a, 's> Resolver<'a, 's> {
         })
     }
 
-    /// Whether the tool left this link unchanged, so that browsers resolved it against the page's URL.
+    /// Whether the original generator left this link unchanged, so that browsers resolved it against the page's URL.
     fn is_relative_to_url(&self, written: &str, fragment: &str) -> bool {
         let links = &self.project.links;
         let is_parent =
@@ -239,7 +239,7 @@ impl<'a, 's> Resolver<'a, 's> {
         };
         match (Self { redirects: self.redirects + 1, ..*self }).resolve(&to) {
             Target::Dead(_) => None,
-            // The fragment comes from the redirect, so the link cannot fix it.
+            // The fragment comes from the redirect, so editing the link cannot fix it.
             Target::Page { page, anchor: Some(Anchor { state: AnchorState::Dead, .. }) }
                 if fragment.is_empty() =>
             {
@@ -321,7 +321,7 @@ impl<'a, 's> Resolver<'a, 's> {
         if self.project.links.rewrites && written.starts_with('/') {
             paths.push(normal(self.source.folder().split('/').next().unwrap_or_default(), path));
         }
-        // The links of a page that it moves are relative to the new place.
+        // When VitePress moves a page, the page's links are relative to its new location.
         if self.project.links.rewrites && !written.starts_with('/') {
             let urls = self.site.publication(self.page).into_iter().flat_map(|it| &it.original_urls);
             paths.extend(urls.map(|url| normal(SourcePath::new(url).folder(), written)));
@@ -347,7 +347,8 @@ impl<'a, 's> Resolver<'a, 's> {
         }
     }
 
-    /// A path from the host's root as a path from the site's root, if it starts with the path of the base URL.
+    /// Converts a path from the host's root to a path from the site's root. Returns `None` unless it starts with the
+    /// path of the base URL.
     fn below_base_path(&self, path: &str) -> Option<String> {
         let base = Some(linked_path("", self.base_path?)).filter(|base| !base.is_empty())?;
         Some(normal("", format!("{path}/").strip_prefix(&format!("{base}/"))?))
@@ -374,7 +375,8 @@ impl<'a, 's> Resolver<'a, 's> {
         readme.flatten().or_else(|| self.named.by_url.get(&url)).or_else(served).copied()
     }
 
-    /// The target for a page. Borrowed pages, and translations next to their originals, link within their own language.
+    /// The target of a link to `page`. Untranslated fallback pages, and translations stored next to their originals,
+    /// link to pages in their own language.
     fn in_page(&self, page: PageIndex, fragment: &str) -> Target {
         let home = self.site.home(&self.page.folder);
         let is_elsewhere = self.page.is_borrowed || self.site.home(self.source.folder()) != home;

@@ -11,26 +11,26 @@ use crate::site::{PageIndex, Site, join};
 /// An entry in the author-defined navigation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Listed {
-    /// Its page; `None` for a heading or a chapter that is not written yet.
+    /// The entry's page; `None` for a heading or a chapter that is not written yet.
     pub page: Option<PageIndex>,
     /// The label, for an entry without a page.
     pub name: String,
-    /// The external URL or the file that it links to.
+    /// The external URL or the file that the entry links to.
     pub address: Option<String>,
-    /// The page and the anchor, if it links to a section.
+    /// The page and the anchor, if the entry links to a section.
     pub section: Option<(PageIndex, String)>,
-    /// Its nesting level, counted from 0.
+    /// The nesting level, counted from 0.
     pub depth: usize,
     /// Whether the entry comes from a folder rather than from the author's list.
     pub is_added: bool,
-    /// Whether it is a label that deliberately has no link.
+    /// Whether the entry is a label that deliberately has no link.
     is_bare: bool,
     translations: Translations,
 }
 
 impl Contents {
-    /// The navigation of each language, by the language's root folder. A language without listed pages gets that of the
-    /// default language.
+    /// The navigation of each language, by the language's root folder. A language without listed pages uses the default
+    /// language's navigation.
     pub(in crate::site) fn listed(&self, site: &Site) -> BTreeMap<String, Vec<Listed>> {
         if !self.is_whole || self.entries.is_empty() {
             return BTreeMap::new();
@@ -89,7 +89,7 @@ impl Contents {
         each.collect()
     }
 
-    /// Expands an entry into what is shown. The depths are still indentations.
+    /// Expands an entry into the entries to show. Their `depth` fields still hold indentation, not nesting levels.
     fn shown(
         &self,
         site: &Site,
@@ -141,7 +141,7 @@ impl Contents {
         }]
     }
 
-    /// The pages of a folder that are not listed elsewhere, each as its page, label and indentation.
+    /// The pages of a folder that are not listed elsewhere, each with its label and indentation.
     fn unlisted<'a>(
         &self,
         site: &'a Site,
@@ -191,7 +191,8 @@ pub(super) fn listed_file(site: &Site, path: &str) -> Option<String> {
     })
 }
 
-/// Links a group to the index of the same name that would otherwise be added under it.
+/// If a group has the same name as an index page that was added under it, links the group to that page instead of
+/// listing both.
 fn with_indexes(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
     let (mut kept, mut above) = (Vec::<Listed>::new(), Vec::<usize>::new());
     for entry in entries {
@@ -291,8 +292,8 @@ fn without_empty(entries: impl DoubleEndedIterator<Item = Listed>) -> Vec<Listed
     kept
 }
 
-/// Turns indentations into depths, and removes the front page, which is shown above the entries. Returns nothing if a level
-/// has too many entries; the folders are then the navigation.
+/// Converts indentation to depth, and removes the front page, which is shown above the entries. Returns an empty list
+/// if a level has too many entries, in which case the navigation follows the folders.
 fn nested(site: &Site, home: &str, entries: Vec<Listed>) -> Vec<Listed> {
     let home = site.folders.get(home).map(|root| root.index);
     let mut listed = Vec::new();

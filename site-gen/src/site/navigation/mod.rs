@@ -20,7 +20,7 @@ use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::base::url::is_address;
 
-/// The most entries at one level. Every page shows all of them.
+/// The maximum number of entries at one level. The limit exists because every page shows all of these entries.
 pub(super) const SIBLINGS_MAX: usize = 300;
 
 /// The hint for an entry without a page, and the name of the group of such diagnostics.
@@ -45,9 +45,9 @@ pub struct Contents {
     entries: Vec<Entry>,
     /// Entries by the path of their page.
     places: BTreeMap<String, usize>,
-    /// Whether it covers all of the content, and not just one folder.
+    /// Whether the navigation covers all of the content, not just one folder.
     is_whole: bool,
-    /// The file that it was read from.
+    /// The file that the navigation was read from.
     source: SourceFile,
     /// Whether a label without a link is kept: a chapter that is not written yet, or the heading of a part.
     has_bare_names: bool,
@@ -61,7 +61,7 @@ pub struct Contents {
 struct Entry {
     /// Whether the entry represents all pages in a folder that aren't listed elsewhere.
     is_folder: bool,
-    /// The path of its page, or an external URL. Empty for a heading or a chapter that is not written yet.
+    /// The path of the entry's page, or an external URL. Empty for a heading or a chapter that is not written yet.
     path: String,
     name: Option<String>,
     translations: Translations,
@@ -119,7 +119,7 @@ impl Contents {
         Some(all)
     }
 
-    /// Dissolves a leading group "Home" that starts with the front page, which is shown above all groups.
+    /// Ungroups a leading "Home" group that starts with the front page, because that page is shown above all groups.
     pub(crate) fn merge_home(&mut self) {
         if let [Entry { name: Some(name), path, .. }, first, ..] = &mut self.entries[..]
             && path.is_empty()
@@ -145,7 +145,8 @@ impl Contents {
         self.entries.len() - 1
     }
 
-    /// Dissolves the last part if it has only one entry, which has its own label.
+    /// Ends the last part. If the part has only one entry, removes the part's heading, because the entry has its own
+    /// label.
     pub(super) fn close_part(&mut self, place: usize) {
         let inside = self.entries[place].indent + 1;
         let groups = self.entries[place + 1..].chunk_by(|_, next| next.indent > inside);
@@ -179,7 +180,7 @@ impl Contents {
         }
     }
 
-    /// Adds the pages of a folder, in their own order.
+    /// Adds the pages of a folder, in the folder's reading order.
     pub(super) fn add_folder(&mut self, path: String, indent: usize) {
         if !self.has(&format!("{path}/")) {
             self.places.insert(format!("{path}/"), self.entries.len());

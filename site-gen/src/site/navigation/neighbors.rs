@@ -4,7 +4,7 @@ use super::{Listed, trail};
 use crate::site::{Page, PageIndex, Site, parent};
 
 impl Site {
-    /// The author's navigation in the language of a page. Empty if the folders are the navigation.
+    /// The author's navigation in the language of a page. Empty if the navigation follows the folders.
     #[must_use]
     pub fn listed(&self, page: &Page) -> &[Listed] {
         self.listed.get(self.home(&page.folder)).map_or(&[], Vec::as_slice)

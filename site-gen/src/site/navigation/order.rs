@@ -97,7 +97,7 @@ impl Rank {
     }
 }
 
-/// `module-1.10-x.md` → `1.10`.
+/// The module number in a file name: `module-1.10-x.md` gives `1.10`.
 #[must_use]
 pub fn module_number(name: &str) -> Option<&str> {
     let rest = name.strip_prefix("module-")?;
@@ -106,7 +106,7 @@ pub fn module_number(name: &str) -> Option<&str> {
     (!number.is_empty()).then_some(number)
 }
 
-/// `module-1.10-x.md` → `[1, 10]`.
+/// The parts of the module number in a file name: `module-1.10-x.md` gives `[1, 10]`.
 fn module_numbers(name: &str) -> Option<Vec<u64>> {
     module_number(name)?.split('.').map(|number| number.parse().ok()).collect()
 }

@@ -25,7 +25,7 @@ pub(crate) struct Sidebar {
 /// One item of a sidebar.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum SidebarItem {
-    /// A page under its own title.
+    /// A page, labeled with its title.
     Page(SidebarLink),
     /// A link, a group, or both.
     Entry {
@@ -38,7 +38,7 @@ pub(crate) enum SidebarItem {
     },
     /// All pages of a folder that are not listed elsewhere.
     Folder(String),
-    /// A further sidebar. The heading is dropped if there is only one item under it.
+    /// An additional sidebar. The heading is dropped if there is only one item under it.
     Part { heading: String, children: Vec<SidebarItem> },
 }
 
@@ -58,7 +58,8 @@ pub(crate) struct SidebarLink {
 }
 
 impl Sidebar {
-    /// Finds the page of each item. `language` is the site's, and `routes` are those of the link policy.
+    /// Finds the page of each item. `language` is the site's language, and `routes` are the link policy's route
+    /// prefixes.
     ///
     /// # Errors
     /// Returns a warning if no item leads to a page.
@@ -122,7 +123,7 @@ struct Resolver<'a> {
     language: &'a str,
     routes: &'a [String],
     contents: Contents,
-    /// For each listed page, how well the scope of its sidebar matches it.
+    /// For each listed page, a score for how well its sidebar's scope matches the page's path.
     ranks: HashMap<String, usize>,
     /// The links without a page, each with the path that it refers to.
     missing: Vec<(&'a SidebarLink, String)>,
@@ -156,8 +157,8 @@ impl<'a> Resolver<'a> {
         }
     }
 
-    /// The path to list for a link; empty if its page stays elsewhere. A page belongs to the sidebar of the whole site, or else to
-    /// the one with the longest matching scope.
+    /// The path to list for a link; empty if the page remains listed elsewhere. A page belongs to the site-wide
+    /// sidebar, or else to the sidebar with the longest matching scope.
     fn claim(&mut self, link: &'a SidebarLink) -> String {
         let path = self.path(link);
         let is_inside = path.starts_with(link.scope.trim_start_matches('/'));
@@ -174,7 +175,8 @@ impl<'a> Resolver<'a> {
         path
     }
 
-    /// The page, section, file or other site that a link leads to. Otherwise records it as missing and returns an empty path.
+    /// The page, section, file or external URL that a link leads to. If there is no such target, records the link as
+    /// missing and returns an empty path.
     fn path(&mut self, link: &'a SidebarLink) -> String {
         let SidebarLink { url, base, .. } = link;
         if url.contains("://") {

@@ -42,7 +42,7 @@ pub(super) fn take_sidebars(documents: &mut Vec<Arc<Document>>) -> Option<Conten
     Some(contents)
 }
 
-/// Whether a page is a sidebar. A page about sidebars has a title or prose too.
+/// Whether a page is a sidebar. A page that merely describes sidebars is not one, because it also has a title or prose.
 fn is_sidebar(document: &Document) -> bool {
     let mut lists = 0usize;
     let is_of_list = |piece: &Piece| {

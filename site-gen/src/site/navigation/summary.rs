@@ -18,7 +18,8 @@ pub(in crate::site) fn take_contents(documents: &mut Vec<Arc<Document>>, config:
         list.and_then(|list| Contents::of_list(list)).unwrap_or_else(|| config.contents.clone());
     documents.retain(|document| match Contents::of_summary(document) {
         Some(summary) => {
-            // With most tools, a summary in a folder came with pages from another project.
+            // Most tools don't read a summary in a subfolder, so it was probably copied from another project along with
+            // the pages.
             if !config.project.navigation.ignores_nested_summaries || document.path.folder().is_empty() {
                 contents = summary;
             }

@@ -1,4 +1,4 @@
-//! Reads what pages refer to outside their own text: included files, images outside the content folder, and variables.
+//! Reads the external resources that pages refer to: included files, images outside the content folder, and variables.
 
 use std::borrow::Cow;
 use std::collections::btree_map::Entry;
@@ -21,18 +21,21 @@ use crate::site::config::Config;
 use crate::site::project::{Layout, Mount, Project, mounted};
 use crate::{Diagnostic, Severity};
 
-/// The largest file that a page can include, in bytes.
+/// The maximum size of a file that a page can include, in bytes.
 const INCLUDED_MAX: u64 = 1 << 20;
 
-/// A page stops including files once they exceed this many bytes. One file can be included under many names.
+/// The maximum total size of a page's included files, in bytes. A separate limit is needed because one file can be
+/// included under many names.
 const ALL_INCLUDED_MAX: usize = 8 << 20;
 
-/// The most files between a page and an include, and the most nested directives per page. Includes may form a cycle.
+/// The maximum number of files between a page and an include. `NESTED_MAX` limits the nested directives per page. Both
+/// limits are needed because includes may form a cycle.
 const NESTING_MAX: usize = 4;
 
 const NESTED_MAX: usize = 1_000;
 
-/// The longest value of a variable, in bytes. A page may use it thousands of times.
+/// The maximum length of a variable's value, in bytes. The limit is low because a page may use the value thousands of
+/// times.
 const VALUE_MAX: usize = 1_024;
 
 impl SourceTree {
@@ -110,7 +113,8 @@ impl SourceTree {
         declared.into_iter().flatten().collect()
     }
 
-    /// Follows symbolic links to pages and images as far as an include may reach. Many projects link their README or logo this way.
+    /// Follows symbolic links to pages and images, within the same sandbox as includes. Many projects link their README
+    /// or logo this way.
     pub(super) fn follow_links(&mut self, content: &Path, root: &Path, project: &Project) {
         let Some(sandbox) = Sandbox::new(content, root, project) else { return };
         let kind = |file: &Path| {
@@ -172,7 +176,7 @@ impl<'a> Sandbox<'a> {
         })
     }
 
-    /// The link definitions that apply to every page: the line of each, by its label.
+    /// The link definitions that apply to every page, as a map from each label to its source line.
     fn link_definitions(&self) -> BTreeMap<String, String> {
         let read = |name: &String| {
             include_candidates(name, &self.content, &self.content, &self.site)
@@ -183,7 +187,7 @@ impl<'a> Sandbox<'a> {
         lines.filter_map(|line| Some((link_definition(line)?.0, line.to_owned()))).collect()
     }
 
-    /// The variables and shortcodes that a page or its includes use, each on one line.
+    /// The values of the variables and shortcodes that a page or its includes use. Each value is collapsed to one line.
     fn values(
         &self,
         text: &str,
@@ -204,7 +208,8 @@ impl<'a> Sandbox<'a> {
         values.collect()
     }
 
-    /// Like [`Sandbox::shown`], for a page and its includes. Paths in an include are relative to its own file or to the page.
+    /// Like [`Sandbox::shown`], for a page and its includes. Paths in an included file are relative to that file or to
+    /// the page.
     fn all_shown(
         &self,
         page: &SourcePath,
@@ -228,7 +233,8 @@ impl<'a> Sandbox<'a> {
         (!inside.iter().any(is_hidden) && file.is_file()).then_some(file)
     }
 
-    /// Like [`Sandbox::open`], with the text of a file that is small enough to be included.
+    /// Like [`Sandbox::open`], but also returns the file's text. Returns `None` if the file is too large to be
+    /// included.
     fn text(&self, place: &Path) -> Option<(PathBuf, String)> {
         let file = self
             .open(place)
@@ -244,7 +250,7 @@ impl<'a> Sandbox<'a> {
         Some((file, text.ok()?))
     }
 
-    /// Reads a page's includes recursively. Also returns the paths of those that are Markdown.
+    /// Reads a page's includes recursively. Also returns the paths of the included Markdown files.
     fn included(&self, page: &SourcePath, text: &str) -> (Included, Vec<SourcePath>) {
         let mut brought = Vec::new();
         let has_directives = self.project.dialect.syntax().preprocessor_directives;

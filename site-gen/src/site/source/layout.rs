@@ -1,4 +1,4 @@
-//! Applies a project's layout to the content: its mounts, and the selection of what it publishes.
+//! Applies a project's layout to the content: adds the mounted files, and removes the files that are not published.
 
 use std::path::Path;
 
@@ -13,7 +13,7 @@ use crate::site::publication::Selection;
 use crate::{Diagnostic, Error};
 
 impl SourceTree {
-    /// Adds what the project mounts, and what symbolic links lead to in the project at `root`.
+    /// Adds the project's mounted files, and the targets of symbolic links that stay within the project at `root`.
     pub(crate) fn apply_layout(
         &mut self,
         content: &Path,
@@ -61,7 +61,8 @@ impl SourceTree {
 
     /// Removes the files that `selection` does not allow, and their problems.
     pub(crate) fn apply_selection(&mut self, selection: &Selection, config: &Config) {
-        // A list of pages is excluded so that it does not become a page. It is still the navigation.
+        // A project may exclude its navigation file so that the file does not become a page. Keep it, because it still
+        // defines the navigation.
         let is_list = |path: &SourcePath| {
             path.name() == "SUMMARY.md"
                 || config.project.navigation.list_page.as_deref() == Some(path.as_str())

@@ -9,7 +9,8 @@ use crate::markdown::{BodyVisibility, shortcode_pairs};
 /// The visibility of each shortcode's body, by the shortcode's name.
 type Bodies = BTreeMap<String, BodyVisibility>;
 
-/// The text with spaces in place of the hidden bodies, so that lines and columns stay. `None` if it has no such body.
+/// The text with hidden bodies replaced by spaces, so that line and column numbers are preserved. `None` if the text
+/// has no hidden body.
 pub(super) fn erased(text: &str, bodies: &Bodies) -> Option<String> {
     if bodies.is_empty() {
         return None;

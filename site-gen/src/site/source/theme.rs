@@ -1,4 +1,4 @@
-//! The theme: templates and static files, with the site's own over the built-in ones.
+//! The theme: templates and static files. The site's own files override the built-in files.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -20,7 +20,7 @@ static BUILT_IN_STATIC: Dir<'_> = include_dir!("$INCLUDE_ROOT/static");
 /// The extensions of templates.
 const TEMPLATES: [&str; 5] = ["html", "htm", "xml", "svg", "tera"];
 
-/// Templates and static files, with the site's own over the built-in ones.
+/// Templates and static files. The site's own files override the built-in files.
 #[derive(Debug, Clone, Default)]
 pub struct Theme {
     /// The text of each template, by name.
@@ -100,7 +100,7 @@ impl Theme {
         text.is_some_and(|text| built_in.is_none_or(|built_in| built_in.lines().ne(text.lines())))
     }
 
-    /// Reports templates that nothing uses. Most likely they were meant to override a built-in one.
+    /// Reports unused templates. They were most likely meant to override a built-in template.
     fn unused(&self, place: impl Fn(&str) -> String) -> Vec<Diagnostic> {
         let is_used = |name: &str, text: &str| {
             let mut others = self.templates.iter().filter(|(other, _)| *other != name);

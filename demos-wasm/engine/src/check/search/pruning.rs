@@ -156,7 +156,7 @@ impl Search {
                 KnownEffect::Found(value) | KnownEffect::Changed(Update { from: Some(value), .. }) => {
                     add(&mut wanted.values, value);
                 }
-                // The operation is still unplaced, so the current value is the one that it must not observe.
+                // The operation is still unplaced, so the current value must be the value that it must not observe.
                 KnownEffect::Missed(_) => wanted.any = configuration.held.is_some(),
                 KnownEffect::Changed(Update { from: None, .. }) => {}
             }

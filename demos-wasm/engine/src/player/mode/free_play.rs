@@ -11,7 +11,8 @@ pub(in crate::player) struct FreePlay {
 }
 
 impl Player {
-    /// Starts free play at the scenario's opening, before its faults. A mission gives way to the default scenario.
+    /// Starts free play at the scenario's opening, before any faults. If the current run is a mission, the default
+    /// scenario is used.
     pub(in crate::player) fn enter_free_play(&mut self) {
         let settings = if self.run.mission().is_some() { Settings::default() } else { self.settings.clone() };
         if self.reopen(settings.clone()) {
@@ -19,7 +20,8 @@ impl Player {
         }
     }
 
-    /// Starts free play again from the opening. If the scenario rejects the options, another one that accepts them is used.
+    /// Restarts free play from the opening. If the scenario rejects the options, another scenario that accepts them is
+    /// used.
     pub(in crate::player) fn restart_free_play(&mut self, settings: Settings) {
         let superseded = self.figure.superseded_runs();
         let others = self.figure.scenarios().into_iter().filter(|other| !superseded.contains(&other.id));

@@ -27,7 +27,8 @@ impl Player {
         chosen.unwrap_or(0)
     }
 
-    /// The question that can be answered. An author's question has no judge, so it can't.
+    /// The question that the reader can answer. An author's question can't be judged, so this is `None` if the author
+    /// supplied one.
     pub(in crate::player) fn question(&self) -> Option<QuestionInfo> {
         let question = self.run.questions().get(self.question_index()).copied();
         question.filter(|_| self.authors_question().is_none() && !self.is_recorded())
@@ -77,8 +78,8 @@ impl Player {
         run.seek(position);
     }
 
-    /// The options whose values differ from the scenario's own. Its conclusion and its suggestion were written for those values, and
-    /// are shown only if this is empty.
+    /// The options whose values differ from the scenario's values. The scenario's conclusion and suggestion were
+    /// written for its own values, so they are shown only if this list is empty.
     pub(in crate::player) fn changed_options(&self) -> &[&'static OptionSpec] {
         let Mode::Guided(guided) = &self.mode else { return &[] };
         guided.changed_options.get_or_init(|| {

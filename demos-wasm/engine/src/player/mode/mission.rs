@@ -1,4 +1,4 @@
-//! A mission: its solution, and the record of completed ones.
+//! The mission mode: showing a mission's solution, and recording completed missions.
 
 use super::Mode;
 use crate::lesson::{MissionStatus, Solution};
@@ -7,14 +7,14 @@ use crate::player::{Player, Selection};
 
 #[derive(Default)]
 pub(in crate::player) struct Mission {
-    /// The actions that the sender of a challenge link needed.
+    /// The number of actions that the sender of a challenge link needed.
     pub(in crate::player) rival: Option<Tally>,
     /// Whether the reader has asked for the solution.
     is_solution_shown: bool,
 }
 
 impl Player {
-    /// Whether the mission's goal holds at the position.
+    /// Whether the mission's goal holds at the current position.
     pub(in crate::player) fn is_mission_complete(&self) -> bool {
         matches!(self.run.standing(), Some(MissionStatus::Done { .. }))
     }

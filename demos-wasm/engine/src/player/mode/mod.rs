@@ -14,7 +14,7 @@ pub(super) enum Mode {
     Guided(Guided),
     FreePlay(FreePlay),
     Mission(Mission),
-    /// A run that an author saved or a search found. The scenario's notes don't apply to it.
+    /// A run that an author saved or a search found. The scenario's notes don't apply to such a run.
     Recorded,
 }
 
@@ -35,7 +35,7 @@ pub(super) enum Phase {
     /// The run is at its opening, and the reader is asked for a prediction.
     Asking,
     Guided,
-    /// The guided run has given its last cue.
+    /// The guided run has played its last cue.
     Answered,
     /// The reader is in free play, or has acted in a guided run.
     Free,

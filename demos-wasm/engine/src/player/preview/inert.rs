@@ -1,4 +1,5 @@
-//! Reduces HTML that a demo wrote itself to what a preview needs. A demo may write the same markup whether or not it is live.
+//! Strips the interactive parts from a demo's custom HTML for a preview. This lets a demo write the same markup whether
+//! or not it is live.
 
 /// Removes commands, tooltips, and the content of closed `details` elements.
 pub(super) fn inert(html: &str) -> String {
@@ -24,7 +25,7 @@ fn closed(stage: &str) -> String {
 /// The attributes that only a live demo reads. `data-key` is removed only from shapes, so that controls keep their focus.
 const LIVE: [&str; 4] = [" data-do=\"", " data-key=\"", " data-pull=\"", " data-at=\""];
 
-/// The elements that shapes are made of.
+/// The SVG elements that count as shapes.
 const MARKS: [&str; 2] = ["g", "line"];
 
 /// Removes the [`LIVE`] attributes and `title` elements. Quotes are escaped in text, so only real attributes match.

@@ -67,7 +67,8 @@ fn main_button(player: &Player, phase: Phase, is_complete: bool) -> Button<'stat
     Button { class, key: "main", ..Button::new(command, label) }
 }
 
-/// The position in the run. Only the Lab goes back to before the opening, or to before the reader took control.
+/// Writes the slider for the position in the run. Only in the Lab does the slider reach back to before the opening, or
+/// to before the reader took control.
 fn slider(player: &Player, html: &mut Html) {
     let (position, last) = (player.run.position(), player.last_position());
     let first = match player.run.interventions().first() {

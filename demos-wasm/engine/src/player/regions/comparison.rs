@@ -16,7 +16,7 @@ fn value_in(player: &Player, option: &OptionSpec, run: &DemoRun) -> String {
     value_label(player, option, run.values().get(option.name))
 }
 
-/// Says which run a picture shows.
+/// Writes the caption that identifies which run a picture shows.
 pub(super) fn caption(player: &Player, option: &OptionSpec, run: &DemoRun, html: &mut Html) {
     put!(
         html,
@@ -37,7 +37,7 @@ pub(super) fn second_run(player: &Player, html: &mut Html) {
         value_in(player, option, run)
     );
     caption(player, option, run, html);
-    // Its last event may be a little later than the first run's time.
+    // The second run's last event may be slightly later than the first run's time.
     let cursor = player.playback.cursor.max(run.now().0 * 1_000);
     match player.page.arrangement {
         Some(arrangement) => run.static_picture(arrangement, cursor, html),
@@ -45,7 +45,7 @@ pub(super) fn second_run(player: &Player, html: &mut Html) {
     }
     put!(html, "</section><div class=\"other-story\">");
     violations(run, player.panels.lab, html);
-    // Before the reader has answered, the difference would give the outcome away.
+    // Showing the difference before the reader has answered would reveal the outcome.
     if player.phase() != Phase::Asking || player.panels.lab || comparison.is_readers() {
         difference(player, comparison, html);
     }

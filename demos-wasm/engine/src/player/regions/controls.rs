@@ -18,10 +18,10 @@ pub(super) struct Button<'a> {
     pub(super) command: &'a str,
     pub(super) label: &'a str,
     pub(super) class: &'a str,
-    /// Keeps the element, and its focus, when its command changes.
+    /// A stable key that preserves the element, and its focus, when the command changes.
     pub(super) key: &'a str,
     pub(super) title: &'a str,
-    /// An SVG path, 24 units square.
+    /// The icon, as an SVG path on a grid of 24 by 24 units.
     pub(super) icon: &'a str,
     /// Text after the label, for screen readers only.
     pub(super) spoken: &'a str,
@@ -35,7 +35,7 @@ impl<'a> Button<'a> {
         Self { command, label, ..Self::default() }
     }
 
-    /// In a preview, the button is disabled and has no command.
+    /// Writes the button. In a preview, it is disabled and has no command.
     pub(super) fn write(self, is_live: bool, html: &mut Html) {
         let state = |state: Option<bool>| state.map_or("", |is_on| if is_on { "true" } else { "false" });
         put!(html, "<button type=\"button\"");
@@ -69,7 +69,7 @@ impl<'a> Button<'a> {
     }
 }
 
-/// A plain button of the Lab or of an editor.
+/// Writes a plain button for the Lab or an editor.
 pub(in crate::player) fn button(
     html: &mut Html,
     is_enabled: bool,
@@ -80,7 +80,7 @@ pub(in crate::player) fn button(
     put!(html, "<button type=\"button\" data-do=\"{}\"{}>{}</button>", command, disabled, label);
 }
 
-/// An option of a `select` element.
+/// Writes an option of a `select` element.
 pub(in crate::player) fn choice(html: &mut Html, value: &dyn Display, is_chosen: bool, label: &str) {
     put!(html, "<option value=\"{}\"{}>{}</option>", value, Flag("selected", is_chosen), label);
 }
@@ -90,14 +90,14 @@ pub(super) fn disabled(player: &Player) -> Flag {
     Flag("disabled", !player.page.is_live)
 }
 
-/// A button for each pair of a verb and a label, all with the same argument.
+/// Writes a button for each (verb, label) pair. All the commands have the argument `object`.
 pub(super) fn offer(player: &Player, html: &mut Html, object: &dyn Display, offers: &[(&str, &str)]) {
     for (verb, label) in offers {
         button(html, player.page.is_live, &format!("{verb}:{object}"), label);
     }
 }
 
-/// An option's label, field and summary.
+/// Writes an option's label, field, and summary.
 pub(super) fn setting(player: &Player, html: &mut Html, spec: &OptionSpec) {
     put!(html, "<label class=\"setting\"><span class=\"name\">{}", player.label(spec.name));
     if !spec.unit.is_empty() {
@@ -108,7 +108,7 @@ pub(super) fn setting(player: &Player, html: &mut Html, spec: &OptionSpec) {
     put!(html, "<span class=\"meaning\">{}</span></label>", capital(spec.summary.to_owned()));
 }
 
-/// A field for an option's value, which sends the command `verb:NAME`.
+/// Writes a field for an option's value. The field sends the command `verb:NAME`.
 pub(super) fn field(player: &Player, html: &mut Html, spec: &OptionSpec, value: i64, verb: &str) {
     let inert = disabled(player);
     match spec.kind {
@@ -158,7 +158,7 @@ pub(super) fn value_label(player: &Player, option: &OptionSpec, value: i64) -> S
     }
 }
 
-/// Buttons for a few missions, starting with those that are not completed.
+/// Writes buttons for a few missions, starting with the uncompleted ones.
 pub(in crate::player) fn mission_buttons(
     html: &mut Html,
     missions: Vec<MissionInfo>,
@@ -176,7 +176,8 @@ pub(in crate::player) fn mission_buttons(
     put!(html, "</div>");
 }
 
-/// A toggle for each item that can be marked, and one for none. Each sends the answer that pressing it produces.
+/// Writes a toggle button for each item that the reader can mark, and a “None” button. Each button sends the complete
+/// answer that results from pressing it.
 pub(in crate::player) fn mark_buttons(
     html: &mut Html,
     question: &str,
@@ -197,7 +198,7 @@ pub(in crate::player) fn mark_buttons(
     put!(html, "</div>");
 }
 
-/// The marked items, as a list.
+/// Formats the marked items as a comma-separated list.
 pub(in crate::player) fn marked(things: &[&str], marks: usize) -> String {
     let places = (0..things.len()).filter(|place| marks >> place & 1 == 1);
     let things: Vec<&str> = places.map(|place| things[place]).collect();

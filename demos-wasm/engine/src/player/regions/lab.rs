@@ -38,7 +38,7 @@ pub(super) fn timeline(player: &Player, html: &mut Html) {
     put!(html, "</div></div>");
 }
 
-/// The last event, and how the selected event relates to the others.
+/// Writes the last event, and the relation of the selected event to the other events.
 pub(super) fn now(player: &Player, html: &mut Html) {
     let records = player.run.records();
     let last = player.last_record();
@@ -96,7 +96,7 @@ pub(super) fn invariants(player: &Player, html: &mut Html) {
     put!(html, "</ul>");
 }
 
-/// The branches and runs that the reader can return to.
+/// Writes buttons for the branches and runs that the reader can return to.
 pub(super) fn branches(player: &Player, html: &mut Html) {
     let branches = player.run.branches().iter().map(|branch| (branch.length, branch.deeds.len()));
     return_buttons(player, html, "Earlier branches", "branch", branches.collect());
@@ -105,7 +105,7 @@ pub(super) fn branches(player: &Player, html: &mut Html) {
     return_buttons(player, html, "Earlier runs", "return", left.collect());
 }
 
-/// A button for each pair of a number of events and a number of actions.
+/// Writes a button for each earlier branch or run. `ways` holds the number of events and the number of actions of each.
 fn return_buttons(player: &Player, html: &mut Html, what: &str, verb: &str, ways: Vec<(usize, usize)>) {
     if ways.is_empty() {
         return;

@@ -1,10 +1,10 @@
-//! The key to the symbols that all scenes share.
+//! The legend of the symbols that all scenes share.
 
 use crate::player::Player;
 use crate::put;
 use crate::view::Html;
 
-/// The symbols of drawings, each as the class and the data of its paths.
+/// The legend's entries for drawings. Each symbol is a list of SVG paths, given as a CSS class and path data.
 const DRAWING_ENTRIES: [(&[(&str, &str)], &str); 8] = [
     (
         &[
@@ -37,7 +37,8 @@ const DRAWING_ENTRIES: [(&[(&str, &str)], &str); 8] = [
 const DISC: &str = "M26 4a8 8 0 1 0 .01 0z";
 const CROSS: &str = "M23 9l6 6m0-6l-6 6";
 
-/// A sample of a symbol in a scene of panels. It uses the classes of a scene, so it always looks like the real symbol.
+/// A sample of a symbol in a scene made of panels. It uses the scene's CSS classes, so it always looks like the real
+/// symbol.
 #[derive(Clone, Copy)]
 enum Sample {
     /// A card with a halo, in a group with this class.

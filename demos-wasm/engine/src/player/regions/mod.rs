@@ -40,13 +40,13 @@ pub enum Place {
     Lab,
 }
 
-/// A part of the player that is updated as a whole.
+/// A part of the player that is updated as a unit.
 pub struct Region {
-    /// The value of its `data-region` attribute.
+    /// The value of the region's `data-region` attribute.
     pub name: &'static str,
     /// Whether the region changes on every frame.
     pub moves: bool,
-    /// Its group.
+    /// The group that the region belongs to.
     pub place: Place,
     write: fn(&Player, &mut Html),
 }

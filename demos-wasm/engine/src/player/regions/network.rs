@@ -33,7 +33,7 @@ pub(super) fn network(player: &Player, html: &mut Html) {
     put!(html, "</tbody></table></div></details>");
 }
 
-/// The groups that nodes can be dragged into, and the button that separates them.
+/// Writes the groups that nodes can be dragged into, and the button that applies the partition.
 fn splitter(player: &Player, html: &mut Html) {
     let roster = player.run.roster();
     put!(

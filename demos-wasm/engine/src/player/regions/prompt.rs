@@ -1,4 +1,4 @@
-//! The question or the task.
+//! The prompt: the reader's question or mission.
 
 use super::controls::marked;
 use crate::lesson::{Choice, Choices, Solution};

@@ -40,7 +40,7 @@ fn overlay(player: &Player) -> Overlay {
     overlay
 }
 
-/// Marks the server that the reader predicted, and the right one.
+/// The markers for the server that the reader predicted and for the correct server.
 fn pennants(player: &Player) -> Vec<Pennant> {
     let (prediction, verdict) = (player.prediction(), player.verdict());
     let right = verdict.and_then(|judgement| judgement.right);
@@ -61,7 +61,7 @@ fn pennants(player: &Player) -> Vec<Pennant> {
     pennants
 }
 
-/// A callout for an important event, until time moves on.
+/// The callout for an important event, which is shown until time advances.
 fn speech(player: &Player) -> Option<Callout> {
     let step = player.run.position().checked_sub(1).filter(|step| *step >= player.run.opening())?;
     let record = player.run.records().get(step)?;

@@ -10,7 +10,7 @@ use crate::view::{Flag, Html};
 
 /// The maximum number of in-flight messages that get a button.
 const MESSAGES_LISTED: usize = 8;
-/// Outside the Lab, a node with more requests than this offers them in a menu.
+/// The maximum number of request buttons for a node outside the Lab. A node with more requests offers them in a menu.
 const REQUEST_BUTTONS_MAX: usize = 2;
 /// The rates that a clock can be set to, in percent.
 const RATES: [u16; 5] = [50, 90, 100, 110, 200];
@@ -20,7 +20,7 @@ const SKEWS: [(&str, &str); 4] =
 
 pub(super) fn actions(player: &Player, html: &mut Html) {
     if player.input.tool.is_some_and(Tool::targets_messages) {
-        // In the scene, messages are small, they move, and a keyboard can't reach them.
+        // List the messages as buttons, because in the scene they are small, moving, and unreachable by keyboard.
         put!(html, "<div class=\"actions in-flight\" role=\"group\" aria-label=\"Messages in flight\">");
         message_buttons(player, html);
         return put!(html, "</div>");
@@ -49,7 +49,8 @@ pub(super) fn actions(player: &Player, html: &mut Html) {
     put!(html, "</div>");
 }
 
-/// Links and messages have no other controls, and a mission may need a node's clock or disk.
+/// Whether the selection's actions are shown. Even without the More panel, they are shown for links and messages, which
+/// have no other controls, and for a node if the mission needs clock or disk faults.
 fn is_open(player: &Player) -> bool {
     let is_rare =
         |what| matches!(what, Intervention::Rate(..) | Intervention::Skew(..) | Intervention::Wipe(_));
@@ -70,7 +71,7 @@ fn message_buttons(player: &Player, html: &mut Html) {
     }
 }
 
-/// Only the Lab repeats the actions that the toolbar has.
+/// Writes the actions for a node. Actions that are also in the toolbar appear here only in the Lab.
 fn node_actions(player: &Player, html: &mut Html, id: NodeId) {
     let has_unsynced = player.run.cluster().has_unsynced_writes(id);
     let warning = if has_unsynced { " has unsynced writes that a power failure would lose" } else { "" };
@@ -93,7 +94,7 @@ fn node_actions(player: &Player, html: &mut Html, id: NodeId) {
             button(html, is_enabled, &format!("{verb}:{}", id.code()), &label);
         }
     }
-    // A client that forgot its serial numbers would get old responses to new requests.
+    // Clients can't be wiped: a client that forgot its serial numbers would get old responses to new requests.
     button(html, !is_up && !id.is_client(), &format!("wipe:{}", id.code()), &"Wipe disk");
     put!(html, "<label class=\"rate\">Clock rate <select data-do=\"rate:{}\">", id.code());
     for percent in RATES {
@@ -184,7 +185,7 @@ fn message_actions(player: &Player, html: &mut Html, message: MessageId) {
     order_actions(player, html, message);
 }
 
-/// Delays a message, or moves it in its receiver's queue.
+/// Writes the buttons that delay a message or move it in its receiver's queue.
 fn order_actions(player: &Player, html: &mut Html, message: MessageId) {
     let held =
         if player.run.scheduler().is_held(message) { ("release", "Release") } else { ("hold", "Delay") };

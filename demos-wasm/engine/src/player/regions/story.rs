@@ -14,7 +14,8 @@ use crate::sim::history::Violation;
 use crate::sim::{Record, Weight};
 use crate::view::Html;
 
-/// An impossible mission explains itself after this many actions, or once an invariant is violated.
+/// The number of actions after which the player explains why a mission is impossible. It also explains as soon as an
+/// invariant is violated.
 const TRIES: usize = 6;
 
 pub(super) fn story(player: &Player, html: &mut Html) {
@@ -87,7 +88,7 @@ pub(super) fn paragraph(player: &Player, class: &str, text: &str, html: &mut Htm
     put!(html, "{}</p>", text[written..]);
 }
 
-/// The latest step of a run, since its opening, that is worth a reader's attention.
+/// The latest step since the run's opening that has a note or is an important event.
 pub(super) fn latest_event(run: &DemoRun) -> Option<&Record> {
     let past = run.records().get(run.opening()..run.position())?;
     past.iter().rfind(|record| {
@@ -105,8 +106,8 @@ fn step_counter(player: &Player, html: &mut Html) {
     }
 }
 
-/// Writes the scenario's note, or the latest event once something has happened since the note. The words therefore never describe an
-/// earlier picture.
+/// Writes the scenario's note or, if something has happened since the note, the latest event. This keeps the text from
+/// describing an earlier picture.
 fn narration(player: &Player, html: &mut Html) {
     let is_stepped = player.playback.stepped_to == Some(player.run.position());
     let Some(record) = player.last_record().filter(|_| is_stepped).or_else(|| latest_event(&player.run))
@@ -121,7 +122,7 @@ fn narration(player: &Player, html: &mut Html) {
         Some(note) if matches!(player.phase(), Phase::Guided | Phase::Answered) => {
             paragraph(player, "note", note, html)
         }
-        // The Lab has a line of its own for every event.
+        // The Lab already describes every event on a separate line.
         _ if player.panels.lab => {}
         _ => paragraph(player, "said", &record.sentence, html),
     }
@@ -152,7 +153,7 @@ fn verdict(player: &Player, html: &mut Html) {
     put!(html, "<p class=\"verdict {}\"><strong>{}</strong> {}</p>", class, word, judgement.because);
 }
 
-/// The scenario's conclusion and its suggestion, or the reason that they don't apply.
+/// Writes the scenario's conclusion and suggestion, or explains why they don't apply.
 fn conclusion(player: &Player, html: &mut Html) {
     let changes = player.changed_options().iter().map(|spec| {
         format!(
@@ -219,7 +220,7 @@ fn mission_without_rule(player: &Player) -> Option<MissionInfo> {
     player.figure.missions().into_iter().find(|mission| mission.options.contains(&(rule.name, 0)))
 }
 
-/// Writes the invariants that a run has violated so far, in that order, as one statement.
+/// Writes one statement that lists the invariants that a run has violated so far, in order of violation.
 pub(super) fn violations(run: &DemoRun, with_evidence: bool, html: &mut Html) {
     let (violations, verdicts) = (run.cluster().violations(), run.verdicts());
     let name = |violation: &Violation| verdicts[violation.invariant].name;

@@ -28,14 +28,14 @@ pub(super) fn tools(player: &Player, html: &mut Html) {
     legend::legend(player, html);
 }
 
-/// In a guided run, the tools appear when the reader selects something.
+/// Whether the tools are shown. In a guided run, they appear when the reader selects something.
 fn has_tools(player: &Player) -> bool {
     let has_target = player.input.selection != Selection::None && !player.is_choosing();
     let is_in_control = matches!(player.phase(), Phase::Free | Phase::Mission);
     player.page.is_live && (player.panels.lab || is_in_control || has_target || player.input.tool.is_some())
 }
 
-/// The options that a mission needs, or the main option of free play, and the controls of a comparison.
+/// Writes the options that a mission needs (or the main option in free play), and the comparison controls.
 fn options(player: &Player, html: &mut Html) {
     let (is_live, mut options) = (player.page.is_live, Html::new());
     if let Some(mission) = player.run.mission().filter(|_| is_live) {
@@ -76,7 +76,7 @@ fn options(player: &Player, html: &mut Html) {
     }
 }
 
-/// Tells the reader what to do next.
+/// A hint about what the reader can do next.
 fn hint(player: &Player) -> String {
     let is_playing = player.playback.is_playing;
     match player.input.tool {
@@ -106,7 +106,7 @@ fn hint(player: &Player) -> String {
     .to_owned()
 }
 
-/// The demo's main requests, and the controls for time.
+/// Writes the buttons for the demo's main requests, and the time controls.
 fn requests(player: &Player, html: &mut Html) {
     put!(html, "<div class=\"requests\">");
     for (request, label) in &player.outline().requests {
@@ -141,7 +141,7 @@ fn request_button(player: &Player, request: CommandId, label: &str, html: &mut H
     .write(true, html);
 }
 
-/// The faults that have a button. A mission has those that its solution needs, in place of Drop.
+/// The faults that have a button. In a mission, the faults that the solution needs replace Drop.
 pub(super) fn offered_faults(player: &Player) -> Vec<&'static Fault> {
     let mut tools = vec![Tool::Crash, Tool::Cut];
     tools.extend(player.solution().iter().filter_map(|action| Tool::causing(action.what)));

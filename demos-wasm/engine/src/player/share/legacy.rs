@@ -19,7 +19,7 @@ struct Equivalence {
     unless: &'static [&'static str],
 }
 
-/// `tests/compat/links.rs` checks each entry against runs that the old version recorded.
+/// The known equivalences. `tests/compat/links.rs` checks each entry against runs that the old version recorded.
 const EQUIVALENT: &[Equivalence] = &[
     Equivalence { demo: "raft-election", scenario: "election", old: None, new: 3, unless: &["check-quorum"] },
     Equivalence {
@@ -39,7 +39,7 @@ pub(super) fn is_equivalent(demo: &str, run: &DemoRun, old: Option<u32>, new: u3
     })
 }
 
-/// Adds the defaults that a link without a version relied on, where they have changed since.
+/// Restores the old option defaults that an unversioned link relied on, for the defaults that have since changed.
 pub(super) fn restore_defaults(demo: &str, settings: &mut Settings) {
     const CHECK_QUORUM: &str = "check-quorum";
     let was_off = matches!(settings.scenario.as_deref(), Some("learner" | "joint" | "snapshot"));
@@ -48,7 +48,7 @@ pub(super) fn restore_defaults(demo: &str, settings: &mut Settings) {
     }
 }
 
-/// Translates a request in a link without a version, which holds a number where later links hold a word.
+/// Translates a request in an unversioned link, which identifies requests by number instead of by name.
 ///
 /// Returns `None` if the request no longer exists.
 pub(super) fn command(demo: &str, values: &Values, command: CommandId) -> Option<CommandId> {
@@ -62,7 +62,8 @@ pub(super) fn command(demo: &str, values: &Values, command: CommandId) -> Option
     CommandId::read(&word)
 }
 
-/// The low four bits are a server, or the low seven bits a set of voters.
+/// Decodes a Raft request. If the top bit is set, the low seven bits are a set of voters. Otherwise, the high four bits
+/// select the verb and the low four bits a server, or a request without a server if the verb is 0.
 fn raft(number: u8) -> Option<String> {
     if number >= 0x80 {
         let voters =
@@ -79,7 +80,8 @@ fn raft(number: u8) -> Option<String> {
     }
 }
 
-/// From the top: three bits for the operation, two for the server and three for the item.
+/// Decodes a shopping cart request. From the most significant bit: three bits for the operation, two for the server,
+/// and three for the item.
 fn cart(number: u8) -> Option<String> {
     let server = (number >> 3 & 3) + 1;
     let verb = ["add", "remove", "only", "read", "forget", "merge", "prune"].get(usize::from(number >> 5))?;
@@ -90,7 +92,8 @@ fn cart(number: u8) -> Option<String> {
     Some(format!("{verb}-{item}-S{server}"))
 }
 
-/// An index into the updates that the data type offered; 33 to 58 add one of the elements `a` to `z`.
+/// Decodes a CRDT request. `number` is an index into the updates that the data type offered; 33 to 58 add one of the
+/// elements `a` to `z`.
 fn crdt(data_type: i64, number: u8) -> Option<String> {
     let (verb, element) = match (data_type, number) {
         (0 | 1, 0) => return Some("more".to_owned()),

@@ -10,11 +10,11 @@ use crate::sim::history::TimedIntervention;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Replay {
-    /// It is the run that was shared.
+    /// The run is the same as the shared run.
     Same,
-    /// All of its actions apply, but the protocol has changed, so the outcome may differ.
+    /// All of the link's actions apply, but the protocol has changed, so the outcome may differ.
     Changed,
-    /// Its actions or settings no longer apply, so the guided run plays instead.
+    /// The link's actions or settings no longer apply, so the guided run plays instead.
     Guided,
     /// The link is from the current version, but some of its actions can't be read or applied. The rest of the run plays.
     Incomplete,
@@ -40,7 +40,7 @@ impl Replay {
     }
 }
 
-/// Why a link opens no run at all.
+/// The reason that a link can't open any run.
 pub(super) enum Refusal {
     Settings(SettingsError),
     TooLong,
@@ -53,7 +53,8 @@ pub(super) struct Replayed {
     pub(super) replay: Replay,
 }
 
-/// Whether the link holds a run from another version. Seed, scenario and options alone mean the same in every version.
+/// Whether the link holds a run from another version. A link with only a seed, a scenario, and options has the same
+/// meaning in every version.
 pub(super) fn is_old(figure: &dyn Figure, state: &str) -> bool {
     ["at", "t", "do"].into_iter().any(|name| field(state, name).is_some())
         && version(state) != Some(figure.version())
@@ -116,14 +117,15 @@ fn translate(figure: &dyn Figure, run: &DemoRun, action: &mut TimedIntervention)
 fn is_same(figure: &dyn Figure, state: &str, run: &DemoRun) -> bool {
     match (field(state, "fp"), is_old(figure, state)) {
         (Some(linked), true) => linked == fingerprint(run),
-        // The state half also changes when a protocol's types are refactored, which needs no new version.
+        // Compare only the event hash. The state hash also changes when a protocol's types are refactored, which
+        // doesn't require a new version.
         (Some(linked), false) => linked.get(..8) == fingerprint(run).get(..8),
         (None, true) => legacy::is_equivalent(figure.info().id, run, version(state), figure.version()),
         (None, false) => true,
     }
 }
 
-/// The guided run, with those of the link's settings that the demo still accepts.
+/// Opens the guided run, using the link's settings that the demo still accepts.
 pub(super) fn guided(figure: &dyn Figure, state: &str) -> Result<Replayed, Refusal> {
     let mut settings = parse_settings(state);
     if figure.validate(&settings).is_err() {
@@ -143,9 +145,10 @@ pub(super) fn guided(figure: &dyn Figure, state: &str) -> Result<Replayed, Refus
 }
 
 impl Replayed {
-    /// A state without a position that opens this run again, with the same notice.
+    /// A link state, without a position, that reopens this run with the same notice.
     pub(super) fn state(&self, figure: &dyn Figure) -> String {
-        // Any version but the current one brings the notice back, and `none` is not an action.
+        // Any version other than the current one triggers the notice again. `none` is not a valid action, so it selects
+        // the guided run.
         let other = u32::from(figure.version() == 0);
         let (version, actions) = match self.replay {
             Replay::Same | Replay::Incomplete => (figure.version(), actions_text(self.run.interventions())),

@@ -9,7 +9,7 @@ use crate::player::Player;
 /// The maximum number of schedules to search for a new counterexample.
 const SCHEDULES_MAX: u64 = 10_000;
 
-/// Why a link does not play as it was saved.
+/// The reason that a link does not play as it was saved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LinkError {
     /// The text contains no playable run of this demo.
@@ -22,7 +22,8 @@ pub enum LinkError {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct SavedRun {
-    /// Seed, options, scenario, version and actions, as [`preview`](crate::player::preview()) and the player take them.
+    /// The seed, options, scenario, version, and actions, in the format that [`preview`](crate::player::preview()) and
+    /// the player accept.
     pub state: String,
     /// The result of replaying the run on the current version; never [`Replay::Incomplete`].
     pub replay: Replay,
@@ -52,10 +53,11 @@ pub fn run_of_link(figure: &'static dyn Figure, text: &str) -> Result<String, Li
     if saved.replay == Replay::Same { Ok(saved.state) } else { Err(LinkError::Outdated) }
 }
 
-/// A current link, without `#`, to replace an outdated one.
+/// Returns a current link, without `#`, to replace an outdated one.
 ///
-/// The new link holds the same actions if they still apply. A run with a safety rule switched off must also still violate an
-/// invariant; otherwise it is replaced by what `demo hunt --off` finds. Returns `None` if neither gives a run.
+/// The new link holds the same actions if they still apply. A run with a safety rule disabled must also still violate
+/// an invariant; otherwise, it is replaced by the counterexample that `demo hunt --off` finds. Returns `None` if
+/// neither approach produces a run.
 pub fn migrate_link(figure: &'static dyn Figure, text: &str) -> Option<String> {
     let mut link = None;
     linked_states(text, &mut |state| {

@@ -16,18 +16,18 @@ use crate::sim::NodeId;
 pub enum Side {
     /// Above the silhouette.
     Above,
-    /// Below it.
+    /// Below the silhouette.
     Below,
-    /// To its left.
+    /// To the left of the silhouette.
     Left,
-    /// To its right.
+    /// To the right of the silhouette.
     Right,
 }
 
 /// A node in a drawing. Readers select it to inject faults.
 ///
-/// Its caption holds its name, if that is not inside the silhouette, and its status. Leave room for one line even without a status,
-/// because the engine writes “crashed” or “paused” there.
+/// The actor's caption holds its status, and also its name unless the name is inside the silhouette. Leave room for one
+/// line even without a status, because the engine writes “crashed” or “paused” there.
 #[derive(Debug, Clone)]
 pub struct Actor {
     pub(super) node: NodeId,
@@ -41,7 +41,7 @@ pub struct Actor {
     pub(super) name: Option<String>,
     side: Side,
     icon: Option<Icon>,
-    /// The remaining share of its timer, in thousandths.
+    /// The remaining fraction of the actor's timer, in thousandths.
     timer: Option<i64>,
     is_filled: bool,
     is_dashed: bool,
@@ -49,7 +49,7 @@ pub struct Actor {
 }
 
 impl Actor {
-    /// An actor with the silhouette's usual size.
+    /// Creates an actor with the silhouette's default size.
     pub fn new(node: NodeId, silhouette: Silhouette, center: impl Into<Point>) -> Self {
         Self {
             node,
@@ -82,13 +82,13 @@ impl Actor {
         Self { color: Some(color), ..self }
     }
 
-    /// Shows a shorter name than the node's display name. Screen readers still hear the full one.
+    /// Shows a shorter name in place of the node's display name. Screen readers still read the full name.
     #[must_use]
     pub fn short_name(self, name: impl Into<String>) -> Self {
         Self { name: Some(name.into()), ..self }
     }
 
-    /// Moves the name into the caption, which leaves more room inside.
+    /// Moves the name into the caption, which leaves more room inside the silhouette.
     #[must_use]
     pub fn name_outside(self) -> Self {
         Self { has_name_inside: false, ..self }
@@ -100,14 +100,14 @@ impl Actor {
         Self { side, ..self }
     }
 
-    /// Appends a line to the caption, such as “leader”. It has the actor's color unless it has its own.
+    /// Appends a line to the caption, such as “leader”. The line uses the actor's color unless the token sets a color.
     #[must_use]
     pub fn status(mut self, line: impl Into<Token>) -> Self {
         self.status.push(line.into());
         self
     }
 
-    /// Adds a picture for the actor's role, such as a crown.
+    /// Adds an icon for the actor's role, such as a crown.
     #[must_use]
     pub fn icon(self, icon: Icon) -> Self {
         Self { icon: Some(icon), ..self }
@@ -119,19 +119,19 @@ impl Actor {
         Self { timer: countdown.map(|(remaining, total)| thousandths(remaining, total)), ..self }
     }
 
-    /// Fills the disc or the name's background if `condition` holds, for the actor that is in charge.
+    /// Fills the disc or the name's background if `condition` holds. Use this for the actor that is in charge.
     #[must_use]
     pub fn filled(self, condition: bool) -> Self {
         Self { is_filled: condition, ..self }
     }
 
-    /// Dashes the border if `condition` holds, for an actor that is not a member.
+    /// Draws a dashed border if `condition` holds. Use this for an actor that is not a member of the cluster.
     #[must_use]
     pub fn dashed(self, condition: bool) -> Self {
         Self { is_dashed: condition, ..self }
     }
 
-    /// Dims the silhouette if `condition` holds, for an actor that doesn't matter now.
+    /// Dims the silhouette if `condition` holds. Use this for an actor that isn't currently relevant.
     #[must_use]
     pub fn faded(self, condition: bool) -> Self {
         Self { is_faded: condition, ..self }
@@ -171,11 +171,12 @@ impl Actor {
         self.name.clone().unwrap_or_else(|| stage.title(self.node))
     }
 
-    /// The actor's name and status in words.
+    /// The actor's name and status, as text for screen readers.
     pub(super) fn spoken(&self, stage: &Stage<'_>) -> String {
         let is_known = stage.hidden != Some(self.node) && stage.outage(self.node) != "crashed";
         let status = self.status.iter().filter(|_| is_known).map(|line| stage.name(&line.spoken()));
-        // The visible text comes first, so that voice control finds the node by it. A fault hides the status.
+        // The visible name comes first, so that users of voice control can select the node by that name. A crash hides
+        // the status.
         let title = stage.title(self.node);
         let name = self.name.as_ref().map_or(title.clone(), |name| stage.name(name));
         let full_name = (!name.contains(&title) && !name.eq_ignore_ascii_case(&title)).then_some(title);
@@ -209,7 +210,7 @@ impl Painter<'_> {
         put!(self.html, "</g>");
     }
 
-    /// Paints the name, if it is inside, and the icon.
+    /// Paints the icon, and the name if it is inside the silhouette.
     fn markings(&mut self, actor: &Actor, name: &str, paint: Paint, icon: Option<Icon>) {
         let body = actor.body();
         let mut at = actor.silhouette.name_position(body, self.metrics);
@@ -248,7 +249,7 @@ impl Painter<'_> {
         }
     }
 
-    /// Marks a crash, a pause, or the curtain.
+    /// Marks an actor as crashed, paused, or hidden.
     fn fault(&mut self, actor: &Actor, outage: &str, is_hidden: bool) {
         let body = actor.body();
         let is_small = actor.placement == Placement::Grid;

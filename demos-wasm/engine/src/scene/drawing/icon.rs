@@ -1,12 +1,12 @@
-//! Small pictures.
+//! Icons for drawings.
 
-/// A picture on a grid of 24 by 24 units, as SVG path data.
+/// An icon on a grid of 24 by 24 units, as SVG path data.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Icon {
     /// The icon's name for screen readers.
     pub(super) name: &'static str,
     pub(super) path: &'static str,
-    /// Whether the path is a line rather than the border of an area.
+    /// Whether the path is stroked rather than filled.
     pub(super) is_stroked: bool,
 }
 
@@ -56,12 +56,12 @@ impl Icon {
     /// A file or a record.
     pub const DOCUMENT: Self = Self::filled("document", "M4 1.5h10.5L20 7v15.5H4z");
 
-    /// A picture of your own, given as the border of an area. Overlapping parts cut holes into each other.
+    /// Creates a custom icon whose path is filled. Areas where parts of the path overlap become holes.
     pub const fn filled(name: &'static str, path: &'static str) -> Self {
         Self { name, path, is_stroked: false }
     }
 
-    /// A picture of your own, given as lines.
+    /// Creates a custom icon whose path is stroked.
     pub const fn stroked(name: &'static str, path: &'static str) -> Self {
         Self { name, path, is_stroked: true }
     }

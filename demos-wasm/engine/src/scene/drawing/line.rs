@@ -44,37 +44,38 @@ impl Line {
         Self { color, ..self }
     }
 
-    /// Curves a line of two points, so that its middle is this far to the right of its direction. A negative value curves it left.
+    /// Curves a line of two points, so that its midpoint moves `bend` units to the right, as seen from its start. A
+    /// negative value curves it left.
     #[must_use]
     pub fn bend(self, bend: i64) -> Self {
         Self { bend, ..self }
     }
 
-    /// Makes it thick, for the one line that matters.
+    /// Makes the line thick, for emphasis.
     #[must_use]
     pub fn thick(self) -> Self {
         Self { weight: " thick", ..self }
     }
 
-    /// Makes it thin and pale, for axes and guides.
+    /// Makes the line thin and pale, for axes and guides.
     #[must_use]
     pub fn faint(self) -> Self {
         Self { weight: " faint", ..self }
     }
 
-    /// Dashes it.
+    /// Makes the line dashed.
     #[must_use]
     pub fn dashed(self) -> Self {
         Self { is_dashed: true, ..self }
     }
 
-    /// Draws it over the actors, for a line inside a silhouette. It stays behind the tokens.
+    /// Draws the line over the actors, so that it is visible inside a silhouette. The line stays behind the tokens.
     #[must_use]
     pub fn above_actors(self) -> Self {
         Self { is_above_actors: true, ..self }
     }
 
-    /// Adds an arrowhead at its end.
+    /// Adds an arrowhead at the end of the line.
     #[must_use]
     pub fn arrow(self) -> Self {
         Self { has_arrowhead: true, ..self }

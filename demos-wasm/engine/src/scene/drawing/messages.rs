@@ -19,7 +19,7 @@ pub(super) struct Message {
     pub(super) is_duplicate: bool,
     pub(super) is_delayed: bool,
     pub(super) payload: Option<Token>,
-    /// The ends of its path, if it doesn't follow a wire.
+    /// The endpoints of the message's path, if it doesn't follow a wire.
     pub(super) ends: Option<[Point; 2]>,
 }
 
@@ -185,7 +185,7 @@ impl<'a> Traffic<'a> {
     }
 }
 
-/// The part of a route that a payload travels, in thousandths. It keeps clear of both actors and of the arrowhead.
+/// The part of a route that a payload travels, in thousandths. The track avoids both actors and the arrowhead.
 #[derive(Debug, Clone, Copy)]
 struct Track {
     route: Route,
@@ -211,7 +211,8 @@ impl Track {
         Self { route, size, length, reach, first, last }
     }
 
-    /// The free place that is nearest to `wanted`, preferably on the route. It is never beyond `limit`.
+    /// Finds the free position nearest to `wanted`, preferably on the route. If `limit` is given, the search starts
+    /// there instead and never goes beyond it.
     fn find_room(&self, painter: &Painter<'_>, wanted: i64, limit: Option<i64>) -> Option<(i64, Rect)> {
         let (wanted, end) = limit.map_or((wanted, 900), |limit| (limit, limit));
         let aside = self.size.0.min(self.size.1) / 2;

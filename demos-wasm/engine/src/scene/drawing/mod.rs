@@ -95,8 +95,8 @@ enum Backdrop {
     Line(Line),
 }
 
-/// One instant of a demo in one arrangement. [`Moment::drawing`](crate::figure::Moment::drawing) creates it, and it converts into
-/// a [`Scene`](super::Scene).
+/// A picture of one instant of a demo, in one arrangement. Create a drawing with
+/// [`Moment::drawing`](crate::figure::Moment::drawing), and convert it into a [`Scene`](super::Scene).
 ///
 /// The origin is at the top left. A wide drawing is 880 by 400 units, and a narrow one is 360 by 420.
 #[derive(Debug, Clone)]
@@ -138,7 +138,7 @@ impl Drawing {
         }
     }
 
-    /// Sets the height of each arrangement. It must not change during a run, or the page moves.
+    /// Sets the height of each arrangement. Keep the height constant during a run, or the page layout will shift.
     #[must_use]
     pub fn with_height(self, wide: i64, narrow: i64) -> Self {
         Self { height: self.pick(wide, narrow), ..self }
@@ -180,8 +180,8 @@ impl Drawing {
 
     /// Adds data that `node` holds, inside its silhouette or elsewhere, such as in a table. Returns the token's area.
     ///
-    /// The token has the node's color unless it has its own. It moves in from the wire when a message delivers it, and fades while
-    /// the node is down.
+    /// The token uses the node's color by default. It slides in from the wire when a message delivers it, and fades
+    /// while the node is down.
     pub fn hold(&mut self, node: NodeId, token: Token, at: impl Into<Point>) -> Rect {
         self.place(token, at.into(), Role::Held(node))
     }
@@ -191,7 +191,8 @@ impl Drawing {
         self.place(token.into(), at.into(), Role::Annotation)
     }
 
-    /// Adds a few large words that state the outcome, such as “3 of 5” or “2 running”. Screen readers always read them.
+    /// Adds a few large words that state the outcome, such as “3 of 5” or “2 running”. Screen readers always read the
+    /// headline.
     pub fn headline(&mut self, token: impl Into<Token>, at: impl Into<Point>) -> Rect {
         self.place(token.into().bold().scaled(140), at.into(), Role::Headline)
     }
@@ -212,7 +213,8 @@ impl Drawing {
         self.wires.push(wire.into());
     }
 
-    /// Suggests a place for a partition's wall. It is used if it crosses only wires that are cut; otherwise the engine finds one.
+    /// Suggests a position for a partition's wall. The suggestion is used if it crosses only wires that are cut;
+    /// otherwise, the engine chooses the position.
     pub fn suggest_wall(&mut self, from: impl Into<Point>, to: impl Into<Point>) {
         self.walls.push([from.into(), to.into()]);
     }
@@ -222,21 +224,24 @@ impl Drawing {
         self.backdrops.push(Backdrop::Line(line));
     }
 
-    /// Adds a rounded rectangle behind the actors and tokens. With [`Style::Outline`] it groups them, as for a quorum of entries.
+    /// Adds a rounded rectangle behind the actors and tokens. Use [`Style::Outline`] to group items, such as a quorum
+    /// of entries.
     pub fn region(&mut self, rect: Rect, color: Color, style: Style) {
         self.backdrops.push(Backdrop::Region(rect, color, style));
     }
 
     /// Draws an outline around actors that were already added, `padding` units away from them, and returns its bounds.
     ///
-    /// If one outline would also enclose another actor, each member gets its own. Use different paddings for outlines that overlap.
+    /// If a shared outline would also enclose a non-member, each member gets a separate outline. Use different paddings
+    /// for outlines that overlap.
     pub fn outline(&mut self, members: &[NodeId], color: Color, padding: i64) -> Option<Rect> {
         let (data, bounds) = outline::around(&self.actors, members, padding)?;
         self.backdrops.push(Backdrop::Outline(data, color));
         Some(bounds)
     }
 
-    /// Adds a sentence for screen readers. Without any, they hear each actor with the tokens that it holds.
+    /// Adds a sentence for screen readers. If no sentence is added, screen readers list each actor with the tokens that
+    /// it holds.
     pub fn describe(&mut self, sentence: impl Into<String>) {
         self.sentences.push(sentence.into());
     }

@@ -19,7 +19,7 @@ pub(super) fn around(actors: &[Actor], members: &[NodeId], padding: i64) -> Opti
     Some((separate.collect(), bounds))
 }
 
-/// A convex polygon, and the distance from it at which the outline runs.
+/// Returns a convex polygon around the members, and the outline's distance from that polygon.
 fn skeleton(members: &[&Actor], padding: i64) -> (Vec<Point>, i64) {
     if members.iter().all(|actor| actor.silhouette == Silhouette::Disc) {
         let radius = members.iter().map(|actor| actor.body().width / 2).max().unwrap_or(0);

@@ -1,4 +1,4 @@
-//! SVG primitives. The painter remembers what it has covered, so that messages and walls can keep clear of it.
+//! SVG primitives. The painter records the areas that it has painted, so that messages and walls can avoid them.
 
 use super::token_layout::Metrics;
 use super::{Color, Icon, Point, Rect};
@@ -37,12 +37,12 @@ impl Painter<'_> {
         std::mem::replace(&mut self.html, outer)
     }
 
-    /// Whether an area is inside the drawing and covers nothing.
+    /// Whether an area is inside the drawing and overlaps no obstacle.
     pub(super) fn is_free(&self, rect: Rect) -> bool {
         self.bounds.encloses(rect) && !self.obstacles.iter().any(|obstacle| obstacle.overlaps(rect))
     }
 
-    /// Writes one line with its center at `center`.
+    /// Writes one line of text, centered on `center`.
     pub(super) fn text(&mut self, text: &str, center: Point, style: TextStyle) {
         if text.is_empty() {
             return;
@@ -51,7 +51,7 @@ impl Painter<'_> {
         let width = text_width(&text, style.is_bold, style.font);
         let (separator, weight) =
             (if style.class.is_empty() { "" } else { " " }, if style.is_bold { " bold" } else { "" });
-        // `textLength` keeps the label inside its box in any font, also before the web font has loaded.
+        // `textLength` keeps the label inside its box in any font, even before the web font has loaded.
         put!(
             self.html,
             "<text class=\"{}{}{}{}\" x=\"{}\" y=\"{}\" font-size=\"{}\" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\">{}</text>",
@@ -69,7 +69,8 @@ impl Painter<'_> {
             .push((Rect::around(center.offset(self.origin.x, self.origin.y), width, style.font), text));
     }
 
-    /// Writes a small label at the first of `centers` where it covers nothing. It is omitted if there is no room.
+    /// Writes a small label at the first of `centers` where it overlaps nothing. The label is omitted if there is no
+    /// room.
     pub(super) fn floating_label(
         &mut self,
         text: &str,
@@ -115,7 +116,8 @@ impl Painter<'_> {
         put!(self.html, "<path class=\"{} {}\" d=\"{}\"/>", class, color.class(), data);
     }
 
-    /// Paints an icon that is `size` units square. `class` is its paint, as for other shapes.
+    /// Paints an icon that is `size` units square. As for other shapes, `class` is the CSS class that sets the fill and
+    /// stroke.
     pub(super) fn icon(&mut self, icon: Icon, class: &str, color: Color, center: Point, size: i64) {
         let size = size.max(1);
         let (class, stroke) = match (icon.is_stroked, class) {

@@ -1,4 +1,4 @@
-//! Turns a drawing into SVG and into words.
+//! Renders a drawing as SVG and as text for screen readers.
 
 use super::messages::Traffic;
 use super::painter::{ORIGIN, Painter};
@@ -130,7 +130,7 @@ impl Drawing {
         painter.obstacles.push(Rect::around(*at, width, height));
     }
 
-    /// Marks the node that the reader has chosen as an answer, and the one that was right.
+    /// Marks the node that the reader predicted, and the node that was the correct answer.
     fn paint_predictions(&self, painter: &mut Painter<'_>) {
         for pennant in &painter.stage.view.overlay.pennants {
             let Some(body) = self.find(pennant.node).map(super::Actor::body) else { continue };
@@ -166,7 +166,7 @@ impl Drawing {
         shown.map(|[_, to]| to).or_else(|| Some(self.route(stage.log.message(id)?.0.from, node)?.at(800)))
     }
 
-    /// Mistakes in the layout, other than those of labels.
+    /// Describes the layout problems that don't involve labels, such as clipped or overlapping actors.
     fn faults(&self, painter: &Painter<'_>) -> Vec<String> {
         let stage = painter.stage;
         let mut faults = Vec::new();
@@ -192,7 +192,7 @@ impl Drawing {
         faults
     }
 
-    /// Appends the drawing in words, for screen readers.
+    /// Appends a text description of the drawing, for screen readers.
     pub(crate) fn spoken(&self, stage: &Stage<'_>, sentences: &mut Vec<String>) {
         let words = |role: Role| {
             join(
@@ -234,7 +234,7 @@ fn hidden_layer(svg: &mut Html, class: &str, layer: &Html) {
 fn paint_links(painter: &mut Painter<'_>, links: &[Link], walls: &[Segment]) {
     for link in links {
         let is_faulty = !painter.link_faults(&link.wire).is_empty();
-        // One long wall explains itself, but a short one needs its wire.
+        // A single long wall is clear without wires, but a short wall needs the wire that it crosses to be visible.
         let needs_wire =
             link.is_cut && (walls.len() > 1 || links.iter().filter(|link| link.is_cut).count() == 1);
         if !link.wire.is_quiet || is_faulty || needs_wire {
@@ -248,7 +248,7 @@ fn paint_links(painter: &mut Painter<'_>, links: &[Link], walls: &[Segment]) {
     }
 }
 
-/// Names the partition, the faults of links, and time that is being skipped, wherever there is room.
+/// Labels the partition, link faults, and skipped time, wherever there is room.
 fn label_faults(painter: &mut Painter<'_>, links: &[Link], walls: &[Segment]) {
     let stage = painter.stage;
     if let (Some(wall), Some(link)) = (walls.first(), links.iter().find(|link| link.is_cut)) {

@@ -62,7 +62,7 @@ impl Silhouette {
         Rect::new(body.x + side, body.y + top, body.width - 2 * side, body.height - top - bottom)
     }
 
-    /// The center of the name, if it is inside.
+    /// The center of the name, for a name that is inside the silhouette.
     pub(super) fn name_position(self, body: Rect, metrics: Metrics) -> Point {
         match self {
             Self::Server => Point { y: body.y + 7 + line_height(metrics.font(100)) / 2, ..body.center() },

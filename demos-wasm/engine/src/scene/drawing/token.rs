@@ -27,23 +27,24 @@ pub(super) enum Shape {
     Emblem(Icon, String),
     Badge(Icon),
     Block(i64, i64),
-    /// The filled share in thousandths, and the text inside.
+    /// A ring gauge: the filled fraction in thousandths, and the text inside.
     Gauge(i64, String),
     Row(Vec<Token>),
     Column(Vec<Token>),
     Frame(Box<Token>),
 }
 
-/// A thing in a drawing, such as a log entry, a vector, or a label. It has the same shape in a node, on a wire, and in a table.
+/// An element of a drawing, such as a log entry, a vector, or a label. A token has the same shape in a node, on a wire,
+/// and in a table.
 ///
-/// Tokens nest, and pass their color and scale on to their parts. Strings convert into text. Node ids such as `S1` are replaced by
-/// display names.
+/// Tokens nest, and their parts inherit their color and scale. Strings convert into text tokens. Node IDs such as `S1`
+/// are replaced by display names.
 #[derive(Debug, Clone)]
 pub struct Token {
     pub(super) shape: Shape,
     pub(super) color: Option<Color>,
     pub(super) style: Style,
-    /// In percent.
+    /// The scale, in percent.
     pub(super) scale: i64,
     pub(super) align: Align,
     /// The cross-axis alignment of the parts of a row or column.
@@ -95,17 +96,17 @@ impl Token {
         Self::new(Shape::Chip(text.into()))
     }
 
-    /// A picture, 24 units square in a wide drawing and 19 in a narrow one.
+    /// An icon, 24 units square in a wide drawing and 19 in a narrow one.
     pub fn icon(icon: Icon) -> Self {
         Self::new(Shape::Icon(icon))
     }
 
-    /// A short text on a picture that is large enough for it, such as a pod with its number.
+    /// Short text on an icon that is enlarged to fit it, such as a pod with its number.
     pub fn emblem(icon: Icon, text: impl Into<String>) -> Self {
         Self::new(Shape::Emblem(icon, text.into()))
     }
 
-    /// A picture on a small disc, such as the check mark of an acknowledgment.
+    /// An icon on a small disc, such as the check mark of an acknowledgment.
     pub fn badge(icon: Icon) -> Self {
         Self::new(Shape::Badge(icon))
     }
@@ -139,7 +140,7 @@ impl Token {
         Self::row(entries.into_iter().map(cell)).gap(3)
     }
 
-    /// This token inside a card with a border, such as a message that carries several values.
+    /// Wraps this token in a card with a border, for example to show a message that carries several values.
     #[must_use]
     pub fn framed(self) -> Self {
         Self::new(Shape::Frame(Box::new(self))).style(Style::Outline)
@@ -169,7 +170,7 @@ impl Token {
         Self { align, ..self }
     }
 
-    /// Lines up the parts of a row at their top or bottom, or those of a column at their left or right.
+    /// Aligns the parts of a row at the top or bottom, or the parts of a column at the left or right.
     #[must_use]
     pub fn align_parts(self, cross_align: Align) -> Self {
         Self { cross_align, ..self }
@@ -205,13 +206,13 @@ impl Token {
         Self { is_struck: true, ..self }
     }
 
-    /// Adds a glow if `condition` holds, for the one thing that has just changed.
+    /// Adds a glow if `condition` holds. Use this for the item that has just changed.
     #[must_use]
     pub fn highlighted(self, condition: bool) -> Self {
         Self { is_highlighted: condition, ..self }
     }
 
-    /// Dims the token if `condition` holds, for things that don't matter now.
+    /// Dims the token if `condition` holds. Use this for items that aren't currently relevant.
     #[must_use]
     pub fn faded(self, condition: bool) -> Self {
         Self { is_faded: condition, ..self }
@@ -223,10 +224,10 @@ impl Token {
         Self { message_label: label.into(), ..self }
     }
 
-    /// Sets the token's identity. The default is its text.
+    /// Sets the key that identifies the token in animations. The default is the token's text.
     ///
-    /// A token that keeps its key slides to a new position. One with a new key moves in from the message that delivered it, and a
-    /// payload leaves from the sender's token with the same key.
+    /// A token that keeps its key slides to its new position. A token with a new key moves in from the message that
+    /// delivered it. A payload starts from the sender's token that has the same key.
     #[must_use]
     pub fn key(self, key: impl Into<String>) -> Self {
         Self { key: Some(key.into()), ..self }
@@ -240,7 +241,7 @@ impl Token {
         self.key.is_some()
     }
 
-    /// The token in words.
+    /// The token as text for screen readers.
     pub(super) fn spoken(&self) -> String {
         let words = match &self.shape {
             Shape::Text(text) | Shape::Chip(text) | Shape::Gauge(_, text) => text.replace('\n', " "),

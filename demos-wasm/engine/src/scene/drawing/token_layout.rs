@@ -20,7 +20,8 @@ impl Metrics {
         if self.arrangement == Arrangement::Wide { wide } else { narrow }
     }
 
-    /// The font size at a scale in percent. The smallest is 12 px in the smallest container that shows the arrangement.
+    /// The font size for `scale`, in percent. The minimum size renders as 12 px in the smallest container that uses the
+    /// arrangement.
     pub(super) fn font(self, scale: i64) -> i64 {
         (self.pick(16, 13) * scale / 100).max(self.pick(15, 13))
     }
@@ -95,7 +96,7 @@ pub(super) struct Inherited {
     scale: i64,
     /// Whether every part is gray, because the token's owner is down.
     is_gray: bool,
-    /// Whether text gets a border in the paper's color, which keeps it legible across lines.
+    /// Whether text gets a halo in the background color, which keeps it legible where it crosses lines.
     has_halo: bool,
 }
 

@@ -1,4 +1,4 @@
-//! Messages as a demo sees them when it draws, and the choice of which ones to show.
+//! The view of messages that a demo uses for drawing, and the selection of the messages to show.
 
 use super::messages::Message;
 use super::{Drawing, Fate, Point, Token};
@@ -7,10 +7,10 @@ use crate::sim::{MessageId, NodeId, Tick};
 
 /// The number of recent messages to check for arrival or loss.
 const RECENT_MESSAGES: usize = 96;
-/// The most lost messages that [`Drawing::traffic`] shows.
+/// The maximum number of lost messages that [`Drawing::traffic`] shows.
 const LOSSES_MAX: usize = 2;
 
-/// A message of type `M` that is in flight or has recently ended.
+/// A message of type `M` that is in flight, or has recently arrived or been lost.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Transit<'a, M> {
@@ -20,24 +20,24 @@ pub struct Transit<'a, M> {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// Its content.
+    /// The message's content.
     pub message: &'a M,
     /// The message's delivery status.
     pub fate: Fate,
     /// The step that sent the message.
     pub sent_step: usize,
-    /// When it was sent.
+    /// The time at which the message was sent.
     pub sent_at: Tick,
-    /// The step in which it arrived or was lost.
+    /// The step in which the message arrived or was lost.
     pub ended_step: Option<usize>,
-    /// Whether the network made it as a copy of another message.
+    /// Whether the message is a duplicate that the network created.
     pub is_duplicate: bool,
-    /// Whether a reader or a guided run is holding it back.
+    /// Whether a reader or a guided run is delaying the message.
     pub is_delayed: bool,
 }
 
 impl<'a, M: 'static> Transit<'a, M> {
-    /// One message, if it has been sent.
+    /// The message with this ID, if it has been sent.
     pub(crate) fn of(log: &EventLog<'a>, id: MessageId) -> Option<Self> {
         let (record, fate) = log.message(id)?;
         Some(Self {
@@ -56,7 +56,7 @@ impl<'a, M: 'static> Transit<'a, M> {
 }
 
 impl EventLog<'_> {
-    /// The messages in `in_flight`, followed by the recent ones that have ended, latest first.
+    /// The messages in `in_flight`, followed by the messages that recently arrived or were lost, latest first.
     pub(crate) fn recent_messages(&self, mut in_flight: Vec<MessageId>) -> Vec<MessageId> {
         let mut ended: Vec<(Option<usize>, MessageId)> = Vec::new();
         for (id, record, fate) in self.messages().take(RECENT_MESSAGES) {
@@ -71,11 +71,12 @@ impl EventLog<'_> {
 }
 
 impl Drawing {
-    /// Draws the messages that matter, from [`Moment::messages`](crate::figure::Moment::messages) or a filtered part of it.
+    /// Draws the relevant messages from [`Moment::messages`](crate::figure::Moment::messages), or from a filtered
+    /// subset.
     ///
-    /// `payload` returns the token that a message carries, or `None` for routine traffic, which is a dot. Every message in flight is
-    /// drawn. Of those with a payload, the latest losses are drawn too, and the last `traces` deliveries remain as arrows, so that
-    /// readers can see the cause of the current state.
+    /// `payload` returns the token that a message carries, or `None` for routine traffic, which is drawn as a dot.
+    /// Every message in flight is drawn. For messages with a payload, the latest losses are drawn too, and the last
+    /// `traces` deliveries remain as arrows, so that readers can see the cause of the current state.
     pub fn traffic<'a, M: 'a>(
         &mut self,
         messages: impl IntoIterator<Item = Transit<'a, M>>,

@@ -1,4 +1,4 @@
-//! Finds and paints the wall that stands for a partition.
+//! Places and paints the wall that represents a partition.
 
 use super::outline::{distance_to_segment, turn};
 use super::painter::Painter;
@@ -25,7 +25,8 @@ impl Link {
     }
 }
 
-/// One wall across all cut links if possible; otherwise one for each node that is cut off, and finally one for each link.
+/// Places the walls. Prefers a single wall across all cut links, then a wall for each node that is cut off, and finally
+/// a short wall for each link.
 pub(super) fn place(drawing: &Drawing, painter: &Painter<'_>, links: &[Link]) -> Vec<Segment> {
     let intact: Vec<Link> =
         links.iter().copied().filter(|link| !link.is_cut && !link.wire.is_quiet).collect();
@@ -89,7 +90,8 @@ impl Search<'_> {
         best.map(|(_, wall)| wall)
     }
 
-    /// The number of labels and tokens under a wall; `None` if it leaves the drawing or touches an actor or an intact wire.
+    /// The number of labels and tokens that a wall would cover; `None` if the wall leaves the drawing or touches an
+    /// actor or an intact wire.
     fn covered(&self, wall: Segment) -> Option<i64> {
         let steps = (wall[0].distance(wall[1]) / 10).max(1);
         let touches = |rect: Rect| {
@@ -104,7 +106,7 @@ impl Search<'_> {
         })
     }
 
-    /// A short wall across one link, where it crosses nothing else if there is such a place.
+    /// A short wall across one link, placed where it crosses nothing else if possible.
     fn short(&self, link: &Link) -> Segment {
         let reach = self.painter.metrics.pick(18, 13);
         let at = |progress| {

@@ -35,7 +35,8 @@ impl Wire {
         Self { ends: Some([at_a.into(), at_b.into()]), ..self }
     }
 
-    /// Hides the wire if `condition` holds, except while it carries a message or has a fault. It still determines where walls go.
+    /// Hides the wire if `condition` holds, except while it carries a message or has a fault. A hidden wire still
+    /// affects the placement of walls.
     #[must_use]
     pub fn quiet(self, condition: bool) -> Self {
         Self { is_quiet: condition, ..self }

@@ -10,7 +10,7 @@ use super::log::Fate;
 use super::{Card, Text};
 use crate::sim::NodeId;
 
-/// A link is drawn if one of this many recent messages used it.
+/// The number of recent messages whose links are drawn.
 const RECENT_MESSAGES: usize = 40;
 
 /// Cards in horizontal tiers or on a ring.
@@ -57,13 +57,13 @@ impl Network {
         Self::default()
     }
 
-    /// Nodes as discs on an ellipse with this vertical radius (about 80), clockwise from the top. Each shows its title, badge, timer and
-    /// up to two lines of text.
+    /// Arranges nodes as discs on an ellipse with this vertical radius (typically about 80), clockwise from the top.
+    /// Each disc shows its card's title, badge, timer, and up to two lines of text.
     pub fn ring(cards: impl IntoIterator<Item = Card>, radius: i64) -> Self {
         Self { ring_radius: Some(radius), kept_messages: 0, ..Self::new() }.tier(cards)
     }
 
-    /// Appends a row of cards of equal height. On a ring, it appears below the ring, which suits clients.
+    /// Appends a row of cards of equal height. In a ring layout, the row appears below the ring, which suits clients.
     #[must_use]
     pub fn tier(mut self, cards: impl IntoIterator<Item = Card>) -> Self {
         let cards: Vec<Card> = cards.into_iter().collect();
@@ -73,9 +73,10 @@ impl Network {
         self
     }
 
-    /// Draws a link even while it is idle. Links that carried a recent message are drawn anyway.
+    /// Draws a link even while it is idle. Links that carried a recent message are always drawn.
     ///
-    /// Declare links within a tier: they are arcs that need room, and the layout would move when the first message is sent.
+    /// Declare all links within a tier. They are drawn as arcs that need extra room, so an undeclared link shifts the
+    /// layout when its first message is sent.
     #[must_use]
     pub fn link(mut self, a: NodeId, b: NodeId) -> Self {
         self.links.push((a, b));
@@ -89,14 +90,15 @@ impl Network {
         self
     }
 
-    /// Draws a labeled bracket below these nodes of the last tier, such as a quorum. Without nodes, it only reserves its row.
+    /// Draws a labeled bracket below these nodes of the last tier, for example to mark a quorum. If `nodes` is empty,
+    /// only the bracket's row is reserved.
     #[must_use]
     pub fn bracket(mut self, nodes: impl IntoIterator<Item = NodeId>, label: impl Into<Text>) -> Self {
         self.brackets.push((nodes.into_iter().collect(), label.into().bold()));
         self
     }
 
-    /// Sets the distance between tiers, where messages travel. The default, 64, fits two labels above each other.
+    /// Sets the distance between tiers, where messages travel. The default, 64, fits two stacked labels.
     #[must_use]
     pub fn tier_gap(self, tier_gap: i64) -> Self {
         Self { tier_gap, ..self }
@@ -123,7 +125,8 @@ impl Network {
         let recent =
             stage.log.messages().take(RECENT_MESSAGES).map(|(_, flight, _)| (flight.from, flight.to));
         let in_flight = stage.cluster.flights().into_iter().map(|(_, from, to)| (from, to));
-        // On a ring all nodes are peers, so a partition shows before any message has run into it.
+        // All nodes on a ring are peers, so include every cut link between them. A partition is then visible before it
+        // has blocked any message.
         let peers = self.tiers.first().filter(|_| self.ring_radius.is_some());
         let peers =
             || peers.into_iter().flatten().filter_map(|card| card.node).filter(|node| !node.is_client());

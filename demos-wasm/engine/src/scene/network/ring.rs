@@ -94,7 +94,8 @@ fn draw_caption(card: &Card, canvas: &mut Canvas<'_>, spot: Point, outward: i64,
     }
 }
 
-/// Candidate centers for a label of this size next to a disc: first above or below it as `side` says, then elsewhere.
+/// Candidate centers for a label of this size next to a disc: first above or below the disc, depending on `side`, and
+/// then elsewhere.
 fn around(spot: Point, (width, height): (i64, i64), side: i64) -> impl Iterator<Item = Point> {
     let (across, along) = (OUTER + 3 + width / 2, OUTER + 2 + height / 2);
     let away = if spot.x < WIDTH / 2 { -1 } else { 1 };

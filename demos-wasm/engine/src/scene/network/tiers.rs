@@ -15,7 +15,8 @@ fn arc_depth(distance: usize) -> i64 {
     ARC_DEPTH.0 + ARC_DEPTH.1 * (units(distance.min(3)) - 1)
 }
 
-/// The depth at which an arc is drawn in a tier of so many cards. Every distance gets a depth of its own.
+/// The depth at which an arc is drawn in a tier of `cards` cards. Each distance gets a different depth, so that the
+/// arcs nest.
 pub(super) fn nested_depth(distance: usize, cards: usize) -> i64 {
     if cards <= 4 {
         return arc_depth(distance);
@@ -25,7 +26,7 @@ pub(super) fn nested_depth(distance: usize, cards: usize) -> i64 {
 }
 
 impl Network {
-    /// Whether the arcs of a tier bend upward. They bend away from the other tiers.
+    /// Whether the arcs of a tier bend upward. Arcs bend away from the other tiers.
     pub(super) fn arcs_upward(&self, tier: usize) -> bool {
         tier == 0 && (self.tiers.len() > 1 || !self.brackets.is_empty())
     }
@@ -42,7 +43,7 @@ impl Network {
     }
 }
 
-/// Draws all cards. Returns where they are, and the bottom of the area in which messages travel.
+/// Draws all cards. Returns their positions, and the bottom of the area in which messages travel.
 pub(super) fn draw(
     network: &Network,
     canvas: &mut Canvas<'_>,
@@ -73,7 +74,7 @@ pub(super) fn draw(
     (placed, y)
 }
 
-/// The left edge and the width of each card. Two cards leave room for a wall between them.
+/// The left edge and the width of each card. A tier of two cards has a wider gap, to leave room for a wall.
 fn columns(cards: &[Card]) -> Vec<(i64, i64)> {
     let gap = if cards.len() == 2 { 22 } else { 8 };
     let weights: i64 = cards.iter().map(|card| 1 + card.extra_weight).sum();
@@ -89,7 +90,8 @@ fn columns(cards: &[Card]) -> Vec<(i64, i64)> {
     cards.iter().map(column).collect()
 }
 
-/// Draws a bracket under each member, joined by a dashed line where they aren't neighbors. Returns the new bottom.
+/// Draws a bracket under each member, with a dashed line between members that aren't adjacent. Returns the new bottom
+/// edge.
 pub(super) fn draw_brackets(
     brackets: &[(Vec<NodeId>, Text)],
     canvas: &mut Canvas<'_>,

@@ -10,7 +10,7 @@ use crate::sim::history::MessageRecord;
 use crate::sim::{LinkFault, MessageId, NodeId};
 use crate::view::geometry::Point;
 
-/// With more arcs than this, the idle ones fade.
+/// The maximum number of arcs that are all drawn normally. If there are more, idle arcs are faded.
 const ARCS_MAX: usize = 3;
 
 pub(super) struct Traffic<'a> {
@@ -53,7 +53,7 @@ impl Traffic<'_> {
             if is_disc(own) {
                 return center.step(target, ring::OUTER + 1);
             }
-            // A wide card sends straight down to a narrow one.
+            // A link from a wide card to a narrow card should run nearly vertically.
             let share = if own.rect.width > other.rect.width * 3 / 2 { 75 } else { 20 };
             let reach = (own.rect.width / 2 - 14).max(0);
             let x = center.x + ((target.x - center.x) * share / 100).clamp(-reach, reach);
@@ -86,7 +86,7 @@ impl Traffic<'_> {
         for &(a, b) in self.pairs {
             let Some(route) = self.route(a, b) else { continue };
             let is_cut = cut.contains(&(a, b));
-            // Across a wall, arcs and the many links of a ring would only be noise.
+            // Omit arcs and ring links that cross a wall, because they would only add clutter.
             if !walled.contains(&(a, b)) || self.network.ring_radius.is_none() && !self.is_arc((a, b)) {
                 self.draw_link(canvas, (a, b), route, is_cut);
             }
@@ -131,7 +131,7 @@ impl Traffic<'_> {
         }
     }
 
-    /// Draws a short bar across a link that is cut. Only the first one gets a label.
+    /// Draws a short bar across a link that is cut. Only the first bar gets a label.
     fn draw_barrier(&self, canvas: &mut Canvas<'_>, (a, b): (NodeId, NodeId), route: Route, is_first: bool) {
         let middle = route.at(500);
         let ends = [8, -8].map(|offset| middle.beside(route.to, route.from, offset));
@@ -176,7 +176,8 @@ impl Traffic<'_> {
             let is_recent = has_label && labeled < self.network.kept_messages && !busy.contains(&(from, to));
             labeled += usize::from(has_label);
             if fate == Fate::Lost {
-                // Beyond the recent messages, one label explains a fault; more would bury the picture.
+                // Apart from the recent messages, label only one loss. That is enough to explain a fault, and more
+                // labels would clutter the picture.
                 let is_current = !ended.contains(&(from, to)) && flight.ended_by > repaired;
                 let is_first = is_current && has_label && !std::mem::replace(&mut has_loss, true);
                 // The copies of a broadcast share one label.

@@ -55,7 +55,7 @@ impl Traffic<'_> {
         gaps.filter(is_clear).map(candidate).collect()
     }
 
-    /// The curves that separate neighbors on the ring from the other nodes.
+    /// The curves that separate a group of adjacent nodes on the ring from the other nodes.
     fn chords(&self) -> Vec<Candidate> {
         let discs: Vec<&Placed> = self.placed.iter().filter(|one| one.tier == 0).collect();
         let count = discs.len();

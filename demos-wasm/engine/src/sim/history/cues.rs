@@ -30,10 +30,10 @@ where
         self.calm_until(self.position).filter(|_| disturbs(what)).unwrap_or(self.now())
     }
 
-    /// Takes the cue's note if none of its remaining interventions is possible.
+    /// Takes the index of the cue whose note is pending, if none of that cue's remaining interventions is possible.
     pub(super) fn words_left(&mut self, at: Tick) -> Option<usize> {
         let can_go_on = self.moment.pending.iter().any(|(what, _)| self.can(at, *what));
-        // Only the note comes early. The interventions stay pending, so the timing of the next cue doesn't change.
+        // Only the note is shown early. The interventions stay pending, so the timing of the next cue doesn't change.
         if can_go_on { None } else { self.moment.pending.last_mut()?.1.take() }
     }
 
@@ -66,7 +66,8 @@ where
     }
 }
 
-/// Whether an intervention must wait for the end of the fault-free period. Client requests don't, because they are normal operation.
+/// Whether an intervention must wait for the end of the fault-free period. Client requests don't wait, because they are
+/// part of normal operation.
 fn disturbs(what: &Intervention) -> bool {
     !matches!(what, Intervention::Request(id, _) if id.is_client())
 }

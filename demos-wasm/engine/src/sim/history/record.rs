@@ -36,11 +36,11 @@ pub struct Record {
     pub happening: EventKind,
     /// The action applied to the cluster; `None` if only the network or a clock changed.
     pub action: Option<Action>,
-    /// What happened, in one sentence.
+    /// A one-sentence description of the step.
     pub sentence: String,
-    /// Whether it is worth a reader's attention.
+    /// The importance of the step to a reader.
     pub weight: Weight,
-    /// When the node's next timer will fire, unless it is reset.
+    /// The time at which the node's next timer will fire, unless it is reset.
     pub due: Option<Tick>,
     /// The appearance of the node's line from this step on.
     pub lane: Option<Lane>,
@@ -72,7 +72,7 @@ pub struct MessageRecord {
     pub to: NodeId,
     /// When the message was sent.
     pub sent_at: Tick,
-    /// The step that sent it.
+    /// The step that sent the message.
     pub sent_by: usize,
     /// When the message arrived or was lost. For a message in flight, its scheduled arrival time.
     pub ends_at: Tick,

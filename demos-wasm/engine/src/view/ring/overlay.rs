@@ -9,15 +9,15 @@ use crate::view::geometry::{Point, Tenths, letters};
 
 /// The maximum length of a line in the callout, in characters. The callout is in the empty middle of the ring.
 const LINE: i64 = 28;
-/// The line height of the callout, in tenths.
+/// The line height of the callout, in tenths of a unit.
 const LEADING: i64 = 170;
-/// Half the width of the callout, in tenths.
+/// Half the width of the callout, in tenths of a unit.
 const WIDE: i64 = 1_070;
 
 /// A small flag next to a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Pennant {
-    /// The node that it marks.
+    /// The node that the flag marks.
     pub node: NodeId,
     /// The CSS class, which determines the color: `mine`, `right`, or `wrong`.
     pub class: &'static str,
@@ -41,11 +41,11 @@ pub struct Callout {
 pub struct Overlay {
     /// Flags for the reader's predictions and their outcomes.
     pub pennants: Vec<Pennant>,
-    /// The nodes that show that a mission is complete.
+    /// The nodes whose state shows that a mission is complete.
     pub evidence: Vec<NodeId>,
     /// The callout for the latest event.
     pub speech: Option<Callout>,
-    /// The time being fast-forwarded, in milliseconds. Its messages aren't drawn.
+    /// The duration being fast-forwarded, in milliseconds. Messages aren't drawn during a fast-forward.
     pub passing: Option<u64>,
     /// Whether the reader is choosing a server.
     pub is_choosing: bool,
@@ -70,7 +70,7 @@ impl Overlay {
         }
     }
 
-    /// Draws all other annotations, on top of the cluster.
+    /// Draws all annotations except the evidence circles, on top of the cluster.
     pub(super) fn draw(&self, html: &mut Html, servers: usize, nodes: &[NodeMark]) {
         put!(html, "<g class=\"overlay\" aria-hidden=\"true\">");
         if let Some(speech) = &self.speech {
@@ -161,7 +161,7 @@ impl Callout {
     }
 }
 
-/// Half the height of a callout with this many lines, in tenths.
+/// Half the height of a callout with this many lines, in tenths of a unit.
 fn half_height(lines: usize) -> i64 {
     (i64::try_from(lines).unwrap_or(1) * LEADING + 140) / 2
 }
@@ -225,7 +225,7 @@ mod tests {
             for id in (0..servers).filter_map(|place| u8::try_from(place).ok()).map(NodeId) {
                 let at = place(id, servers);
                 let (x, y) = ((at.x - CENTER.x).abs(), (at.y - CENTER.y).abs());
-                // With more than five servers, the longest sentences touch two of them.
+                // With more than five servers, a callout with the longest text would touch two of the servers.
                 let rows = if servers > 5 { 4 } else { 5 };
                 let high = (rows * LEADING + 140) / 2;
                 assert!(x > WIDE + NODE_RADIUS || y > high + NODE_RADIUS, "S{} of {servers}", id.0 + 1);

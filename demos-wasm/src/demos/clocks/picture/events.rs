@@ -26,7 +26,7 @@ impl Drawing {
         let Some(Point { x, y }) = self.diagram().place(event).and_then(|place| grid.point(place)) else {
             return;
         };
-        // Where Tab leads to is always there.
+        // Always draw the event that Tab focuses, even if it is outside the visible range.
         let is_focus = self.focus() == Some(event);
         if !is_focus && !grid.shows(x, x) {
             return;
@@ -88,7 +88,7 @@ impl Drawing {
         self.timestamps(html, grid, event, Point { x, y }, class);
     }
 
-    /// An event's timestamps. They are outside its button, whose accessible name already includes them.
+    /// Draws an event's timestamps. They are outside the event's button, whose accessible name already includes them.
     fn timestamps(&self, html: &mut Html, grid: &Grid, event: EventId, Point { x, y }: Point, class: &str) {
         put!(html, "<g class=\"stamps {}\" transform=\"translate({} {})\"", class, x, y);
         put!(html, " data-key=\"s{}\" data-do=\"pick:{}\" data-pull=\"e{}\">", event.0, event.0, event.0);

@@ -7,7 +7,7 @@ use crate::view::geometry::{Point, letters};
 
 /// The space before the first time mark and after the last event.
 pub(super) const MARGIN: i64 = 24;
-/// The axis.
+/// The height reserved for the time axis.
 pub(super) const TOP: i64 = 26;
 /// The distances from the top of a lane to its line, and from the line to the first timestamp below it.
 const ABOVE: i64 = 34;
@@ -18,15 +18,16 @@ pub(super) const ROW: i64 = 19;
 const WHOLE_MAX: usize = 200;
 /// The shortest time that a diagram spans, in milliseconds.
 const SPAN_MIN: i64 = 400;
-/// The smallest distance between neighboring events at which the diagram is still fitted to its box.
+/// The smallest distance between neighboring events at which the diagram is scaled to fit its container instead of
+/// scrolling.
 const SPACING_MIN: i64 = 16;
 /// The extra height of a lane whose events have captions.
 const CAPTION: i64 = 6;
 
-/// Where things are in the drawing.
+/// The layout of the diagram.
 pub(in crate::demos::clocks) struct Grid {
     pub(super) from: Millis,
-    /// Pixels for a hundred milliseconds.
+    /// The horizontal scale, in pixels per 100 milliseconds.
     pub(super) unit: i64,
     /// The interval to which pointer positions snap, in milliseconds.
     step: i64,
@@ -37,11 +38,11 @@ pub(in crate::demos::clocks) struct Grid {
     pub(super) tier_height: i64,
     /// The width of the column of names.
     pub(super) gutter: i64,
-    /// Whether the whole diagram is scaled to its box. Otherwise it scrolls.
+    /// Whether the whole diagram is scaled to fit its container. If not, the diagram scrolls.
     pub(super) fits: bool,
     pub(super) width: i64,
     pub(super) height: i64,
-    /// What is drawn of it, from left to right.
+    /// The left and right bounds of the part of the diagram that is rendered.
     pub(super) drawn: (i64, i64),
 }
 
@@ -111,18 +112,19 @@ impl Grid {
         i64::try_from(free_from.len().max(1)).unwrap_or(1)
     }
 
-    /// A diagram that scrolls may be narrower than its box, which its lines still fill.
+    /// The length of a process line, as an SVG value. In a scrolling diagram, the lines fill the container even if the
+    /// diagram is narrower.
     pub(super) fn line_length(&self) -> String {
         if self.fits { self.width.to_string() } else { "100%".to_owned() }
     }
 
-    /// The frame of a layer. A layer that scrolls is `width` wide.
+    /// The frame of a layer. `width` applies only if the diagram scrolls.
     pub(super) fn frame(&self, width: i64) -> Frame {
         let height = self.height;
         if self.fits { Frame::Fit { left: -self.gutter, height } } else { Frame::Scroll { width, height } }
     }
 
-    /// Where a time is.
+    /// The x coordinate of a time.
     pub(in crate::demos::clocks) fn x(&self, at: Millis) -> i64 {
         MARGIN + (i64::from(at) - i64::from(self.from)) * self.unit / 100
     }

@@ -32,7 +32,7 @@ impl Drawing {
         matches!(clock, 1 | 2) || !self.diagram().is_log()
     }
 
-    /// What a clock says of an event.
+    /// An event's timestamp according to one clock, as text.
     pub(in crate::demos::clocks) fn label(&self, clock: usize, event: EventId) -> String {
         match clock {
             0 => format!("{} ms", self.stamps.physical(event)),
@@ -88,7 +88,7 @@ fn cell_width(count: u32) -> i64 {
     8 + 7 * letters(&count.to_string())
 }
 
-/// A vector as a centered row of cells in the colors of their processes, with its baseline at `y`.
+/// Draws a vector as a centered row of cells in the colors of their processes, with its baseline at `y`.
 pub(super) fn cells(html: &mut Html, vector: &[u32], y: i64) {
     let mut x = -vector.iter().map(|&count| cell_width(count) + 1).sum::<i64>() / 2;
     put!(html, "<g class=\"stamp\">");

@@ -23,7 +23,7 @@ use grid::{MARGIN, TOP};
 
 /// The maximum number of vector entries that fit below an event.
 const ENTRIES_MAX: usize = 6;
-/// Radius of an event's sign.
+/// The radius of an event's marker.
 const SIGN: i64 = 7;
 
 impl Drawing {
@@ -32,7 +32,7 @@ impl Drawing {
         self.diagram().place(event).map_or("", |place| color(place.process))
     }
 
-    /// The names of the processes. They stay in place when the diagram scrolls.
+    /// Draws the names of the processes, which stay in place when the diagram scrolls.
     pub(super) fn names(&self, html: &mut Html) {
         let grid = Grid::of(self);
         grid.frame(grid.gutter).open_hidden(html);
@@ -52,7 +52,7 @@ impl Drawing {
         put!(html, "</svg>");
     }
 
-    /// The processes, events and messages.
+    /// Draws the processes, events and messages.
     pub(super) fn picture(&self, live: bool, html: &mut Html) {
         let grid = Grid::of(self);
         let relations = self.relations();

@@ -12,7 +12,7 @@ use crate::view::Html;
 use crate::view::geometry::Point;
 
 impl Drawing {
-    /// What the reader is doing: a cut, a drag.
+    /// Draws the overlay: the cut, the evidence for a mission, and any drag in progress.
     pub(in crate::demos::clocks) fn over(&self, live: bool, html: &mut Html) {
         let grid = Grid::of(self);
         grid.frame(grid.width).open_hidden(html);

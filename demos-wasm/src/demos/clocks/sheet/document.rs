@@ -126,7 +126,8 @@ impl editor::Document for Drawing {
             return Judgement { right: None, because: String::new() };
         };
         let current = judge(self, answer);
-        // The examples invite edits that change the outcome, which must not turn a right answer into a wrong one.
+        // Keep the original verdict. The examples invite edits that change the outcome, and an edit must not make a
+        // right answer wrong.
         match self.verdict.as_ref().filter(|_| self.answer == Some(answer)) {
             Some(verdict) if verdict.right.is_some() && verdict.right != current.right => Judgement {
                 right: verdict.right,

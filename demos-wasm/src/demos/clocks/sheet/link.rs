@@ -7,7 +7,7 @@ use crate::demos::clocks::text;
 use crate::editor::Document as _;
 
 impl Drawing {
-    /// The fields that a link stores.
+    /// Encodes the drawing as the fields of a link.
     pub(super) fn to_link(&self) -> Option<String> {
         let mut text = format!("d={}", text::text(self.diagram())?);
         let mut bits = 0;

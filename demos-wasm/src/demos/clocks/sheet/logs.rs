@@ -43,7 +43,7 @@ impl Drawing {
     fn pasted(&self) -> (&str, &str, u32) {
         let (expression, log, _) = &self.fields;
         let (own, rest, lines_before) = header(log);
-        // GoVector writes the header only into a merged log.
+        // GoVector writes a header only in merged logs, so detect the format of a log that has no header.
         let detected = || (expression == EXPRESSION && is_clock_first(log)).then_some(CLOCK_FIRST);
         (own.or_else(detected).unwrap_or(expression), rest, lines_before)
     }

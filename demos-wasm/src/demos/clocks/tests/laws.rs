@@ -20,7 +20,7 @@ struct Coverage {
     concurrent: u64,
     /// Concurrent pairs that Lamport timestamps order anyway.
     ordered_for_nothing: u64,
-    /// Pairs that physical clocks put in the wrong order.
+    /// The number of event pairs that physical clocks put in the wrong order.
     effect_before_cause: u64,
     /// Events whose hybrid time is ahead of their local clock.
     ahead: u64,

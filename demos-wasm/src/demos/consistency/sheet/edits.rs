@@ -131,7 +131,7 @@ impl Drawing {
         }
     }
 
-    /// Replaces the history with the pasted one, and reports what was assumed or left out.
+    /// Replaces the history with the pasted one, and reports any assumptions and omitted operations.
     pub(super) fn import(&mut self) -> Reply {
         match import_with_notes(&self.log.0) {
             Ok((history, notes)) => {

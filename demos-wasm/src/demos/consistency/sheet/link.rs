@@ -5,7 +5,7 @@ use crate::demos::consistency::history::{History, decode_names, encode_names, pa
 use crate::editor::Document as _;
 
 impl Drawing {
-    /// The fields that a link stores.
+    /// Encodes the drawing as the fields of a link.
     pub(super) fn to_link(&self) -> Option<String> {
         let (History { clients, items, .. }, shop) = (&self.now.0, History::default());
         let mut text = format!("d={}", self.now.0);

@@ -1,10 +1,10 @@
-//! Pasted histories: nothing is truncated, merged or dropped silently.
+//! Tests that importing a pasted history never truncates, merges or drops anything silently.
 
 use super::super::history::import;
 use super::super::model::{Model, contradiction};
 use super::{part, sheet};
 
-/// Sequential operations, each as `process operation value`.
+/// Builds a log of sequential operations, each given as `process operation value`.
 fn log(operations: &[&str]) -> String {
     let events = |operation: &&str| {
         let (process, rest) = operation.split_once(' ').unwrap();

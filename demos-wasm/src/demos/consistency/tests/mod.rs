@@ -89,7 +89,7 @@ fn causes(history: &History) -> Vec<Vec<bool>> {
 fn by_brute_force(history: &History, model: Model) -> bool {
     let count = history.operations.len();
     let causes = if model == Model::Causal { causes(history) } else { Vec::new() };
-    // The pairs of writes that monotonic writes, or else writes follow reads, puts in order.
+    // Whether the model (monotonic writes, or writes follow reads) requires this order of two writes.
     let is_ordered = |first: usize, second: usize| {
         let second = &history.operations[second];
         history.operations.iter().enumerate().any(|(index, one)| {

@@ -190,7 +190,8 @@ fn causal_memory_lies_strictly_between_sequential_and_pram() {
     assert_eq!(strongest("0w0.1.1.2-0r1.n.3.4-1w1.1.1.2-1r0.n.3.4"), Some(Model::Causal));
 }
 
-/// Climbs towards what costs most, for each model. `docs/performance.md` says how long such histories take in a browser.
+/// Uses hill climbing to find the history that takes the most search steps for each model. `docs/performance.md` lists
+/// how long such histories take in a browser.
 #[test]
 fn thirty_calls_are_judged_in_few_steps_with_a_witness_or_a_contradiction() {
     let mut generator = Rng::new(3);

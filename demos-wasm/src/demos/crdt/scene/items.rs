@@ -1,9 +1,9 @@
-//! Pictures of the items in a cart, and short forms of addresses.
+//! Icons for the items in a cart, and short forms of shipping addresses.
 
 use crate::demos::crdt::payload::Element;
 use crate::scene::drawing::Icon;
 
-/// In the order of the items' names in `words`.
+/// The items' icons, in the same order as their names in `words`.
 const ITEMS: [Icon; 7] = [
     Icon::filled("milk", "M8 1.5h8v3l3 4v14H5v-14l3-4zM8.5 12v6h7v-6z"),
     Icon::filled("bread", "M4.5 21V11.5a4 4 0 0 1 1-7.5q6.5-2 13 0a4 4 0 0 1 1 7.5V21z"),

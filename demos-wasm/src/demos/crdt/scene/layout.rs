@@ -7,7 +7,7 @@ use crate::sim::NodeId;
 const DEVICES: [Silhouette; 5] =
     [Silhouette::Laptop, Silhouette::Phone, Silhouette::Tablet, Silhouette::Laptop, Silhouette::Tablet];
 
-/// A device's center, its size, and the side of its name.
+/// A device's center, its size, and the side on which its name is drawn.
 type Place = ((i64, i64), (i64, i64), Side);
 
 const WIDE_TRIANGLE: [Place; 3] = [

@@ -37,7 +37,7 @@ pub(super) fn draw(drawing: &mut Drawing, picture: Picture<'_>, merge: &Merge, p
         ),
     ];
     let row = |parts: &[Token]| Token::row(parts.iter().cloned()).gap(6);
-    // With many replicas or long entries, the earlier parts give way to the result.
+    // If the row is too wide, drop parts from the left so that the result stays visible.
     while parts.len() > 1 && drawing.size_of(&row(&parts)).0 > panel.width - 4 {
         parts.drain(..2);
     }
@@ -76,7 +76,7 @@ pub(super) fn key(drawing: &mut Drawing, config: &Config, panel: Rect) {
     drawing.put(stacks, panel.center().offset(0, 14));
 }
 
-/// The merge rule in force, and whether it is a broken one.
+/// The name of the active merge rule, and whether that rule is faulty.
 fn rule(config: &Config) -> (&'static str, bool) {
     let rules = config.rules;
     let by_operations = config.replication == Replication::Operation;

@@ -71,7 +71,7 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
     drawing.into()
 }
 
-/// While only one replica has made updates, a merge is just a copy, and there is nothing to explain.
+/// Whether merges need an explanation. While only one replica has made updates, a merge is just a copy.
 fn has_several_writers(moment: &View<'_>) -> bool {
     let records = moment.ghost.records();
     records.iter().any(|record| record.dot.replica != records[0].dot.replica)
@@ -86,7 +86,7 @@ fn stored<'a>(moment: &View<'a>, id: NodeId) -> &'a Payload {
     &moment.world.node(id).disk.payload
 }
 
-/// Shows a replica's state on its screen, with what its latest step added highlighted.
+/// Draws a replica's state on its device's screen, and highlights the parts that the latest step added.
 fn show_state(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, id: NodeId, screen: Rect) {
     let (kind, state) = (picture.config.rules.kind, stored(moment, id));
     let merge = latest_merge(moment).filter(|merge| merge.replica == id && merge.after == *state);
@@ -105,7 +105,7 @@ fn show_state(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, id
     } else {
         picture.within(screen, drawing.pick(32, 26)).state(state, before)
     };
-    // The largest size that fits, because a screen with little on it should be easy to read.
+    // Use the largest size that fits, so that a small state is easy to read.
     let mut sizes = [150, 130, 115, 100, 85].into_iter().map(|percent| token.clone().scaled(percent));
     let fits = |token: &Token| {
         let (width, height) = drawing.size_of(token);
@@ -129,7 +129,8 @@ fn is_redundant(config: &Config, moment: &View<'_>, transit: &Transit<'_, Messag
     known.joined(state, config.rules) == *known
 }
 
-/// A small copy of what a message carries. Acknowledgments and empty states are routine.
+/// A miniature of a message's payload. Returns `None` for routine messages, such as empty states and most
+/// acknowledgments.
 fn payload(picture: Picture<'_>, transit: &Transit<'_, Message>) -> Option<Token> {
     let token = match transit.message {
         Message::State(state) | Message::Delta { delta: state, .. } if *state != Payload::default() => {

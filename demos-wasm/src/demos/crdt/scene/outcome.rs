@@ -10,11 +10,11 @@ use crate::sim::NodeId;
 pub(super) struct Outcome {
     pub(super) label: &'static str,
     pub(super) color: Color,
-    /// For screen readers.
+    /// The description for screen readers.
     pub(super) sentence: &'static str,
 }
 
-/// `None` while some update has not reached every replica.
+/// The outcome so far; `None` while some update has not reached every replica.
 pub(super) fn of(config: &Config, moment: &View<'_>) -> Option<Outcome> {
     let (world, ghost, kind) = (moment.world, moment.ghost, config.rules.kind);
     let harm = |label, sentence| Some(Outcome { label, color: Color::Red, sentence });

@@ -10,14 +10,14 @@ use crate::demos::crdt::words;
 use crate::scene::drawing::{Align, Color, Icon, Rect, Style, Token};
 use crate::sim::NodeId;
 
-/// The most hearts in a stack. A taller stack shows its count instead of its top heart.
+/// The maximum number of hearts in a stack. For a larger count, a number replaces the top heart.
 const HEARTS_MAX: u32 = 3;
 
 /// Draws states of one data type.
 #[derive(Clone, Copy)]
 pub(super) struct Picture<'a> {
     pub(super) config: &'a Config,
-    /// All updates so far, which name the element of a tag that has been removed.
+    /// All updates so far, which are used to look up the element of a removed tag.
     records: &'a [Record],
     scale: i64,
     rows_max: usize,
@@ -33,13 +33,13 @@ impl<'a> Picture<'a> {
         Self { scale, ..self }
     }
 
-    /// Shows as much as fits in an area, at this height for each row.
+    /// Returns a copy that draws only as much as fits in `area`, given the height of a row.
     pub(super) fn within(self, area: Rect, row_height: i64) -> Self {
         let rows_max = usize::try_from(area.height / row_height).unwrap_or(1).max(1);
         Self { rows_max, shows_names: area.width >= 3 * row_height + 4, ..self }
     }
 
-    /// A state, with the parts that it has gained since `before` highlighted.
+    /// Draws a state, and highlights the parts that it has gained since `before`.
     pub(super) fn state(self, state: &Payload, before: Option<&Payload>) -> Token {
         let before = before.unwrap_or(state);
         let token = match self.config.rules.kind {
@@ -56,7 +56,7 @@ impl<'a> Picture<'a> {
         token.scaled(self.scale)
     }
 
-    /// An operation from `origin`.
+    /// Draws an operation that was issued by `origin`.
     pub(super) fn operation(self, origin: NodeId, effect: &Effect) -> Token {
         let signed = |sign: &str, icon| {
             Token::row([Token::text(sign).bold(), Token::icon(icon)]).gap(2).scaled(self.scale)
@@ -73,7 +73,7 @@ impl<'a> Picture<'a> {
     fn stacks(self, state: &Payload, before: &Payload) -> Token {
         let config = self.config;
         let is_shared = config.replication == Replication::Operation || config.rules.lacks(Breach::OneEntry);
-        // A small copy is only as tall as its tallest stack.
+        // A miniature reserves only the height of its tallest stack.
         let tallest = state.slots().iter().map(|(slot, _)| state.count(*slot)).max().unwrap_or(0);
         let levels = if self.scale < 80 { tallest.clamp(1, HEARTS_MAX) } else { HEARTS_MAX };
         let stack = |of: Of, color: Color| {
@@ -175,7 +175,7 @@ impl<'a> Picture<'a> {
         Token::row([Token::icon(items::icon(element)).style(style)].into_iter().chain(name)).gap(1)
     }
 
-    /// Entries from top to bottom, as many as there is room for.
+    /// Arranges as many entries as fit in a column.
     fn list(self, mut entries: Vec<Token>) -> Token {
         if entries.is_empty() {
             return Token::note("empty");
@@ -200,7 +200,7 @@ fn seconds(stamp: Stamp) -> Token {
     Token::text(text).bold().scaled(90)
 }
 
-/// A count in at most three characters. Only a merge that adds entries makes it large.
+/// Formats a count in at most three characters. Counts become large only under the faulty merge that sums entries.
 fn capped(count: u32) -> String {
     if count > 99 { "99+".to_owned() } else { count.to_string() }
 }

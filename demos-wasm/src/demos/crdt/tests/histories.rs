@@ -146,7 +146,8 @@ fn sound(kind: Kind, seeds: std::ops::Range<u64>, steps: usize) -> usize {
     updates
 }
 
-/// 100,000 for each type at full depth, a third of them for each way to replicate.
+/// Defines a test for each type. At full depth, a test runs 100,000 histories, a third of them in each replication
+/// mode.
 macro_rules! a_hundred_thousand_histories {
     ($($name:ident: $kind:ident),*) => {$(
         #[test]

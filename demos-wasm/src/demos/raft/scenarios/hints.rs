@@ -1,4 +1,5 @@
-//! Hints for the missions that involve clients. Each names the next step, using only the tools that the mission shows.
+//! Hints for the missions that involve clients. Each hint describes the next step, using only the tools that the
+//! mission shows.
 
 use super::missions::{leading, majority, reach, requests, waits};
 use super::{NowOf, Raft, asks, leader, list, server, up};
@@ -33,7 +34,7 @@ fn are_connected(links: &Links, a: NodeId, b: NodeId) -> bool {
     links.get(a, b).up && links.get(b, a).up
 }
 
-/// The next step toward a retry that overwrites a newer write.
+/// A hint for the next step toward a retry that overwrites a newer write.
 pub(super) fn retried_write(now: &NowOf<'_, Raft>, links: &Links) -> String {
     let committed = requests(now);
     let unanswered = committed.iter().position(|request| {
@@ -59,7 +60,7 @@ pub(super) fn retried_write(now: &NowOf<'_, Raft>, links: &Links) -> String {
     }
 }
 
-/// The next step toward a stale read from a deposed leader.
+/// A hint for the next step toward a stale read from a deposed leader.
 pub(super) fn stale_read(now: &NowOf<'_, Raft>, links: &Links) -> String {
     let Some(&old) = leading(now).first() else { return "There is no leader at the moment.".to_owned() };
     let has_lease_reads = server(now, old).config.reads == Reads::Lease;
@@ -119,7 +120,7 @@ fn write_to_new_leader(now: &NowOf<'_, Raft>, links: &Links, old: NodeId) -> Str
 fn read_from(now: &NowOf<'_, Raft>, links: &Links, old: NodeId) -> String {
     let others: Vec<NodeId> = up(now).filter(|&id| id != old).collect();
     let asks_first = |id: NodeId| now.world.node(id).process.client().is_some_and(|it| it.leader == old);
-    // A client tries the servers in turn, so it also ends up at the only one that it can reach.
+    // A client tries each server in turn, so it eventually contacts the old leader if no other server is reachable.
     let has_no_choice = |id: NodeId| others.iter().all(|&other| !are_connected(links, id, other));
     let readers = clients(now).into_iter().filter(|&id| are_connected(links, id, old));
     let reader = readers.filter(|&id| asks_first(id) || has_no_choice(id)).min_by_key(|&id| !asks_first(id));

@@ -128,7 +128,7 @@ fn minority(now: &NowOf<'_, Raft>, leader: NodeId) -> Vec<NodeId> {
     (0..(count - 1) / 2).map(|place| NodeId((leader.0 + place) % count)).collect()
 }
 
-/// A candidate that is one vote short of a majority while a vote is on its way to it.
+/// A candidate that is one vote short of a majority and whose deciding vote is in flight.
 fn almost_elected(now: &NowOf<'_, Raft>) -> Option<NodeId> {
     let mut votes = now.world.flights().iter().filter(|flight| flight.message.grants());
     let deciding = votes.find(|flight| {
@@ -147,7 +147,7 @@ fn others(now: &NowOf<'_, Raft>, id: NodeId) -> impl Iterator<Item = NodeId> + u
     ids(now).filter(move |&other| other != id)
 }
 
-/// Names in a sentence: `S1`, `S1 and S2`, or `S1, S2, and S3`.
+/// Formats node names as a list: `S1`, `S1 and S2`, or `S1, S2, and S3`.
 fn list(ids: &[NodeId]) -> String {
     let names: Vec<String> = ids.iter().map(NodeId::to_string).collect();
     match &names[..] {

@@ -1,4 +1,4 @@
-//! The state of an election: a large count, and a slot for each server's vote.
+//! Draws the state of an election: the vote count in large type, and a slot for each server's vote.
 
 use super::panel::Panel;
 use super::phrase::Phrase;
@@ -37,7 +37,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
     let below = center.offset(0, drawing.pick(36, 22));
     let is_settled = tallies.iter().all(|it| it.has_succeeded() && !it.is_fresh(cluster));
     let write = committed_write(cluster).filter(|_| is_settled);
-    // A phone has room for either the votes or the write.
+    // A phone's screen has room for either the votes or the write, but not both.
     let tally = tallies.first().filter(|_| drawing.pick(true, write.is_none()));
     if let Some(tally) = tally {
         let pitch = ((area.width - 16) / i64::from(tally.voters().count())).min(drawing.pick(60, 46));
@@ -59,7 +59,7 @@ fn contenders(cluster: Cluster<'_>) -> Vec<Tally<'_>> {
     cluster.running().filter_map(|server| Tally::of(cluster, server)).filter(is_rival).collect()
 }
 
-/// The phrase for a time without an election.
+/// The headline to show while no election is in progress.
 fn calm(cluster: Cluster<'_>) -> Phrase {
     match cluster.leader() {
         Some(leader) => Phrase::new(format!("{} leads", leader.id), "sending heartbeats", Color::Teal),
@@ -73,7 +73,7 @@ fn calm(cluster: Cluster<'_>) -> Phrase {
     }
 }
 
-/// The one write that every server stores.
+/// A token for the single committed write, which every server stores.
 fn committed_write(cluster: Cluster<'_>) -> Option<Token> {
     let entry = &cluster.ghost.committed().iter().find(|it| it.entry.payload != Payload::NoOp)?.entry;
     let chip = Token::chip(label(entry)).color(tokens::term_color(entry.term));

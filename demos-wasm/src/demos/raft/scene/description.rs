@@ -1,4 +1,4 @@
-//! The drawing in words, for screen readers.
+//! Describes the drawing for screen readers.
 
 use super::members::Group;
 use super::tally::Tally;

@@ -1,4 +1,4 @@
-//! Events that the scenes still show after the servers have forgotten them.
+//! Records events that the scenes need to show but that the servers no longer store.
 
 use super::tally::confirmed_by;
 use crate::demos::raft::configuration::{Reconfiguration, Servers};
@@ -12,23 +12,23 @@ use crate::demos::raft::view::label;
 use crate::scene::Fact;
 use crate::sim::{Action, Change, World};
 
-/// A server was elected. Numbers: term, the bits of its voters.
+/// A server was elected. The numbers are the term and the bit set of the servers that voted for it.
 pub(super) const ELECTED: &str = "elected";
 /// A running leader stepped down.
 pub(super) const STEPPED_DOWN: &str = "stepped down";
 /// A leader appended an entry other than a no-op.
 pub(super) const APPENDED: &str = "appended";
-/// A leader advanced its commit index. Numbers: term, the bits of the voters that it knew to have the entry.
+/// A leader advanced its commit index. The numbers are the term and the bit set of the voters known to have the entry.
 pub(super) const COMMITTED: &str = "committed";
-/// A follower deleted an entry. Numbers: term. Text: its label.
+/// A follower deleted an entry. The number is the entry's term, and the text is its label.
 pub(super) const DELETED: &str = "deleted";
-/// A server switched to another configuration. Numbers: the bits of `voters` and of `outgoing`.
+/// A server switched to another configuration. The numbers are the bit sets `voters` and `outgoing`.
 pub(super) const CONFIGURED: &str = "configured";
-/// A leader rejected a membership change. Text: the label that its entry would have had.
+/// A leader rejected a membership change. The text is the label that the change's log entry would have had.
 pub(super) const REJECTED: &str = "rejected";
 /// A follower installed a snapshot.
 pub(super) const INSTALLED: &str = "installed";
-/// A server sent a response to a client. Numbers: the serial number.
+/// A server sent a response to a client. The number is the request's serial number.
 pub(super) const RESPONSE: &str = "response";
 
 /// The set of servers that a fact stores at `index`.
@@ -36,7 +36,7 @@ pub(super) fn servers_in(fact: &Fact, index: usize) -> Servers {
     Servers(u16::try_from(fact.number(index)).unwrap_or_default())
 }
 
-/// The term that a fact stores first.
+/// The term stored in a fact's first number.
 pub(super) fn term_in(fact: &Fact) -> Term {
     Term(u32::try_from(fact.number(0)).unwrap_or_default())
 }

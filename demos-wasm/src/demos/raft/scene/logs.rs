@@ -11,15 +11,15 @@ use crate::demos::raft::server::Server;
 use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Point, Rect, Style, Token};
 use crate::sim::NodeId;
 
-/// The most entries that are drawn as slivers.
+/// The maximum number of earlier entries that are drawn as thin bars without text.
 const THIN_MAX: u32 = 4;
 
-/// The column of one index.
+/// The column for one log index.
 struct Column {
     index: LogIndex,
     x: i64,
     width: i64,
-    /// Whether its entries are slivers without text.
+    /// Whether the column's entries are drawn as thin bars without text.
     is_thin: bool,
 }
 
@@ -29,14 +29,14 @@ struct Aside {
     cells: Vec<(NodeId, Token)>,
 }
 
-/// The indexes that fit, and how their entries are drawn.
+/// The layout of the logs: the indexes that fit, and the size of their entries.
 struct Table<'a> {
     cluster: Cluster<'a>,
     panel: &'a Panel,
     columns: Vec<Column>,
     /// The size of the entries, in percent.
     scale: i64,
-    /// The right edge of the room for entries and their labels.
+    /// The right edge of the space for entries and their labels.
     right: i64,
 }
 
@@ -86,7 +86,7 @@ fn is_cramped(drawing: &Drawing, cluster: Cluster<'_>) -> bool {
     drawing.pick(false, cluster.focus == Focus::Membership)
 }
 
-/// The room for the labels of terms, which are needed once entries come from a later term than the first.
+/// The width reserved for term labels, which are needed once any log has an entry from a term later than 1.
 fn term_room(drawing: &Drawing, cluster: Cluster<'_>) -> i64 {
     let is_needed = cluster.focus != Focus::Terms && cluster.servers().any(|it| it.log().last_term().0 > 1);
     if is_needed && !is_cramped(drawing, cluster) { drawing.pick(60, 50) } else { 0 }
@@ -99,7 +99,7 @@ fn is_retry(server: &Server, index: LogIndex, entry: &Entry) -> bool {
         && earlier.iter().any(|other| other.payload == entry.payload)
 }
 
-/// The value of x in each state machine, once a client has asked for it.
+/// A column with the value of x in each state machine, shown once a client has requested a read.
 fn state(cluster: Cluster<'_>) -> Option<Aside> {
     let cell = |server: &Server| {
         let value = server.store.value(X).0;
@@ -113,7 +113,7 @@ fn state(cluster: Cluster<'_>) -> Option<Aside> {
         .then(|| Aside { heading: Token::note("state"), cells: cluster.running().map(cell).collect() })
 }
 
-/// The entries that followers have deleted since the latest write.
+/// A column with the entries that followers have deleted since the latest write.
 fn deleted(cluster: Cluster<'_>) -> Option<Aside> {
     let cell = |server: &Server| {
         let mut own = cluster.since_last_append(facts::DELETED).filter(|fact| fact.node == server.id);
@@ -163,7 +163,7 @@ impl<'a> Table<'a> {
                 break;
             }
         }
-        // A few earlier entries become slivers. Of more, only their number is shown.
+        // Earlier entries that don't fit are drawn as thin bars. If there are too many, only their count is shown.
         let (thin, gutter) = drawing.pick((17, 36), (13, 30));
         let before =
             |first: LogIndex| if first.0 <= THIN_MAX + 1 { i64::from(first.0 - 1) * thin } else { gutter };
@@ -332,7 +332,7 @@ impl<'a> Table<'a> {
             })
     }
 
-    /// Names each term once, after the first log that ends with it.
+    /// Labels each term once, to the right of the first log that ends in that term.
     fn label_terms(&self, drawing: &mut Drawing) {
         let mut named: Vec<Term> = Vec::new();
         if term_room(drawing, self.cluster) == 0 {

@@ -17,7 +17,7 @@ pub(super) struct Group {
     /// One majority of the voters. Those of two groups have as few servers in common as possible.
     pub(super) majority: Servers,
     pub(super) color: Color,
-    /// Whether decisions still need its majority.
+    /// Whether decisions still need a majority of this group.
     pub(super) is_in_force: bool,
 }
 
@@ -40,7 +40,8 @@ fn majority(voters: Servers, candidates: impl Iterator<Item = NodeId>) -> Server
     })
 }
 
-/// The configurations before and after the latest change, or the two whose majorities don't overlap.
+/// The configurations before and after the latest change, or else the two configurations whose majorities don't
+/// overlap.
 pub(super) fn groups(cluster: Cluster<'_>) -> Vec<Group> {
     if let Some(groups) = disjoint_quorums(cluster) {
         return groups.into();
@@ -76,7 +77,7 @@ fn reference(cluster: Cluster<'_>) -> Option<&Server> {
     cluster.leader().or_else(newest)
 }
 
-/// The voters before the latest change to them that is still in the server's log.
+/// The voters before the latest voter change that is still in the server's log.
 fn previous_voters(server: &Server) -> Option<Servers> {
     let mut index = server.configuration_index;
     while index > server.log().base_index() {
@@ -92,7 +93,7 @@ fn previous_voters(server: &Server) -> Option<Servers> {
     None
 }
 
-/// The two quorums without a common server, after that invariant was violated.
+/// The two quorums that have no server in common, if the invariant that quorums overlap was violated.
 fn disjoint_quorums(cluster: Cluster<'_>) -> Option<[Group; 2]> {
     let Breach::Apart { one, other } = cluster.ghost.breach(Property::QuorumsOverlap)? else { return None };
     let initial = cluster.servers().next()?.config.first_configuration;

@@ -42,7 +42,7 @@ pub(super) use facts::facts;
 /// The subject that the drawing emphasizes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Focus {
-    /// The votes, until the logs matter.
+    /// The votes, until the logs need to be shown.
     Elections,
     /// The logs and the state machines.
     Clients,
@@ -62,7 +62,7 @@ pub(super) struct Cluster<'a> {
 }
 
 impl<'a> Cluster<'a> {
-    /// All servers. A crashed one keeps its last state.
+    /// All servers, including crashed servers with their last state.
     fn servers(self) -> impl Iterator<Item = &'a Server> {
         self.world.nodes().iter().filter_map(|node| node.process.server())
     }
@@ -103,7 +103,7 @@ impl<'a> Cluster<'a> {
         self.servers().filter(has).fold(Servers::NONE, |set, other| set.with(other.id))
     }
 
-    /// Whether the logs can be left out, because they agree on at most one write.
+    /// Whether the drawing can omit the logs, because they agree and contain at most one write.
     fn is_about_votes(self) -> bool {
         let is_write = |entry: &&Entry| entry.payload != Payload::NoOp;
         let committed = self.ghost.committed().iter().map(|it| &it.entry).filter(is_write);
@@ -121,7 +121,7 @@ impl<'a> Cluster<'a> {
             && self.running().all(|it| matches!(it.role, Role::Candidate { .. }) && Some(it.term()) == term)
     }
 
-    /// The facts of one kind that no new entry has outdated, latest first.
+    /// The facts of one kind since a leader last appended an entry, latest first.
     fn since_last_append(self, kind: &'static str) -> impl Iterator<Item = &'a Fact> {
         let recent = self.events.facts().iter().rev().take_while(|fact| fact.kind != facts::APPENDED);
         recent.filter(move |fact| fact.kind == kind)
@@ -152,7 +152,7 @@ pub(super) fn draw<'a>(
     drawing.into()
 }
 
-/// A count as a coordinate.
+/// Converts a count to the integer type of coordinates.
 fn units(count: impl TryInto<i64>) -> i64 {
     count.try_into().unwrap_or(i64::MAX)
 }

@@ -21,7 +21,7 @@ pub(super) enum Formation {
 pub(super) struct Panel {
     pub(super) formation: Formation,
     pub(super) area: Rect,
-    /// The rows, without their names, the headings above them, and the phrase below them.
+    /// The area of the rows, excluding their names, the headings above them, and the headline below them.
     pub(super) rows: Rect,
     pub(super) row_height: i64,
 }

@@ -1,4 +1,4 @@
-//! The few large words that state what is happening.
+//! The short headline that summarizes the current state.
 
 use super::tally::{Kind, Tally};
 use super::{Cluster, members, tokens};
@@ -8,7 +8,7 @@ use crate::scene::drawing::{Align, Color, Drawing, Point, Token};
 
 pub(super) struct Phrase {
     words: String,
-    /// A smaller line that says what the words are about.
+    /// A line of smaller text that explains the headline.
     detail: String,
     color: Color,
 }
@@ -67,14 +67,14 @@ impl Phrase {
         Self::new(format!("{} of {}", tally.counted(cluster).count(), tally.voters().count()), detail, color)
     }
 
-    /// The words at `scale` percent of a headline, or smaller if they would exceed `width`.
+    /// The headline text, scaled to `scale` percent, or less if it would exceed `width`.
     fn sized(&self, drawing: &Drawing, scale: i64, width: i64) -> Token {
         let words = Token::text(&self.words).color(self.color).bold();
         let natural = drawing.size_of(&words.clone().scaled(140)).0.max(1);
         words.scaled(scale.min(width * 96 / natural))
     }
 
-    /// Draws the words around `at`, and the detail below them.
+    /// Draws the headline centered at `at`, with the detail below it.
     pub(super) fn stack(&self, drawing: &mut Drawing, at: Point, scale: i64, width: i64) {
         let words = drawing.headline(self.sized(drawing, scale, width), at);
         if !self.detail.is_empty() {
@@ -83,7 +83,7 @@ impl Phrase {
         }
     }
 
-    /// Draws the words and the detail in one line around `at`.
+    /// Draws the headline and the detail on one line, centered at `at`.
     pub(super) fn line(&self, drawing: &mut Drawing, at: Point, scale: i64) {
         let words = Token::text(&self.words).color(self.color).bold().scaled(scale).align(Align::Start);
         let detail = Token::text(&self.detail).bold().color(self.color).scaled(110).align(Align::Start);

@@ -59,7 +59,8 @@ pub(super) fn role_color(cluster: Cluster<'_>, server: &Server) -> Color {
     }
 }
 
-/// The election timer, on one scale for all servers, so that the shortest arc is the first to expire.
+/// The remaining time of a server's election timer, and the maximum timeout. All servers use the same maximum, so the
+/// shortest arc expires first.
 pub(super) fn timer(cluster: Cluster<'_>, server: &Server) -> Option<(u64, u64)> {
     let (left, _) = cluster.events.countdown(server.id, ELECTION)?;
     Some((left, *server.config.election_timeout.end()))
@@ -77,7 +78,7 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
         Color::Ink if timer.is_some() && !is_waiting(cluster) => Color::Gray,
         color => color,
     };
-    // A leader has no timer around it, so it can be larger.
+    // A leader has no timer arc around it, so its disc can be larger.
     let size = seats.disc
         + if server.is_leader() && is_up && seats.formation != Formation::Column {
             drawing.pick(12, 8)
@@ -90,13 +91,13 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
         .color(color)
         .filled(server.is_leader())
         .dashed(is_outside)
-        // A pale disc leaves the timer as the only ring.
+        // Fade the disc, so that its outline doesn't compete with the timer arc.
         .faded(is_idle || is_follower && timer.is_some())
         .timer(timer);
     let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
     let mut words = caption(cluster, seats, server);
     let is_narrow = drawing.pick(false, true);
-    // On a phone, the top of the ring leaves no room for a long role above a term.
+    // On a phone, a caption at the top of the ring has no room for both a long role name and the term.
     if is_narrow && seat.caption == Side::Above && words.len() > 1 && role_name(cluster, server) != "leader" {
         words.remove(0);
     }
@@ -107,7 +108,7 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
     words.into_iter().fold(actor.caption(seat.caption), Actor::status)
 }
 
-/// Whether nothing happens until an election timer expires.
+/// Whether the cluster is idle until an election timer expires.
 pub(super) fn is_waiting(cluster: Cluster<'_>) -> bool {
     cluster.is_about_votes() && cluster.running().all(|it| matches!(it.role, Role::Follower { .. }))
 }
@@ -151,7 +152,7 @@ fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
     }
 }
 
-/// Shows the links of leaders and candidates, or all links between servers while there are none.
+/// Draws the links of leaders and candidates. If there is no leader or candidate, draws all links between servers.
 fn wires(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     let is_active = |server: &Server| !matches!(server.role, Role::Follower { .. });
     let is_idle = cluster.servers().count() <= 5 && !cluster.servers().any(is_active);
@@ -224,7 +225,7 @@ fn lease(cluster: Cluster<'_>, server: &Server) -> Token {
     Token::row([Token::gauge(left, total, "").scaled(85), Token::text("lease").bold()])
 }
 
-/// Names the arc of one follower at the bottom of the ring, if there is room.
+/// Labels the timer arc of one follower at the bottom of the ring, if there is room.
 fn label_timer(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     let followers = cluster.running().filter(|it| matches!(it.role, Role::Follower { .. }));
     let mut places = followers.map(|server| seats.of(server.id)).filter(|seat| seat.caption == Side::Below);
@@ -244,7 +245,8 @@ fn client(cluster: Cluster<'_>, seats: &Seats, id: NodeId) -> Actor {
     let actor = Actor::new(id, Silhouette::Person, seats.of(id).at).size((size, size));
     let Some((request, status, color)) = latest_request(cluster, id) else { return actor.faded(true) };
     let status = Token::text(status).bold().color(color);
-    // The wire and the logs show the request of a lone client.
+    // Omit the request if space is tight or there is only one client, whose request already appears on the wire and in
+    // the logs.
     if seats.is_crowded || seats.count() == cluster.servers().count() + 1 {
         return actor.status(status);
     }
@@ -252,7 +254,7 @@ fn client(cluster: Cluster<'_>, seats: &Seats, id: NodeId) -> Actor {
     actor.status(Token::row([request, status]))
 }
 
-/// A client's latest request, what became of it, and the color for that.
+/// A client's latest request, the request's status, and the color of that status.
 pub(super) fn latest_request(cluster: Cluster<'_>, id: NodeId) -> Option<(String, String, Color)> {
     let client = cluster.world.node(id).process.client()?;
     let mut operations = cluster.ghost.operations().operations().iter().enumerate();

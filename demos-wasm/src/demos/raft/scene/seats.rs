@@ -6,10 +6,10 @@ use crate::scene::drawing::{Drawing, Point, Side};
 use crate::sim::NodeId;
 use crate::view::geometry::on_ring;
 
-/// With more nodes than this, captions are shortened.
+/// The maximum number of nodes for which captions are shown in full.
 const ROOMY_MAX: usize = 5;
 
-/// The place of one node.
+/// The position of a node and of its caption.
 #[derive(Clone, Copy)]
 pub(super) struct Seat {
     pub(super) at: Point,
@@ -103,7 +103,7 @@ impl Seats {
         self.seats.len()
     }
 
-    /// The place of a mark on a server's upper left edge.
+    /// The position of a mark on a server's upper left edge.
     pub(super) fn corner(&self, id: NodeId) -> Point {
         self.of(id).at.offset(-self.disc * 2 / 5, -self.disc * 2 / 5)
     }

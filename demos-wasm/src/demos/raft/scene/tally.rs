@@ -54,7 +54,7 @@ impl<'a> Tally<'a> {
         let is_replicating = last >= leader.first_index || copies.count() > 1 && last > server.commit_index;
         let commit = latest(facts::COMMITTED);
         if cluster.is_about_votes() || !is_replicating && commit.is_none() {
-            // Votes matter until the next write, and the first election only in the election demo.
+            // Show the votes only until the next write. Show the votes of the first election only in the election demo.
             let is_recent = cluster.since_last_append(facts::ELECTED).next().is_some();
             let is_subject = is_recent && (cluster.focus == Focus::Elections || server.term().0 > 1);
             return tally(Kind::Votes, latest(facts::ELECTED).filter(|_| is_subject)?);
@@ -65,7 +65,7 @@ impl<'a> Tally<'a> {
         }
     }
 
-    /// The tally that matters most: that of a waiting read, or else the best one of the latest term.
+    /// The tally to emphasize: the tally of a pending read, or else the leading tally of the latest term.
     pub(super) fn focal(cluster: Cluster<'a>) -> Option<Self> {
         let rank = |server: &&Server| {
             let is_reading = server.leader().is_some_and(|leader| !leader.reads.is_empty());
@@ -76,7 +76,8 @@ impl<'a> Tally<'a> {
         Self::of(cluster, active.max_by_key(rank)?)
     }
 
-    /// Whether it has succeeded so recently that the next round of heartbeats doesn't need the wires yet.
+    /// Whether the tally succeeded so recently that the wires can still show it, because the next round of heartbeats
+    /// isn't due yet.
     pub(super) fn is_fresh(&self, cluster: Cluster<'_>) -> bool {
         let kind = if self.kind == Kind::Votes { facts::ELECTED } else { facts::COMMITTED };
         let fact = cluster.events.facts_of(kind).rfind(|fact| fact.node == self.server.id);
@@ -94,12 +95,13 @@ impl<'a> Tally<'a> {
         }
     }
 
-    /// Every server that counts.
+    /// All servers that count toward the tally.
     pub(super) fn voters(&self) -> Servers {
         self.server.configuration.electors().or(self.members)
     }
 
-    /// Whether the majority has had its effect. For an entry from an earlier term, a majority is not enough.
+    /// Whether the candidate has been elected or the entry committed. For an entry from an earlier term, a majority is
+    /// not enough.
     pub(super) fn has_succeeded(&self) -> bool {
         match self.kind {
             Kind::Votes => self.server.is_leader(),
@@ -118,7 +120,7 @@ impl<'a> Tally<'a> {
         format!("{} of {} {noun}", self.members.count(), self.voters().count())
     }
 
-    /// The token that a member has contributed.
+    /// The token that represents a member's vote or acknowledgment.
     pub(super) fn token(&self, member: NodeId) -> Token {
         match self.kind {
             Kind::PreVotes => tokens::pre_vote(member),

@@ -1,4 +1,4 @@
-//! The tokens that look the same on a wire and at a server.
+//! Tokens for votes, acknowledgments and entries, which look the same on a wire and at a server.
 
 use super::{Cluster, Focus};
 use crate::demos::raft::asks::X;
@@ -34,7 +34,7 @@ pub(super) fn vote(voter: NodeId, term: Term) -> Token {
     Token::icon(BALLOT).color(term_color(term)).key(format!("vote {voter} {term}"))
 }
 
-/// A pre-vote is hollow, because it binds no one.
+/// The token for a pre-vote. It is drawn as an outline, because a pre-vote is not binding.
 pub(super) fn pre_vote(voter: NodeId) -> Token {
     Token::icon(BALLOT).color(Color::Gray).style(Style::Outline).key(format!("pre-vote {voter}"))
 }
@@ -51,7 +51,7 @@ pub(super) fn snapshot(snapshot: &Snapshot) -> Token {
     Token::chip(format!("snapshot x={}", snapshot.store.value(X).0)).color(Color::Gray).key("snapshot")
 }
 
-/// An entry that `server` stores or sends.
+/// The token for an entry that `server` stores or sends.
 pub(super) fn entry(cluster: Cluster<'_>, server: &Server, index: LogIndex, entry: &Entry) -> Token {
     let text = if cluster.focus == Focus::Terms {
         entry.term.to_string()

@@ -1,4 +1,4 @@
-//! The payload of each message. Routine messages are dots while nothing else travels.
+//! Draws the payload of each message. Routine messages are drawn as dots, and only while no other message is in flight.
 
 use super::tally::Tally;
 use super::{Cluster, Focus, facts, ring, tokens};
@@ -20,7 +20,8 @@ pub(super) fn draw<'a>(
     let is_busy =
         messages.iter().filter(is_flying).any(|it| !it.is_delayed && payload(cluster, it).is_some())
             || Tally::focal(cluster).is_some_and(|tally| tally.is_fresh(cluster));
-    // The tallies and the logs show what most deliveries did, and a crash needs no further marks.
+    // Hide most delivered messages, because the tallies and the logs show their effects. Messages to a crashed server
+    // need no extra mark.
     let is_shown = |transit: &Transit<'_, Message>| {
         let client = if transit.from.is_client() { transit.from } else { transit.to };
         let requests = cluster.world.node(client).process.client().map(|it| &it.requests);
@@ -85,7 +86,7 @@ fn payload(cluster: Cluster<'_>, transit: &Transit<'_, Message>) -> Option<Token
                 _ if *term > receiver.term() => {
                     Some(Token::chip(format!("term {term}")).color(tokens::term_color(*term)))
                 }
-                // The wire still shows the snapshot that this acknowledges.
+                // Hide this acknowledgment, because the wire still shows the snapshot that it acknowledges.
                 _ if cluster.events.facts_of(facts::INSTALLED).any(|fact| fact.step == transit.sent_step) => {
                     None
                 }
@@ -133,7 +134,8 @@ fn election(cluster: Cluster<'_>, transit: &Transit<'_, Message>) -> Option<Toke
     }
 }
 
-/// The last entry that the receiver lacks, behind slivers of the earlier ones, or else a heartbeat.
+/// The token for an `AppendEntries` request: the last entry that the receiver lacks, with thin bars for the earlier
+/// entries. A request without entries is drawn as a heartbeat.
 fn entries(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sent: &Entries) -> Option<Token> {
     let (sender, receiver) = (cluster.server(transit.from)?, cluster.server(transit.to)?);
     let Some(last) = sent.entries.last() else { return heartbeat(cluster, transit, sender) };
@@ -186,7 +188,8 @@ fn entries(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sent: &Entries)
     })
 }
 
-/// Heartbeats are drawn while they are the subject, except for the first round, which would hide the votes.
+/// The token for a heartbeat, if the drawing currently focuses on heartbeats. The first round is omitted, because it
+/// would hide the votes.
 fn heartbeat(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sender: &Server) -> Option<Token> {
     let elected = cluster.events.facts_of(facts::ELECTED).next_back();
     let is_first = elected.is_some_and(|fact| fact.step == transit.sent_step);

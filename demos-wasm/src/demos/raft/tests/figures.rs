@@ -290,7 +290,8 @@ fn what_raft_says_and_shows_was_reviewed() {
     compare(
         "what_raft_says",
         &["raft-election", "raft-log", "raft-membership"],
-        // A description lists the whole cluster, so almost every state has its own. `scenes` tests their parts.
+        // A description covers the whole cluster, so it differs in almost every state. `scenes` tests the parts of
+        // descriptions.
         &Folds { verbatim: &["describe"], ..Folds::NONE },
         &[
             &[],

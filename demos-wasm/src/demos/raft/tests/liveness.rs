@@ -1,4 +1,4 @@
-//! Liveness with options other than the defaults, which `tests/liveness.rs` covers.
+//! Tests liveness with nondefault options. `tests/liveness.rs` covers the defaults.
 
 use crate::demos::find_run;
 use crate::explore::{RunLength, find_stall};

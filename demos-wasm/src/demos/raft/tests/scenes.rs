@@ -7,7 +7,7 @@ use crate::scene::Arrangement;
 use crate::sim::{Groups, Intervention, Rng, Weight};
 use crate::view::Html;
 
-/// A guided run at the first pause whose narration contains `words`, or at its last pause if they are empty.
+/// A guided run at the first pause whose narration contains `words`, or at its last pause if `words` is empty.
 fn pause(demo: &str, settings: &str, words: &str) -> DemoRun {
     let settings = parse_settings(&format!("scenario={settings}"));
     let mut run = pace::guided(find_run(demo).unwrap(), &settings).unwrap();

@@ -1,4 +1,4 @@
-//! Reconstructs from the log what became of each request.
+//! Reconstructs the outcome of each request from the event log.
 
 use super::{CONFIRMED, CRASHED, FAILED, ORDERED, PROCESSED, QUEUED, RETRIED, View};
 use crate::demos::uncertain_call::node::{Buyer, Message, RequestId};
@@ -10,7 +10,7 @@ use crate::sim::MessageId;
 /// One request, and its response.
 pub(super) struct Attempt<'a> {
     pub(super) key: RequestId,
-    /// Counts the shop’s requests for the order from 1; 0 for a copy that the network made.
+    /// The attempt's number among the shop's requests for the order, from 1; 0 for a duplicate made by the network.
     pub(super) number: usize,
     pub(super) request: Transit<'a, Message>,
     pub(super) response: Option<Transit<'a, Message>>,
@@ -26,7 +26,7 @@ pub(super) struct Attempt<'a> {
 pub(super) enum Effect {
     None,
     Queued,
-    /// The customer has now been charged this many times.
+    /// The request caused a charge. The number is the customer's total number of charges.
     Charged(u64),
     Recognized,
     /// A crash lost the request or its charge.
@@ -34,7 +34,7 @@ pub(super) enum Effect {
 }
 
 impl Attempt<'_> {
-    /// Why the shop got no response in time, once that is certain.
+    /// The reason that the shop got no response in time; `None` until the reason is certain.
     pub(super) fn cause(&self) -> Option<&'static str> {
         let timeout = self.closed.filter(|(_, is_paid)| !is_paid).map(|(step, _)| step);
         let is_late =
@@ -116,7 +116,8 @@ fn begin(request: Transit<'_, Message>, number: usize) -> Option<Attempt<'_>> {
     })
 }
 
-/// A power failure can erase a charge that wasn’t synced. The ledger then lacks it, or a later charge has taken its place.
+/// Marks the unsynced charges that a power failure erased. Such a charge is missing from the ledger, or a later charge
+/// has taken its place.
 fn mark_lost_charges(moment: &View<'_>, attempts: &mut [Attempt<'_>]) {
     let recorded = |buyer: Buyer| {
         paid(moment.world).find(|(other, _)| *other == buyer).map_or(0, |(_, count)| count as u64)

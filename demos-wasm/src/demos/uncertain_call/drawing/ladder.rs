@@ -1,4 +1,5 @@
-//! The drawing for a few customers: a row for each request, from what the shop sees to the coin that lands in Payment’s ledger.
+//! The drawing for a few customers: one row per request, from the shop's view of the request to the charge, shown as a
+//! coin in Payment's ledger.
 
 use super::attempts::{self, Attempt, Effect};
 use super::{LAMP, View, color, is_awaited, results, violation_summary};
@@ -52,7 +53,7 @@ pub(super) fn draw(drawing: &mut Drawing, rules: Rules, moment: &View<'_>) {
     for (index, attempt) in (0..).zip(shown) {
         row(drawing, moment, &rows, attempt, shop.y + height * index + height / 2);
     }
-    // Copies and the messages of earlier rows have no row of their own.
+    // Draw duplicates and the messages of earlier attempts separately, because they have no row.
     for transit in
         moment.messages().filter(|transit| transit.to != BUYER && matches!(transit.fate, Fate::InFlight(_)))
     {
@@ -186,7 +187,7 @@ fn row(drawing: &mut Drawing, moment: &View<'_>, rows: &Rows, attempt: &Attempt<
     drawing.describe(format!("{name}{key}: {status}{cause}, {effect}"));
 }
 
-/// Draws what a request did to the ledger, and returns that in words.
+/// Draws a request's effect on the ledger, and returns a description of that effect.
 fn entry(
     drawing: &mut Drawing,
     moment: &View<'_>,
@@ -241,7 +242,8 @@ fn entry(
     words
 }
 
-/// The idempotency key of a processed request, struck out once Payment no longer remembers that use of it.
+/// The token for a processed request's idempotency key. It is struck out once Payment no longer remembers that use of
+/// the key.
 fn stored_key(moment: &View<'_>, attempt: &Attempt<'_>) -> Token {
     let is_remembered = matches!(&moment.world.node(PAYMENT).process, Node::Payment(payment)
         if payment.keys(moment.log.clock(PAYMENT)).any(|stored| stored == (attempt.key, false)));
@@ -256,7 +258,7 @@ fn stored_key(moment: &View<'_>, attempt: &Attempt<'_>) -> Token {
     Token::column([Token::icon(Icon::KEY).scaled(130), name, Token::text(state)]).gap(0).color(tone)
 }
 
-/// The sum under the ledger, and the harm that it proves.
+/// Draws the total under the ledger, and any violation that the total reveals.
 fn total(drawing: &mut Drawing, moment: &View<'_>, rows: &Rows) {
     let sum: usize = paid(moment.world).map(|(_, charges)| charges * PRICE).sum();
     let violation_summary = violation_summary(moment);

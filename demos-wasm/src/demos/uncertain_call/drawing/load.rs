@@ -1,4 +1,5 @@
-//! The drawing for many customers: Payment’s backlog, above a chart of the requests that the shop sends against Payment’s capacity.
+//! The drawing for many customers: Payment's backlog, above a chart that compares the shop's request rate with
+//! Payment's capacity.
 
 use super::{CONFIRMED, FAILED, ORDERED, RETRIED, View, is_awaited, results, violation_summary};
 use crate::demos::uncertain_call::node::{BUYER, Message, NEXT_BUYER, PAYMENT, PROCESSING_TIME, SHOP};
@@ -11,7 +12,7 @@ use crate::scene::drawing::{
 /// The time that one column of the chart covers, in milliseconds.
 const COLUMN: u64 = 3 * NEXT_BUYER;
 const COLUMNS: u64 = 18;
-/// The most requests that a column has room for.
+/// The maximum number of requests that fit in a column.
 const STACK_MAX: usize = 11;
 
 pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>) {
@@ -43,7 +44,8 @@ pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>) {
     }
 }
 
-/// Payment with a dot for each request that it has yet to receive or process. Those that the shop has given up on are hollow and red.
+/// Draws Payment with a dot for each request that it has yet to receive or process. Requests that the shop has given up
+/// on are hollow and red.
 fn backlog(drawing: &mut Drawing, moment: &View<'_>) {
     let inside = drawing.actor(
         Actor::new(PAYMENT, Silhouette::Server, drawing.pick((674, 84), (258, 90)))

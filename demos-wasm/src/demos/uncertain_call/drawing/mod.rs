@@ -1,4 +1,4 @@
-//! The drawing. With a few customers it follows each request, and with many it shows the load on Payment.
+//! The drawing, which traces each request if there are few customers, and shows the load on Payment if there are many.
 
 mod attempts;
 mod ladder;
@@ -16,7 +16,7 @@ type View<'a> = Moment<'a, UncertainCall>;
 
 const LAMP: Icon = Icon::filled("lamp", "M7.5 1h9L21 13H3zM11 13h2v7h4.5v3h-11v-3H11z");
 
-// The numbers of every fact begin with its customer and its message.
+// The first two numbers of every fact are the customer and the message's ID.
 
 /// The shop sent the first request for an order.
 const ORDERED: &str = "ordered";
@@ -28,7 +28,8 @@ const CONFIRMED: &str = "confirmed";
 const FAILED: &str = "failed";
 /// A request entered Payment’s queue.
 const QUEUED: &str = "queued";
-/// Payment processed a request and responded. The third number counts the customer’s charges, or is 0 if it knew the key.
+/// Payment processed a request and responded. The third number is the customer's number of charges, or 0 if Payment
+/// recognized the idempotency key.
 const PROCESSED: &str = "processed";
 /// Payment crashed and lost its queue.
 const CRASHED: &str = "crashed";

@@ -190,7 +190,7 @@ fn every_embedded_guided_run_completes_its_narration_with_three_hundred_seeds() 
             assert_eq!(broken(&run), law, "{}, seed {seed}", scenario.id);
             let notes = run.records().iter().filter(|record| record.note.is_some()).count();
             assert!(notes >= 3, "{}: {notes}", scenario.id);
-            // These two open with a cart that is already filled.
+            // These two scenarios start with items already in the cart.
             let has_prologue = ["resurrection", "reconciliation"].contains(&scenario.id);
             assert_eq!(run.opening() > run.roster().len(), has_prologue, "{}", scenario.id);
         }

@@ -44,7 +44,7 @@ pub(super) fn simplify_tags(kind: Kind, line: &str, stand_ins: &mut StandIns) ->
     kept + rest
 }
 
-/// The name of the element, if `inner`, the text between a pair of angle brackets in `label`, is an HTML tag.
+/// The element name, if `inner` is an HTML tag. `inner` is the text between a pair of angle brackets in `label`.
 fn element<'a>(inner: &'a str, label: &str) -> Option<&'a str> {
     let inner = inner.trim_end().trim_matches('/');
     let (name, attributes) = inner.split_once(char::is_whitespace).unwrap_or((inner, ""));

@@ -3,7 +3,7 @@
 use super::super::Kind;
 use super::Leniency;
 
-/// CSS properties that also stand for their longhands, such as `stroke-width`.
+/// CSS properties. Each entry also covers its longhands: `stroke` covers `stroke-width`.
 const PROPERTIES: &str = "animation background border color cursor display fill filter font height margin opacity \
      outline padding rx ry stroke transform visibility width";
 
@@ -66,7 +66,7 @@ fn chart_actions(kind: Kind, lines: &[&str]) -> Vec<Action> {
         })
         .flat_map(|(names, _)| names.split(',').map(str::trim))
         .collect();
-    // In these kinds, `class a x` is also a valid label. It is styling only if the diagram defines `x`.
+    // In these diagram types, `class a x` is also a valid label. It is styling only if the diagram defines `x`.
     let has_bare_labels = matches!(kind, Kind::Mindmap | Kind::Timeline);
     let is_styling = |line: &str| {
         let (keyword, rest) = first_word(line);
