@@ -78,9 +78,8 @@ pub(crate) fn render(
     assets::add_not_found_sheet(&config.brand_assets.styles, &mut assets, &mut output);
     add_words(site, theme, &mut output, &mut assets);
     assets.insert("search/index.js".to_owned(), search::INDEX.to_owned());
-    for (name, bytes) in bundle.into_iter().flat_map(|bundle| &bundle.files) {
-        output.files.insert(format!("assets/{name}"), bytes.clone().into());
-    }
+    let modules = bundle.into_iter().flat_map(|bundle| &bundle.files);
+    output.files.extend(modules.map(|(name, bytes)| (format!("assets/{name}"), bytes.clone().into())));
     let taken = add_files(site, &mut output);
     let languages = site.pages.iter().map(|page| site.language(page)).chain([config.language.as_str()]);
     let is_wanted = |name: &str| name != SINGLE_PAGE_TEMPLATE || config.one_page;

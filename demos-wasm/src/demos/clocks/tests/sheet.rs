@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::super::import::EXPRESSION;
 use super::super::sheet::Clocks;
 use super::super::words;
-use crate::demos::text_snapshots::{Folds, Said, below};
+use crate::demos::text_snapshots::{Folds, TextSnapshot, below};
 use crate::editor::DemoEntry;
 use crate::figure::Settings;
 use crate::player::{PageRequest, Widget, open};
@@ -684,7 +684,7 @@ fn what_it_says_and_shows_was_reviewed() {
         ("let-go", 0),
     ];
     let answers = ["before", "after", "concurrent", "yes", "no"];
-    let mut said = Said::new(Folds { words: LETTERS, verbatim: &[] });
+    let mut said = TextSnapshot::new(Folds { words: LETTERS, verbatim: &[] });
     for scenario in DemoEntry::Editor(&Clocks).scenarios() {
         for seed in 0..6 {
             let mut generator = Rng::new(seed);
