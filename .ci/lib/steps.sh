@@ -63,7 +63,7 @@ step_clippy() {
   # `--all-targets` leaves out the targets with `test = false`.
   clippy --workspace --test '*'
   clippy --package demos-engine --package demos-wasm --package demos-exercise --lib --target "$wasm_target"
-  clippy --package demos-interpreter --lib --target "$wasm_target"
+  RUSTFLAGS='--cfg=getrandom_backend="unsupported"' clippy --package demos-interpreter --lib --target "$wasm_target"
   families=$(sed -nE 's/^([a-z_]+) = \["(runs|sheets)"\]$/\1/p' demos-wasm/page/Cargo.toml)
   [[ -n $families ]] || { echo 'found no family of demos in demos-wasm/page/Cargo.toml'; return 1; }
   for family in $families; do
