@@ -5,14 +5,13 @@ use super::ballots::History;
 use super::node::{Ballot, Message, Value, name};
 use crate::figure::Moment;
 use crate::order::in_order;
+use crate::scene::Scene;
 use crate::scene::drawing::{
     Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
 };
-use crate::scene::{Align, Scene};
 use crate::sim::NodeId;
 
 const PERSON: Icon = Icon::filled("customer", "M12 1a5.2 5.2 0 1 0 .01 0zM1.5 23a10.5 10 0 0 1 21 0z");
-const LAMP: Icon = Icon::filled("lamp", "M7.5 1h9L21 12h-7.7v8H18v3H6v-3h4.7v-8H3z");
 const DOWN: Icon = Icon::stroked("becomes", "M12 3v17M6 14l6 6 6-6");
 
 /// A ballot on one side of the acceptors.
@@ -24,7 +23,7 @@ struct Wing<'a> {
     is_latest: bool,
 }
 
-/// The two phases have separate tracks between a ballot and an acceptor.
+/// The two phases of a ballot.
 #[derive(Clone, Copy)]
 enum Phase {
     Promise,
@@ -79,10 +78,6 @@ fn chip(value: Value) -> Token {
     Token::chip(name(value)).color(color(value))
 }
 
-fn customer(value: Value) -> Token {
-    Token::row([Token::icon(PERSON).scaled(150), Token::icon(LAMP)]).color(color(value))
-}
-
 impl<'a> Picture<'a> {
     /// Shows the latest ballot, and the one that best explains its value. Ann's proposals are on the left.
     fn choose_wings(&mut self, recent: &'a [History<'a>]) {
@@ -128,36 +123,34 @@ impl<'a> Picture<'a> {
 
     fn body(&self, id: NodeId) -> Rect {
         let count = self.servers.last().map_or(1, |last| i64::from(last.0) + 1);
-        let pitch = self.drawing.pick(372, if self.is_dense { 357 } else { 351 }) / count;
+        let pitch =
+            self.drawing.pick(if self.is_dense { 330 } else { 342 }, if self.is_dense { 357 } else { 336 })
+                / count;
         let along = pitch * (2 * i64::from(id.0) + 1 - count) / 2;
         let (width, height) = if self.is_dense {
             self.drawing.pick((210, 34), (44, 88))
         } else {
-            self.drawing.pick((200, 100), (102, 104))
+            self.drawing.pick((164, 82), (90, 100))
         };
         Rect::around(self.drawing.pick((440, 210 + along), (180 + along, 220)).into(), width, height)
     }
 
     fn card(&self, side: i64) -> Rect {
         let (center, (width, height)) =
-            self.drawing.pick(((440 + side * 364, 210), (144, 250)), ((180, 220 + side * 189), (352, 58)));
+            self.drawing.pick(((440 + side * 346, 210), (116, 64)), ((180, 220 + side * 184), (328, 52)));
         Rect::around(center.into(), width, height)
     }
 
-    /// The track of one phase, from a ballot to an acceptor.
-    fn track(&self, side: i64, id: NodeId, phase: Phase) -> (Point, Point) {
+    /// The track from a ballot to an acceptor.
+    fn track(&self, side: i64, id: NodeId) -> (Point, Point) {
         let (card, body) = (self.card(side), self.body(id));
-        let lane = if self.is_dense { 6 } else { self.drawing.pick(20, 23) };
-        let lane = if matches!(phase, Phase::Promise) { -lane } else { lane };
         let Point { x, y } = body.center();
         let wide = (
-            (card.center().x - side * (card.width / 2 + 5), 210 + (y - 210) * 3 / 5 + lane),
-            (x + side * (body.width / 2 + 5), y + lane),
+            (card.center().x - side * (card.width / 2 + 8), 210 + (y - 210) / 5),
+            (x + side * (body.width / 2 + 6), y),
         );
-        let narrow = (
-            (x + lane, card.center().y - side * (card.height / 2 + 3)),
-            (x + lane, y + side * (body.height / 2 + 4)),
-        );
+        let narrow =
+            ((x, card.center().y - side * (card.height / 2 + 4)), (x, y + side * (body.height / 2 + 4)));
         let (from, to) = self.drawing.pick(wide, narrow);
         (from.into(), to.into())
     }
@@ -165,13 +158,13 @@ impl<'a> Picture<'a> {
     /// An acceptor's promise: the lowest ballot that it still lets through.
     fn shield(&self, promised: Ballot) -> Token {
         if promised == Ballot::NONE {
-            let scale = if self.is_dense { 100 } else { 170 };
+            let scale = if self.is_dense { 100 } else { 150 };
             return Token::icon(Icon::SHIELD).scaled(scale).style(Style::Dashed).color(Color::Gray);
         }
         let wing = self.wings.iter().find(|wing| wing.history.ballot == promised);
         let text = format!("≥{}", self.number(promised));
         let shield = match text.chars().count() {
-            ..3 if !self.is_dense => Token::emblem(Icon::SHIELD, text).scaled(105),
+            ..3 if !self.is_dense => Token::emblem(Icon::SHIELD, text).scaled(95),
             ..5 => Token::chip(text).style(Style::Outline),
             _ => Token::text(text).bold(),
         };
@@ -184,10 +177,10 @@ impl<'a> Picture<'a> {
         let (shield, accepted) =
             (self.shield(node.disk.promised), node.disk.accepted.map(|(_, value)| value));
         let empty = Token::chip("").style(Style::Dashed).color(Color::Gray);
-        let mut vote = accepted.map_or(empty, chip);
-        if accepted.is_some() && node.chosen == accepted {
-            vote = vote.with_badge(Icon::CHECK, Color::Green);
-        }
+        let is_context = !is_in_both && self.servers.iter().any(|id| self.is_in_both(*id));
+        let style = if is_context { Style::Outline } else { Style::Solid };
+        let (shield, vote) =
+            (shield.faded(is_context), accepted.map_or(empty, |value| chip(value).style(style)));
         if self.is_dense {
             let actor = Actor::new(id, Silhouette::Heading, self.drawing.pick((x - 60, y), (x, y - 30)));
             let small = actor.clone().size((32, 26)).short_name(id.number().to_string()).caption(Side::Above);
@@ -200,13 +193,9 @@ impl<'a> Picture<'a> {
         let actor = Actor::new(id, Silhouette::Server, (x, y)).size((body.width, body.height)).caption(side);
         let title = self.drawing.pick(format!("{id}: in both"), format!("{}: in both", id.number()));
         self.drawing.actor(if is_in_both { actor.short_name(title).filled(true) } else { actor });
-        let vote = vote.scaled(125).min_size(self.drawing.pick(68, 52), 0);
-        self.drawing.hold(id, shield, self.drawing.pick((x - 48, y + 4), (x, y - 4)));
-        self.drawing.hold(id, vote, self.drawing.pick((x + 46, y + 4), (x, y + 33)));
-        if self.drawing.pick(true, false) {
-            self.drawing.put(Token::note("promise"), (x - 48, y + 36));
-            self.drawing.put(Token::note("accepted"), (x + 46, y + 36));
-        }
+        let vote = vote.scaled(110).min_size(self.drawing.pick(60, 48), 0);
+        self.drawing.hold(id, shield, self.drawing.pick((x - 42, y + 14), (x, y - 3)));
+        self.drawing.hold(id, vote, self.drawing.pick((x + 32, y + 14), (x, y + 31)));
     }
 
     /// The links between servers appear only when they have a fault.
@@ -228,99 +217,96 @@ impl<'a> Picture<'a> {
     fn idle_customer(&mut self, side: i64, value: Value) {
         let card = self.card(side);
         self.drawing.region(card, color(value), Style::Dashed);
-        let parts = [
-            customer(value).scaled(self.drawing.pick(170, 130)),
-            chip(value).style(Style::Outline).scaled(150),
-            Token::note("no proposal"),
-        ];
-        let content = self.drawing.pick(Token::column(parts.clone()), Token::row(parts));
-        self.drawing.put(content.gap(14), card.center());
-        for id in self.servers.clone() {
-            let (from, to) = self.track(side, id, Phase::Promise);
-            let (dx, dy) = if self.is_dense { (0, 0) } else { self.drawing.pick((0, 20), (23, 0)) };
-            self.drawing.line(Line::new(from.offset(dx, dy), to.offset(dx, dy)).faint());
-        }
+        let parts = [Token::icon(PERSON), Token::text(name(value)).bold()];
+        self.drawing.put(Token::row(parts).gap(8).color(color(value)).scaled(120), card.center());
     }
 
     /// A ballot's number, its proposer, and its value.
     fn ballot(&mut self, wing: Wing<'_>) {
         let (card, History { ballot, wanted, .. }) = (self.card(wing.side), wing.history);
-        self.drawing.region(card, color(*wanted), Style::Outline);
+        self.drawing.region(card, color(*wanted), Style::Soft);
         let number = self.number(*ballot);
         let noun = if number.contains('.') { "ballot" } else { "round" };
         let title = Token::text(format!("{noun} {number}")).bold().color(color(*wanted));
-        let title = title.scaled(if number.len() > 3 { 115 } else { 150 });
+        let title = title.scaled(if number.len() > 3 { 100 } else { 125 });
         let heading = Token::column([title, Token::note(format!("by {}", ballot.proposer))]).gap(0);
-        self.drawing.put(heading, self.drawing.pick((card.center().x, card.y + 38), (66, card.center().y)));
+        self.drawing.put(heading, self.drawing.pick(card.center(), (70, card.center().y).into()));
         let parts = match wing.history.proposed().filter(|value| value != wanted) {
             Some(adopted) => {
                 let (down, right) = (Token::icon(DOWN), Token::icon(Icon::ARROW));
                 let verb = Token::text("adopts").bold();
                 let step = self.drawing.pick(Token::row([down, verb.clone()]), Token::column([verb, right]));
-                let wish = chip(*wanted).style(Style::Outline).scaled(130).struck();
-                vec![wish, step.gap(0), chip(adopted).scaled(170).highlighted(wing.is_latest)]
+                let wish = chip(*wanted).style(Style::Outline).scaled(110).struck();
+                vec![wish, step.gap(0), chip(adopted).scaled(150).highlighted(wing.is_latest)]
             }
-            None => vec![customer(*wanted).scaled(self.drawing.pick(170, 130)), chip(*wanted).scaled(170)],
+            None if wing.is_latest => vec![chip(*wanted).scaled(130)],
+            None => vec![chip(*wanted).style(Style::Outline).scaled(110)],
         };
-        let value = self.drawing.pick(Token::column(parts.clone()), Token::row(parts)).gap(12);
-        self.drawing.put(value, self.drawing.pick(card.center().offset(0, 30), card.center().offset(62, 0)));
+        let value = self.drawing.pick(Token::column(parts.clone()), Token::row(parts)).gap(9);
+        let above = (card.center().x, card.y - 12 - self.drawing.size_of(&value).1 / 2);
+        self.drawing.put(value, self.drawing.pick(above.into(), card.center().offset(62, 0)));
     }
 
     /// Outlines a ballot's majority. It reaches toward the ballot, so that both outlines show where they overlap.
     fn outline(&mut self, wing: Wing<'_>) {
         let Some((phase, members)) = self.majority(wing) else { return };
-        let tint = color(wing.history.wanted);
-        let padding = if self.is_dense { 3 } else { self.drawing.pick(9, 5) };
+        let tint = if matches!(phase, Phase::Accept) { Color::Green } else { color(wing.history.wanted) };
+        // Only one of two majorities has a border, so that their edges don't tangle.
+        let style = if wing.is_latest && self.wings.len() > 1 { Style::Soft } else { Style::Outline };
+        let padding = if self.is_dense { 3 } else { self.drawing.pick(14, 8) };
         let mut groups: Vec<Rect> = Vec::new();
         for (index, &id) in members.iter().enumerate() {
             let body = self.body(id).grown(padding);
-            let (dx, dy) = self.drawing.pick((20 * wing.side, 0), (0, 8 * wing.side));
+            let (dx, dy) = self.drawing.pick((26 * wing.side, 0), (0, 14 * wing.side));
             let rect = body.union(Rect::new(body.x + dx, body.y + dy, body.width, body.height));
             match groups.last_mut() {
                 Some(group) if members[index - 1].0 + 1 == id.0 => *group = group.union(rect),
                 _ => groups.push(rect),
             }
         }
-        groups.into_iter().for_each(|group| self.drawing.region(group, tint, Style::Outline));
+        // A single wash would disappear under the other majority.
+        let coats = if style == Style::Soft { 2 } else { 1 };
+        groups.repeat(coats).into_iter().for_each(|group| self.drawing.region(group, tint, style));
         if self.drawing.pick(true, false) {
             let verb = if matches!(phase, Phase::Accept) { "chosen" } else { "promised" };
-            let label = Token::chip(format!("{verb} by {} of {}", members.len(), self.servers.len()));
-            let align = if wing.side < 0 { Align::End } else { Align::Start };
-            let y = if members.contains(&NodeId(0)) { 15 } else { 405 };
-            self.drawing.put(label.color(tint).align(align), (440 + 6 * wing.side, y));
+            let label = Token::text(format!("{verb} by {} of {}", members.len(), self.servers.len()));
+            // The left majority is labeled at the end that it reaches, and the right one at the other end.
+            let left = self.wings.iter().find(|wing| wing.side < 0).and_then(|wing| self.majority(*wing));
+            let is_left_above =
+                left.map_or(!members.contains(&NodeId(0)), |(_, all)| all.contains(&NodeId(0)));
+            let y = if is_left_above == (wing.side < 0) { 26 } else { 394 };
+            self.drawing.put(label.bold().color(tint), (440 + 13 * wing.side, y));
         }
     }
 
-    /// What has come of a ballot at one acceptor.
+    /// The one message that explains what has come of a ballot at an acceptor.
     fn exchange(&mut self, wing: Wing<'_>, id: NodeId) {
-        let history = wing.history;
-        let (card, acceptor) = self.track(wing.side, id, Phase::Promise);
+        let (history, (card, acceptor)) = (wing.history, self.track(wing.side, id));
         let reported = history.reported(id).filter(|_| history.is_counted(id) && wing.is_latest);
-        let is_blocked = |id: &NodeId| history.has_rejected_value(*id) || history.has_rejected_prepare(*id);
-        // A blocked request needs the room of the promises, which no longer matter.
-        let has_room = !self.servers.iter().any(is_blocked);
         let (own, middle) = (color(history.wanted), acceptor.towards(card, 540));
-        if let Some(value) = reported.filter(|_| has_room) {
+        let is_adopting = history.proposed().is_some_and(|value| value != history.wanted);
+        let is_promise_shown =
+            wing.is_latest && history.is_counted(id) && (history.proposed().is_none() || is_adopting);
+        if history.accepted(id).is_none()
+            && (history.has_rejected_value(id) || history.has_rejected_prepare(id))
+        {
+            self.blocked(wing, id);
+        } else if let Some(value) = reported {
             let line = Line::new(acceptor, card).color(color(value)).arrow();
             self.drawing.line(if history.proposed() == Some(value) { line.thick() } else { line });
             self.label_track(chip(value), "reports", middle);
-        } else if has_room && history.is_counted(id) && history.proposed().is_none() {
+        } else if let Some(value) = history.accepted(id).filter(|_| !is_promise_shown) {
+            let is_past = !wing.is_latest || is_adopting;
+            self.drawing
+                .line(Line::new(card, acceptor).color(if is_past { Color::Gray } else { own }).arrow());
+            // One label stands for all accept requests.
+            if self.servers.iter().find(|id| history.accepted(**id).is_some()) == Some(&id) && !is_adopting {
+                let token = chip(value).style(if is_past { Style::Outline } else { Style::Solid });
+                self.label_track(token, "accept", middle);
+            }
+        } else if is_promise_shown {
             self.drawing.line(Line::new(acceptor, card).color(own).arrow());
             self.label_track(Token::icon(Icon::SHIELD).color(own), "promises", middle);
-        }
-        let (from, to) = self.track(wing.side, id, Phase::Accept);
-        if let Some(value) = history.accepted(id) {
-            let line = Line::new(from, to).color(own).arrow();
-            let has_report = wing.is_latest && self.servers.iter().any(|id| history.reported(*id).is_some());
-            self.drawing.line(if has_report { line } else { line.thick() });
-            // Next to the reports, one label stands for all accept requests.
-            let is_labeled = !has_report || self.servers.last() == Some(&id);
-            if is_labeled && (has_room || !self.servers[..id.index()].iter().any(is_blocked)) {
-                let is_crowded = has_report && reported.is_some();
-                self.label_track(chip(value), if is_crowded { "" } else { "accept" }, from.towards(to, 420));
-            }
-        } else if is_blocked(&id) {
-            self.blocked(wing, id);
         }
     }
 
@@ -329,31 +315,28 @@ impl<'a> Picture<'a> {
         if self.is_dense {
             return;
         }
-        let area = self.drawing.put(token.scaled(self.drawing.pick(110, 100)), at);
-        if !word.is_empty() && self.drawing.pick(true, false) {
-            self.drawing.put(Token::text(word).bold(), at.offset(0, -area.height / 2 - 12));
+        let area = self.drawing.put(token, at);
+        if self.drawing.pick(true, false) {
+            let dy = (area.height / 2 + 20) * if at.y > 215 { 1 } else { -1 };
+            self.drawing.put(Token::note(word), at.offset(0, if at.y == 210 { dy + 8 } else { dy }));
         }
     }
 
     /// A request that ran into an acceptor's promise.
     fn blocked(&mut self, wing: Wing<'_>, id: NodeId) {
-        let (history, (from, to)) = (wing.history, self.track(wing.side, id, Phase::Accept));
+        let (history, (from, to)) = (wing.history, self.track(wing.side, id));
         let promised = self.moment.world.node(id).process.disk.promised;
-        let stop = to.step(from, if self.is_dense { 70 } else { self.drawing.pick(44, 36) });
-        self.drawing.line(Line::new(from, stop).color(color(history.wanted)).dashed());
-        if self.is_dense || promised <= history.ballot {
-            self.drawing.put(Token::badge(Icon::CROSS).color(Color::Red), stop);
-            return;
-        }
-        let area = self.drawing.put(self.shield(promised).with_badge(Icon::CROSS, Color::Red), stop);
-        if let Some(value) = history.proposed().filter(|_| id.0 > 0) {
-            let at = from.towards(to, self.drawing.pick(300, 160));
-            self.label_track(chip(value).style(Style::Dashed), "", at);
-        }
+        let stop = to.step(from, if self.is_dense { 70 } else { self.drawing.pick(38, 30) });
+        // Once a later ballot has a value, the rejection is history.
+        let is_past =
+            !wing.is_latest && self.wings.first().is_some_and(|latest| latest.history.proposed().is_some());
+        let tone = if is_past { Color::Gray } else { Color::Red };
+        self.drawing.line(Line::new(from, stop).color(Color::Gray).dashed());
+        self.drawing.put(Token::badge(Icon::CROSS).color(tone), stop);
         let comparison = format!("{} < {}: blocked", self.number(history.ballot), self.number(promised));
-        if self.drawing.pick(comparison.len() < 20, false) {
-            let label = Token::text(comparison).bold().color(Color::Red);
-            self.drawing.put(label, (stop.x + 40 * wing.side, area.bottom() + 13));
+        if !self.is_dense && promised > history.ballot && self.drawing.pick(comparison.len() < 20, false) {
+            let at = stop.offset(62 * wing.side, if id.0 == 0 { -22 } else { 22 });
+            self.drawing.put(Token::note(comparison).color(tone), at);
         }
     }
 
@@ -374,7 +357,10 @@ impl<'a> Picture<'a> {
         };
         let history = wing.history;
         let is_late = matches!(phase, Phase::Promise) && history.proposed().is_some();
-        if is_late || transit.fate == Fate::Lost && !wing.is_latest {
+        // Requests that have only just left would cover the report that caused them.
+        let is_adopting = history.proposed().is_some_and(|value| value != history.wanted);
+        let is_early = is_adopting && transit.fate == Fate::InFlight(0);
+        if is_late || is_early || transit.fate == Fate::Lost && !wing.is_latest {
             return;
         }
         let shield = Token::icon(Icon::SHIELD).color(color(history.wanted));
@@ -388,8 +374,7 @@ impl<'a> Picture<'a> {
             Message::Refused { .. } | Message::Chosen(_) => return,
         };
         let is_request = transit.from == ballot.proposer;
-        let (card, acceptor) =
-            self.track(wing.side, if is_request { transit.to } else { transit.from }, phase);
+        let (card, acceptor) = self.track(wing.side, if is_request { transit.to } else { transit.from });
         let (from, to) = if is_request { (card, acceptor) } else { (acceptor, card) };
         self.drawing.message_between(transit, Some(payload), from, to);
     }
@@ -405,7 +390,7 @@ impl<'a> Picture<'a> {
             [] => return,
         };
         if self.drawing.pick(true, false) {
-            self.drawing.headline(Token::text(words).color(tone), (self.card(wing.side).center().x, 362));
+            self.drawing.headline(Token::text(words).color(tone), (self.card(wing.side).center().x, 290));
         } else {
             let card = self.card(wing.side);
             let icon = if tone == Color::Green { Icon::CHECK } else { Icon::CROSS };
