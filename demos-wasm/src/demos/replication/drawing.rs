@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::facts::{self, ACKNOWLEDGED, OVERWRITTEN, PROMOTED, READ_RETURNED, READ_SENT, STORED};
 use super::node::{Message, Order, Way, told};
-use super::{ANN, BEN, Replication, history, holders, leaders, products};
+use super::{ANN, BEN, Replication, holders, leaders, products};
 use crate::figure::Moment;
 use crate::scene::drawing::{
     Actor, Color, Drawing, Fate, Icon, Line, Point, Side, Silhouette, Style, Token, Transit, Wire,
@@ -46,15 +46,9 @@ pub(super) fn draw(way: Way, moment: &Moment<'_, Replication>) -> Scene {
     view.steps_to_loss(&mut drawing);
     view.copy_timer(&mut drawing);
     view.messages(&mut drawing);
-    drawing.put(Token::note(mode(way)), drawing.pick((76, 14), (180, 428)));
-    if drawing.pick(true, false) {
-        history::draw(&mut drawing, moment, &view.lost);
-    }
+    drawing.put(Token::note(mode(way)), drawing.pick((410, 384), (180, 428)));
     if let Some((words, color)) = view.outcome() {
-        drawing.headline(
-            Token::text(words).color(color).scaled(drawing.pick(130, 100)),
-            drawing.pick((376, 248), (180, 102)),
-        );
+        drawing.headline(Token::text(words).color(color), drawing.pick((410, 64), (196, 102)));
     }
     drawing.into()
 }
@@ -71,24 +65,24 @@ fn mode(way: Way) -> &'static str {
 
 fn position(drawing: &Drawing, node: NodeId) -> Point {
     let (wide, narrow) = match node {
-        BEN => ((112, 94), (30, 56)),
-        ANN => ((112, 222), (330, 56)),
-        NodeId(0) => ((376, 104), (180, 184)),
-        NodeId(1) => ((772, 104), (73, 366)),
-        _ => ((772, 328), (287, 366)),
+        BEN => ((126, 130), (30, 56)),
+        ANN => ((126, 300), (330, 56)),
+        NodeId(0) => ((410, 210), (180, 184)),
+        NodeId(1) => ((756, 112), (73, 366)),
+        _ => ((756, 308), (287, 366)),
     };
     drawing.pick(wide, narrow).into()
 }
 
 /// An order as a replica or a client holds it.
 fn card(drawing: &Drawing, order: Order) -> Token {
-    let picture = Token::icon(products::icon(order.number)).scaled(drawing.pick(150, 115));
+    let picture = Token::icon(products::icon(order.number)).scaled(drawing.pick(125, 115));
     let face = Token::column([picture, Token::text(format!("#{}", order.number)).bold()]).gap(0);
     face.framed().color(drawing.color_of(order.by)).key(products::label(order.number))
 }
 
 /// An order on a wire.
-pub(super) fn parcel(order: Order) -> Token {
+fn parcel(order: Order) -> Token {
     let color = if order.by == ANN { Color::Gold } else { Color::Blue };
     Token::icon(products::icon(order.number)).framed().color(color).key(products::label(order.number))
 }
@@ -159,26 +153,25 @@ impl<'a> View<'a, '_> {
 
     fn replica(&self, drawing: &mut Drawing, id: NodeId) {
         let is_leader = self.way != Way::Leaderless && self.leaders.contains(&id);
-        let side = if id.0 < drawing.pick(2, 1) { Side::Above } else { Side::Below };
+        let side = if id.0 == drawing.pick(1, 0) { Side::Above } else { Side::Below };
         let role = self.role(id);
         let mut actor = Actor::new(id, Silhouette::Store, position(drawing, id))
-            .size(drawing.pick((208, if id == NodeId(2) { 132 } else { 148 }), (128, 92)))
+            .size(drawing.pick((176, 120), (128, 92)))
             .caption(side)
+            .faded(self.missing.is_some() && role == "follower")
             .status(if matches!(role, "follower" | "peer") {
                 Token::note(role)
             } else {
                 Token::text(role).bold()
             });
         if is_leader {
-            actor = actor.color(Color::Teal).filled(true);
+            actor = actor.color(Color::Teal);
         }
         if is_leader || role == "stale leader" {
             actor = actor.icon(Icon::CROWN);
-        } else if role == "crashed, restarted" {
-            actor = actor.icon(history::CRASH);
         }
         let inside = drawing.actor(actor);
-        let pitch = drawing.pick(if self.slots.len() < SLOTS { 86 } else { 62 }, 41);
+        let pitch = drawing.pick(if self.slots.len() < SLOTS { 68 } else { 53 }, 41);
         let left = (1 - i64::try_from(self.slots.len()).unwrap_or(0)) * pitch / 2;
         for (index, &order) in (0..).zip(&self.slots) {
             drawing.hold(id, self.slot(drawing, id, order), inside.center().offset(left + index * pitch, -1));
@@ -186,7 +179,7 @@ impl<'a> View<'a, '_> {
         let hidden = self.log(id).iter().filter(|order| !self.slots.contains(order)).count();
         if hidden > 0 {
             let (dx, dy) = drawing.pick(
-                if id == NodeId(2) { (-128, 44) } else { (70, 88) },
+                (if id == NodeId(0) { 108 } else { -108 }, 52),
                 (if id == NodeId(2) { -80 } else { 80 }, 30),
             );
             drawing.hold(id, Token::note(format!("+{hidden}")), position(drawing, id).offset(dx, dy));
@@ -196,63 +189,57 @@ impl<'a> View<'a, '_> {
 
     /// An order in a replica, or the gap where it belongs.
     fn slot(&self, drawing: &Drawing, id: NodeId, order: Order) -> Token {
-        let card =
-            card(drawing, order).scaled(if self.slots.len() < SLOTS { drawing.pick(118, 100) } else { 100 });
+        let (card, is_missing) = (card(drawing, order), self.missing == Some(order));
         if self.log(id).contains(&order) {
-            return card;
+            return if self.missing.is_some() && !is_missing { card.color(Color::Gray) } else { card };
         }
         let mut overwritten = self.moment.log.facts_of(OVERWRITTEN);
         if overwritten.any(|fact| fact.node == id && facts::orders(fact).contains(&order.number.into())) {
-            return card.color(Color::Red).struck().highlighted(true).with_badge(Icon::CROSS, Color::Red);
+            return card.style(Style::Dashed).struck();
         }
         let (width, height) = drawing.size_of(&card);
-        Token::block(width, height)
-            .style(Style::Dashed)
-            .color(Color::Gray)
-            .key(format!("gap {}", order.number))
+        let is_harmful = is_missing && self.leaders.contains(&id);
+        let gap = if is_harmful {
+            Token::chip(format!("#{}?", order.number)).min_size(width, height).color(Color::Red)
+        } else {
+            Token::block(width, height).color(Color::Gray)
+        };
+        gap.style(Style::Dashed).highlighted(is_harmful).key(format!("gap {}", order.number))
     }
 
     fn client(&self, drawing: &mut Drawing, id: NodeId) {
         let center = position(drawing, id);
         let acknowledged = self.moment.ghost.confirmed.iter().rfind(|order| order.by == id);
-        drawing.actor(Actor::new(id, Silhouette::Person, center).caption(Side::Above));
+        let is_bystander = self.missing.is_some_and(|order| order.by != id) && self.pending(id).is_none();
+        drawing.actor(Actor::new(id, Silhouette::Person, center).caption(Side::Above).faded(is_bystander));
         let (order, state) = match (self.pending(id), acknowledged) {
             (Some((order, _)), _) => (order, "not acknowledged yet"),
             (None, Some(order)) if self.lost.contains(order) => (*order, "acknowledged but lost"),
             (None, Some(order)) => (*order, "acknowledged"),
             (None, None) => return,
         };
-        let (dx, dy) = drawing.pick((-72, 0), (if id == BEN { 68 } else { -68 }, -18));
+        let (dx, dy) = drawing.pick((-66, 0), (if id == BEN { 68 } else { -68 }, -18));
         let (card, at) = (card(drawing, order), center.offset(dx, dy));
         if let Some((_, attempts)) = self.pending(id) {
             let area = drawing.hold(id, card.style(Style::Dashed), at);
             let label = Token::note(if attempts > 1 { "retrying" } else { "waiting" }).bold();
             drawing.hold(id, label, (at.x, area.bottom() + drawing.pick(16, 11)));
-        } else if self.lost.contains(&order) {
-            let area = drawing.hold(id, card.color(Color::Red).with_badge(Icon::CHECK, Color::Green), at);
-            let label = Token::text("lost").bold().color(Color::Red);
-            drawing.hold(id, label, (at.x, area.bottom() + drawing.pick(13, 10)));
-        } else {
-            let area = drawing.hold(id, card.with_badge(Icon::CHECK, Color::Green), at);
-            if !self.lost.is_empty() && self.leaders.iter().any(|leader| self.log(*leader).contains(&order)) {
-                let label = Token::text("kept").bold().color(Color::Green);
-                drawing.hold(id, label, (at.x, area.bottom() + drawing.pick(13, 10)));
-            }
+        } else if self.missing == Some(order) {
+            drawing.hold(id, card, at);
+        } else if !is_bystander {
+            drawing.hold(id, card.with_badge(Icon::CHECK, Color::Green), at);
         }
         drawing.describe(format!("{id}’s order {} is {state}", order.number));
     }
 
     fn wires(&self, drawing: &mut Drawing) {
-        let is_idle = |id| self.way.has_leader() && !self.leaders.contains(&id);
+        let is_idle = |id| self.missing.is_some() || self.way.has_leader() && !self.leaders.contains(&id);
         for (a, b) in [(0, 1), (0, 2), (1, 2)].map(|(a, b)| (NodeId(a), NodeId(b))) {
-            let wire = Wire::new(a, b).quiet(is_idle(a) && is_idle(b));
-            // The top wire is low, which leaves room above it for a copy that was never sent.
-            let is_top = b == NodeId(1) && drawing.pick(true, false);
-            drawing.wire(if is_top { wire.ends((485, 128), (663, 128)) } else { wire });
+            drawing.wire(Wire::new(a, b).quiet(is_idle(a) && is_idle(b)));
         }
         for (client, near, far, bends) in [
-            (BEN, NodeId(1), NodeId(2), drawing.pick((110, 44), (0, 84))),
-            (ANN, NodeId(2), NodeId(1), drawing.pick((0, 60), (0, -84))),
+            (BEN, NodeId(1), NodeId(2), drawing.pick((-30, 130), (0, 84))),
+            (ANN, NodeId(2), NodeId(1), drawing.pick((40, -130), (0, -84))),
         ] {
             drawing.wire(Wire::new(client, NodeId(0)).quiet(is_idle(NodeId(0))));
             drawing.wire(
@@ -263,8 +250,6 @@ impl<'a> View<'a, '_> {
     }
 
     /// Shows how an order went missing: its acknowledgment, the copy that never arrived, and the overwrite.
-    ///
-    /// The steps are numbered in a narrow drawing, which has no time axis.
     fn steps_to_loss(&self, drawing: &mut Drawing) {
         let Some(order) = self.missing else { return };
         let facts = |kind| {
@@ -274,40 +259,27 @@ impl<'a> View<'a, '_> {
                 .filter(move |fact| facts::orders(fact).contains(&order.number.into()))
         };
         let Some(acknowledgment) = facts(ACKNOWLEDGED).find_map(|fact| self.cause(fact)) else { return };
-        let check = Token::badge(Icon::CHECK).scaled(140).message_label("confirmed");
-        drawing.message(&acknowledgment, Some(drawing.pick(check, Token::chip("1. OK")).color(Color::Green)));
+        drawing.message(&acknowledgment, Some(Token::chip("1. OK").color(Color::Green)));
         let overwrite = facts(OVERWRITTEN).filter_map(|fact| self.cause(fact)).next_back();
         if let Some(transit) = &overwrite {
-            drawing.message(
-                transit,
-                Some(Token::chip(drawing.pick("overwrite", "3. overwrite")).color(Color::Teal)),
-            );
+            drawing
+                .message(transit, Some(Token::chip("3. overwrite").color(Color::Teal).style(Style::Outline)));
         }
-        let (from, is_wide) = (position(drawing, acknowledgment.from), drawing.pick(true, false));
-        let has_room = |id: &NodeId| {
-            if position(drawing, *id).y == from.y {
-                is_wide
-            } else {
-                overwrite.as_ref().is_none_or(|transit| transit.from != *id)
-            }
-        };
+        let has_room = |id: &NodeId| overwrite.as_ref().is_none_or(|transit| transit.from != *id);
         let mut lacking =
             self.moment.world.servers().filter(|id| !facts(STORED).any(|fact| fact.node == *id));
         let Some(to) = lacking.find(has_room).map(|id| position(drawing, id)) else { return };
-        let is_level = from.y == to.y;
-        let [start, end] =
-            [280, 510].map(|share| from.towards(to, share).offset(0, if is_level { -28 } else { 0 }));
-        drawing.line(Line::new(start, end.step(start, 20)).color(Color::Gray).dashed());
-        let copy = parcel(order).style(Style::Dashed).with_badge(history::CRASH, Color::Red);
-        let area = drawing.put(copy.key("not copied"), end);
-        if is_level {
-            drawing.put(Token::text("not copied").bold().color(Color::Red), (end.x, area.y - 24));
-        } else {
-            let side = if end.x < drawing.bounds().center().x { -1 } else { 1 };
-            let at = end.offset(side * (area.width / 2 + drawing.pick(44, 38)), -8);
-            drawing
-                .put(Token::text(drawing.pick("not\ncopied", "2. not\ncopied")).bold().color(Color::Red), at);
-        }
+        let from = position(drawing, acknowledgment.from);
+        let [start, stop, end] = [290, 500, 710].map(|share| from.towards(to, share));
+        drawing.line(Line::new(start, stop).color(drawing.color_of(order.by)).dashed());
+        drawing.line(Line::new(stop, end).faint().dashed().arrow());
+        drawing.put(Token::badge(Icon::CROSS).color(Color::Red), stop);
+        let (dx, dy) = drawing.pick(
+            if from.x == to.x { (-76, 0) } else { (-8, if stop.y < 210 { -42 } else { 42 }) },
+            if from.y == to.y { (0, -30) } else { (if stop.x < 180 { -48 } else { 48 }, -10) },
+        );
+        let label = Token::text(drawing.pick("2. not copied", "2. not\ncopied"));
+        drawing.put(label.bold().color(Color::Red), stop.offset(dx, dy));
     }
 
     /// Shows the time until an asynchronous leader sends an order that no follower has yet.
@@ -329,7 +301,7 @@ impl<'a> View<'a, '_> {
         {
             let timer =
                 Token::column([Token::gauge(left, total, "").scaled(130), Token::text("next copy")]).gap(0);
-            drawing.hold(leader, timer, drawing.pick((574, 70), (180, 290)));
+            drawing.hold(leader, timer, drawing.pick((580, 210), (180, 290)));
         }
     }
 

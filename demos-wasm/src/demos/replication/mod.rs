@@ -6,7 +6,6 @@
 
 mod drawing;
 mod facts;
-mod history;
 pub mod node;
 mod products;
 mod scenarios;

@@ -123,15 +123,14 @@ fn the_drawing_shows_which_replicas_have_an_acknowledged_order() {
 }
 
 #[test]
-fn the_time_axis_orders_the_steps_that_lose_an_order() {
+fn the_steps_that_lose_an_order_are_numbered() {
     let settings = crate::shell::parse_settings("scenario=leader-dies");
     let run = crate::shell::pace::guided(find_run("replication").unwrap(), &settings).unwrap();
     let mut html = crate::view::Html::new();
     run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
-    let steps =
-        [">copied<", ">crashes<", ">takes over<", ">erased<"].map(|step| html.as_str().find(step).unwrap());
-    assert!(steps.is_sorted(), "{steps:?}");
-    assert_eq!(html.as_str().matches(">not copied<").count(), 1);
+    for step in [">1. OK<", ">2. not copied<", ">3. overwrite<"] {
+        assert_eq!(html.as_str().matches(step).count(), 1, "{step}");
+    }
     assert!(!html.as_str().contains(">OK<"));
 }
 
