@@ -7,9 +7,9 @@ use crate::demos::lock::lanes::Lanes;
 use crate::figure::Moment;
 use crate::order::in_order;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit,
+    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
 };
-use crate::scene::{Align, EventLog, Fact, OutageKind, Scene};
+use crate::scene::{Align, EventLog, Fact, Scene};
 use crate::sim::{Action, Change, NodeId, TimerId, World};
 use crate::view::geometry::on_ring;
 
@@ -64,7 +64,10 @@ pub(super) fn draw(demo: &LeaderElection, moment: &View<'_>) -> Scene {
         match demo.algorithm {
             Algorithm::Bully => servers[..id.index()].iter().for_each(|&other| drawing.wire((other, id))),
             Algorithm::Ring => drawing.wire((id, NodeId((id.0 + 1) % demo.servers))),
-            Algorithm::Lease => drawing.wire((id, NodeId(demo.servers))),
+            Algorithm::Lease => {
+                let is_holder = leaders.contains(&id) && leader_color(moment, id) == Color::Teal;
+                drawing.wire(Wire::new(id, NodeId(demo.servers)).quiet(!leaders.is_empty() && !is_holder));
+            }
         }
     }
     let rule = match demo.algorithm {
@@ -99,7 +102,7 @@ pub(super) fn draw(demo: &LeaderElection, moment: &View<'_>) -> Scene {
         count => Token::text(format!("{count} leaders")).color(Color::Red),
     };
     let (wide, narrow) =
-        if demo.algorithm == Algorithm::Lease { ((790, 30), (62, 274)) } else { ((705, 36), (310, 18)) };
+        if demo.algorithm == Algorithm::Lease { ((780, 66), (62, 274)) } else { ((705, 36), (310, 18)) };
     drawing.headline(headline, drawing.pick(wide, narrow));
 
     // Only the messages that explain the current roles remain as arrows.
@@ -161,8 +164,8 @@ fn payload(moment: &View<'_>, transit: &Transit<'_, Message>) -> Token {
 fn position(drawing: &Drawing, demo: &LeaderElection, id: NodeId) -> Point {
     if demo.algorithm == Algorithm::Lease {
         let spread = |length: i64| length * i64::from(id.0) / i64::from(demo.servers - 1);
-        let margin = if demo.servers == 3 { 44 } else { 30 };
-        return drawing.pick((400, margin + spread(2 * (136 - margin))), (42 + spread(276), 166)).into();
+        let margin = if demo.servers == 3 { 58 } else { 36 };
+        return drawing.pick((400, margin + spread(2 * (140 - margin))), (48 + spread(264), 166)).into();
     }
     let (center, radius) = match demo.servers {
         3 => drawing.pick(((245, 246), (200, 160)), ((180, 168), (148, 110))),
@@ -175,7 +178,7 @@ fn server(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>, id: N
     let (server, at) = (&moment.world.node(id).process, position(drawing, demo, id));
     let is_lease = demo.algorithm == Algorithm::Lease;
     let (size, side) = if is_lease {
-        (if demo.servers == 3 { drawing.pick(76, 52) } else { 44 }, drawing.pick(Side::Right, Side::Below))
+        (if demo.servers == 3 { drawing.pick(60, 52) } else { 44 }, drawing.pick(Side::Right, Side::Below))
     } else {
         let size = if demo.servers == 3 { drawing.pick(88, 56) } else { drawing.pick(66, 44) };
         (size, if at.y < drawing.pick(200, 130) { Side::Above } else { Side::Below })
@@ -197,19 +200,17 @@ fn server(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>, id: N
 
 /// The data that a lease protects, with an arrow from each server that believes that it may write to it.
 fn shared_data(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) {
-    let (leaders, center) = (believers(moment.world), Point::from(drawing.pick((800, 136), (180, 274))));
-    let is_contested = leaders.len() > 1;
-    let tone = if is_contested { Color::Red } else { Color::Gray };
-    let page = Token::icon(Icon::DOCUMENT).style(Style::Outline).color(tone).scaled(drawing.pick(460, 280));
+    let (leaders, center) = (believers(moment.world), Point::from(drawing.pick((780, 140), (180, 274))));
+    let page =
+        Token::icon(Icon::DOCUMENT).style(Style::Outline).color(Color::Gray).scaled(drawing.pick(360, 260));
     let area = drawing.put(page.key("shared data"), center);
-    let label = if is_contested { "writes can\nconflict" } else { "shared\ndata" };
-    let at = drawing.pick((center.x, area.bottom() + 24), (area.right() + 46, center.y));
-    drawing.put(Token::text(label).bold().color(tone), at);
+    let at = drawing.pick((center.x, area.bottom() + 14), (area.right() + 46, center.y));
+    drawing.put(Token::note("shared data"), at);
     let pencils = leaders.iter().take(2).map(|id| Token::icon(PENCIL).color(leader_color(moment, *id)));
-    drawing.put(Token::row(pencils).gap(0).scaled(drawing.pick(130, 85)), center.offset(0, 6));
+    drawing.put(Token::row(pencils).gap(0).scaled(drawing.pick(100, 80)), center.offset(0, 6));
     for &id in &leaders {
         let (at, color) = (position(drawing, demo, id), leader_color(moment, id));
-        let from = drawing.pick(at.offset(112, 0), at.offset(0, 54));
+        let from = drawing.pick(at.offset(104, 0), at.offset(0, 54));
         let to = drawing.pick(
             (area.x + 8, center.y + (at.y - center.y) / 3),
             (center.x + (at.x - center.x) / 6, area.y - 3),
@@ -217,31 +218,37 @@ fn shared_data(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) 
         // A paused leader writes only once it resumes.
         let arrow = Line::new(from, to).color(color).arrow();
         let is_paused = moment.log.outages(id).last().is_some_and(|outage| outage.to.is_none());
-        drawing.line(if is_paused { arrow.dashed() } else { arrow.thick() });
+        drawing.line(if is_paused {
+            arrow.dashed()
+        } else if color == Color::Red {
+            arrow.thick()
+        } else {
+            arrow
+        });
         let Some(lease) = moment.world.node(id).process.lease else { continue };
-        let is_expired = color == Color::Red;
-        if is_expired {
-            drawing.describe(format!("{id}’s lease {lease} has expired"));
+        if color != Color::Red {
+            continue;
         }
+        drawing.describe(format!("{id}’s lease {lease} has expired"));
         if drawing.pick(true, false) {
-            let text = if is_expired { format!("lease {lease} expired") } else { format!("lease {lease}") };
-            let chip = Token::chip(text).color(color).scaled(110).key(format!("lease {lease}"));
-            drawing.hold(id, chip, from.towards(to.into(), 420));
+            let label = Token::text(format!("lease {lease} expired")).bold().color(color);
+            let at = from.towards(to.into(), 500).offset(0, if at.y > center.y { 30 } else { -30 });
+            drawing.hold(id, label.key(format!("lease {lease}")), at);
         }
     }
 }
 
 fn store(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) {
-    let actor = Actor::new(id, Silhouette::Store, drawing.pick((100, 136), (180, 42)));
-    let actor = actor.size(drawing.pick((190, 130), (150, 80))).short_name(format!("Lease store ({id})"));
+    let actor = Actor::new(id, Silhouette::Store, drawing.pick((124, 140), (180, 48)));
+    let actor = actor.size(drawing.pick((176, 104), (150, 76))).short_name(format!("Lease store ({id})"));
     let center = drawing.actor(actor.caption(drawing.pick(Side::Below, Side::Right))).center();
     let Some((holder, lease)) = holder(&moment.world.node(id).process.store) else {
         drawing.hold(id, Token::chip("no holder").style(Style::Dashed).color(Color::Gray), center);
         return;
     };
     let (left, total) = moment.log.countdown(id, TimerId(0)).unwrap_or_default();
-    let lines = [Token::chip(format!("lease {lease}: {holder}")), Token::note(format!("{left} ms left"))];
-    let record = Token::row([Token::gauge(left, total, "").scaled(150), Token::column(lines).gap(1)]);
+    let name = Token::text(format!("lease {lease}: {holder}")).bold();
+    let record = Token::row([Token::gauge(left, total, "").scaled(110), name]);
     drawing.hold(id, record.gap(8).color(Color::Teal).key(format!("lease {lease}")), center);
     drawing.describe(format!("The store has granted lease {lease} to {holder}"));
 }
@@ -250,21 +257,24 @@ fn store(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) {
 fn history(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) {
     let log = &moment.log;
     let (extent, rows, top, bottom): (_, &[i64], _, _) = if demo.algorithm == Algorithm::Lease {
-        drawing.pick(((44, 868), &[336, 396], 302, 416), ((30, 354), &[366, 416], 334, 434))
+        drawing.pick(((66, 846), &[326, 372], 306, 392), ((36, 346), &[368, 410], 346, 426))
     } else {
-        drawing.pick(((540, 868), &[140, 230, 326], 100, 374), ((30, 354), &[366, 416], 334, 434))
+        drawing.pick(((540, 850), &[140, 230, 326], 100, 374), ((30, 354), &[366, 416], 334, 434))
     };
     let last_led = |id: &NodeId| log.facts_of(LEADS).rfind(|fact| fact.node == *id).map(|fact| fact.step);
     let by_recency = in_order(NodeId::all(demo.servers), |id| (last_led(id), *id));
     let recent =
         NodeId::all(demo.servers).filter(|id| by_recency[by_recency.len() - rows.len()..].contains(id));
-    let mut lanes = Lanes::new(extent, drawing.pick(30, 22), 0, log.now());
+    let mut lanes = Lanes::new(extent, drawing.pick(26, 22), 0, log.now());
     let mut split_labels = Vec::new();
     for split in intervals(log.facts_of(SPLIT)) {
-        let Some(bar) = lanes.interval(0, split.from, split.to) else { continue };
-        drawing.region(Rect::new(bar.x, top, bar.width, bottom - top), Color::Red, Style::Outline);
-        split_labels.push(bar);
         drawing.describe(format!("Split brain began at {} ms", split.from));
+        // With a lease, the expiry is the cause, and the two crowns show the result.
+        let bar = lanes.interval(0, split.from, split.to).filter(|_| demo.algorithm != Algorithm::Lease);
+        if let Some(bar) = bar {
+            drawing.region(Rect::new(bar.x, top, bar.width, bottom - top), Color::Red, Style::Soft);
+            split_labels.push(bar);
+        }
     }
     lanes.network_faults(drawing, log, (top, bottom));
     for expiry in log.facts_of(EXPIRED) {
@@ -280,9 +290,9 @@ fn history(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) {
     for (id, &y) in recent.zip(rows) {
         lanes.label(drawing, Token::text(id.to_string()).bold(), (extent.0 - 18, y));
         drawing.line(Line::new((extent.0, y), (extent.1, y)).faint().arrow());
-        outages(drawing, &mut lanes, log, id, y);
+        let outages = lanes.outages(drawing, log, id, y);
         for period in intervals(log.facts_of(LEADS).filter(|fact| fact.node == id)) {
-            let Some(rect) = term(drawing, &mut lanes, log, &period, y) else { continue };
+            let Some(rect) = term(drawing, &mut lanes, log, &period, (y, &outages)) else { continue };
             if period.to.is_none() {
                 let crown =
                     Token::icon(Icon::CROWN).color(leader_color(moment, id)).scaled(drawing.pick(130, 100));
@@ -299,27 +309,22 @@ fn history(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) {
     lanes.label(drawing, Token::note("time"), (extent.1 - 16, rows[0] - 18));
 }
 
-/// Brackets a server's pauses and crashes above its lane.
-fn outages(drawing: &mut Drawing, lanes: &mut Lanes, log: &EventLog<'_>, id: NodeId, y: i64) {
-    for outage in log.outages(id) {
-        let Some(bar) = lanes.interval(y, outage.from.0, outage.to.map(|to| to.0)) else { continue };
-        let (left, right, top) = (bar.x, bar.right(), bar.y - drawing.pick(14, 12));
-        let bracket = Line::new((left, bar.y - 3), (left, top)).then((right, top)).then((right, bar.y - 3));
-        drawing.line(bracket.color(Color::Ink));
-        let name = if outage.kind == OutageKind::Paused { "paused" } else { "crashed" };
-        let label = Token::chip(name).style(Style::Soft).color(Color::Ink).scaled(94);
-        let half = drawing.size_of(&label).0 / 2;
-        lanes.label(drawing, label, (left + half + 14, top - 2));
-    }
+/// The parts of a bar outside of `gaps`, which are in order.
+fn without(bar: Rect, gaps: &[Rect]) -> Vec<Rect> {
+    let starts = [bar.x].into_iter().chain(gaps.iter().map(|gap| gap.right().max(bar.x)));
+    let ends = gaps.iter().map(|gap| gap.x.min(bar.right())).chain([bar.right()]);
+    let parts = starts.zip(ends).filter(|(start, end)| start < end);
+    parts.map(|(start, end)| Rect::new(start, bar.y, end - start, bar.height)).collect()
 }
 
-/// Draws the bar of a term as leader, which is red wherever the leader's lease had expired. Returns its area, if it is visible.
+/// Draws the bar of a term as leader, which is red wherever the leader's lease had expired, and is interrupted by its outages.
+/// Returns its area, if it is visible.
 fn term(
     drawing: &mut Drawing,
     lanes: &mut Lanes,
     log: &EventLog<'_>,
     term: &Interval<'_>,
-    y: i64,
+    (y, outages): (i64, &[Rect]),
 ) -> Option<Rect> {
     let bar = |lanes: &Lanes, from, to| lanes.interval(y, from, to);
     let whole = bar(lanes, term.from, term.to)?;
@@ -340,7 +345,7 @@ fn term(
     parts.push((bar(lanes, since, term.to), is_valid));
     for (rect, is_valid) in parts {
         let (color, label) = if is_valid { (Color::Teal, "leader") } else { (Color::Red, "no lease") };
-        if let Some(rect) = rect {
+        for rect in rect.into_iter().flat_map(|rect| without(rect, outages)) {
             lanes.bar(drawing, rect, color, label);
         }
     }

@@ -188,12 +188,12 @@ fn the_scene_shows_the_lease_record_and_the_time_with_two_leaders() {
 }
 
 #[test]
-fn the_bar_of_a_paused_leader_changes_when_its_lease_expires() {
+fn a_resumed_leader_is_shown_with_its_pause_and_its_expired_lease() {
     let settings = crate::shell::parse_settings("scenario=frozen-holder");
     let run = crate::shell::pace::guided(find_run("leader-election").unwrap(), &settings).unwrap();
     let mut html = crate::view::Html::new();
     run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
-    for label in [">no lease<", ">lease 1 expired<", ">conflict<"] {
+    for label in [">paused<", ">lease expires<", ">lease 1 expired<", ">2 leaders<"] {
         assert_eq!(html.as_str().matches(label).count(), 1, "{label}");
     }
 }

@@ -9,7 +9,7 @@ use super::{CLIENTS, Lock};
 use crate::figure::Moment;
 use crate::parts::store::Revision;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
+    Actor, Color, Drawing, Fate, Icon, Line, Point, Side, Silhouette, Style, Token, Transit, Wire,
 };
 use crate::scene::{Fact, Scene};
 use crate::sim::{NodeId, TimerId};
@@ -20,25 +20,31 @@ const PENCIL: Icon = Icon::filled("write", "M2 22l1.5-7L16 2.5 21.5 8 9 20.5z");
 
 pub(super) fn draw(rules: Rules, moment: &View<'_>) -> Scene {
     let mut drawing = moment.drawing().with_height(420, 440);
-    lock_service(&mut drawing, moment);
+    let has_loss = has_just_lost(moment);
+    lock_service(&mut drawing, moment, has_loss);
     storage(&mut drawing, rules, moment);
     for id in CLIENTS {
         client(&mut drawing, rules, moment, id);
         let (at_client, at_storage) = file_wire(&drawing, id);
-        drawing.wire(Wire::new(id, FILE).ends(at_client, at_storage));
-        drawing.wire((id, LOCK));
+        drawing.wire(Wire::new(id, FILE).ends(at_client, at_storage).quiet(has_loss));
+        let is_waiting = current_holder(moment).is_some_and(|(holder, _)| holder != id);
+        drawing.wire(Wire::new(id, LOCK).quiet(is_waiting || has_loss));
     }
     history(&mut drawing, rules, moment);
     let blank = moment.drawing();
-    // A reply that has only just left would cover the tip of its write's arrow.
-    let is_clear = |transit: &Transit<'_, Message>| {
-        !matches!(
-            (transit.message, transit.fate),
-            (Message::Written(_) | Message::Refused(_), Fate::InFlight(..100))
-        )
+    let is_clear = |transit: &Transit<'_, Message>| match (transit.message, transit.fate) {
+        // A reply that has only just left would cover the tip of its write's arrow.
+        (Message::Written(_) | Message::Refused(_), Fate::InFlight(..100)) => false,
+        (Message::Release(_), _) => transit.is_delayed || !has_loss,
+        _ => true,
     };
     drawing.traffic(moment.messages().filter(is_clear), 0, |transit| payload(&blank, rules, transit));
     drawing.into()
+}
+
+/// Whether the latest write erased an order.
+fn has_just_lost(moment: &View<'_>) -> bool {
+    moment.log.facts_of(WRITE).next_back().is_some_and(|fact| fact.text == ERASED)
 }
 
 /// A position for the left client, mirrored for the right one.
@@ -48,7 +54,7 @@ fn beside(drawing: &Drawing, client: NodeId, wide: (i64, i64), narrow: (i64, i64
 }
 
 fn file_wire(drawing: &Drawing, client: NodeId) -> (Point, Point) {
-    (beside(drawing, client, (180, 190), (84, 130)), beside(drawing, client, (330, 190), (140, 220)))
+    (beside(drawing, client, (184, 186), (84, 130)), beside(drawing, client, (340, 186), (140, 214)))
 }
 
 /// The client that holds the lock according to the lock service, and its token.
@@ -84,14 +90,18 @@ impl Contents {
 
     /// The file as a card. A large one names its products.
     fn token(&self, drawing: &Drawing, is_large: bool) -> Token {
+        let (width, height) = if is_large { drawing.pick((56, 62), (50, 54)) } else { (0, 0) };
+        self.orders(drawing, is_large).framed().min_size(width, height)
+    }
+
+    fn orders(&self, drawing: &Drawing, is_large: bool) -> Token {
         let older = self.length - self.newest.len();
         let note = match self.length {
             0 => Some(Token::note("empty")),
             _ => (older > 0).then(|| Token::note(format!("+{older}"))),
         };
         let orders = self.newest.iter().map(|&it| order(drawing, it, is_large, older > 0));
-        let (width, height) = if is_large { drawing.pick((64, 74), (50, 54)) } else { (0, 0) };
-        Token::row(note.into_iter().chain(orders)).framed().min_size(width, height)
+        Token::row(note.into_iter().chain(orders))
     }
 
     fn spoken(&self) -> String {
@@ -107,7 +117,7 @@ impl Contents {
 fn order(drawing: &Drawing, order: Order, is_large: bool, is_crowded: bool) -> Token {
     let (name, icon) = product(order.token);
     let token = if is_large && !is_crowded {
-        Token::column([Token::icon(icon).scaled(drawing.pick(165, 135)), Token::text(name).bold().scaled(94)])
+        Token::column([Token::icon(icon).scaled(drawing.pick(130, 135)), Token::text(name).bold().scaled(94)])
             .gap(1)
     } else {
         Token::icon(icon).scaled(if is_crowded { 100 } else { 120 })
@@ -134,16 +144,15 @@ fn payload(drawing: &Drawing, rules: Rules, transit: &Transit<'_, Message>) -> O
         _ if transit.fate == Fate::Lost => return None,
         Message::Acquire(_) => Token::badge(Icon::QUESTION).message_label("lock"),
         Message::Taken => Token::badge(Icon::CROSS).color(Color::Gray).message_label("taken"),
-        Message::Release(_) => Token::icon(Icon::LOCK).style(Style::Outline).message_label("release"),
-        Message::Written(_) | Message::Refused(_) => return None,
+        Message::Release(_) | Message::Written(_) | Message::Refused(_) => return None,
     };
     Some(token)
 }
 
-fn lock_service(drawing: &mut Drawing, moment: &View<'_>) {
-    let actor = Actor::new(LOCK, Silhouette::Server, drawing.pick((440, 48), (180, 40)));
+fn lock_service(drawing: &mut Drawing, moment: &View<'_>, is_context: bool) {
+    let actor = Actor::new(LOCK, Silhouette::Server, drawing.pick((440, 60), (180, 44))).faded(is_context);
     let actor =
-        actor.size(drawing.pick((190, 84), (108, 70))).caption(drawing.pick(Side::Right, Side::Below));
+        actor.size(drawing.pick((150, 68), (104, 62))).caption(drawing.pick(Side::Right, Side::Below));
     let center = drawing.actor(actor).center().offset(0, 2);
     let Some((client, _)) = current_holder(moment) else {
         let free = Token::row([Token::icon(Icon::LOCK).scaled(130), Token::text("free")]);
@@ -151,48 +160,42 @@ fn lock_service(drawing: &mut Drawing, moment: &View<'_>) {
         return drawing.describe("The lock is free");
     };
     let (left, total) = moment.log.countdown(LOCK, TimerId(1)).unwrap_or((0, LEASE));
-    let lines = [Token::text(client.to_string()).bold(), Token::text(format!("{left} ms left")).scaled(94)];
-    let lease = Token::row([
-        Token::gauge(left, total, "").scaled(drawing.pick(150, 110)),
-        Token::column(lines).gap(0),
-    ]);
+    let lease =
+        Token::row([Token::gauge(left, total, ""), Token::text(client.to_string()).bold()]).faded(is_context);
     drawing.hold(LOCK, lease.gap(drawing.pick(10, 3)).color(drawing.color_of(client)).key("lease"), center);
     drawing.describe(format!("{client} holds the lock"));
 }
 
 fn storage(drawing: &mut Drawing, rules: Rules, moment: &View<'_>) {
     let Node::File(_, file) = &moment.world.node(FILE).process else { return };
-    let actor = Actor::new(FILE, Silhouette::Store, drawing.pick((440, 194), (180, 276)));
-    let actor =
-        actor.size(drawing.pick((208, 164), (168, 116))).caption(drawing.pick(Side::Above, Side::Right));
+    let actor = Actor::new(FILE, Silhouette::Store, drawing.pick((440, 186), (180, 268)));
+    let actor = actor
+        .size(drawing.pick((188, if rules.fencing { 140 } else { 124 }), (160, 108)))
+        .caption(drawing.pick(Side::Above, Side::Right));
     let inside = drawing.actor(actor);
     let contents = Contents::of(&file.orders);
     drawing.describe(format!("The order file contains {}", contents.spoken()));
     let erasure = moment.log.facts_of(WRITE).rfind(|fact| fact.text == ERASED);
     let lost = erasure.and_then(|fact| Some((fact.node, order_in(fact, 2)?)));
-    let center = inside.center().offset(0, drawing.pick(10, 7));
-    let shift = if lost.is_some() { drawing.pick(34, 27) } else { 0 };
-    let card = contents.token(drawing, true).key(format!("file {}", contents.spoken()));
-    let card = drawing.hold(FILE, card, center.offset(-shift, 0));
-    let heading = if rules.fencing {
-        drawing.describe(format!("The highest token that Storage has seen is {}", file.seen));
-        Token::row([
-            Token::icon(Icon::SHIELD).scaled(75),
-            Token::text(format!("highest token {}", file.seen)).bold(),
-        ])
-    } else {
-        Token::note("order file")
-    };
-    let x = if rules.fencing { center.x } else { card.center().x };
-    drawing.hold(FILE, heading.key("heading"), (x, inside.y + drawing.pick(15, 10)));
+    let center = inside.center().offset(0, if rules.fencing { drawing.pick(10, 7) } else { -2 });
+    let mut card = contents.token(drawing, true);
     if let Some((writer, lost)) = lost {
         let (name, icon) = product(lost.token);
-        let picture = Token::icon(icon).scaled(drawing.pick(165, 135)).color(drawing.color_of(lost.till));
-        let picture = picture.faded(true).with_badge(Icon::CROSS, Color::Red);
+        let picture = Token::icon(icon).scaled(130).color(drawing.color_of(lost.till)).struck();
         let remains = Token::column([picture, Token::text("lost").bold().color(Color::Red)]).gap(1);
-        let at = (inside.right() - drawing.pick(38, 30), center.y);
-        drawing.put(remains.framed().style(Style::Dashed).color(Color::Red), at);
+        let arrow = Token::icon(Icon::ARROW).scaled(75).color(Color::Red);
+        let parts = [remains, arrow, contents.orders(drawing, true)];
+        card = Token::row(parts).gap(if contents.length > 1 { 1 } else { 8 }).framed().color(Color::Red);
         drawing.describe(format!("{writer} overwrote the {name} order from {}", lost.till));
+    }
+    drawing.hold(FILE, card.key(format!("file {}", contents.spoken())), center);
+    if rules.fencing {
+        drawing.describe(format!("The highest token that Storage has seen is {}", file.seen));
+        let heading = Token::row([
+            Token::icon(Icon::SHIELD).scaled(75),
+            Token::text(format!("highest token {}", file.seen)).bold(),
+        ]);
+        drawing.hold(FILE, heading.key("heading"), (center.x, inside.y + drawing.pick(13, 9)));
     }
 }
 
@@ -202,8 +205,8 @@ fn client(drawing: &mut Drawing, rules: Rules, moment: &View<'_>, id: NodeId) {
     else {
         return;
     };
-    let mut actor = Actor::new(id, Silhouette::Laptop, beside(drawing, id, (96, 180), (63, 84)))
-        .size(drawing.pick((164, 120), (104, 88)))
+    let mut actor = Actor::new(id, Silhouette::Laptop, beside(drawing, id, (108, 180), (63, 84)))
+        .size(drawing.pick((144, 100), (104, 88)))
         .caption(drawing.pick(Side::Below, Side::Above));
     match &client.phase {
         Phase::Asks => actor = actor.status("wants the lock"),
@@ -215,14 +218,13 @@ fn client(drawing: &mut Drawing, rules: Rules, moment: &View<'_>, id: NodeId) {
     let screen = drawing.actor(actor).center();
     if client.believes() {
         let is_valid = current_holder(moment) == Some((id, client.token));
-        let lock = Token::icon(Icon::LOCK).scaled(drawing.pick(210, 160));
-        let lock =
-            if is_valid { lock } else { lock.style(Style::Dashed).with_badge(Icon::CLOCK, Color::Red) };
+        let lock = Token::icon(Icon::LOCK).scaled(drawing.pick(150, 140));
+        let lock = if is_valid { lock } else { lock.style(Style::Dashed) };
         let name = if rules.fencing { format!("token {}", client.token) } else { "lock".to_owned() };
         let mut parts = vec![lock];
         parts.extend((is_valid || rules.fencing).then(|| Token::text(name).bold()));
         parts.extend((!is_valid).then(|| Token::text("expired").bold().color(Color::Red)));
-        drawing.hold(id, Token::column(parts).gap(0).key("lock"), beside(drawing, id, (96, 68), (36, 170)));
+        drawing.hold(id, Token::column(parts).gap(0).key("lock"), beside(drawing, id, (108, 82), (36, 170)));
         if !is_valid {
             drawing.describe(format!("{id} still acts as the holder, although its lease is over"));
         }
@@ -233,7 +235,7 @@ fn client(drawing: &mut Drawing, rules: Rules, moment: &View<'_>, id: NodeId) {
                 .framed()
                 .style(Style::Dashed)
                 .color(Color::Gray)
-                .min_size(0, drawing.pick(74, 54)),
+                .min_size(0, drawing.pick(62, 54)),
             screen,
         );
         return;
@@ -254,85 +256,82 @@ fn past_write(drawing: &mut Drawing, moment: &View<'_>, fact: &Fact, token: Toke
         .log
         .facts_of(EXPIRED)
         .any(|it| it.node == id && it.number(0) == fact.number(0) && it.step < fact.step);
-    let color = if fact.text == ERASED { Color::Red } else { drawing.color_of(id) };
+    let is_latest = moment.log.facts_of(WRITE).next_back().is_some_and(|latest| latest.step == fact.step);
+    let own = if is_latest { drawing.color_of(id) } else { Color::Gray };
+    let color = if fact.text == ERASED { Color::Red } else { own };
     let is_rejected = fact.text == REJECTED;
     let tip = if is_rejected { to.step(from, 22) } else { to };
-    drawing.line(Line::new(from, tip).color(color).thick().arrow());
-    drawing.put(token, from.towards(tip, 440));
+    let arrow = Line::new(from, tip).color(color).arrow();
+    drawing.line(if is_latest { arrow.thick() } else { arrow });
+    let has_token = is_latest || !has_just_lost(moment);
+    if has_token {
+        drawing.put(token, from.towards(tip, 440));
+    }
     let label = Token::text(if is_late { "late write" } else { "write" }).bold().color(color);
-    drawing.put(label, beside(drawing, id, (250, 152), (54, 222)));
-    let outcome = if is_rejected {
+    drawing.put(label, beside(drawing, id, (254, if has_token { 152 } else { 168 }), (68, 212)));
+    if is_rejected {
         let (token, highest) = (fact.number(0), fact.number(1));
         drawing.put(Token::icon(Icon::SHIELD).color(Color::Green).scaled(130), to.step(from, 4));
         drawing
             .describe(format!("Storage rejected the write from {id}: token {token} is lower than {highest}"));
-        Token::text(format!("rejected\n{token} < {highest}")).color(Color::Green)
-    } else if fact.text == ERASED {
-        Token::text("overwrites").color(Color::Red)
-    } else {
-        return;
-    };
-    drawing.put(outcome.bold(), beside(drawing, id, (250, 236), (50, 248)));
+        let outcome = Token::text(format!("rejected\n{token} < {highest}")).color(Color::Green);
+        drawing.put(outcome.bold(), beside(drawing, id, (254, 232), (50, 248)));
+    }
 }
 
 /// Each client's leases, pauses, reads, and writes.
 fn history(drawing: &mut Drawing, rules: Rules, moment: &View<'_>) {
     let log = &moment.log;
     let origin = log.facts_of(HOLDER).next().map_or(0, |fact| fact.at.0);
-    let mut lanes = Lanes::new(drawing.pick((84, 866), (62, 354)), drawing.pick(26, 22), origin, log.now());
-    let (rows, above) = drawing.pick(([336, 397], 29), ([372, 422], 25));
+    let mut lanes = Lanes::new(drawing.pick((100, 846), (62, 350)), drawing.pick(26, 22), origin, log.now());
+    let (rows, above) = drawing.pick(([308, 362], 27), ([352, 400], 23));
     let leases = intervals(log.facts_of(HOLDER));
     for (id, y) in CLIENTS.into_iter().zip(rows) {
-        let outages = lanes.lane(drawing, log, id, y);
+        lanes.lane(drawing, id, y);
+        let outages = lanes.outages(drawing, log, id, y + above + 2);
         let own = |kind| log.facts_of(kind).rev().filter(move |fact| fact.node == id);
         let color = drawing.color_of(id);
         let writes = own(WRITE).map(|fact| match fact.text.as_str() {
             ERASED => (fact, PENCIL, "write", Color::Red),
             REJECTED => (fact, Icon::SHIELD, "rejected", Color::Green),
-            _ => (fact, PENCIL, "write", color),
+            _ => (fact, PENCIL, "write", Color::Gray),
         });
-        let expiries = own(EXPIRED).map(|fact| (fact, Icon::CLOCK, "expires", Color::Ink));
+        let expiries = own(EXPIRED).map(|fact| (fact, Icon::CLOCK, "expires", Color::Gray));
         let checks = own(CHECKED).filter_map(|fact| {
             // A successful check matters only if the client was then paused.
             let is_paused_next =
-                lanes.x(fact.at.0).is_some_and(|x| outages.iter().any(|it| (it.0.x - x).abs() < 16));
+                lanes.x(fact.at.0).is_some_and(|x| outages.iter().any(|it| (it.x - x).abs() < 16));
             match fact.number(0) {
                 0 => Some((fact, Icon::CROSS, "check", color)),
                 _ => is_paused_next.then_some((fact, Icon::CHECK, "check", color)),
             }
         });
-        let reads = own(READ).map(|fact| (fact, Icon::EYE, "read", color));
+        let reads =
+            own(READ).filter(|_| !outages.is_empty()).map(|fact| (fact, Icon::EYE, "read", Color::Gray));
         let marks: Vec<_> = writes.chain(expiries).chain(checks).chain(reads).collect();
         for (fact, icon, label, color) in marks {
             let Some(x) = lanes.x(fact.at.0) else { continue };
             if lanes.label(drawing, Token::badge(icon).color(color), (x, y)) {
-                lanes.label(drawing, Token::text(label).bold().scaled(94).color(color), (x, y - above));
+                lanes.label(drawing, Token::note(label).color(color), (x, y - above));
             }
         }
-        let mut leased = 0;
         for lease in leases.iter().filter(|lease| NodeId::read(&lease.fact.text) == Some(id)) {
             let Some(rect) = lanes.interval(y, lease.from, lease.to) else { continue };
             let label =
                 if rules.fencing { format!("token {}", lease.fact.number(0)) } else { "lease".to_owned() };
-            let remainder = log.countdown(LOCK, TimerId(1)).filter(|_| lease.to.is_none());
-            let whole = remainder.and_then(|(left, _)| lanes.interval(y, lease.from, Some(log.now() + left)));
-            whole.into_iter().for_each(|whole| drawing.region(whole, color, Style::Dashed));
-            match whole.filter(|whole| whole.width > 2 * rect.width) {
+            // A lease that has only just begun is drawn up to its expiry, which leaves room for its label.
+            let remainder = log
+                .countdown(LOCK, TimerId(1))
+                .filter(|(left, total)| lease.to.is_none() && 2 * left > *total);
+            match remainder.and_then(|(left, _)| lanes.interval(y, lease.from, Some(log.now() + left))) {
                 Some(whole) => {
-                    drawing.region(rect, color, Style::Solid);
-                    let rest = Rect::new(rect.right(), rect.y, whole.right() - rect.right(), rect.height);
-                    lanes.label_inside(drawing, Token::text(label).bold().color(color), rest);
+                    drawing.region(whole, color, Style::Dashed);
+                    lanes.label_inside(drawing, Token::text(label).bold().color(color), whole);
                 }
                 None => lanes.bar(drawing, rect, color, &label),
             }
-            leased = rect.right();
-        }
-        for (rect, name) in outages {
-            let left = if (rect.x..=rect.right()).contains(&leased) { leased } else { rect.x };
-            let uncovered = Rect::new(left, rect.y, rect.right() - left, rect.height);
-            lanes.label_inside(drawing, Token::text(name).bold(), uncovered);
         }
     }
     lanes.network_faults(drawing, log, (rows[0] - above + 10, rows[1] + 14));
-    lanes.label(drawing, Token::note("time"), (drawing.pick(846, 340), rows[0] - 16));
+    lanes.label(drawing, Token::note("time"), (drawing.pick(828, 334), rows[0] - 16));
 }

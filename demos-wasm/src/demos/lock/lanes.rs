@@ -16,13 +16,15 @@ pub(crate) struct Lanes {
     start: u64,
     now: u64,
     labels: Vec<Rect>,
+    /// The positions of the vertical lines.
+    instants: Vec<i64>,
 }
 
 impl Lanes {
     /// Lanes between two horizontal positions, which begin no earlier than the time `origin`.
     pub(crate) fn new((left, right): (i64, i64), thickness: i64, origin: u64, now: u64) -> Self {
         let start = origin.max(now.saturating_sub(SPAN * 86 / 100));
-        Self { left, right, thickness, start, now, labels: Vec::new() }
+        Self { left, right, thickness, start, now, labels: Vec::new(), instants: Vec::new() }
     }
 
     /// The position of a time, unless it has left the window.
@@ -37,25 +39,35 @@ impl Lanes {
         Some(Rect::new(left, y - self.thickness / 2, (right - left).max(6), self.thickness))
     }
 
-    /// Draws a node's name and lane, with its crashes and pauses. Returns their areas and names.
-    pub(crate) fn lane(
+    /// Draws a node's name and lane.
+    pub(crate) fn lane(&mut self, drawing: &mut Drawing, node: NodeId, y: i64) {
+        let name = Token::text(node.to_string()).bold().color(drawing.color_of(node)).align(Align::End);
+        self.labels.push(drawing.put(name, (self.left - 8, y)));
+        drawing.line(Line::new((self.left, y), (self.right, y)).faint().arrow());
+    }
+
+    /// Draws a node's crashes and pauses as labeled bands at `y`, and returns their areas.
+    pub(crate) fn outages(
         &mut self,
         drawing: &mut Drawing,
         log: &EventLog<'_>,
         node: NodeId,
         y: i64,
-    ) -> Vec<(Rect, &'static str)> {
-        let name = Token::text(node.to_string()).bold().color(drawing.color_of(node)).align(Align::End);
-        self.labels.push(drawing.put(name, (self.left - 8, y)));
-        drawing.line(Line::new((self.left, y), (self.right, y)).faint().arrow());
-        let mut outages = Vec::new();
+    ) -> Vec<Rect> {
+        let mut bands = Vec::new();
         for outage in log.outages(node) {
-            let Some(bar) = self.interval(y, outage.from.0, outage.to.map(|to| to.0)) else { continue };
-            let rect = Rect::new(bar.x, bar.y - 5, bar.width, bar.height + 10);
-            drawing.region(rect, Color::Gray, Style::Hatched);
-            outages.push((rect, if outage.kind == OutageKind::Paused { "paused" } else { "crashed" }));
+            let Some(band) = self.interval(y, outage.from.0, outage.to.map(|to| to.0)) else { continue };
+            drawing.region(band, Color::Gray, Style::Hatched);
+            let name = if outage.kind == OutageKind::Paused { "paused" } else { "crashed" };
+            let label = Token::text(name).bold();
+            if band.width < drawing.size_of(&label).0 {
+                self.label(drawing, label.clone(), (band.right() + drawing.size_of(&label).0 / 2 + 8, y));
+            } else {
+                self.label_inside(drawing, label, band);
+            }
+            bands.push(band);
         }
-        outages
+        bands
     }
 
     /// Draws a bar, with a label inside it if that fits.
@@ -66,10 +78,14 @@ impl Lanes {
 
     /// Writes a label at the first free place inside an area, starting from its middle.
     pub(crate) fn label_inside(&mut self, drawing: &mut Drawing, label: Token, area: Rect) {
-        let slack = (area.width - drawing.size_of(&label).0) / 2;
+        let width = drawing.size_of(&label).0;
+        let slack = (area.width - width) / 2;
         if slack >= 0 {
             let mut places = [0, slack / 2, slack, -slack].into_iter().map(|dx| area.center().offset(dx, 0));
-            places.any(|at| self.label(drawing, label.clone(), at));
+            places.any(|at| {
+                self.instants.iter().all(|x| (x - at.x).abs() > width / 2 + 4)
+                    && self.label(drawing, label.clone(), at)
+            });
         }
     }
 
@@ -95,8 +111,9 @@ impl Lanes {
         (top, bottom): (i64, i64),
     ) {
         let Some(x) = self.x(time) else { return };
-        if self.label(drawing, Token::text(label).bold().scaled(94), (x, top - 10)) {
-            drawing.line(Line::new((x, top), (x, bottom)).color(Color::Ink).dashed());
+        if self.label(drawing, Token::note(label), (x, top - 12)) {
+            drawing.line(Line::new((x, top), (x, bottom)).dashed());
+            self.instants.push(x);
         }
     }
 
