@@ -16,8 +16,6 @@ use crate::sim::{Intervention, NodeId};
 /// The number of revisions that are shown. One more column holds the next revision.
 const REVISIONS: usize = 5;
 
-const REPLAY: Icon = Icon::stroked("replayed", "M4 12a8 8 0 1 0 3-6.2M6 1v6h6");
-
 /// An instant of a run, and the areas of the two large actors.
 struct View<'a, 'b> {
     moment: &'b Moment<'a, Etcd>,
@@ -43,9 +41,9 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, Etcd>) -> Scene {
         server,
         shop,
         changes: &all[all.len().saturating_sub(REVISIONS)..],
-        store_body: drawing.pick(Rect::new(220, 2, 654, 162), Rect::new(4, 126, 352, 104)),
-        shop_body: drawing.pick(Rect::new(220, 280, 654, 118), Rect::new(4, 326, 352, 92)),
-        pitch: drawing.pick(86, 45),
+        store_body: drawing.pick(Rect::new(236, 26, 610, 144), Rect::new(4, 126, 352, 104)),
+        shop_body: drawing.pick(Rect::new(236, 292, 610, 100), Rect::new(4, 326, 352, 92)),
+        pitch: drawing.pick(80, 45),
     };
     view.store(&mut drawing);
     view.watcher(&mut drawing);
@@ -53,7 +51,7 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, Etcd>) -> Scene {
     view.watch(&mut drawing);
     view.messages(&mut drawing);
     if let Some((words, color)) = view.outcome() {
-        drawing.headline(Token::text(words).color(color), drawing.pick((110, 350), (180, 26)));
+        drawing.headline(Token::text(words).color(color), drawing.pick((124, 342), (180, 26)));
     }
     drawing.into()
 }
@@ -72,7 +70,7 @@ impl View<'_, '_> {
     /// The area around the cells of some revisions, in the row at `y`.
     fn span(&self, drawing: &Drawing, revisions: &[Revision], y: i64) -> Option<Rect> {
         let (left, right) = (self.column(*revisions.first()?), self.column(*revisions.last()?));
-        Some(Rect::around((left.midpoint(right), y).into(), right - left + self.pitch, drawing.pick(56, 36)))
+        Some(Rect::around((left.midpoint(right), y).into(), right - left + self.pitch, drawing.pick(48, 36)))
     }
 
     /// The latest consecutive revisions that were written while a partition cut off the shop.
@@ -110,20 +108,23 @@ impl View<'_, '_> {
     fn cell(&self, drawing: &Drawing, change: &Version) -> Token {
         let cell = if let Some(owner) = DESKS.into_iter().find(|id| key_of(*id) == change.key) {
             let key =
-                Token::icon(Icon::KEY).scaled(drawing.pick(120, 95)).framed().color(drawing.color_of(owner));
+                Token::icon(Icon::KEY).scaled(drawing.pick(90, 95)).framed().color(drawing.color_of(owner));
             if change.value.is_some() { key } else { key.struck().with_badge(Icon::CLOCK, Color::Red) }
         } else {
             let write = self.write(change);
-            let color = write.map_or(Color::Gray, |write| drawing.color_of(write.node));
+            let is_history = self.missed().first().is_some_and(|first| change.revision < *first);
+            let color =
+                write.filter(|_| !is_history).map_or(Color::Gray, |write| drawing.color_of(write.node));
             let chip =
-                Token::chip(euros(std::slice::from_ref(change))).color(color).scaled(drawing.pick(125, 100));
+                Token::chip(euros(std::slice::from_ref(change))).color(color).scaled(drawing.pick(110, 100));
+            let chip = if is_history { chip.style(Style::Outline) } else { chip };
             if write.is_some_and(|write| self.is_lost_update(write)) {
                 chip.with_badge(Icon::CROSS, Color::Red)
             } else {
                 chip
             }
         };
-        let (width, height) = drawing.pick((64, 44), (39, 30));
+        let (width, height) = drawing.pick((56, 34), (39, 30));
         cell.min_size(width, height).key(format!("revision {}", change.revision))
     }
 
@@ -132,9 +133,9 @@ impl View<'_, '_> {
         let x = inside.right() - drawing.pick(118, 62);
         drawing.line(Line::new((x, inside.y + 6), (x, inside.bottom() - 14)).faint().above_actors());
         let price = price.bold().scaled(if keys.is_empty() {
-            drawing.pick(240, 170)
+            drawing.pick(170, 140)
         } else {
-            drawing.pick(150, 115)
+            drawing.pick(125, 115)
         });
         let state = Token::column([price].into_iter().chain(keys)).gap(0).key("state");
         drawing.hold(id, state, (x.midpoint(inside.right()), inside.center().y - drawing.pick(4, 3)));
@@ -144,16 +145,20 @@ impl View<'_, '_> {
         let (body, store) = (self.store_body, &self.server.store);
         let actor = Actor::new(STORE, Silhouette::Store, body.center()).size((body.width, body.height));
         let inside = drawing.actor(actor.caption(drawing.pick(Side::Below, Side::Above)));
-        let y = inside.y + drawing.pick(64, 41);
+        let y = inside.y + drawing.pick(50, 41);
         if let Some(area) = self.span(drawing, &self.missed(), y) {
-            let top = drawing.pick(22, 16);
-            let band = Token::block(area.width, area.height + top).style(Style::Dashed).color(Color::Gray);
-            drawing.hold(STORE, band.key("missed"), area.center().offset(0, -top / 2));
+            let (left, right, top) = (area.x + 8, area.right() - 8, area.bottom() - drawing.pick(2, 0));
+            let bracket = Line::new((left, top), (left, top + 5)).then((right, top + 5)).then((right, top));
+            drawing.line(bracket.above_actors());
             if area.width > self.pitch && drawing.pick(true, false) {
                 drawing.hold(
                     STORE,
-                    Token::text("written during partition").bold(),
-                    (area.center().x, area.bottom() + 11),
+                    Token::note(if area.width > 2 * self.pitch {
+                        "missed during partition"
+                    } else {
+                        "during partition"
+                    }),
+                    (area.center().x, top + 18),
                 );
             }
         }
@@ -162,7 +167,7 @@ impl View<'_, '_> {
             drawing.hold(
                 STORE,
                 Token::note(format!("rev {}", change.revision)),
-                (x, y - drawing.pick(36, 26)),
+                (x, y - drawing.pick(30, 26)),
             );
             let cell = self.cell(drawing, change);
             drawing.hold(
@@ -174,7 +179,7 @@ impl View<'_, '_> {
         let is_compacted = |change: &&Version| change.key == PRICE && !store.versions().contains(change);
         if let Some(last) = self.changes.iter().rfind(is_compacted) {
             let x = self.column(Revision::NONE).midpoint(self.column(last.revision)).max(body.x + 44);
-            drawing.put(Token::text("compacted").bold(), (x, body.bottom() + 10));
+            drawing.put(Token::text("compacted").bold(), (x, body.bottom() + drawing.pick(14, 10)));
             drawing.describe(format!("Revisions up to {} are compacted", last.revision));
         }
         let keys = DESKS.into_iter().filter_map(|id| self.lease(drawing, id)).collect();
@@ -225,11 +230,9 @@ impl View<'_, '_> {
         let body = self.shop_body;
         let inside = drawing
             .actor(Actor::new(SHOP, Silhouette::Server, body.center()).size((body.width, body.height)));
-        let (y, (width, height)) = (inside.center().y - drawing.pick(6, 5), drawing.pick((64, 44), (39, 30)));
+        let (y, (width, height)) = (inside.center().y - drawing.pick(6, 5), drawing.pick((56, 34), (39, 30)));
         let replayed = self.replayed();
-        if let Some(area) = self.span(drawing, &replayed, y) {
-            let band = Token::block(area.width, area.height).style(Style::Outline);
-            drawing.hold(SHOP, band.key("replayed"), area.center());
+        if !replayed.is_empty() {
             drawing.describe(format!("{} revisions were replayed", replayed.len()));
         }
         for change in self.changes {
@@ -237,9 +240,7 @@ impl View<'_, '_> {
                 .style(Style::Dashed)
                 .color(Color::Gray)
                 .key(format!("gap {}", change.revision));
-            let token = if replayed.contains(&change.revision) {
-                self.cell(drawing, change).with_badge(REPLAY, drawing.color_of(SHOP))
-            } else if self.has_received(change) {
+            let token = if self.has_received(change) {
                 self.cell(drawing, change)
             } else if change.revision < self.cursor() {
                 drawing.describe(format!("The shop missed revision {}", change.revision));
@@ -251,8 +252,8 @@ impl View<'_, '_> {
         }
         if self.shop.next > Revision::NONE {
             let x = self.column(self.watched());
-            drawing.hold(SHOP, Token::icon(Icon::EYE).scaled(135), (x, y));
-            drawing.hold(SHOP, Token::text("watch").bold(), (x, y + drawing.pick(34, 24)));
+            drawing.hold(SHOP, Token::icon(Icon::EYE), (x, y));
+            drawing.hold(SHOP, Token::note("watch"), (x, y + drawing.pick(28, 24)));
             drawing.describe(format!(
                 "The shop shows {} and waits for revision {}",
                 euros(&self.shop.heard),
@@ -292,12 +293,13 @@ impl View<'_, '_> {
     fn client(&self, drawing: &mut Drawing, id: NodeId) {
         let is_first = id == DESKS[0];
         let (center, end) = if is_first {
-            drawing.pick(((44, 40), (214, 40)), ((96, 32), (96, 124)))
+            drawing.pick(((66, 60), (230, 66)), ((96, 32), (96, 124)))
         } else {
-            drawing.pick(((44, 190), (214, 120)), ((264, 32), (264, 124)))
+            drawing.pick(((66, 204), (230, 130)), ((264, 32), (264, 124)))
         };
         let side = drawing.pick(Side::Below, if is_first { Side::Left } else { Side::Right });
-        let mut actor = Actor::new(id, Silhouette::Person, center).caption(side);
+        let mut actor =
+            Actor::new(id, Silhouette::Person, center).size(drawing.pick((46, 50), (42, 44))).caption(side);
         let writes = self.moment.log.facts_of(WRITE).rev().filter(|fact| fact.node == id);
         let is_open = self.moment.world.node(id).process.desk().is_some_and(|client| client.is_open);
         if let Some((age, rejected)) = writes.take(2).enumerate().find(|(_, write)| write.number(1) == 0) {
@@ -309,18 +311,19 @@ impl View<'_, '_> {
         } else if is_open {
             actor = actor.status(if self.server.leases.contains_key(&id) { "online" } else { "no lease" });
         }
-        drawing.actor(actor);
+        let is_context = !self.missed().is_empty() && self.moment.log.is_connected(SHOP, STORE);
+        drawing.actor(actor.faded(is_context));
         let start = Point::from(center).step(end.into(), drawing.pick(36, 27));
         drawing.wire(Wire::new(id, STORE).ends(start, end));
         // Between requests, the wire keeps the client's latest write, which explains the colors of the revisions.
         let is_busy = self.moment.world.flights().iter().any(|flight| flight.from == id || flight.to == id);
         let latest = self.moment.log.facts_of(WRITE).rfind(|write| write.node == id && write.number(1) > 0);
         if let Some(write) = latest.filter(|_| !is_busy && self.moment.log.is_connected(id, STORE)) {
-            drawing.line(Line::new(start, end).color(drawing.color_of(id)).arrow());
-            let price = Token::chip(format!("€{}", write.number(0))).color(drawing.color_of(id));
-            let area = drawing.put(price.key(format!("written by {id}")), start.towards(end.into(), 500));
-            if drawing.pick(true, false) {
-                drawing.put(Token::note("wrote"), (area.center().x, area.y - 12));
+            let color = if is_context { Color::Gray } else { drawing.color_of(id) };
+            drawing.line(Line::new(start, end).color(color).arrow());
+            if !is_context {
+                let price = Token::chip(format!("€{}", write.number(0))).color(color);
+                drawing.put(price.key(format!("written by {id}")), start.towards(end.into(), 500));
             }
         }
     }
@@ -341,10 +344,11 @@ impl View<'_, '_> {
         state.unwrap_or(false)
     }
 
-    /// Draws the watch’s wire, the arrows of the latest events, and what is left of a healed partition.
+    /// Draws the watch’s wire, and the arrows of the latest events.
     fn watch(&self, drawing: &mut Drawing) {
         let [top, bottom] = self.drop_at(self.column(self.watched()));
-        drawing.wire(Wire::new(STORE, SHOP).ends(top, bottom));
+        let batch = self.batch();
+        drawing.wire(Wire::new(STORE, SHOP).ends(top, bottom).quiet(!batch.is_empty()));
         let y = top.y.midpoint(bottom.y) + 8;
         drawing.suggest_wall((self.store_body.x + 8, y), (self.store_body.right() - drawing.pick(8, 62), y));
 
@@ -354,22 +358,38 @@ impl View<'_, '_> {
             let range = fact.number(0)..=fact.number(1).max(fact.number(0));
             for change in self.changes.iter().filter(|change| range.contains(&change.revision.0.into())) {
                 let [from, to] = self.drop_at(self.column(change.revision));
-                drawing.line(Line::new(from, to).color(drawing.color_of(SHOP)).thick().arrow());
+                drawing.line(Line::new(from, to).color(drawing.color_of(SHOP)).arrow());
             }
         }
-        let (missed, replayed) = (self.missed(), self.replayed());
-        let Some(area) = self.span(drawing, &missed, y).filter(|_| is_connected) else { return };
-        let left = self.store_body.x + 8;
-        if area.x - left > drawing.pick(140, 80) {
-            drawing.region(Rect::new(left, y - 6, area.x - left - 8, 12), Color::Gray, Style::Hatched);
-            let label = Token::note(drawing.pick("partition healed", "healed"));
-            drawing.put(label, (left.midpoint(area.x), y - 20));
+        let Some((area, first)) = self.span(drawing, &batch, y).zip(batch.first()) else { return };
+        if *first >= self.cursor() {
+            for [from, to] in batch.iter().map(|revision| self.drop_at(self.column(*revision))) {
+                drawing.line(Line::new(from, to).color(drawing.color_of(SHOP)).arrow());
+            }
         }
-        if let Some(first) =
-            replayed.first().filter(|_| latest.is_some_and(|fact| fact.number(0) < fact.number(1)))
-        {
-            let label = Token::chip(format!("replay from rev {first}")).color(drawing.color_of(SHOP));
-            drawing.put(label.scaled(drawing.pick(125, 100)), (area.center().x.max(left + 100), y - 10));
+        let label = Token::text(format!("replay\nfrom rev {first}")).bold().color(drawing.color_of(SHOP));
+        let reach = drawing.size_of(&label).0 / 2 + 8;
+        let x = if area.x > 2 * reach { area.x - reach } else { area.right() + reach };
+        drawing.put(label, (x, y - 8));
+    }
+
+    /// The revisions that are being replayed together, or that have just been.
+    fn batch(&self) -> Vec<Revision> {
+        let in_flight = self.moment.world.flights().iter().find_map(|flight| match &flight.message {
+            Message::News(_, events, _) if events.len() > 1 => Some(events),
+            _ => None,
+        });
+        let latest = self.moment.log.facts().iter().rfind(|fact| fact.node == SHOP);
+        match in_flight {
+            _ if !self.moment.log.is_connected(SHOP, STORE) => Vec::new(),
+            Some(events) => self
+                .changes
+                .iter()
+                .filter(|change| events.contains(change))
+                .map(|change| change.revision)
+                .collect(),
+            None if latest.is_some_and(|fact| fact.number(0) < fact.number(1)) => self.replayed(),
+            None => Vec::new(),
         }
     }
 
@@ -381,7 +401,7 @@ impl View<'_, '_> {
                 (Message::News(_, events, last), Fate::InFlight(_)) => {
                     let shown = &events[events.len().saturating_sub(REVISIONS)..];
                     let cells = shown.iter().map(|event| self.cell(drawing, event));
-                    let payload = Token::row(cells).gap(drawing.pick(14, 6)).color(drawing.color_of(SHOP));
+                    let payload = Token::row(cells).gap(drawing.pick(24, 6)).color(drawing.color_of(SHOP));
                     let first = shown.first().map_or(*last, |event| event.revision);
                     let [from, to] = self.drop_at(self.column(first).midpoint(self.column(*last)));
                     drawing.message_between(
