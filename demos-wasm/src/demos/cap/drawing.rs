@@ -5,10 +5,8 @@ use super::node::{Answer, Ask, Message, Price, beside};
 use super::requests::Request;
 use super::{ANN, BEN, Cap};
 use crate::figure::Moment;
-use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Side, Silhouette, Style, Token, Transit, Wire,
-};
-use crate::scene::{Scene, duration};
+use crate::scene::Scene;
+use crate::scene::drawing::{Actor, Color, Drawing, Fate, Icon, Side, Silhouette, Token, Transit, Wire};
 use crate::sim::NodeId;
 
 /// One instant of the demo.
@@ -32,12 +30,12 @@ pub(super) fn draw(demo: &Cap, moment: &Moment<'_, Cap>) -> Scene {
     }
     for a in moment.world.servers() {
         for b in moment.world.servers().filter(|b| a < *b) {
-            drawing.wire(Wire::new(a, b).quiet(!homes.contains(&a)));
+            drawing.wire(Wire::new(a, b).quiet(!homes.contains(&a) || !moment.log.is_connected(a, b)));
         }
     }
     let [from, to] = match demo.servers {
         1 => drawing.pick([(620, 50), (620, 370)], [(200, 160), (340, 250)]),
-        _ => drawing.pick([(448, 30), (448, 390)], [(186, 160), (186, 400)]),
+        _ => drawing.pick([(452, 56), (452, 364)], [(186, 160), (186, 400)]),
     };
     drawing.suggest_wall(from, to);
     view.messages(&mut drawing);
@@ -75,9 +73,9 @@ impl View<'_, '_> {
     fn server(&self, drawing: &mut Drawing, id: NodeId) {
         let (wide, narrow) = match (self.servers, id.0) {
             (1, _) => ((400, 200), (130, 290)),
-            (3, 0) => ((280, 86), (66, 200)),
-            (3, 1) => ((612, 180), (298, 268)),
-            (3, _) => ((280, 294), (66, 340)),
+            (3, 0) => ((280, 104), (66, 200)),
+            (3, 1) => ((620, 196), (298, 268)),
+            (3, _) => ((280, 292), (66, 340)),
             (_, 0) => ((300, 72), (76, 190)),
             (_, 1) => ((604, 110), (296, 200)),
             (_, 2) => ((604, 290), (296, 330)),
@@ -86,7 +84,7 @@ impl View<'_, '_> {
         };
         let (size, scale) = match self.servers {
             5 => (drawing.pick((108, 84), (78, 64)), 115),
-            _ => (drawing.pick((140, 112), (96, 80)), 165),
+            _ => (drawing.pick((120, 96), (92, 76)), 130),
         };
         let side = if id.0 == 0 { Side::Above } else { Side::Below };
         let inside = drawing
@@ -99,37 +97,29 @@ impl View<'_, '_> {
     /// A client with its latest request and the result.
     fn client(&self, drawing: &mut Drawing, id: NodeId) {
         let (center, card) = match id {
-            ANN => drawing.pick(((58, 110), (72, 170)), ((30, 60), (120, 6))),
-            _ => drawing.pick(((822, 110), (808, 170)), ((330, 60), (240, 6))),
+            ANN => drawing.pick(((84, 104), (84, 150)), ((30, 60), (120, 6))),
+            _ => drawing.pick(((796, 104), (790, 150)), ((330, 60), (240, 6))),
         };
-        let actor = Actor::new(id, Silhouette::Person, center).size(drawing.pick((70, 76), (42, 44)));
+        let actor = Actor::new(id, Silhouette::Person, center).size(drawing.pick((52, 56), (42, 44)));
         drawing.actor(actor.caption(Side::Above));
         let Some(request) = self.latest(id).next() else { return };
-        let (is_stale, time) = (request.is_stale(&self.requests), duration(request.elapsed));
+        let is_stale = request.is_stale(&self.requests);
         let result = match request.answer {
-            None => Token::icon(Icon::CLOCK).scaled(drawing.pick(210, 170)),
+            None => Token::icon(Icon::CLOCK).scaled(drawing.pick(170, 150)),
             Some(Answer::Price(price)) if is_stale => {
-                self.price(drawing, price).scaled(170).with_badge(Icon::CROSS, Color::Red)
+                self.price(drawing, price).scaled(140).with_badge(Icon::CROSS, Color::Red)
             }
-            Some(Answer::Price(price)) => self.price(drawing, price).scaled(150),
-            Some(Answer::Done) => Token::chip("OK").color(Color::Green).scaled(150),
-            Some(Answer::Refused) => Token::chip("error").color(Color::Red).scaled(150),
+            Some(Answer::Price(price)) => self.price(drawing, price).scaled(115),
+            Some(Answer::Done) => Token::chip("OK").color(Color::Green).scaled(115),
+            Some(Answer::Refused) => Token::chip("error").color(Color::Red).scaled(115),
         };
         let harm =
             if is_stale { Some("stale") } else { self.is_unavailable(request).then_some("unavailable") };
-        let mut title = vec![Token::text(request_label(request.ask)).bold().scaled(115)];
-        if request.number > 0 {
-            title.insert(0, Token::chip(request.number.to_string()).style(Style::Outline).scaled(90));
-        }
-        let timing = Token::note(match (request.answer, request.elapsed) {
-            (None, 0) => "waiting".to_owned(),
-            (None, _) => format!("waiting {time}"),
-            _ => format!("took {time}"),
-        });
+        let number = if request.number > 0 { format!("{}. ", request.number) } else { String::new() };
+        let title = Token::text(format!("{number}{}", request_label(request.ask))).bold();
         let result =
             if harm.is_some() && request.answer.is_none() { result.color(Color::Red) } else { result };
-        let token = Token::column([Token::row(title).gap(6), result.highlighted(harm.is_some()), timing])
-            .gap(drawing.pick(10, 6));
+        let token = Token::column([title, result.highlighted(harm.is_some())]).gap(drawing.pick(10, 6));
         let height = drawing.size_of(&token).1;
         let mut bottom = drawing
             .hold(id, token.faded(self.is_background(request)).key("request"), (card.0, card.1 + height / 2))
@@ -182,16 +172,16 @@ impl View<'_, '_> {
         drawing.outline(
             &members,
             color,
-            if client == ANN { drawing.pick(12, 6) } else { drawing.pick(18, 10) },
+            if client == ANN { drawing.pick(12, 6) } else { drawing.pick(16, 10) },
         );
         let text = format!("{count} of {}: {verdict}", self.servers);
         drawing.describe(format!("{client}’s request reached {text}"));
         let at = match (client, self.servers) {
-            (ANN, _) => drawing.pick((280, 392), (84, 420)),
-            (_, 3) => drawing.pick((612, 280), (280, 344)),
+            (ANN, _) => drawing.pick((280, 380), (84, 420)),
+            (_, 3) => drawing.pick((620, 284), (280, 344)),
             _ => drawing.pick((604, 392), (280, 420)),
         };
-        drawing.put(Token::text(text).bold().color(color).scaled(115), at);
+        drawing.put(Token::text(text).bold().color(color), at);
     }
 
     fn payload(&self, drawing: &Drawing, transit: &Transit<'_, Message>) -> Option<Token> {
@@ -219,11 +209,12 @@ impl View<'_, '_> {
             let Some(request) = self.latest(client).next() else { continue };
             let is_old = transit.sent_step < request.began || self.is_background(request);
             let link = (client, transit.from.min(transit.to), transit.from.max(transit.to));
-            let token = self.payload(drawing, &transit).map(|token| token.scaled(drawing.pick(118, 100)));
+            let token = self.payload(drawing, &transit);
             let is_cut = !self.moment.log.is_connected(transit.from, transit.to);
             let is_shown = match (transit.fate, transit.message) {
                 (Fate::InFlight(_), _) => true,
                 _ if links.contains(&link) || is_old || token.is_none() => false,
+                (Fate::Lost, _) if links.iter().any(|(_, a, b)| (*a, *b) == (link.1, link.2)) => false,
                 (Fate::Lost, _) => is_cut || request.answer.is_none(),
                 _ if is_cut => false,
                 (_, Message::Have(..)) => request.number > 0 && request.ask == Ask::Price,
@@ -232,7 +223,13 @@ impl View<'_, '_> {
             };
             if is_shown {
                 links.extend(token.is_some().then_some(link));
-                drawing.message(&transit, token);
+                // The client shows its own request and result, and a lost query needs only a cross.
+                let is_plain = match transit.fate {
+                    Fate::Delivered => transit.from.is_client() || transit.to.is_client(),
+                    Fate::Lost => matches!(transit.message, Message::Which(_)),
+                    _ => false,
+                };
+                drawing.message(&transit, token.filter(|_| !is_plain));
             }
         }
     }
