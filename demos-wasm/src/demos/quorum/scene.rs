@@ -6,7 +6,7 @@ use super::{ANN, BEN, Quorum, TreesShown, trees};
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Token, Transit, Wire,
+    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
 };
 use crate::sim::NodeId;
 
@@ -30,15 +30,15 @@ impl Layout {
     fn position(self, drawing: &Drawing, node: NodeId) -> Point {
         let slot = i64::from(node.0);
         let (wide, narrow) = match (node, self) {
-            (ANN, Self::Strict) => ((60, 190), (180, 30)),
-            (BEN, Self::Strict) => ((820, 190), (180, 410)),
+            (ANN, Self::Strict) => ((76, 200), (180, 30)),
+            (BEN, Self::Strict) => ((808, 200), (180, 410)),
             (ANN, Self::Sloppy) => ((280, 60), (240, 30)),
             (BEN, Self::Sloppy) => ((820, 270), (180, 410)),
             (ANN, Self::Compact) => ((50, 200), (180, 26)),
             (BEN, Self::Compact) => ((50, 50), (290, 26)),
             (HELPER, Self::Compact) => ((72, 336), (52, 42)),
             (HELPER, _) => ((88, 66), (60, 52)),
-            (_, Self::Strict) => ((410, 70 + 130 * slot), (64 + 116 * slot, 204)),
+            (_, Self::Strict) => ((410, 86 + 114 * slot), (68 + 112 * slot, 190)),
             (_, Self::Sloppy) => ((520, [66, 224, 334][node.index()]), (64 + 116 * slot, 214)),
             (_, Self::Compact) => ((330, 60 + 136 * slot), (52 + 128 * slot, 160)),
         };
@@ -63,7 +63,10 @@ pub(super) fn draw(demo: &Quorum, moment: &View<'_>) -> Scene {
     let servers = if rules.strict { OWNERS.to_vec() } else { [&OWNERS[..], &[HELPER]].concat() };
     servers.iter().for_each(|server| replica(&mut drawing, layout, moment, *server, order));
     [ANN, BEN].into_iter().for_each(|id| client(&mut drawing, layout, rules, moment, id));
-    wires(&mut drawing, layout);
+    wires(&mut drawing, layout, !operations.is_empty());
+    if layout == Layout::Strict {
+        stored_writes(&mut drawing, moment);
+    }
     if layout == Layout::Compact {
         merkle_trees(&mut drawing, demo.trees, moment);
     } else {
@@ -75,13 +78,45 @@ pub(super) fn draw(demo: &Quorum, moment: &View<'_>) -> Scene {
     if !moment.ghost.lost(moment.world).is_empty() && layout == Layout::Strict {
         drawing.headline(Token::text("write lost").color(Color::Red), drawing.pick((150, 50), (64, 30)));
     }
-    drawing.traffic(moment.messages().filter(|transit| is_current(moment, transit)), 0, payload);
+    // Reads that have only just left would cover the arrow of the previous result.
+    let is_early = |transit: &Transit<'_, Message>| {
+        !operations.is_empty()
+            && matches!((transit.message, transit.fate), (Message::Get(..), Fate::InFlight(0)))
+    };
+    drawing.traffic(
+        moment.messages().filter(|transit| is_current(moment, transit) && !is_early(transit)),
+        0,
+        payload,
+    );
     drawing.into()
 }
 
-fn wires(drawing: &mut Drawing, layout: Layout) {
+/// Draws an arrow to each replica that Ann's latest write has reached.
+fn stored_writes(drawing: &mut Drawing, moment: &View<'_>) {
+    let (latest, mut reached) = (moment.world.node(ANN).process.disk.asked, Vec::new());
+    for transit in moment.messages().filter(|transit| transit.from == ANN) {
+        let Message::Put(number, ..) = transit.message else { continue };
+        if *number != latest || reached.contains(&transit.to) {
+            continue;
+        }
+        reached.push(transit.to);
+        if transit.fate == Fate::Delivered && moment.log.is_connected(ANN, transit.to) {
+            let [ann, replica] = [ANN, transit.to].map(|id| Layout::Strict.position(drawing, id));
+            let (from, to) =
+                (ann.step(replica, drawing.pick(38, 28)), replica.step(ann, drawing.pick(70, 50)));
+            drawing.line(Line::new(from, to).color(Color::Gold).arrow());
+        }
+    }
+}
+
+/// Declares the links. Once there are results, their arrows replace the clients' wires.
+fn wires(drawing: &mut Drawing, layout: Layout, has_results: bool) {
     for id in [ANN, BEN] {
-        let is_quiet = id == BEN && layout == Layout::Compact;
+        let is_quiet = match layout {
+            Layout::Strict => has_results,
+            Layout::Sloppy => id == BEN && has_results,
+            Layout::Compact => id == BEN,
+        };
         OWNERS.into_iter().for_each(|replica| drawing.wire(Wire::new(id, replica).quiet(is_quiet)));
     }
     let [first, second, third] = OWNERS;
@@ -136,7 +171,7 @@ fn replica(drawing: &mut Drawing, layout: Layout, moment: &View<'_>, id: NodeId,
         (_, Layout::Compact) => drawing.pick(Side::Below, Side::Above),
         _ => drawing.pick(Side::Left, Side::Above),
     };
-    let size = drawing.pick((136, 90), (92, 76));
+    let size = drawing.pick((120, 80), (88, 70));
     let mut actor = Actor::new(id, Silhouette::Store, layout.position(drawing, id)).size(size).caption(side);
     if let Some((owner, _)) = disk.hints.iter().find(|(_, hinted)| *hinted == order) {
         actor = actor.status(Token::note(format!("for {owner}")));
@@ -191,10 +226,10 @@ fn quorum(
     let members = operation.quorum(if is_write { rules.write } else { rules.read });
     let members: Vec<NodeId> = members.into_iter().filter(|id| servers.contains(id)).collect();
     let color = if operation.is_stale { Color::Red } else { drawing.color_of(client) };
-    let Some(bounds) = drawing.outline(&members, color, drawing.pick([9, 16], [5, 10])[index]) else {
+    let Some(bounds) = drawing.outline(&members, color, drawing.pick([11, 22], [5, 10])[index]) else {
         return;
     };
-    let Some((version, newest)) = members.iter().filter_map(|id| response(*id)).max() else { return };
+    let Some((_, newest)) = members.iter().filter_map(|id| response(*id)).max() else { return };
     let names = members.iter().map(NodeId::to_string).collect::<Vec<_>>().join(" and ");
     let verb = if is_write { "wrote" } else { "read" };
     drawing.describe(format!(
@@ -214,17 +249,27 @@ fn quorum(
     let ben = layout.position(drawing, BEN);
     let [from, to] = drawing
         .pick(
-            [(bounds.right(), (bounds.center().y + ben.y) / 2 + 56 * lane), (ben.x - 40, ben.y + 16 * lane)],
-            [((bounds.center().x + ben.x) / 2 + 62 * lane, bounds.bottom()), (ben.x + 22 * lane, ben.y - 30)],
+            [(bounds.right(), (bounds.center().y + ben.y) / 2 + 76 * lane), (ben.x - 40, ben.y + 16 * lane)],
+            [((bounds.center().x + ben.x) / 2 + 36 * lane, bounds.bottom()), (ben.x + 22 * lane, ben.y - 30)],
         )
         .map(Point::from);
-    drawing.line(Line::new(from, to).color(color).thick().arrow());
-    let result = Token::chip(newest).color(if version == 1 { Color::Gray } else { Color::Gold }).scaled(120);
+    drawing.line(Line::new(from, to).color(color).arrow());
+    let reply = |(version, text): (u64, &str)| {
+        let style = if text == newest { Style::Solid } else { Style::Outline };
+        Token::chip(text).color(if version == 1 { Color::Gray } else { Color::Gold }).style(style)
+    };
+    let replies = servers.iter().filter(|id| members.contains(id)).filter_map(|id| response(*id));
+    let result = Token::column(replies.map(reply)).gap(3).framed().color(color);
     let at = from.towards(to, 450);
-    let rect =
-        drawing.put(if operation.is_stale { result.with_badge(Icon::CROSS, Color::Red) } else { result }, at);
-    drawing.put(Token::text(label).bold().color(color), (at.x, rect.y - 16));
+    let rect = drawing.put(result, at);
+    let label = Token::text(label).bold().color(color);
+    let side = if lane < 0 { -1 } else { 1 };
+    let beside = (at.x + side * (rect.width + drawing.size_of(&label).0 + 8) / 2, at.y - 10);
+    drawing.put(label, drawing.pick((at.x, rect.y - 14), beside));
     if operation.is_stale {
-        drawing.headline(Token::text("stale").color(Color::Red), (at.x, rect.bottom() + 16));
+        drawing.headline(
+            Token::text("stale").color(Color::Red),
+            drawing.pick((at.x, rect.bottom() + 18), (beside.0, at.y + 12)),
+        );
     }
 }
