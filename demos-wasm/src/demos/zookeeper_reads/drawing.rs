@@ -9,7 +9,7 @@ use crate::scene::drawing::{
     Actor, Color, Drawing, Fate, Icon, Line, Rect, Side, Silhouette, Style, Token, Transit,
 };
 use crate::scene::{Fact, Scene};
-use crate::sim::{Change, NodeId, World};
+use crate::sim::{Change, NodeId, Trouble, World};
 
 type View<'a> = Moment<'a, ZooKeeperReads>;
 
@@ -47,25 +47,34 @@ pub(super) fn draw(moment: &View<'_>) -> Scene {
     let mut drawing = moment.drawing().with_height(420, 440);
     server(&mut drawing, LEADER, leader, 0);
     let inside = server(&mut drawing, FOLLOWER, follower, leader.zxid().saturating_sub(follower.zxid()));
-    let at =
-        drawing.pick((inside.right() - 42, inside.center().y - 4), (inside.center().x, inside.bottom() - 20));
-    let watch = watch(&mut drawing, follower);
-    drawing.hold(FOLLOWER, watch, at);
-    drawing.actor(Actor::new(OFFICE, Silhouette::Person, drawing.pick((120, 340), (67, 262))));
+    // While replication is slow, a watch that has nothing to report would only distract.
+    let is_slow = moment.log.scheduler().links().get(LEADER, FOLLOWER).has(Trouble::Slow);
+    if let Some(watch) = watch(&mut drawing, follower, is_slow) {
+        drawing.hold(FOLLOWER, watch, (inside.center().x, drawing.pick(40, 24)));
+    }
+    drawing.actor(Actor::new(OFFICE, Silhouette::Person, drawing.pick((120, 322), (67, 250))));
     shop(&mut drawing, moment);
     for link in [(LEADER, FOLLOWER), (OFFICE, LEADER), (SHOP, FOLLOWER)] {
         drawing.wire(link);
     }
-    timeline(&mut drawing, moment);
+    timeline(&mut drawing, moment, follower.zxid().into());
     // Only the latest message on a link explains its state, and a request that has arrived explains nothing.
     let is_shown = |transit: &Transit<'_, Message>| {
         transit.fate != Fate::Delivered
             || !matches!(transit.message, Message::Get(_) | Message::Raise(_) | Message::Sync(_))
     };
-    let scale = drawing.pick(190, 110);
-    drawing.traffic(moment.messages().filter(is_shown), 3, |transit| payload(transit, scale));
+    let scale = drawing.pick(110, 100);
+    // The shop shows the price that it received, so the reply is only an arrow.
+    let is_shops = |transit: &Transit<'_, Message>| transit.from == SHOP || transit.to == SHOP;
+    let reply = moment
+        .messages()
+        .find(is_shops)
+        .filter(|transit| matches!((transit.message, transit.fate), (Message::Price(..), Fate::Delivered)));
+    reply.iter().for_each(|transit| drawing.message(transit, None));
+    let others = moment.messages().filter(|transit| reply.is_none() || !is_shops(transit));
+    drawing.traffic(others.filter(is_shown), 3, |transit| payload(transit, scale));
     if is_latest_read_stale(moment) {
-        drawing.headline(Token::text("Stale read").color(Color::Red), drawing.pick((430, 200), (182, 196)));
+        drawing.headline(Token::text("Stale read").color(Color::Red), drawing.pick((440, 376), (180, 250)));
     }
     drawing.into()
 }
@@ -91,15 +100,13 @@ fn price(euros: impl Into<u64>) -> Token {
 fn server(drawing: &mut Drawing, id: NodeId, server: &Server, lag: u32) -> Rect {
     let is_leader = id == LEADER;
     let center =
-        if is_leader { drawing.pick((120, 96), (67, 82)) } else { drawing.pick((750, 96), (298, 82)) };
+        if is_leader { drawing.pick((120, 110), (67, 82)) } else { drawing.pick((760, 110), (293, 82)) };
     let behind = if lag > 0 { format!(", {lag} behind") } else { String::new() };
     let actor = Actor::new(id, Silhouette::Store, center)
-        .size(drawing.pick((210, 130), (108, 112)))
-        .caption(Side::Above)
-        .status(format!("zxid {}{behind}", server.zxid()));
-    let inside = drawing.actor(if is_leader { actor.icon(Icon::CROWN).filled(true) } else { actor });
-    let (dx, dy) = if is_leader { (0, -4) } else { drawing.pick((-40, -4), (0, -18)) };
-    drawing.hold(id, price(server.price()).scaled(drawing.pick(190, 150)), inside.center().offset(dx, dy));
+        .size(drawing.pick((156, 104), (100, 84)))
+        .caption(if is_leader { Side::Above } else { drawing.pick(Side::Left, Side::Below) });
+    let inside = drawing.actor(if is_leader { actor.icon(Icon::CROWN) } else { actor });
+    drawing.hold(id, price(server.price()).scaled(140), inside.center().offset(0, -2));
     drawing.describe(format!(
         "The {} has €{} at zxid {}{behind}",
         if is_leader { "leader" } else { "follower" },
@@ -110,7 +117,7 @@ fn server(drawing: &mut Drawing, id: NodeId, server: &Server, lag: u32) -> Rect 
 }
 
 /// The shop’s watch on the follower.
-fn watch(drawing: &mut Drawing, follower: &Server) -> Token {
+fn watch(drawing: &mut Drawing, follower: &Server, is_quiet: bool) -> Option<Token> {
     let (icon, word, color) = match follower.unacknowledged {
         _ if follower.has_lost_watch => (Icon::CROSS, "dropped", Color::Red),
         Some((Message::Event, _)) => (BELL, "fired", Color::Blue),
@@ -118,17 +125,15 @@ fn watch(drawing: &mut Drawing, follower: &Server) -> Token {
         _ => (Icon::EYE, "not set", Color::Gray),
     };
     drawing.describe(format!("The shop’s watch: {}", if word == "watch" { "set" } else { word }));
-    let parts = [
-        Token::badge(icon).scaled(drawing.pick(150, 100)).highlighted(icon == BELL),
-        Token::text(word).bold(),
-    ];
-    drawing.pick(Token::column(parts.clone()), Token::row(parts)).color(color)
+    let is_idle = icon == Icon::EYE && (is_quiet || !follower.is_watched());
+    let parts = [Token::badge(icon).highlighted(icon == BELL), Token::text(word).bold()];
+    (!is_idle).then(|| Token::row(parts).color(color))
 }
 
 fn shop(drawing: &mut Drawing, moment: &View<'_>) {
     let Some(shop) = moment.world.node(SHOP).process.shop() else { return };
-    let actor = Actor::new(SHOP, Silhouette::Laptop, drawing.pick((750, 332), (298, 262)))
-        .size(drawing.pick((160, 92), (100, 62)));
+    let actor = Actor::new(SHOP, Silhouette::Laptop, drawing.pick((760, 322), (293, 250)))
+        .size(drawing.pick((136, 84), (100, 62)));
     let status = match shop.phase() {
         Phase::Idle => "",
         Phase::Syncs => "syncing",
@@ -136,25 +141,23 @@ fn shop(drawing: &mut Drawing, moment: &View<'_>) {
     };
     let screen = drawing.actor(actor.status(status));
     if let Some((_, euros)) = shop.seen.last() {
-        let shown = price(*euros).scaled(drawing.pick(170, 130));
-        let shown =
-            if is_latest_read_stale(moment) { shown.with_badge(Icon::CROSS, Color::Red) } else { shown };
+        let shown = price(*euros).scaled(drawing.pick(140, 130));
+        let shown = if is_latest_read_stale(moment) { shown.color(Color::Red) } else { shown };
         drawing.hold(SHOP, shown, screen.center());
     }
 }
 
-/// Draws the completed writes, syncs, and reads in order, with the prices that the shop skipped.
-fn timeline(drawing: &mut Drawing, moment: &View<'_>) {
+/// Draws the completed writes, syncs, and reads in order, with the prices that the shop skipped. `applied` is the follower’s zxid.
+fn timeline(drawing: &mut Drawing, moment: &View<'_>, applied: u64) {
+    // The entries between which the follower lacked an acknowledged write. A lag without an end still lasts.
+    let (mut lag, mut writes) = (None, Vec::new());
     let (mut entries, mut previous) = (Vec::new(), None);
     let facts = moment.log.facts();
     for fact in &facts[facts.len().saturating_sub(2 * HISTORY)..] {
         let (zxid, euros) = (fact.number(0), fact.number(1));
         if fact.kind == WRITE_DONE {
-            entries.push((
-                price(u64::from(FIRST_PRICE) + zxid).with_badge(Icon::CHECK, Color::Green),
-                "write",
-                Color::Gold,
-            ));
+            writes.push((zxid, entries.len()));
+            entries.push((price(u64::from(FIRST_PRICE) + zxid), "write", Color::Gray));
             continue;
         }
         if fact.kind == SYNC_DONE {
@@ -167,28 +170,45 @@ fn timeline(drawing: &mut Drawing, moment: &View<'_>) {
             entries.push((price(first).style(Style::Dashed).color(Color::Red), "never\nread", Color::Red));
             drawing.describe(format!("The shop never saw €{first}"));
         }
-        entries.push(if is_stale(fact) {
-            (price(euros).with_badge(Icon::CROSS, Color::Red).highlighted(true), "stale\nread", Color::Red)
+        if is_stale(fact) {
+            lag = writes
+                .iter()
+                .find(|(write, _)| *write > zxid)
+                .map(|(_, first)| (*first, Some(entries.len())));
+            entries.push((price(euros).color(Color::Red), "read", Color::Red));
         } else {
-            (price(euros), "read", Color::Blue)
-        });
+            entries.push((price(euros), "read", Color::Gray));
+        }
     }
+    let lag = writes.iter().find(|(write, _)| *write > applied).map(|(_, first)| (*first, None)).or(lag);
     if let Some(read) = moment.log.facts_of(READ_DONE).next_back() {
         drawing.describe(format!("The shop’s latest read returned €{}", read.number(1)));
     }
-    let panel = drawing.pick(Rect::new(212, 240, 436, 150), Rect::new(4, 340, 352, 96));
-    let (left, right, y) = (panel.x + 8, panel.right() - 10, panel.y + drawing.pick(66, 38));
-    drawing.region(panel, Color::Gray, Style::Soft);
-    drawing.line(Line::new((left, y), (right, y)).arrow());
-    drawing.put(Token::note("time"), (right - 18, panel.y + drawing.pick(20, 10)));
-    let shown = entries.split_off(entries.len().saturating_sub(HISTORY));
+    axis(drawing, entries, lag);
+}
+
+/// Draws the latest entries on a time axis, over a band for the replication lag.
+fn axis(drawing: &mut Drawing, mut entries: Vec<(Token, &str, Color)>, lag: Option<(usize, Option<usize>)>) {
+    let (left, right, y) = drawing.pick((220, 650, 290), (16, 344, 374));
+    let skipped = entries.len().saturating_sub(HISTORY);
+    let shown = entries.split_off(skipped);
     let pitch = (right - left - 20) / i64::try_from(shown.len().max(3)).unwrap_or(1);
-    for (index, (token, label, color)) in (0..).zip(shown) {
-        let x = left + pitch / 2 + index * pitch;
-        drawing.put(token.scaled(drawing.pick(135, 115)), (x, y));
-        let label = Token::text(label).bold().color(color);
-        let below = drawing.pick(28, 18) + drawing.size_of(&label).1 / 2;
-        drawing.put(label, (x, y + below));
+    let x =
+        |index: usize| left + pitch / 2 + pitch * i64::try_from(index.saturating_sub(skipped)).unwrap_or(0);
+    if let Some((first, last)) = lag.filter(|(_, last)| last.is_none_or(|last| last >= skipped)) {
+        let (end, half) = (last.map_or(right - 12, |last| x(last) + pitch / 2), drawing.pick(26, 20));
+        let band = Rect::new(x(first), y - half, end - x(first), 2 * half);
+        drawing.region(band, Color::Gold, Style::Outline);
+        let label = Token::text(if band.width > 110 { "replication lag" } else { "lag" });
+        drawing.put(label.bold().color(Color::Gold), (band.center().x, band.y - 14));
+    }
+    drawing.line(Line::new((left, y), (right, y)).faint().arrow());
+    drawing.put(Token::note("time"), (left + 14, y - 30));
+    for (index, (token, label, color)) in (skipped..).zip(shown) {
+        drawing.put(token, (x(index), y));
+        let label = Token::note(label).color(color);
+        let below = drawing.pick(32, 24) + drawing.size_of(&label).1 / 2;
+        drawing.put(label, (x(index), y + below));
     }
 }
 
@@ -202,9 +222,7 @@ fn payload(transit: &Transit<'_, Message>, scale: i64) -> Option<Token> {
             price(*prices.last()?).scaled(scale).message_label(label)
         }
         Message::Sync(_) => Token::chip("sync").color(Color::Blue).style(Style::Outline),
-        Message::Synced(_, zxid) => {
-            Token::chip(format!("zxid {zxid}")).color(Color::Blue).message_label("sync")
-        }
+        Message::Synced(..) => Token::chip("synced").color(Color::Blue),
         Message::Get(_) => Token::badge(Icon::QUESTION).scaled(120).message_label("read"),
         Message::Price(_, _, euros) => price(*euros),
         Message::Event => Token::badge(BELL).scaled(135).color(Color::Blue).message_label("changed"),
