@@ -17,19 +17,30 @@ pub(super) fn draw(demo: &FailureDetector, moment: &View<'_>) -> Scene {
     let hidden = demo.hidden(moment.world);
     let (watcher, peer) = focus(moment.world, hidden);
     let mut drawing = moment.drawing().with_height(420, 440);
-    for id in [PAYMENT, STOCK, SHOP] {
+    // Behind the curtain, only Payment and the shop matter, until Inventory relays probes or has a fault.
+    let has_third = !demo.has_curtain
+        || demo.rules.detector != Detector::Timeout
+        || [watcher, peer].contains(&STOCK)
+        || !moment.log.outages(STOCK).is_empty();
+    for id in [PAYMENT, STOCK, SHOP].into_iter().filter(|id| has_third || *id != STOCK) {
         server(&mut drawing, moment, id, hidden);
     }
-    let [from, to] = drawing.pick([(211, 40), (661, 40)], [(112, 38), (243, 38)]);
-    drawing.wire(Wire::new(PAYMENT, SHOP).ends(from, to));
+    let y = if has_third { drawing.pick(46, 38) } else { drawing.pick(84, 72) };
+    let (left, right) = drawing.pick((195, 655), (114, 243));
+    drawing.wire(Wire::new(PAYMENT, SHOP).ends((left, y), (right, y)));
     drawing.wire((PAYMENT, STOCK));
     drawing.wire((STOCK, SHOP));
-    messages(&mut drawing, moment, (watcher, peer), hidden);
+    // A one-way cut is labeled with its link, so its wall must cross no other.
+    if moment.log.scheduler().links().get(SHOP, PAYMENT).up {
+        let x = drawing.pick(440, 190);
+        drawing.suggest_wall((x, y - 22), (x, y + 22));
+    }
+    messages(&mut drawing, moment, (watcher, peer), hidden, has_third);
 
     let has_chart = demo.rules.detector == Detector::Timeout && !demo.has_curtain;
     let area = match has_chart {
-        true => drawing.pick(Rect::new(104, 216, 764, 92), Rect::new(10, 250, 342, 68)),
-        false => drawing.pick(Rect::new(104, 224, 764, 140), Rect::new(10, 256, 342, 120)),
+        true => drawing.pick(Rect::new(120, 216, 728, 92), Rect::new(10, 250, 342, 68)),
+        false => drawing.pick(Rect::new(120, 232, 728, 112), Rect::new(10, 256, 342, 120)),
     };
     Timeline { moment, watcher, peer, is_hidden: hidden == Some(peer), area }.draw(&mut drawing);
     if has_chart {
@@ -54,11 +65,11 @@ fn focus(world: &World<Node>, hidden: Option<NodeId>) -> (NodeId, NodeId) {
 
 /// A server, with its opinion of the others. Payment, whose fate is the subject, shows its real state instead.
 fn server(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, hidden: Option<NodeId>) {
-    let large = drawing.pick((200, 124), (104, 118));
+    let large = drawing.pick((if id == SHOP { 186 } else { 156 }, 108), (102, 118));
     let (center, size) = match id {
-        PAYMENT => (drawing.pick((106, 74), (55, 69)), large),
-        SHOP => (drawing.pick((766, 74), (300, 69)), large),
-        _ => (drawing.pick((436, 128), (178, 160)), drawing.pick((124, 62), (84, 50))),
+        PAYMENT => (drawing.pick((110, 82), (59, 69)), large),
+        SHOP => (drawing.pick((754, 82), (299, 69)), large),
+        _ => (drawing.pick((436, 134), (178, 160)), drawing.pick((124, 62), (84, 50))),
     };
     let mut actor = Actor::new(id, Silhouette::Server, center).size(size);
     if hidden == Some(id) {
@@ -95,7 +106,7 @@ fn server(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, hidden: Option<N
             } else {
                 "10+ s".to_owned()
             };
-            let timer = Token::gauge(silence, node.patience(PAYMENT), seconds).scaled(drawing.pick(130, 100));
+            let timer = Token::gauge(silence, node.patience(PAYMENT), seconds).scaled(drawing.pick(108, 100));
             let text = Token::text(format!("{opinion}\n{PAYMENT}")).bold();
             let color = if opinion == "trusts" { Color::Gray } else { Color::Gold };
             if drawing.pick(true, false) {
@@ -105,8 +116,8 @@ fn server(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, hidden: Option<N
             }
             .color(color)
         }
-        _ if state == "running" => Token::column([Token::icon(icon).scaled(210), Token::text(state).bold()]),
-        _ => Token::icon(icon).scaled(280),
+        _ if state == "running" => Token::column([Token::icon(icon).scaled(150), Token::text(state).bold()]),
+        _ => Token::icon(icon).scaled(200),
     };
     drawing.hold(id, content.key("state"), inside.center());
 }
@@ -118,12 +129,15 @@ fn messages(
     moment: &View<'_>,
     (watcher, peer): (NodeId, NodeId),
     hidden: Option<NodeId>,
+    has_third: bool,
 ) {
     let is_plotted = |transit: &Transit<'_, Message>| (transit.from, transit.to) == (peer, watcher);
     let is_shown = |transit: &Transit<'_, Message>| {
         let age = moment.log.now().saturating_sub(transit.sent_at.0);
         match transit.fate {
-            _ if hidden == Some(transit.to) => false,
+            _ if hidden == Some(transit.to) || !has_third && !is_plotted(transit) => false,
+            // A dot that has only just left would sit on its sender.
+            Fate::InFlight(0) if *transit.message == Message::Beat && !is_plotted(transit) => false,
             Fate::Delivered if hidden.is_none() && !moment.log.is_connected(transit.from, transit.to) => {
                 false
             }
@@ -185,7 +199,7 @@ fn verdict(drawing: &mut Drawing, moment: &View<'_>, watcher: NodeId, peer: Node
     }
     let at = match watcher {
         PAYMENT => drawing.pick((106, 176), (60, 172)),
-        SHOP => drawing.pick((760, 172), (298, 172)),
+        SHOP => drawing.pick((754, 174), (298, 172)),
         _ => drawing.pick((436, 70), (298, 172)),
     };
     drawing.headline(Token::text(text).color(color), at);

@@ -222,14 +222,7 @@ fn the_scene_reveals_the_cause_only_after_the_curtain_opens() {
             while run.next_at().is_some_and(|next| next.0 <= at) && run.forward() {}
             let mut html = Html::new();
             run.static_picture(Arrangement::Wide, at * 1_000, &mut html);
-            // Only the dots between the other two servers may differ, because their delays are random.
-            let visible = run
-                .cluster()
-                .flights()
-                .iter()
-                .filter(|(_, from, to)| ![*from, *to].contains(&PAYMENT))
-                .count();
-            assert_eq!(html.as_str().matches("class=\"message\"").count(), visible, "{cause} at {at} ms");
+            assert_eq!(html.as_str().matches("class=\"message\"").count(), 0, "{cause} at {at} ms");
             let marks = ["c-purple", "c-red", "c-ink", "c-gold", "<text", "wall", "faded"];
             view.push((
                 marks.map(|mark| html.as_str().matches(mark).count()),

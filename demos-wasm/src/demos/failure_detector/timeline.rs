@@ -78,7 +78,7 @@ impl<'a> Timeline<'a, '_> {
     /// Places a label as close to `x` as the drawing’s edges allow.
     fn label(drawing: &mut Drawing, token: Token, (x, y): (i64, i64)) -> Rect {
         let half = drawing.size_of(&token).0 / 2 + 4;
-        drawing.put(token, (x.max(drawing.pick(100, 0) + half).min(drawing.bounds().width - half), y))
+        drawing.put(token, (x.max(drawing.pick(116, 0) + half).min(drawing.bounds().width - half), y))
     }
 
     pub(super) fn draw(&self, drawing: &mut Drawing) {
@@ -86,13 +86,13 @@ impl<'a> Timeline<'a, '_> {
         for (id, verb, y, shift) in
             [(self.peer, "sends", area.y, -28), (self.watcher, "receives", area.bottom(), 46)]
         {
-            drawing.line(Line::new((area.x, y), (area.right(), y)).arrow());
+            drawing.line(Line::new((area.x, y), (area.right(), y)).faint().arrow());
             let name = Token::text(format!("{id}{}{verb}", drawing.pick("\n", " ")))
                 .bold()
                 .color(drawing.color_of(id));
-            drawing.put(name.align(Align::Start), drawing.pick((8, y), (6, y + shift)));
+            drawing.put(name.align(Align::Start), drawing.pick((32, y), (6, y + shift)));
         }
-        drawing.put(Token::note("time").align(Align::End), (area.right(), area.y - drawing.pick(30, 28)));
+        drawing.put(Token::note("time").align(Align::End), (area.right(), area.y + drawing.pick(32, -28)));
         self.received(drawing);
         if self.is_hidden {
             self.curtain(drawing);
@@ -107,7 +107,7 @@ impl<'a> Timeline<'a, '_> {
     }
 
     fn heart(&self, drawing: &Drawing) -> Token {
-        Token::icon(Icon::HEART).color(drawing.color_of(self.peer)).scaled(drawing.pick(115, 85))
+        Token::icon(Icon::HEART).color(drawing.color_of(self.peer)).scaled(drawing.pick(95, 80))
     }
 
     /// Covers the peer’s lane, and lists the causes that fit the evidence.
@@ -141,9 +141,8 @@ impl<'a> Timeline<'a, '_> {
                 }
                 _ => continue,
             };
-            drawing.line(Line::new((x, area.y + 10), end).color(drawing.color_of(self.peer)).dashed());
-            let mark =
-                if is_lost { Token::badge(Icon::CROSS).color(Color::Red) } else { self.heart(drawing) };
+            drawing.line(Line::new((x, area.y + 10), end).faint().dashed());
+            let mark = if is_lost { Token::icon(Icon::CROSS).color(Color::Red) } else { self.heart(drawing) };
             drawing.put(mark.scaled(72), end);
         }
         for outage in log.outages(self.peer) {
@@ -178,7 +177,7 @@ impl<'a> Timeline<'a, '_> {
             let color = drawing.color_of(transit.from);
             if transit.from == self.peer {
                 let from = (self.x(transit.sent_at.0), area.y + 12);
-                drawing.line(Line::new(from, (at.0, at.1 - drawing.pick(18, 12))).color(color).arrow());
+                drawing.line(Line::new(from, (at.0, at.1 - drawing.pick(18, 12))).faint().arrow());
                 drawing.put(self.heart(drawing), at);
             } else {
                 drawing.put(Token::badge(Icon::CHECK).color(color).scaled(115), at);
@@ -201,7 +200,7 @@ impl<'a> Timeline<'a, '_> {
     }
 
     fn bar(&self, drawing: &mut Drawing, (from, to): (i64, i64), color: Color) {
-        let half = drawing.pick(11, 8);
+        let half = drawing.pick(7, 6);
         drawing.region(
             Rect::new(from, self.area.bottom() - half, (to - from).max(0), 2 * half),
             color,
@@ -235,8 +234,7 @@ impl<'a> Timeline<'a, '_> {
             let has_room = drawing.bounds().width - from > drawing.pick(160, 130);
             let label =
                 Token::text(format!("{}{}", if has_room { "silent for " } else { "" }, duration(silence)))
-                    .bold()
-                    .scaled(115);
+                    .color(Color::Gray);
             let half = drawing.size_of(&label).0 / 2;
             Self::label(drawing, label, (((from + now) / 2).max(from + half + 10), above));
         } else if let Some(relay) =
