@@ -6,6 +6,7 @@ use super::sheet::{Drawing, name};
 use crate::demos::frame::{FIT_WIDTH, Frame, arrow};
 use crate::put;
 use crate::scene::Color;
+use crate::scene::drawing::Rect;
 use crate::view::geometry::{Point, letters};
 use crate::view::{Flag, Html};
 
@@ -21,8 +22,6 @@ const BAR: i64 = 42;
 const REGISTER: i64 = 26;
 /// The number of time steps that a short history is spread over.
 const STEPS_MIN: i64 = 22;
-/// The height of the verdict below the timeline.
-const VERDICT: i64 = 34;
 
 /// A person and a cylinder, each 16 units wide, standing on the current point.
 const CLIENT: &str = "a8 7 0 0 1 16 0zm8-15.5a3.7 3.7 0 1 0 .01 0z";
@@ -116,8 +115,8 @@ impl Drawing {
 
     fn height(&self) -> i64 {
         match self.registers().len() {
-            0 => top(self.lanes()) + 4 + VERDICT,
-            rows => self.register_top(rows) + 16 + VERDICT,
+            0 => top(self.lanes()) + 4,
+            rows => self.register_top(rows) + 22,
         }
     }
 
@@ -166,10 +165,18 @@ impl Drawing {
             if live { "group" } else { "img" },
             crate::editor::Document::describe(self)
         );
-        put!(html, "<text class=\"row\" text-anchor=\"end\" x=\"{}\" y=\"12\">time →</text>", right - 8);
+        put!(html, "<text class=\"row\" text-anchor=\"end\" x=\"{}\" y=\"15\">time →</text>", right - 8);
         for lane in 0..self.lanes() {
             let y = top(lane) + LINE;
-            put!(html, "<line class=\"lane\" x1=\"0\" x2=\"100%\" y1=\"{}\" y2=\"{}\"/>", y, y);
+            // One tint joins the client's name to its lane.
+            let area = Rect::new(0, top(lane), right, LANE - 6);
+            tint(html, area, Color::nth(lane), 7);
+            put!(
+                html,
+                "<line class=\"lane\" opacity=\".3\" x1=\"0\" x2=\"100%\" y1=\"{}\" y2=\"{}\"/>",
+                y,
+                y
+            );
             if live {
                 put!(
                     html,
@@ -196,18 +203,6 @@ impl Drawing {
             self.call(html, live, &scale, index, one);
         }
         put!(html, "</g>");
-        if self.is_revealed() {
-            let (model, y) = (self.shown_model(), self.height() - 10);
-            let color = if self.holds(model) { Color::Green } else { Color::Red };
-            put!(
-                html,
-                "<text class=\"{}\" x=\"{}\" y=\"{}\" fill=\"currentColor\" font-size=\"18\" font-weight=\"700\" text-anchor=\"middle\">{}</text>",
-                color.class(),
-                FIT_WIDTH / 2,
-                y,
-                verdict(model, self.holds(model))
-            );
-        }
         put!(html, "</svg>");
     }
 
@@ -236,10 +231,10 @@ impl Drawing {
             return segment(html, MARGIN, end, "?", Color::Gray.class());
         };
         let (mut from, mut value, mut class) = (MARGIN, None, Color::Gray.class());
-        // The first invalid read, and the value that the single copy holds in the middle of it.
         let is_invalid = |(index, one): &(usize, &Operation)| one.item == item && witness.is_invalid(*index);
         let invalid = history.operations.iter().enumerate().find(is_invalid).map(|(_, one)| one);
-        let mut expected = None;
+        // The values that the single copy holds during the first invalid read.
+        let mut held = vec![None];
         for (&index, &instant) in witness.order.iter().zip(&witness.instants) {
             let (one, x) = (&history.operations[index], scale.x_of_instant(instant));
             if one.item == item {
@@ -248,20 +243,27 @@ impl Drawing {
             if one.item == item && one.is_write {
                 segment(html, from, x, &value_text(value), class);
                 (from, value, class) = (x, one.value, Color::nth(one.client).class());
-                if invalid.is_some_and(|read| instant <= i64::from(read.from + read.to) * 50) {
-                    expected = one.value;
+                match invalid {
+                    Some(read) if instant < i64::from(read.from) * 100 => held = vec![one.value],
+                    Some(read) if instant <= i64::from(read.to) * 100 => held.push(one.value),
+                    _ => {}
                 }
             }
         }
         segment(html, from, end.max(from), &value_text(value), class);
         for (index, one) in history.operations.iter().enumerate() {
             if one.item == item && witness.is_invalid(index) {
-                connect(lines, one, scale.x(one.from).midpoint(scale.x(one.to)), " invalid");
+                // No instant of the read fits, so its whole span is set against the single copy.
+                let (left, right, start) = (scale.x(one.from), scale.x(one.to), top(one.client) + LINE);
+                tint(lines, Rect::new(left, start, right - left, y - start), Color::Red, 12);
+                for x in [left, right] {
+                    connect(lines, one, x, " invalid");
+                }
             }
         }
-        if let Some(read) = invalid.filter(|read| read.value != expected && self.registers() == [item]) {
+        if let Some(read) = invalid.filter(|read| !held.contains(&read.value) && self.registers() == [item]) {
             let at = Point { x: scale.x(read.from).midpoint(scale.x(read.to)), y: y - 19 };
-            mismatch(html, at, end, read.value, expected);
+            mismatch(html, at, end, read.value);
         }
     }
 
@@ -412,28 +414,18 @@ impl Drawing {
     }
 }
 
-/// Sets what a read returned against what the single copy held, on the line between them.
-fn mismatch(
-    html: &mut Html,
-    Point { x, y }: Point,
-    right: i64,
-    returned: Option<u32>,
-    expected: Option<u32>,
-) {
-    let text = format!("read {} ≠ stored {}", value_text(returned), value_text(expected));
-    let half = width(&text) / 2 + 6;
-    let x = x.min(right - half).max(half);
-    put!(
-        html,
-        "<g class=\"call write c-red\" pointer-events=\"none\"><rect class=\"bar\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"22\" rx=\"11\"/>\
-         <text x=\"{}\" y=\"{}\">{}</text></g>",
-        x - half,
-        y - 11,
-        2 * half,
-        x,
-        y + 4,
-        text
-    );
+/// A translucent rectangle, with an opacity in percent.
+fn tint(html: &mut Html, area: Rect, color: Color, opacity: i64) {
+    put!(html, "<path class=\"{}\" d=\"M{} {}", color.class(), area.x, area.y);
+    put!(html, "H{}V{}H{}z\"", area.right(), area.bottom(), area.x);
+    put!(html, " fill=\"currentColor\" opacity=\"{}%\" pointer-events=\"none\"/>", opacity);
+}
+
+/// Says that the single copy doesn't hold a read's value at any instant of the read.
+fn mismatch(html: &mut Html, Point { x, y }: Point, right: i64, returned: Option<u32>) {
+    let text = format!("never {} here", value_text(returned));
+    let half = width(&text) / 2;
+    put!(html, "<text x=\"{}\" y=\"{}\">{}</text>", x.min(right - half).max(half), y + 4, text);
 }
 
 /// An arrow from one bar to another.
