@@ -21,7 +21,7 @@ use random::Shape;
 )]
 mod random;
 
-/// Also reports peak memory use.
+/// An allocator that lets the benchmarks report peak memory use.
 #[global_allocator]
 static ALLOCATOR: AllocProfiler = AllocProfiler::system();
 
@@ -195,7 +195,8 @@ fn linearizability_of_operations_of_eight_clients(bencher: Bencher<'_, '_>, oper
     bencher.counter(ItemsCount::new(operations)).bench_local(|| check(&history));
 }
 
-/// Uses twenty clients, 10% unknown outcomes and one impossible read. The argument is the number of distinct values.
+/// Measures the linearizability check on a history with twenty clients, 10% unknown outcomes and one impossible read.
+/// The argument is the number of distinct values.
 #[divan::bench(args = [5, 20, 1_000_000], sample_count = 5, sample_size = 1)]
 fn linearizability_of_5_000_operations_that_are_wrong(bencher: Bencher<'_, '_>, values: u64) {
     let history = random::with_corrupted_read(&seen(20, 5_000, values, 10));

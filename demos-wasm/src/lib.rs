@@ -21,7 +21,7 @@ pub mod figure {
     pub use crate::deprecated::figure::*;
 }
 
-/// Simulations would otherwise spend much of their time in the system allocator.
+/// Tests use mimalloc, because simulations would otherwise spend much of their time in the system allocator.
 #[cfg(test)]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

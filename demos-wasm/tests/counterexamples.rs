@@ -114,7 +114,7 @@ fn a_reader_can_reproduce_the_violation_that_a_rule_prevents() {
     assert_eq!(without, BTreeSet::new(), "no demo has a mission without these");
 }
 
-/// Widely spaced seeds, and the number of schedules that is sufficient for each.
+/// The starting seeds, spaced widely so that the searches don't overlap.
 const SEEDS: [u64; 3] = [1, 1_000_000, 2_000_000];
 const SCHEDULES_MAX: u64 = 5_000;
 

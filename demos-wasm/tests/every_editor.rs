@@ -54,7 +54,7 @@ fn an_answer_is_judged_when_it_is_given_and_one_of_them_is_right() {
         let count = match question.choices {
             Choices::Answers(answers) | Choices::Line(answers) => answers.len(),
             Choices::Percent => 101,
-            // These answers are judged after a change that only the demo's own tests can make.
+            // These answers are judged after an edit that only the demo's own tests know how to make.
             Choices::Marks(_) => continue,
             Choices::Server { .. } => panic!("a drawing has no servers"),
         };
@@ -212,7 +212,7 @@ fn a_link_asks_the_question_again_only_for_its_own_drawing() {
         piece.handle("import", &opening);
         assert!(is_asked(&*piece) && !written(&*piece, "story").contains("class=\"verdict"));
 
-        // The question still applies to an edited opening, but not to a different drawing.
+        // The question still applies after the initial drawing is edited, but not to a different drawing.
         other.handle("grow:0", "");
         piece.handle("import", &link(&*other));
         assert!(is_asked(&*piece));

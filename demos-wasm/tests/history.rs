@@ -119,7 +119,7 @@ fn the_oldest_abandoned_branch_is_evicted_first() {
     assert_eq!(skews.collect::<Vec<_>>(), expected);
 }
 
-/// A random intervention of any kind, which is often impossible.
+/// A random intervention of any kind. It is often impossible to apply in the run's current state.
 fn random_intervention(generator: &mut Rng, run: &DemoRun) -> Intervention {
     let roster: Roster = run.roster();
     let mut pick = |until: usize| draw(generator, until);
@@ -221,7 +221,7 @@ fn the_announced_action_is_the_next_one_taken() {
         let before = run.records()[..place].iter().rposition(|it| it.node == record.node);
         assert_eq!(record.previous, before.filter(|_| record.node.is_some()), "step {place}");
     }
-    // No next action is announced where the next step is an intervention.
+    // No next action is announced when the next step is an intervention.
     run.seek(200);
     assert!(run.intervene(run.now(), Intervention::Skew(NodeId(0), 5)));
     run.seek(200);
@@ -292,7 +292,7 @@ fn replay_replaces_interventions_as_far_as_they_are_possible() {
     let mut expected = open(4);
     expected.replay(vec![late]);
     assert_eq!(expected.interventions(), [late]);
-    // The run's own earlier intervention is discarded.
+    // Replaying discards the intervention that this run already had.
     let mut run = open(4);
     run.replay(vec![early]);
     run.seek(240);

@@ -57,7 +57,7 @@ fn no_module_uses_one_above_it() {
             for path in line.split("crate::").skip(1) {
                 let used =
                     path.split(|letter: char| !letter.is_alphanumeric() && letter != '_').next().unwrap();
-                // Macros are invoked through the same kind of path.
+                // Macros are also invoked through such paths, so check that the name is a module.
                 let is_module = modules.iter().any(|known| known == used);
                 let is_below = LAYERS[..=layer].contains(&used);
                 assert!(

@@ -25,7 +25,7 @@ mod side_by_side;
 mod stateright;
 mod versions;
 
-/// Simulations would otherwise spend much of their time in the system allocator.
+/// Tests use mimalloc, because simulations would otherwise spend much of their time in the system allocator.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

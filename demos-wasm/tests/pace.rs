@@ -10,8 +10,8 @@ use crate::selected;
 /// The maximum real time without something new being shown, narrated, or skipped, in microseconds.
 const IDLE_MAX: u64 = 6_000_000;
 
-/// The maximum real time before the subject of the question begins, in microseconds. A reader who has made a prediction
-/// wants to see the result.
+/// The maximum real time before the events that the question asks about begin, in microseconds. A reader who has made a
+/// prediction wants to see the result.
 const FIRST_MAX: u64 = 6_000_000;
 
 /// Every guided run, played until its answer is shown.

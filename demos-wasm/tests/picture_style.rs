@@ -26,12 +26,12 @@ fn the_engine_has_the_themes_current_rules_for_pictures() {
 fn style() -> String {
     let mut depth = 0;
     let is_of_still = |rule: &&str| {
-        // `@media` blocks contain alternative rules for the same selectors.
+        // Skip the rules inside `@media` blocks, which are alternatives for the same selectors.
         let is_nested = depth > 0;
         depth = (depth + rule.matches('{').count()).saturating_sub(rule.matches('}').count());
         !is_nested
             && [".demo-scene ", ".demo-ring ", ".demo-drawing ", ".c-"].iter().any(|start| rule.starts_with(start))
-            // These rules set the drawing's size in the page.
+            // Skip the rules that set the drawing's size in the page.
             && ![".demo-ring {", ".demo-scene {", ".demo-drawing {"].iter().any(|root| rule.starts_with(root))
             && ![":hover", ":focus", "[data-do]"].iter().any(|live| rule.contains(live))
     };

@@ -66,7 +66,7 @@ impl Pair {
     }
 }
 
-/// The comparison setting in the player's link.
+/// The value of the `beside` field in the player's link, which is the option that the comparison run changes.
 fn beside(player: &Player) -> Option<String> {
     player.fragment().split(';').find_map(|field| Some(field.strip_prefix("beside=")?.to_owned()))
 }
@@ -136,7 +136,7 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
         let (opening, since) = (here.opening(), here.now());
         here.seek(STEPS);
         let end = known_before(&here);
-        // If the first run goes idle, the other may continue forever.
+        // Limit the steps if the first run goes idle, because the other run may continue forever.
         while there.next_at().is_some_and(|next| next.0 < end)
             && (end < u64::MAX || there.position() < STEPS)
             && there.forward()

@@ -31,9 +31,9 @@ impl<D: Demo> Bounded<D> {
     }
 }
 
-/// A state of a demo. Stateright's states must be able to move between threads, but ours share data and cannot. A state
-/// is therefore an index into a thread-local table, or `None` for the root, which every thread can build. With a single
-/// search thread, all other states stay on the thread that created them.
+/// A state of a demo. Stateright's states must be able to move between threads, but the simulator's states share data
+/// and cannot. A state is therefore an index into a thread-local table, or `None` for the root, which every thread can
+/// build. With a single search thread, all other states stay on the thread that created them.
 struct State<D: Demo> {
     place: Option<usize>,
     off: &'static [&'static str],
@@ -120,7 +120,8 @@ impl<D: Demo> fmt::Debug for State<D> {
     }
 }
 
-/// Avoids our own fingerprints: in-flight messages are sorted by their standard library hashes.
+/// Hashes a state without the explorer's fingerprints, so that the comparison is independent. In-flight messages are
+/// sorted by their standard library hashes.
 impl<D: Demo> Hash for State<D> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         let held = self.held();

@@ -27,7 +27,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     let is_from_git = package.components().any(|part| part.as_os_str() == "checkouts");
     let is_standalone = env::var("SITE_GEN_DEMOS").is_ok_and(|value| value == "embed");
     let modules = match (is_from_git || is_standalone, checkout) {
-        // A machine that installs from Git has Rust, so the interpreter can wait until a site needs it.
+        // A machine that installs from Git has Rust, so it can compile the exercise interpreter later, when a site
+        // needs it.
         (true, Some(checkout)) => modules::list(checkout, &out, is_standalone)?,
         (true, None) => return Err("`SITE_GEN_DEMOS=embed` only works in a checkout; unset it".into()),
         (false, _) => "&[]".to_owned(),

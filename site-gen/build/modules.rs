@@ -14,8 +14,8 @@ use self::recipe::{
     build_family, reproducible,
 };
 
-/// Returns a Rust expression: a slice of family names, each with its compressed script and module. With
-/// `has_exercises`, the last entry has the two modules of exercises instead.
+/// Returns a Rust expression for a slice of family names, each with its compressed JavaScript bindings and WebAssembly
+/// module. With `has_exercises`, an extra entry holds the exercise simulator and interpreter.
 pub(crate) fn list(workspace: &Path, out: &Path, has_exercises: bool) -> Result<String, Box<dyn Error>> {
     let manifest = workspace.join("demos-wasm/page/Cargo.toml");
     for file in [&manifest, &workspace.join("Cargo.toml"), &workspace.join("Cargo.lock")] {
@@ -76,7 +76,7 @@ fn compiled(workspace: &Path, out: &Path, family: &str) -> Result<[PathBuf; 2], 
     Ok(files)
 }
 
-/// The simulator and the interpreter, compressed.
+/// Compiles and compresses the exercise simulator and interpreter, and returns their paths.
 fn exercise_modules(workspace: &Path, out: &Path) -> Result<[PathBuf; 2], Box<dyn Error>> {
     let target = target_folder(workspace, out);
     if !build_exercise_modules(&mut cargo(workspace, &target)?, workspace).status()?.success() {

@@ -25,8 +25,8 @@ use crate::{BuildDate, BuildOptions, Error, Progress};
 /// changed.
 ///
 /// # Errors
-/// If the environment is broken, or the output folder was not created by `site-gen`. Content problems are in the
-/// report.
+/// Returns an error if a problem in the environment prevents the build, or if the output folder was not created by
+/// `site-gen`. Content problems are in the report.
 pub fn build(options: &BuildOptions, progress: &dyn Progress) -> Result<BuildReport, Error> {
     Ok(Build::new(options).run(progress)?.report)
 }
@@ -85,7 +85,7 @@ impl<'a> Build<'a> {
     /// Reports the same diagnostics as [`Build::run`], but writes nothing.
     ///
     /// # Errors
-    /// If the environment is broken.
+    /// Returns an error if a problem in the environment, such as an unreadable file, prevents the check.
     pub fn check(&self, progress: &dyn Progress) -> Result<Outcome, Error> {
         let (options, cache) = (self.options, Cache::default());
         let inputs = stages::load(self.discover()?, &mut Loader::default(), options, progress)?;

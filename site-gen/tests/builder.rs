@@ -176,7 +176,7 @@ fn a_warm_build_matches_a_cold_one_after_any_edit() {
     for _ in 0..edits {
         edit(&site, &mut random);
         site.build();
-        // The same holds across separate runs, where the output folder is reused.
+        // Warm and cold builds must also match across separate runs, where the output folder is reused.
         let report = build(&site);
         if !report.failed(false) {
             let expected = site.builder.generate(&site.options(), &Silent).unwrap().output;

@@ -503,7 +503,7 @@ fn backdate(folder: &Path) {
 }
 
 impl Served {
-    /// Waits until a page contains a text, or until it is gone if there is none.
+    /// Waits until a page contains `text` or, if `text` is `None`, until the page returns 404.
     fn wait_for_page(&mut self, path: &str, text: Option<&str>) {
         let is_current = |answer: HttpResponse| match text {
             Some(text) => answer.status == 200 && answer.body.contains(text),
@@ -582,7 +582,7 @@ fn changes_are_served_after_the_event_queue_overflows() {
     let capacity = fs::read_to_string("/proc/sys/fs/inotify/max_queued_events").unwrap();
 
     signal("-STOP");
-    // The kernel merges consecutive events of one file.
+    // Alternate between two files, because the kernel merges consecutive events for the same file.
     for count in 0..2 * capacity.trim().parse::<usize>().unwrap() {
         hidden[count % 2].write_all(b".").unwrap();
     }

@@ -35,8 +35,8 @@ impl<'a> Clocks<'a> {
         clocks
     }
 
-    /// Scrolls to the demo through all demos above it. They grow when they go live, and WebKit lets that shift the
-    /// page.
+    /// Scrolls to the demo, first making every demo above it live. Demos grow when they go live, which shifts the page
+    /// in WebKit.
     async fn wake(&self) {
         let script = format!(
             "(() => {{
@@ -155,8 +155,8 @@ fn serve() -> Server {
     served(book(), Mount::untouched("docs/v1"))
 }
 
-/// Returns the URL of the standalone demo. The demos above it on the full page take longer to load than most of these
-/// tests.
+/// Returns the URL of the standalone demo. On the full page, loading the preceding demos would take longer than most of
+/// these tests.
 fn alone(server: &Server) -> String {
     format!("{}embed/clocks/index.html", server.url())
 }
@@ -472,7 +472,7 @@ fn a_log_of_2_000_events_stays_usable() {
         assert!(clocks.count(".event").await < 200);
         clocks.tap(1_005).await;
         clocks.until_says("why", "m → alr: ").await;
-        // So are events reached by keyboard.
+        // Events are also drawn when they are reached by keyboard.
         browser.press(&Key::Right.to_string()).await;
         assert!(clocks.focused().await.starts_with("event amb on host5, "), "{}", clocks.focused().await);
         browser.expect_no_complaint("2,000 events").await;

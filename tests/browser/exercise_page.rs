@@ -1,4 +1,5 @@
-//! The editor and its controls. Except in the last test, a stand-in replaces the runtime, so nothing is compiled.
+//! Browser tests of the exercise editor and its controls. All but the last test use a stub runtime, so they compile
+//! nothing.
 
 use fantoccini::key::Key;
 use serde_json::json;
@@ -11,7 +12,7 @@ use whole_site_tests::served;
 
 const PAGE: &str = "module-1-one/index.html";
 
-/// Records its calls in `calls`. A check lasts until it is stopped or the test calls `finish`.
+/// A stub runtime that records its calls in `calls`. A check runs until it is stopped or the test calls `finish`.
 const RUNTIME: &str = "window.calls = [];
     window.exerciseRuntime = { async open(stage, exercise, { onShare }) {
       Object.assign(window, { exercise, onShare });
@@ -197,7 +198,7 @@ fn a_link_runs_nothing_before_a_click_and_leaves_the_readers_code_alone() {
         press_button(&browser, "run").await;
         until_status(&browser, "ran").await;
         write(&browser, "mine()").await;
-        // The stage's link has the code of its run, which is no longer in the editor.
+        // The stage's link must contain the code that was run, even though the editor's code has since changed.
         browser.script("onShare('seed=2')").await;
         browser.until("document.querySelector('.exercise-notice input')").await;
         let link = browser.script("return document.querySelector('.exercise-notice input').value").await;

@@ -1,4 +1,5 @@
-//! Layout tests: overlap, what a phone shows at once, the current entry in the table of contents, and clipping.
+//! Layout tests: overlap, the parts that are visible together on a phone, the current entry in the table of contents,
+//! and clipping.
 
 use std::collections::BTreeSet;
 
@@ -518,7 +519,7 @@ fn a_printed_demo_is_legible_and_has_no_controls() {
     });
 }
 
-/// A script that lists the kinds of demo that a page shows with their own question.
+/// A script that lists the ids of the visible demos that ask their built-in question.
 const KINDS: &str =
     "return [...document.querySelectorAll('figure[data-demo]:not([data-predict], [data-settings*=\"do=\"])')]
   .filter((figure) => figure.checkVisibility()).map((figure) => figure.dataset.demo)";

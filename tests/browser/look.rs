@@ -44,7 +44,8 @@ async fn open_framed(browser: &Browser, server: &Server, id: &str) {
     );
     browser.script(&frame).await;
     browser.until("frames[0]?.document.querySelector('figure.demo')?.dataset.live === 'true'").await;
-    // Force our fonts to load. On a busy machine, "optional" fonts arrive too late, and the fallbacks are wider.
+    // Force the theme's fonts to load. On a busy machine, "optional" fonts arrive too late, and the fallbacks are
+    // wider.
     let letters = "const { document } = frames[0];
         document.documentElement.dataset.fonts = 'wait';
         await Promise.all(['400', '600', '700'].map((weight) => document.fonts.load(`${weight} 16px 'Atkinson here'`)));
@@ -237,7 +238,7 @@ fn controls_stay_where_they_are_while_a_run_goes_on() {
             browser.resize(width, 900).await;
             open(&browser, &server, "raft-election").await;
             browser.until("document.fonts.status === 'loaded'").await;
-            // The window's scrollbar comes and goes with the page's content, which is not the demo's doing.
+            // Always show the window's scrollbar, so that its appearance isn't mistaken for a layout shift in the demo.
             browser.script("document.documentElement.style.overflowY = 'scroll'").await;
             let before = browser.script(BOXES).await;
             assert!(before.as_str().unwrap().len() > 25, "{before}");

@@ -275,7 +275,7 @@ fn the_document_matches_the_html_after_every_frame() {
                        show(html);
                        const template = make.call(document, 'template');
                        template.innerHTML = html;
-                       // The open state belongs to the reader, so ignore it.
+                       // The reader controls whether a `<details>` element is open, so ignore that state.
                        for (const details of host.querySelectorAll('details')) details.open = false;
                        for (const details of template.content.querySelectorAll('details')) details.open = false;
                        const fresh = [...template.content.childNodes];

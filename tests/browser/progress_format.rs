@@ -1,4 +1,5 @@
-//! Version 1 of the progress format migrates, from storage and from files, and version 2 carries ids and code.
+//! Tests that version 1 of the progress format is migrated from storage and from files, and that version 2 stores ids
+//! and code.
 
 use serde_json::{Value, json};
 use site_gen::serve::{Mount, Server};
@@ -8,7 +9,7 @@ use whole_site_tests::served;
 
 use crate::progress::choose_file;
 
-/// What version 1 stored after a reader answered `First?` right and `Second?` wrong, and what it exported.
+/// The data that version 1 stored and exported after a reader answered `First?` correctly and `Second?` incorrectly.
 const STORAGE_V1: &str = include_str!("../compat/fixtures/progress-v1-storage.json");
 const FILE_V1: &str = include_str!("../compat/fixtures/progress-v1-file.json");
 

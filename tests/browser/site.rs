@@ -9,7 +9,8 @@ use whole_site_tests::{book, served};
 
 /// Returns the names of the pages, except `404.html`, which hosts serve at other URLs.
 ///
-/// The embed and playground pages come from one template each, so the default depth opens them for one demo.
+/// The embed and playground pages come from one template each, so at the default test depth they are included for only
+/// one demo.
 fn pages(output: &Output) -> impl Iterator<Item = &str> {
     let is_sampled = |name: &str| match name.split('/').collect::<Vec<_>>()[..] {
         ["embed" | "playground", demo, _] => depth(demo == "raft-election", true),

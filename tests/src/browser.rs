@@ -1,4 +1,5 @@
-//! A browser driven from a test. It starts on a free port and exits no later than the test program, however that ends.
+//! A browser driven from a test. Its driver listens on a free port, and both stop when the test program exits, even
+//! after a crash.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -133,7 +134,7 @@ pub fn in_engine<F: Future<Output = ()>>(engine: Engine, test: impl FnOnce(Brows
     static TURNS: BrowserSlots = BrowserSlots { taken: Mutex::new(0), given_back: Condvar::new() };
     static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| Runtime::new().expect("a runtime"));
     /// Idle Chromium instances, reused because starting one takes longer than most tests. An instance whose test failed
-    /// is not returned.
+    /// is not reused.
     static IDLE: Mutex<Vec<(Driver, Client)>> = Mutex::new(Vec::new());
 
     let programs = engine.programs().unwrap_or_else(|missing| panic!("this test cannot run: {missing}"));
@@ -174,11 +175,12 @@ async fn in_new_window<F: Future<Output = ()>>(browser: Browser, test: impl FnOn
     ask("Network.clearBrowserCache", json!({})).await;
 }
 
-/// A script that runs its arguments until its input closes, then kills everything that they started and removes their
-/// profile.
+/// A script that runs the command in its arguments. When its input closes, it kills all processes that the command
+/// started and removes the browser profile.
 const WATCHDOG: &str = r#""$@" & exec >&-; read _; trap '' TERM; kill 0; sleep 1; rm -rf "$0"; kill -9 0"#;
 
-/// A semaphore that allows one more browser than there are cores. Any more slow each other down until waits time out.
+/// A semaphore that allows one more browser than there are cores. More browsers would slow each other down until waits
+/// time out.
 struct BrowserSlots {
     taken: Mutex<usize>,
     given_back: Condvar,
@@ -208,7 +210,7 @@ impl Drop for BrowserPermit<'_> {
 struct Driver {
     engine: Engine,
     browser: PathBuf,
-    /// The watchdog process, whose input closes when this is dropped.
+    /// The watchdog process. Dropping this value closes its input, which stops the driver.
     _process: Child,
     port: u16,
     profile: TempDir,
@@ -237,9 +239,9 @@ impl Driver {
                 // This driver doesn't accept port 0 and doesn't print its port.
                 port = free_port();
                 command.arg(format!("--port={port}")).stdout(Stdio::null());
-                // Otherwise it would write caches and settings to the home folder.
+                // Keep WebKit from writing caches and settings to the real home folder.
                 command.env("HOME", profile.path()).env("XDG_RUNTIME_DIR", profile.path());
-                // Otherwise it would emulate a GPU on a machine without one.
+                // Keep WebKit from emulating a GPU on a machine without one.
                 command
                     .env("WEBKIT_DISABLE_COMPOSITING_MODE", "1")
                     .env("WEBKIT_DISABLE_DMABUF_RENDERER", "1");

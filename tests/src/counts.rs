@@ -149,9 +149,9 @@ pub struct Shown {
     pub counts: Counts,
     /// All text, with entities decoded.
     pub text: String,
-    /// Rendered texts outside code that contain a literal `**` or backtick.
+    /// The text nodes outside code that contain a literal `**` or backtick.
     pub literal: Vec<String>,
-    /// The number of those texts that are in an answer.
+    /// The number of entries in `literal` that are in an answer.
     pub literal_in_answers: usize,
 }
 
@@ -220,7 +220,7 @@ pub struct Comparison {
     pub output: Counts,
     /// Texts that show `**` or backticks outside code, each as `page: text`.
     pub literal: Vec<String>,
-    /// The number of those texts that are in answers.
+    /// The number of texts in answers that show `**` or backticks outside code.
     pub literal_in_answers: usize,
     /// The number of placeholders in the sources, including repeats.
     pub placeholders: usize,

@@ -11,7 +11,7 @@ use crate::widgets::File;
 pub const STARTER: &str = "function add(a, b) {\n  return a < b ? \"</pre>\" : '&amp;';\n}\n";
 /// The solution.
 pub const SOLUTION: &str = "function add(a, b) {\n  return a + b; // commutative\n}\n";
-/// The model, with text that HTML would misread.
+/// The exercise's model, which contains text that must be escaped in HTML.
 pub const MODEL: &str = "\nexercise({ text: \"</div><b>&lt; url(#a)\" });\n";
 /// The fence that embeds the exercise.
 pub const FENCE: &str = "```exercise\nid: sum\n```\n";
@@ -31,7 +31,8 @@ const FILES: [File<'_>; 9] = [
     ("exercises/sum/model.js", MODEL),
 ];
 
-/// A project with the exercise `sum` on `module-1-one`, and `files` in addition to or in place of its own.
+/// Creates a project with the exercise `sum` on the page `module-1-one`. `files` adds to or overrides the default
+/// files.
 #[must_use]
 pub fn project(files: &[File<'_>]) -> TempDir {
     let root = tempfile::tempdir().expect("a temporary folder");

@@ -138,7 +138,8 @@ pub fn brotli(bytes: &[u8]) -> usize {
     writer.into_inner().expect("compressed in memory").len()
 }
 
-/// Removes the notes that every project of a generator gets, about its feeds, sitemap and print page.
+/// Removes the notes about feeds, the sitemap and the print page, which are routinely reported for other generators'
+/// projects.
 ///
 /// The `publishing` tests of `site-gen` cover those notes.
 #[must_use]

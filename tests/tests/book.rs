@@ -201,7 +201,7 @@ fn every_demo_asks_something_or_is_announced_and_discussed() {
             continue;
         }
         let place = format!("{} in `{}`", page.path.as_str(), heading.text);
-        // A demo's own question is graded, but an author's isn't.
+        // A demo's built-in question is graded, but a question written by the author isn't.
         assert!(demo.settings.scenario.is_some() && demo.predict.is_none(), "{place}: name a guided run");
         let end = page.headings.iter().map(|next| next.span.start).find(|start| *start > fence.span.start);
         let above = flat(&page.text[heading.span.start..fence.span.start]);
@@ -247,8 +247,8 @@ fn the_counterexamples_to_play_are_the_ones_that_are_kept_and_one_for_each_rule(
     assert_eq!((found, runs.len()), (rules, 10));
 }
 
-/// Checks the settings and runs that the text names in inline code. Their names contain a dash, unlike anything else in
-/// code.
+/// Checks that the settings and runs named in inline code exist. They are recognized by a hyphen in the name, which
+/// other inline code lacks.
 #[test]
 fn every_run_and_setting_that_the_text_names_exists() {
     let scenarios = REGISTRY.iter().flat_map(|figure| figure.scenarios()).map(|scenario| scenario.id);
@@ -439,7 +439,7 @@ fn every_program_in_the_book_is_valid() {
     assert!(checked.contains_key("python") && checked.contains_key("bash"), "{checked:?}");
 }
 
-/// A Python program is followed by "It printed:" and a text fence with its output.
+/// Checks each Python program that is followed by "It printed:" and a text fence with its output.
 #[test]
 #[ignore = "landing tier: needs Python"]
 fn python_programs_print_what_the_book_says() {

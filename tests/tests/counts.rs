@@ -1,4 +1,4 @@
-//! Tests that the comparison of source and output detects what it should.
+//! Tests that the comparison of source and output detects differences.
 
 use std::path::Path;
 

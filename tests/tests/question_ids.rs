@@ -3,7 +3,7 @@
 use site_gen::{Generated, Severity};
 use whole_site_tests::exercises::build;
 
-/// A quiz question on four lines, with these attributes on its answer, which starts on the second.
+/// Returns a four-line quiz question. Its answer starts on the second line and has `attributes`.
 fn question(attributes: &str) -> String {
     format!("**Why?**\n<details {attributes}><summary>Answer</summary>Because.</details>\n\n\n")
 }

@@ -13,7 +13,8 @@ const FONT_BYTES_MAX: usize = 120_000;
 /// The budget for HTML and style sheets, which a phone needs before it can lay out a page. It is measured with gzip,
 /// which most hosts use.
 const LAYOUT_GZIP_BYTES_MAX: usize = 118_000;
-/// The amount that a server sends in its first round trip: ten packets, minus their headers.
+/// The budget for each gzipped style sheet other than that of the demos. It is the amount that a server sends in its
+/// first round trip: ten packets, minus their headers.
 const SHEET_GZIP_BYTES_MAX: usize = 14_000;
 /// The maximum gzipped size of the demos' style sheet. It is linked below the title, so it may take a second round
 /// trip.
@@ -23,7 +24,7 @@ const DEMO_SHEET_GZIP_BYTES_MAX: usize = 16_500;
 const ELEMENTS_MAX: usize = 11_000;
 /// The maximum total size of one chapter's WebAssembly modules and their scripts, including packs.
 const CHAPTER_BYTES_MAX: usize = 610_000;
-/// The editor and its style sheet, which only a page with an exercise loads.
+/// The budget for the exercise editor and its style sheet, which only a page with an exercise loads.
 const EXERCISE_BYTES_MAX: usize = 11_000;
 
 /// The start of a style sheet link.

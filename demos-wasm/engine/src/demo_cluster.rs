@@ -22,7 +22,7 @@ use crate::view::{Html, RenderContext};
 #[derive(Clone)]
 pub struct DemoCluster<D: Demo> {
     demo: D,
-    /// Shared by all clones.
+    /// The run's text and option values, which all clones share.
     text: Rc<RunText>,
     scenario: &'static Scenario<D::Process, D::GhostState>,
     mission: Option<&'static Mission<D::Process, D::GhostState>>,
@@ -104,8 +104,8 @@ impl<D: Demo> DemoCluster<D> {
         Some(change)
     }
 
-    /// The command that a request sends to a node. The default request is the demo's own, or else that of the first
-    /// button.
+    /// The command that a request sends to a node. If the demo defines no command for the default request, the request
+    /// of the node's first button is used.
     fn command(&self, id: NodeId, ask: CommandId) -> Option<<D::Process as Process>::Command> {
         let number = self.requests + 1;
         let command = self.demo.command(id, ask, number);
@@ -142,8 +142,8 @@ impl<D: Demo> DemoCluster<D> {
     }
 }
 
-/// Converts a change to a report for the scheduler and history. It is a free function so that demos with the same
-/// protocol share its code.
+/// Converts a change to a report for the scheduler and history. This is a free function so that demos with the same
+/// protocol share one instantiation.
 fn report<P: Process>(
     action: Action,
     change: Change<P>,

@@ -139,7 +139,7 @@ pub struct Key {
     pub command: &'static str,
     /// The key's label in the list of shortcuts.
     pub shown: &'static str,
-    /// A description of the action. Empty if another key's entry covers it.
+    /// A description of the action. Empty if another key's entry already describes this key.
     pub meaning: &'static str,
 }
 
@@ -164,7 +164,7 @@ pub trait Document {
     fn past(&self) -> (bool, bool);
     /// Whether this is still the opening's drawing, edited or not, rather than a replacement.
     fn is_opening(&self) -> bool;
-    /// Judges the answer with this index to the opening's question, based on the current drawing.
+    /// Judges an answer to the opening's question, based on the current drawing. `answer` is the answer's index.
     fn judge(&self, answer: usize) -> Judgement;
     /// Whether the question is about an edit that the reader hasn't made yet. The answer is judged after that edit.
     fn awaits_change(&self) -> bool {

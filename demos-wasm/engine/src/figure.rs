@@ -225,7 +225,7 @@ pub trait Demo: Sized + Clone + 'static {
     /// The heading of the cards that show what the nodes store, if there are any.
     #[expect(deprecated, reason = "a demo may implement either name")]
     const CONTENTS_HEADING: &'static str = Self::HOLDINGS;
-    /// The number of timers, starting with the first, that have a countdown in the picture.
+    /// The number of a node's timers, starting with the first, that have a countdown in the picture.
     const TIMERS_SHOWN: u8 = u8::MAX;
     /// The caption of the state table.
     const STATE: &'static str = "The state of each node, on disk and in memory.";
@@ -237,7 +237,8 @@ pub trait Demo: Sized + Clone + 'static {
     /// Creates the demo with these option values.
     fn new(values: &Values) -> Self;
 
-    /// The name of the option that free play's Compare button varies with these values. The default is the main option.
+    /// The name of the option that the Compare button varies in free play, given the current option values. The default
+    /// is the main option.
     fn compared_option(_values: &Values) -> Option<&'static str> {
         None
     }
@@ -308,7 +309,8 @@ pub trait Demo: Sized + Clone + 'static {
         };
         let _ = (ghost, world, action, change);
     }
-    /// The guided runs. The first is the default. Unless a demo has its own, there is one without cues.
+    /// The guided runs. The first is selected by default. The provided implementation returns a single run without
+    /// cues.
     fn scenarios() -> &'static [Scenario<Self::Process, Self::GhostState>] {
         const { &[Scenario::new("free", "Free play")] }
     }
@@ -398,7 +400,7 @@ pub trait Demo: Sized + Clone + 'static {
         nodes::table(&shown(self, world), Self::STATE, html);
     }
 
-    // The former names. The engine uses only the current ones, which default to these.
+    // Deprecated aliases. The engine calls only the current methods, whose default implementations call these aliases.
 
     #[doc(hidden)]
     #[deprecated = "renamed to `requests`"]
@@ -491,7 +493,7 @@ pub trait Figure: Sync {
     fn cards(&self) -> bool;
     /// The display names of the nodes.
     fn names(&self) -> Names;
-    /// Options that the invariants hold with, whatever happens; see [`Demo::SAFE_OPTIONS`].
+    /// The option values under which the invariants hold in every run; see [`Demo::SAFE_OPTIONS`].
     fn sound(&self) -> &'static [(&'static str, &'static str)];
     /// The bounded model for exhaustive search.
     fn model(&self) -> Model;

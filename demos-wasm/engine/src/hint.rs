@@ -55,7 +55,7 @@ impl Hint {
     /// The default faults plus delayed and stale messages, for a search that targets no particular rule.
     pub const ANYTHING: Self = Self { late: 15, echoes: 10, ..Self::NONE };
 
-    /// A hint for the rule with this option name. Everything else is as in [`Hint::NONE`].
+    /// Creates a hint for the rule with this option name. The other fields are as in [`Hint::NONE`].
     pub const fn for_rule(rule: &'static str) -> Self {
         Self { rule, ..Self::NONE }
     }
@@ -90,7 +90,7 @@ impl Hint {
         Self { late: percent, ..self }
     }
 
-    /// Sets the timer whose messages are the only ones to be delayed; see [`Hint::late_after`].
+    /// Delays only the messages that are sent when this timer fires; see [`Hint::late_after`].
     #[must_use]
     pub const fn with_delay_after(self, timer: TimerId) -> Self {
         Self { late_after: Some(timer), ..self }

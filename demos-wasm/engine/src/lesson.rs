@@ -119,8 +119,8 @@ impl Solution {
         Self::Nobody(reason)
     }
 
-    /// Whether the solution sets this option, in which case its control appears among the mission's tools. Links use
-    /// the form `timeout=700`, and drawings use `set:busy 60`.
+    /// Whether the solution sets this option, in which case the option's control appears among the mission's tools. A
+    /// link sets an option as `timeout=700`, and an editor as `set:busy 60`.
     pub fn sets(self, option: &str) -> bool {
         let Self::Run(steps) = self else { return false };
         let mut steps = steps.split(';').map(|step| step.strip_prefix("set:").unwrap_or(step));
@@ -219,7 +219,7 @@ pub struct Cue<P: Process, W> {
 /// }
 /// ```
 impl<P: Process, W> Cue<P, W> {
-    /// A cue that is due once `condition` holds. It does and says nothing yet.
+    /// Creates a cue that is due once `condition` holds. It initially has no interventions and no text.
     pub const fn when(condition: fn(&Now<'_, P, W>) -> bool) -> Self {
         Self { when: condition, act: |_| Vec::new(), say: |_| String::new() }
     }
@@ -235,7 +235,7 @@ impl<P: Process, W> Cue<P, W> {
         Self { act: interventions, ..self }
     }
 
-    /// Sets the text, which makes the run pause.
+    /// Sets the cue's text. Playback pauses at a cue that has text.
     #[must_use]
     pub const fn say(self, text: fn(&Now<'_, P, W>) -> String) -> Self {
         Self { say: text, ..self }
@@ -311,6 +311,6 @@ impl<P: Process, W> Scenario<P, W> {
     }
 }
 
-// The former name. A deprecated type alias would break `use Standing::*`.
+// An alias for compatibility. It is a re-export because a deprecated type alias would break `use Standing::*`.
 #[doc(hidden)]
 pub use MissionStatus as Standing;

@@ -1,8 +1,8 @@
 //! Liveness properties: what a protocol must achieve once faults stop.
 //!
-//! Invariants only check safety, which a protocol also satisfies by doing nothing. A
-//! [liveness search](crate::explore::CounterexampleSearch::liveness) injects random faults, then repairs the network, restarts every
-//! node, and checks the property after its time bound.
+//! Invariants check only safety, which a protocol can satisfy by doing nothing. A [liveness
+//! search](crate::explore::CounterexampleSearch::liveness) injects random faults, then repairs the network, restarts
+//! every crashed node, and checks the property after its time bound.
 
 use crate::sim::{Fault, Intervention, Process, World};
 
@@ -26,7 +26,7 @@ pub struct Liveness<P: Process, W> {
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Assumptions {
-    /// The conditions on the options, each with whether the current options meet it.
+    /// The conditions on the options. Each has a description and a flag that is true if the current options meet it.
     pub conditions: Vec<(&'static str, bool)>,
     /// The rules without which the protocol can stall.
     pub rules: Vec<&'static str>,
@@ -62,7 +62,8 @@ impl<P: Process, W> Liveness<P, W> {
 
     /// States a condition on the options, such as “timeouts are randomized”, and whether the current options meet it.
     ///
-    /// If they don't, `hunt` and the conformance suite skip the property, and readers can search for the resulting stall in the Lab.
+    /// If the condition isn't met, `hunt` and the conformance suite skip the property, and readers can search for the
+    /// resulting stall in the Lab.
     #[must_use]
     pub fn assuming(mut self, condition: &'static str, holds: bool) -> Self {
         self.assumptions.conditions.push((condition, holds));
@@ -71,15 +72,16 @@ impl<P: Process, W> Liveness<P, W> {
 
     /// Names a rule that the protocol needs in order to make progress, such as retransmission.
     ///
-    /// With that rule disabled, `hunt` and the Lab search for a stall, and the conformance suite expects one.
+    /// With that rule disabled, `hunt` and the Lab search for a stall, and the conformance suite requires that a stall
+    /// is found.
     #[must_use]
     pub fn depends_on(mut self, rule: &'static str) -> Self {
         self.assumptions.rules.push(rule);
         self
     }
 
-    /// Limits the faults that searches inject before they check the property. The default is [`Fault::USUAL`]. Messages are
-    /// delayed in any case.
+    /// Limits the faults that searches inject before they check the property. The default is [`Fault::USUAL`]. Messages
+    /// are delayed regardless of this setting.
     #[must_use]
     pub fn with_faults(mut self, faults: &'static [Fault]) -> Self {
         self.assumptions.faults = faults;

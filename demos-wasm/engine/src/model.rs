@@ -47,7 +47,7 @@ impl Bounds {
         in_flight: 4,
     };
 
-    /// Sets the maximum number of requests, to all nodes together.
+    /// Sets the maximum total number of requests across all nodes.
     #[must_use]
     pub const fn with_requests(self, requests: u8) -> Self {
         Self { asks: requests, ..self }

@@ -58,7 +58,7 @@ pub fn fill(text: String, field: &dyn Fn(NodeId, &str) -> Option<String>) -> Str
     told + rest
 }
 
-/// The end of a sentence about a message, which may have no description.
+/// The end of a sentence about a message: a colon and a summary of `words`, or a period if `words` is empty.
 fn ending(words: &str) -> String {
     if words.is_empty() { ".".to_owned() } else { format!(": {}", gist(words)) }
 }

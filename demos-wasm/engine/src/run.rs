@@ -127,7 +127,7 @@ pub struct Verdict {
 }
 
 impl Verdict {
-    /// The status of a liveness property that holds.
+    /// Creates the status of a liveness property that holds.
     pub(crate) fn of_liveness(claim: &'static str) -> Self {
         let meaning = "This must happen within a time bound after the last fault.";
         Self { name: claim, meaning, source: "liveness property", broken: None, undecided: None }
@@ -403,7 +403,8 @@ impl DemoRun {
         format!("The liveness property “{name}” is violated{evidence}.")
     }
 
-    /// The status of the liveness property. A run that checks it has one at every position, so that any recorded violation has a name.
+    /// The status of the liveness property. If the run checks the property at any point, a status is returned at every
+    /// position, so that a recorded violation always has a name.
     fn liveness_verdict(&self) -> Option<Verdict> {
         self.cluster().liveness_verdict().or_else(|| {
             self.interventions()

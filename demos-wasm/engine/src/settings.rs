@@ -49,7 +49,7 @@ impl OptionSpec {
 
     /// A Boolean option that is off by default. Unlike a [rule](OptionSpec::rule), it need not affect any invariant.
     ///
-    /// To start with it on, list it in a scenario's `options`.
+    /// To enable it at the start of a scenario, list it in the scenario's `options`.
     pub const fn flag(name: &'static str, summary: &'static str) -> Self {
         Self { name, kind: OptionKind::Flag { default: false }, unit: "", summary }
     }

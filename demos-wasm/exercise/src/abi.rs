@@ -1,4 +1,4 @@
-//! The module's exports, which are those of a pack, and its import.
+//! The module's WebAssembly interface: the same exports as a pack, and one import.
 
 #![expect(unsafe_code, reason = "declaring imports and exports takes `unsafe`")]
 
@@ -17,7 +17,8 @@ thread_local! {
 
 #[link(wasm_import_module = "host")]
 unsafe extern "C" {
-    /// Takes the address of a length and a request. Before it returns, the host writes its response through `pack_buffer`.
+    /// Sends a request to the host. `request` points to a length followed by the encoded request. The host writes its
+    /// response through `pack_buffer` before returning.
     #[link_name = "evaluate"]
     safe fn host_evaluate(request: *const u8);
 }
@@ -51,7 +52,7 @@ extern "C" fn pack_panic() -> *const u8 {
     output(&PANIC.take())
 }
 
-/// Returns the address of a length, followed by these bytes.
+/// Stores these bytes in the output buffer, prefixed by their length, and returns the buffer's address.
 fn output(bytes: &[u8]) -> *const u8 {
     OUTPUT.with_borrow_mut(|output| {
         *output = [&bytes.len().to_le_bytes(), bytes].concat();

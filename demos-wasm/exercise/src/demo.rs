@@ -1,4 +1,4 @@
-//! An exercise as a demo for the engine.
+//! Adapts an exercise to the engine's demo interface.
 
 use demos_engine::figure::{Entry, Figure, ScenarioInfo, Settings, SettingsError};
 use demos_engine::lesson::MissionInfo;
@@ -109,7 +109,7 @@ impl Demo for Exercise {
     }
 }
 
-/// Exact JSON, on one line that can wrap.
+/// Formats a value as unabridged JSON on one line, with spaces at which the line can wrap.
 fn spaced(value: &Value) -> String {
     format!("{value:#}").lines().map(str::trim_start).collect::<Vec<_>>().join(" ")
 }
@@ -118,7 +118,7 @@ fn brief(message: &Json) -> String {
     summary::shortened(&summary::plain(&message.value()), 48)
 }
 
-/// The event that a handler was called for, as the predicate of a sentence.
+/// Describes the event that a handler was called for, as a verb phrase such as “starts”.
 fn cause(action: Action, change: &Change<ScriptNode>) -> Option<String> {
     Some(match action {
         Action::Start(_) => "starts".to_owned(),
@@ -146,7 +146,8 @@ fn sent(change: &Change<ScriptNode>) -> Option<String> {
     }
 }
 
-/// The registry entry. It adds the nodes' names, which a [`Demo`] must know at compile time.
+/// The exercise's registry entry. It supplies the nodes' names at run time, because a [`Demo`] can declare only names
+/// that are known at compile time.
 pub(crate) struct NamedExercise;
 
 const ENTRY: Entry<Exercise> = Entry::NEW;

@@ -1,4 +1,5 @@
-//! What an exercise's `model.js` declares, other than functions. Reader code can tamper with it, so it is validated here.
+//! The data that an exercise's `model.js` declares, excluding its functions. The reader's code can tamper with this
+//! data, so it is validated here.
 
 use std::cell::OnceCell;
 use std::ops::RangeInclusive;
@@ -16,13 +17,13 @@ const NAME_LENGTH_MAX: usize = 10;
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub(crate) struct Model {
     pub(crate) nodes: Vec<NodeModel>,
-    /// The requests of the fault-free run, as names of a node and a request.
+    /// The requests of the fault-free run, each as a node name and a request name.
     pub(crate) run: Vec<(String, String)>,
     pub(crate) faults: Faults,
-    /// The names of the properties.
+    /// The names of the safety properties.
     pub(crate) safety: Vec<String>,
     pub(crate) liveness: Vec<String>,
-    /// How long requests and faults continue, in milliseconds.
+    /// The length of the period in which requests and faults occur, in milliseconds.
     pub(crate) duration: u64,
     /// The time between the last repair and the liveness check, in milliseconds.
     pub(crate) settle: u64,
@@ -75,7 +76,7 @@ pub(crate) struct Faults {
     pub(crate) duplication: bool,
     pub(crate) delay: bool,
     pub(crate) partition: bool,
-    /// The names of the nodes that can crash, or pause.
+    /// The names of the nodes that can crash, and of the nodes that can pause.
     pub(crate) crash: Vec<String>,
     pub(crate) pause: Vec<String>,
 }
@@ -94,7 +95,7 @@ pub(crate) fn load() -> Result<(), CodeError> {
     Ok(())
 }
 
-/// This instance's model. The engine's callbacks are plain functions, so they can't carry it.
+/// This instance's model. It is global because the engine's callbacks are plain functions, which can't capture it.
 pub(crate) fn model() -> &'static Model {
     MODEL.with(|slot| *slot.get().expect("`exercise.load` is the first operation"))
 }

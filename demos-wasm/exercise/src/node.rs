@@ -22,7 +22,7 @@ pub(crate) struct ScriptNode {
     disk: Option<Json>,
     /// The name of the timer in each of the engine's slots, while it is set.
     timers: Vec<Option<Rc<str>>>,
-    /// A node whose code has failed ignores all events until it restarts.
+    /// Whether the node's code has failed. A failed node ignores all events until it restarts.
     has_failed: bool,
 }
 
@@ -32,7 +32,7 @@ pub(crate) struct Request {
     pub(crate) number: u32,
 }
 
-/// What a node reports to the properties.
+/// A recorded value or an error that a node reports for the property checks.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(crate) enum Report {
     Record(Json),
@@ -51,7 +51,7 @@ struct Step {
 #[serde(rename_all = "camelCase")]
 enum Effect {
     Send(String, Json),
-    /// The name, and the shortest and longest delay in milliseconds.
+    /// Sets a timer. Holds the timer's name and its minimum and maximum delay, in milliseconds.
     SetTimer(String, u32, u32),
     CancelTimer(String),
     Record(Json),
@@ -83,7 +83,7 @@ impl ScriptNode {
         std::mem::replace(&mut self.timers[slot], name)
     }
 
-    /// The handler for an event, and its arguments between `state` and `out`, as JSON.
+    /// The name of the handler for an event, and the JSON of the arguments that it takes between `state` and `out`.
     fn handler(&mut self, event: &Event<Self>) -> (&'static str, String) {
         match event {
             Event::Start => ("onStart", String::new()),
@@ -111,7 +111,8 @@ impl ScriptNode {
     fn perform(&mut self, effect: &Effect, out: &mut Effects<Self>) -> Result<(), String> {
         match effect {
             Effect::Send(to, message) => {
-                // The engine delivers a message to oneself within the step, which could then last forever.
+                // A node can't send to itself, because the engine delivers such a message within the same step, which
+                // might then never end.
                 let peer = model().find(to).filter(|peer| *peer != self.id);
                 out.send(peer.ok_or_else(|| format!("“{to}” is not one of its peers"))?, message.clone());
             }

@@ -71,7 +71,7 @@ fn outcome(search: &Search) -> Result<Outcome, String> {
     Ok(Outcome { tried: Some(search.tried), run: Some(link(trial)), ..outcome })
 }
 
-/// A trial as a link's state. Its position is the end, so that the player's slider covers the whole run.
+/// Encodes a trial as a link's state, positioned at the end so that the player's slider covers the whole run.
 fn link(trial: &Trial) -> String {
     let actions =
         trial.run.deeds().iter().map(|action| format!("{}.{}.{}", action.step, action.at.0, action.what));
@@ -93,7 +93,7 @@ fn replay(state: &str) -> Result<Outcome, String> {
     let mut run = demo::open(player::parse_settings(state).seed);
     run.replay(linked.deeds().to_vec());
     run.seek(run.position().max(linked.position()));
-    // A failure can come after the last action.
+    // Keep playing, because a violation can occur after the last action.
     while run.cluster().violations().is_empty()
         && run.next_at().is_some_and(|at| at.0 <= model().deadline())
         && run.forward()

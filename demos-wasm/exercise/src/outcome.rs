@@ -9,10 +9,10 @@ use crate::model::model;
 use crate::program::CodeError;
 use crate::properties::{self, NO_ERRORS, NO_FLOOD};
 
-/// A sentence names up to this many faults, and counts them by kind if there are more.
+/// The maximum number of faults that a sentence lists individually. Above this number, faults are counted by kind.
 const FAULTS_NAMED_MAX: usize = 3;
 
-/// The `Outcome` of `checker.js`.
+/// The result of a run or search, serialized as the `Outcome` type of `checker.js`.
 #[derive(Default, Serialize)]
 pub(crate) struct Outcome {
     pub(crate) status: &'static str,
@@ -41,7 +41,7 @@ impl Outcome {
         Self { status: "passed", message, ..Self::default() }
     }
 
-    /// Describes the run up to its position.
+    /// Describes the run up to its current position.
     pub(crate) fn of(run: &DemoRun) -> Self {
         let faults = faults(run);
         let Some(violation) = run.cluster().violations().first() else {
@@ -65,7 +65,7 @@ impl Outcome {
     }
 }
 
-/// What went wrong, and the error behind it, if any.
+/// Returns a description of the violation, and the code error that caused it, if any.
 fn effect(violation: &Violation) -> (String, Option<CodeError>) {
     let Violation { invariant, evidence } = violation;
     let safety = properties::invariants().get(*invariant).map(|known| known.info.name);
@@ -80,7 +80,7 @@ fn effect(violation: &Violation) -> (String, Option<CodeError>) {
     (format!("{evidence}, which violates “{name}”"), None)
 }
 
-/// A fault, as a noun for counting and as a clause.
+/// The text for a fault: singular and plural nouns for counting, and a clause that describes it.
 struct Fault {
     singular: &'static str,
     plural: &'static str,

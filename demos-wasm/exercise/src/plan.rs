@@ -25,7 +25,8 @@ pub(crate) enum MessageFault {
     LateCopy(u64),
 }
 
-/// Identifies a message by its position on its link, which changes less than its ID when a plan shrinks.
+/// Identifies a message by its link and its index among that link's messages. This is more stable than the message's ID
+/// when a plan shrinks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct MessageKey {
     pub(crate) from: NodeId,
@@ -33,7 +34,7 @@ pub(crate) struct MessageKey {
     pub(crate) index: usize,
 }
 
-/// Times are in milliseconds.
+/// A request or fault in a plan. Times are in milliseconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Item {
     Request { at: u64, node: NodeId, request: CommandId },
@@ -69,7 +70,7 @@ pub(crate) struct Plan {
 }
 
 impl Plan {
-    /// The author's requests, without faults.
+    /// Creates a plan with the author's requests and no faults.
     pub(crate) fn fault_free() -> Self {
         let requests = model().run.iter().filter_map(|(node, request)| model().request(node, request));
         let times = (0..).map(|index| 10 + index * REQUEST_INTERVAL);
@@ -78,8 +79,8 @@ impl Plan {
     }
 }
 
-/// Draws one random schedule. It enables only some kinds of fault, because one kind can mask another (Groce et al., "Swarm
-/// Testing", 2012).
+/// Generates one random schedule. Each schedule enables only some kinds of fault, because one kind can mask another
+/// (Groce et al., "Swarm Testing", 2012).
 pub(crate) struct Adversary {
     random: Generator,
     /// The percentage of messages to lose, to duplicate, and to delay.
@@ -89,9 +90,10 @@ pub(crate) struct Adversary {
 }
 
 impl Adversary {
-    /// Returns the requests and outages. Message faults are drawn during the run, once the messages are known.
+    /// Returns a plan of requests and outages, and the adversary that chooses message faults during the run, once the
+    /// messages are known.
     pub(crate) fn draw(seed: u64) -> (Plan, Self) {
-        // The engine's generator starts from the seed itself.
+        // Invert the seed so that this generator differs from the engine's, which uses the seed unchanged.
         let mut adversary = Self { random: Generator::new(!seed), loss: 0, duplication: 0, delay: 0 };
         let faults = &model().faults;
         let mut rate = |is_allowed| adversary.pick(&[0, 0, 10, 25, 50]).filter(|_| is_allowed).unwrap_or(0);
@@ -118,7 +120,8 @@ impl Adversary {
         choices.get(usize::try_from(index).ok()?).copied()
     }
 
-    /// A time at which something starts. Half are shortly after a request, because races need events that are close together.
+    /// Chooses a random start time for a request or outage. About half of the times are shortly after a request,
+    /// because races need events that are close together.
     fn time(&mut self, earlier: &[Item]) -> u64 {
         match self.pick(earlier).filter(|_| self.random.chance(50)) {
             Some(Item::Request { at, .. }) => (at + self.random.within(&(1..=80))).min(model().duration - 10),
@@ -153,7 +156,7 @@ impl Adversary {
         for _ in 0..self.random.within(&(1..=OUTAGES_MAX)) {
             let Some((node, kind)) = self.pick(&choices) else { break };
             let from = self.time(requests);
-            // A quick restart meets the messages that were meant for the node's previous life.
+            // Favor quick restarts, so that the node receives messages that were sent before it crashed.
             let longest = if kind == Outage::Crash && self.random.chance(60) { 20 } else { duration };
             let until = (from + self.random.within(&(1..=longest))).min(duration);
             items.push(Item::Outage { from, until, node, kind });

@@ -10,7 +10,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
-/// The cache is emptied when its requests and responses exceed this many bytes.
+/// The maximum total size of cached requests and responses, in bytes. The cache is cleared when it exceeds this size.
 const CACHE_SIZE_MAX: usize = 8 << 20;
 
 /// A JSON value as text, which is cheap to clone, compare, and hash.
@@ -44,7 +44,7 @@ impl<'de> Deserialize<'de> for Json {
 /// An exception or an exceeded limit.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Deserialize)]
 pub(crate) struct CodeError {
-    /// Has no final period.
+    /// The error message, without a final period.
     pub(crate) message: String,
     /// The position in the reader's code, counted from 1.
     pub(crate) line: Option<u32>,
@@ -75,7 +75,7 @@ pub(crate) fn call<T: DeserializeOwned + 'static>(request: String) -> Rc<Result<
     }
     let response = crate::abi::evaluate(&request);
     let result: Result<T, CodeError> = serde_json::from_str(&response).unwrap_or_else(|error| {
-        // The position is in JSON that the author never sees.
+        // Omit the error's position, because it refers to JSON that the author never sees.
         let message = error.to_string();
         let message = message.split(" at line ").next().unwrap_or_default();
         Err(CodeError::new(format!("model.js is invalid: {message}")))

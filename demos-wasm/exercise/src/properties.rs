@@ -1,4 +1,5 @@
-//! What must hold in a run: the author's properties, no errors, and no flood.
+//! The properties that a run must satisfy: the author's properties, no errors in the code, and no flood of messages or
+//! timeouts.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -22,18 +23,19 @@ pub(crate) const NO_FLOOD: usize = 1;
 const IN_FLIGHT_MAX: usize = 200;
 const TIMEOUTS_MAX: u64 = 2_000;
 
-/// What the properties know about a run. Nodes can't read it.
+/// The ghost state that the properties are evaluated against. Nodes can't read it.
 #[derive(Clone, Default, Hash)]
 pub(crate) struct Observer {
     /// The recorded values as JSON, separated by commas.
     history: Rc<str>,
-    /// The number of each before the deadline. Free play can go on forever, so later ones don't count.
+    /// The numbers of messages and timeouts before the deadline. Later events aren't counted, because free play can
+    /// continue indefinitely.
     messages: u64,
     timeouts: u64,
     error: Option<CodeError>,
-    /// For each safety property, how it is violated now.
+    /// For each safety property, a description of its current violation, if any.
     violations: Vec<Option<String>>,
-    /// The node whose state changed last, and its state before.
+    /// The node whose state changed last, and its previous state.
     pub(crate) last_change: Option<(NodeId, Json)>,
 }
 
@@ -73,7 +75,7 @@ impl Observer {
         ))
     }
 
-    /// The name of the first liveness property that doesn't hold now, and how.
+    /// The name of the first liveness property that doesn't currently hold, and a description of the violation.
     fn unmet(&self, world: &World<ScriptNode>) -> Result<Option<(&'static str, String)>, CodeError> {
         let results = (*self.evaluate("liveness", world)).clone().map_err(|error| unchecked(&error))?;
         Ok(model().liveness.iter().zip(results).find_map(|(name, result)| Some((name.as_str(), result?))))
@@ -131,7 +133,7 @@ fn list_invariants() -> Vec<Invariant<ScriptNode, Observer>> {
     invariants
 }
 
-/// The engine checks one liveness property, so this is the conjunction of the author's.
+/// Combines the author's liveness properties into their conjunction, because the engine checks only one.
 pub(crate) fn liveness() -> Option<Liveness<ScriptNode, Observer>> {
     thread_local! {
         static CLAIM: &'static str = {
@@ -146,11 +148,11 @@ pub(crate) fn liveness() -> Option<Liveness<ScriptNode, Observer>> {
     }))
 }
 
-/// The liveness property or the error behind a violation.
+/// The cause of a violation: the name of a liveness property, or an error in the code.
 type Finding = Result<&'static str, CodeError>;
 
 thread_local! {
-    /// By evidence, which is all that the engine keeps of a violation.
+    /// The findings, keyed by evidence text, which is the only detail of a violation that the engine keeps.
     static FINDINGS: RefCell<BTreeMap<String, Finding>> = RefCell::default();
 }
 

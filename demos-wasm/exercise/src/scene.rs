@@ -1,4 +1,4 @@
-//! Draws any exercise: the nodes in the middle, and each one's state on a panel beside it.
+//! Draws any exercise, with the nodes in the middle and each node's state on a panel beside it.
 
 use demos_engine::figure::Moment;
 use demos_engine::scene::Scene;
@@ -17,11 +17,12 @@ const MESSAGES_MAX: usize = 40;
 const PAYLOAD_CHIPS_MAX: usize = 4;
 const NARROW_HEIGHT: i64 = 420;
 
-/// Where a node and its panel go.
+/// The positions of a node, its caption, and its panel.
 struct Place {
     center: Point,
     caption: Side,
-    /// The panel grows from this area's center in a wide drawing, and from the edge next to the node in a narrow one.
+    /// The area available to the panel. The panel grows from the area's center in a wide drawing, and from the edge
+    /// next to the node in a narrow drawing.
     panel: Rect,
 }
 
@@ -42,15 +43,15 @@ pub(crate) fn draw(moment: &Moment<'_, Exercise>) -> Scene {
     drawing.into()
 }
 
-/// The nodes form two ranks: left and right in a wide drawing, top and bottom in a narrow one.
+/// Positions a node. The nodes form two columns in a wide drawing, and two rows in a narrow drawing.
 fn place(id: NodeId, arrangement: Arrangement) -> Place {
     let (index, count) = (i64::from(id.0), model().ids().map(|_| 1).sum::<i64>());
     let leading = (count / 2).max(1);
     let is_first = index < leading;
     let (slot, slots) = if is_first { (index, leading) } else { (index - leading, count - leading) };
-    // From -2 to 2, across the rank.
+    // The node's position along its row or column, from -2 to 2.
     let offset = if slots == 1 { 0 } else { slot * 4 / (slots - 1) - 2 };
-    // The middle of three steps back, so that the wire between the other two passes it.
+    // The middle node of three is set back, so that it doesn't block the wire between the other two.
     let is_middle = slots == 3 && slot == 1;
     let outward = if is_first { -1 } else { 1 };
     if arrangement == Arrangement::Wide {
@@ -84,13 +85,13 @@ fn actor(drawing: &Drawing, id: NodeId, place: &Place) -> Actor {
     if silhouette == Silhouette::Disc { actor } else { actor.name_outside() }
 }
 
-/// The fields to draw for a state, after the model's `show`.
+/// The fields to draw for a state, after applying the model's `show` function if the node has one.
 fn shown(id: NodeId, state: &Json) -> Vec<Field> {
     if !model().node(id).has_show {
         return summary::fields(state);
     }
     let result = program::call::<Json>(format!(r#"{{"op":"show","node":{},"state":{state}}}"#, id.index()));
-    // `show` fails on a state of an unexpected shape, which is then worth seeing as it is.
+    // If `show` fails, the state has an unexpected shape, so show the raw state to the reader.
     summary::fields(result.as_ref().as_ref().unwrap_or(state))
 }
 
@@ -125,7 +126,8 @@ fn panel(drawing: &mut Drawing, moment: &Moment<'_, Exercise>, id: NodeId, place
     }
 }
 
-/// A field's name, and as many of its parts as fit. `earlier` lists its parts before the latest change, if that was at this node.
+/// Draws a field's name, and as many of its parts as fit. `earlier` lists the parts before the latest state change, if
+/// that change was at this node.
 fn field_row(drawing: &mut Drawing, id: NodeId, field: &Field, earlier: Option<&[String]>, row: Rect) {
     let name = fitted(drawing, &field.name, row.width / 2, Token::note);
     let mut x =

@@ -6,24 +6,25 @@
 use crate::plan::{Adversary, Plan};
 use crate::trial::Trial;
 
-/// Shrinking gives up after this many steps, and keeps the smallest failure so far.
+/// The maximum number of steps spent on shrinking. At the limit, the smallest failure so far is kept.
 const SHRINK_STEPS_MAX: u64 = 30_000;
 
 pub(crate) struct Search {
     /// The number of schedules to try. The first has no faults.
     pub(crate) total: u64,
     pub(crate) tried: u64,
-    /// `None` once the search is over.
+    /// The trial in progress, or `None` once the search is over.
     trial: Option<Trial>,
     shrinker: Option<Shrinker>,
-    /// The first trial, which is shown if none fails.
+    /// The first trial, which has no faults. It is shown if no trial fails.
     fault_free: Option<Trial>,
 }
 
-/// Removes ever smaller chunks of a plan (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002).
+/// Shrinks a failing plan by removing progressively smaller chunks (Zeller and Hildebrandt, "Simplifying and Isolating
+/// Failure-Inducing Input", 2002).
 struct Shrinker {
     smallest: Trial,
-    /// The chunk that is being left out.
+    /// The start and length of the chunk that the current trial omits.
     start: usize,
     length: usize,
     /// Whether the current pass has removed anything.
@@ -66,7 +67,7 @@ impl Search {
     fn after(&mut self, finished: Trial) -> Option<Trial> {
         self.tried += 1;
         if finished.violation().is_some() {
-            // Run shows the author's requests as they are.
+            // The Run button plays a single trial with the author's requests, which must not be shrunk.
             let length = if self.total == 1 { 0 } else { finished.plan.items.len().div_ceil(2) };
             let shrinker = Shrinker { smallest: finished, start: 0, length, has_progressed: false, steps: 0 };
             return self.shrinker.insert(shrinker).candidate();
@@ -94,7 +95,8 @@ impl Shrinker {
     fn candidate(&mut self) -> Option<Trial> {
         let count = self.smallest.plan.items.len();
         if self.start >= count {
-            // Removing one item can make an earlier one unnecessary, so the last pass is repeated.
+            // Removing one item can make an earlier item unnecessary, so repeat the single-item pass until it removes
+            // nothing.
             let repeats = std::mem::take(&mut self.has_progressed) && self.length == 1;
             (self.start, self.length) = (0, if repeats { 1 } else { self.length / 2 });
         }

@@ -1,14 +1,14 @@
-//! JSON in a few characters, for labels and narration.
+//! Short summaries of JSON values, for labels and narration.
 
 use serde_json::Value;
 
 use crate::model::model;
 use crate::program::Json;
 
-/// How many changed fields a sentence names.
+/// The maximum number of changed fields that a sentence names.
 const CHANGES_MAX: usize = 2;
 
-/// Cuts a text to at most `length` characters.
+/// Truncates text to at most `length` characters, including the ellipsis, and replaces control characters with spaces.
 pub(crate) fn shortened(text: &str, length: usize) -> String {
     let text = text.replace(char::is_control, " ");
     if text.chars().count() <= length {
@@ -17,7 +17,8 @@ pub(crate) fn shortened(text: &str, length: usize) -> String {
     text.chars().take(length.saturating_sub(1)).chain(['…']).collect()
 }
 
-/// A property's name for the middle of a sentence. A first word such as “S1” or “Ann” keeps its capital.
+/// Lowercases the first letter of a property's name, for use within a sentence. A leading node name such as “S1” or
+/// “Ann” keeps its capital.
 pub(crate) fn uncapitalized(name: &str) -> String {
     let mut text = name.to_owned();
     let is_node = name.split(' ').next().is_some_and(|word| model().find(word).is_some());
@@ -27,7 +28,7 @@ pub(crate) fn uncapitalized(name: &str) -> String {
     text
 }
 
-/// A value without quotation marks, such as `{id: 7, items: [milk]}`.
+/// Formats a value without quotation marks, such as `{id: 7, items: [milk]}`.
 pub(crate) fn plain(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
@@ -37,7 +38,7 @@ pub(crate) fn plain(value: &Value) -> String {
     }
 }
 
-/// The elements of an array or the entries of an object. Any other value is its only part.
+/// Formats each element of an array or each entry of an object. Any other value produces a single part.
 pub(crate) fn parts(value: &Value) -> Vec<String> {
     match value {
         Value::Array(items) => items.iter().map(plain).collect(),
@@ -71,7 +72,7 @@ pub(crate) fn fields(state: &Json) -> Vec<Field> {
     fields
 }
 
-/// Describes a change of state, as the predicate of a sentence: “sets term to 2”.
+/// Describes a change of state as a verb phrase, such as “sets term to 2”.
 pub(crate) fn changes(before: &Json, after: &Json) -> String {
     let before = fields(before);
     let changed = fields(after).into_iter().filter(|field| !before.contains(field)).take(CHANGES_MAX);

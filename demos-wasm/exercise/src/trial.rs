@@ -7,21 +7,22 @@ use crate::demo;
 use crate::model::model;
 use crate::plan::{Adversary, Item, MessageFault, MessageKey, Plan};
 
-/// A message is this many milliseconds into its journey when a fault strikes, so that readers see it leave. None arrives sooner.
+/// The time between sending a message and applying its fault, in milliseconds, so that readers see the message leave.
+/// No message arrives sooner than this.
 const TAMPER_AFTER: u64 = 8;
 
 pub(crate) struct Trial {
-    /// With an adversary, it grows as messages are sent.
+    /// The plan being played. If there is an adversary, message faults are added as messages are sent.
     pub(crate) plan: Plan,
     pub(crate) run: DemoRun,
     adversary: Option<Adversary>,
-    /// The interventions to come, in order, with their times in milliseconds.
+    /// The pending interventions, in order, with their times in milliseconds.
     agenda: Vec<(u64, Intervention)>,
     /// The sender and recipient of each message so far, other than copies.
     sent: Vec<(NodeId, NodeId)>,
     /// The number of messages examined, including copies.
     examined: u32,
-    /// The messages whose copy will be held, and for how many milliseconds.
+    /// The messages whose copies will be delayed, each with its delay in milliseconds.
     late_copies: Vec<(MessageId, u64)>,
 }
 
@@ -31,7 +32,7 @@ impl Trial {
         run.hush();
         let mut agenda: Vec<_> = plan.items.iter().flat_map(|item| item.interventions()).collect();
         agenda.sort_by_key(|(at, _)| *at);
-        // No repair is later than `duration`.
+        // All repairs happen by `duration`, so the liveness bound can start right after it.
         if !model().liveness.is_empty() {
             agenda.push((model().duration + 1, Intervention::from(Directive::Recovered)));
             agenda.push((model().deadline() + 1, Intervention::from(Directive::Deadline)));
@@ -54,7 +55,7 @@ impl Trial {
         match self.agenda.first() {
             Some(&(at, intervention)) if next.is_none_or(|next| at <= next) => {
                 self.agenda.remove(0);
-                // An impossible one, such as a request to a crashed node, is skipped.
+                // An impossible intervention, such as a request to a crashed node, is skipped.
                 self.run.intervene(Tick(at), intervention);
                 true
             }

@@ -1,4 +1,5 @@
-//! A strict `JSON.stringify`, which rejects what would not survive a round trip instead of silently changing it.
+//! A strict `JSON.stringify`, which rejects values that would not survive a round trip instead of silently changing
+//! them.
 
 use boa_engine::property::PropertyKey;
 use boa_engine::{Context, JsArgs, JsError, JsNativeError, JsObject, JsResult, JsString, JsValue, js_string};
@@ -7,7 +8,8 @@ const DEPTH_MAX: usize = 32;
 /// The maximum length of the result, in bytes.
 const LENGTH_MAX: usize = 16 << 10;
 
-/// `toJson(value, name)`. Errors describe the value as `name`, followed by the path to the offending part.
+/// Implements the JavaScript function `toJson(value, name)`. Errors refer to the value as `name`, followed by the path
+/// to the invalid part.
 pub(crate) fn to_json(_: &JsValue, arguments: &[JsValue], context: &mut Context) -> JsResult<JsValue> {
     let mut writer = Writer { name: arguments.get_or_undefined(1), path: Vec::new(), json: String::new() };
     writer.value(arguments.get_or_undefined(0), context)?;
@@ -60,7 +62,7 @@ impl Writer<'_> {
         let start = self.json.len();
         for key in object.own_property_keys(context)? {
             let value = object.get(key.clone(), context)?;
-            // A missing property reads as `undefined` too.
+            // Omitting an `undefined` property is safe, because a missing property also reads as `undefined`.
             if value.is_undefined() || matches!(key, PropertyKey::Symbol(_)) {
                 continue;
             }

@@ -26,10 +26,12 @@ use boa_engine::module::IdleModuleLoader;
 use boa_engine::parser::Parser;
 use boa_engine::{Context, JsNativeError, JsResult, JsValue, NativeFunction, Source, js_string};
 
-/// Boa's own limits name the line at fault, so they are set to trigger first. The host's fuel limit catches what they miss.
+/// The maximum number of loop iterations. Boa's limits report the offending line, so they are set to trigger before the
+/// host's fuel limit, which catches the remaining cases.
 const LOOP_ITERATIONS_MAX: u64 = 20_000;
 const RECURSION_MAX: usize = 200;
-/// Free memory for a typical call, in bytes. The host must replace an instance whose memory has grown.
+/// The free memory to reserve for a typical call, in bytes, because the host must replace any instance whose memory has
+/// grown.
 const HEADROOM: usize = 384 << 10;
 
 struct Interpreter {
@@ -64,7 +66,7 @@ impl Interpreter {
         let (file, source) = input.split_once('\n').unwrap_or((input, ""));
         let names = self.top_level_names(source)?;
         self.entry = self.context.eval(Source::from_bytes(source).with_path(Path::new(file)))?;
-        // Every call starts from this memory, so garbage that is left now would be collected again in each of them.
+        // Every call starts from a copy of this memory, so collect garbage once now instead of again in each call.
         boa_engine::gc::force_collect();
         drop(black_box(Vec::<u8>::with_capacity(HEADROOM)));
         Ok(names.join(" "))

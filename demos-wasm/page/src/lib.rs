@@ -33,7 +33,8 @@ use demos::demos::members::replicas as family;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
-/// Every module includes an allocator, and this one is smaller than the standard library's.
+/// A compact allocator. Every WASM module includes an allocator, and this one has less code than the standard
+/// library's.
 #[global_allocator]
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 

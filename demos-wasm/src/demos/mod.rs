@@ -62,7 +62,8 @@ pub struct Family {
     pub entries: &'static [DemoEntry],
 }
 
-/// Declares the families, one per line. A page module that refers to a single list in [`members`] links only that list.
+/// Declares the families, one per line. A WebAssembly module that refers to only one list in [`members`] links only
+/// that family's demos.
 macro_rules! registry {
     (runs { $($family:ident: [$($run:expr),* $(,)?])* } sheets { $($drawn:ident: [$($sheet:expr),* $(,)?])* }) => {
         /// The demos of each family, in separate modules.

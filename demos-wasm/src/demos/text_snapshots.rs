@@ -11,7 +11,7 @@ use crate::run::DemoRun;
 use crate::sim::{Intervention, LinkFault, MessageId, NodeId, Rng};
 use crate::view::Html;
 
-/// Sets of options that exercise other parts of a protocol. Each demo runs with those that it supports.
+/// Sets of options that exercise other parts of a protocol. Each demo runs with the options that it supports.
 pub(super) type Variants = &'static [&'static [(&'static str, i64)]];
 
 const SEEDS: u64 = 3;
@@ -23,7 +23,7 @@ const STEPS: usize = 300;
 pub(super) struct Folds {
     /// The words to ignore.
     pub(super) words: &'static [&'static str],
-    /// The places that display nothing but reader input.
+    /// The places on the page that display only reader input, so that their whole text is ignored.
     pub(super) verbatim: &'static [&'static str],
 }
 

@@ -9,8 +9,8 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// The number of a state of the store. An empty store has revision 1, and each transaction that makes a change
-/// increments it.
+/// The store's version number. An empty store has revision 1, and each transaction that makes a change increments the
+/// revision.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Revision(pub u32);
 

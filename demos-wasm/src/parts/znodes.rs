@@ -96,7 +96,8 @@ impl Tree {
     /// gets a ten-digit suffix that is higher than that of any earlier child.
     ///
     /// # Errors
-    /// Returns an error if the znode already exists, or if its parent is missing or ephemeral.
+    /// Returns an error if the znode already exists, if its parent is missing or ephemeral, or if the session has
+    /// expired.
     pub fn create(
         &mut self,
         path: &str,

@@ -12,7 +12,7 @@ pub(super) const TRUTHS: &[Truth] = &[
         let started = said("Node 2 starts payment");
         Choice::Answer(started.map_or(8, |at| usize::try_from((at - 10_100) / 60_000).expect("a few").min(7)))
     }),
-    // Machines that run the payment service are drawn as leaders.
+    // Count the nodes drawn as leaders, because that style marks the machines that run the payment service.
     ("kubernetes", "how-many-run", |run| Choice::Answer(leaders(run).0)),
     ("kubernetes", "moved-by-itself", |run| first_if(is_broken(run, "Unique pod identity"))),
     ("kubernetes", "will-it-start", |run| first_if(leaders(run).1 == 2)),

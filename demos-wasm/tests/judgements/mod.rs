@@ -33,7 +33,7 @@ type Truth = (&'static str, &'static str, fn(&DemoRun) -> Choice);
 /// The result when the run doesn't determine the answer.
 const UNKNOWN: Choice = Choice::Answer(usize::MAX);
 
-/// Plays a run until its question is answered. Returns `None` if it never gets there with these settings.
+/// Plays a run until its question is answered. Returns `None` if that never happens with these settings.
 fn answered(figure: &dyn Figure, settings: &Settings) -> Option<DemoRun> {
     let mut run = figure.open(settings).ok()?;
     while run.is_guided() && run.position() < STEPS_MAX && run.forward() {}
@@ -68,7 +68,7 @@ fn says(run: &DemoRun, words: &str) -> bool {
     run.records()[..run.position()].iter().any(|record| record.sentence.contains(words))
 }
 
-/// The first step in which a node's narration contains these words.
+/// The index of the first step whose narration is about `node` and contains `words`.
 fn did(run: &DemoRun, node: &str, words: &str) -> Option<usize> {
     let is_it = |record: &Record| {
         record.sentence.starts_with(&format!("{node} ")) && record.sentence.contains(&format!(" {words}"))
@@ -80,7 +80,8 @@ fn is_broken(run: &DemoRun, name: &str) -> bool {
     run.verdicts().iter().any(|verdict| verdict.name == name && verdict.broken.is_some())
 }
 
-/// The maximum and final numbers of nodes drawn as leaders at the same time, and the last node to become one.
+/// The largest number of nodes drawn as leaders at the same time, the number at the end of the run, and the last node
+/// to become a leader.
 fn leaders(run: &DemoRun) -> (usize, usize, Option<NodeId>) {
     let (mut leading, mut most, mut last) = (BTreeSet::new(), 0, None);
     for record in &run.records()[..run.position()] {

@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// The number of leadership terms in the run.
+/// The number of terms in the run that had a leader.
 fn leadership_count(run: &DemoRun) -> usize {
     let mut terms = BTreeSet::new();
     for record in &run.records()[..run.position()] {

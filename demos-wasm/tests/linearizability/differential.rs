@@ -156,8 +156,8 @@ fn the_verdict_is_that_of_stateright_on_100_000_histories() {
     assert!((20_000..80_000).contains(&not), "{not} aren't linearizable");
 }
 
-/// Checks that both of our checkers agree. Counts the linearizable and nonlinearizable histories, and how many of each
-/// the forward-only checker leaves undecided.
+/// Checks that the two built-in checkers agree, and returns the number of histories in each category. The first index
+/// is 1 if the forward-only checker is undecided, and the second is 1 if the history isn't linearizable.
 fn agreed(histories: impl Iterator<Item = History>) -> [[usize; 2]; 2] {
     let mut counts = [[0, 0], [0, 0]];
     for history in histories {

@@ -32,7 +32,7 @@ fn efforts(shape: Shape, seeds: std::ops::Range<u64>) -> [usize; 3] {
 
 #[test]
 fn a_thousand_operations_of_twenty_clients_take_few_configurations() {
-    // All values are distinct here. A few recurring values are harder to check; see below.
+    // Values almost never repeat here. Histories with a few recurring values are harder to check; see below.
     let most = efforts(Shape { values: 1_000_000, ..LONG }, 0..5);
     assert!(most.iter().all(|&visited| visited < 10_000), "{most:?}");
     let most = efforts(LONG, 0..1);

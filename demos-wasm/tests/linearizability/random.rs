@@ -1,4 +1,4 @@
-//! Random histories, both from clients of a correct register and from clients that return arbitrary results.
+//! Generates random histories, both with the results of a correct register and with fabricated results.
 
 use demos::check::linearizability::{History, Key, Kind, Outcome, Value};
 use demos::sim::Rng;
@@ -138,7 +138,7 @@ pub(crate) fn small(generator: &mut Rng, operations_max: u64) -> Shape {
     }
 }
 
-/// The history with one late read corrupted, so that it returns a value that was never written.
+/// Returns a copy of the history in which one read near the end returns a value that was never written.
 pub(crate) fn with_corrupted_read(history: &History) -> History {
     let operations = history.operations();
     let is_late_read = |number: &usize| matches!(operations[*number].outcome, Outcome::Saw(_));

@@ -61,8 +61,8 @@ fn has_every_message(name: &str, imported: &Imported) {
         let (send, receive) =
             (&imported.texts[message.send.index()], &imported.texts[message.receive.index()]);
         assert!(receive.starts_with("receives"), "{name}: {receive}");
-        // A direct message that an indirect one overtook adds no information and may be omitted, but every drawn
-        // message must start at a send.
+        // A receive may have no drawn message, because a message adds no information once an indirect path has
+        // overtaken it. Every drawn message must still start at a send.
         assert!(send.starts_with("sends"), "{name}: {send}");
     }
     if ["ping-pong", "ring", "pipeline", "star"].contains(&name) {

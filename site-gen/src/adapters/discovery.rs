@@ -217,7 +217,7 @@ fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> (Project, Vec<
     (project, generators)
 }
 
-/// A note if the tool's configuration names a language that is ignored.
+/// Returns a note if the language in the tool's configuration is ignored because its tag is unknown.
 fn unknown_language(site: &Located<'_>, project: &Project) -> Option<Diagnostic> {
     let tag =
         project.metadata.language.as_ref().filter(|tag| !language::is_tag(tag) && !tag.starts_with("en"))?;

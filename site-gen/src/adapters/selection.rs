@@ -77,7 +77,7 @@ impl Rules {
         Selected { selection: Selection { verdicts, folder_urls }, static_files, diagnostics }
     }
 
-    /// A note if the generator writes a sitemap, and we cannot.
+    /// Returns a note if the original generator writes a sitemap but this build cannot, because `base_url` is not set.
     fn lost_sitemap(&self, config: &Config) -> Option<Diagnostic> {
         let file = self.generators.first()?.sitemap.as_ref().filter(|_| config.base_url.is_none())?;
         let note =

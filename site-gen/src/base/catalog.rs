@@ -21,7 +21,8 @@ pub(crate) trait Provider: Send + Sync {
     fn preview(&self, request: &Request) -> Result<Preview, Failure>;
     /// The playing time in seconds, or `None` if the reader decides when the demo ends.
     fn duration(&self, request: &Request) -> Result<Option<u64>, Failure>;
-    /// Looks for nondeterminism and layout mistakes in the run. It finds none where the provider doesn't look.
+    /// Checks the run for nondeterminism and layout mistakes. A provider that doesn't perform these checks returns no
+    /// findings.
     fn inspect(&self, request: &Request) -> Result<Inspection, Failure>;
     /// Updates the link to a saved run.
     fn migrate(&self, request: &Request) -> Result<Migration, Failure>;
@@ -160,7 +161,8 @@ impl Provider for BuiltIn {
         Ok(catch_panic(|| provider::duration(entry, request)).flatten())
     }
 
-    /// The conformance suite covers these demos, and a site's author could not fix them.
+    /// Returns no findings, because the conformance suite already covers these demos and a site's author could not fix
+    /// them.
     fn inspect(&self, _: &Request) -> Result<Inspection, Failure> {
         Ok(Inspection::default())
     }

@@ -5,7 +5,7 @@ use std::fs;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-/// The location of a cache entry, which may not exist yet.
+/// A handle to a cache entry, which may not exist yet.
 pub(crate) struct Kept {
     path: PathBuf,
     /// The maximum number of files in the entry's folder.

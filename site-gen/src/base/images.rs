@@ -1,5 +1,5 @@
-//! Images that are in the project but that a link doesn't reach within the content. They are above the content folder,
-//! or in folders that other tools publish at the site root.
+//! Finds the images that pages link to outside the content folder. These images are either above the content folder or
+//! in folders that other tools publish at the site root.
 
 use std::path::{Path, PathBuf};
 
@@ -11,7 +11,7 @@ const IMAGE_EXTENSIONS: [&str; 9] = ["avif", "gif", "jpeg", "jpg", "mp4", "png",
 /// The characters that delimit a path in text.
 const PATH_DELIMITERS: [char; 11] = [' ', '\n', '\r', '(', ')', '<', '>', '"', '\'', '#', '?'];
 
-/// The maximum length of such a path, in bytes.
+/// The maximum length of a path found in text, in bytes.
 const PATH_MAX: usize = 512;
 
 /// Link prefixes and the folders that they can refer to: the Docusaurus alias, the site root, and Hugo's folders for
@@ -53,7 +53,7 @@ pub(crate) fn shared_files(project: &Path, written: &str) -> Vec<PathBuf> {
     let below = path.match_indices('/').take(2).map(|(slash, _)| &path[slash + 1..]);
     let below = below.filter(|below| written.starts_with('/') && below.contains('/'));
     let paths = std::iter::once(path.as_str()).chain(below);
-    // Bundlers resolve images among the sources from the project root.
+    // Bundlers resolve image paths that start with `/src/` or `/public/` from the project root.
     let source = ((written.starts_with("/src/") || written.starts_with("/public/"))
         && has_image_extension(Path::new(&path)))
     .then(|| project.join(&path));
@@ -70,7 +70,8 @@ pub(crate) fn aliased(project: &Path, written: &str) -> Option<[PathBuf; 2]> {
     (!path.starts_with("..")).then(|| [project.join("src").join(&path), project.join(&path)])
 }
 
-/// Finds everything in a text that looks like an image path. The site later discards matches that aren't links.
+/// Finds everything in a text that looks like an image path. Matches that aren't links are discarded later in the
+/// build.
 pub(crate) fn named_in(text: &str) -> impl Iterator<Item = &str> {
     memchr::memchr_iter(b'.', text.as_bytes()).filter_map(|dot| {
         let length = text[dot + 1..].bytes().take_while(u8::is_ascii_alphanumeric).count();

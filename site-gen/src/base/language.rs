@@ -83,7 +83,7 @@ pub fn is_tag(word: &str) -> bool {
 const COUNTRIES: [(&str, &str); 5] = [("cn", "zh"), ("cz", "cs"), ("jp", "ja"), ("kr", "ko"), ("ua", "uk")];
 
 /// The tag of a language that a configuration declares with a name and an optional explicit tag. Returns `None` if the
-/// name is not a language, because some projects declare versions this way.
+/// name is not a language, which happens because some projects declare their versions as languages.
 pub(crate) fn declared(name: &str, said: Option<&str>) -> Option<String> {
     let tag = said.filter(|_| !is_tag(name)).unwrap_or(name);
     let tag = COUNTRIES.iter().find(|(country, _)| *country == tag).map_or(tag, |(_, tag)| tag);
@@ -146,8 +146,8 @@ pub fn direction(tag: &str) -> Option<&'static str> {
     is_rtl.then_some("rtl")
 }
 
-/// Whether this character's script doesn't separate words with spaces, or is Korean, in which one word can contain
-/// others. `search-engine.js` uses the same ranges.
+/// Whether a character belongs to a script that doesn't separate words with spaces, or to Korean, in which one word can
+/// contain others. `search-engine.js` uses the same ranges.
 #[must_use]
 pub fn is_unspaced(character: char) -> bool {
     is_ideograph(character)

@@ -1,13 +1,13 @@
 //! Removes comments and indentation from scripts and style sheets.
 
-/// Removes indentation and comment-only lines from a script. Use this only for our own scripts, because either can be
-/// significant in a multiline template literal.
+/// Removes indentation and comment-only lines from a script. Use this only for the built-in scripts, because both can
+/// be significant in a multiline template literal.
 #[must_use]
 pub(crate) fn script(script: &str) -> String {
     let mut text = String::new();
     let mut is_in_block = false;
     for line in script.lines().map(str::trim) {
-        // Code can follow a comment on its line, as it does a type cast.
+        // Keep a line on which code follows the comment, as in a JSDoc type cast.
         is_in_block |=
             line.starts_with("/*") && line.split_once("*/").is_none_or(|(_, rest)| rest.is_empty());
         if !is_in_block && !line.is_empty() && !line.starts_with("//") {

@@ -17,8 +17,8 @@ use crate::base::hash::Key;
 /// The maximum file size in bytes, which one final record may exceed. For a larger site, the remaining results are
 /// recomputed in every build.
 const BYTES_MAX: u64 = 512 << 20;
-/// The file may hold this many bytes plus twice the amount that a build used. The extra records can serve another
-/// branch or a reverted edit.
+/// The allowance for unused records, in bytes. The file may hold this much plus twice the amount that a build used. The
+/// extra records can serve another branch or a reverted edit.
 const SPARE: u64 = 64 << 20;
 
 /// The size of the write buffer in bytes. Most records are too short to justify a system call.
@@ -145,8 +145,8 @@ impl Pack {
         open.end.is_some()
     }
 
-    /// Whether the file has reached its maximum size. In that case, the remaining results would also be too large to
-    /// keep in memory.
+    /// Whether the file has reached its maximum size. A site that fills the file is also too large for its remaining
+    /// results to be kept in memory.
     pub(crate) fn is_full(&self) -> bool {
         self.lock().end.is_some_and(|end| end >= BYTES_MAX)
     }

@@ -64,8 +64,8 @@ impl fmt::Display for SourcePath {
     }
 }
 
-/// Whether a path is inside a folder and has no hidden component there, which could indicate a secret. Both paths must
-/// be canonical.
+/// Whether `path` is inside `folder` and has no hidden component below that folder. Hidden files may contain secrets.
+/// Both paths must be canonical.
 pub(crate) fn is_open(folder: &Path, path: &Path) -> bool {
     path.strip_prefix(folder).is_ok_and(|inside| !inside.iter().any(is_hidden))
 }
@@ -107,7 +107,7 @@ pub(crate) fn is_backup(path: &str) -> bool {
         || EXTENSIONS.iter().any(|known| known.eq_ignore_ascii_case(extension))
 }
 
-/// Resolves a relative link in a folder to a path relative to the content folder.
+/// Resolves a link that is relative to `folder` into a path relative to the content folder.
 pub(crate) fn linked_path(folder: &str, written: &str) -> String {
     normal(folder, &decoded(written))
 }

@@ -72,7 +72,8 @@ impl Typography {
                     Some((name, is_end)) if VERBATIM.contains(&name) => {
                         verbatim = if is_end { verbatim.saturating_sub(1) } else { verbatim + 1 };
                     }
-                    // Reset at the tags that our own writer puts around cells, and at tags that break a line.
+                    // Reset the quotation state at the tags that this generator puts around table cells, and at tags
+                    // that break a line.
                     Some(("td" | "th" | "br" | "summary" | "li" | "p" | "div", _)) => setter.begin(),
                     _ => {}
                 },
@@ -84,8 +85,8 @@ impl Typography {
     }
 }
 
-/// The character with which an event continues the line, or `None` if it ends the line. Nontext content is represented
-/// by a letter.
+/// The first character that an event adds to the line, or `None` if the event ends the line. Content other than text is
+/// represented by a letter.
 fn first_character(event: &Event<'_>) -> Option<char> {
     match event {
         Event::Text(text) => text.chars().next(),

@@ -1,6 +1,6 @@
 //! URLs.
 
-/// Whether a string can be a site's URL.
+/// Whether a string starts with `http://` or `https://`, as a site's URL must.
 #[must_use]
 pub fn is_address(url: &str) -> bool {
     url.starts_with("https://") || url.starts_with("http://")

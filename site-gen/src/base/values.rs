@@ -32,7 +32,7 @@ pub(crate) fn parse(file: &str, text: &str, format: Format) -> Result<Map<String
     };
     let (reason, at) = match parsed {
         Ok(Value::Object(mut table)) => {
-            // Tables keep their insertion order, which must not affect the output.
+            // Sort the keys, because tables preserve insertion order and that order must not affect the output.
             table.sort_keys();
             table.values_mut().for_each(Value::sort_all_objects);
             return Ok(table);

@@ -26,9 +26,10 @@ pub struct Bundle {
 /// The files of one family of demos, as names in `assets/`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Module {
-    /// The `wasm-bindgen` glue and the demos' own script. It declares `<family>_bindgen`.
+    /// The name of the script that contains the `wasm-bindgen` bindings and the demos' own JavaScript. It declares
+    /// `<family>_bindgen`.
     pub glue: String,
-    /// The WebAssembly module.
+    /// The file name of the WebAssembly module.
     pub wasm: String,
     /// The module as a classic script that sets `<family>WasmBase64`, for pages opened from disk.
     pub wasm_base64: String,

@@ -75,7 +75,7 @@ pub(super) fn compile_all(
     })
 }
 
-/// The names and versions of the tools.
+/// The names and versions of the tools that generate the bindings.
 pub(super) fn made_by(wasm_pack: Option<&str>) -> String {
     match wasm_pack {
         Some(version) => format!("wasm-pack {version} with wasm-bindgen {WASM_BINDGEN}"),
@@ -183,7 +183,7 @@ fn artifacts(messages: &[u8], target: &str) -> impl Iterator<Item = serde_json::
         })
 }
 
-/// A library's `.wasm` file in cargo's messages.
+/// Finds the path of a library's `.wasm` file in Cargo's JSON messages.
 pub(super) fn compiled_module(messages: &[u8], library: &str) -> Option<PathBuf> {
     artifacts(messages, library)
         .filter_map(|message| message["filenames"].as_array().cloned())

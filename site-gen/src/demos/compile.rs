@@ -17,9 +17,9 @@ use super::workspace::fingerprint;
 use crate::base::minify;
 use crate::{DemoMode, Error, Progress};
 
-/// The demos' plain JavaScript, stored next to the crate. It is appended to the glue to avoid another request.
+/// The path of the demos' own JavaScript, which is appended to the generated bindings to avoid another request.
 const PAGE_SCRIPT: &str = "demos-wasm/page/src/patch.js";
-/// The additional JavaScript for editor demos.
+/// The path of the additional JavaScript for editor demos.
 const EDITOR_SCRIPT: &str = "demos-wasm/page/src/sheet.js";
 
 /// Whether any wanted family has not been compiled yet, as indicated by an empty module.
@@ -106,7 +106,7 @@ fn compile(
     Ok(Compiled { modules, made_by })
 }
 
-/// Combines a tool's output with the demos' own script.
+/// Appends the demos' own JavaScript to each family's generated bindings.
 pub(super) fn finished(modules: Modules, page_side: &str, sheet_side: &str) -> Modules {
     let finish = |(family, (glue, wasm)): (&Family, (Vec<u8>, Vec<u8>))| {
         let glue = String::from_utf8_lossy(&glue);

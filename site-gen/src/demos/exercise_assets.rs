@@ -10,7 +10,8 @@ use crate::{BuildOptions, DemoMode, Error, Progress};
 const STYLE: &str = "exercise.css";
 const SCRIPT: &str = "exercise.js";
 
-/// The theme's scripts that are joined into one, in order. They cannot be modules, which do not load from disk.
+/// The theme's scripts that are concatenated into one file, in order. They cannot be ES modules, because browsers don't
+/// load modules from `file:` URLs.
 const SCRIPT_PARTS: [&str; 6] = [
     "exercise-dom.js",
     "exercise-editor.js",

@@ -1,4 +1,4 @@
-//! The runtime of exercises: a script, the simulator, and the JavaScript interpreter.
+//! The exercise runtime, which consists of a script, the simulator, and the JavaScript interpreter.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -31,7 +31,7 @@ const SCRIPTS: &str = concat!(
     include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/exercise/src/session.js")),
 );
 
-/// What a server publishes until the modules are compiled.
+/// The script that the development server publishes until the modules are compiled.
 const PLACEHOLDER: &str = "var exerciseRuntime={open:async()=>{throw new Error(\"the interpreter is still being \
                            compiled, and this page will reload when it is ready\")}};\n";
 
@@ -44,17 +44,18 @@ pub(crate) struct ExerciseRuntime {
     pub(crate) files: BTreeMap<String, Vec<u8>>,
 }
 
-/// The simulator, and the interpreter with its fuel counter.
+/// The WebAssembly modules of the simulator and of the interpreter, which is instrumented with a fuel counter.
 type Modules = [Vec<u8>; 2];
 
 /// A workspace, and the fingerprint of its sources.
 type Sources = (PathBuf, blake3::Hash);
 
 struct State {
-    /// The last result, and its sources unless it was embedded in the program.
+    /// The most recent result and the sources that it was compiled from. The sources are `None` if the modules were
+    /// embedded in the program.
     last: Option<(Option<Sources>, Result<ExerciseRuntime, String>)>,
     postpones: bool,
-    /// What the last build needed and didn't get.
+    /// The sources whose compilation the last build postponed.
     postponed: Option<Sources>,
     is_compiling: bool,
 }
@@ -65,10 +66,10 @@ fn state() -> MutexGuard<'static, State> {
     STATE.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Returns the runtime from memory, the installed program, the cache, or the compiler.
+/// Returns the runtime from memory, the installed program, or the cache, or else compiles it.
 ///
 /// # Errors
-/// If a tool is missing, or the modules do not compile.
+/// Returns an error if a tool is missing or the modules do not compile.
 pub(crate) fn assets(options: &BuildOptions, progress: &dyn Progress) -> Result<ExerciseRuntime, Error> {
     let sources = if has_no_demo_sources(options) && installed::has_exercise_modules() {
         None
@@ -100,12 +101,13 @@ pub(crate) fn assets(options: &BuildOptions, progress: &dyn Progress) -> Result<
     Ok(runtime)
 }
 
-/// From now on, [`assets`] returns a placeholder instead of compiling. See [`compile_postponed`].
+/// Makes later calls to [`assets`] return a placeholder instead of compiling. See [`compile_postponed`].
 pub(crate) fn postpone_compiling() {
     state().postpones = true;
 }
 
-/// If a build got a placeholder, compiles the modules on another thread, and then calls `rebuild` with a name for what changed.
+/// If a build received a placeholder, compiles the modules on another thread and then calls `rebuild` with a path that
+/// names the change.
 pub(crate) fn compile_postponed(progress: &dyn Progress, rebuild: impl FnOnce(PathBuf) + Send + 'static) {
     let mut shared = state();
     let Some(sources) = shared.postponed.take().filter(|_| !shared.is_compiling) else { return };
@@ -122,7 +124,7 @@ pub(crate) fn compile_postponed(progress: &dyn Progress, rebuild: impl FnOnce(Pa
 }
 
 fn cache((workspace, fingerprint): &Sources) -> Option<Kept> {
-    // The result depends on the fuel counter, as the demos depend on their tools.
+    // The fuel instrumentation affects the result, so its source takes the place of the tool version in the cache key.
     Kept::place(workspace, fingerprint, include_str!("fuel.rs"), Profile::Optimized)
 }
 
@@ -175,7 +177,7 @@ fn name_files(modules: Modules) -> ExerciseRuntime {
 }
 
 impl ExerciseRuntime {
-    /// Adds a file that is named after its content, and returns that name.
+    /// Adds a file under a content-hashed name, and returns that name.
     fn add(&mut self, name: &str, bytes: Vec<u8>) -> String {
         let url = hashed_name(name, &bytes);
         let name = url.strip_prefix("assets/").unwrap_or(&url).to_owned();

@@ -14,7 +14,7 @@ use wasm_encoder::{
 };
 use wasmparser::{BinaryReaderError, FunctionBody, Operator, Parser, Payload, SectionLimited, TypeRef};
 
-/// One unit of fuel pays for two to the power of this many bytes.
+/// The base-2 logarithm of the number of bytes that one unit of fuel pays for.
 const BYTES_PER_FUEL_LOG2: i32 = 5;
 
 /// The indexes of the added globals.
@@ -22,16 +22,17 @@ const BYTES_PER_FUEL_LOG2: i32 = 5;
 struct Counters {
     fuel: u32,
     depth: u32,
-    /// Holds the length operand of a bulk instruction while it is charged.
+    /// A scratch global that holds a bulk instruction's length operand while fuel is charged for it.
     length: u32,
 }
 
-/// What must be known about a module before its code is rewritten.
+/// The information about a module that is needed to rewrite its code.
 #[derive(Default)]
 struct Outline {
     globals: u32,
     has_global_section: bool,
-    /// For each function with a body, the type of a block with the same results. `None` if it has several.
+    /// For each function with a body, the block type that matches the function's results, or `None` if the function has
+    /// several results.
     results: Vec<Option<BlockType>>,
 }
 
@@ -140,7 +141,7 @@ fn add_exports(module: &mut Module, (count, entries): (u32, &[u8]), counters: Co
     module.section(&RawSection { id: SectionId::Export.into(), data: &section });
 }
 
-/// Returns a function's body with the counting added. All other instructions are copied as bytes.
+/// Returns a function's body with fuel and depth accounting added. The original instructions are copied byte for byte.
 fn rewrite(
     wasm: &[u8],
     body: &FunctionBody<'_>,
@@ -148,7 +149,8 @@ fn rewrite(
     counters: Counters,
 ) -> Result<Vec<u8>, BinaryReaderError> {
     let sites = sites(body)?;
-    // A function without calls is bounded by its loops, and adds only one frame.
+    // Calls to a leaf function aren't counted, because only its loops can run for long and it adds only one stack
+    // frame.
     let calls = sites.iter().any(|(_, site)| matches!(site, Site::Call | Site::TailCall));
     let depth_block = results.filter(|_| calls);
     let mut copied = body.get_operators_reader()?.original_position();
@@ -158,7 +160,8 @@ fn rewrite(
     }
     if let Some(results) = depth_block {
         take_one(&mut code, counters.depth);
-        // A branch out of the function now ends at this block, before the depth is given back.
+        // Wrap the body in a block, so that a branch out of the function still reaches the code that restores the depth
+        // counter.
         InstructionSink::new(&mut code).block(results);
     }
     for (offset, site) in sites {
@@ -188,7 +191,7 @@ enum Site {
     Return,
 }
 
-/// The places in a function that matter for counting, with their offsets in the module.
+/// The points in a function that affect fuel or depth accounting, with their offsets in the module.
 fn sites(body: &FunctionBody<'_>) -> Result<Vec<(usize, Site)>, BinaryReaderError> {
     let (mut sites, mut reader, mut follows_small_constant) =
         (Vec::new(), body.get_operators_reader()?, false);
@@ -213,7 +216,7 @@ fn sites(body: &FunctionBody<'_>) -> Result<Vec<(usize, Site)>, BinaryReaderErro
     Ok(sites)
 }
 
-/// Traps unless the counter is positive, and decrements it.
+/// Emits code that traps unless the counter is positive, and then decrements the counter.
 fn take_one(code: &mut Vec<u8>, counter: u32) {
     let mut sink = InstructionSink::new(code);
     sink.global_get(counter).i32_const(0).i32_le_s().if_(BlockType::Empty).unreachable().end();
@@ -224,7 +227,7 @@ fn give_one(code: &mut Vec<u8>, counter: u32) {
     InstructionSink::new(code).global_get(counter).i32_const(1).i32_add().global_set(counter);
 }
 
-/// Charges for the length on top of the stack, and leaves it there.
+/// Emits code that charges fuel for the length on top of the stack, and leaves the length there.
 fn charge_length(code: &mut Vec<u8>, Counters { fuel, length, .. }: Counters) {
     let mut sink = InstructionSink::new(code);
     sink.global_set(length).global_get(length);
@@ -262,7 +265,8 @@ mod tests {
         module.finish()
     }
 
-    /// The result, unless the call traps, and the remaining fuel and depth.
+    /// Instruments a module and calls `f`. Returns the result (`None` if the call traps), the remaining fuel, and the
+    /// remaining depth.
     fn call(wasm: &[u8], argument: i32, fuel: i32, depth: i32) -> (Option<i32>, i32, i32) {
         let engine = Engine::default();
         let module = wasmi::Module::new(&engine, instrument(wasm).unwrap()).unwrap();

@@ -5,13 +5,14 @@ use miniz_oxide::inflate::decompress_to_vec;
 
 use super::{FAMILIES, Modules};
 
-/// Compressed script and module by family, and the two modules of exercises; empty in a checkout.
+/// The compressed JavaScript bindings and WebAssembly module of each family, and optionally the exercise simulator and
+/// interpreter. The list is empty if this program was built in a checkout.
 static MODULES: &[(&str, [&[u8]; 2])] = include!(concat!(env!("OUT_DIR"), "/modules.rs"));
 
 /// The demos' plain JavaScript.
 pub(super) const PAGE_SCRIPT: &str =
     include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/patch.js"));
-/// The additional JavaScript for editor demos.
+/// The path of the additional JavaScript for editor demos.
 pub(super) const EDITOR_SCRIPT: &str =
     include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/sheet.js"));
 
@@ -20,7 +21,7 @@ pub(super) fn has_modules() -> bool {
     !MODULES.is_empty()
 }
 
-/// The script and module of each family, or `None` if this program has no embedded modules.
+/// The JavaScript bindings and WebAssembly module of each family, or `None` if this program has no embedded modules.
 pub(super) fn modules() -> Option<Modules> {
     let unpacked = FAMILIES.iter().map(|family| {
         let (_, [glue, module]) = MODULES.iter().find(|(name, _)| *name == family.name)?;
@@ -29,7 +30,8 @@ pub(super) fn modules() -> Option<Modules> {
     unpacked.collect()
 }
 
-/// The simulator and the interpreter of exercises. Only the release archive has them.
+/// The WebAssembly modules of the exercise simulator and interpreter. Only the program in the release archive embeds
+/// them.
 pub(super) fn exercise_modules() -> Option<[Vec<u8>; 2]> {
     let (_, [simulator, interpreter]) = MODULES.iter().find(|(name, _)| *name == "exercises")?;
     Some([decompress_to_vec(simulator).ok()?, decompress_to_vec(interpreter).ok()?])

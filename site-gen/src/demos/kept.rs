@@ -10,7 +10,7 @@ use std::process::Command;
 use super::profile::Profile;
 use crate::base::disk_cache;
 
-/// The script and module of each family, as a tool produced them.
+/// The JavaScript bindings and WebAssembly module of each family of demos.
 pub(super) type Modules = Vec<(Vec<u8>, Vec<u8>)>;
 
 /// The maximum number of cached results, which covers both build methods for a few versions of the sources.

@@ -22,15 +22,16 @@ pub(super) fn build_family<'a>(cargo: &'a mut Command, family: &str, profile: &s
     cargo.args(["--target", TARGET, "--features", family])
 }
 
-/// The Cargo profile of both modules of exercises.
+/// The Cargo profile for the exercise simulator and interpreter.
 pub(super) const EXERCISE_PROFILE: &str = "interpreter";
 
 /// The library names of the simulator and the interpreter.
 pub(super) const EXERCISE_MODULES: [&str; 2] = ["demos_exercise", "demos_interpreter"];
 
-/// Adds the arguments and flags with which Cargo compiles the modules of exercises.
+/// Adds the Cargo arguments and flags for compiling the exercise simulator and interpreter.
 pub(super) fn build_exercise_modules<'a>(cargo: &'a mut Command, workspace: &Path) -> &'a mut Command {
-    // `interpreter.js` knows the size of the stack. Boa needs `getrandom` only for `Math.random`, which exercises don't have.
+    // The stack size must match the size that `interpreter.js` assumes. Boa needs `getrandom` only for `Math.random`,
+    // which exercises can't use.
     const FLAGS: [&str; 3] = [
         "-Clink-arg=-zstack-size=1048576",
         "-Clink-arg=--max-memory=67108864",

@@ -18,7 +18,7 @@ pub(super) fn temporary_folder() -> Result<tempfile::TempDir, Error> {
     tempfile::tempdir().map_err(Error::io("create a folder in", &std::env::temp_dir()))
 }
 
-/// Installs the target if the toolchain lacks it.
+/// Installs the WebAssembly target if the toolchain lacks it.
 pub(super) fn ensure_target(workspace: &Path, progress: &dyn Progress) -> Result<(), Error> {
     let mut probe = Command::new("rustc");
     probe.args(["--print", "target-libdir", "--target", TARGET]).current_dir(workspace);

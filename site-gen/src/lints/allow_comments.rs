@@ -12,7 +12,7 @@ use crate::base::path::SourcePath;
 /// The prefix of a comment addressed to this program.
 const MARK: &str = "site-gen:";
 
-/// The pages that contain such a comment, which are the only ones that [`unsilenced`] needs.
+/// Returns the pages that may contain an allow comment, which are the only pages that [`unsilenced`] needs.
 #[must_use]
 pub fn silencing(pages: &BTreeMap<SourcePath, Arc<str>>) -> BTreeMap<SourcePath, String> {
     let pages = pages.iter().filter(|(_, text)| text.contains(MARK));

@@ -28,7 +28,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let title = &target.title;
             let (message, hint) = match &anchor.state {
                 AnchorState::Found => continue,
-                // The underlying cause is already reported once.
+                // The target page is incomplete, and that cause has already been reported.
                 AnchorState::Dead if target.document.as_ref().is_some_and(|target| target.is_incomplete) => {
                     continue;
                 }
@@ -53,7 +53,8 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let original = site.original_url(target);
             let is_bare = hint.is_none() && link.destination.starts_with('#');
             let owner = is_bare.then(|| *owners.get(&(home, letters(&anchor.id)))?).flatten();
-            // A matching heading on a distant page is a coincidence, except that a preprocessor searches every page.
+            // A matching heading on a distant page is probably a coincidence, unless the link was written for a
+            // preprocessor that searches every page.
             let is_text = written.contains(' ');
             let owner = owner.filter(|(page, id)| {
                 is_text || site.pages[*page].folder == *folder && id.eq_ignore_ascii_case(&anchor.id)
@@ -128,8 +129,8 @@ fn name(site: &Site, page: &Page) -> String {
     }
 }
 
-/// Whether one ID is a typo of another or differs only by extra words. For example, `client-options` doesn't match
-/// `server-options`.
+/// Whether one ID is a typo of another or differs only by extra words. IDs that differ by a whole word, such as
+/// `client-options` and `server-options`, don't match.
 fn is_alike(written: &str, other: &str) -> bool {
     let has_all = |whole: &str, part: &str| {
         let words: HashSet<&str> = whole.split('-').collect();

@@ -109,7 +109,7 @@ fn unusual_scheme(document: &Document, link: &Link, address: &str) -> Option<Dia
         .warning("dead-link", link.span.clone(), message)
         .hint("if another generator's plugin rewrites these links, use the resulting URL instead")
         .one_of("links with unknown schemes");
-    // Such links are a normal way to open an application from any site.
+    // A link of the form `scheme://` is a normal way to open an application, so it gets only a note.
     Some(if rest.starts_with("//") { problem.note() } else { problem })
 }
 
@@ -175,8 +175,8 @@ fn generated(document: &Document, link: &Link) -> Diagnostic {
     problem.hint(format!("create a page at this URL or, {ELSEWHERE}"))
 }
 
-/// Whether a file is a plausible target for a link. A page is not plausible for an image, or if it lacks the heading
-/// that the link names.
+/// Whether a file is a plausible target for a link. A page is not plausible if the link is an image or names a heading
+/// that the page lacks.
 fn is_plausible_target(site: &Site, link: &Link, file: &str) -> bool {
     let Some(page) = site.page_of(&SourcePath::new(file)) else { return true };
     let part = link

@@ -73,7 +73,8 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
 
 /// The reason that a file is not essential to readers.
 enum Role {
-    /// The file is an icon, or it is inside a link, where it is probably a button and the link works without it.
+    /// The file is an icon, or it is inside a link. An image in a link is probably a button, and the link works without
+    /// the image.
     Small,
     /// The file is a poster, or one of several alternative sources for an element.
     Source,

@@ -32,7 +32,8 @@ fn inspect(document: &Document, fence: &Fence) -> Option<Diagnostic> {
         }
         Err(failure) => format!("could not be checked: {}", failure.message),
     };
-    // These may be harmless, so they must not fail a site. `check` would turn a note with a position into a warning.
+    // These findings may be harmless, so they must not fail a build. They have no position, because `check` would turn
+    // a note with a position into a warning.
     let line = Place::of(&document.text, fence.label_span.clone()).line;
     let message = format!("the demo `{id}` on line {line} {problem}");
     Some(Diagnostic::warning("pack", document.path.as_str(), message).note())

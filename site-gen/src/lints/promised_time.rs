@@ -4,7 +4,7 @@
 //! their own times, as do exercises, which can't be measured. If the sections state their times, the author has marked
 //! the main path through the module, and the module's time must be accurate. Otherwise, it is unclear what the time
 //! includes, so it is reported only if the visible content takes longer, or if all of the content takes less than a
-//! third of it.
+//! third of the stated time.
 
 use std::fmt;
 

@@ -1,4 +1,5 @@
-//! `question`: ids and former positions that would give a reader's answer to the wrong question, or lose it.
+//! `question`: a question's id or former position would attach a reader's saved answer to the wrong question, or lose
+//! the answer.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +9,8 @@ use crate::{Diagnostic, Severity};
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let mut found = Vec::new();
-    // The file that first uses each id or former position. Translations repeat those of their originals.
+    // The file that first uses each id or former position. A translation may reuse the ids and positions of its
+    // original.
     let (mut ids, mut former_places) = (BTreeMap::new(), BTreeMap::new());
     for page in site.pages.iter().filter(|page| !page.is_borrowed) {
         let Some(document) = page.document.as_deref() else { continue };
@@ -30,7 +32,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     found
 }
 
-/// Reports a former page that is unknown, or that now has a question without an id at the former position.
+/// Reports a question whose former page is unknown, or whose former position now holds a question without an id.
 fn check_former_page(
     site: &Site,
     page: &Page,

@@ -10,7 +10,8 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         let refused =
             document.links.iter().zip(&page.targets).filter(|(_, target)| **target == Target::Refused);
         for (link, _) in refused {
-            // The link's text is retained, and no browser would follow the link from a site anyway.
+            // A note is enough, because the link's text is retained and no browser would follow a `file:` link from a
+            // website.
             if !link.is_image && link.destination.starts_with("file:") {
                 let message = format!(
                     "`{}` is not shown as a link because it refers to a local file",

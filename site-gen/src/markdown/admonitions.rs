@@ -66,7 +66,7 @@ pub(super) fn opening(line: &str) -> Option<Opening<'_>> {
     }
 }
 
-/// Whether a line closes a container with this kind of ending.
+/// Whether a line closes a container that ends as `end` specifies.
 pub(super) fn closes(line: &str, end: &End) -> bool {
     match end {
         End::Indented | End::NextTab => false,
@@ -99,7 +99,7 @@ pub(super) fn look(name: &str) -> Option<AlertKind> {
     })
 }
 
-/// The admonition style of a `<div>` that a tool's style sheet displays as one, such as `class="warning"`,
+/// The admonition style of a `<div>` whose classes mark it as an admonition, such as `class="warning"`,
 /// `class="admonition tip"`, or `class="alert alert-info"`.
 pub(super) fn style_of_classes(classes: &[&str]) -> Option<AlertKind> {
     match classes {

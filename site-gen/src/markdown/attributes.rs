@@ -13,7 +13,8 @@ pub(super) fn is_list(paragraph: &str) -> bool {
     (paragraph.starts_with("{:") || paragraph.starts_with("{.")) && length(paragraph) == paragraph.len()
 }
 
-/// The length in bytes of the attribute list at the start of a text, as in `![a](b.png){ width="300" }`.
+/// The length in bytes of the attribute list at the start of a text, such as the `{ width="300" }` in `![a](b.png){
+/// width="300" }`. Returns 0 if there is none.
 pub(super) fn length(text: &str) -> usize {
     let Some(inside) = text.strip_prefix('{').and_then(|rest| rest.split_once('}')).map(|(inside, _)| inside)
     else {
@@ -94,7 +95,7 @@ pub(super) fn bare_urls(text: &str) -> Vec<(Range<usize>, String)> {
     for stretch in text.split_inclusive(is_wide_punctuation) {
         for link in finder.links(stretch.trim_end_matches(is_wide_punctuation)) {
             let (written, start) = (link.as_str(), at + link.start());
-            // `<https://…` is a failed attempt at other syntax.
+            // Skip a URL that follows `<`, because it is a malformed autolink or tag.
             if text[..start].ends_with('<') || !written.starts_with(char::is_alphanumeric) {
                 continue;
             }

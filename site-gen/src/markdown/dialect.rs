@@ -47,7 +47,7 @@ impl Brackets {
         let (inside, _) = rest[..rest.floor_char_boundary(FORMULA_MAX)].split_once(&closing)?;
         let behind = rest[inside.len() + closing.len()..].trim_start_matches([' ', '\r']);
         let is_last = behind.is_empty() || behind.starts_with('\n');
-        // Within a sentence, `\[1\]` escapes brackets that aren't a link.
+        // Within a sentence, `\[1\]` is a pair of escaped brackets, not a formula.
         let is_alone = is_last && before.chars().all(|c| c.is_whitespace() || c == '>');
         let is_like_tex = inside.contains(['\\', '^', '=']) && !inside.contains("](");
         let is_prose = is_block && !is_alone && self == Self::Plain && !is_like_tex;
@@ -94,8 +94,8 @@ impl Dialect {
         self.tool.unwrap_or_default()
     }
 
-    /// Like [`Brackets::formula`], for a formula between dollar signs. Markdown would otherwise find a heading above a
-    /// line that contains only `=`, and MDX would find an expression in braces.
+    /// Like [`Brackets::formula`], for a formula between dollar signs. Without this conversion, Markdown would parse a
+    /// line that contains only `=` as a heading underline, and MDX would parse braces as an expression.
     pub(super) fn formula(self, before: &str, text: &str) -> Option<(usize, String)> {
         let signs = if text.starts_with("$$") { "$$" } else { self.has_formulas.then_some("$")? };
         let (inside, behind) = text[signs.len()..].split_once(signs)?;
@@ -162,7 +162,7 @@ impl Dialect {
             });
             return statement.or(name.map(|found| (found, "{{ … }}")));
         }
-        // A Go template is the subject of the page rather than a macro.
+        // Ignore Go templates, because a page that contains one is documenting it rather than using a macro.
         let is_no_go = |found: &&str| !found.trim_start_matches(['{', '-', ' ']).starts_with('.');
         let is_constant = |tag: &&str| {
             tag.contains('_')

@@ -21,7 +21,7 @@ fn is_east_asian(character: char) -> bool {
         | '\u{ff00}'..='\u{ffef}' | '\u{1b000}'..='\u{1b16f}' | '\u{20000}'..='\u{3ffff}')
 }
 
-/// The positions at which a line needs the invisible mark, as empty ranges with the text to insert.
+/// The positions at which a line needs `FLANKING_MARK`, as empty ranges with the text to insert.
 pub(super) fn hinges(line: &str) -> Vec<(Range<usize>, String)> {
     if line.is_ascii() || line.contains(FLANKING_MARK) {
         return Vec::new();

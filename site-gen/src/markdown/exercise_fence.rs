@@ -37,7 +37,8 @@ impl Exercise {
     }
 }
 
-// Cache keys include the `Debug` output of the configuration, which holds the exercises.
+// The output includes the hash of the exercise's files, because cache keys include the `Debug` output of the
+// configuration, which holds the exercises.
 impl fmt::Debug for Exercise {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter
@@ -64,11 +65,12 @@ pub(crate) struct ExerciseFence {
     pub(crate) links: Vec<Range<usize>>,
 }
 
-/// The exercises in `site.toml`, by name. Those whose folder is invalid are `None`, and have been reported.
+/// The exercises in `site.toml`, by name. The value is `None` if the exercise's folder is invalid, which has already
+/// been reported.
 pub(crate) type EnabledExercises<'a> = BTreeMap<&'a str, Option<&'a Arc<Exercise>>>;
 
 impl Document {
-    /// Turns the page's `exercise` code blocks into exercises. If none is `enabled`, nothing changes.
+    /// Turns the page's `exercise` code blocks into exercises. Does nothing if `enabled` is empty.
     pub(crate) fn with_exercises(
         self: Arc<Self>,
         enabled: &EnabledExercises<'_>,
@@ -82,7 +84,7 @@ impl Document {
         key.add(self.key);
         let mut embedded = Vec::new();
         for fence in document.fences.iter_mut().filter(|fence| fence.label == EXERCISE) {
-            // If `[rules]` lets an invalid block through, it is shown as code.
+            // If `[rules]` allows the build to continue despite an invalid block, the block is shown as code.
             "yaml".clone_into(&mut fence.label);
             let exercise = match self.read_exercise_fence(fence, enabled, &embedded) {
                 Ok(exercise) => exercise,
@@ -96,7 +98,7 @@ impl Document {
             embedded.push(exercise.id.as_str());
             document.has_formula |= exercise.texts().any(|text| text.has_formula);
             document.words += exercise.task.words;
-            // The links become the page's, so that they are resolved and checked like any other.
+            // Add the exercise's links to the page, so that they are resolved and checked like any other link.
             let span = if fence.span.is_empty() { &fence.span } else { &fence.label_span };
             let links = exercise.texts().map(|text| {
                 let start = document.links.len();

@@ -39,7 +39,7 @@ pub struct Fence {
     /// The widget, if this block has been validated as a widget fence.
     #[serde(skip)]
     pub(crate) widget: Option<WidgetFence>,
-    /// The exercise, once the site has accepted this block as one.
+    /// The exercise that this block embeds, once the block has been matched to an enabled exercise.
     #[serde(skip)]
     pub(crate) exercise: Option<ExerciseFence>,
     /// The folder of the included file that contains the block; `None` if the block is in the page itself.

@@ -38,7 +38,8 @@ pub struct FrontMatter {
     pub extra: BTreeMap<String, Value>,
 }
 
-/// The maximum length, in bytes, of a value that a page can interpolate. A page may do so thousands of times.
+/// The maximum length, in bytes, of a value that a page can interpolate. The limit is needed because a page may
+/// interpolate a value thousands of times.
 const MAX_INTERPOLATED_BYTES: usize = 1_024;
 
 impl FrontMatter {
@@ -182,15 +183,15 @@ fn locate(text: &str) -> Option<(&'static str, Range<usize>, usize)> {
     let mut offset = start;
     for line in text[start..].split_inclusive('\n') {
         if line.trim_end() == mark {
-            // Two horizontal rules with prose between them aren't front matter, whose first line has a key.
+            // The first line of front matter has a key, which distinguishes it from prose between two horizontal rules.
             let first = text[start..offset].lines().find(|line| !line.trim().is_empty());
             let has_key = first.is_none_or(|line| line.contains([':', '=', '#', '[']));
             return has_key.then_some((mark, start..offset, offset + line.len()));
         }
         offset += line.len();
     }
-    // A VitePress home page may consist only of front matter, and then needs no closing delimiter. YAML would parse a
-    // heading as a comment.
+    // A VitePress home page may consist only of front matter, and then needs no closing delimiter. Check for headings
+    // separately, because YAML would parse them as comments.
     let is_all = text.contains("\nlayout:") && !text.contains("\n#") && yaml(&text[start..]).is_ok();
     (is_all && mark == "---").then_some((mark, start..offset, offset))
 }
@@ -350,8 +351,8 @@ impl Reader<'_> {
     }
 }
 
-/// Whether a path stays below the site root and is valid both as a URL and as a file name on every system. Hidden
-/// files, which include our marker file, are not content.
+/// Whether a path stays below the site root and is valid both as a URL and as a file name on every system. Hidden names
+/// are rejected, because hidden files, such as the output folder's marker file, are not content.
 pub(crate) fn is_plain(path: &str) -> bool {
     path.split('/').all(|part| !part.is_empty() && !part.starts_with('.') && part.trim() == part)
         && !path.contains(|c: char| matches!(c, ':' | '?' | '#' | '\\') || c.is_control())

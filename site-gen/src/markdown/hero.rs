@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-/// Image widths, in pixels. Most logos are vector images without a size, which would fill the page.
+/// The width of the hero image, in pixels. Most logos are vector images without a size, which would otherwise fill the
+/// page.
 const HERO_WIDTH: usize = 160;
 const ICON_WIDTH: usize = 24;
 
@@ -12,7 +13,7 @@ const ICON_WIDTH: usize = 24;
 pub(super) fn markdown(extra: &BTreeMap<String, Value>) -> String {
     let mut text = String::new();
     let hero = extra.get("hero").filter(|hero| hero.is_object());
-    // Starlight shows this as the page's heading, and uses the page's title everywhere else.
+    // Starlight shows the hero's title as the page's heading, and uses the page's title everywhere else.
     if let Some(title) = hero.and_then(|hero| string_value(hero, "title")) {
         text.push_str(&format!("# {title}\n\n"));
     }

@@ -9,8 +9,8 @@ use super::html::{self, Token};
 use super::prepare::Prepared;
 use super::shortcode::{self, Shortcode};
 
-/// The key under which a page's included files store the names of the shortcodes that hide their bodies, one name per
-/// line.
+/// The key in a page's map of included files that holds the names of the shortcodes that hide their bodies, one name
+/// per line.
 pub(crate) const HIDING_SHORTCODES: &str = ":hiding-shortcodes";
 
 /// The condition under which a shortcode shows the text between its tags.

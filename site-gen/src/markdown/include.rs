@@ -23,7 +23,8 @@ pub(crate) fn folder_of(file: &str) -> String {
     format!(":folder {file}")
 }
 
-/// The maximum length of an imported file's name, in bytes. The name is copied at every use.
+/// The maximum length of an imported file's name, in bytes. The limit is needed because the name is copied at every
+/// use.
 const NAME_MAX: usize = 255;
 
 /// A line that includes a file.
@@ -75,7 +76,8 @@ pub(super) fn listed(line: &str) -> Option<Include<'_>> {
     }
 }
 
-/// Returns the lines that contain `sign`. Every build scans every page this way, and few lines match.
+/// Returns the lines that contain `sign`. It searches the whole text rather than each line, because every build scans
+/// every page and few lines match.
 fn lines_with<'a>(mut text: &'a str, sign: &str) -> impl Iterator<Item = &'a str> {
     std::iter::from_fn(move || {
         let at = memchr::memmem::find(text.as_bytes(), sign.as_bytes())?;
@@ -212,7 +214,7 @@ pub(super) fn import(line: &str) -> Option<(&str, &str)> {
     ))
 }
 
-/// Returns the include that an imported file produces where the page uses it, or `None` for a script.
+/// Returns the include for a file that MDX imports, or `None` if the file is a script.
 pub(super) fn imported(written: &str) -> Option<Include<'_>> {
     let raw =
         written.trim_start_matches('!').strip_prefix("raw-loader!").or_else(|| written.strip_suffix("?raw"));
@@ -249,7 +251,7 @@ impl Include<'_> {
             return Some(text);
         }
         let ending = self.file.rsplit_once('.').map_or("", |(_, ending)| ending);
-        // The `demo` label would turn the block into a demo.
+        // Label a `.demo` file as text, because the `demo` label would turn the block into a demo.
         Some(fenced(if ending == "demo" { "text" } else { ending }, &text))
     }
 

@@ -13,8 +13,8 @@ use super::{Dialect, math};
 /// mispaired.
 const MAX_REPARSES: usize = 6;
 
-/// GFM without alerts. Our alerts allow titles and any letter case, so they are parsed from the quote's first line
-/// instead.
+/// The parser options: GFM and several extensions, but not alerts. This generator's alerts allow titles and any letter
+/// case, so they are parsed from the quote's first line instead.
 const OPTIONS: Options = Options::ENABLE_TABLES
     .union(Options::ENABLE_FOOTNOTES)
     .union(Options::ENABLE_STRIKETHROUGH)

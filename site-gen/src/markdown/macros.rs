@@ -5,7 +5,7 @@
 
 use foldhash::HashMap;
 
-/// The maximum number of bytes that macro expansion may add per page and per formula.
+/// The maximum number of bytes that macro expansion may add to a page. `FORMULA_MAX` is the limit for one formula.
 const PAGE_MAX: usize = 1 << 19;
 const FORMULA_MAX: usize = 20_000;
 /// The maximum length of a command name, in letters.
@@ -88,7 +88,7 @@ impl Macros {
             append(&mut filled, argument.map_or("#", String::as_str));
             append(&mut filled, &part[usize::from(argument.is_some())..]);
         }
-        // Spaces are insignificant in a formula.
+        // The trailing space is harmless, because spaces are insignificant in a formula.
         Some(filled + " ")
     }
 
@@ -163,7 +163,7 @@ fn append(tex: &mut String, more: &str) {
     tex.push_str(more);
 }
 
-/// Returns the text up to the first embedded formula, and pushes the rest back onto the input.
+/// Converts a text command's argument up to the first embedded formula, and pushes the rest back onto the input.
 fn text(command: &str, input: &mut Input) -> String {
     let all = input.argument();
     let words = match all.splitn(3, '$').collect::<Vec<_>>()[..] {

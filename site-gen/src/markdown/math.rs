@@ -20,7 +20,7 @@ const MAX_FORMULA_BYTES: usize = 10_000;
 /// byte.
 const STACK_PER_BYTE: usize = 32 << 10;
 
-/// The elements and attributes allowed in formulas.
+/// The elements allowed in formulas. `ATTRIBUTES` lists the allowed attributes.
 const ELEMENTS: &str = "math menclose merror mfrac mi mmultiscripts mn mo mover mpadded mphantom mprescripts mroot mrow mspace msqrt msub \
     msubsup msup mtable mtd mtext mtr munder munderover a b code em i s span u";
 const ATTRIBUTES: &str = "accent accentunder depth display displaystyle form height largeop linethickness lspace mathvariant maxsize \
@@ -193,7 +193,7 @@ fn is_among(names: &str, name: &str) -> bool {
 }
 
 /// Whether the text between two `$` is a formula, rather than text between two prices or shell variables. `behind` is
-/// the following text, which may be the rest of a word in a project that uses formulas.
+/// the text after the closing `$`. In a project that uses formulas, the rest of a word may follow a formula directly.
 pub(super) fn is_formula(tex: &str, behind: &str, dialect: Dialect) -> bool {
     if dialect.has_formulas
         && !behind.starts_with(|next: char| next.is_ascii_digit() || next.is_ascii_uppercase())

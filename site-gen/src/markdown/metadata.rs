@@ -66,7 +66,8 @@ pub(super) fn find(events: &[Located], start: usize) -> Option<(Vec<RawField>, R
 #[derive(Debug, Default)]
 struct Segment {
     events: Vec<Located>,
-    /// Whether the segment follows only a line break, and so may continue the previous field.
+    /// Whether only a line break separates this segment from the previous one, so that it may continue the previous
+    /// field.
     continues: bool,
 }
 
@@ -149,7 +150,8 @@ fn table(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize
         }
         _ => return None,
     };
-    // A list of modules has similar columns, but it also links to the modules and numbers or describes them.
+    // Reject a table that lists modules. It has similar columns, but it also links to the modules and numbers or
+    // describes them.
     let known = fields.iter().filter(|field| is_known(&field.label)).count();
     let labels_known = if rows.len() > 2 { known * 2 > fields.len() } else { known == fields.len() };
     let lists_modules = fields.iter().any(|field| {

@@ -128,7 +128,7 @@ pub struct Document {
     pub summaries: Vec<Range<usize>>,
     /// The number of words of prose, excluding code.
     pub words: usize,
-    /// Whether another generator would add sections whose anchors we can't know.
+    /// Whether the original generator would add sections whose anchors are unknown.
     pub is_incomplete: bool,
     /// Whether the page ends with a list of the pages in its folder.
     pub lists_pages: bool,
@@ -170,8 +170,8 @@ impl Document {
         Self { front_matter, text: Arc::clone(text), ..self }
     }
 
-    /// Applies `listed`, the page's name in the site's navigation, as the title if the page is otherwise titled by its
-    /// file name. A heading that repeats the title becomes the title heading, so that it isn't shown twice.
+    /// Replaces a title that was derived from the file name with `listed`, the page's name in the site's navigation. A
+    /// heading that repeats the title becomes the title heading, so that the title isn't shown twice.
     #[must_use]
     pub(crate) fn called(self: Arc<Self>, listed: Option<&str>) -> Arc<Self> {
         let is_by_file = self.is_titled_by_file_name();
@@ -445,7 +445,7 @@ pub(crate) fn parse_for_site(
 ) -> Document {
     let (front_matter, markdown_start, mut problems) = front_matter::split(path, text);
     let is_mdx = path.name().ends_with(".mdx") || prepare::imports(&text[markdown_start..]);
-    // Hugo themes use the same keys with different meanings.
+    // Hugo themes use the same front matter keys as a hero section, but with different meanings.
     let is_for_theme = options.dialect.syntax().theme_front_matter;
     let opening = if is_for_theme { String::new() } else { hero::markdown(&front_matter.extra) };
     // A Hugo section page often has only a title.

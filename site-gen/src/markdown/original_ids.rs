@@ -60,7 +60,7 @@ impl IdStyle {
                     .unwrap_or_else(|| "heading".to_owned())
             }),
             Self::Words => {
-                // Go lowercases one character at a time, and does not count marks as letters.
+                // Match Go, which lowercases one character at a time and does not count combining marks as letters.
                 let lower: String = text.chars().filter_map(|c| c.to_lowercase().next()).collect();
                 let words = lower.split(|c: char| !c.is_alphanumeric() || is_combining_mark(c));
                 let words = words.filter(|word| !word.is_empty());

@@ -12,13 +12,14 @@ use super::html::Tag;
 use super::{Document, Mark, Piece, Problem};
 use crate::Severity;
 
-/// The rule of the diagnostics about question ids.
+/// The rule name for diagnostics about question ids.
 pub(crate) const QUESTION: &str = "question";
 
-/// The piece that follows a `<details>` tag with an id, followed by the id's index and `-->`.
+/// The prefix of the marker that is inserted after a `<details>` tag with an id. The id's index and `-->` complete the
+/// marker.
 const MARKER: &str = "<!--question id ";
 
-/// The longest key that the progress script stores.
+/// The maximum length of a question id, which is the longest key that the progress script stores.
 const ID_LENGTH_MAX: usize = 80;
 
 /// The id that an author gave a question.
@@ -27,13 +28,13 @@ pub(crate) struct QuestionId {
     pub(crate) id: String,
     /// The question's current position on its page, such as `quiz-2`.
     pub(crate) position: String,
-    /// Where readers' answers were stored before the question had an id.
+    /// The location under which readers' answers were stored before the question had an id.
     pub(crate) was: Option<FormerPlace>,
-    /// The `<details>` tag.
+    /// The span of the `<details>` tag.
     pub(crate) span: Range<usize>,
 }
 
-/// A page and a position on it.
+/// A question's former location: a page and a position on that page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FormerPlace {
     /// The page's URL from the site's root; `None` for the question's current page.
@@ -58,7 +59,8 @@ impl FormerPlace {
             .then(|| Self { page: (!page.is_empty()).then_some(url), position: position.to_owned() })
     }
 
-    /// The form that the progress script reads: `PAGE#POSITION`. `current_page` is the key of the question's page.
+    /// Formats the location as `PAGE#POSITION`, which the progress script reads. `current_page` is the key of the
+    /// question's page.
     pub(crate) fn key(&self, current_page: &str) -> String {
         format!("{}#{}", self.page.as_deref().unwrap_or(current_page), self.position)
     }

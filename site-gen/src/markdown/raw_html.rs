@@ -67,7 +67,8 @@ impl Walker<'_> {
                 let message = format!("`<{}>` is never closed", open.name);
                 let problem = Problem::warning("unbalanced-tag", open.span.clone(), message);
                 let problem = problem.hint("add a closing tag at the same indentation as the opening tag");
-                // Browsers repair other elements as we do, but an unclosed `<details>` hides everything after it.
+                // Browsers close other elements the same way, so advice is enough. An unclosed `<details>` hides
+                // everything after it.
                 self.body.problems.push(if open.name == "details" { problem } else { problem.advice() });
             }
             self.body.pieces.extend(open.end);
@@ -321,7 +322,8 @@ impl Walker<'_> {
                     tag,
                 );
                 let has_other_way = self.written(&(0..span.start)).trim_end().ends_with("</noscript>");
-                // Such a script only supports components, which are reported where they are used.
+                // A script is minor if it only supports components, which are reported where they are used, or if it
+                // has a `<noscript>` fallback.
                 let is_look = html::is_presentation(tag)
                     || tag.name == "script" && (self.options.dialect.has_components || has_other_way);
                 self.body.problems.push(if is_look { problem.note() } else { problem });
@@ -353,7 +355,8 @@ impl Walker<'_> {
 
     fn keep(&mut self, tag: &Tag<'_>, span: Range<usize>) {
         self.close_implied_by(&tag.name);
-        // A browser would close the outer heading, and then match its end tag to an enclosing element.
+        // Skip a nested heading, because a browser would close the outer heading and then match its end tag to an
+        // enclosing element.
         if html::is_heading(&tag.name) && self.html.open.iter().any(|open| html::is_heading(&open.name)) {
             return;
         }
@@ -406,7 +409,7 @@ impl Walker<'_> {
                 self.piece(Piece::AlertStart(look));
                 end = vec![Piece::AlertEnd];
             }
-            // Without the attribute, style sheets can't distinguish it from our own containers.
+            // Add `data-raw`, so that style sheets can distinguish the author's element from generated containers.
             ("div" | "section" | "center" | "article" | "aside", _) => {
                 let (start, rest) = written.split_at(1 + tag.name.len());
                 self.piece(Piece::Html(format!("{start} data-raw{rest}")));
@@ -428,8 +431,8 @@ impl Walker<'_> {
         classes: &[&str],
         span: &Range<usize>,
     ) {
-        // Vue's `v-pre` only marks plain HTML. Several rejected attributes on one tag usually come from a single
-        // quoting mistake.
+        // Skip Vue's `v-pre`, which only marks plain HTML. Report at most three attributes, because several on one tag
+        // usually come from a single quoting mistake.
         for attribute in refused.iter().filter(|name| *name != "v-pre").take(3) {
             let message =
                 format!("the attribute `{attribute}` of `<{}>` is not allowed and was removed", tag.name);

@@ -3,8 +3,8 @@
 use super::admonitions::arguments;
 use crate::base::images::has_image_extension;
 
-/// The maximum length of a shortcode and the maximum distance to its closing shortcode, in bytes. A page may have
-/// thousands that are never closed.
+/// The maximum length of a shortcode and the maximum distance to its closing shortcode, in bytes. The limit is needed
+/// because a page may have thousands of unclosed shortcodes.
 const MAX_SHORTCODE_BYTES: usize = 8_192;
 
 /// The keys of arguments that affect only appearance and contain no readable text.
@@ -145,7 +145,7 @@ impl<'a> Shortcode<'a> {
             name if name.is_empty() || name.starts_with('/') || name == "filetree/container" => {
                 Some(String::new())
             }
-            // These only lay out the text that they contain.
+            // These shortcodes only lay out the text that they contain.
             "blocks/lead"
             | "blocks/section"
             | "hextra/feature-grid"
@@ -160,7 +160,7 @@ impl<'a> Shortcode<'a> {
             "toc" | "table_of_contents" | "icon" | "blocks/link-down" => Some(String::new()),
             // An empty tab is a label for the other tabs.
             "tab" if self.written.ends_with("/>}}") => self.said(&["header"]).map(str::to_owned),
-            // These only load a script.
+            // Without arguments, this shortcode only loads a script.
             "math" if self.arguments.is_empty() => Some(String::new()),
             "katex" if self.written.ends_with("/>}}") => Some(String::new()),
             "ref" | "relref" | "absurl" | "relurl" => self.said(&["", "path"]).map(str::to_owned),

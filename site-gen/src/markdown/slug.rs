@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use foldhash::HashMap;
 use onig::Regex;
 
-// GitHub runs this expression in Ruby, and we link the same regex engine.
+// GitHub runs this expression in Ruby, whose regex engine this program also uses.
 static DROPPED: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r"[^\p{Word}\- ]").ok());
 
 /// The slug of one heading: lower case, punctuation dropped except `-` and `_`, spaces to `-`.

@@ -11,7 +11,7 @@ pub struct Syntax {
     pub(crate) code_language_prefix: bool,
     /// Tabs and defined terms get ids.
     pub(crate) tab_and_term_ids: bool,
-    /// The generator's algorithm for heading ids, if it differs from ours.
+    /// The original generator's algorithm for heading ids, if it differs from this generator's.
     pub(crate) heading_ids: Option<IdStyle>,
     /// The attribute `data-search-exclude` keeps a section out of the search index.
     pub(crate) search_attributes: bool,

@@ -38,7 +38,7 @@ impl<'a> Wanted<'a> {
         memchr::memmem::find_iter(text.as_bytes(), "{{").filter_map(|at| Some(Self::at(&text[at..])?.0))
     }
 
-    /// Returns the value's key among a page's includes. It can't collide with a file name.
+    /// Returns the value's key in a page's map of included files. The key can't collide with a file name.
     pub(crate) fn name(self) -> String {
         format!(":{self:?}")
     }
@@ -52,8 +52,8 @@ pub(super) struct Substitution {
     pub(super) is_markup: bool,
 }
 
-/// The maximum total size of a page's interpolated values, in bytes. A short name may expand to a long text thousands
-/// of times.
+/// The maximum total size of a page's interpolated values, in bytes. The limit is needed because a short name may
+/// expand to a long text thousands of times.
 const MAX_SUBSTITUTED_BYTES: usize = 1 << 20;
 
 impl Prepared<'_> {

@@ -13,7 +13,8 @@ use crate::{BuildOptions, Error, Output, Progress};
 /// Generates the site in memory and writes nothing.
 ///
 /// # Errors
-/// If the environment is broken. Content problems are in the report.
+/// Returns an error if a problem in the environment, such as an unreadable file, prevents the build. Content problems
+/// are in the report.
 pub fn generate(options: &BuildOptions, progress: &dyn Progress) -> Result<Generated, Error> {
     Builder::default().run(discover(options)?, options, progress, |_| {}, |_, _| {})
 }
@@ -25,7 +26,8 @@ pub struct Builder {
     pub(crate) files: Memory,
     made: Made,
     packs: Loader,
-    /// Only the server has these, because they rely on its file watcher.
+    /// The cached page texts. Only the development server has this cache, because it relies on the server's file
+    /// watcher.
     pub(crate) texts: Option<PageTexts>,
 }
 
@@ -38,7 +40,7 @@ impl Builder {
     /// Like [`generate`]. The output doesn't depend on earlier builds.
     ///
     /// # Errors
-    /// If the environment is broken.
+    /// Returns an error if a problem in the environment, such as an unreadable file, prevents the build.
     pub fn generate(&mut self, options: &BuildOptions, progress: &dyn Progress) -> Result<Generated, Error> {
         self.generate_in_steps(discover(options)?, options, progress, |_| {}, |_, _| {})
     }

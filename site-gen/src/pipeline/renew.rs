@@ -32,7 +32,7 @@ pub struct Renewal {
 /// Replaces the link of every outdated saved run with an up-to-date link. Nothing else in a page changes.
 ///
 /// # Errors
-/// If the configuration or the content can't be read, a pack fails, or a page can't be written.
+/// Returns an error if the configuration or the content can't be read, a pack fails, or a page can't be written.
 pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Renewal>, Error> {
     // Saved runs in drafts are updated too.
     let options = &BuildOptions { drafts: true, ..options.clone() };

@@ -65,6 +65,6 @@ pub struct Generated {
 pub struct Made {
     /// The number of pages parsed.
     pub pages: usize,
-    /// The number of code blocks highlighted and diagrams and demos drawn.
+    /// The total number of code blocks, diagrams, and demos that were rendered.
     pub blocks: usize,
 }

@@ -37,7 +37,7 @@ pub(super) struct Context {
     pub(super) problems: Problems,
     /// The date of each page's last commit. The dates are later moved into the site.
     pub(super) dates: last_updated::Dates,
-    /// The project's selection of files to publish, until it moves into the site.
+    /// The project's selection of files to publish. A later stage moves the selection into the site.
     pub(super) selection: Selection,
     /// The files in the project's static folders. They are later moved into the site.
     pub(super) static_files: Vec<StaticFile>,

@@ -48,8 +48,8 @@ struct Assets<'a> {
 }
 
 impl Assets<'_> {
-    /// Adds a file, after any files that it refers to if it is a style sheet. `open` lists the style sheets in
-    /// progress.
+    /// Adds a file to the output and returns its URL. The files that a style sheet refers to are added first. `open`
+    /// lists the style sheets in progress.
     fn place(&mut self, name: &str, open: &mut Vec<String>) -> Option<String> {
         if let Some(url) = self.urls.get(name) {
             return Some(url.clone());

@@ -37,7 +37,7 @@ pub(super) struct Sheet<'a> {
     /// It is linked before the first demo rather than in the head, so it doesn't block the content above, and the
     /// content below is never shown unstyled.
     pub(super) demo_style: Option<&'a str>,
-    /// The same style sheet, which an exercise loads when it first needs its stage.
+    /// The URL of the demo style sheet, which an exercise loads when it first needs its stage.
     pub(super) stage_style: Option<&'a str>,
 }
 
@@ -125,7 +125,7 @@ struct Writer<'a> {
     is_answer: bool,
     /// Whether a widget has been written, along with the assets that all widgets share.
     has_widget: bool,
-    /// The same for exercises.
+    /// Whether an exercise has been written, along with the assets that all exercises share.
     has_exercise: bool,
     /// The demo ids already used on this page.
     demo_ids: HashSet<String>,
@@ -204,7 +204,7 @@ impl<'a> Writer<'a> {
         let answer = html.strip_prefix("<details").filter(|_| std::mem::take(&mut self.is_answer));
         self.inline(match answer {
             None => html.to_owned(),
-            // Keep the author's class alongside ours.
+            // Keep the author's classes alongside `answer`.
             Some(rest) if rest.contains(" class=\"") => {
                 format!("<details{}", rest.replacen(" class=\"", " class=\"answer ", 1))
             }
@@ -398,7 +398,7 @@ impl<'a> Writer<'a> {
             }
             Url::Blocked(url) => {
                 let words = if alternative.trim().is_empty() { escaped(&url) } else { alternative };
-                // A badge is already inside a link.
+                // Links can't be nested, so an image inside a link, such as a badge, becomes plain text.
                 match self.links.is_empty() {
                     true => format!(
                         "<a class=\"external{scheme}\" href=\"{}\" rel=\"external\"{title}>{words}</a>",
@@ -530,7 +530,7 @@ impl<'a> Writer<'a> {
         ));
     }
 
-    /// Writes a media element. Files that are not allowed to load are not requested.
+    /// Writes the start tag of a media element, omitting the URLs of blocked or missing files.
     fn media(&mut self, name: &str, attributes: &[(String, Value)]) {
         let mut html = format!("<{name}");
         for (name, value) in attributes {
@@ -617,7 +617,8 @@ pub(super) fn undrawn(document: &Document, cache: &Cache) -> Vec<Diagnostic> {
     undrawn.filter_map(fault).collect()
 }
 
-/// Returns the class of an image for one color scheme, which MkDocs and GitHub specify in the URL fragment.
+/// Returns the class that limits an image to the light or dark color scheme. MkDocs and GitHub specify the scheme in
+/// the URL fragment.
 fn scheme(destination: &str) -> Option<&'static str> {
     match destination.split_once('#')?.1 {
         "only-light" | "gh-light-mode-only" => Some("only-light"),

@@ -31,7 +31,7 @@ pub(super) struct Words<'a> {
 
 /// Draws cards in a theme's fonts and colors.
 pub(super) struct Painter {
-    /// Whether the theme shows a cluster illustration beside the home page's title, and therefore on its cards.
+    /// Whether the theme shows a cluster illustration beside the home page's title. If so, the cards show it too.
     has_cluster: bool,
     /// A hash of the fonts and colors.
     key: String,
@@ -70,8 +70,8 @@ impl Painter {
         &self.key
     }
 
-    /// Draws the card as a PNG. If the fonts lack characters of the page's title, the site's title is used. Returns
-    /// `None` if they lack those too, or can't be read.
+    /// Draws the card as a PNG. If the title font lacks characters of the page's title, the site's title is used.
+    /// Returns `None` if neither title can be drawn, or if a font can't be read.
     #[must_use]
     pub(super) fn draw(&self, words: &Words<'_>) -> Option<Vec<u8>> {
         let mut sheet = Sheet::new();
@@ -168,7 +168,7 @@ struct WeightedFont<'a> {
 impl<'a> WeightedFont<'a> {
     fn new(font: &'a [u8], weight: f32) -> Option<Self> {
         let mut face = Face::parse(font, 0).ok()?;
-        // A font without this axis has a single weight, which is acceptable.
+        // The error can be ignored: a font without a weight axis is drawn in its only weight.
         let _ = face.set_variation(Tag::from_bytes(b"wght"), weight);
         Some(Self { face })
     }

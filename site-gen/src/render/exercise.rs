@@ -11,7 +11,8 @@ use crate::site::{Page, relative_url};
 pub(super) fn assets(sheet: Sheet<'_>) -> String {
     let published = &sheet.site.exercises;
     let href = |asset: &str| escaped(&relative_url(&sheet.page.url, asset));
-    // These two are loaded when the reader first runs code. They are relative to the script, and so the same on every page.
+    // The runtime and the stage's style sheet are loaded when the reader first runs code. Their URLs are relative to
+    // the script, so they are the same on every page.
     let runtime = published.runtime.as_deref().unwrap_or_default();
     let stage_style = sheet.stage_style.map(|url| relative_url(&published.script, url)).unwrap_or_default();
     format!(
@@ -24,7 +25,8 @@ pub(super) fn assets(sheet: Sheet<'_>) -> String {
     )
 }
 
-/// The task and then each hint, with a copy of `page` that has the targets of that text's links.
+/// Returns the task and then each hint. Each text is paired with a copy of `page` whose link targets are those of that
+/// text.
 pub(super) fn texts<'a>(
     fence: &'a ExerciseFence,
     page: &'a Page,
@@ -35,7 +37,7 @@ pub(super) fn texts<'a>(
     })
 }
 
-/// The whole exercise. `id` is unique on the page.
+/// Renders an exercise as HTML. `id` must be unique on the page.
 pub(super) fn html(sheet: Sheet<'_>, fence: &ExerciseFence, id: &str) -> String {
     let exercise = &fence.exercise;
     let word = |english| escaped(say(sheet.words, english));

@@ -205,7 +205,7 @@ fn is_plain(label: &str) -> bool {
     PLAIN.iter().any(|plain| plain.eq_ignore_ascii_case(label))
 }
 
-/// What highlights a language.
+/// The highlighter for a language: a built-in lexer or a grammar.
 enum Language {
     Shell,
     Yaml,
@@ -213,7 +213,7 @@ enum Language {
 }
 
 fn language(label: &str) -> Option<Language> {
-    // The grammars know all the names and file extensions of shell and YAML too.
+    // The grammars list all names and file extensions of shell and YAML, so they also select the built-in lexers.
     syntax(label).map(|syntax| match syntax.name.as_str() {
         "Bourne Again Shell (bash)" => Language::Shell,
         "YAML" => Language::Yaml,

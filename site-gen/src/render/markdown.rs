@@ -22,7 +22,7 @@ fn has_copy(site: &Site, page: &Page) -> bool {
     page.document.is_some() && !page.is_borrowed && site.visibility(page) != Visibility::Unlisted
 }
 
-/// Adds the Markdown copies and lists. The author's own files take precedence.
+/// Adds the Markdown copies of pages, `llms.txt` and `llms-full.txt`. The author's own files take precedence.
 pub(crate) fn add(site: &Site, config: &Config, destination: &dyn Destination) {
     let is_free = |name: &str| !site.files.contains_key(name);
     let mut head = format!("# {}\n", config.title);
@@ -65,7 +65,7 @@ struct PageCopy<'a> {
     url: String,
     /// Whether the page is included in `llms.txt` and `llms-full.txt`.
     is_searchable: bool,
-    /// The URL used in the lists.
+    /// The copy's URL as it appears in `llms.txt` and `llms-full.txt`.
     address: String,
     /// The ranges of the source that are replaced, in order.
     edits: Vec<(Range<usize>, String)>,
@@ -125,7 +125,8 @@ fn push_edited(text: &mut String, document: &Document, edits: &[(Range<usize>, S
     text.push_str(document.text[at..].trim_end());
 }
 
-/// What replaces an `exercise` block in the copy at `url`: the title, the task and the starter code.
+/// Returns the Markdown that replaces an `exercise` block in the copy at `url`: the title, the task and the starter
+/// code.
 fn exercise_text(site: &Site, page: &Page, fence: &ExerciseFence, url: &str) -> String {
     let mut text = format!("**{}**\n\n", fence.exercise.title);
     if let Some((task, page)) = exercise::texts(fence, page).next() {

@@ -52,7 +52,8 @@ use playground::Playground;
 use templates::Templates;
 use tokens::Tokens;
 
-/// The template for a whole track on one page. A theme needs the blocks that it fills only if the site has such pages.
+/// The template for a whole track on one page. It is compiled only if `one_page` is enabled, so a theme otherwise
+/// doesn't need the blocks that this template fills.
 const SINGLE_PAGE_TEMPLATE: &str = "whole.html";
 
 /// The maximum length of a card's file name, in bytes.
@@ -227,7 +228,7 @@ fn playground_pages(
     rendered
 }
 
-/// The result of rendering a page. The outer error is a panic or a content problem, and the inner one is a template
+/// The result of rendering a page. The outer error is a panic or a content problem, and the inner error is a template
 /// error.
 type Rendered = Result<Result<(), Box<Diagnostic>>, Box<Diagnostic>>;
 

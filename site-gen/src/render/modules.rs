@@ -85,8 +85,8 @@ fn table(following: &[Piece]) -> Option<Table<'_>> {
     None
 }
 
-/// Returns the cell that links to a module in the page's folder, and that module. If there are several, the cell with
-/// the most text wins.
+/// Returns the column of the cell that links to a module in the page's folder, and that module. If several cells do,
+/// the cell with the most text is used.
 fn title_cell(site: &Site, page: &Page, row: &[&[Piece]]) -> Option<(usize, PageIndex)> {
     let linking = row.iter().enumerate().filter_map(|(column, cell)| {
         let module = cell.iter().find_map(|piece| match piece {
@@ -150,7 +150,8 @@ impl Card<'_> {
         })
     }
 
-    /// Renders the number column, or else the number in the file name unless the title already contains it.
+    /// Renders a module's number from the number column. Without that column, uses the number in the file name, unless
+    /// the title already contains it.
     fn number(&self) -> String {
         let written: String = self
             .cells(Column::Number)

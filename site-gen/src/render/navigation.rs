@@ -36,7 +36,7 @@ pub(super) struct Navigation {
     folders: HashMap<String, Vec<Chunk>>,
     /// For each page, a hash of its properties that other pages can show.
     names: Vec<Key>,
-    /// For each folder, a hash of its pages' names.
+    /// For each folder, a combined hash of its pages' entries in `names`.
     beside: HashMap<String, Key>,
     /// The URL and title of each language's playground, by the language's folder.
     playgrounds: HashMap<String, (String, String)>,
@@ -107,7 +107,7 @@ impl Navigation {
         }
     }
 
-    /// Returns a hash of the names of a folder's pages.
+    /// Returns a hash of the properties that other pages can show about a folder's pages.
     #[must_use]
     pub(super) fn beside(&self, folder: &str) -> Key {
         self.beside.get(folder).copied().unwrap_or_default()
@@ -133,8 +133,8 @@ impl Navigation {
         parts.key()
     }
 
-    /// Renders the navigation for a page. `index` is the page's position in the reading order, or that of the page that
-    /// it belongs to.
+    /// Renders the navigation for a page. `index` is the page's position in the reading order. A page outside that
+    /// order uses the position of the page that it belongs to.
     #[must_use]
     pub(super) fn html(&self, site: &Site, page: &Page, index: PageIndex) -> String {
         let html = self.pages(site, page, index);

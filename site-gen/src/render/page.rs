@@ -92,7 +92,7 @@ struct ReviewItem {
     name: String,
     /// The question's stable id.
     id: Option<String>,
-    /// Where its answers were stored before it had an id.
+    /// The key under which the question's answers were stored before it had an id.
     was: Option<String>,
     /// The demo that the mission belongs to.
     demo: Option<String>,

@@ -20,9 +20,9 @@ const ID_REFERENCE_ATTRIBUTES: &[&str] = &[
 
 /// Rewrites a page's HTML for inclusion in another page, where other HTML may use the same ids.
 pub(super) struct Move<'a> {
-    /// The source page.
+    /// The URL of the source page.
     pub(super) from: &'a str,
-    /// The destination page.
+    /// The URL of the destination page.
     pub(super) to: &'a str,
     /// The prefix for the page's ids, without the trailing hyphen.
     pub(super) prefix: &'a str,

@@ -13,7 +13,7 @@ use crate::site::source::Theme;
 
 /// Compiled templates.
 pub(super) struct Templates<'a> {
-    /// One engine per language, because each has its own interface strings.
+    /// One template engine per language, because each language has its own interface strings.
     by_language: BTreeMap<&'a str, Tera>,
     theme: &'a Theme,
     folder: &'a Path,
@@ -122,7 +122,7 @@ impl<'a> Templates<'a> {
     }
 
     fn error(&self, name: &str, message: &str) -> Diagnostic {
-        // Start with a lowercase letter, like our own messages.
+        // Start with a lowercase letter, like all other diagnostics.
         let mut letters = message.chars();
         let first = letters.next().into_iter().flat_map(char::to_lowercase);
         let message: String = first.chain(letters).collect();

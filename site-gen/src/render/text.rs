@@ -2,7 +2,7 @@
 
 use demos::view::html::is_forbidden;
 
-/// Cleans a page of characters that HTML forbids. They can come from many sources: text, entities, settings and names.
+/// Cleans a page of characters that HTML forbids. Such characters can come from text, entities, settings and names.
 #[must_use]
 pub(super) fn without_forbidden_chars(html: String) -> String {
     // Every forbidden character contains one of these bytes, and the search for them can be vectorized.

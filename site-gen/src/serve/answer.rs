@@ -16,8 +16,8 @@ pub enum Answer<'a> {
         /// The file's contents.
         bytes: &'a [u8],
     },
-    /// A redirect for a folder requested without its trailing slash, which would break relative links. The path is
-    /// encoded and relative to the site root, without a leading slash.
+    /// A redirect that adds the trailing slash to a folder's URL, because relative links would break without it. The
+    /// path is percent-encoded and relative to the site root, without a leading slash.
     Redirect(String),
     /// No file exists at the requested path.
     Missing,

@@ -28,8 +28,8 @@ impl Changes {
     #[must_use]
     pub fn between(old: &Output, new: &Output) -> Self {
         let stylesheets = renamed_stylesheets(old, new);
-        // Every edit changes the search index, but pages load it on demand, so it never requires a reload. Neither does
-        // a Markdown copy, although its name, `index.md`, appears in every page.
+        // Every edit changes the search index, but pages load the index on demand, so it never requires a reload. A
+        // changed Markdown copy doesn't require one either, although its name, `index.md`, appears in every page.
         let is_shown = |name: &&String| !is_machine_readable(name);
         let names: BTreeSet<&String> = old.files.keys().chain(new.files.keys()).filter(is_shown).collect();
         let differing: Vec<&String> =

@@ -151,7 +151,7 @@ impl Server {
             tokio::net::TcpListener::from_std(listener).map_err(cannot)?
         };
         runtime.spawn(async move {
-            // This ends only with the runtime. A connection error doesn't stop the server.
+            // Serving ends only when the runtime shuts down. A connection error doesn't stop the server.
             let _ = axum::serve(listener, router).await;
         });
         Ok(Self { shared, address, runtime: Some(runtime) })
@@ -288,7 +288,7 @@ async fn respond(State(shared): State<Arc<Shared>>, request: Request) -> Respons
         Answer::File { name, bytes } => part(request.headers(), name, bytes),
         Answer::Redirect(path) => redirect(&shared.mount, &path, request.uri().query()),
         Answer::Missing => match site.files.get("404.html") {
-            // Pass no name, because any later build may add the missing page.
+            // Pass no page name, because any later build may add the missing page.
             Some(page) => {
                 file(StatusCode::NOT_FOUND, "404.html", with_script(page, "", &version, &shared.mount))
             }
@@ -329,7 +329,8 @@ fn file(status: StatusCode, name: &str, bytes: Vec<u8>) -> Response<Body> {
     (status, headers, bytes).into_response()
 }
 
-/// Responds with a file or the requested range of it. Browsers load videos by range, and some support no other way.
+/// Responds with a file or the requested byte range of it. Browsers load videos with range requests, and some browsers
+/// require them.
 fn part(asked: &HeaderMap, name: &str, bytes: &[u8]) -> Response<Body> {
     let range = asked.get(header::RANGE).and_then(|range| range.to_str().ok());
     let (mut response, place) = match range.and_then(|range| parse_range(range, bytes.len())) {

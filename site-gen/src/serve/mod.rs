@@ -72,10 +72,10 @@ pub fn run(
     run_with_date(options, None, port, open_browser, progress)
 }
 
-/// Like [`run`], with the date that decides which pages are scheduled or expired.
+/// Like [`run`], but also takes the date that determines which pages are scheduled or expired.
 ///
 /// # Errors
-/// When the given port is taken or the environment is broken.
+/// If the given port is in use or the environment is broken.
 pub fn run_with_date(
     options: &BuildOptions,
     date: Option<BuildDate>,
@@ -96,7 +96,7 @@ pub fn run_with_date(
     stop_on_interrupt(&server, sender.clone())?;
     demos::exercise_runtime::postpone_compiling();
 
-    // Compiling the demos takes a minute or two, so the book is served in the meantime.
+    // Compiling the demos takes a minute or two, so the site is served with static previews in the meantime.
     let has_to_wait =
         demos::need_compiling(options) || options.demos != DemoMode::None && watcher.has_crates();
     let stills = BuildOptions { demos: DemoMode::None, ..options.clone() };
@@ -116,7 +116,8 @@ pub fn run_with_date(
         session.build_first(found, options)?;
     }
     loop {
-        // The interpreter takes minutes, so neither the demos nor the author's edits wait for it.
+        // Compiling the interpreter takes minutes, so it runs in the background and doesn't delay the demos or
+        // rebuilds.
         let sender = sender.clone();
         demos::exercise_runtime::compile_postponed(progress, move |module| {
             // The channel is closed once the server has stopped.
@@ -138,7 +139,7 @@ struct Session<'a> {
     /// The builder, which caches everything that an edit doesn't affect.
     builder: Builder,
     watcher: watch::Watcher,
-    /// The diagnostics printed after the last build. Repeating them would bury new ones.
+    /// The diagnostics of the last build. They are not printed again, so that new diagnostics are easy to see.
     said: Vec<Diagnostic>,
 }
 
@@ -389,7 +390,7 @@ mod tests {
     #[test]
     fn a_busy_default_port_is_reported_and_the_next_free_one_is_used() {
         let notes = Notes::default();
-        // Whether or not the default port is free, two servers can't both bind it.
+        // Whether or not the default port is free, two servers must get different ports.
         let (one, two) = (listen(None, &notes).unwrap(), listen(None, &notes).unwrap());
         let ports = [one, two].map(|listener| listener.local_addr().unwrap().port());
         assert!(PORT <= ports[0] && ports[0] < ports[1], "{ports:?}");

@@ -23,9 +23,9 @@ const MAX_DEBOUNCE: Duration = Duration::from_secs(1);
 /// The changes that start a build.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Batch {
-    /// Sorted, without duplicates.
+    /// The changed paths, sorted and without duplicates.
     pub(super) paths: Vec<PathBuf>,
-    /// Whether any other source may have changed too.
+    /// Whether the system dropped events, in which case any other source may have changed too.
     pub(super) has_lost_events: bool,
 }
 
@@ -103,8 +103,8 @@ impl Watcher {
     /// Records that a build is starting in response to the changes in `batch`.
     pub(super) fn begin_build(&mut self, batch: &Batch) {
         self.build_start = SystemTime::now();
-        // A new folder is not watched if its event was lost. Watching a very large tree can itself overflow the
-        // event queue, so that alone must not renew the watches again.
+        // If events were lost, a new folder may be unwatched, so renew all watches. Renewing them on a very large tree
+        // can itself overflow the event queue, so an overflow alone must not trigger a second renewal.
         let renews_all = batch.has_lost_events && !(self.has_renewed_all && batch.paths.is_empty());
         self.has_renewed_all = renews_all;
         // The system drops the watch of a removed folder, even if another folder takes its name.
@@ -186,7 +186,8 @@ fn writes(kind: EventKind) -> bool {
     }
 }
 
-/// Waits for the next change, and gathers those that follow at once. Returns `None` to stop.
+/// Waits for the next change, and collects further changes until the debounce interval passes. Returns `None` if the
+/// server should stop.
 pub(super) fn next_batch(events: &Receiver<Event>) -> Option<Batch> {
     let (mut batch, mut event) = (Batch::default(), events.recv().ok()?);
     let deadline = Instant::now() + MAX_DEBOUNCE;

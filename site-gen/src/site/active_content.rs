@@ -86,8 +86,9 @@ fn has_element(text: &str) -> bool {
     })
 }
 
-/// Whether the text may contain an event handler attribute such as `onload`. None can occur between a `>` and the next
-/// `<` or quote: a `>` that doesn't end its tag is inside quotes, which must close first.
+/// Whether the text may contain an event handler attribute such as `onload`. Text between a `>` and the next `<` or
+/// quote is skipped, because it can't contain an attribute: either the `>` ends its tag, or it is inside a quoted value
+/// that must close first.
 fn has_handler(text: &str) -> bool {
     let mut tags = text.split('>').filter_map(|part| part.get(part.find(['<', '"', '\''])?..));
     tags.any(|text| {

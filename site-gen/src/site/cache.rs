@@ -20,7 +20,7 @@ use crate::markdown::{self, Document, Included, ParseOptions, parse_for_site};
 /// The maximum number of sites with a cache file.
 const PACKS_MAX: usize = 4;
 
-/// Parsed pages and the results derived from them. The cache is on disk once opened, and in memory otherwise.
+/// Parsed pages and the results derived from them. The cache is in memory until it is opened, and on disk afterward.
 #[derive(Debug, Default)]
 pub struct Cache {
     documents: Store<Arc<Document>>,
@@ -34,8 +34,8 @@ pub struct Cache {
 }
 
 impl Cache {
-    /// Moves the cache to disk. It persists across runs if the options name a folder, and otherwise lasts as long as
-    /// this value.
+    /// Moves the cache to disk. The cache persists across runs if the options name a cache folder, and is otherwise
+    /// deleted when dropped.
     pub(crate) fn open(&mut self, options: &BuildOptions) {
         if self.pack.is_none() {
             let folder = options.cache.as_ref().map(|folder| folder.join("sites"));
@@ -97,7 +97,7 @@ impl Cache {
             .add(catalog.key())
             .key();
         let latest = self.latest.get(&inputs).and_then(|key| self.documents.peek(&key));
-        // The same allocation is the same text, so it need not be hashed again.
+        // If the text is the same allocation as in the latest document, it is unchanged and need not be hashed again.
         let key = match latest.filter(|document| Arc::ptr_eq(&document.text, text)) {
             Some(document) => document.key,
             None => markdown::key(path, text, options, included, catalog),

@@ -74,17 +74,18 @@ pub struct Config {
     /// Named groups of patterns for files that are never published. A group that is named after a setting replaces that
     /// setting; any other name is also allowed.
     pub(crate) withhold: BTreeMap<String, Patterns>,
-    /// Whether drafts are published. This is a build option, not a key.
+    /// Whether drafts are published. This is a build option, not a key in `site.toml`.
     pub drafts: bool,
-    /// The page order from another generator's configuration. This is not a key.
+    /// The page order from another generator's configuration. This is not a key in `site.toml`.
     pub contents: Contents,
-    /// The adapters' description of the project. This is not a key.
+    /// The adapters' description of the project. This is not a key in `site.toml`.
     pub(crate) project: Project,
-    /// Whether the pages were written for this generator, and so also get style advice. This is not a key.
+    /// Whether the pages were written for this generator, and so also get style advice. This is not a key in
+    /// `site.toml`.
     pub wants_advice: bool,
     /// Whether the language was set explicitly.
     pub has_language: bool,
-    /// The syntax that another generator's configuration enables. This is not a key.
+    /// The syntax that another generator's configuration enables. This is not a key in `site.toml`.
     pub dialect: Dialect,
     /// The enabled widgets, by name.
     pub(crate) widgets: BTreeMap<String, super::widgets::Widget>,

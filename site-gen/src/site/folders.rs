@@ -32,7 +32,7 @@ pub(super) fn group_by_folder(
     problems: &mut Vec<Diagnostic>,
 ) -> BTreeMap<String, FolderContents> {
     let mut grouped: BTreeMap<String, FolderContents> = BTreeMap::new();
-    // In other projects, a README beside an index is meant for readers of the repository.
+    // In some projects, a README beside an index is a page. Elsewhere, it is meant for readers of the repository.
     let has_readme_pages = config.project.pages.readme_beside_index;
     for placed in placed {
         let mut folder = placed.place.folder().to_owned();

@@ -14,8 +14,8 @@ use crate::markdown::FrontMatter;
 use crate::site::config::Config;
 use crate::site::{PageIndex, Site};
 
-/// Marks the pages whose original has changed since they were translated. Returns whether the result is final: a commit
-/// never changes, but a missing one may be fetched later.
+/// Marks the pages whose original has changed since they were translated. Returns whether the result is final. It isn't
+/// if a commit is missing, because that commit may be fetched later.
 pub(crate) fn mark_outdated(site: &mut Site, content: &Path, config: &Config) -> bool {
     let asked: Vec<OriginalQuery> =
         (0..site.pages.len()).filter_map(|page| asked(site, page, config)).collect();

@@ -35,7 +35,7 @@ impl Placed {
 /// itself.
 pub type Homes = BTreeMap<String, String>;
 
-/// Places every document, and returns the site's languages.
+/// Assigns each document its path within a language folder, and returns the placed documents and the site's languages.
 pub(super) fn placed(
     documents: Vec<Arc<Document>>,
     selection: &Selection,
@@ -127,11 +127,12 @@ fn plain(path: &SourcePath) -> &str {
     path.strip_prefix("content.").filter(|_| content_folder_language(path).is_some()).unwrap_or(path)
 }
 
-/// A translation has barely started if it has less than a tenth of the pages and lacks more than this many.
+/// A translation counts as barely started if it has less than a tenth of the default language's pages and lacks more
+/// than this number of pages.
 const MAX_MISSING_PAGES: usize = 100;
 
-/// Adds fallbacks for each language's missing pages, from the default language or else from any other. A translation
-/// never replaces a `withheld` page.
+/// Adds a fallback for each page that a language lacks, copied from the default language or else from any other
+/// language. A translation never serves as the fallback for a `withheld` page.
 fn add_fallback_pages(placed: &mut Vec<Placed>, homes: &Homes, own: &str, withheld: &BTreeSet<String>) {
     let mut taken: BTreeSet<String> = placed.iter().map(|placed| key(&placed.place)).collect();
     let mut originals: Vec<(&str, Placed)> =
@@ -198,12 +199,13 @@ fn has_non_ascii_titles<'a>(pages: impl Iterator<Item = &'a Document>) -> bool {
     pages.map(|page| if page.title.contains(is_other) { 1 } else { -1 }).sum::<isize>() > 0
 }
 
-/// The number of pages with matching names that rules out coincidence, however many pages have no match.
+/// The number of matching page names that is enough to identify a folder as a translation, even if many other pages
+/// have no match.
 const MIN_MATCHING_PAGES: usize = 3;
 
-/// Returns the top-level folders that hold a language: a page in the folder declares it, the pages' names match other
-/// pages, or they use different letters from the rest. The folder name isn't enough, since `cs` may mean Czech or
-/// computer science.
+/// Returns the top-level folders that hold a language. A folder qualifies if one of its pages declares the language, if
+/// its page names match those of other pages, or if its titles use different letters from the rest of the site. The
+/// folder name isn't enough, since `cs` may mean Czech or computer science.
 fn folders(documents: &[Arc<Document>]) -> BTreeSet<String> {
     let paths: BTreeSet<&str> =
         documents.iter().map(|document| without_extension(document.path.as_str())).collect();

@@ -40,7 +40,8 @@ impl<'a> MissingTargets<'a> {
         Self { site, by_folder, gone }
     }
 
-    /// Whether this path, or many paths in its folder, are targets of dead links.
+    /// Whether `path` is known to be missing: dead links point to it or to several paths in its folder, or its omission
+    /// has already been reported.
     pub(super) fn has(&self, path: &str) -> bool {
         let paths = self.by_folder.get(folder(self.site, path).0);
         self.common(path).or_else(|| self.common(&format!("{path}/"))).is_some()
@@ -70,7 +71,7 @@ impl<'a> MissingTargets<'a> {
     /// Returns a cause based only on the target's location, for links that may be simple mistakes.
     pub(crate) fn place(&self, path: &str) -> String {
         let (folder, is_there) = folder(self.site, path);
-        // If a program was meant to fill a folder, several of its subfolders are missing.
+        // Several missing subfolders suggest that a program was meant to generate the folder's contents.
         let around = parent_of_missing(folder, is_there)
             .or(is_there.then_some(folder))
             .filter(|around| self.gone.get(around).is_some_and(|gone| gone.len() > 1));
@@ -114,7 +115,8 @@ pub(super) fn beside(selection: &Selection, config: &Config) -> BTreeMap<String,
     names.chain(config.project.links.absent.clone()).collect()
 }
 
-/// Explains a missing page from the generator's files outside the content.
+/// Returns the reason that a page is missing, if it is a draft or corresponds to one of the original generator's files
+/// outside the content.
 fn absence_reason(site: &Site, path: &str) -> Option<Absence> {
     let at = |address: &Path| {
         let address = untranslated(site, address.to_str()?).trim_end_matches(".html");
@@ -208,8 +210,8 @@ fn inner<'a>(site: &Site, path: &'a str) -> &'a str {
     untranslated(site, below_routes(site, path))
 }
 
-/// Returns the outermost folder of a path that has no pages, or else the path's own folder, and whether that folder has
-/// pages.
+/// Returns the outermost folder in `path` that has no pages, with `false`. If every folder in `path` has pages, returns
+/// the innermost folder, with `true`.
 fn folder<'a>(site: &Site, path: &'a str) -> (&'a str, bool) {
     let path = below_routes(site, path);
     let mut folders = path.match_indices('/').map(|(end, _)| &path[..end]);

@@ -104,11 +104,12 @@ pub struct Site {
     only_files: BTreeSet<String>,
     /// Targets of dead links that are missing through no fault of the author.
     absent: BTreeMap<String, Absence>,
-    /// The original generator's URLs outside the content, and the URLs of drafts.
+    /// The reason that each known but unpublished URL is missing. These are the original generator's URLs outside the
+    /// content, and the URLs of drafts.
     beside: BTreeMap<String, Absence>,
     /// Prefixes that absolute links may start with, although no folder has that name.
     routes: Vec<String>,
-    /// Whether the original generator rejects dead links, which implies that their targets existed there.
+    /// Whether the original generator rejects dead links, which implies that every link target existed in its output.
     rejects_dead_links: bool,
     /// Folders whose index page is HTML and is omitted.
     unread_indexes: BTreeSet<String>,

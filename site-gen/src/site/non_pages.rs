@@ -53,8 +53,8 @@ pub(crate) fn remove_non_documentation(documents: &mut Vec<Arc<Document>>) -> Ve
     reported.map(|problem| problem.hint("to publish it, link to it from a page").note()).collect()
 }
 
-/// Removes the included files listed in `brought`, unless they are also meant to be pages. In mdBook, only the summary
-/// can make them pages.
+/// Removes the partials: pages that other pages include, as listed in `brought`. A file is kept if it is also meant to
+/// be a page, which in mdBook requires an entry in the summary.
 pub(crate) fn remove_partials(
     documents: &mut Vec<Arc<Document>>,
     brought: &BTreeSet<SourcePath>,

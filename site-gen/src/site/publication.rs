@@ -1,4 +1,4 @@
-//! Publication decisions: one [`Verdict`] for each source file. A file without one is not published.
+//! Publication decisions: one [`Verdict`] for each source file. A file without a verdict is not published.
 
 use std::collections::BTreeMap;
 

@@ -11,7 +11,8 @@ const WORDS_PER_MINUTE: usize = 220;
 /// The time for one question in the text or in a demo, in seconds.
 const QUESTION_SECONDS: usize = 30;
 /// The time in seconds for a demo that doesn't reach an answer by itself: a drawing, a mission or a saved run. The
-/// reader decides when it ends, so it can't be measured. A minute is enough to understand it and try something.
+/// reader decides when such a demo ends, so its duration can't be measured. A minute is enough to understand the demo
+/// and try something.
 const OPEN_ENDED_DEMO_SECONDS: usize = 60;
 /// The maximum duration counted for one demo, in seconds. The limit prevents a pack from overflowing the total.
 const DEMO_MAX: u64 = 24 * 60 * 60;
@@ -60,7 +61,7 @@ impl Time {
     /// Returns the minutes for text, demos and questions, rounded so that they add up to the total.
     #[must_use]
     pub fn parts(self) -> [usize; 3] {
-        // A very short workload is mostly text.
+        // A workload under 30 seconds would round to zero, so count it as one minute of text.
         if (1..30).contains(&self.seconds()) {
             return [1, 0, 0];
         }

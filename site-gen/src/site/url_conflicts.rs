@@ -42,9 +42,9 @@ impl Site {
         problems
     }
 
-    /// Gives pages that share a URL with each other or with a file a unique URL, using their file names or numbers.
-    /// Other generators distinguish them by date or extension, or let one win, so this is no reason to reject a
-    /// project.
+    /// Assigns unique URLs to pages that share a URL with another page or a file, using their file names or a number.
+    /// Other generators distinguish such pages by date or extension, or publish only one, so the conflict is not an
+    /// error.
     pub(super) fn deduplicate_urls(&mut self) {
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         self.pages.iter().for_each(|page| *counts.entry(page.url.clone()).or_default() += 1);
@@ -105,7 +105,7 @@ impl Site {
         reported.collect()
     }
 
-    /// Drops aliases whose file would also have to be a folder, or would be inside another file.
+    /// Drops aliases whose redirect file has the same path as a folder, or has another file's path as a parent folder.
     fn drop_blocked_aliases(&mut self) {
         let urls =
             self.pages.iter().map(|page| &page.url).chain(self.files.keys()).chain(self.redirects.keys());
@@ -117,7 +117,7 @@ impl Site {
         self.redirects = free.map(|(url, page)| (url.clone(), *page)).collect();
     }
 
-    /// Reports files that would also have to be folders, such as `LICENSE` beside `LICENSE.md`.
+    /// Reports files whose path is also needed as a folder, such as `LICENSE` beside `LICENSE.md`.
     fn files_as_folders(&self) -> Vec<Diagnostic> {
         let ours = RESERVED_FOLDERS.map(|folder| (folder, "", "the site's generated files".to_owned()));
         let pages =

@@ -1,4 +1,4 @@
-//! `site-gen check` reports what a pack finds in the runs that pages show.
+//! Tests that `site-gen check` reports a pack's findings for the runs that pages show.
 
 use crate::module::{Behavior, Module, ok};
 use crate::site::Site;

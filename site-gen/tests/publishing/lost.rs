@@ -1,4 +1,4 @@
-//! Whatever the original generator publishes and we do not is reported.
+//! Tests that content is reported if the original generator publishes it and `site-gen` does not.
 
 use super::*;
 
@@ -6,7 +6,7 @@ fn lines_with(files: &[(&str, &str)], arguments: &[&str], text: &str) -> Vec<Str
     Project::new(files).build(arguments).into_iter().filter(|line| line.contains(text)).collect()
 }
 
-/// Asserts that a project gets a note with `text`, and that its variant gets none.
+/// Asserts that a project gets exactly one note containing `text`, and gets none once the file `variant` is added.
 #[track_caller]
 fn assert_only_first(files: &[(&str, &str)], variant: (&str, &str), text: &str) {
     let found = lines_with(files, &[], text);

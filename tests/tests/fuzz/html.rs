@@ -11,26 +11,26 @@ use html5ever::tokenizer::TokenizerOpts;
 use html5ever::{Attribute, ExpandedName, ParseOpts, QualName, parse_document, parse_fragment};
 use url::Url;
 
-/// The value that test authors put in attributes that they must not control. It is allowed in `name` where that doesn't
-/// define a property of `document`.
+/// A marker value that fuzzed input puts in attributes that authors must not control. It is allowed in a `name`
+/// attribute that doesn't define a property of `document`.
 pub(crate) const THEIRS: &str = "theirs";
 
 /// Elements that run scripts, embed content that can, or change the meaning of the surrounding page.
 const REFUSED: [&str; 9] =
     ["applet", "base", "embed", "frame", "frameset", "iframe", "object", "style", "template"];
 
-/// Attributes that contain URLs. Those that load without a click come first.
+/// Attributes that contain URLs. The first `LOADED` attributes load their URL without a click.
 const URL_ATTRIBUTES: [&str; 9] =
     ["src", "srcset", "poster", "background", "data", "href", "action", "formaction", "cite"];
 const LOADED: usize = 5;
 
-/// Parse errors that our own serialization of tags and characters could cause. Browsers recover from all others.
+/// Parse errors that the generator's serialization of tags and characters could cause. Browsers recover from all
+/// others.
 const SERIALIZATION_ERRORS: [&str; 6] =
     ["Bad character", "Saw", "Duplicate attribute", "Attributes on", "Self-closing end", "Unexpected EOF"];
 
-/// Returns the faults in a page. `has_tags` means that the author may have written raw HTML. Its nesting, character
-/// references and duplicate ids are then the author's responsibility, as long as the page around the text is
-/// unaffected.
+/// Returns the faults in a page. `has_tags` means that the author may have written raw HTML. Bad nesting, bad character
+/// references and duplicate ids are then ignored, as long as the page around the author's text is unaffected.
 pub(crate) fn faults_of_page(html: &str, has_tags: bool) -> Vec<String> {
     let met = |html: &str| parse_document(FaultSink::default(), options()).one(html);
     let (mut faults, places) = met(html);

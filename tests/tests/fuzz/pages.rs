@@ -75,11 +75,11 @@ impl Site {
                 let page = file.strip_prefix("content/").and_then(|file| file.split_once('.'));
                 page.is_some_and(|(page, _)| name.strip_suffix("/index.html") == Some(page))
             };
-            // A page that its author has moved may contain anything.
+            // If the author changed a page's URL, its source can't be identified, so assume that it contains raw HTML.
             let text = files.iter().find(|(file, _)| is_source(file)).map_or("<!--", |(_, text)| text);
             let found = faults_of_page(&html, text.contains('<'));
             faults.extend(found.into_iter().map(|fault| format!("`{name}` {fault}")));
-            // The generator's internal container marker, which uses a character that HTML forbids.
+            // Detect a leak of the generator's internal container marker, which uses a character that HTML forbids.
             if html.contains("&lt;!--\u{fffd}") && !text.contains("<!--") {
                 faults.push(format!("`{name}` shows a mark that is no text"));
             }

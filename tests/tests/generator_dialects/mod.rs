@@ -59,7 +59,8 @@ fn rules(site: &Generated) -> Vec<&str> {
     told(site).iter().map(|diagnostic| diagnostic.rule).collect()
 }
 
-/// Builds one page and checks the text that its HTML has and lacks, and the rules of its diagnostics.
+/// Builds one page, and checks that its HTML contains each of `has` and none of `lacks`, and that the rules of its
+/// diagnostics equal `told`.
 #[track_caller]
 fn check(markdown: &str, has: &[&str], lacks: &[&str], told: &[&str]) {
     let site = project(&[("index.md", markdown), ("a.png", "")]);
@@ -81,7 +82,8 @@ fn navigation(files: &[(&str, &str)]) -> (String, Generated) {
     (html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect(), site)
 }
 
-/// Builds a page in a generator's project and checks the text that its HTML has and lacks, and part of each message.
+/// Builds a page in a generator's project. Checks that its HTML contains each of `has` and none of `lacks`, and that
+/// its diagnostic messages contain the parts in `told`.
 #[track_caller]
 fn check_in(tool: (&str, &str, &str), markdown: &str, has: &[&str], lacks: &[&str], told: &[&str]) {
     let site = project(&[(tool.0, tool.1), (tool.2, markdown)]);

@@ -1,4 +1,4 @@
-//! Mermaid diagrams: what is drawn, how it is described, and what is reported instead.
+//! Tests of Mermaid diagrams: drawings, text alternatives, and diagnostics for diagrams that can't be drawn.
 
 use super::{PLAIN, Page};
 

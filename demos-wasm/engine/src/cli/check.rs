@@ -51,7 +51,7 @@ pub fn check(figure: &'static dyn Figure, settings: &Settings, states_max: usize
     Ok(Answer { remark: Some(remark), ..Answer::new(text) })
 }
 
-/// The birthday bound for 64-bit hashes.
+/// The probability that two of the states have the same 64-bit hash, by the birthday bound.
 fn collision_probability(states: u64) -> f64 {
     f64::from(u32::try_from(states).unwrap_or(u32::MAX)).powi(2) / 2_f64.powi(65)
 }

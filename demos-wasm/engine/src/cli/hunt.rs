@@ -27,7 +27,7 @@ pub fn hunt(
     rule: &str,
     seeds: u64,
 ) -> Result<Answer, String> {
-    // Without a rule that progress depends on, a stall is the likely result, so look for it first.
+    // If a rule that liveness depends on is disabled, a stall is the likely result, so search for a stall first.
     let early = lacks_liveness_rule(figure, settings).then(|| check_liveness(figure, settings, seeds));
     let early = match early.transpose()? {
         Some(stall) if stall.code != 0 => return Ok(stall),

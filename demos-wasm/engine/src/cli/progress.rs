@@ -7,11 +7,11 @@ use std::time::{Duration, Instant};
 
 use crate::explore::{CounterexampleSearch, Phase};
 
-/// The number of events between two looks at the time.
+/// The number of events played between checks of the elapsed time.
 const SLICE: usize = 2_000;
 /// The time between updates of the status line on a terminal.
 const TERMINAL_INTERVAL: Duration = Duration::from_millis(200);
-/// The time between status lines in a log.
+/// The time between status lines when standard error is not a terminal.
 const LOG_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Shows status lines. On a terminal, each replaces the previous one, and the last is erased when the meter is dropped.
@@ -26,7 +26,8 @@ impl Meter {
         Self { is_terminal: stderr().is_terminal(), last_update: Instant::now(), has_line: false }
     }
 
-    /// Runs a search to its end. `schedules` is the number that a random search will play; `None` for an exhaustive search.
+    /// Runs a search to its end. `schedules` is the number of schedules that a random search will play, or `None` for
+    /// an exhaustive search.
     pub(super) fn finish(&mut self, search: &mut CounterexampleSearch, label: &str, schedules: Option<u64>) {
         while !search.is_over() {
             search.advance(SLICE);

@@ -62,7 +62,8 @@ fn option(set: &str) -> Result<(String, Value), String> {
     parse_settings(set).options.pop().ok_or_else(problem)
 }
 
-/// A note on a line of its own that lists the options that a search added to the user's; empty if it added none.
+/// A note that lists the options that a search added to the user's settings. It starts with a line break, or is empty
+/// if no options were added.
 pub(super) fn added_options(given: &Settings, searched: &Settings) -> String {
     let added = searched.options.iter().skip(given.options.len());
     let added: Vec<String> = added.map(|(name, value)| format!("{name}={value}")).collect();

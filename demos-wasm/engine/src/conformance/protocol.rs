@@ -73,7 +73,7 @@ pub fn invariants_hold_when_old_messages_arrive_again(demos: &[DemoEntry]) -> Ou
     })
 }
 
-/// For each rule, the search that readers start in the Lab finds a run that violates an invariant, or stalls, without it.
+/// Checks that, with each rule disabled in turn, the Lab's search finds a run that violates an invariant or stalls.
 pub fn disabling_a_rule_breaks_an_invariant(demos: &[DemoEntry]) -> Outcome {
     each_simulation(demos, |figure| {
         let mut rules = figure.options().iter().filter(|option| option.is_rule()).map(|option| option.name);

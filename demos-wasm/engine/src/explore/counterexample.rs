@@ -24,7 +24,7 @@ pub struct Counterexample {
     pub deeds: Vec<TimedIntervention>,
     /// The number of events up to and including the violation.
     pub events: usize,
-    /// The index in the list of invariants. The liveness property is numbered after them.
+    /// The index of the violated invariant. The liveness property is numbered after the invariants.
     pub invariant: usize,
     /// A description of the violation.
     pub evidence: String,
@@ -65,7 +65,7 @@ enum Search {
     #[cfg(feature = "exhaustive")]
     Everything(Box<Exhaustive>, usize),
     Stalls(Box<StallSearch>),
-    /// A shrinker, and the number of actions that it had left when its result was last recorded.
+    /// The shrinker, and the number of actions that remained when its result was last recorded.
     Shrinking(Shrinker, usize),
     Trimming(Trimmer),
     Minimizing(Box<Minimizer>),
@@ -102,7 +102,7 @@ impl CounterexampleSearch {
         Self::random(figure, settings, hint, schedules)
     }
 
-    /// Like [`CounterexampleSearch::hunt`], with exactly these settings and the faults of this hint.
+    /// Like [`CounterexampleSearch::hunt`], but uses exactly these settings and injects the faults of `hint`.
     ///
     /// # Errors
     /// The same as [`Figure::validate`].

@@ -32,7 +32,8 @@ pub struct Exhaustive {
     /// Each state's parent and the action that leads from it, indexed by state number. The root, state 0, is its own parent and has a
     /// placeholder action.
     ways: Vec<(u32, Action)>,
-    /// The seed of the action that leads to a state, for the states where it isn't 0. Sorted by state number.
+    /// Pairs of a state number and the seed of the action that leads to that state, sorted by state number. Seeds of 0
+    /// are omitted.
     seeds: Vec<(u32, u64)>,
     /// The number of nodes that start during the search. The first actions of every path start them, in order.
     starts: usize,
@@ -53,8 +54,8 @@ impl Exhaustive {
         Self::with_starts(root, bounds, 0)
     }
 
-    /// Creates a search from the state in which all nodes of a run have started. If they make choices as they start, the search
-    /// begins before that instead.
+    /// Creates a search from the state in which all nodes of a run have started. If any node makes a choice as it
+    /// starts, the search begins before the nodes start instead.
     pub(super) fn of_run(mut run: DemoRun, bounds: Bounds) -> Self {
         let roster = run.roster();
         run.seek(0);
@@ -171,7 +172,8 @@ impl Exhaustive {
         }
     }
 
-    /// The reasons why the search has so far missed runs that the limits on requests, timeouts, and faults allow.
+    /// The reasons found so far why the search misses runs that are within its limits on requests, timeouts, and
+    /// faults.
     pub fn limitations(&self) -> &[Limitation] {
         &self.limitations
     }

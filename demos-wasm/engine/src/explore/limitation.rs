@@ -4,9 +4,10 @@ use std::fmt;
 
 use super::exhaustive::OUTCOMES_MAX;
 
-/// A reason why an exhaustive search missed runs that its limits on requests, timeouts, and faults allow.
+/// A reason why an exhaustive search missed runs that are within its limits on requests, timeouts, and faults.
 ///
-/// Those limits always apply, as does the small chance that two states have the same fingerprint, so neither is listed here.
+/// The limits themselves and the small chance of a fingerprint collision apply to every search, so they have no
+/// variant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Limitation {
@@ -26,7 +27,7 @@ pub enum Limitation {
     Stopped,
 }
 
-/// The reason, and what to do about it.
+/// Formats the limitation and its remedy.
 impl fmt::Display for Limitation {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -13,14 +13,14 @@ use crate::sim::{Intervention, Tick, TimedIntervention};
 /// A schedule that stalls.
 pub(super) struct Failure {
     found: Counterexample,
-    /// The faults. The cuts that make up a partition form one entry.
+    /// The faults, one per entry. The cuts that make up a partition share one entry.
     faults: Vec<Vec<TimedIntervention>>,
     recovered_at: Tick,
     messages: MessageMatcher,
 }
 
 impl Failure {
-    /// The failure of a schedule whose last step violated the liveness property.
+    /// Creates a failure from a schedule whose last step violated the liveness property.
     pub(super) fn of(schedule: &Schedule, settings: &Settings) -> Option<Self> {
         let (run, recovery) = (&schedule.run, schedule.recovery());
         let violation = run.records()[..run.position()].last()?.violation.clone()?;
@@ -49,7 +49,8 @@ enum Candidate {
     Without { length: usize, end: usize },
 }
 
-/// Incrementally simplifies a [`Failure`] until a whole round of candidates passes, or the budget is spent.
+/// Incrementally simplifies a [`Failure`] until no candidate in a whole round still stalls, or the event budget is
+/// spent.
 pub(super) struct Minimizer {
     figure: &'static dyn Figure,
     event_limit: usize,
@@ -122,7 +123,7 @@ impl Minimizer {
         Some(Schedule::new(run, source, self.event_limit))
     }
 
-    /// Keeps the candidate if it still fails, and moves on to the next one.
+    /// Keeps the candidate's schedule if it still stalls, and selects the next candidate.
     fn conclude(&mut self, candidate: Candidate, failure: Option<Failure>) {
         let next = match candidate {
             Candidate::Earlier(milliseconds) if failure.is_some() => Candidate::Earlier(milliseconds),
@@ -137,7 +138,8 @@ impl Minimizer {
         self.candidate = self.normalize(next);
     }
 
-    /// The first candidate from this one on that differs from the best schedule.
+    /// Returns the first candidate, starting with `candidate`, that would change the best schedule, or `None` if no
+    /// candidate remains.
     fn normalize(&mut self, mut candidate: Candidate) -> Option<Candidate> {
         let (count, span) = (self.best.faults.len(), self.best.recovered_at.0.saturating_sub(self.start.0));
         loop {

@@ -184,7 +184,8 @@ impl RandomSchedule {
             self.stretch = self.fate.stretch();
             if run.intervene(run.now(), what) {
                 self.wait = 0;
-                // The cuts of one large partition would otherwise use up the whole schedule.
+                // Extend the schedule for each cut, because the cuts of one large partition would otherwise use up all
+                // of its events.
                 self.end += usize::from(uses_cuts(run.roster()) && matches!(what, Intervention::Cut(..)));
                 return true;
             }
@@ -228,7 +229,8 @@ enum Until {
 
 /// Holds and releases messages. A time-limited guarantee is often violated by a message that outlives it.
 struct Delays {
-    /// Separate from the generator of [`FaultInjector`], so that a schedule without delays is the same whether or not other schedules have them.
+    /// The generator for delays. It is separate from that of [`FaultInjector`], so that a schedule without delays is
+    /// the same whether or not other schedules have delays.
     generator: Rng,
     /// The percentage of messages to hold.
     late: u8,

@@ -10,15 +10,16 @@ use crate::sim::{Action, Directive, Intervention, Tick};
 /// The time between two interventions, in milliseconds. It is long enough to distinguish them in a picture.
 const SOON: u64 = 5;
 
-/// Builds the run that performs exactly these actions, each with the choices of its seed. The nodes start first, whether or not the
-/// steps include that. Returns `None` if the configured network interferes by dropping or duplicating other messages.
+/// Builds the run that performs exactly these actions. Each action's seed determines its choices. The nodes start
+/// first, even if `steps` omits their start actions. Returns `None` if the configured network interferes by dropping or
+/// duplicating other messages.
 pub(super) fn reenact(
     figure: &dyn Figure,
     settings: &Settings,
     steps: &[(Action, u64)],
     invariant: usize,
 ) -> Option<Counterexample> {
-    // The run is shorter if the violation doesn't depend on the choices.
+    // Try without seeds first, which gives a shorter run if the violation doesn't depend on the choices.
     let unseeded = play(figure, settings, steps, false).filter(|found| found.invariant == invariant);
     unseeded.or_else(|| play(figure, settings, steps, true))
 }
@@ -71,7 +72,7 @@ fn play(
     })
 }
 
-/// Fixes the seed of an action that is about to be applied, unless its result is the same for every seed.
+/// Pins the seed of an action that is about to be applied, unless the action's result is the same for every seed.
 fn fix_seed(run: &mut DemoRun, action: Action, seed: u64) {
     let mut probe = run.cluster().box_clone();
     let node = probe.apply(action, seeded(seed)).and_then(|report| report.node);

@@ -8,11 +8,11 @@ use crate::run::DemoRun;
 use crate::sim::history::STEPS_MAX;
 use crate::sim::{Directive, Intervention, Tick, TimedIntervention};
 
-/// Where the faults of a schedule come from.
+/// The source of a schedule's faults.
 pub(super) enum FaultSource {
-    /// They are drawn at random.
+    /// Faults are drawn at random.
     Random(Box<RandomSchedule>),
-    /// They are applied at their recorded times, unless they have become impossible. The repairs begin at `until`.
+    /// Faults are applied at their recorded times, unless they have become impossible. The repairs begin at `until`.
     Times { faults: VecDeque<TimedIntervention>, until: Tick, messages: MessageMatcher },
 }
 
@@ -39,14 +39,15 @@ enum Stage {
     Faults(FaultSource),
     /// The remaining repairs, and their time.
     Repairs(VecDeque<Intervention>, Tick),
-    /// `requests_at` is `None` once the property's requests have been sent.
+    /// The schedule is waiting for the deadline. `requests_at` is the time at which to send the liveness property's
+    /// requests, or `None` once they have been sent.
     Waiting {
         requests_at: Option<Tick>,
         deadline: Tick,
     },
 }
 
-/// How a schedule ended.
+/// The outcome of a schedule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Outcome {
     Passed,
@@ -81,7 +82,7 @@ impl Schedule {
         Self { run, stage: Stage::Faults(source), event_limit, recovery: None, baseline: 0 }
     }
 
-    /// The end of the faults, or the present if they haven't ended.
+    /// The point at which the faults ended, or the current point if they haven't ended.
     pub(super) fn recovery(&self) -> Recovery {
         self.recovery.unwrap_or(Recovery { at: self.run.now(), faults: self.run.interventions().len() })
     }
@@ -133,7 +134,7 @@ impl Schedule {
     }
 }
 
-/// Cancels the scenario's remaining cues, so that a search alone decides what happens.
+/// Cancels the scenario's remaining cues, so that only the search intervenes in the run.
 pub(super) fn take_over(run: &mut DemoRun) {
     if run.cluster().cues() > 0 {
         run.intervene(run.now(), Intervention::TakeOver);

@@ -239,7 +239,7 @@ fn with_message(action: Action, message: MessageId) -> Action {
 pub struct Trimmer {
     figure: &'static dyn Figure,
     found: Counterexample,
-    /// The messages of that run.
+    /// Matches the messages of the counterexample's run to those of a trimmed run.
     messages: MessageMatcher,
     /// The number of interventions, counted from the end, whose removal has been tried and has failed since the last
     /// successful removal.
@@ -324,7 +324,7 @@ impl Trimmer {
     }
 }
 
-/// Finds the messages of one run in a similar run, where they have other IDs.
+/// Finds the messages of one run in a similar run, where their IDs may differ.
 #[derive(Clone, Default)]
 pub(super) struct MessageMatcher {
     /// The sender, recipient, and send time of each message of the original run, indexed by ID.

@@ -36,7 +36,8 @@ pub struct Stall {
     pub events: usize,
 }
 
-/// The effort and the fault model of a [liveness search](super::CounterexampleSearch::liveness).
+/// The number and length of schedules, and the fault model, for a [liveness
+/// search](super::CounterexampleSearch::liveness).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct StallConfig {
     short_schedules: u64,
@@ -49,7 +50,8 @@ pub struct StallConfig {
 }
 
 impl StallConfig {
-    /// A search of this many [short](RunLength::Short) schedules. They use consecutive seeds, starting with the one in the settings.
+    /// Configures a search of this many [short](RunLength::Short) schedules. The schedules use consecutive seeds,
+    /// starting with the seed in the settings.
     pub const fn new(schedules: u64) -> Self {
         Self {
             short_schedules: schedules,
@@ -122,7 +124,7 @@ pub(super) struct StallSearch {
     pub(super) config: StallConfig,
     /// The schedule in progress, and its settings.
     current: Option<(Schedule, Settings)>,
-    /// The number of schedules in all, and the number completed.
+    /// The total number of schedules, and the number completed.
     total: u64,
     pub(super) completed: u64,
     pub(super) inconclusive: u64,
@@ -139,7 +141,7 @@ impl StallSearch {
         self.completed >= self.total
     }
 
-    /// Plays about `events` events, and returns early with the first failure.
+    /// Plays about `events` events, or returns as soon as a schedule stalls.
     pub(super) fn advance(&mut self, events: usize) -> Option<Failure> {
         for _ in 0..events {
             if self.is_over() {
@@ -175,10 +177,12 @@ impl StallSearch {
     }
 }
 
-/// Plays one random schedule, chosen by `settings.seed`, and checks the demo's liveness property after the faults stop. For a search
-/// that runs in increments and shrinks its result, use [`CounterexampleSearch::liveness`](super::CounterexampleSearch::liveness).
+/// Plays one random schedule, chosen by `settings.seed`, and checks the demo's liveness property after the faults stop.
+/// For a search that runs in increments and shrinks its result, use
+/// [`CounterexampleSearch::liveness`](super::CounterexampleSearch::liveness).
 ///
-/// Returns `None` if the property holds, if the demo claims none for these settings, or if they don't meet its assumptions.
+/// Returns `None` if the property holds, if the demo has no liveness property for these settings, or if the settings
+/// don't meet the property's assumptions.
 pub fn find_stall(figure: &'static dyn Figure, settings: &Settings, length: RunLength) -> Option<Stall> {
     let mut schedule = StallConfig::new(1).open(figure, settings, length)?;
     if schedule.run.cluster().liveness(0)?.assumptions.unmet().is_some() {

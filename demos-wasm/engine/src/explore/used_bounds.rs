@@ -6,7 +6,7 @@ use crate::sim::{Action, Cluster, Fingerprint, NodeId};
 /// The number of event kinds that are counted.
 const COUNTERS: usize = 9;
 
-/// The amount used of each of the [`Bounds`]. Unlimited events aren't counted.
+/// The amount used of each of the [`Bounds`]. Kinds of event that have no limit aren't counted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct UsedBounds([u8; COUNTERS]);
 

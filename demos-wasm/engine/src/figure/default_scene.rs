@@ -1,4 +1,4 @@
-//! The scene of a demo that draws none of its own.
+//! The default scene, for a demo that doesn't define its own.
 
 use super::{Demo, Frame, Moment};
 use crate::names::Names;
@@ -9,12 +9,14 @@ use crate::view::node_view::{Block, BlockState, NodeStyle};
 use crate::view::ring::Overlay;
 use crate::view::{Html, RenderContext};
 
-/// The maximum length of a caption, in characters, if the node offers a shorter one.
+/// The maximum length of a caption, in characters. A longer caption is used only if the node has no shorter
+/// alternative.
 const CAPTION_MAX: i64 = 18;
-/// How many of the latest log entries a node shows.
+/// The maximum number of recent log entries that a node shows.
 const ENTRIES_MAX: usize = 6;
 
-/// Marks the frame with which [`has_picture`] calls [`Demo::picture`]. It is recognized by its address.
+/// A sentinel overlay that marks the frame that [`has_picture`] passes to [`Demo::picture`]. It is recognized by
+/// pointer equality.
 static PROBE: Overlay = Overlay::NONE;
 
 impl<D: Demo> Frame<'_, D> {
@@ -23,7 +25,8 @@ impl<D: Demo> Frame<'_, D> {
     }
 }
 
-/// Whether the demo overrides [`Demo::picture`]. Rust can't tell, so the provided method draws nothing for a probe.
+/// Whether the demo overrides [`Demo::picture`]. Rust can't detect an override, so this passes a probe frame, for which
+/// the default implementation draws nothing.
 fn has_picture<D: Demo>(demo: &D, moment: &Moment<'_, D>) -> bool {
     let looking = RenderContext {
         scheduler: moment.log.scheduler,
@@ -83,7 +86,7 @@ fn peer<D: Demo>(moment: &Moment<'_, D>, id: NodeId) -> Actor {
         .dashed(view.look == NodeStyle::Outside)
         .timer(timer.and_then(|timer| moment.log.countdown(id, timer)));
     if let Some((_, name)) = D::NAMES.iter().find(|(other, _)| *other == id) {
-        // Like the ring of released demos, show the name as it was declared, without capitalizing it.
+        // Show the name as it was declared, without capitalizing it, to match the ring picture.
         actor = actor.short_name(*name);
     }
     for line in [view.caption(CAPTION_MAX), &view.inside].into_iter().filter(|line| !line.is_empty()) {

@@ -12,14 +12,15 @@
 pub struct Pace {
     /// The playback speed, as a percentage of the normal speed.
     pub(crate) speed: u64,
-    /// In real microseconds.
+    /// The time for which an important step is held, in real microseconds.
     pub(crate) hold: u64,
     /// The longest stretch of routine steps that is played in full, in real microseconds.
     pub(crate) routine_max: u64,
 }
 
 impl Pace {
-    /// A message takes at least 1.2 s, an important step is held for 2 s, and more than 2.4 s of routine steps are fast-forwarded.
+    /// The default pace. A message is in flight for at least 1.2 s, an important step is held for 2 s, and routine
+    /// periods longer than 2.4 s are fast-forwarded.
     pub const NORMAL: Self = Self { speed: 100, hold: 2_000_000, routine_max: 2_400_000 };
 
     /// Sets the speed of messages and routine steps, as a percentage of the normal speed.

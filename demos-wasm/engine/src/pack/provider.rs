@@ -25,7 +25,8 @@ pub struct Manifest {
     pub is_editor: bool,
     /// Whether the demo's player has free play. This is false for editors and for packs built with an earlier engine.
     pub has_free_play: bool,
-    /// Whether its pack has the operation [`inspect`]. Editors and packs built with an earlier engine don't.
+    /// Whether the demo's pack supports the [`inspect`] operation. False for editors and for packs built with an
+    /// earlier engine.
     pub has_inspection: bool,
     /// The demo's options.
     pub options: Vec<OptionManifest>,

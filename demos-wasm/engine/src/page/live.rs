@@ -97,7 +97,7 @@ impl<H: Host> LiveDemo<H> {
             self.widget.advance(elapsed);
         }
         let is_busy = self.widget.is_busy();
-        // A search takes no steps, so its progress is redrawn a few times per second.
+        // Playback doesn't advance during a search, so redraw a few times per second to show the search's progress.
         let shows_search = !self.widget.is_playing() && self.frames.is_multiple_of(15);
         self.show(self.widget.position() != before || !is_busy || shows_search);
         if is_busy {

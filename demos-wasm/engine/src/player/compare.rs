@@ -11,8 +11,8 @@ use crate::sim::{Intervention, Record, Tick, TimedIntervention, Weight};
 const AHEAD: usize = 2_000;
 /// The number of steps played between checks for a difference.
 const STEPS_PER_CHECK: usize = 200;
-/// The maximum time between two events that still count as the same, in milliseconds. Once two runs differ at all,
-/// their delays differ too.
+/// The maximum time between matching events in the two runs, in milliseconds. A tolerance is needed because once two
+/// runs differ at all, their message delays differ too.
 const TIME_TOLERANCE: u64 = 100;
 /// The number of steps compared to decide whether the two pictures are identical.
 const RECENT_STEPS: usize = 64;
@@ -25,7 +25,7 @@ pub(super) struct Comparison {
     other: Follower,
     /// A copy of the reader's run, played ahead to find a difference.
     ahead: DemoRun,
-    /// The number of steps of that copy that have been examined.
+    /// The number of steps of `ahead` that have been examined.
     looked_at: usize,
     /// The time up to which the runs have no significant difference.
     agreed: Tick,
@@ -269,7 +269,7 @@ fn describe(run: &DemoRun, event: Option<&Record>, other: Option<&Record>, at: T
     let Some(event) = event.filter(is_near) else { return "Nothing comparable happens.".to_owned() };
     let is_shared = other.filter(is_near).is_some_and(|other| other.sentence == event.sentence);
     match &event.violation {
-        // The event is the same in both runs, so only its consequence distinguishes them.
+        // The event is the same in both runs, and the only difference is whether it violates an invariant.
         None if is_shared => "No invariant is violated.".to_owned(),
         None => event.sentence.clone(),
         Some(violation) if is_shared => run.describe_violation(violation, true),

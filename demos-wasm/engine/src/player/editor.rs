@@ -251,7 +251,7 @@ impl EditorPlayer {
 
     fn load_state(&mut self, state: &str) -> bool {
         let mut settings = parse_settings(state);
-        // Single-letter names belong to the drawing. A link without any opens the unedited drawing.
+        // Fields with single-letter names encode the drawing. A link without such fields opens the unedited drawing.
         let written = settings.options.len();
         settings.options.retain(|(name, _)| name.len() > 1);
         let has_drawing = settings.options.len() < written;

@@ -1,4 +1,4 @@
-//! Plays a demo with a page's settings, and looks for the mistakes that readers would see.
+//! Plays a demo with a page's settings, and checks for nondeterminism and layout problems.
 
 use super::outline::{pauses, play_to_end};
 use super::{COMPARISON_KEY, Player};
@@ -8,18 +8,18 @@ use crate::scene::Arrangement;
 use crate::sim::{TimedIntervention, Weight};
 use crate::view::Html;
 
-/// A run without cues is played at least this far past its opening.
+/// The minimum number of steps to play after the opening of a run without cues.
 const STEPS_MIN: usize = 100;
-/// How many important steps are laid out, in addition to the opening, the pauses and the end.
+/// The number of important steps whose layout is checked, in addition to the opening, the pauses and the end.
 const SAMPLES: usize = 6;
 
-/// The mistakes that were found in a demo's run.
+/// The problems found in a demo's run.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Inspection {
-    /// How two runs with the same settings differ, if they do.
+    /// A description of the first difference between two runs with the same settings, if any.
     pub nondeterminism: Option<String>,
-    /// What is clipped or overlaps, at the first step where anything does.
+    /// A description of the clipped or overlapping elements, at the first step that has any.
     pub layout: Option<String>,
 }
 
@@ -71,7 +71,7 @@ fn inspect_run(
     })
 }
 
-/// The first difference between two runs that were played equally far.
+/// Describes the first difference between two runs that were played to the same position.
 fn difference(one: &DemoRun, other: &DemoRun) -> Option<String> {
     let step = |run: &'_ DemoRun, index: usize| {
         let record = run.records().get(index)?;

@@ -1,4 +1,4 @@
-//! Advance information about a run, obtained by playing a copy of it.
+//! Information about a run's future, obtained by playing a copy of the run.
 
 use std::cmp::Reverse;
 

@@ -65,13 +65,14 @@ pub fn is_stop(record: &Record, is_told: bool) -> bool {
 /// Plays a guided run to its conclusion. Returns `None` if it has no conclusion, as with a mission.
 pub fn guided(figure: &dyn Figure, settings: &Settings) -> Option<DemoRun> {
     let mut run = figure.open(settings).ok().filter(DemoRun::is_guided)?;
-    // A cue's interventions follow the cue, and its note follows them, so play on until the last note.
+    // A cue's note appears only after the cue's interventions, so keep playing until the last note.
     let is_told = |run: &DemoRun| run.records().last().is_some_and(|record| record.note.is_some());
     while (run.is_guided() || !is_told(&run)) && run.position() < GUIDED_STEPS_MAX && run.forward() {}
     (!run.is_guided()).then_some(run)
 }
 
-/// Plans the playback of a complete run, with one list of beats from the opening or a stop to the next stop.
+/// Plans the playback of a complete run. Returns one list of beats for each stretch, which runs from the opening or a
+/// stop to the next stop.
 pub fn stretches(run: &DemoRun) -> Vec<Vec<Beat>> {
     stretches_at(Pace::NORMAL, run)
 }
@@ -112,8 +113,8 @@ impl Score<'_> {
 
     /// Like [`Score::plan`], at a demo's own pace.
     pub(crate) fn plan_at(&self, pace: Pace, position: usize, cursor: u64) -> Vec<Beat> {
-        // A reader who has made a prediction is waiting for its outcome, so treat everything before that as normal
-        // operation.
+        // A reader who has made a prediction is waiting for its outcome, so treat all steps before the outcome as
+        // normal operation.
         let is_prologue = self.is_opening
             && self.is_told
             && self.records.iter().skip(position).any(|record| record.note.is_some());
@@ -163,8 +164,8 @@ impl Score<'_> {
         is_important(flight.sent_by) || flight.ended_by.is_some_and(is_important)
     }
 
-    /// Whether playback pauses after a step. Only the first reaction to a broadcast is held, because the others are
-    /// similar.
+    /// Whether playback pauses after a step. Only the first reaction to a broadcast is held, because the other
+    /// reactions are similar.
     fn is_held(&self, step: usize) -> bool {
         let record = &self.records[step];
         if record.weight == Weight::Routine || record.sentence.is_empty() {

@@ -7,9 +7,9 @@ use crate::figure::{OptionKind, Settings, Value};
 
 /// The maximum number of schedules that the search tries.
 const SCHEDULES_MAX: u64 = 100_000;
-/// The effort of a search for a stall, which is the same as the default of `hunt`.
+/// The number of schedules in a search for a stall. It matches the default of `hunt`.
 const STALL_SEARCH: StallConfig = StallConfig::new(200).with_long_schedules(10);
-/// The number of events searched per frame, which takes a few milliseconds.
+/// The number of events searched per frame. One batch takes a few milliseconds.
 const EVENTS_PER_FRAME: usize = 1_500;
 
 impl Player {
@@ -44,7 +44,7 @@ impl Player {
 
     /// Starts a search for a stall with the reader's settings, and with `rule` disabled unless it is empty.
     pub(super) fn find_stall(&mut self, rule: &'static str) {
-        // A mission would replace the verdict with its own.
+        // Don't search within a mission, because the mission's status would replace the liveness verdict.
         let mut settings =
             if self.run.mission().is_some() { Settings::default() } else { self.settings.clone() };
         if !rule.is_empty() {

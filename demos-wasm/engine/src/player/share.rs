@@ -24,8 +24,8 @@ use replay::{Refusal, Replayed};
 
 /// The maximum number of steps in a linked run. The page replays the whole run before it does anything else.
 const LINKED_MAX: usize = 20_000;
-/// An action counts as this many steps, because a pending request slows down every later step. Cuts are exempt: they are cheap,
-/// and one partition of 64 nodes can consist of thousands.
+/// The number of steps that an action counts as toward the limit for links, because a pending request slows down every
+/// later step. Cuts are exempt: they are cheap, and one partition of 64 nodes can consist of thousands of cuts.
 const STEPS_PER_ACTION: usize = 20;
 
 /// The field of a link that opens free play. It has no value, so it can't be mistaken for an option.
@@ -85,7 +85,8 @@ pub(super) fn actions_in(state: &str) -> Vec<TimedIntervention> {
     field(state, "do").map(parse_actions).unwrap_or_default()
 }
 
-/// Parses interventions. One without a step and time takes the step after the previous intervention, at the same time.
+/// Parses interventions. An intervention that omits its step and time is placed one step after the previous
+/// intervention, at the same time.
 pub(super) fn parse_actions(text: &str) -> Vec<TimedIntervention> {
     let mut deeds: Vec<TimedIntervention> = Vec::new();
     for text in text.split(',') {
@@ -259,8 +260,8 @@ pub(super) fn settings_text(settings: &Settings) -> String {
     text
 }
 
-/// Calls `take` with the state after `#demo:…:` in each word of the text, until it accepts one. Returns false if it
-/// accepts none.
+/// Calls `take` with the state after `#demo:…:` in each word of the text, until `take` returns true. Returns false if
+/// no state is accepted.
 pub(super) fn linked_states(text: &str, take: &mut dyn FnMut(&str) -> bool) -> bool {
     // Split only on whitespace and single characters, because substring search adds 5 KB to the WASM module.
     text.split_ascii_whitespace().any(|word| {

@@ -50,7 +50,7 @@ impl Stage<'_> {
         }
     }
 
-    /// Writes the attribute by which the page matches an element between frames. A static picture has none.
+    /// Writes the attribute that the page uses to match an element between frames. Writes nothing for a static preview.
     pub(super) fn key(&self, html: &mut Html, key: &dyn std::fmt::Display) {
         if self.view.live {
             put!(html, " data-key=\"{}\"", key);

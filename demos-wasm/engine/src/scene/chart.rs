@@ -4,13 +4,14 @@ use super::text::text_width;
 use super::{Align, Color, Diagram, Rect, Text, Tone, duration, join};
 use crate::view::geometry::Point;
 
-/// The height of a chart that is a panel.
+/// The height of a chart that is shown as a panel.
 const PANEL_HEIGHT: i64 = 140;
 
-/// Values over simulated time, such as the number of nodes that have heard a rumor.
+/// A chart of values over simulated time, such as the number of nodes that have heard a rumor.
 ///
 /// Add it to a stack of panels with [`Scene::with`](super::Scene::with), or to a drawing with
-/// [`Drawing::chart`](super::drawing::Drawing::chart). Both axes start at 0, and grow in round steps.
+/// [`Drawing::chart`](super::drawing::Drawing::chart). Both axes start at 0 and extend to round numbers as the data
+/// grows.
 #[derive(Debug, Clone)]
 pub struct Chart {
     title: String,
@@ -24,7 +25,7 @@ pub struct Chart {
 struct Series {
     label: String,
     color: Color,
-    /// Times in milliseconds, and values.
+    /// Pairs of a time in milliseconds and a value.
     samples: Vec<(u64, u64)>,
 }
 
@@ -38,7 +39,7 @@ pub(super) struct Plot {
 
 pub(super) struct Curve {
     pub(super) color: Color,
-    /// There are at least two, from left to right.
+    /// The points of the curve, from left to right. There are at least two.
     pub(super) points: Vec<Point>,
     /// The vertical position of the value 0.
     pub(super) baseline: i64,
@@ -48,7 +49,7 @@ pub(super) struct Label {
     pub(super) text: String,
     pub(super) at: Point,
     pub(super) align: Align,
-    /// Axis labels are gray, and the others are bold.
+    /// The text color. Axis labels are gray, and labels of any other color are drawn in bold.
     pub(super) color: Color,
 }
 
@@ -58,9 +59,11 @@ impl Chart {
         Self { title: title.into(), now, min_duration: 100, max: None, series: Vec::new() }
     }
 
-    /// Adds a line from pairs of a time in milliseconds and a value, oldest first, such as [`EventLog::samples`](super::EventLog::samples).
+    /// Adds a line. Each sample is a time in milliseconds and a value, oldest first, as returned by
+    /// [`EventLog::samples`](super::EventLog::samples).
     ///
-    /// The line starts at 0, and each value lasts until the next. A chart's only series needs no label.
+    /// The line starts at 0, and each value lasts until the next sample. The label may be empty if the chart has only
+    /// one series.
     #[must_use]
     pub fn series(
         mut self,
@@ -97,7 +100,7 @@ impl Chart {
         join([self.title.clone(), join(self.series.iter().map(|series| self.reading(series)), ", ")], ": ")
     }
 
-    /// The ends of the time axis and of the value axis.
+    /// The maximum values of the time axis and of the value axis.
     fn limits(&self) -> (u64, u64) {
         let values = self.series.iter().flat_map(|series| &series.samples).map(|(_, value)| *value);
         let highest = values.max().unwrap_or(0).max(1);
@@ -132,7 +135,8 @@ impl Chart {
         plot
     }
 
-    /// Adds the title and the current values, on as many lines as they need, and returns their bottom edge.
+    /// Adds labels for the title and the current values, wrapping as needed, and returns the y coordinate of the
+    /// heading's bottom edge.
     fn heading(&self, area: Rect, font: i64, labels: &mut Vec<Label>) -> i64 {
         let line = font * 3 / 2;
         let mut at = Point { x: area.x, y: area.y + line / 2 };
@@ -171,7 +175,7 @@ fn steps(start: Point, samples: impl Iterator<Item = Point>, end: i64) -> Vec<Po
     points
 }
 
-/// `part / whole` of a length.
+/// Scales `length` by `part / whole`, capped at 1.
 fn scale(part: u64, whole: u64, length: i64) -> i64 {
     let share = part.min(whole) / (whole / 1_000_000 + 1) * 10_000 / (whole / (whole / 1_000_000 + 1)).max(1);
     length * i64::try_from(share).unwrap_or(0) / 10_000

@@ -75,7 +75,8 @@ impl<'a> EventLog<'a> {
         self.facts.iter().filter(move |fact| fact.kind == kind)
     }
 
-    /// The time, in milliseconds, and the first number of each fact of one kind. They form a series of a [`Chart`](super::Chart).
+    /// The time in milliseconds and the first number of each fact of this kind, for use as a series of a
+    /// [`Chart`](super::Chart).
     pub fn samples(&self, kind: &'static str) -> impl Iterator<Item = (u64, u64)> + use<'a> {
         self.facts_of(kind).map(|fact| (fact.at.0, fact.number(0)))
     }

@@ -7,16 +7,18 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::rng::Rng;
 
-/// The number of outcomes that a seed can encode with a bias below 2⁻²⁴. Further choices use the generator.
+/// The maximum number of outcomes that a seed can encode with a bias below 2⁻²⁴. Choices beyond this limit use the
+/// random number generator.
 const OUTCOMES_MAX: u64 = 1 << 40;
 
-/// What a step depended on, other than the node's state and the event.
+/// The inputs that a step depended on, other than the node's state and the event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub struct StepInputs {
     /// A [seed](super::StepContext::seed) that reproduces the step; `None` if every seed does.
     pub seed: Option<u64>,
-    /// The seed of the next outcome of the step's choices; `None` after the last. Start at 0 to enumerate them all.
+    /// The seed that produces the next outcome of the step's choices, or `None` after the last outcome. Start with seed
+    /// 0 to enumerate all outcomes.
     pub next_seed: Option<u64>,
     /// Whether the step drew a random number, whose outcomes aren't enumerated.
     pub used_random: bool,
@@ -32,7 +34,8 @@ pub(super) struct InputTracker {
     place: u64,
     next_seed: Option<u64>,
     used_random: bool,
-    /// Atomic because the clock is read through a shared reference, and `Effects` is `Sync`.
+    /// Whether the step read the clock. It is atomic because the clock is read through a shared reference, and
+    /// `Effects` is `Sync`.
     read_clock: AtomicBool,
 }
 

@@ -48,7 +48,7 @@ impl CommandId {
         Some(Self(letters))
     }
 
-    /// An ID that no demo can construct. It holds the low 84 bits of `payload`, six in each character.
+    /// Creates an ID that no demo can construct. It holds the low 84 bits of `payload`, six bits per character.
     pub(super) fn reserved(mut payload: u128) -> Self {
         let mut letters = [RESERVED; LENGTH_MAX];
         for letter in &mut letters[1..] {

@@ -1,7 +1,7 @@
-//! Instructions that a search leaves in a run for the simulator itself.
+//! Instructions to the simulator that a search records in a run.
 //!
-//! A directive is stored as an [`Intervention::Request`] with a command ID that demos can't construct, and it never reaches a node.
-//! Rewinding, branches, comparisons, and links therefore handle it like any other intervention.
+//! A directive is stored as an [`Intervention::Request`] with a command ID that demos can't construct, so rewinding,
+//! branches, comparisons, and links handle it like any other intervention. It never reaches a node.
 
 use std::fmt;
 
@@ -17,11 +17,12 @@ pub enum Directive {
     Seed(NodeId, u64),
     /// Marks the end of all faults, and starts the time bound of the liveness property.
     Recovered,
-    /// Evaluates the liveness property. It is only possible once the time bound has passed.
+    /// Evaluates the liveness property. This directive can be applied only after the time bound has passed.
     Deadline,
 }
 
-/// The bits of a payload above the seed hold a node ID, or one of these tags.
+/// Tags for the directives that have no node. The payload bits above the seed hold either a node ID or one of these
+/// tags.
 const RECOVERED: u128 = 256;
 const DEADLINE: u128 = 257;
 

@@ -258,7 +258,8 @@ where
 
     /// Whether an intervention is possible at the current position, at time `at`.
     pub fn can(&self, at: Tick, what: Intervention) -> bool {
-        // A large partition consists of thousands of cuts, which is too many to try each on a copy of the run.
+        // Validate a cut directly. A large partition consists of thousands of cuts, so trying each on a copy of the run
+        // would be too slow.
         if let Intervention::Cut(from, to) = what {
             return from != to && self.roster().has(from) && self.roster().has(to);
         }

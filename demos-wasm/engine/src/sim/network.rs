@@ -212,7 +212,7 @@ impl Links {
     }
 }
 
-// The former name. A deprecated type alias would break `use Trouble::*`.
+// An alias for compatibility. It is a re-export because a deprecated type alias would break `use Trouble::*`.
 #[doc(hidden)]
 pub use LinkFault as Trouble;
 

@@ -31,8 +31,8 @@ impl Partition {
 
     /// The interventions that separate the groups. The list is never empty.
     ///
-    /// It is a single [`Intervention::Partition`] if all nodes after the sixteenth are in the same group, and otherwise one
-    /// [`Intervention::Cut`] for each link between two groups.
+    /// If all nodes after the sixteenth are in the same group, the list is a single [`Intervention::Partition`].
+    /// Otherwise, it has one [`Intervention::Cut`] for each link between two groups.
     pub fn interventions(self, roster: Roster) -> Vec<Intervention> {
         let rest = if roster.len() > Groups::NODES { self.of(Groups::NODES) } else { 0 };
         if (Groups::NODES..roster.len()).all(|position| self.of(position) == rest) {

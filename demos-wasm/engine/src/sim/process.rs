@@ -122,8 +122,8 @@ pub trait Process: Clone + Debug + Eq + Hash {
     /// The persistent state, which survives a crash.
     type Disk: Clone + Debug + Eq + Hash;
 
-    /// All of the protocol's timers. If several are armed, an [`Intervention::Hurry`](super::Intervention) that names no timer fires
-    /// the one listed first. The default is for a protocol without timers.
+    /// All of the protocol's timers. If several are armed, an [`Intervention::Hurry`](super::Intervention) that names
+    /// no timer fires the one listed first. The list is empty by default.
     const TIMERS: &'static [Self::Timer] = &[];
 
     /// Timers that model a clock check, such as the expiration of a lease. Other timers can fire late, but a node takes no other step
@@ -276,7 +276,8 @@ impl<P: Process> Effects<P> {
         self.surroundings.roster
     }
 
-    /// The node's local time, in milliseconds. It is always 0 in an exhaustive search, which then reports that it was incomplete.
+    /// The node's local time, in milliseconds. In an exhaustive search, the time is always 0, and reading it makes the
+    /// search report that it was incomplete.
     pub fn clock(&self) -> u64 {
         self.tracker.record_clock();
         self.surroundings.clock
@@ -284,8 +285,8 @@ impl<P: Process> Effects<P> {
 
     /// Returns a random number in the inclusive range.
     ///
-    /// An exhaustive search follows only one result, and reports that it was incomplete. For a decision that it should explore, use
-    /// [`Effects::choose`].
+    /// An exhaustive search follows only one result, and reports that it was incomplete. To make the search explore
+    /// every result, use [`Effects::choose`].
     pub fn random(&mut self, range: RangeInclusive<u64>) -> u64 {
         if range.start() < range.end() {
             self.tracker.record_random();
@@ -300,7 +301,8 @@ impl<P: Process> Effects<P> {
         items.get(self.tracker.index(items.len(), &mut self.surroundings.random)).cloned()
     }
 
-    /// Chooses `count` of the items without replacement, or all of them if there are fewer. They keep their order.
+    /// Chooses `count` of the items without replacement, or all of them if there are fewer. The chosen items keep their
+    /// original order.
     ///
     /// As with [`Effects::choose`], an exhaustive search tries every such subset.
     pub fn sample<T: Clone>(&mut self, items: &[T], count: usize) -> Vec<T> {

@@ -349,6 +349,6 @@ impl MessageView {
     }
 }
 
-// The former name. A deprecated type alias would break `use Look::*`.
+// An alias for compatibility. It is a re-export because a deprecated type alias would break `use Look::*`.
 #[doc(hidden)]
 pub use NodeStyle as Look;

@@ -1,4 +1,4 @@
-//! Searches explore explicit choices, replay them, and report what they left out.
+//! Tests that searches explore explicit choices, replay them, and report when they are incomplete.
 
 use demos_engine::explore::{CounterexampleSearch, Hint, Phase};
 use demos_engine::player::parse_settings;

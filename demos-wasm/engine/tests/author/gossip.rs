@@ -1,12 +1,12 @@
-//! Push gossip among up to 64 peers, written with as little as the SDK allows. `VIEW` selects how it is presented.
+//! Push gossip among up to 64 peers, written with as little code as the SDK allows. `VIEW` selects the presentation.
 
 use demos_engine::prelude::*;
 use demos_engine::scene::drawing::{Actor, Icon, Token};
 use demos_engine::sim;
 
-/// Peers and a chart.
+/// The view that draws the peers and a chart.
 pub(crate) const DRAWING: u8 = 0;
-/// A chart in a stack of panels, at the normal pace.
+/// The view that shows a chart in a stack of panels, at the normal pace.
 pub(crate) const CHART_PANEL: u8 = 1;
 
 const START: CommandId = CommandId::new("start");
@@ -167,7 +167,7 @@ impl<const VIEW: u8> Demo for Gossip<VIEW> {
     }
 }
 
-/// The same protocol with only the required items, and the views that the default scene is drawn from.
+/// The gossip demo with only the required trait items and the views that the default scene uses.
 #[derive(Clone)]
 pub(crate) struct Minimal(Gossip<DRAWING>);
 

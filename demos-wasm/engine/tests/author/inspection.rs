@@ -1,4 +1,4 @@
-//! The operation with which the site generator checks a demo under a page's settings.
+//! Tests the operation that the site generator uses to check a demo with a page's settings.
 
 use demos_engine::editor::DemoEntry;
 use demos_engine::figure::{Entry, Settings, Value};
@@ -17,7 +17,7 @@ fn inspect<D: Demo>(settings: Settings) -> Inspection {
     Inspection::from_fields(&response.iter().map(String::as_str).collect::<Vec<_>>()).unwrap()
 }
 
-/// Its label leaves the drawing once the bank has charged, but only if `dedupe` is off.
+/// A payment demo whose label extends outside the drawing once the bank has made a charge, but only if `dedupe` is off.
 #[derive(Clone)]
 struct Clipped(Payment<{ payment::NO_FLAW }>, bool);
 

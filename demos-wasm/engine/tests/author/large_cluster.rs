@@ -1,4 +1,4 @@
-//! Peers, charts, the default scene, and the pace.
+//! Tests peer layout, charts, the default scene, and playback pace.
 
 use demos_engine::editor::DemoEntry;
 use demos_engine::figure::{Entry, Figure, Settings};

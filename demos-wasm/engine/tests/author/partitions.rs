@@ -1,4 +1,4 @@
-//! Partitions reach every node of a large cluster.
+//! Tests that partitions can include every node of a large cluster.
 
 use demos_engine::explore::{CounterexampleSearch, Fault, Phase, StallConfig};
 use demos_engine::player::{Player, parse_settings};
@@ -6,7 +6,8 @@ use demos_engine::sim::{Intervention, NodeId};
 
 use crate::sampled_gossip::{GOSSIP, open_link, player};
 
-/// Asserts that exactly the links between different groups are down, here and after opening the run's link.
+/// Asserts that exactly the links between different groups are down, both in this player and in a player opened from
+/// the run's shared link.
 fn assert_partitioned(player: &Player, group: impl Fn(NodeId) -> u8) {
     for player in [player, &open_link(&format!("#{}", player.fragment()))] {
         let roster = player.run().roster();
@@ -56,7 +57,8 @@ fn a_released_partition_keeps_later_nodes_in_the_first_group() {
 #[test]
 fn searches_isolate_nodes_after_the_sixteenth() {
     let isolates_late_node = |seed: u64| {
-        // With no fanout every schedule stalls, and without shrinking it keeps all of its faults.
+        // With a fanout of 0, every schedule stalls. Shrinking is disabled so that the counterexample keeps all of its
+        // faults.
         let config = StallConfig::new(1).with_faults(&[Fault::Isolate; 4]).with_shrink_limit(0);
         let settings = parse_settings(&format!("nodes=25;fanout=0;seed={seed}"));
         let mut search = CounterexampleSearch::liveness(GOSSIP, settings, config).unwrap();

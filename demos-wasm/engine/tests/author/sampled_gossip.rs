@@ -6,21 +6,21 @@ use demos_engine::prelude::*;
 pub(crate) const GOSSIP: &dyn Figure = &Entry::<Gossip>::NEW;
 
 choices! {
-    /// How a server selects its peers.
+    /// The method by which a server selects its peers.
     pub enum Selection {
-        /// With `Effects::sample_peers`.
+        /// The server calls `Effects::sample_peers`.
         Sample = "sample",
-        /// With `Effects::random`.
+        /// The server calls `Effects::random`.
         Random = "random",
     }
 }
 
 choices! {
-    /// What starts the rumor.
+    /// The event that starts the rumor.
     pub enum Trigger {
-        /// The start of S1.
+        /// The rumor starts when S1 starts.
         Startup = "startup",
-        /// A request to S1.
+        /// The rumor starts when S1 receives a request.
         Request = "request",
     }
 }
@@ -34,11 +34,11 @@ options! {
         pub nodes: u8 = OptionSpec::integer("nodes", (2, 64, 25), "number of servers"),
         /// The number of peers per round.
         pub fanout: u8 = OptionSpec::integer("fanout", (0, 8, 1), "peers per round"),
-        /// The server that delivers duplicates.
+        /// The number of the server that delivers the rumor twice, or 0 for none.
         pub buggy: u8 = OptionSpec::integer("buggy", (0, 64, 0), "the server with the bug; 0 for none"),
-        /// How peers are selected.
+        /// The method of selecting peers.
         pub selection: Selection = OptionSpec::choice("selection", Selection::NAMES, "peer selection"),
-        /// What starts the rumor.
+        /// The event that starts the rumor.
         pub trigger: Trigger = OptionSpec::choice("trigger", Trigger::NAMES, "what starts the rumor"),
     }
 }
@@ -166,7 +166,7 @@ impl Demo for Gossip {
     }
 }
 
-/// Runs a command line of the demo.
+/// Runs a CLI command with the gossip demo as the only registered demo.
 pub(crate) fn command(line: &str) -> demos_engine::cli::commands::Answer {
     let demos = [demos_engine::editor::DemoEntry::Run(GOSSIP)];
     demos_engine::cli::execute(&demos, &line.split_whitespace().collect::<Vec<_>>()).unwrap()

@@ -1,4 +1,4 @@
-//! A protocol that stalls is reported by `hunt`, the Lab, and the conformance suite.
+//! Tests that `hunt`, the Lab, and the conformance suite report a protocol that stalls.
 
 use demos_engine::cli::commands::hunt;
 use demos_engine::conformance::checks;

@@ -1,4 +1,4 @@
-//! The player's tools.
+//! Tests the player's tools.
 
 use demos_engine::player::Player;
 

@@ -98,7 +98,8 @@ const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<Cap> {
 /// The guided runs. The first is the default.
 pub(super) const ALL: &[ScenarioOf<Cap>] = &[NO_ANSWER, OLD_PRICE, TWO_CHANGES, NOTHING_CUT];
 
-/// A question about the result of Ben's read. The answer depends on the servers' policy, so `text` must state it.
+/// A question about the result of Ben's read. The answer depends on the servers' policy, so `text` must state that
+/// policy.
 const fn bens_response(text: &'static str) -> QuestionOf<Cap> {
     Question {
         id: "what-is-ben-told",

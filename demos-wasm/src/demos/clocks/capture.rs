@@ -1,6 +1,6 @@
 //! Parses a log incrementally with the reader's regular expression.
 //!
-//! Both the log and the expression are arbitrary input, so neither may block the page. The engine's running time
+//! Both the log and the expression are arbitrary input, so neither may block the page. The regex engine's running time
 //! depends only on the sizes of the text and the expression, so patterns such as `(a+)+` are harmless. Each search has
 //! a limited look-ahead, and each slice is limited by bytes rather than by time.
 
@@ -11,12 +11,12 @@ use regex_lite::{Regex, RegexBuilder};
 use super::diagram::EVENTS_MAX;
 use super::import::{Captured, GROUPS};
 
-/// The number of bytes searched for one match. An event of up to half this size is always found, and a longer line than
-/// this is skipped. A clock with 64 hosts takes about 1,000 bytes.
+/// The number of bytes searched for one match. An event of up to half this size is always found, and a line longer than
+/// this limit is skipped. A clock with 64 hosts takes about 1,000 bytes.
 const AHEAD: usize = 4 << 10;
 /// The number of bytes searched per slice.
 const SLICE: usize = 128 << 10;
-/// The maximum size of a compiled expression, as measured by the engine. This allows about 200 elements.
+/// The maximum size of a compiled expression, as measured by the regex engine. This allows about 200 elements.
 const EXPRESSION_MAX: usize = 8 << 10;
 
 /// The state of parsing a log.
@@ -57,7 +57,8 @@ impl Reading {
 
     /// Records the next match before `end`, and returns the offset at which to continue.
     fn find(&mut self, log: &str, end: usize) -> usize {
-        // A match that starts in the second half may extend past the end, so it is left for the next search.
+        // A match that starts in the second half of the window may extend past `end`, so it is left for the next
+        // search.
         let middle = log.floor_char_boundary(self.at.midpoint(end));
         let sure = if end == log.len() { end } else { line_end(log, middle) };
         let found = self.expression.captures_at(&log[..end], self.at);
@@ -105,8 +106,8 @@ fn line_end(log: &str, at: usize) -> usize {
     log[at..].find('\n').map_or(log.len(), |length| at + length + 1)
 }
 
-/// Converts an expression to the engine's syntax. ShiViz and browsers treat `{` as a literal unless a repetition count
-/// follows.
+/// Escapes literal braces, as the regex engine requires. ShiViz and browsers treat `{` as a literal unless a repetition
+/// count follows.
 fn escape_literal_braces(expression: &str) -> String {
     let mut parts = expression.split('{');
     let mut escape_literal_braces = parts.next().unwrap_or_default().to_owned();

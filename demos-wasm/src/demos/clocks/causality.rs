@@ -124,9 +124,9 @@ pub enum Hop {
 pub struct Ahead {
     /// The process whose events are counted.
     pub process: ProcessId,
-    /// The number of those events that the first event knows of.
+    /// The number of the process's events that the first event knows of.
     pub knows: u32,
-    /// The smaller number that the other event knows of.
+    /// The number of the process's events that the other event knows of, which is smaller.
     pub other_knows: u32,
 }
 
@@ -137,7 +137,7 @@ pub enum Reason {
     Same,
     /// A path from the earlier event to the later one, with as few messages as possible.
     Path(Vec<Hop>),
-    /// Each event knows of an event that the other doesn't, if only itself.
+    /// The events are concurrent: each knows of at least one event, possibly itself, that the other doesn't.
     Unaware {
         /// An entry in which the first event is ahead.
         first: Ahead,

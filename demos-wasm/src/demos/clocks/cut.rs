@@ -71,8 +71,8 @@ impl Cut {
         self.offenders(diagram, stamps).is_empty()
     }
 
-    /// The largest consistent cut within this one, which is where recovery from checkpoints would roll back to. It
-    /// exists because consistent cuts form a lattice (Mattern 1989).
+    /// The largest consistent cut within this cut, which is the state that recovery from checkpoints would roll back
+    /// to. Such a cut exists because consistent cuts form a lattice (Mattern 1989).
     #[must_use]
     pub fn largest_within(&self, diagram: &Diagram, stamps: &Stamps) -> Self {
         let mut counts = Vec::with_capacity(self.0.len());

@@ -68,7 +68,7 @@ impl fmt::Display for EventId {
 /// Real time since the diagram's left edge, in milliseconds. Processes can't observe it.
 pub type Millis = u32;
 
-/// The time at the right edge, which is the largest three-digit number in base 36.
+/// The time at the right edge, in milliseconds. It is the largest three-digit number in base 36.
 pub const TIME_MAX: Millis = 46_655;
 /// The maximum number of events, whether drawn or imported.
 pub const EVENTS_MAX: usize = 2_000;
@@ -146,9 +146,9 @@ impl Line {
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Diagram {
     lines: Vec<Line>,
-    /// Indexed by event ID. `None` for deleted events.
+    /// The position of each event, indexed by event ID. `None` for deleted events.
     places: Vec<Option<Place>>,
-    /// Sorted, without duplicates.
+    /// The messages, sorted and without duplicates.
     messages: Vec<Message>,
 }
 

@@ -292,7 +292,7 @@ impl Document {
         self.done = self.done.checked_sub(1)?;
         self.diagram = self.start.clone();
         for &edit in &self.edits[..self.done] {
-            // This edit already succeeded in the same state.
+            // This can't fail, because the edit already succeeded in the same state.
             let accepted = self.diagram.apply(edit);
             assert!(accepted.is_ok());
         }

@@ -16,7 +16,7 @@ pub(super) struct Example {
     pub(super) title: &'static str,
     /// The encoded diagram; see [`super::text`].
     pub(super) diagram: &'static str,
-    /// The options that enable the initially visible clocks.
+    /// The options that select the initially visible clocks.
     pub(super) options: &'static [(&'static str, i64)],
     /// The initial cut, as a number of events per line. Empty if there is no cut.
     pub(super) cut: &'static [u32],
@@ -56,7 +56,7 @@ pub(super) enum Task {
 
 /// The example about a shared photo.
 pub(super) const PHOTO: &str = "order";
-/// What happens in each of its events.
+/// The caption of each event in the photo example, indexed by event ID.
 pub(super) const PHOTO_CAPTIONS: [&str; 8] =
     ["snaps", "shares", "deletes", "logs in", "views", "forwards", "logs in", "likes"];
 

@@ -33,8 +33,8 @@ pub(super) const CLOCK_FIRST: &str = r"(?<host>\S*) (?<clock>\{.*\})\n(?<event>.
 /// The groups that an expression must have.
 pub const GROUPS: [&str; 3] = ["event", "host", "clock"];
 
-/// The maximum number of host names in clocks: the hosts that can be drawn, plus as many again that have no events in
-/// the log.
+/// The maximum number of host names in clocks. It allows for the hosts that can be drawn, plus an equal number of hosts
+/// that have no events in the log.
 pub const NAMES_MAX: usize = 2 * HOSTS_MAX;
 
 /// The time between an event and its earliest dependent, in milliseconds. It is fixed because logs have no shared
@@ -100,7 +100,7 @@ pub enum ImportError {
     NoEvents,
     /// There are more than [`EVENTS_MAX`] events.
     TooManyEvents,
-    /// There are more than [`HOSTS_MAX`] hosts. Holds the line of the first excess host.
+    /// There are more than [`HOSTS_MAX`] hosts. Holds the line number of the first host over the limit.
     TooManyHosts(u32),
     /// The event on this line is invalid.
     Event(u32, Flaw),
@@ -253,7 +253,7 @@ fn stamp(captured: Vec<Captured>) -> Result<(Vec<String>, usize, Vec<Stamped>), 
     Ok((names, hosts, events))
 }
 
-/// Sorts each host's events by its own clock entry, and rejects duplicates and decreasing clocks.
+/// Sorts each host's events by the host's own clock entry, and rejects duplicates and decreasing clocks.
 fn order_by_host(names: &[String], hosts: usize, events: &[Stamped]) -> Result<Vec<Vec<usize>>, ImportError> {
     let mut lines: Vec<Vec<usize>> = vec![Vec::new(); hosts];
     for (number, event) in events.iter().enumerate() {

@@ -10,7 +10,7 @@ use crate::put;
 use crate::view::{Flag, Html};
 use std::fmt::Display;
 
-/// The maximum number of lines for which each line gets a button.
+/// The maximum number of visible lines for which per-line buttons are shown.
 const BUTTONS_MAX: usize = 8;
 /// The maximum number of events listed at a time.
 const LISTED_MAX: usize = 60;

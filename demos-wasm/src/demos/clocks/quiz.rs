@@ -54,7 +54,8 @@ pub enum Answer {
     YesNo(bool),
 }
 
-/// The maximum number of pairs to sample when looking for a suitable one. A large diagram is only partly covered.
+/// The maximum number of random samples to try when looking for a suitable pair or cut. A large diagram is therefore
+/// only partly searched.
 const TRIES: usize = 400;
 
 /// Generates a question of this kind, or `None` if the diagram has no suitable events. The same seed gives the same
@@ -124,7 +125,8 @@ fn pair(
     None
 }
 
-/// Generates a question with one concurrent event and up to three that aren't concurrent.
+/// Generates a question that asks which event is concurrent with a given event. It offers one correct answer and up to
+/// three incorrect answers.
 fn concurrent(generator: &mut Rng, stamps: &Stamps) -> Option<Question> {
     let is_apart = |a, b| relation(stamps, a, b) == Relation::Concurrent;
     let (event, right) = pair(generator, stamps, &is_apart)?;
@@ -154,7 +156,7 @@ fn cut(generator: &mut Rng, diagram: &Diagram, stamps: &Stamps) -> Question {
             counts.push(u32::try_from(draw(generator, line.events().len() + 1)).unwrap_or(0));
         }
         cut = Cut::new(diagram, &counts);
-        // The empty cut and the full cut are trivially consistent.
+        // Avoid the empty cut and the full cut, which are trivially consistent.
         let says_something = cut.size() > 0 && (cut.size() as usize) < diagram.len();
         if says_something && cut.is_consistent(diagram, stamps) == wants_consistent {
             return Question::Cut(cut);

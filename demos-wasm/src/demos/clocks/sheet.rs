@@ -82,7 +82,7 @@ pub(super) struct Drawing {
     hidden: u64,
     /// The causal edges that pass through hidden processes.
     pub(super) bridges: Vec<Message>,
-    /// The expression and log that the reader entered, and the error message for them.
+    /// The expression and log that the reader entered, and the resulting error message.
     pub(super) fields: (String, String, String),
     /// The parser's state while a log is being read.
     pub(super) reading: Option<Reading>,
@@ -197,7 +197,8 @@ impl Drawing {
         pair.filter(|(a, b)| self.diagram().place(*a).is_some() && self.diagram().place(*b).is_some())
     }
 
-    /// Another pair of the example that is concurrent if the compared pair is ordered, or the other way around.
+    /// Another of the example's event pairs, for contrast: a concurrent pair if the compared pair is ordered, and an
+    /// ordered pair otherwise.
     pub(super) fn contrast(&self) -> Option<(EventId, EventId)> {
         let Task::Answer { compared, .. } = self.example.task else { return None };
         let shown = self.compared().filter(|_| self.first.is_none())?;
@@ -214,7 +215,7 @@ impl Drawing {
         self.example.id == PHOTO && self.is_opening()
     }
 
-    /// What happens in one of the example's own events.
+    /// The caption of an event, or `None` if the example doesn't define one.
     pub(super) fn caption(&self, event: EventId) -> Option<&'static str> {
         PHOTO_CAPTIONS.get(event.index()).copied().filter(|_| self.has_captions())
     }

@@ -29,12 +29,13 @@ pub struct Hybrid {
 pub struct Stamps {
     processes: usize,
     order: Vec<EventId>,
-    /// Indexed by event ID, like the fields below. Those have an extra row for [`Stamps::largest`].
+    /// The process of each event. This field and the fields below are indexed by event ID. The timestamp fields have an
+    /// extra row for [`Stamps::largest`].
     lines: Vec<Option<ProcessId>>,
     physical: Vec<Millis>,
     lamport: Vec<u32>,
     hybrid: Vec<Hybrid>,
-    /// Stored row by row, with one entry per process.
+    /// The vector timestamps, stored as one row per event with one entry per process.
     vectors: Vec<u32>,
     merged: u64,
 }
@@ -100,7 +101,7 @@ impl Stamps {
         self.merge(id, largest);
     }
 
-    /// Stores the elementwise maximum of two rows in the second.
+    /// Sets row `into` to the elementwise maximum of rows `from` and `into`.
     fn merge(&mut self, from: usize, into: usize) {
         for entry in 0..self.processes {
             let known = self.vectors[from * self.processes + entry];

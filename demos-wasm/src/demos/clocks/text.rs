@@ -21,7 +21,7 @@ use super::diagram::{Diagram, EventId, LocalClock, Message, ProcessId, TIME_MAX}
 const LINES_MAX: usize = 8;
 /// The maximum number of events. More would make the link impractically long.
 const EVENTS_MAX: usize = 250;
-/// Each event can receive a message from every other line.
+/// The maximum number of messages, which allows each event to receive one from every other line.
 const MESSAGES_MAX: usize = EVENTS_MAX * (LINES_MAX - 1);
 
 /// The error for text that isn't a valid diagram.
@@ -93,7 +93,7 @@ pub fn parse(text: &str) -> Result<Diagram, NotADiagram> {
     let mut diagram = Diagram::default();
     let mut at = 0;
     let mut rest = text;
-    // Avoid slicing, which would link in the code that prints characters in panic messages.
+    // Avoid slice indexing, whose panic messages would add character-formatting code to the WASM module.
     while let Some(kind) = rest.chars().next() {
         let after = rest.get(kind.len_utf8()..).unwrap_or_default();
         let end =

@@ -85,8 +85,8 @@ impl History {
         written.filter_map(|one| one.value).max().unwrap_or(0).saturating_add(1)
     }
 
-    /// The start time nearest to `at` at which an operation of this length fits between the client's other operations,
-    /// ignoring `but`.
+    /// The start time nearest to `at` at which an operation of this length fits between the client's other operations.
+    /// The operation with the index `but` is ignored.
     pub fn room(&self, client: usize, length: u16, at: u16, but: Option<usize>) -> Option<u16> {
         let fits = |from: &u16| {
             let others = self.operations.iter().enumerate().filter(|(place, _)| Some(*place) != but);

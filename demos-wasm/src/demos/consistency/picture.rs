@@ -84,7 +84,8 @@ fn verb(operation: &Operation) -> &'static str {
     if operation.is_write { "write" } else { "read" }
 }
 
-/// “Linearizable” or “Not linearizable”. A session guarantee is a noun, so it keeps its name.
+/// The label for a verdict, such as “Linearizable” or “Not linearizable”. Models whose names aren't adjectives get a
+/// check mark or a cross, without “Not”.
 fn verdict(model: Model, holds: bool) -> String {
     match model {
         _ if holds => format!("✓ {}", name(model)),
@@ -96,7 +97,8 @@ fn verdict(model: Model, holds: bool) -> String {
 }
 
 impl Drawing {
-    /// The number of lanes. Clients after the last one that has an operation have none.
+    /// The number of lanes to draw: one for each client up to the last client that has an operation, and at least two
+    /// if there are two clients.
     pub(super) fn lanes(&self) -> usize {
         let used = self.history().operations.iter().map(|one| one.client + 1).fold(2, usize::max);
         used.min(self.history().clients.len())

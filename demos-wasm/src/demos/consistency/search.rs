@@ -45,7 +45,8 @@ impl<'a> Search<'a> {
         search
     }
 
-    /// The orders that a model requires. For each read in `calls`, the set must include the write that it observed.
+    /// Finds the orders that a model requires, or returns `None` if there are none. `calls` must include the write that
+    /// each of its reads observed.
     pub(super) fn explain(&mut self, model: Model, calls: Calls) -> Option<Orders> {
         let before = model.before(self.history, calls);
         if model.is_for_all() {

@@ -17,7 +17,7 @@ use crate::editor::Document as _;
 pub use demo::Consistency;
 pub(super) use words::name;
 
-/// The models that the reader can mark, which are the three strongest.
+/// The names of the three strongest models, which the reader can mark as violated.
 const MARKED: [&str; 3] = [name(Model::ALL[0]), name(Model::ALL[1]), name(Model::ALL[2])];
 
 /// A history, and whether it has replaced the opening's history.
@@ -41,7 +41,7 @@ pub(super) struct Drawing {
     /// The model that is being explained.
     pub(super) model: Option<Model>,
     seed: u64,
-    /// The log that the reader pasted, and the error message for it.
+    /// The log that the reader pasted, and the resulting error message.
     log: (String, String),
 }
 

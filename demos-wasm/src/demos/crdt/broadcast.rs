@@ -1,9 +1,10 @@
 //! Reliable causal broadcast, which operation-based replicas rely on.
 //!
-//! Every operation carries a [`Context`] of the operations that its replica had already applied. A replica that
-//! receives an operation early buffers it until it has applied those (Birman, Schiper, Stephenson, "Lightweight causal
-//! and atomic group multicast", 1991, §5). Duplicates are dropped. Because the network loses messages, a replica
-//! retransmits every operation, regardless of origin, until all other replicas have acknowledged it.
+//! Every operation carries a [`Context`] of its dependencies: the operations that its replica had already applied. A
+//! replica buffers a received operation until those dependencies have been applied (Birman, Schiper, Stephenson,
+//! "Lightweight causal and atomic group multicast", 1991, §5). Duplicates are dropped. Because the network loses
+//! messages, a replica retransmits every operation, regardless of origin, until all other replicas have acknowledged
+//! it.
 
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -115,8 +116,8 @@ impl<B: Clone + Debug + Eq + Hash> Broadcast<B> {
         self.log.applied.insert(operation.dot);
     }
 
-    /// Records the operations that another replica has applied. Discards those that all replicas have applied, which
-    /// are *stable* (Shapiro et al. 2011, §4.1). Returns whether the log changed.
+    /// Records the operations that another replica has applied. Discards *stable* operations, which all replicas have
+    /// applied (Shapiro et al. 2011, §4.1). Returns whether the log changed.
     pub fn acknowledge(&mut self, me: NodeId, from: NodeId, applied: &Context) -> bool {
         if let Some(known) = self.acknowledged.get_mut(from.index()) {
             known.join(applied);

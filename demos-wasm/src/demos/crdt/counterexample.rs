@@ -69,14 +69,14 @@ pub struct Counterexample {
 pub struct Found {
     /// The number of distinct states examined.
     pub examined: usize,
-    /// The first violation that a client can observe because the two sides have different values, or else the first
-    /// violation found. `None` if all laws hold in all the histories.
+    /// The first violation that a client can observe, meaning that the two sides have different values. If no violation
+    /// is observable, this is the first one found. `None` if all laws hold in all the histories.
     pub counterexample: Option<Counterexample>,
 }
 
 /// The number of replicas in the search.
 const REPLICAS: u8 = 3;
-/// All updates use the same clock reading, so that timestamps tie whenever they can.
+/// The clock reading for all updates. It is constant so that timestamps tie whenever possible.
 const CLOCK: u64 = 1;
 
 /// The state of a few replicas, and the history that produced it.

@@ -158,7 +158,7 @@ impl Demo for Crdt {
         }
     }
 
-    /// The rule that the selected type depends on, so that the second run breaks where the first one holds.
+    /// Compares the option that matters most to the selected type, so that the two runs visibly differ.
     fn compared_option(values: &Values) -> Option<&'static str> {
         Some(Options::read(values).decisive_option())
     }
@@ -281,7 +281,8 @@ impl Demo for Crdt {
             );
         }
         put!(html, ".</p>");
-        // A guided run disables that rule and asks the reader to predict the result.
+        // Don't reveal the counterexample yet if a guided run disables the clock rule and asks the reader to predict
+        // the result.
         let is_asked = rules == Rules::of(rules.kind).without(Breach::ClockAlone)
             && Breach::ClockAlone.concerns(rules.kind, replication)
             && frame.world.ids().all(|id| value_is_meant(frame.world, frame.ghost, Some(id)).is_none());

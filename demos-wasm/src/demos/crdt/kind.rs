@@ -169,7 +169,7 @@ pub struct Rules {
 pub enum Effect {
     /// Increments this half of a counter.
     Count(Half),
-    /// Sets the slot to the maximum of this weight and its current weight.
+    /// Sets the slot to the maximum of the given weight and the slot's current weight.
     Raise(Slot, Weight),
     /// Adds an element under a dot, and removes the entries under other dots.
     Replace {
@@ -204,7 +204,7 @@ impl Rules {
 
     /// The time for an update's timestamp: the clock reading, or just after the latest timestamp seen if that is later.
     /// This keeps timestamps consistent with causality despite clock skew (RR-7506, §3.2.1, using the method of Lamport
-    /// 1978).
+    /// 1978). If that rule is disabled, the result is the raw clock reading.
     pub fn time(self, payload: &Payload, clock: u64) -> u64 {
         let after = |weight: Weight| match weight {
             Weight::Written(stamp, _) if !self.lacks(Breach::ClockAlone) => stamp.time.saturating_add(1),
@@ -263,9 +263,9 @@ impl Rules {
         }
     }
 
-    /// The change that an effect makes to this payload of `replica`, as a small payload. This is the delta-mutator of
-    /// Almeida, Shoker, Baquero 2018, §4. Joining the delta into any payload applies the update, and joining it again
-    /// changes nothing.
+    /// The change that an effect makes to the payload of `replica`, expressed as a small payload. This is the
+    /// delta-mutator of Almeida, Shoker, Baquero 2018, §4. Joining the delta into any payload applies the update, and
+    /// joining it again changes nothing.
     pub fn delta(self, payload: &Payload, replica: NodeId, effect: &Effect) -> Payload {
         let mut delta = Payload::default();
         match effect {

@@ -13,7 +13,7 @@ use super::payload::{Element, Value, insert};
 pub struct Record {
     /// The update's ID.
     pub dot: Dot,
-    /// The request. Its time is that of the update's timestamp, if the type uses timestamps.
+    /// The request. If the type uses timestamps, the request's clock reading is the time in the update's timestamp.
     pub request: Request,
     /// The update's causal context.
     pub past: Context,
@@ -70,7 +70,7 @@ pub fn meaning(kind: Kind, records: &[Record], seen: &Context) -> Value {
     Value::Elements(elements)
 }
 
-/// Whether another update has this one in its causal past.
+/// Whether any update in `known` has `record` in its causal past.
 fn is_seen(record: &Record, known: &[&Record]) -> bool {
     known.iter().any(|other| other.past.contains(record.dot))
 }

@@ -79,7 +79,7 @@ pub enum Value {
 /// The state of one replica, or a delta, which is a part of that state that can be sent separately.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Payload {
-    /// Sorted by slot.
+    /// The slots and their weights, sorted by slot.
     pub(super) slots: Vec<(Slot, Weight)>,
     /// The current elements, each with the dot of the update that added it. Sorted by dot.
     pub(super) dots: Vec<(Dot, Element)>,
@@ -194,7 +194,7 @@ impl Payload {
         matches!(self.value(kind), Value::Elements(elements) if elements.contains(&element))
     }
 
-    /// The element of an addition's slot, unless its removal wins.
+    /// The element that an addition's slot refers to, or `None` if a removal of that element wins.
     fn outlives(&self, slot: Slot, added: Weight, kind: Kind) -> Option<Element> {
         let Of::Element(element) = slot.of else { return None };
         let removed = self.slot(Slot { half: Half::Removed, ..slot });

@@ -205,7 +205,8 @@ impl Replica {
     }
 
     /// The data that another replica may lack: the deltas since its last acknowledgment, or the whole payload if those
-    /// are gone. Deltas that it sent itself are omitted to avoid *back-propagation* (Enes et al. 2019, §IV).
+    /// deltas are no longer buffered. Deltas that came from that replica are omitted to avoid *back-propagation* (Enes
+    /// et al. 2019, §IV).
     ///
     /// The receiver already has all earlier deltas, so the result is the same as sending the whole payload (the causal
     /// delta-merging condition, definition 6).

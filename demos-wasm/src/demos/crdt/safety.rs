@@ -56,7 +56,8 @@ impl GhostState {
         &self.records
     }
 
-    /// The writes that last-writer-wins has discarded across all replicas, and whether each had observed the winner.
+    /// The writes that last-writer-wins has discarded across all replicas, each with whether it had observed the
+    /// winning write.
     pub fn lost_writes(&self) -> impl Iterator<Item = (&Record, bool)> {
         let mut seen = Context::default();
         self.records.iter().for_each(|record| seen.insert(record.dot));
@@ -187,7 +188,7 @@ fn payload(world: &World<Replica>, id: NodeId) -> &Payload {
     world.node(id).process.payload()
 }
 
-/// The rules, or `None` if replicas don't merge payloads.
+/// The rules for merging, or `None` if replication is operation-based.
 fn merging(world: &World<Replica>) -> Option<Rules> {
     let config = world.nodes().first()?.process.config();
     (config.replication != Replication::Operation).then_some(config.rules)

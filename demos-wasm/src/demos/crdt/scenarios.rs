@@ -27,8 +27,8 @@ pub(super) fn started(now: &NowOf<'_, Crdt>) -> bool {
     now.world.nodes().iter().all(|node| node.timers().next().is_some())
 }
 
-/// Whether any message is in flight. Operations are sent immediately, so in that mode this is already true at the cue
-/// that requested them. That cue's note takes precedence, and this cue's note is omitted.
+/// Whether any message is in flight. With operation-based replication, messages are sent immediately, so this is
+/// already true at the cue that requests the updates. Only that earlier cue's note is then shown.
 fn has_messages_in_flight(now: &NowOf<'_, Crdt>) -> bool {
     !now.world.flights().is_empty()
 }
@@ -38,7 +38,7 @@ pub(super) fn knows(now: &NowOf<'_, Crdt>, id: NodeId) -> usize {
     now.ghost.seen(id).map_or(0, |seen| seen.dots().count())
 }
 
-/// Whether every replica has seen all updates so far and no message is in flight.
+/// Whether every replica has seen at least `updates` updates and no message is in flight.
 fn agreed(now: &NowOf<'_, Crdt>, updates: usize) -> bool {
     !has_messages_in_flight(now) && now.world.ids().all(|id| knows(now, id) >= updates)
 }
@@ -49,7 +49,7 @@ fn settled(now: &NowOf<'_, Crdt>, updates: usize) -> bool {
     agreed(now, updates) && now.world.nodes().iter().all(|node| keeps(&node.process) == 0)
 }
 
-/// Requests an update at a replica, or the default request if its type doesn't support that update.
+/// Requests an update at a replica. Falls back to the default request if the CRDT doesn't support that update.
 fn ask(now: &NowOf<'_, Crdt>, id: NodeId, update: Update) -> Intervention {
     let is_known = kind(now).updates(&ELEMENTS).contains(&update);
     Intervention::Request(id, if is_known { words::command(update) } else { CommandId::USUAL })
@@ -172,7 +172,8 @@ fn latest_merge(now: &NowOf<'_, Crdt>) -> String {
     }
 }
 
-/// The counts differ so that the stacks are easy to distinguish.
+/// The guided run in which devices count likes while the network duplicates messages. Each device has a different
+/// number of likes, so that their stacks are easy to distinguish.
 const LIKES: ScenarioOf<Crdt> = Scenario {
     id: "likes",
     title: "Counting likes when messages arrive twice",

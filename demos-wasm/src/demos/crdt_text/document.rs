@@ -21,14 +21,14 @@ pub enum Side {
     Right,
 }
 
-/// The content of an insertion, apart from the dot that becomes the character's ID. It has the data for both
-/// algorithms, so either can order the same operations.
+/// The content of an insertion, apart from the dot that becomes the character's ID. It holds the data for both Fugue
+/// and RGA, so either algorithm can order the same operations.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Insertion {
     /// The inserted character.
     pub letter: char,
-    /// One more than the largest time of any character that the replica knew, starting at 1 (Lamport 1978). Together
-    /// with the replica ID, this is RGA's timestamp.
+    /// The Lamport time: one more than the largest time of any character that the replica knew, starting at 1 (Lamport
+    /// 1978). Together with the replica ID, this is RGA's timestamp.
     pub time: u32,
     /// The *left origin*, which is the visible character before the caret. `None` at the start of the text.
     pub left: Option<Dot>,

@@ -1,7 +1,7 @@
 //! Converts changes in a text box to keystrokes, and encodes keystrokes as numbers.
 //!
 //! The page knows only the box's current text and caret position. Typing, pasting, cutting, undoing and composing are
-//! all inferred from the difference from the previous text, and expressed as a sequence of keystrokes.
+//! all inferred by comparing the text with its previous value, and are expressed as a sequence of keystrokes.
 
 use super::replica::{Key, LETTERS_MAX, Replica, Stroke};
 use crate::sim::CommandId;
@@ -44,9 +44,9 @@ pub fn stroke(ask: CommandId, number: u32) -> Option<Stroke> {
     Some(Stroke { at, key })
 }
 
-/// The keystrokes that change a replica's text to `value` and leave the caret after `caret` characters. The flag is
-/// false if the document has no room for all of them. A paste, or an edit with `is_new` set, starts a new gesture, so
-/// it specifies its position even if the caret is already there.
+/// The keystrokes that change a replica's text to `value` and leave the caret after `caret` characters. The returned
+/// flag is false if the document has no room for all of the new characters. A paste, or an edit with `is_new` set,
+/// starts a new gesture (a unit of undo), so its first keystroke has a position even if the caret is already there.
 pub fn typed(replica: &Replica, value: &str, caret: usize, is_new: bool) -> (Vec<CommandId>, bool) {
     let old: Vec<char> = replica.text().chars().collect();
     let new: Vec<char> = value.chars().collect();

@@ -211,7 +211,7 @@ fn editor(frame: &Frame<'_, CrdtText>, id: NodeId, html: &mut Html) {
     let is_online = frame.world.ids().any(|other| other != id && links.get(id, other).up);
     let is_ready = node.up && !frame.looking.scheduler.is_paused(id);
     let others = frame.world.ids().filter(|other| *other != id);
-    // Use the actual state of the peers, which this replica may not know.
+    // Count the undelivered edits from the actual state of the peers, which this replica may not know.
     let heard = others.map(|other| frame.world.node(other).process.applied().prefix(id)).min();
     let unheard = replica.applied().prefix(id).saturating_sub(heard.unwrap_or(0));
     let (verb, label, state) = match (is_ready, is_online) {

@@ -8,8 +8,9 @@
 use super::document::{Element, Side, find};
 use crate::demos::crdt::Dot;
 
-/// The parent and side for a character typed immediately after `left`. It becomes a right child of `left` if `left` has
-/// none. Otherwise, it becomes a left child of the next character, which may be a tombstone and has no left children.
+/// The parent and side for a character typed immediately after `left`. The new character becomes a right child of
+/// `left` if `left` has no right children. Otherwise, it becomes a left child of the next character, which may be a
+/// tombstone and has no left children.
 pub(super) fn parent(order: &[Element], left: Option<Dot>) -> (Option<Dot>, Side) {
     let next = left.map_or(0, |left| find(order, left).map_or(0, |place| place + 1));
     let is_taken = order.iter().any(|it| it.inserted.parent == left && it.inserted.side == Side::Right);
@@ -19,7 +20,7 @@ pub(super) fn parent(order: &[Element], left: Option<Dot>) -> (Option<Dot>, Side
     }
 }
 
-/// The index of a new character in the tree's order. Its parent must be present.
+/// The index at which to insert a new character in the tree's order. The character's parent must be present.
 pub(super) fn place(order: &[Element], new: &Element) -> usize {
     let (parent, side) = (new.inserted.parent, new.inserted.side);
     let is_later = |it: &Element| is_child(it, parent, side) && it.id > new.id;

@@ -96,11 +96,11 @@ pub struct Replica {
     document: Rc<Document>,
     /// The number of operations that this replica has broadcast.
     operations: u32,
-    /// The character before the caret, which may be deleted. `None` at the start of the text.
+    /// The character before the caret, which may be a tombstone. `None` at the start of the text.
     caret: Option<Dot>,
     /// The editor's undo history, with the most recent edit last. Like the caret, it is lost in a crash.
     done: Vec<UndoEntry>,
-    /// The number of edits in that history that are in effect. The rest are undone.
+    /// The number of edits at the start of `done` that are in effect. The rest have been undone.
     in_force: usize,
     broadcast: Broadcast<Edit>,
 }

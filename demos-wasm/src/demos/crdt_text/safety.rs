@@ -15,7 +15,7 @@ struct Announced {
     dot: Dot,
     /// The key that produced the operation.
     key: Key,
-    /// The operations that had already reached its replica.
+    /// The operations that had already reached the author's replica.
     past: Context,
     edit: Edit,
     /// The *left origin*, which is the preceding character at the time of typing. `None` at the start of the text, or
@@ -35,7 +35,7 @@ pub struct GhostState {
     heard: Vec<Context>,
     /// The first replica that reordered characters.
     reordered: Option<NodeId>,
-    /// Whether the last step changed a document or should have. Otherwise, it can't have violated an invariant.
+    /// Whether the last step changed a document or should have changed one. No other step can violate an invariant.
     changed: bool,
 }
 
@@ -91,8 +91,8 @@ impl GhostState {
         true
     }
 
-    /// Records an arrival. Returns whether any operation became ready to apply, including those that were waiting for
-    /// this one.
+    /// Records that an operation arrived at a replica. Returns whether that operation, or any operation waiting for it,
+    /// became ready to apply.
     fn note_arrival(&mut self, id: NodeId, dot: Dot) -> bool {
         self.heard[id.index()].insert(dot);
         let mut is_new = false;
@@ -142,7 +142,7 @@ impl GhostState {
         self.announced.iter().find(|announced| announced.dot == dot)
     }
 
-    /// Whether the author of one character had seen another.
+    /// Whether the author of operation `who` had seen operation `whom`. Every operation has seen itself.
     fn knows(&self, who: Dot, whom: Dot) -> bool {
         who == whom || self.of(who).is_some_and(|announced| announced.past.contains(whom))
     }
@@ -165,7 +165,7 @@ fn changed<'a>(world: &'a World<Replica>, ghost: &GhostState, at: Option<NodeId>
     Some(&world.node(at).process)
 }
 
-/// The first other running replica that satisfies a predicate.
+/// The first running replica, other than `at`, that satisfies a predicate.
 fn another(
     world: &World<Replica>,
     at: Option<NodeId>,
@@ -262,7 +262,8 @@ fn backwards(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> 
     find_interleaving(elements(changed(world, ghost, at)?), ghost, true)
 }
 
-/// Finds two adjacently typed characters of a run that are separated by a character whose author had seen neither.
+/// Finds two characters that were typed next to each other but are now separated by a character whose author had seen
+/// neither, and describes the interleaving.
 fn find_interleaving(elements: &[Element], ghost: &GhostState, is_backwards: bool) -> Option<String> {
     for (place, element) in elements.iter().enumerate() {
         let typed = ghost.of(element.id)?;

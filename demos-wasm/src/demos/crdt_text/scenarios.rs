@@ -1,6 +1,6 @@
 //! The guided runs. They partition the network and press keys as a reader would, and the outcome isn't scripted.
 //!
-//! All of them follow the same sequence, so each is defined by a table: the initial text, the edits made during the
+//! All runs follow the same sequence, so each is defined by a table: the initial text, the edits made during the
 //! partition, and the narration.
 
 use super::document::Algorithm;
@@ -23,9 +23,9 @@ struct Story {
     base: &'static str,
     /// The offline edits, each as a replica, a position and the keys pressed.
     typed: &'static [(NodeId, usize, &'static str)],
-    /// The narration after the partition, after the edits, and after convergence. `①` and `②` are the texts of S1 and
-    /// S2, and `Ⓕ` and `Ⓡ` are S1's text in Fugue and RGA order. With RGA, the text after `‖` replaces the text before
-    /// it.
+    /// The narration after the partition, after the edits, and after convergence. `①` and `②` are placeholders for the
+    /// texts of S1 and S2, and `Ⓕ` and `Ⓡ` for S1's text in Fugue and RGA order. A `‖` separates the narration for
+    /// Fugue (before it) from the narration for RGA (after it).
     said: [&'static str; 3],
 }
 
@@ -308,10 +308,11 @@ fn is_open(now: &NowOf<'_, CrdtText>) -> bool {
     now.ghost.operations() > 0 && has_converged(now)
 }
 
-/// Whether all replicas have the initial text, unedited. Once the reader types, the guided run stops.
+/// Whether the initial text is unedited and acknowledged, and no message is in flight. Once the reader types, the
+/// guided run stops.
 fn is_untouched(now: &NowOf<'_, CrdtText>, text: &str) -> bool {
     let first = replica(now, S1);
-    // Cutting a link at the start loses the acknowledgments.
+    // The acknowledgments are lost if the reader disconnects a link at the start, so check that they have arrived.
     let is_acknowledged = first.broadcast().log.kept.is_empty();
     let is_as_begun = first.text() == text && now.ghost.operations() == text.len();
     is_as_begun && is_acknowledged && now.world.flights().is_empty()

@@ -137,7 +137,7 @@ fn characters_between(drawing: &mut Drawing, moment: &View<'_>, palette: Palette
     }
 }
 
-/// Explains the tiles, while there is no tie to show.
+/// Draws a legend for the character tiles. It is shown while there is no tie-break to draw.
 fn key(drawing: &mut Drawing, moment: &View<'_>, area: Rect) {
     let entry = |tile: Token, words: String| Token::row([tile, Token::text(words)]).gap(8);
     let author = |id: NodeId| entry(tree::tile('a').color(drawing.color_of(id)), format!("by {id}"));
@@ -149,7 +149,8 @@ fn key(drawing: &mut Drawing, moment: &View<'_>, area: Rect) {
     drawing.put(row, area.center());
 }
 
-/// What the other algorithm would make of the same operations, if that differs.
+/// A token that shows the text that the other algorithm would produce. Returns `None` unless RGA interleaves runs and
+/// the two texts differ.
 fn rival(drawing: &mut Drawing, algorithm: Algorithm, moment: &View<'_>, palette: Palette) -> Option<Token> {
     let (other, name) = match algorithm {
         Algorithm::Fugue => (Algorithm::Rga, "RGA"),

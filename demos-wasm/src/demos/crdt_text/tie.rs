@@ -1,4 +1,4 @@
-//! The tie-break: two editors inserted at the same position, and every replica has to pick the same order.
+//! Draws the tie-break that gives every replica the same order when two editors insert at the same position.
 
 use super::document::{Algorithm, Document, Element, find};
 use super::tree::{self, Palette};
@@ -6,7 +6,8 @@ use crate::demos::crdt::Dot;
 use crate::demos::signs;
 use crate::scene::drawing::{Align, Color, Drawing, Icon, Rect, Style, Token};
 
-/// The first character that one editor inserted at the contested position, and the branch that it begins.
+/// A branch of the tree: the first character that one editor inserted at the contested position, and the characters
+/// that continue from it.
 struct Branch<'a> {
     head: &'a Element,
     characters: Vec<&'a Element>,
@@ -14,7 +15,7 @@ struct Branch<'a> {
 
 pub(super) struct Tie<'a> {
     algorithm: Algorithm,
-    /// In text order once the tie is decided.
+    /// The two competing branches. Once the tie is decided, they are in text order.
     branches: [Branch<'a>; 2],
     /// Whether some replica has both branches.
     is_decided: bool,
@@ -77,7 +78,7 @@ impl<'a> Tie<'a> {
         self.branches.each_ref().map(|branch| branch.head.id)
     }
 
-    /// The values that decide the order, and the rule.
+    /// The labels for the two values that decide the order, and a description of the rule that compares them.
     fn criterion(&self) -> ([String; 2], &'static str) {
         let times = self.branches.each_ref().map(|branch| branch.head.inserted.time);
         let ids = self.heads().map(|head| format!("ID {}", head.replica.number()));
@@ -88,7 +89,7 @@ impl<'a> Tie<'a> {
         }
     }
 
-    /// Draws the two branches with the values that order them. A low `area` gets only that one row.
+    /// Draws the two branches with the values that order them. If `area` is short, only that row is drawn.
     pub(super) fn draw(&self, drawing: &mut Drawing, palette: Palette, area: Rect) {
         let ((values, rule), is_tall) = (self.criterion(), area.height > 100);
         let (center, scale) =

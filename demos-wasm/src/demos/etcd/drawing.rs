@@ -316,7 +316,7 @@ impl View<'_, '_> {
         drawing.actor(actor.faded(is_context));
         let start = Point::from(center).step(end.into(), drawing.pick(36, 27));
         drawing.wire(Wire::new(id, STORE).ends(start, end));
-        // Between requests, the wire keeps the client's latest write, which explains the colors of the revisions.
+        // Between requests, the wire still shows the client's latest write, which explains the colors of the revisions.
         let is_busy = self.moment.world.flights().iter().any(|flight| flight.from == id || flight.to == id);
         let latest = self.moment.log.facts_of(WRITE).rfind(|write| write.node == id && write.number(1) > 0);
         if let Some(write) = latest.filter(|_| !is_busy && self.moment.log.is_connected(id, STORE)) {

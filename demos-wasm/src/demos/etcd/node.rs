@@ -32,7 +32,7 @@ pub enum Message {
     Price(u32, Revision),
     /// Sets the price if it hasn't changed since this revision.
     Set(u32, Revision),
-    /// The result of a write, which says whether it succeeded.
+    /// The response to [`Message::Set`]: whether the write succeeded, and the revision given in the request.
     Answer(bool, Revision),
     /// Requests a key that marks the desk as open for as long as it sends keep-alives.
     Open,
@@ -48,7 +48,7 @@ pub enum Message {
     All(Vec<Version>, Revision),
     /// Watches for changes from this revision onward. [`Revision::NONE`] means from the current revision.
     Watch(Revision),
-    /// The requested revision, the changes since then, and the revision that they extend to.
+    /// A watch response: the requested start revision, the changes since then, and the store's current revision.
     News(Revision, Vec<Version>, Revision),
     /// The requested revision has been compacted, so the changes since then are unavailable.
     Compacted(Revision),
@@ -61,7 +61,7 @@ pub enum Command {
     Raise,
     /// Opens a desk.
     Open,
-    /// The store compacts its history.
+    /// Makes the store compact its history.
     Compact,
 }
 
@@ -70,7 +70,7 @@ pub enum Command {
 pub struct Rules {
     /// The price is set only if it hasn't changed since it was read.
     pub compare: bool,
-    /// After a timeout, the watcher resumes from the revision after the last one that it received.
+    /// After a timeout, the shop resumes its watch from the first revision that it hasn't received.
     pub resume: bool,
     /// A watch on a compacted revision returns an error.
     pub told: bool,
@@ -147,7 +147,7 @@ pub enum Raise {
     Idle,
     /// The desk has requested the price.
     Reads,
-    /// The desk has read the price at this revision and requested a higher one.
+    /// The desk has read the price at this revision and sent a write with a higher price.
     Writes(Revision),
 }
 
@@ -267,7 +267,8 @@ impl Server {
         }
     }
 
-    /// Sends the shop any changes since the revision that it requested.
+    /// Responds to the shop's pending watch with any changes since the requested revision, or with an error if that
+    /// revision has been compacted.
     fn notify_watcher(&mut self, rules: Rules, out: &mut Effects<Node>) {
         let Some(asked) = self.watch else { return };
         let now = self.store.revision();

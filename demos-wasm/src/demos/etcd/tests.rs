@@ -10,7 +10,7 @@ use crate::parts::testing::{Harness, assert_final_scene};
 use crate::run::DemoRun;
 use crate::sim::Intervention;
 
-/// Plays a guided run to its end.
+/// Plays a guided run to its end. `off` names a rule to disable, or is empty.
 fn played(scenario: &str, seed: u64, off: &str) -> DemoRun {
     let options = (!off.is_empty()).then(|| (off.to_owned(), Value::Flag(false))).into_iter().collect();
     let settings = Settings { seed, scenario: Some(scenario.to_owned()), options };

@@ -32,7 +32,7 @@ use truth::{Truth, overlooked};
 
 /// The server whose detector the guided runs follow.
 const SHOP: NodeId = NodeId(0);
-/// The server that is hidden behind the curtain, in runs that have one.
+/// The payment server. Some runs draw a curtain over it to hide its state from the reader.
 const PAYMENT: NodeId = NodeId(1);
 
 /// The third server, which communicates with both of the others.
@@ -206,7 +206,8 @@ impl Demo for FailureDetector {
         NodeView::new(NodeStyle::Busy, format!("suspects {suspects}")).volatile("suspects", suspects)
     }
 
-    /// The lane omits suspicions, because they change often and each change would pause playback.
+    /// A server's lane in the timeline. It omits suspicions, because they change often and each change would pause
+    /// playback.
     fn lane(node: &Place<Node>) -> Lane {
         let class = if node.up { NodeStyle::Plain.class() } else { "crashed" };
         Lane { class, label: String::new() }

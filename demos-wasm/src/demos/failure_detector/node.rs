@@ -52,13 +52,13 @@ pub struct Rules {
 pub enum Message {
     /// A heartbeat.
     Beat,
-    /// Asks the receiver to probe this server.
+    /// Asks the receiver to probe the given server.
     Ask(NodeId),
-    /// A probe on behalf of this server.
+    /// An indirect probe, sent on behalf of the given server.
     Ping(NodeId),
-    /// The response to a probe on behalf of this server.
+    /// The response to a probe that was sent on behalf of the given server.
     Pong(NodeId),
-    /// Reports that this server just responded to a probe.
+    /// Reports that the given server has just responded to a probe.
     Alive(NodeId),
 }
 

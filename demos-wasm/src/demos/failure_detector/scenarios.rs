@@ -8,7 +8,8 @@ use crate::sim::{CommandId, EventKind, Intervention, LinkFault, Links, NodeId, R
 
 /// The time until every server has received a few heartbeats from every peer, in milliseconds.
 const WARM_UP: u64 = 600;
-/// The time for which the curtain stays closed after the alarm, in milliseconds. No message takes longer than this.
+/// The time for which the payment server's state stays hidden after the alarm, in milliseconds. No message takes longer
+/// than this.
 const SUSPENSE: u64 = 500;
 /// The time after which no further change is expected, in milliseconds.
 const LONG: u64 = 2_500;
@@ -23,8 +24,8 @@ fn suspects(now: &NowOf<'_, FailureDetector>, watcher: NodeId, other: NodeId) ->
     now.world.is_up(watcher) && now.world.node(watcher).process.suspects().any(|id| id == other)
 }
 
-/// Whether any server is receiving a message at this instant. A note at such a step would make a slow message
-/// important, so playback would show its whole flight.
+/// Whether any server is receiving a message at this instant. A note at such a step would mark a slow message as
+/// important, and playback would then show its whole flight.
 fn is_receiving(now: &NowOf<'_, FailureDetector>) -> bool {
     let ids = || now.world.servers();
     ids().any(|id| ids().any(|other| now.world.node(id).process.heard_at(other) == now.progress.now.0))
@@ -51,7 +52,7 @@ fn fate(now: &NowOf<'_, FailureDetector>) -> usize {
     let silence = now.progress.now.0.saturating_sub(heard_at(SHOP).max(heard_at(STOCK)));
     match now.world.is_up(PAYMENT) {
         false => 0,
-        // A paused server hasn't received any messages either.
+        // A server that has received no messages for this long counts as paused.
         true if silence > SUSPENSE => 1,
         true => 2,
     }

@@ -7,7 +7,8 @@ use crate::scene::drawing::{Align, Color, Drawing, Fate, Icon, Line, Rect, Style
 use crate::scene::{Fact, OutageKind, duration};
 use crate::sim::{Change, MessageId, NodeId, World};
 
-/// The length of the timeline, and the part of it that is in the past once it scrolls, in milliseconds.
+/// The length of the timeline, in milliseconds. Once the timeline scrolls, `PAST` of those milliseconds are before the
+/// current time.
 const SPAN: u64 = 1_700;
 const PAST: u64 = 1_450;
 

@@ -18,7 +18,7 @@ pub struct Truth {
     pub false_alarms: u16,
     /// A server that still suspected a peer after receiving a message from it, and that peer.
     pub unforgiven: Option<(NodeId, NodeId)>,
-    /// The pairs in which the second server has been down since the first last heard from it.
+    /// The pairs of a watcher and a peer in which the peer has been down since the watcher last heard from it.
     was_down: BTreeSet<(NodeId, NodeId)>,
 }
 
@@ -79,7 +79,7 @@ impl Truth {
 }
 
 /// Finds a running server that will never detect a peer's crash, because it has no timer for that peer and no message
-/// in flight will start one.
+/// in flight will start one. Returns the server and the peer.
 pub fn overlooked(world: &World<Node>) -> Option<(NodeId, NodeId)> {
     let is_heard_of = |watcher: NodeId, dead: NodeId| {
         let mut letters = world.flights().iter().filter(|flight| flight.to == watcher);

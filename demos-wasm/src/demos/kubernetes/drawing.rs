@@ -200,7 +200,7 @@ fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, center: (i64, i6
     drawing.describe(format!("On {id}: {}", if names.is_empty() { "no pods" } else { &pods }));
 }
 
-/// The token that shows a message's meaning for its receiver, or `None` for routine traffic.
+/// The token that shows what a message means to its receiver, or `None` for routine traffic.
 fn payload(drawing: &Drawing, moment: &View<'_>, transit: &Transit<'_, Message>) -> Option<Token> {
     let cache = &moment.world.node(transit.to).process.objects;
     let order = |verb: &str| Token::chip(verb).color(drawing.color_of(transit.from));

@@ -241,7 +241,7 @@ impl Demo for Kubernetes {
         }
     }
 
-    /// The lane omits the revision, which changes constantly.
+    /// A node's lane in the timeline. It omits the revision, which changes constantly.
     fn lane(node: &Place<Node>) -> Lane {
         if node.up {
             Self::view(node).inside("").lane()

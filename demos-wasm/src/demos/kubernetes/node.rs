@@ -106,7 +106,7 @@ impl Objects {
 pub enum Message {
     /// A heartbeat with the sender's latest revision. It renews the lease and resumes the watch from that revision.
     Alive(Revision),
-    /// Reports a heartbeat from this machine.
+    /// The API server forwards this machine's heartbeat to the controller.
     Heard(NodeId),
     /// The current objects.
     News(Objects),
@@ -147,7 +147,7 @@ pub enum Command {
 pub struct Rules {
     /// Whether pods keep their names, as in a StatefulSet. In a Deployment, each pod gets a new name.
     pub is_named: bool,
-    /// The time that an unknown machine has to recover before its pods are evicted, in milliseconds
+    /// The time that a machine with unknown status has to recover before its pods are evicted, in milliseconds
     /// (`tolerationSeconds`).
     pub toleration: u64,
     /// The API server rejects a write to an object that has changed since it was read.
@@ -174,7 +174,7 @@ pub enum Health {
 pub struct Machine {
     /// The time of the last heartbeat, by the controller's clock.
     pub heard_at: u64,
-    /// The health inferred from that time.
+    /// The machine's health, as inferred from the time of its last heartbeat.
     pub health: Health,
 }
 
@@ -199,8 +199,8 @@ pub struct Node {
     pub objects: Objects,
     /// Whether the node has filled its cache since it started.
     pub has_read: bool,
-    /// The pods with a pending write, each with the version that was read. The outcome is known once the node sees
-    /// another version.
+    /// The pods with a pending write, each with the version that was read. The write's outcome is known once the node
+    /// sees a different version of the pod.
     pub asked: BTreeMap<PodName, Revision>,
     /// On the controller, the state of all machines.
     machines: BTreeMap<NodeId, Machine>,
@@ -354,7 +354,7 @@ impl Node {
         self.machine(id).health == Health::Ready && !self.objects.unreachable.contains(&id)
     }
 
-    /// Requests a change, at most once per version.
+    /// Asks the API server to create, replace or delete a pod. At most one request is sent per version of the pod.
     fn write(&mut self, name: PodName, pod: Option<Pod>, out: &mut Effects<Self>) {
         let read = self.objects.version(name);
         if self.asked.insert(name, read) != Some(read) {
@@ -378,7 +378,7 @@ impl Node {
         }
     }
 
-    /// Runs the controller's reconciliation, with or without a triggering event.
+    /// Runs the controller's reconciliation. Without a triggering event, it runs only if the `compare` rule is enabled.
     fn react(&mut self, is_event: bool, out: &mut Effects<Self>) {
         // The pod count is unreliable until the cache reflects the last write (KEP-5647).
         if (is_event || self.rules.compare) && self.has_read && self.asked.is_empty() {
@@ -463,7 +463,7 @@ impl Node {
     fn handle_heartbeat(&mut self, id: NodeId, out: &mut Effects<Self>) {
         let now = out.clock();
         if self.all_leases_expired(now) {
-            // The controller itself was partitioned, so give the other machines their full timeouts again.
+            // The controller itself may have been partitioned, so restart the machines' timeouts in full.
             for (other, machine) in &self.machines {
                 let patience = match machine.health {
                     Health::Ready => GRACE,

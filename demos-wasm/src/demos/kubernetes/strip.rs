@@ -1,4 +1,4 @@
-//! A timeline of where the payment pods have run. Two bars at the same time mean that two pods were running.
+//! A timeline of where the payment pods have run. Bars that overlap in time show pods that ran simultaneously.
 
 use super::node::MACHINES;
 use super::truth::Shift;

@@ -172,7 +172,7 @@ fn under_any_outage_no_name_runs_twice_and_the_pod_count_converges() {
     }
 }
 
-/// Explores every state of the small model with these rules disabled.
+/// Explores the small model with the rules in `off` disabled, visiting at most `states` states.
 fn visit(kind: &str, off: &[&str], states: usize) -> Progress {
     let figure = find_run("kubernetes").unwrap();
     let mut options = vec![("kind".to_owned(), Value::Text(kind.to_owned()))];

@@ -25,7 +25,8 @@ pub struct Truth {
     pub shifts: Vec<Shift>,
     /// The latest time read from any node's clock.
     now: u64,
-    /// The force-deleted pods, each with its machine and revision, until that machine learns of the deletion.
+    /// The force-deleted pods, each with its machine and revision. A pod is listed until its machine learns of the
+    /// deletion.
     pub(super) forced: Vec<(PodName, NodeId, Revision)>,
     /// The first pod that ran on two machines at once without a forced deletion.
     pub doubled: Option<PodName>,
@@ -59,7 +60,7 @@ pub fn doubled(world: &World<Node>) -> Option<PodName> {
     running.iter().find(is_elsewhere).map(|(_, name)| *name)
 }
 
-/// Describes the problem if the controller is up to date but idle while there are too many or too few pods.
+/// Describes the violation if the controller is up to date but idle while there are too many or too few pods.
 pub fn idle(world: &World<Node>) -> Option<String> {
     let (api, controller) = (&world.node(API).process, &world.node(CONTROLLER).process);
     let knows_all = controller.has_read && controller.objects.revision == api.objects.revision;

@@ -5,7 +5,7 @@ use super::page::{Page, percentile};
 use super::sheet::{Drawing, format_duration};
 use crate::lesson::{MissionStatus, Solution};
 
-/// A page with its question or mission.
+/// An example: the options for a page, with a question or mission.
 pub(super) struct Example {
     /// The ID used in fences and URLs.
     pub(super) id: &'static str,

@@ -5,7 +5,7 @@ use crate::sim::Rng;
 /// The number of page loads shown at a time.
 pub const PAGES: u64 = 2_000;
 
-/// A call is slow if its latency exceeds the network round trip by this much.
+/// The amount by which a call's latency must exceed the network round trip for the call to count as slow.
 const SLOW: u64 = 500_000;
 /// The service time of a request, as a minimum and a maximum extra amount. Most requests are close to the minimum.
 const WORK: (u64, u64) = (5_000, 20_000);
@@ -112,7 +112,8 @@ impl Page {
         (0..count).map(load).collect()
     }
 
-    /// The time that a server takes for a request, excluding queueing, and the part of it that is work.
+    /// The time that a server takes for a request, excluding queueing, and the part of that time spent working rather
+    /// than stalled. `drawn` is a random number.
     fn request(&self, drawn: u64, is_slow_moment: bool) -> (u64, u64) {
         let is_slow = if self.is_together { is_slow_moment } else { self.is_slow(drawn) };
         let (one, other) = (drawn & 0xffff, (drawn >> 16) & 0xffff);

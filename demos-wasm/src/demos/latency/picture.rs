@@ -10,7 +10,7 @@ use crate::put;
 use crate::view::geometry::{Tenths, letters};
 use crate::view::{Flag, Html};
 
-/// The baseline of the bars, and the height of the tallest bar.
+/// The y coordinate of the bars' baseline. `HEIGHT` is the height of the tallest bar.
 const BASE: i64 = 104;
 const HEIGHT: i64 = 62;
 /// The number of pages that are shown falling at a time.
@@ -19,7 +19,7 @@ const FALLING: i64 = 100;
 /// The powers of two that the axis covers, from 4 ms to about 30 seconds, with eight columns per doubling.
 const DOUBLINGS: std::ops::Range<u32> = 12..25;
 const COLUMNS: usize = 13 * 8;
-/// A bar covers this many columns.
+/// The number of columns that one bar covers.
 const BAR: usize = 4;
 /// 2^(0/8), 2^(1/8) … in 1,024ths.
 const STEPS: [u64; 8] = [1_024, 1_117, 1_218, 1_328, 1_448, 1_579, 1_722, 1_878];

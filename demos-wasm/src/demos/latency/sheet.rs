@@ -56,7 +56,7 @@ impl Editor for Latency {
     }
 }
 
-/// Converts an example to an opening for the player.
+/// Converts an example to an opening, which is a starting state that the player offers.
 fn opening(example: &Example) -> Opening {
     let Example { id, title, options, .. } = *example;
     let info = ScenarioInfo { id, title, questions: Vec::new() };
@@ -77,11 +77,11 @@ fn opening(example: &Example) -> Opening {
 struct State {
     seed: u64,
     values: Values,
-    /// Whether this state has replaced the opening's page.
+    /// Whether a random page has replaced the example's page.
     is_another: bool,
 }
 
-/// An answer and its outcome. Later changes to the options don't affect it.
+/// The reader's answer and its outcome. Later changes to the options affect neither.
 struct Prediction {
     answer: usize,
     values: Values,
@@ -93,7 +93,7 @@ struct Prediction {
 /// The state of the latency demo while it is open.
 pub(super) struct Drawing {
     pub(super) example: &'static Example,
-    /// The opening's page.
+    /// The page that the example starts with.
     pub(super) start: Page,
     is_revealed: bool,
     now: State,
@@ -103,7 +103,8 @@ pub(super) struct Drawing {
     moved: Option<&'static str>,
     /// All page loads, in the order in which the animation drops them into the histogram.
     pub(super) pages: Vec<Loaded>,
-    /// The slow pages in a million if the page made only 1 or 10 calls, where that is fewer than it makes.
+    /// The results for fan-outs of 1 and 10 calls, if they are smaller than the page's own. Each is a number of calls
+    /// and the share of slow pages, in parts per million.
     pub(super) smaller_fan_outs: Vec<(u64, u64)>,
     /// The calls of the page load that is shown in detail.
     sample: Vec<Call>,
@@ -204,7 +205,8 @@ impl Drawing {
             self.future.clear();
         }
         self.update_derived_state();
-        // The story already reports a mission's status, and the answer to an open question must not be announced.
+        // Announce nothing during a mission, whose status the story already reports, or while the result would reveal
+        // the answer to the question.
         let is_told = !self.is_revealed() || self.standing().is_some();
         Reply::Said(if is_told { String::new() } else { self.result(&self.pages) })
     }
@@ -232,7 +234,7 @@ impl Drawing {
         reply
     }
 
-    /// Summarizes the load times of these pages.
+    /// Describes the median and p99 load times of these pages.
     pub(super) fn result(&self, pages: &[Loaded]) -> String {
         let [half, late] = [50, 99].map(|percent| format_duration(percentile(pages, percent)));
         format!("The median load time is {half}, and p99 is {late}.")
@@ -244,7 +246,7 @@ impl Drawing {
             || matches!(self.example.task, Task::Achieve { solution, .. } if solution.sets(option))
     }
 
-    /// States and explains the share of slow pages.
+    /// Describes the share of slow pages and explains its cause.
     fn reason(&self) -> String {
         let (page, share) = (self.page(), percent(slow(&self.pages)));
         let expected = page.expected_slow();

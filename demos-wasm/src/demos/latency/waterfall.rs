@@ -13,7 +13,7 @@ const TOP: i64 = 240;
 const HEIGHT: i64 = 900;
 /// The left edge and the side length of the square in which the servers are drawn, in tenths of a unit.
 const SERVERS: (i64, i64) = (780, 900);
-/// The number of parallel calls that have a row.
+/// The maximum number of parallel calls that get a row in the chart.
 const ROWS: usize = 6;
 
 pub(super) fn draw(calls: &[Call], html: &mut Html) {
@@ -79,7 +79,8 @@ pub(super) fn draw(calls: &[Call], html: &mut Html) {
     );
 }
 
-/// The calls that have a row: all of them if they run in sequence, and otherwise those around the one whose first server is slowest.
+/// The calls that get a row in the chart. Sequential calls are all shown. Parallel calls are limited to those around
+/// the call with the slowest first attempt.
 fn rows(calls: &[Call]) -> &[Call] {
     if calls.len() <= ROWS || calls.iter().any(|call| call.start > 0) {
         return calls;

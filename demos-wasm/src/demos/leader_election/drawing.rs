@@ -119,7 +119,7 @@ pub(super) fn draw(demo: &LeaderElection, moment: &View<'_>) -> Scene {
         (Fate::Delivered, Message::Elected(leader)) => leaders.contains(leader),
         (Fate::Delivered, _) => false,
         (Fate::Lost, Message::AreYouUp | Message::Halt) => Some(transit.sent_step) >= last_change,
-        // The followers' polls would distract from two leaders.
+        // While there are two leaders, hide the followers' lease requests, which would be a distraction.
         (_, Message::Acquire(_)) => leaders.len() < 2 || leaders.contains(&transit.from),
         (_, Message::Taken(_)) => leaders.len() < 2,
         _ => true,
@@ -130,7 +130,7 @@ pub(super) fn draw(demo: &LeaderElection, moment: &View<'_>) -> Scene {
     drawing.into()
 }
 
-/// Teal for a legitimate leader, and red for one that has a rival or whose lease has expired.
+/// The color of a leader: teal if it is legitimate, and red if it has a rival or its lease has expired.
 fn leader_color(moment: &View<'_>, id: NodeId) -> Color {
     let (server, leaders) = (&moment.world.node(id).process, believers(moment.world));
     let is_rightful = match server.algorithm {
@@ -198,7 +198,7 @@ fn server(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>, id: N
     });
 }
 
-/// The data that a lease protects, with an arrow from each server that believes that it may write to it.
+/// Draws the data that the lease protects, with an arrow from each server that believes it may write the data.
 fn shared_data(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) {
     let (leaders, center) = (believers(moment.world), Point::from(drawing.pick((780, 140), (180, 274))));
     let page =
@@ -253,7 +253,8 @@ fn store(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) {
     drawing.describe(format!("The store has granted lease {lease} to {holder}"));
 }
 
-/// Who acted as leader when, and the faults and timeouts that led to it. The servers that led most recently have a lane.
+/// Draws a timeline of the leaders, with the faults and timeouts that caused each change. Only the most recent leaders
+/// get a lane.
 fn history(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) {
     let log = &moment.log;
     let (extent, rows, top, bottom): (_, &[i64], _, _) = if demo.algorithm == Algorithm::Lease {

@@ -41,10 +41,10 @@ pub struct LeaderElection {
 /// The ghost state: the history of leadership, which no server can see.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Reigns {
-    /// The leader of the current epoch. The epoch ends when that server steps down or its lease runs out at the store,
-    /// regardless of numbering or the store's records.
+    /// The leader of the current epoch. The epoch ends when that server steps down or its lease expires at the store.
+    /// This is tracked independently of epoch numbers and the store's records.
     owner: Option<NodeId>,
-    /// The first two servers that shared an epoch.
+    /// The first two servers that were leaders in the same epoch.
     shared: Option<(NodeId, NodeId)>,
     /// The largest set of servers that acted as leader at the same time.
     most: Vec<NodeId>,
@@ -153,7 +153,7 @@ impl Demo for LeaderElection {
         Options::nodes.label("Servers"),
     ];
     const MAIN_OPTION: Option<&'static str> = Some(Options::algorithm.name);
-    // The other algorithms make assumptions about the network and clocks that readers can violate.
+    // The bully and lease algorithms rely on network and clock assumptions that readers can violate.
     const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = &[Options::algorithm.written("ring")];
     const MODEL: Model = Model {
         options: &[Options::algorithm.named("ring")],

@@ -1,4 +1,4 @@
-//! The three election algorithms. In each, a server has one timer and a belief about which server leads.
+//! The three election algorithms. In each, a server has one timer and tracks which server it believes to be the leader.
 
 use std::ops::RangeInclusive;
 
@@ -47,9 +47,10 @@ pub enum Message {
     Elected(NodeId),
     /// Lease: acquires or renews the lease. Holds the time of the request, by the sender's clock.
     Acquire(u64),
-    /// Lease: grants this lease, starting from the time of the request.
+    /// Lease: grants the lease with this ID. The first field echoes the time of the request, from which the holder
+    /// counts the lease's duration.
     Granted(u64, LeaseId),
-    /// Lease: this server holds the lease.
+    /// Lease: rejects the request because the given server holds the lease.
     Taken(NodeId),
 }
 
@@ -79,13 +80,13 @@ pub struct Node {
     pub leader: Option<NodeId>,
     /// The lease that this node held most recently.
     pub lease: Option<LeaseId>,
-    /// The time at which its lease expires, by its local clock.
+    /// The time at which this node's lease expires, by its local clock.
     until: u64,
     /// On the store node, the stored data.
     pub store: Store,
 }
 
-/// The current holder and its lease.
+/// The server that holds the leader key, and the ID of its lease.
 pub fn holder(store: &Store) -> Option<(NodeId, LeaseId)> {
     let held = store.get(KEY)?;
     Some((NodeId::read(held.value.as_deref()?)?, held.lease?))
@@ -171,7 +172,7 @@ impl Node {
                 self.lead(out);
                 self.ring(Event::Timeout(()), out);
             }
-            // This server has already sent its own number, which is higher.
+            // Drop the lower candidate, because this server has already sent its own, higher number.
             Event::Receive { message: Message::Highest(_), .. } if self.role == Role::Asks => {}
             Event::Receive { message: Message::Elected(leader), .. } => {
                 if leader != id {
@@ -264,7 +265,7 @@ impl Node {
 impl Process for Node {
     type Message = Message;
     type Timer = ();
-    /// Starts an election.
+    /// A request to start an election.
     type Command = ();
     type Reply = ();
     /// The store's data. Servers save nothing.

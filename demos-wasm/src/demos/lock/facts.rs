@@ -20,7 +20,7 @@ pub(super) const SAVED: &str = "saved";
 pub(super) const REJECTED: &str = "rejected";
 pub(super) const ERASED: &str = "erased";
 
-/// The number of a file's orders that are drawn.
+/// The maximum number of orders in the file that are drawn.
 pub(super) const ORDERS_SHOWN: usize = 2;
 
 pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) -> Vec<Fact> {

@@ -39,7 +39,8 @@ pub struct Order {
 pub enum Message {
     /// Requests the lock. Holds the time of the request, by the client's clock.
     Acquire(u64),
-    /// Grants the lock with this token, starting from the time of the request.
+    /// Grants the lock with this fencing token. The first field echoes the time of the request, from which the client
+    /// counts the lease's duration.
     Granted(u64, Revision),
     /// The lock is already held.
     Taken,
@@ -60,11 +61,11 @@ pub enum Message {
 /// Rules that can be disabled to show their purpose.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// The file rejects a token that is lower than one that it has seen.
+    /// The file rejects a request whose token is lower than the highest token that it has seen.
     pub fencing: bool,
     /// The file also records the tokens of reads.
     pub reads: bool,
-    /// The lock service saves the tokens that it has issued to disk.
+    /// The lock service writes the issued tokens to disk.
     pub durable: bool,
     /// A client checks its clock immediately before it writes.
     pub looks: bool,
@@ -316,7 +317,7 @@ pub enum Disk {
 impl Process for Node {
     type Message = Message;
     type Timer = Timer;
-    /// Records an order.
+    /// A request for a client to record an order.
     type Command = ();
     type Reply = ();
     type Disk = Disk;

@@ -27,7 +27,7 @@ fn presumed_holders(now: &NowOf<'_, Lock>) -> Vec<(Revision, NodeId)> {
     in_order(presumed_holders.map(|(id, _, till)| (till.token, id)), |believer| *believer)
 }
 
-/// The client that has read the file and will write regardless of its clock.
+/// The client that has read the file and will write without checking its clock again.
 fn about_to_write(now: &NowOf<'_, Lock>) -> Option<NodeId> {
     let is_it = |(_, looks, till): &(NodeId, bool, &Till)| match till.phase {
         Phase::Sends(_) => true,
@@ -37,7 +37,8 @@ fn about_to_write(now: &NowOf<'_, Lock>) -> Option<NodeId> {
     lock_clients(now).find(is_it).map(|(id, ..)| id)
 }
 
-/// Whether another client has written since the paused client acquired the lock.
+/// Whether another client has written since the paused client acquired the lock, or `SETTLE_TIME` has passed since the
+/// last cue.
 fn another_has_written(now: &NowOf<'_, Lock>) -> bool {
     let Node::File(_, file) = &now.world.node(FILE).process else { return false };
     let last = file.orders.last().map(|order| order.token);
@@ -45,7 +46,8 @@ fn another_has_written(now: &NowOf<'_, Lock>) -> bool {
         || presumed_holders(now).first().is_some_and(|(token, _)| last > Some(*token))
 }
 
-/// Whether another client has read the file since the paused client acquired the lock, but has not written yet.
+/// Whether another client has read the file but not yet written while the paused client believes it holds the lock, or
+/// `SETTLE_TIME` has passed since the last cue.
 fn another_has_read(now: &NowOf<'_, Lock>) -> bool {
     let frozen = presumed_holders(now).first().map(|(_, id)| *id);
     let mut others = lock_clients(now).filter(|(id, ..)| Some(*id) != frozen);
@@ -359,7 +361,7 @@ fn with_token(now: &NowOf<'_, Lock>, token: impl std::fmt::Display) -> String {
     rules.with_token(token)
 }
 
-/// The phrase that describes a write by a client that has lost its lease.
+/// The end of a sentence about a write by a client that has lost its lease. With fencing, it names the stale token.
 fn with_old_token(now: &NowOf<'_, Lock>, client: NodeId) -> String {
     match &now.world.node(FILE).process {
         Node::File(rules, _) if rules.fencing => format!(" with its old token, {{{client}.token}}"),

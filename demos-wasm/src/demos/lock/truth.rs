@@ -38,7 +38,7 @@ pub struct Truth {
 impl Truth {
     /// Records a step.
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
-        // A step without a node is the network duplicating a message.
+        // Skip steps that have no node, in which the network only duplicates a message.
         for sent in change.sent.iter().filter(|_| change.node.is_some()) {
             match sent.message {
                 Message::Granted(_, token) => self.granted.note(token, token <= self.granted.highest),

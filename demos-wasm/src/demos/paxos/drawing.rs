@@ -1,4 +1,4 @@
-//! The drawing: the acceptors between two ballots. Each ballot outlines its majority, so that the overlap shows.
+//! Draws the acceptors between two ballots. Each ballot's majority is outlined, so that the overlap is visible.
 
 use super::Paxos;
 use super::ballots::History;
@@ -14,11 +14,11 @@ use crate::sim::NodeId;
 const PERSON: Icon = Icon::filled("customer", "M12 1a5.2 5.2 0 1 0 .01 0zM1.5 23a10.5 10 0 0 1 21 0z");
 const DOWN: Icon = Icon::stroked("becomes", "M12 3v17M6 14l6 6 6-6");
 
-/// A ballot on one side of the acceptors.
+/// A ballot and the side of the acceptors on which it is drawn.
 #[derive(Clone, Copy)]
 struct Wing<'a> {
     history: &'a History<'a>,
-    /// -1 for the left or top side, and 1 for the other.
+    /// -1 for the left or top side, and 1 for the right or bottom side.
     side: i64,
     is_latest: bool,
 }
@@ -79,7 +79,8 @@ fn chip(value: Value) -> Token {
 }
 
 impl<'a> Picture<'a> {
-    /// Shows the latest ballot, and the one that best explains its value. Ann's proposals are on the left.
+    /// Selects the ballots to draw: the latest ballot, and the earlier ballot that best explains its value. Ann's
+    /// proposals are on the left.
     fn choose_wings(&mut self, recent: &'a [History<'a>]) {
         let Some((latest, earlier)) = recent.split_first() else { return };
         let other = earlier.iter().find(|history| self.is_chosen(history)).or(earlier.first());
@@ -95,7 +96,7 @@ impl<'a> Picture<'a> {
         self.moment.ghost.chosen().iter().any(|(ballot, _)| *ballot == history.ballot)
     }
 
-    /// A ballot's round, followed by its proposer only if that breaks a tie with another ballot in the drawing.
+    /// A ballot's label: its round, followed by its proposer only if another ballot in the drawing has the same round.
     fn number(&self, ballot: Ballot) -> String {
         let promised = self.servers.iter().map(|id| self.moment.world.node(*id).process.disk.promised);
         let mut shown = self.wings.iter().map(|wing| wing.history.ballot).chain(promised);
@@ -103,7 +104,8 @@ impl<'a> Picture<'a> {
         if is_tied { ballot.to_string() } else { ballot.round.to_string() }
     }
 
-    /// The majority that explains a ballot: its promises if an earlier ballot is shown, and otherwise its votes.
+    /// The majority to outline for a ballot, with its phase. This is the set of voters if the ballot was chosen, unless
+    /// it is the later of two ballots shown. Otherwise, it is the set of acceptors that promised.
     fn majority(&self, wing: Wing<'_>) -> Option<(Phase, Vec<NodeId>)> {
         let history = wing.history;
         let is_later = wing.is_latest && self.wings.len() > 1;
@@ -155,7 +157,7 @@ impl<'a> Picture<'a> {
         (from.into(), to.into())
     }
 
-    /// An acceptor's promise: the lowest ballot that it still lets through.
+    /// The shield token for an acceptor's promise, which shows the lowest ballot that the acceptor can still accept.
     fn shield(&self, promised: Ballot) -> Token {
         if promised == Ballot::NONE {
             let scale = if self.is_dense { 100 } else { 150 };
@@ -198,7 +200,7 @@ impl<'a> Picture<'a> {
         self.drawing.hold(id, vote, self.drawing.pick((x + 32, y + 14), (x, y + 31)));
     }
 
-    /// The links between servers appear only when they have a fault.
+    /// Adds the wires from a server to the servers after it. A wire is visible only while its link has a fault.
     fn wires(&mut self, id: NodeId) {
         let body = self.body(id);
         for &other in &self.servers[id.index() + 1..] {
@@ -213,7 +215,7 @@ impl<'a> Picture<'a> {
         self.drawing.suggest_wall(gap.offset(-dx, -dy), gap.offset(dx, dy));
     }
 
-    /// A customer on whose behalf no server has made a proposal.
+    /// Draws the card of a customer for whom no server has made a proposal.
     fn idle_customer(&mut self, side: i64, value: Value) {
         let card = self.card(side);
         self.drawing.region(card, color(value), Style::Dashed);
@@ -221,7 +223,7 @@ impl<'a> Picture<'a> {
         self.drawing.put(Token::row(parts).gap(8).color(color(value)).scaled(120), card.center());
     }
 
-    /// A ballot's number, its proposer, and its value.
+    /// Draws a ballot's card, with its number, proposer, and value.
     fn ballot(&mut self, wing: Wing<'_>) {
         let (card, History { ballot, wanted, .. }) = (self.card(wing.side), wing.history);
         self.drawing.region(card, color(*wanted), Style::Soft);
@@ -247,7 +249,8 @@ impl<'a> Picture<'a> {
         self.drawing.put(value, self.drawing.pick(above.into(), card.center().offset(62, 0)));
     }
 
-    /// Outlines a ballot's majority. It reaches toward the ballot, so that both outlines show where they overlap.
+    /// Outlines a ballot's majority. The outline extends toward the ballot's card, so that both outlines stay visible
+    /// where they overlap.
     fn outline(&mut self, wing: Wing<'_>) {
         let Some((phase, members)) = self.majority(wing) else { return };
         let tint = if matches!(phase, Phase::Accept) { Color::Green } else { color(wing.history.wanted) };
@@ -322,7 +325,7 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// A request that ran into an acceptor's promise.
+    /// Draws a request that an acceptor rejected because of its promise.
     fn blocked(&mut self, wing: Wing<'_>, id: NodeId) {
         let (history, (from, to)) = (wing.history, self.track(wing.side, id));
         let promised = self.moment.world.node(id).process.disk.promised;
@@ -340,7 +343,8 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// Draws a message on its ballot's track, if that is shown. An announcement of the result is a dot between the servers.
+    /// Draws a message on its ballot's track, if that ballot is shown. An announcement of the chosen value is drawn as
+    /// a dot between the servers.
     fn message(&mut self, transit: &Transit<'_, Message>) {
         let (ballot, phase) = match *transit.message {
             Message::Prepare(ballot) | Message::Promise(ballot, _) => (ballot, Phase::Promise),
@@ -379,7 +383,7 @@ impl<'a> Picture<'a> {
         self.drawing.message_between(transit, Some(payload), from, to);
     }
 
-    /// States the result below the latest ballot, once that has succeeded.
+    /// Draws the result below the latest ballot, once that ballot's value is chosen.
     fn outcome(&mut self) {
         let chosen = self.moment.ghost.chosen();
         let Some(wing) = self.wings.first().filter(|wing| self.is_chosen(wing.history)) else { return };

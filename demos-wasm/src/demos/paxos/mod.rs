@@ -148,8 +148,8 @@ impl Demo for Paxos {
         World::new(NodeId::all(self.servers).map(|_| Node::new(self.rules)))
     }
 
-    /// Two message delays are always shorter than three, so a rival that starts immediately overtakes the accept
-    /// request.
+    /// The network's links. With these latencies, two message delays are always shorter than three, so a rival proposer
+    /// that starts immediately overtakes the accept request.
     fn links(&self) -> Links {
         Links::mesh(self.world().roster(), &Link::new(16..=23))
     }

@@ -51,7 +51,7 @@ impl fmt::Display for Ballot {
 pub enum Message {
     /// Requests a promise not to accept any lower ballot.
     Prepare(Ballot),
-    /// Makes that promise and reports the last accepted proposal, if any.
+    /// Promises not to accept any lower ballot, and reports the last accepted proposal, if any.
     Promise(Ballot, Option<(Ballot, Value)>),
     /// Asks an acceptor to accept a value.
     Accept(Ballot, Value),

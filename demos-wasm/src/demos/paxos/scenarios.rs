@@ -95,7 +95,7 @@ pub(super) const MISSIONS: &[MissionOf<Paxos>] = &[
     ENDLESS_DUEL,
 ];
 
-/// The time for which no value may be chosen, in milliseconds. An uncontested proposer needs at most 69.
+/// The time that must pass without a chosen value, in milliseconds. An uncontested proposer needs at most 69 ms.
 const DUEL_MIN: u64 = 120;
 
 const ENDLESS_DUEL: MissionOf<Paxos> = Mission {
@@ -185,7 +185,7 @@ const TWO_ROUNDS: ScenarioOf<Paxos> = Scenario {
     ..Scenario::new("two-rounds", "A single proposer")
 };
 
-/// The oldest message of some kind that is in flight from one server to another.
+/// The oldest message on a link that is in flight and matches `is_kind`.
 fn in_flight(
     now: &NowOf<'_, Paxos>,
     link: (NodeId, NodeId),
@@ -202,7 +202,7 @@ fn late_accept(now: &NowOf<'_, Paxos>) -> Option<MessageId> {
     in_flight(now, (S1, S3), |message| matches!(message, Message::Accept(..)))
 }
 
-/// Drops the oldest message of some kind on a link.
+/// Drops the oldest message on a link that matches `is_kind`.
 fn lose(now: &NowOf<'_, Paxos>, link: (NodeId, NodeId), is_kind: fn(&Message) -> bool) -> Vec<Intervention> {
     in_flight(now, link, is_kind).map(Intervention::Drop).into_iter().collect()
 }

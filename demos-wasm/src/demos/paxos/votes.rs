@@ -12,7 +12,7 @@ pub struct Votes {
     proposed: BTreeSet<Value>,
     /// The highest ballot that each server has ever promised.
     promised: BTreeMap<NodeId, Ballot>,
-    /// The acceptors of each ballot and value.
+    /// The acceptors that voted for each ballot and value.
     accepted: BTreeMap<(Ballot, Value), BTreeSet<NodeId>>,
     /// The proposals that a majority accepted, in the order in which they were chosen.
     chosen: Vec<(Ballot, Value)>,

@@ -127,8 +127,8 @@ const READS_TWICE: &[CueOf<Quorum>] = &[
     },
 ];
 
-/// Judges whether Ben's second read can return an older value. “No” is correct only if the options rule out an older
-/// value.
+/// Judges whether Ben's second read can return an older value than his first. “No” is correct only if the options rule
+/// out an older value.
 fn judge_second_read(now: &NowOf<'_, Quorum>) -> Judgement {
     let Rules { read, write, repair_first, strict } = rules(now);
     let (_, quorum) = bens_read(now);

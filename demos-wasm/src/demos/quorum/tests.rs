@@ -32,7 +32,7 @@ fn changed(mut node: Node, random: &mut Rng) -> Node {
 fn checksums_find_exactly_the_differences_and_replicas_converge() {
     for seed in 0..depth(1_000, 10_000) {
         let mut random = Rng::new(seed);
-        // The replicas share some changes, and either one may have a newer version of them.
+        // The replicas share some changes, and either replica may have a newer version of any of them.
         let common = changed(Node::new(RULES, false), &mut random);
         let mut world = World::new([changed(common.clone(), &mut random), changed(common, &mut random)]);
         let has = |world: &World<Node>, id: u8| world.node(NodeId(id)).process.disk.entries.clone();

@@ -1,5 +1,5 @@
-//! Named requests from readers, scenarios, and links. Converts [`CommandId`]s to and from commands, and labels their
-//! buttons.
+//! The named requests that readers, scenarios, and links can make. This module converts [`CommandId`]s to and from
+//! commands, and labels their buttons.
 
 use super::configuration::{Reconfiguration, Servers};
 use super::member::{Command, Member};
@@ -17,7 +17,7 @@ pub const Y: Key = Key(1);
 pub const WRITE: CommandId = CommandId::USUAL;
 /// Reads `x`.
 pub const READ: CommandId = CommandId::new("read");
-/// Swaps `x` if it holds the value that the previous request would have written.
+/// Performs a compare-and-swap on `x`, expecting the value that the previous request would have written.
 pub const SWAP: CommandId = CommandId::new("swap");
 /// Writes to `y`.
 pub const WRITE_Y: CommandId = CommandId::new("write-y");

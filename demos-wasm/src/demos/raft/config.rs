@@ -31,8 +31,8 @@ pub struct Rules {
     /// A lease is shorter than the election timeout by the maximum clock drift (dissertation §6.4.1).
     pub lease_drift_bound: bool,
     /// A follower that has just responded to its leader votes for no other server, in any term (dissertation §4.2.3,
-    /// §6.4.1). Without this rule, a voter forgets that promise when it learns of the candidate's term from another
-    /// server.
+    /// §6.4.1). Without this rule, the follower grants its vote anyway if it has already learned of the candidate's
+    /// term from another server.
     pub promise_outlasts_term: bool,
 }
 
@@ -88,8 +88,8 @@ choices! {
         /// Adds or removes one voter at a time, using one entry (dissertation §4.1).
         #[default]
         SingleServer = "single",
-        /// Makes an arbitrary change using two entries. Decisions first require both configurations, and then only the
-        /// new one (§6).
+        /// Makes an arbitrary change using two entries. Decisions first require majorities of both configurations, and
+        /// then only a majority of the new one (§6).
         JointConsensus = "joint",
     }
 }
@@ -124,8 +124,8 @@ pub struct Config {
     pub additions: Additions,
 }
 
-/// The configuration is the same on every node of a world and never distinguishes two states, so hashing it would only
-/// slow down exploration.
+/// Hashes nothing. The configuration is the same on every node of a world and never distinguishes two states, so
+/// hashing it would only slow down exploration.
 impl Hash for Config {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }

@@ -17,9 +17,10 @@ use crate::sim::NodeId;
 type LastEntry = (Term, LogIndex);
 
 impl Server {
-    /// Whether this server starts an election when it hears from no leader. It does if it is a voter, or if it was one
-    /// before a configuration that is not yet known to be committed. The cluster needs a leader until that
-    /// configuration commits, and the departing server may be the only eligible one (dissertation §4.2.2, figure 4.6).
+    /// Whether this server starts an election when it hears from no leader. It does so if it is a voter, or if it was
+    /// removed by a configuration that is not yet known to be committed. The cluster needs a leader until that
+    /// configuration commits, and the departing server may be the only eligible candidate (dissertation §4.2.2, figure
+    /// 4.6).
     pub fn may_stand(&self) -> bool {
         if self.configuration.electors().has(self.id) {
             return true;
@@ -52,7 +53,7 @@ impl Server {
             return;
         }
         explain!(routine, out, "reaches its election timeout");
-        // The timer never expires by itself before the lease that this server promised, but a reader can fire it early.
+        // The election timer normally outlasts the leader's lease, but a reader can fire the timer early.
         if self.leader_is_fresh && self.config.reads == Reads::Lease {
             explain!(
                 routine,
@@ -146,9 +147,10 @@ impl Server {
         self.finish_change(out);
     }
 
-    /// Whether this server ignores the message entirely. A leader, or a server that hears from one, doesn't even adopt
-    /// the term of a candidate that the leader didn't choose (dissertation §4.2.3). This applies even if the server
-    /// already knows the candidate's term from a rejection, because its leader may still rely on it.
+    /// Whether this server ignores the message entirely. With leader stickiness, a server that is a leader or hears
+    /// from one ignores vote requests and doesn't adopt their term, except during a leadership transfer (dissertation
+    /// §4.2.3). This applies even if the server already knows the candidate's term from a rejection, because the
+    /// leader's lease may still depend on this server.
     pub(super) fn should_ignore(&self, message: &Message) -> bool {
         let Message::RequestVote { term, is_transfer: false, .. } = *message else { return false };
         let is_known = term == self.term() && self.config.rules.promise_outlasts_term;
@@ -165,7 +167,8 @@ impl Server {
         self.leader_is_fresh || self.is_leader()
     }
 
-    /// Records contact from a leader, so that no other leader is needed for the minimum election timeout.
+    /// Records contact from a leader. The server then considers that leader active for the minimum election timeout.
+    /// Only pre-vote and leader stickiness need this.
     pub(super) fn record_leader_contact(&mut self, out: &mut Out) {
         if self.config.additions.pre_vote || self.config.is_sticky() {
             self.leader_is_fresh = true;
@@ -307,7 +310,7 @@ impl Server {
     }
 
     /// Brings the successor up to date, then asks it to start an election immediately. Meanwhile, clients are
-    /// redirected to it (dissertation §3.10).
+    /// redirected to the successor (dissertation §3.10).
     pub(super) fn transfer(&mut self, target: NodeId, out: &mut Out) {
         let refusal = if !self.configuration.electors().without(self.id).has(target) {
             Some(Refusal::NoSuchChange)

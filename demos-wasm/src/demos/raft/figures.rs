@@ -51,10 +51,10 @@ pub trait Subject: Clone + Sync + 'static {
 /// The Raft demo about elections and how they protect the log.
 #[derive(Debug, Clone)]
 pub struct Election;
-/// Replication, commitment, clients, and reads.
+/// The subject of the `raft-log` demo: replication, commitment, clients, and reads.
 #[derive(Debug, Clone)]
 pub struct Replication;
-/// Configurations, learners, and snapshots.
+/// The subject of the `raft-membership` demo: configurations, learners, and snapshots.
 #[derive(Debug, Clone)]
 pub struct Membership;
 
@@ -79,9 +79,10 @@ pub struct RaftDemo<S> {
 /// The index of [`Timer::Election`](super::member::Timer::Election) among a member's timers.
 pub(super) const ELECTION: TimerId = TimerId(0);
 
-/// Allows two elections, one heartbeat, one request, and one crash. Power failures and losses add nothing: with all
-/// rules enabled, Raft's writes are durable, and a lost message is equivalent to one that stays in flight. These bounds
-/// find no violation when `vote-durable` is off, or for rules that involve two requests or a retry.
+/// The bounds for exhaustive search: two elections, one heartbeat, one request, and one crash. Power failures and
+/// losses would add nothing: with all rules enabled, Raft's writes are durable, and a lost message is equivalent to one
+/// that stays in flight. These bounds are too small to find a violation when `vote-durable` is off, or for rules that
+/// involve two requests or a retry.
 const BOUNDS: Bounds = Bounds {
     timeouts: [2, 1, 0, 0],
     crashes: 1,
@@ -201,9 +202,9 @@ impl Subject for Replication {
             ])
             .with_requests(&[asks::WRITE, asks::READ])
             .with_clock_max(110),
-        // Two servers become candidates at once, so the loser has also requested votes. Its request reaches a third
-        // server that is partitioned from the leader and has become a candidate. The rejection then reveals the third
-        // server's term to the loser before that server's own vote request arrives.
+        // Two servers become candidates at once, so the loser has also requested votes. The loser's request reaches a
+        // third server, which is partitioned from the leader and has become a candidate. The third server's rejection
+        // reveals its term to the loser before its vote request arrives.
         Hint::for_rule(options::STAY_WITH_LEADER.name)
             .with_options(&[
                 options::READS.named("lease"),

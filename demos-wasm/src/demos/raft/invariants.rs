@@ -59,7 +59,7 @@ pub(super) const WITH_CLIENTS: &[Invariant] = &[
     STATE_MACHINE_SAFETY,
     LINEARIZABILITY,
 ];
-/// The figure 3 properties and quorum overlap, which membership changes rely on.
+/// The figure 3 properties, linearizability, and quorum overlap, which membership changes rely on.
 pub(super) const WITH_QUORUMS: &[Invariant] = &[
     ELECTION_SAFETY,
     LEADER_APPEND_ONLY,

@@ -50,15 +50,16 @@ pub enum Timer {
     Transfer,
     /// A lease that began with a heartbeat round has expired.
     Lease,
-    /// The second lease timer, which lets the next lease begin while the current one is still valid.
+    /// The second lease timer has expired. Having two timers lets the next lease begin while the current lease is still
+    /// valid.
     NextLease,
 }
 
 /// A request to a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Performs an operation. A client sends it to the cluster as a request. A server, if it is the leader, appends it
-    /// to the log on behalf of a local client, outside any session.
+    /// Performs an operation. A client sends the operation to the cluster as a request. A leader appends it to the log
+    /// on behalf of a local client, outside any session.
     Operate(Operation),
     /// Asks a leader to transfer leadership to this server (dissertation §3.10).
     Transfer(NodeId),
@@ -144,7 +145,7 @@ pub(super) fn refuse(why: Refusal, out: &mut Out) {
 }
 
 impl Member {
-    /// Returns the server, if this node is one.
+    /// Returns the server's state, or `None` if this node is a client.
     pub fn server(&self) -> Option<&Server> {
         match self {
             Self::Server(server) => Some(server),
@@ -152,7 +153,7 @@ impl Member {
         }
     }
 
-    /// Returns the client, if this node is one.
+    /// Returns the client's state, or `None` if this node is a server.
     pub fn client(&self) -> Option<&Client> {
         match self {
             Self::Server(_) => None,

@@ -27,7 +27,7 @@ impl Server {
         }
     }
 
-    /// The first configuration to append for a change.
+    /// The first configuration to append for a change, or the reason to reject the change.
     fn target_of(&self, change: Reconfiguration) -> Result<Configuration, Refusal> {
         let now = self.configuration;
         let target = now.changed_by(change).ok_or(Refusal::NoSuchChange)?;
@@ -77,7 +77,7 @@ impl Server {
     }
 
     /// Continues a change once the latest configuration is committed. After a joint configuration, the leader appends
-    /// the new one. If it is no longer a voter, it steps down (§6; dissertation §4.2.2).
+    /// the new configuration. Otherwise, a leader that is no longer a voter steps down (§6; dissertation §4.2.2).
     pub(super) fn finish_change(&mut self, out: &mut Out) {
         if !self.is_leader() || self.configuration_index > self.commit_index {
             return;

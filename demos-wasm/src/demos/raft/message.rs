@@ -8,7 +8,7 @@ use super::store::Operation;
 use crate::check::linearizability::Outcome;
 use crate::sim::NodeId;
 
-/// The number of a leader's heartbeat round within its term, starting at 1. A response uses it to identify the round
+/// The number of a leader's heartbeat round within its term, starting at 1. A response carries the number of the round
 /// that it confirms (dissertation §6.4).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Round(pub u32);
@@ -32,8 +32,8 @@ pub enum Message {
         last_log_index: LogIndex,
         /// The term of the candidate's last entry.
         last_log_term: Term,
-        /// Whether the leader requested this election. If so, servers that hear from that leader need not ignore the
-        /// request (dissertation §3.10, §4.2.3).
+        /// Whether the leader requested this election to transfer leadership. If so, the request is handled even by
+        /// servers that still hear from that leader (dissertation §3.10, §4.2.3).
         is_transfer: bool,
     },
     /// The response to `RequestVote`.
@@ -66,7 +66,7 @@ pub enum Message {
     InstallSnapshot {
         /// The leader's term.
         term: Term,
-        /// The state and the log prefix that it covers.
+        /// The snapshot of the state machine, with the index and term of the last entry that it covers.
         snapshot: Rc<Snapshot>,
         /// The round that a response will confirm.
         round: Round,

@@ -26,8 +26,8 @@ impl Server {
         out.set_timer(Timer::Heartbeat, self.config.heartbeat_interval..=self.config.heartbeat_interval);
     }
 
-    /// Sends each member its missing entries, or a heartbeat if it has them all. The round number identifies the
-    /// responses.
+    /// Starts a heartbeat round by sending each member its missing entries, or a heartbeat if it lacks none. The round
+    /// number lets the leader match responses to this round.
     pub(super) fn begin_round(&mut self, out: &mut Out) {
         let Some(leader) = self.leader_mut() else { return };
         leader.round = leader.round.next();
@@ -102,9 +102,9 @@ impl Server {
         self.respond_to_leader(from, agreement, round, out);
     }
 
-    /// Responds to a leader. A deposed leader gets no agreement, because it needs only the term. Its round number is
-    /// not echoed: it may become the leader of the response's term, and would then mistake this for the response to a
-    /// round that it hasn't started.
+    /// Responds to a leader. `agreement` is `None` for a deposed leader, which needs only the current term. A deposed
+    /// leader's round number is not echoed, because that server may become the leader of the current term and would
+    /// then mistake the response for the confirmation of a round that it hasn't started.
     fn respond_to_leader(&self, to: NodeId, agreement: Option<Agreement>, round: Round, out: &mut Out) {
         if agreement.is_some() {
             // Reset the timer only now, because the new entries may change whether this server can become a candidate.
@@ -144,7 +144,7 @@ impl Server {
         if let Some(first) = self.log().first_change(prev_log_index, entries) {
             let [deleted, stored] = [last_index, last_new].map(|last| last.since(first.previous()));
             if deleted > 0 {
-                // This event is worth a pause, because a client's write is about to be lost.
+                // Playback pauses at this event, because a client's write is about to be lost.
                 explain!(
                     out,
                     "replaces {} with {stored} from {from} because their logs conflict",

@@ -133,8 +133,8 @@ pub struct Elected {
     pub term: Term,
     /// The elected server.
     pub id: NodeId,
-    /// The server's log when it was elected. It must contain every entry committed in earlier terms, however soon the
-    /// server crashes.
+    /// The server's log when it was elected. The log must contain every entry committed in earlier terms, even if the
+    /// server crashes immediately afterward.
     log: Log,
 }
 
@@ -251,7 +251,7 @@ impl GhostState {
         }
         if before.log() != after.log() {
             self.erased = Erased::between(before, after);
-            // This applies even if the server is no longer the leader after the step.
+            // Leader Append-Only applies even if the server is no longer the leader after the step.
             if before.is_leader() && before.term() == after.term() && !is_extended(before.log(), after.log())
             {
                 self.record_violation(Breach::Overwritten { leader: id });
@@ -340,7 +340,8 @@ impl GhostState {
     }
 
     /// Checks that all possible quorums overlap. A leader's quorums are drawn from the servers that would still follow
-    /// it. Any other server's are drawn from the servers that could elect it, regardless of how they voted.
+    /// it. The quorums of any other server are drawn from the servers that could elect it, regardless of how they have
+    /// voted.
     fn check_quorum_overlap(&mut self, world: &World<Member>) {
         let all: Vec<&Server> = servers(world).collect();
         let mut deciding: Vec<(NodeId, Configuration, Servers)> = Vec::with_capacity(all.len());

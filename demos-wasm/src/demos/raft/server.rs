@@ -76,8 +76,8 @@ pub struct Leader {
     pub leases: Leases,
     /// The target of the leadership transfer in progress.
     pub transferee: Option<NodeId>,
-    /// Whether `TimeoutNow` has been sent to the transferee. It is not resent if it is lost, and the leader resumes
-    /// after an election timeout.
+    /// Whether `TimeoutNow` has been sent to the transferee. A lost `TimeoutNow` is not resent; instead, the leader
+    /// aborts the transfer after an election timeout.
     pub is_told: bool,
     /// Whether `TimeoutNow` has been sent in this term. Once it has, followers may vote for another server at any time.
     pub has_handed_over: bool,
@@ -356,7 +356,8 @@ impl Server {
         (self.configuration_index, self.configuration) = self.configuration_up_to(self.log().last_index());
     }
 
-    /// The latest configuration at or before an index, with its own index.
+    /// The latest configuration at or before `index`, and the index of the entry that holds it (0 for the initial
+    /// configuration).
     pub fn configuration_up_to(&self, index: LogIndex) -> (LogIndex, Configuration) {
         let first = (LogIndex(0), self.config.first_configuration);
         self.log().configuration_up_to(index).unwrap_or(first)
@@ -387,7 +388,7 @@ impl Server {
     }
 
     /// Notifies local clients that the outcome of their pending requests is unknown. Once this leader steps down, the
-    /// next one may either commit or erase them.
+    /// next leader may either commit or erase those requests.
     fn abandon_requests(&self, out: &mut Out) {
         let Some(leader) = self.leader() else { return };
         let mut index = self.commit_index.next().max(leader.first_index);

@@ -32,8 +32,8 @@ pub struct Snapshot {
 }
 
 impl Server {
-    /// Takes a snapshot of all applied entries and discards them. Does nothing if the current snapshot already covers
-    /// them.
+    /// Takes a snapshot of the applied entries and removes them from the log. Does nothing if the current snapshot
+    /// already covers them.
     pub(super) fn take_snapshot(&mut self, out: &mut Out) {
         let last_index = self.commit_index;
         let Some(last_term) = self.log().term_at(last_index).filter(|_| last_index > self.log().base_index())

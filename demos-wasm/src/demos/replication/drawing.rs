@@ -308,7 +308,8 @@ impl<'a> View<'a, '_> {
     /// Draws the messages in flight, the latest response to a client, and the copies of the newest order.
     fn messages(&self, drawing: &mut Drawing) {
         let is_current = |transit: &Transit<'_, Message>| match transit.message {
-            // Heartbeats would distract from a missing order, and one that has just left would sit on its sender.
+            // Hide heartbeats while an order is missing, because they would distract from it. Also hide a heartbeat
+            // that has just been sent, because it would overlap its sender.
             _ if transit.fate != Fate::Lost => {
                 self.payload(transit).is_some() || self.missing.is_none() && transit.fate != Fate::InFlight(0)
             }

@@ -1,4 +1,4 @@
-//! The facts that the drawing records about a run.
+//! The facts about a run that the drawing uses.
 
 use super::Told;
 use super::node::{Command, Node, Order, Reply};

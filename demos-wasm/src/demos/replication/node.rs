@@ -40,7 +40,7 @@ impl Way {
         !matches!(self, Self::SeveralLeaders | Self::Leaderless)
     }
 
-    /// The number of followers that must store an order.
+    /// The number of followers that must store an order before it is acknowledged.
     fn copies(self, out: &Effects<Node>) -> usize {
         match self {
             Self::SemiSynchronous => 1,

@@ -188,7 +188,8 @@ impl Demo for UncertainCall {
         }
     }
 
-    /// The lane has no label, because with hundreds of customers it would change too often to be useful.
+    /// A node's lane in the timeline. It has no label, because with hundreds of customers a label would change too
+    /// often to be useful.
     fn lane(node: &Place<Node>) -> Lane {
         let class = if node.up { NodeStyle::Plain.class() } else { "crashed" };
         Lane { class, label: String::new() }

@@ -43,7 +43,7 @@ impl fmt::Display for Buyer {
     }
 }
 
-/// A request's idempotency key. The shop chooses it, and requests with the same key are the same payment.
+/// A request's idempotency key, which the shop chooses. Requests with the same key are treated as the same payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RequestId {
     /// The customer to charge.

@@ -12,9 +12,11 @@ const BEN: Buyer = Buyer(1);
 const CLEO: Buyer = Buyer(2);
 const DAN: Buyer = Buyer(3);
 
-/// The number of consecutive abandoned requests that indicates a retry storm. A short delay causes fewer.
+/// The number of consecutive abandoned requests that indicates a retry storm. A short delay alone causes fewer
+/// abandoned requests than this.
 const STORM_THRESHOLD: u16 = 60;
-/// The number of consecutive abandoned requests that is conclusive when the reader has caused them.
+/// The number of consecutive abandoned requests that counts as a retry storm in a mission, where the reader causes the
+/// storm.
 const MISSION_STORM_THRESHOLD: u16 = 20;
 /// The time after which no further change is expected, in milliseconds.
 const SETTLE_TIME: u64 = 2_500;

@@ -183,7 +183,7 @@ impl Diagram<'_> {
         let verb = drawing.pick(Some(Token::text(verb).color(drawing.color_of(event.process))), None);
         let name = Token::text(name(index)).bold().scaled(120);
         let label = Token::row([name].into_iter().chain(verb)).gap(6).faded(is_faded);
-        // An arriving arrow passes on the left.
+        // Shift the label aside for a receive event, because the incoming arrow passes on its left.
         let aside = if matches!(event.kind, Kind::Receive(_)) && event.process != CARA { 10 } else { 0 };
         let above = if event.process == CARA { rect.bottom() + 17 } else { rect.y - 17 };
         if index < 26 || drawing.pick(true, false) {
@@ -207,7 +207,7 @@ impl Diagram<'_> {
             comparison.map_or(is_latest, |comparison| self.connects(comparison.events, send, receive));
         let line = Line::new(from, to).color(color).arrow();
         drawing.line(if is_emphasized { line.thick() } else { line });
-        // The latest message keeps its vector, which the worksheet calls “message”.
+        // The latest message still shows its vector, which the worksheet labels “message”.
         let timestamp = self.ghost.events[send].timestamp;
         if is_latest && comparison.is_none() && drawing.pick(true, false) {
             let share = 34_000 / (to.y - from.y).abs().max(34);

@@ -119,7 +119,8 @@ impl Comparison {
         self.sides.each_ref().map(|side| side.mark)
     }
 
-    /// Draws a card for each version at the ends of `area`, and the verdict below it. Returns the cards' areas.
+    /// Draws a card for each version at opposite ends of `area`, and the result of the comparison below the area.
+    /// Returns the cards' areas.
     pub(super) fn draw(&self, drawing: &mut Drawing, tokens: &Tokens<'_>, area: Rect) -> [Rect; 2] {
         let width = drawing.pick(190, 164);
         let cards = [area.x, area.right() - width].map(|x| Rect::new(x, area.y, width, area.height));

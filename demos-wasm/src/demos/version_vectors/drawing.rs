@@ -46,7 +46,8 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
 
     let is_shown = |transit: &Transit<'_, Message>| {
         let step = transit.ended_step.and_then(|step| moment.log.records().get(step));
-        // A sync that brings nothing new, or a routine message that has not left yet, would only be a stray dot.
+        // Hide a sync with no new versions and a routine message that has only just been sent, because either would
+        // appear as a stray dot.
         let is_idle = (matches!(transit.message, Message::Sync(_)) || transit.fate == Fate::InFlight(0))
             && !transit.is_delayed
             && payload(&tokens, transit, siblings(moment, transit.to), true).is_none();
@@ -60,7 +61,7 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     drawing.into()
 }
 
-/// Joins each compared card to the server above it, if that server stores its version.
+/// Connects each card in the comparison to the server above it, if that server stores the card's version.
 fn origins(
     drawing: &mut Drawing,
     servers: &[(NodeId, &Siblings)],
@@ -76,7 +77,8 @@ fn origins(
     }
 }
 
-/// The token for a message's content. Reads and syncs that carry nothing new for the receiver are routine traffic.
+/// The token for a message's content. Returns `None` for routine traffic: read requests, acknowledgments, and read
+/// responses or syncs that carry nothing new for the receiver.
 fn payload(
     tokens: &Tokens<'_>,
     transit: &Transit<'_, Message>,
@@ -129,7 +131,7 @@ fn server_area(drawing: &Drawing, servers: u8, id: NodeId) -> Rect {
     drawing.pick(wide, narrow)
 }
 
-/// A server with its versions, in the largest form that fits.
+/// Draws a server with its versions, in the largest form that fits.
 fn server(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id: NodeId, stored: &Siblings) {
     let area = server_area(drawing, demo.servers, id);
     let actor = Actor::new(id, Silhouette::Store, area.center()).size((area.width, area.height));
@@ -167,7 +169,7 @@ fn server(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id:
     let enlarged = cards(Form::Large).into_iter().map(|card| card.scaled(125)).collect();
     let mut alternatives: Vec<Vec<Token>> = [enlarged].into_iter().chain(Form::ALL.map(cards)).collect();
     if stored.versions.len() == 2 && tokens.mechanism.compares_versions() && lost.is_none() {
-        // On a phone, two siblings keep their counts if the counts lose their names.
+        // In a narrow drawing, the vectors of two siblings fit only without their actor names.
         let compact = |version: &Version| {
             let vector = tokens.vector(&version.past, version.dot, Form::Small);
             let card = tokens.card(&version.cart, Some(vector), Form::Stacked);

@@ -1,8 +1,8 @@
-//! Ghost state: the writes that each write had actually seen. Nodes have no access to it, and their vectors are checked
-//! against it.
+//! Ghost state: the true causal history of each write. Nodes have no access to this state, and their vectors are
+//! checked against it.
 //!
-//! A write's *causal history* consists of the writes that its client had read at the time, and all writes that those
-//! had seen (Preguiça and others 2010). With per-client entries, it also includes the client's own earlier writes.
+//! A write's *causal history* consists of the writes that its client had read at the time, and the causal histories of
+//! those writes (Preguiça and others 2010). With per-client entries, it also includes the client's own earlier writes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,7 +18,7 @@ use crate::sim::{Action, Change, NodeId, World};
 pub struct Mark(u32);
 
 impl Mark {
-    /// The mark for the write made by this request of the run.
+    /// Creates the mark for a write from the number of its request in the run.
     pub fn new(request: u32) -> Self {
         Self(request)
     }
@@ -44,11 +44,12 @@ pub struct GhostState {
     seen: BTreeMap<NodeId, Writes>,
     /// The writes that were acknowledged to a client as stored.
     pub(super) stored: Writes,
-    /// The violation in which a version was dropped although no remaining version had seen it.
+    /// A description of the first lost update: a version was dropped although no remaining version had seen it.
     pub lost: Option<String>,
-    /// The violation in which a version was retained alongside one that had seen it.
+    /// A description of the first false conflict: a version was retained alongside a later version that had seen it.
     pub kept: Option<String>,
-    /// The violation in which the order of vectors differs from the causal order of their writes.
+    /// A description of the first case in which the order of two vectors differed from the causal order of their
+    /// writes.
     pub misordered: Option<String>,
     pub(super) trace: Trace,
 }

@@ -219,8 +219,8 @@ impl Mechanism {
         self != Self::PerObject
     }
 
-    /// Whether a version's only metadata is a vector, whose entries can be pruned. A dot would still identify the
-    /// write.
+    /// Whether vector entries can be pruned, which requires that a vector is each version's only metadata. With a dot,
+    /// the write would still be identified after pruning.
     pub fn can_be_pruned(self) -> bool {
         matches!(self, Self::PerServer | Self::PerClient { .. })
     }

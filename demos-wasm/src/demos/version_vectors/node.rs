@@ -27,7 +27,7 @@ pub enum Message {
     Put(Put),
     /// The write is on the server's disk.
     Stored(WriteId),
-    /// The write is rejected because the server has already accepted a later write from that client.
+    /// The server rejects the write because it has already accepted a later write from that client.
     Overtaken(WriteId),
     /// A server sends all of its versions to another server.
     Sync(Siblings),
@@ -93,7 +93,7 @@ pub enum State {
 }
 
 impl State {
-    /// The versions that a server stores or that a client last read.
+    /// The versions that a server stores or that a client shows.
     pub fn siblings(&self) -> &Siblings {
         match self {
             Self::Server(server) => &server.siblings,

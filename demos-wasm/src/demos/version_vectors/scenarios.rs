@@ -35,7 +35,7 @@ fn is_synced(now: &NowOf<'_, VersionVectors>) -> bool {
     settled(now) && now.world.flights().is_empty()
 }
 
-/// Whether S2 has finished syncing to S1 and no client is waiting.
+/// Whether no client is waiting and no sync from S2 is in flight.
 fn s1_is_synced(now: &NowOf<'_, VersionVectors>) -> bool {
     let is_telling = |message: &Message| matches!(message, Message::Sync(_));
     settled(now) && !now.world.flights().iter().any(|flight| flight.from == S2 && is_telling(&flight.message))
@@ -46,7 +46,8 @@ fn servers_agree(now: &NowOf<'_, VersionVectors>) -> bool {
     now.world.servers().all(|id| siblings(now, id) == siblings(now, S1))
 }
 
-/// Makes a client perform an action through a server. Both are identified by number, starting at 1.
+/// Makes a client perform an action through a server. The client and the server are identified by number, starting at
+/// 1.
 fn ask(client: u8, deed: Deed, server: u8) -> Intervention {
     Intervention::Request(NodeId::client(client - 1), request(deed, NodeId(server - 1)))
 }
@@ -88,7 +89,7 @@ const fn silently(act: fn(&NowOf<'_, VersionVectors>) -> Vec<Intervention>) -> C
 pub(super) const BOOK_IS_ADDED: CueOf<VersionVectors> = silently(|_| vec![ask(1, Add(Book), 1)]);
 pub(super) const BOOK_IS_READ: CueOf<VersionVectors> = Cue { when: is_synced, ..silently(both_read) };
 
-/// Whether the two cues above have fired and no client is waiting.
+/// Whether `BOOK_IS_ADDED` and `BOOK_IS_READ` have fired and no client is waiting.
 pub(super) fn both_show_the_book(now: &NowOf<'_, VersionVectors>) -> bool {
     now.cues_given() >= 2 && settled(now)
 }

@@ -76,7 +76,7 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, ZooKeeper>) -> Scene {
     view.watches(&mut drawing);
     let is_current = |transit: &Transit<'_, Message>| match (transit.message, transit.fate) {
         (message, Fate::Lost) => *message == Message::Event,
-        // Heartbeats would make the clients that a deletion didn't wake look busy.
+        // Heartbeats are hidden during a deletion, because they would make the clients that weren't woken look busy.
         (Message::Ping(_) | Message::Rewatch(..) | Message::Pong(_), _) => view.deletion.is_none(),
         (Message::Deleted(_), Fate::InFlight(0)) => false,
         _ => true,

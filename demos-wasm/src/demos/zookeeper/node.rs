@@ -266,7 +266,7 @@ pub enum Phase {
     Joins,
     /// The client is listing the queue to find its predecessor.
     Looks,
-    /// The client is waiting for the owner of this znode.
+    /// The client is waiting for this znode, its predecessor, to be deleted.
     Waits(String),
     /// The client holds the lock.
     Holds,
@@ -448,7 +448,7 @@ pub enum Disk {
 impl Process for Node {
     type Message = Message;
     type Timer = Timer;
-    /// The only command releases the lock.
+    /// The only command, which makes a client release the lock.
     type Command = ();
     type Reply = ();
     type Disk = Disk;

@@ -38,7 +38,7 @@ pub enum Message {
     Raise(u32),
     /// Reports how many of the office's raises have been applied.
     Done(u32),
-    /// Reports that the follower has all changes up to this one.
+    /// Reports that the follower has all changes up to this zxid.
     Follow(Zxid),
     /// The new prices from the change with this zxid onward.
     Changes(Zxid, Vec<u32>),
@@ -134,7 +134,7 @@ fn count<T>(list: &[T]) -> u32 {
 }
 
 impl Server {
-    /// The latest change that this server has applied.
+    /// The zxid of the latest change that this server has applied.
     pub fn zxid(&self) -> Zxid {
         count(&self.log)
     }
@@ -406,7 +406,7 @@ impl Process for Node {
             (_, Disk::Shop(serial)) => {
                 Self::Shop(Shop { requests: Requests::after(*serial), ..Shop::default() })
             }
-            // Only servers have this kind of disk.
+            // This case can't occur, because only servers have this kind of disk.
             (_, Disk::Server(_)) => self.clone(),
         }
     }

@@ -91,7 +91,8 @@ impl<'a> Configuration<'a> {
         let own = options.get("versions").property(version).get("path");
         let mut parts = Vec::new();
         let candidates = last.texts_or(released.first().copied().unwrap_or(CURRENT))?;
-        // If another version may be the last one, the URLs without a version may belong to it.
+        // The latest version is served at unversioned URLs, so this version can claim them only if it is the only
+        // candidate.
         let is_last = candidates.iter().all(|last| *last == version);
         for last in candidates.into_iter().filter(|last| is_last || *last != version) {
             let default = if last == version {

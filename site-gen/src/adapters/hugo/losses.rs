@@ -1,4 +1,4 @@
-//! Reports the content files that are published differently than by Hugo.
+//! Reports the content files that this generator publishes differently from Hugo.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,8 @@ use crate::adapters::shared::publisher::Verdicts;
 use crate::base::path::{SourcePath, normal};
 use crate::site::publication::Verdict;
 
-/// A note for each image or download whose URL changes. Hugo publishes it below its bundle's URL or its language's `prefix`.
+/// Returns a note for each image or download whose URL changes. Hugo publishes such a file below its bundle's URL or
+/// its language's `prefix`.
 pub(super) fn moved_files<'a>(
     entries: &'a [Entry<'a>],
     verdicts: &Verdicts,

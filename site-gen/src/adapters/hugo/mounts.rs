@@ -132,7 +132,7 @@ impl ContentMount {
                     .map(|(name, language)| plain(Location::of(&site.folder.join(name)), language)),
             );
         }
-        // The user chose a different content folder, which replaces `content`.
+        // Mount the content folder if the user chose it or the project declares no mounts, unless a mount overlaps it.
         let content = Location::of(&site.content);
         if (site.is_content_overridden || !are_declared)
             && !all.iter().any(|mount| mount.source.overlaps(&content))

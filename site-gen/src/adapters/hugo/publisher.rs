@@ -341,7 +341,7 @@ impl HugoPublisher {
         }
     }
 
-    /// The first segment of the URLs in a file's language; empty if they have none.
+    /// The language prefix of a file's URL, or an empty string if its language has no prefix.
     fn prefix<'a>(&self, entry: &'a Entry<'_>) -> &'a str {
         let is_in_folder = self.settings_of(&entry.language).is_on("defaultContentLanguageInSubdir");
         if is_in_folder || entry.language != self.default_language { &entry.language } else { "" }

@@ -1,4 +1,5 @@
-//! The shortcodes of the project and its themes: their output where it is constant, and whether they show their bodies.
+//! Reads the shortcodes of the project and its themes, to find their output if it is constant and whether they show
+//! their bodies.
 
 use walkdir::WalkDir;
 
@@ -18,7 +19,8 @@ const CONSTANT_MAX: usize = 1_024;
 /// The prefixes with which a template refers to a site parameter.
 const PARAMETERS: [&str; 4] = [".Site.Params.", "site.Params.", "$.Site.Params.", ".Page.Site.Params."];
 
-/// Adds the shortcodes to a project whose variables are already set. The first of `layouts` is the project's own.
+/// Adds the shortcodes to a project whose variables are already set. The first folder in `layouts` belongs to the
+/// project, and the rest to its themes and modules.
 pub(super) fn read(site: &Located<'_>, layouts: &[String], project: &mut Project) {
     let folders = layouts.iter().enumerate().flat_map(|(rank, layout)| {
         FOLDERS.map(|name| (rank == 0, site.folder.join(&format!("{layout}/{name}"))))
@@ -36,7 +38,8 @@ pub(super) fn read(site: &Located<'_>, layouts: &[String], project: &mut Project
             };
             let bodies = &mut project.includes.shortcode_bodies;
             bodies.entry(name.to_owned()).or_insert_with(|| inner::visibility(&file.text));
-            // The output of a theme's shortcode depends on that theme's style sheets.
+            // Only the project's own shortcodes qualify, because the output of a theme's shortcode depends on that
+            // theme's style sheets.
             let is_small_text = is_own && file.text.len() <= CONSTANT_MAX && !file.text.contains("<script");
             if let Some(output) = expand(&file.text, &project.includes).filter(|_| is_small_text) {
                 project.includes.shortcodes.entry(name.to_owned()).or_insert(output);

@@ -1,4 +1,4 @@
-//! Reports the files that Hugo generates from templates and we do not, such as feeds and `robots.txt`.
+//! Reports the files that Hugo generates from templates and this generator does not, such as feeds and `robots.txt`.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +10,8 @@ use crate::adapters::shared::settings::{Settings, strings};
 /// The kinds of page that have a feed by default.
 const LIST_KINDS: [&str; 4] = ["home", "section", "taxonomy", "term"];
 
-/// The notes for a project. `file` is the name of its main configuration file.
+/// Returns notes about the template-generated files that the site loses. `file` is the name of the project's main
+/// configuration file.
 pub(super) fn report(site: &Located<'_>, settings: &Settings, file: &str) -> Vec<Diagnostic> {
     let mut omission_warning = vec!["any further pages of long lists (`page/2/`)".to_owned()];
     omission_warning.extend(other_formats(settings).into_iter().map(|format| match format.as_str() {
@@ -24,7 +25,7 @@ pub(super) fn report(site: &Located<'_>, settings: &Settings, file: &str) -> Vec
         .collect()
 }
 
-/// Whether `disableKinds` has this kind.
+/// Whether `disableKinds` lists this kind of page or output.
 pub(super) fn is_disabled(settings: &Settings, kind: &str) -> bool {
     strings(settings.get("disableKinds")).any(|disabled| disabled.eq_ignore_ascii_case(kind))
 }

@@ -13,7 +13,7 @@ use crate::base::values;
 use crate::site::publication::Verdict;
 use crate::{Diagnostic, Severity};
 
-/// The maximum number of a setting's patterns that are checked for a match.
+/// The maximum number of patterns in one setting that are checked for whether they match any file.
 const CHECKED_MAX: usize = 200;
 
 /// Patterns that keep files out of the site.

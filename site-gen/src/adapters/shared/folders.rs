@@ -62,9 +62,9 @@ pub(in crate::adapters) fn scripted_front_page(folder: &Folder<'_>, pages: &Path
     Some(problem.hint("the site uses `index.md` in the content folder as its home page, or a list of pages if there is no such file"))
 }
 
-/// A note for the pages in a folder such as `src/pages` that are written in code, other than the home page.
+/// Returns a note for the pages in a folder such as `src/pages` that are written in code, other than the home page.
 ///
-/// With `counts_markdown`, it also names the Markdown pages.
+/// With `counts_markdown`, the note also names the Markdown pages.
 pub(in crate::adapters) fn other_routes(pages: &Path, counts_markdown: bool) -> Option<Diagnostic> {
     const NAMED_MAX: usize = 10;
     const CODE: [&str; 6] = ["astro", "html", "js", "jsx", "ts", "tsx"];

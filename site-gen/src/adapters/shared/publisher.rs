@@ -49,7 +49,7 @@ pub(in crate::adapters) type Verdicts = BTreeMap<SourcePath, Verdict>;
 pub(in crate::adapters) trait Publisher: Debug + Send + Sync {
     /// Returns the verdicts on `sources`. A file without a verdict is withheld.
     ///
-    /// A page with `draft: true` needs no special handling, because drafts are withheld in every project.
+    /// Pages with `draft: true` are withheld by default. An adapter that sets `publishes_drafts` must withhold them itself.
     fn publish(&self, sources: &[&Source<'_>], context: &mut Context<'_>) -> Verdicts;
 }
 

@@ -191,7 +191,7 @@ impl Scripts {
         self.main().flat_map(|script| script.resolved(key)).filter_map(literal)
     }
 
-    /// The name of the first script that has a key.
+    /// The path of the first script that contains `key`.
     pub(in crate::adapters) fn file_with_key(&self, key: &str) -> Option<String> {
         Some(self.0.iter().find(|script| script.has_key(key))?.path.display().to_string())
     }

@@ -50,9 +50,10 @@ impl Place {
     }
 }
 
-/// The maximum number of bytes of a line that a place stores. One line can have ten thousand places.
+/// The maximum number of bytes of a line that a place stores. The limit saves memory, because one line can have ten
+/// thousand places.
 const SNIPPET_BYTES_MAX: usize = 400;
-/// The number of those bytes that precede the span.
+/// The maximum number of bytes before the span in a trimmed line.
 const SNIPPET_BYTES_BEFORE: usize = 120;
 
 /// An index of the lines in a text, built once for any number of lookups.
@@ -60,11 +61,11 @@ const SNIPPET_BYTES_BEFORE: usize = 120;
 pub struct Lines {
     /// The offset of each line.
     starts: Box<[usize]>,
-    /// The number of characters that begin before every [`STEP`]th byte.
+    /// The number of characters that begin before each byte offset that is a multiple of [`STEP`].
     characters: Vec<usize>,
 }
 
-/// The number of bytes between character counts.
+/// The interval at which character counts are recorded, in bytes.
 const STEP: usize = 512;
 
 impl Lines {
@@ -115,7 +116,7 @@ impl Lines {
 
 /// The number of UTF-8 characters that begin in these bytes.
 fn characters(bytes: &[u8]) -> usize {
-    // Sums that fit in a byte can be vectorized.
+    // Sum in chunks whose totals fit in a byte, so that the compiler can vectorize the loop.
     let sum = |bytes: &[u8]| {
         bytes.iter().map(|byte| u8::from(byte & 0b1100_0000 != 0b1000_0000)).fold(0, u8::wrapping_add)
     };
@@ -139,7 +140,7 @@ pub struct Diagnostic {
     /// Advice on how to fix the problem.
     pub hint: Option<String>,
     /// A description shared by all diagnostics with the same cause, such as ``links into `api/` ``. Human-readable
-    /// reports show only the first of them.
+    /// reports show only the first diagnostic with each cause.
     pub cause: Option<String>,
     /// Whether this is only stylistic advice, and the page loses nothing. Projects written for other tools must opt in
     /// to see it.
@@ -226,13 +227,13 @@ impl Diagnostic {
         self.rule_id() == Some(rule)
     }
 
-    /// The sort key for reports: file, then location, then rule.
+    /// The sort key for reports: file, location, rule, and then message.
     #[must_use]
     pub fn order(&self) -> (&str, Option<&Place>, &str, &str) {
         (&self.file, self.place.as_ref(), self.rule, &self.message)
     }
 
-    /// Formats the diagnostic for people, with `file:line:column`, the source line, a caret, and the hint.
+    /// Formats the diagnostic as human-readable text, with `file:line:column`, the source line, a caret, and the hint.
     #[must_use]
     pub fn to_text(&self, color: bool) -> String {
         let level = match self.severity {
@@ -269,7 +270,7 @@ impl Diagnostic {
         renderer.decor_style(DecorStyle::Ascii).render(&[group])
     }
 
-    /// Formats the diagnostic for programs, as a JSON object on one line.
+    /// Formats the diagnostic as a JSON object on one line.
     #[must_use]
     pub fn to_json(&self) -> String {
         serde_json::json!({
@@ -289,8 +290,8 @@ impl Diagnostic {
 /// build.
 const SHOWN: [(Severity, usize); 2] = [(Severity::Warning, 3), (Severity::Error, 10)];
 
-/// The maximum number of further kinds of omitted content that get a line each. Nothing else reports them to the
-/// author.
+/// The maximum number of diagnostics in one list of notes or omitted content, which shows each diagnostic on a single
+/// line.
 const KINDS_LISTED: usize = 30;
 
 /// Formats a human-readable report, with one string per finding. It shows a few diagnostics for each rule, and puts

@@ -1,8 +1,8 @@
-//! Temporary folders that a build locks, so that other builds can distinguish them from those left behind by a killed
+//! Temporary folders that a build locks, so that other builds can distinguish them from folders left behind by a killed
 //! build.
 //!
-//! The lock is on a file next to the folder. Windows and NFS cannot lock a folder, and Windows cannot rename one that
-//! contains an open file.
+//! The lock is on a file next to the folder, because Windows and NFS cannot lock a folder, and Windows cannot rename a
+//! folder that contains an open file.
 
 use std::fs::{self, File, TryLockError};
 use std::io::ErrorKind;
@@ -31,7 +31,7 @@ impl Held {
         let name = folder.path().file_name().unwrap_or_default();
         let lock = tempfile::Builder::new().prefix(name).rand_bytes(0).suffix(".lock").tempfile_in(around);
         let lock = lock.map_err(Error::io("create a file in", around))?;
-        // If locking fails here, it also fails in `is_abandoned`, so the folder is safe.
+        // If locking fails here, it also fails in `is_abandoned`, so no other build removes the folder.
         let _ = lock.as_file().try_lock();
         Ok(Self { folder, _lock: lock })
     }

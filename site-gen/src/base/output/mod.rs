@@ -129,7 +129,8 @@ impl Place {
         Ok(Self { folder, parent })
     }
 
-    /// Creates an empty staging folder next to the output folder. It is removed unless it replaces the output folder.
+    /// Creates an empty staging folder next to the output folder. The staging folder is removed on drop unless it has
+    /// replaced the output folder.
     fn fresh(&self) -> Result<Held, Error> {
         fs::create_dir_all(&self.parent).map_err(Error::io("create", &self.parent))?;
         Held::new(NEW, &self.parent)
@@ -142,8 +143,8 @@ impl Place {
         Held::new(NEW, &self.folder)
     }
 
-    /// Copies a site that was staged next to the output folder into it. This is needed because a mount point is
-    /// detected only when it fails to move.
+    /// Copies a site that was staged next to the output folder into a new staging folder inside the output folder. This
+    /// is needed because a mount point is detected only when renaming it fails.
     fn copy_within(&self, beside: &Held) -> Result<Held, Error> {
         let within = self.fresh_within()?;
         for entry in WalkDir::new(beside.path()).min_depth(1) {
@@ -192,7 +193,7 @@ impl Place {
             return fs::rename(fresh.path(), &self.folder).map_err(Error::io("create", &self.folder));
         }
         if exchanged_at_once(fresh.path(), &self.folder) {
-            // The staging folder now holds the old site, which is removed with it.
+            // The staging folder now holds the old site, so removing the folder also removes the old site.
             return Ok(());
         }
         self.exchange_by_renames(fresh)
@@ -233,8 +234,8 @@ fn is_immovable(error: &io::Error) -> bool {
         )
 }
 
-/// Swaps each entry of the new site with that of the old site, whose entries end up in `new`. Records the swapped pairs
-/// in `done`. If `exchange` cannot move a folder, the folder's entries are swapped instead.
+/// Swaps each entry in `new` with the entry of the same name in `old`, and records the swapped pairs in `done`. If
+/// `exchange` cannot move a folder, the folder's entries are swapped instead.
 fn exchange_entries(
     new: &Path,
     old: &Path,

@@ -20,8 +20,8 @@ use crate::base::parallel;
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Manifest(BTreeMap<String, (Key, Stamp)>);
 
-/// A file's length in bytes and its modification time. As in `make` and Git, a file counts as unchanged while these
-/// are.
+/// A file's length in bytes and its modification time. As in `make` and Git, a file counts as unchanged if its stamp is
+/// unchanged.
 type Stamp = (u64, SystemTime);
 
 fn stamp(path: &Path) -> io::Result<Stamp> {
@@ -50,7 +50,7 @@ impl Manifest {
     pub(crate) fn describes(&self, folder: &Path) -> bool {
         let entries = WalkDir::new(folder).min_depth(1).into_iter();
         let files = entries.filter(|entry| !entry.as_ref().is_ok_and(|entry| entry.file_type().is_dir()));
-        // The marker file isn't part of the site.
+        // Add one for the marker file, which isn't in the manifest.
         files.count() == self.len() + 1
             && folder.join(MARKER).is_file()
             && !parallel::map(&self.0, |(name, (_, known))| stamp(&folder.join(name)).ok() == Some(*known))
@@ -58,8 +58,8 @@ impl Manifest {
     }
 }
 
-/// A new site in a staging folder. [`Staged::commit`] replaces the old site with it, and dropping it before then
-/// removes it.
+/// A new site in a staging folder. [`Staged::commit`] replaces the old site with the new one. Dropping this value
+/// without committing removes the staging folder.
 ///
 /// Files that the old site already has are hard-linked. They are shared only until the old site is removed.
 pub(crate) struct Staged {

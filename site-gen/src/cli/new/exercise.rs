@@ -1,4 +1,4 @@
-//! `site-gen new exercise`: a small working exercise, for the author to turn into something else.
+//! `site-gen new exercise`: creates a small working exercise for the author to adapt.
 
 use site_gen::Error;
 
@@ -6,7 +6,8 @@ use super::name::Name;
 use super::plan::Plan;
 use super::site::Site;
 
-/// The scripts end in `.in` because they use names that only the exercise's interpreter defines.
+/// The name and template of each file in a new exercise. The script templates end in `.in` because they use names that
+/// only the exercise's interpreter defines.
 const FILES: [(&str, &str); 5] = [
     ("exercise.toml", include_str!("../../../scaffolds/exercise/exercise.toml.in")),
     ("task.md", include_str!("../../../scaffolds/exercise/task.md.in")),

@@ -9,7 +9,7 @@ use toml::Table;
 use super::name::Name;
 use super::plan::Plan;
 
-/// The tables of `site.toml` whose keys `new` keeps distinct.
+/// The tables of `site.toml` in which a new name must not already appear.
 const TABLES: [&str; 3] = ["packs", "widgets", "exercises"];
 
 pub(super) struct Site {
@@ -52,7 +52,8 @@ impl Site {
         format!("site-gen serve --open --config {}", self.config.display())
     }
 
-    /// Plans the folder `FOLDER/NAME` from pairs of a path and a template, and its entry `[TABLE.NAME]` in `site.toml`.
+    /// Adds two changes to the plan: the folder `FOLDER/NAME`, and its entry `[TABLE.NAME]` in `site.toml`. `templates`
+    /// contains the path and template of each file in the folder.
     pub(super) fn add_folder(
         &self,
         plan: &mut Plan,

@@ -45,7 +45,8 @@ impl Profile {
 /// The module, or the errors in the crate.
 pub(super) type Compiled = Result<Vec<u8>, Vec<Diagnostic>>;
 
-/// Compiles the library in `folder`, which must be canonical. `engine` is where the crate expects the engine's source.
+/// Compiles the library in `folder`, which must be canonical. `engine` is the path at which the crate expects the
+/// engine's source.
 ///
 /// # Errors
 /// Returns an error if the toolchain cannot be run.
@@ -123,7 +124,7 @@ fn items(value: &Value) -> impl Iterator<Item = &Value> {
     value.as_array().into_iter().flatten()
 }
 
-/// Converts one of Cargo's JSON messages, if it is a compiler error.
+/// Converts one of Cargo's JSON messages to a diagnostic, if the message is a compiler error.
 fn compiler_error(
     record: &Value,
     pack: &PackConfig,
@@ -141,7 +142,7 @@ fn compiler_error(
     }
     let advice: Vec<_> = items(&error["children"]).filter_map(advice).collect();
     let ours = super::advice::for_compiler_error(&message, record["package_id"].as_str().unwrap_or_default());
-    // The compiler would suggest adding the crate, which can't work here.
+    // Prefer this program's advice, because the compiler would suggest adding the crate, which can't work here.
     let hint = ours.map(str::to_owned).or_else(|| (!advice.is_empty()).then(|| advice.join("; ")));
     Some(match span.and_then(|span| locate(outermost(span), folder)) {
         Some((file, place)) => {

@@ -17,7 +17,7 @@ use crate::demos::pack_assets::{self, PackAssets};
 
 /// The fuel for one operation.
 const FUEL: u64 = 2_000_000_000;
-/// An inspection plays a run twice, and lays out a dozen or so frames.
+/// The fuel limit for an inspection, which plays a run twice and lays out about a dozen frames.
 const INSPECTION_FUEL: u64 = 10 * FUEL;
 /// The fuel for a migration, which may search thousands of schedules for a new counterexample.
 const MIGRATION_FUEL: u64 = 100 * FUEL;
@@ -32,7 +32,7 @@ pub(crate) struct Pack {
     fingerprint: Key,
     manifests: Vec<Manifest>,
     sandbox: Sandbox,
-    /// The development server doesn't inspect, because that would delay every reload.
+    /// Whether runs are inspected. The development server skips inspection, because it would delay every reload.
     inspects: bool,
     assets: OnceLock<PackAssets>,
     /// Cached responses, keyed by request. Parsing, rendering and indexing all request the same preview, which is
@@ -58,7 +58,7 @@ impl Pack {
         })
     }
 
-    /// The files to publish. They are made once, however often a server rebuilds.
+    /// The files to publish. They are generated once and reused when the development server rebuilds.
     pub(crate) fn assets(&self) -> Result<&PackAssets, Error> {
         if let Some(assets) = self.assets.get() {
             return Ok(assets);
@@ -112,7 +112,7 @@ impl Provider for Pack {
         if !self.inspects || !is_supported {
             return Ok(Inspection::default());
         }
-        // The question doesn't affect the run, so blocks that differ only in it share one inspection.
+        // The question doesn't affect the run, so blocks that differ only in their question share one inspection.
         let mut request = request.clone();
         (request.ask, request.predict) = (None, None);
         self.ask("inspect", &request, INSPECTION_FUEL)

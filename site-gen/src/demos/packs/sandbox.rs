@@ -101,7 +101,7 @@ impl Sandbox {
         config.consume_fuel(true).compilation_mode(CompilationMode::Eager).ignore_custom_sections(true);
         let module =
             Module::new(&Engine::new(&config), wasm).map_err(|error| Fault::NotWasm(error.to_string()))?;
-        // Report the import that explains the others, if there is one.
+        // Prefer to report an import that has specific advice, because it probably explains the other imports.
         let imports = module.imports().map(|import| format!("{}.{}", import.module(), import.name()));
         if let Some(import) = imports.min_by_key(|name| advice::for_import(name).is_none()) {
             return Err(Fault::Import(import));

@@ -184,7 +184,7 @@ impl<'a> Found<'a> {
     }
 
     /// Parses ``<Code code={`…`} />`` or `<CodeBlock>…</CodeBlock>`. Returns the number of bytes consumed after the
-    /// tag, the label and the code.
+    /// tag, the language label, and the code.
     fn code(&self, tag: &'a str, behind: &'a str) -> Option<(usize, String, &'a str)> {
         let static_value = |value: &'a str| match value.strip_prefix('{') {
             Some(inside) => {
@@ -217,8 +217,8 @@ impl<'a> Found<'a> {
         Some((length, format!("{label}{title}"), code))
     }
 
-    /// Handles a tag such as `<Terms.Quorum />`. It usually represents a word in a sentence, so its name is better than
-    /// a gap. All members of a family share one warning.
+    /// Handles a tag such as `<Terms.Quorum />`. Such a tag usually represents a word in a sentence, so the member's
+    /// name is shown if the tag has no text. All tags with the same prefix share one warning.
     fn member(&mut self, range: Range<usize>, tag: &Tag<'_>, member: &str) {
         let family = &tag.source[1..=tag.name.len()];
         let message =
@@ -244,8 +244,8 @@ fn as_html(tag: &str) -> String {
     based.map(|(before, (path, behind))| format!("{before}src=\"{path}{behind}")).unwrap_or(html)
 }
 
-/// Converts a component that has a URL and wraps a short text. Returns the number of bytes consumed after the tag and
-/// the Markdown link.
+/// Converts a component that has a URL and wraps a short text to a Markdown link. Returns the number of bytes consumed
+/// after the tag, and the link.
 fn link(tag: &Tag<'_>, behind: &str) -> Option<(usize, String)> {
     let link_target =
         link_target(tag).filter(|_| !tag.source.ends_with("/>") && tag.attribute("title").is_none())?;

@@ -285,7 +285,7 @@ impl Found<'_> {
             || is_decorative(shortcode.name)
             || shortcode.name.starts_with("page/");
         self.problems.push(if is_small { problem.note() } else { problem });
-        // Within a sentence, the shortcode's subject is better than a gap.
+        // Within a sentence, show the term that the shortcode refers to rather than leaving a gap.
         let is_hole =
             words.is_empty() && !holds_text && self.text[..range.start].contains(char::is_alphabetic);
         let words = shortcode.subject().filter(|_| is_hole).map_or(words, literal);

@@ -28,7 +28,7 @@ const READ_FACTOR: usize = 16;
 /// The minimum cost of reading a line, in bytes.
 const LINE_COST: usize = 16;
 
-/// The number of bytes that a page over a limit may add, beyond one copy of each file.
+/// The number of bytes that includes may add beyond one copy of each file, on a page that exceeds an include limit.
 const REDUCED_ALLOWANCE: usize = 32 << 10;
 
 /// The files that a page may include, and the page's usage of the include limits.

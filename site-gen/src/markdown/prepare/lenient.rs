@@ -1,4 +1,4 @@
-//! Lines that other generators parse as intended, but CommonMark doesn't.
+//! Rewrites lines that other generators parse as the author intended but CommonMark doesn't.
 
 use super::lines::{continued, is_definition};
 use super::scanner::Scanner;
@@ -46,7 +46,7 @@ impl Scanner<'_> {
             self.copy(self.at + level);
             self.insert(" ");
         }
-        // A definition directly under a heading needs no term.
+        // Insert an empty term, because other generators allow a definition directly under a heading without one.
         let is_under_heading =
             || self.prepared.text.trim_end().lines().next_back().is_some_and(|line| line.starts_with('#'));
         if is_definition(content) && is_under_heading() {

@@ -25,7 +25,7 @@ use blocks::{Block, blocks};
 /// A mark between pieces. Marks are balanced and properly nested within the enclosing elements.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Mark {
-    /// The start of a section of a family. Its heading follows.
+    /// The start of a section that belongs to a family. The section's heading follows.
     SectionStart(Family, usize),
     /// The end of a section.
     SectionEnd,
@@ -65,7 +65,8 @@ pub(super) fn structured(pieces: Vec<Piece>, headings: &[Heading]) -> Vec<Piece>
     woven
 }
 
-/// Returns the text of a first heading written in HTML. The heading is removed from the body if it contains only text.
+/// Returns the text of an `<h1>` written in HTML, if it is the page's first heading. The heading is removed from the
+/// body if it contains only text.
 pub(super) fn take_raw_title(pieces: &mut Vec<Piece>) -> Option<String> {
     let is_heading = |piece: &Piece| matches!(piece, Piece::HeadingStart(_));
     let start = pieces
@@ -101,7 +102,7 @@ pub(super) fn repeated_title(
     })?;
     let is_first = match &pieces[..start] {
         [] => true,
-        // The score of a quiz or exercise appears under its heading.
+        // Keep the heading of a quiz or exercise, because the score appears under it.
         [Piece::Structure(Mark::SectionStart(family, _))] => {
             !matches!(family, Family::Quiz | Family::Exercise)
         }
@@ -147,8 +148,8 @@ impl PendingMarks {
 }
 
 /// Marks sections. A section runs from an H2 to the next heading of the same or a higher level, or to a horizontal
-/// rule, after which authors usually start a story or sign off. Quizzes and exercises may have rules between their
-/// parts, so only their trailing rules are excluded.
+/// rule, because the text after a rule is usually a story or a closing remark. Quizzes and exercises may have rules
+/// between their parts, so only their trailing rules are excluded.
 fn sections(pieces: &[Piece], headings: &[Heading], weaver: &mut PendingMarks) {
     let blocks = blocks(pieces, 0..pieces.len());
     let level = |block: &Block| match pieces[block.start] {

@@ -41,9 +41,9 @@ pub(super) fn questions(
     }
 }
 
-/// Marks inline questions outside quizzes: those whose answer names the correct choice or number, and prompts to pause
-/// and predict. `count` is the number of such questions so far. Questions in a collapsible section are marked too, but
-/// not those in a nested one.
+/// Marks inline questions outside quizzes. These are questions whose answer names the correct choice or number, and
+/// prompts to pause and predict. `count` is the number of such questions so far. Questions are also marked inside a
+/// collapsible section, but not inside a nested section.
 pub(super) fn mark_inline_questions(
     pieces: &[Piece],
     blocks: &[Block],

@@ -72,7 +72,8 @@ fn is_question(piece: &Piece) -> bool {
 pub fn way(document: &Document) -> (Work, Vec<Fold>) {
     let mut open = Work::default();
     let mut folds: Vec<Fold> = Vec::new();
-    // The fold of each enclosing `<details>`. One that is open by default counts as part of its parent.
+    // The index in `folds` for each enclosing `<details>`. A `<details>` that is open by default counts as part of its
+    // parent.
     let mut around: Vec<Option<usize>> = Vec::new();
     let mut summaries = document.summaries.iter();
     let (mut is_begun, mut is_summary) = (false, false);

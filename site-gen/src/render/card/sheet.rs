@@ -1,12 +1,12 @@
 //! The canvas for a card. Each pixel is one byte that encodes an ink and its coverage. This maps directly to an indexed
-//! PNG, which takes a fraction of the time of a full-color one.
+//! PNG, which is much faster to encode than a full-color PNG.
 
 use ab_glyph_rasterizer::{Rasterizer, point};
 use tiny_skia_path::{Path, PathSegment, Point, Stroke};
 
 /// The card width that social sites expect, in pixels.
 pub(super) const WIDTH: u16 = 1200;
-/// The card height that goes with [`WIDTH`], in pixels.
+/// The card height that social sites expect with [`WIDTH`], in pixels.
 pub(super) const HEIGHT: u16 = 630;
 
 /// Red, green and blue.

@@ -34,7 +34,8 @@ impl Side {
         }
     }
 
-    /// Returns the (row, column) of the adjacent cell on this side, which is far out of bounds if there is none.
+    /// Returns the (row, column) of the adjacent cell on this side. Above the first row or left of the first column,
+    /// the coordinate wraps around and is out of bounds.
     pub(super) fn step(self, (row, column): (usize, usize)) -> (usize, usize) {
         match self {
             Self::Up => (row.wrapping_sub(1), column),

@@ -17,8 +17,8 @@ use super::text::{escaped, escaped_text};
 /// The minimum number of line cells in a diagram without a frame.
 const MIN_LINE_CELLS: usize = 4;
 
-/// The limit on frames multiplied by cells, since every frame may be checked for every cell. It is ten times what a
-/// reader could see at once.
+/// The maximum product of the frame count and the cell count, since every frame may be checked for every cell. The
+/// limit is ten times what a reader could see at once.
 const WORK_MAX: usize = 10_000_000;
 
 /// Whether blocks with this label may be drawings.
@@ -84,8 +84,8 @@ pub fn linked<'a>(figure: &str, link: impl Fn(&str) -> Option<ModuleLink<'a>>) -
         }
     }
     if is_linked {
-        // An `img` role can't have interactive children, but a `group` can. Its accessible text is its label and those
-        // of its links.
+        // An `img` role can't have interactive children, but a `group` can. A group's accessible text consists of its
+        // own label and its links' labels.
         html = html.replacen("<svg role=\"img\"", "<svg role=\"group\"", 1);
         html = html.replacen("<g class=\"words\"", "<g class=\"words\" aria-hidden=\"true\"", 1);
     }

@@ -1,5 +1,5 @@
-//! Straightens ragged right borders. Text and lines never change. Only the spaces before a right border do, and any
-//! spaces after it that would otherwise displace a neighbor.
+//! Straightens ragged right borders without changing text or lines. Only spaces are added or removed: before a right
+//! border, and after it where a neighboring frame would otherwise be displaced.
 
 use super::boxes::{self, Frame};
 use super::grid::{Cell, Grid};
@@ -10,8 +10,8 @@ const MAX_DRIFT: usize = 12;
 /// The maximum number of rounds, each of which may reveal more frames.
 const MAX_ROUNDS: usize = 16;
 
-/// Straightens all frames and returns the updated list. The neighbor of a ragged frame is aligned, and so can be found,
-/// only after that frame is straightened.
+/// Straightens all frames and returns the updated list. This takes several rounds, because the neighbor of a ragged
+/// frame can be detected only after the ragged frame is straightened.
 pub(super) fn mended(grid: &mut Grid, mut frames: Vec<Frame>) -> Vec<Frame> {
     for _ in 0..MAX_ROUNDS {
         let before = grid.rows.clone();
@@ -39,7 +39,8 @@ pub(super) fn is_ragged(grid: &Grid, frame: &Frame) -> bool {
     frame.right != frame.bottom_right || frame.rows().any(|row| !closes(grid, row, frame.right))
 }
 
-/// Returns the column of the right corners. If they differ, the one that matches more rows wins.
+/// Returns the intended column of a frame's right border. If the two right corners are in different columns, the column
+/// that matches more rows is used.
 fn intended_right(grid: &Grid, frame: &Frame) -> usize {
     let agreeing = |right: usize| frame.rows().filter(|row| closes(grid, *row, right)).count();
     if agreeing(frame.bottom_right) > agreeing(frame.right) { frame.bottom_right } else { frame.right }

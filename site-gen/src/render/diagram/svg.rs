@@ -271,7 +271,8 @@ fn points_at_word(grid: &Grid, place: (usize, usize), side: Side) -> bool {
     !is_drawn && !grid.cell(row, column).is_blank()
 }
 
-/// Whether the adjacent cell has a perpendicular line, which would leave a gap of half a cell.
+/// Whether the adjacent cell has a perpendicular line with no arm toward this cell, which would leave a gap of half a
+/// cell.
 fn meets_a_passing_line(grid: &Grid, place: (usize, usize), side: Side) -> bool {
     let (row, column) = side.step(place);
     grid.arms(row, column).is_some_and(|next| {

@@ -66,8 +66,8 @@ impl State {
         runs.runs
     }
 
-    /// Hashes the state. Returns `None` for a state that isn't equal to itself, which happens when it holds part of a
-    /// line.
+    /// Hashes the state. Returns `None` if the state isn't equal to its own clone, which happens when it holds part of
+    /// a line.
     fn hash(&self) -> Option<u64> {
         if self.parse != self.parse.clone() {
             return None;
@@ -114,7 +114,7 @@ fn class(scopes: &ScopeStack) -> Option<char> {
 /// The result of parsing a line in a given state.
 struct Line {
     runs: Rc<[Run]>,
-    /// The state after the line.
+    /// The number that identifies the parser state after the line.
     next: usize,
 }
 

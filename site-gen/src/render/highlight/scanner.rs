@@ -43,18 +43,19 @@ impl<'a> Scanner<'a> {
         self.rest.as_bytes().get(offset).copied()
     }
 
-    /// The offset of the first byte from `start` on that `accepts` rejects, or of the end.
+    /// Returns the offset of the first byte at or after `start` that `accepts` rejects, or the length of the remaining
+    /// text if there is none.
     pub(super) fn span(&self, start: usize, accepts: impl Fn(u8) -> bool) -> usize {
         let bytes = self.rest.as_bytes().get(start..).unwrap_or_default();
         bytes.iter().position(|byte| !accepts(*byte)).map_or(self.rest.len(), |length| start + length)
     }
 
-    /// Writes the next `length` bytes, rounded up to a whole character and limited to the end.
+    /// Writes the next `length` bytes, rounded up to a whole character, or the remaining text if it is shorter.
     pub(super) fn take(&mut self, length: usize, class: Class) {
         self.take_text(length, class);
     }
 
-    /// Like [`Scanner::take`], and returns the text.
+    /// Like [`Scanner::take`], but also returns the text.
     pub(super) fn take_text(&mut self, length: usize, class: Class) -> &'a str {
         let token = self.advance(length);
         let text = token.trim_ascii_start();
@@ -76,7 +77,7 @@ impl<'a> Scanner<'a> {
         is_next
     }
 
-    /// Hands the next `length` bytes to a scanner of their own, which must write all of them.
+    /// Moves the next `length` bytes into a new scanner. The caller must write all of that scanner's text.
     pub(super) fn split_off(&mut self, length: usize) -> Scanner<'_> {
         Scanner { rest: self.advance(length), writer: self.writer }
     }

@@ -5,17 +5,17 @@ use super::scanner::{
     VARIABLE, is_blank,
 };
 
-/// Expansions that are nested more deeply are left as text, which bounds the recursion.
+/// The maximum nesting depth of expansions. Deeper expansions are left as text, which bounds the recursion.
 const MAX_DEPTH: usize = 24;
 
-/// Longer operators come before their prefixes.
+/// The redirection operators. Longer operators come before their prefixes.
 const REDIRECTIONS: [&str; 10] = ["<<<", "&>>", "&>", ">>", ">&", ">|", "<&", "<>", "<", ">"];
 
 pub(super) fn lex(scanner: Scanner<'_>) {
     Lexer { scanner, here_documents: Vec::new(), depth: 0, in_backticks: false }.commands(false);
 }
 
-/// What the next word means.
+/// The expected role of the next word.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Expect {
     Command,
@@ -37,9 +37,9 @@ enum Expect {
 /// A here-document whose body starts on the next line.
 struct HereDocument {
     delimiter: String,
-    /// A quoted delimiter turns expansions off.
+    /// Whether the delimiter is quoted, which disables expansions in the body.
     is_quoted: bool,
-    /// With `<<-`, tabs may precede the closing delimiter.
+    /// Whether the operator is `<<-`, which allows tabs before the closing delimiter.
     strips_tabs: bool,
 }
 
@@ -129,7 +129,8 @@ impl Lexer<'_> {
         if self.scanner.take_text(operator.map_or(1, |operator| operator.len()), OPERATOR).ends_with('&') {
             self.scanner.take_while(|byte| byte.is_ascii_digit(), NUMBER);
         }
-        // The target is not a command, even at the start of a line. An option can follow a placeholder: `<pod> --all`.
+        // A redirection's target is not a command, even at the start of a line. The `>` may also end a placeholder that
+        // an option follows, as in `<pod> --all`.
         self.scanner.take_while(is_blank, PLAIN);
         if !matches!(self.scanner.peek(0), Some(b'#' | b'-')) {
             self.word_parts(PLAIN);
@@ -164,7 +165,7 @@ impl Lexer<'_> {
         if document.is_quoted {
             self.scanner.take(length, STRING);
         } else {
-            // A lexer of its own keeps an unclosed expansion from running past the delimiter.
+            // Use a separate lexer, so that an unclosed expansion can't run past the delimiter.
             let scanner = self.scanner.split_off(length);
             Lexer { scanner, here_documents: Vec::new(), depth: self.depth, in_backticks: false }
                 .interpolated(None);
@@ -173,7 +174,7 @@ impl Lexer<'_> {
         self.scanner.eat("\n", PLAIN);
     }
 
-    /// Reads one word, and returns what the next one means.
+    /// Reads one word, and returns the expected role of the next word.
     fn word(&mut self, expect: Expect) -> Expect {
         // Quotes and expansions end the lookahead, so that nested words are not scanned again.
         let length = self.scanner.span(0, |byte| !ends_word(byte) && !is_special(byte));
@@ -236,7 +237,7 @@ impl Lexer<'_> {
         true
     }
 
-    /// Reads an option such as `--name=value`, or another word in `class`.
+    /// Reads an option such as `--name=value`, or any other argument, which is highlighted with `class`.
     fn argument(&mut self, class: Class) {
         let dashes = self.scanner.span(0, |byte| byte == b'-');
         if !matches!(dashes, 1 | 2) || !self.scanner.peek(dashes).is_some_and(is_name) {
@@ -302,7 +303,7 @@ impl Lexer<'_> {
         }
     }
 
-    /// Reads what starts with `$` or a backtick. A `$` that expands nothing gets `class`.
+    /// Reads an expansion that starts with `$` or a backtick. A literal `$` is highlighted with `class`.
     fn expansion(&mut self, class: Class) {
         self.depth += 1;
         match self.scanner.rest().as_bytes() {
@@ -342,7 +343,7 @@ impl Lexer<'_> {
         loop {
             self.scanner.take_while(|byte| byte != b'}' && byte != b'\n' && !is_special(byte), class);
             match self.scanner.peek(0) {
-                // In `"${name:-it's}"`, the apostrophe starts no quotation.
+                // In `"${name:-it's}"`, the apostrophe doesn't start a quoted string.
                 Some(b'\'') if class == STRING => self.scanner.take(1, STRING),
                 Some(byte) if is_special(byte) => self.special(class),
                 Some(b'}') => return self.scanner.take(1, VARIABLE),
@@ -351,7 +352,7 @@ impl Lexer<'_> {
         }
     }
 
-    /// Reads `((…))`, in which `<<` is a shift and `#` starts no comment.
+    /// Reads `((…))`, in which `<<` is a shift and `#` doesn't start a comment.
     fn arithmetic(&mut self) {
         let mut open = 0_usize;
         while let Some(byte) = self.scanner.peek(0) {
@@ -372,7 +373,8 @@ impl Lexer<'_> {
     }
 }
 
-/// The class of a word that has a fixed meaning in its position, and what the next word means.
+/// Returns the class of `word` and the expected role of the next word, or `None` if `word` is not reserved in this
+/// position.
 fn reserved(word: &str, expect: Expect) -> Option<(Class, Expect)> {
     Some(match (expect, word) {
         (Expect::Command, "if" | "then" | "elif" | "else" | "while" | "until" | "do" | "coproc")

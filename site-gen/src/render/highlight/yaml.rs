@@ -50,7 +50,7 @@ impl Lexer<'_> {
         self.scanner.take(1, PLAIN);
     }
 
-    /// Reads a further line of an unquoted value, where quotes and brackets are ordinary text.
+    /// Reads a continuation line of an unquoted value, where quotes and brackets are ordinary text.
     fn continuation(&mut self) {
         let length = self.plain_length();
         if self.scanner.peek(0) != Some(b'#') && !self.is_key(length) {
@@ -152,7 +152,8 @@ impl Lexer<'_> {
         }
     }
 
-    /// Reads a header such as `|-` and the lines under it, up to the last line break. Returns false if this is no header.
+    /// Reads a block scalar: a header such as `|-` and the lines under it, up to the last line break. Returns false if
+    /// the cursor is not at a header.
     fn block_scalar(&mut self, column: usize) -> bool {
         let length = self.scanner.span(1, |byte| matches!(byte, b'+' | b'-' | b'1'..=b'9'));
         if !matches!(self.scanner.peek(self.scanner.span(length, is_blank)), None | Some(b'\n' | b'#')) {
@@ -162,7 +163,7 @@ impl Lexer<'_> {
         self.scanner.take_while(is_blank, PLAIN);
         self.scanner.take(self.scanner.line().len(), COMMENT);
 
-        // In a list of fragments, the latest key need not be the parent.
+        // A code block may contain unrelated YAML fragments, so the latest key may not be this scalar's parent.
         let least = self.parent.map_or(0, |parent| parent + 1).min(column);
         let stated = header.bytes().find(u8::is_ascii_digit);
         let mut required = stated.map(|digit| least + usize::from(digit - b'1'));
@@ -177,7 +178,8 @@ impl Lexer<'_> {
     }
 }
 
-/// The class of an unquoted value. Many tools still read YAML 1.1, so its Booleans count too.
+/// Returns the class of an unquoted value. YAML 1.1 Booleans such as `yes` count as constants, because many tools still
+/// read that version.
 fn scalar_class(text: &str) -> Class {
     const CONSTANTS: [&str; 8] = ["true", "false", "null", "~", "yes", "no", "on", "off"];
     if CONSTANTS.iter().any(|constant| constant.eq_ignore_ascii_case(text)) {
@@ -200,7 +202,7 @@ fn is_document_marker(text: &str) -> bool {
     (text.starts_with("---") || text.starts_with("...")) && is_separator(text.as_bytes().get(3).copied())
 }
 
-/// Whether this is white space or the end of the text.
+/// Whether `byte` is whitespace or the end of the text (`None`).
 fn is_separator(byte: Option<u8>) -> bool {
     matches!(byte, None | Some(b' ' | b'\t' | b'\n'))
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::Fault;
 use super::svg::{Drawing, Label, Quad, Role};
 
-/// How far two boxes may intersect, in pixels, before that counts as an overlap.
+/// The distance by which two boxes may intersect without counting as an overlap, in pixels.
 const TOLERANCE: f64 = 1.5;
 
 /// Removes the axis and slice labels that don't fit, and checks the remaining labels.
@@ -24,7 +24,7 @@ pub(super) fn labels(drawing: &mut Drawing, expected: &[String]) -> Result<(), F
     }
     thin_out(&mut drawing.labels);
     separate(drawing);
-    // The canvas grows for a label that only sticks out.
+    // Reject only labels that are entirely outside. The canvas grows to fit a label that is partly outside.
     if let Some(label) = drawing.labels.iter().find(|label| !label.bounds().intersects(drawing.view_box)) {
         return Err(Fault::whole(format!(
             "the label {} would be outside the drawing",
@@ -50,7 +50,8 @@ fn quoted(label: &str) -> String {
     }
 }
 
-/// Only letters and digits are compared, because Markdown and wrapping change the rest.
+/// Returns an expected label that is missing from the drawing, if any. Only letters and digits are compared, because
+/// Markdown and wrapping change other characters.
 fn missing<'a>(labels: &[Label], expected: &'a [String]) -> Option<&'a str> {
     let letters = |text: &str| text.chars().filter(|c| c.is_alphanumeric()).collect::<String>();
     let drawn: String = labels.iter().map(|label| letters(&label.text())).collect();

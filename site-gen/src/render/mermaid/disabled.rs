@@ -5,7 +5,7 @@ use std::ops::Range;
 /// The label of a Mermaid fence.
 pub(super) const LABEL: &str = "mermaid";
 
-/// Why a diagram is not drawn.
+/// The reason that a diagram is not drawn.
 pub(super) struct Fault {
     pub(super) at: Range<usize>,
     pub(super) message: String,

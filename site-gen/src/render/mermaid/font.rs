@@ -6,7 +6,7 @@ use foldhash::HashMap;
 use ttf_parser::{Face, Tag};
 use unicode_width::UnicodeWidthChar as _;
 
-/// The value of `font-family`. Unlike the text's face, the first one is used even if it loads late.
+/// The value of `font-family`. Unlike the body text's font, the first font in this list is used even if it loads late.
 pub(super) const FAMILY: &str = "'Atkinson here', Atkinson, system-ui, sans-serif";
 
 const FILE: &[u8] = include_bytes!(concat!(env!("INCLUDE_ROOT"), "/static/atkinson.woff2"));
@@ -24,7 +24,8 @@ fn advances(weight: f32) -> Option<HashMap<char, f64>> {
     Some((' '..'\u{2300}').filter_map(advance).collect())
 }
 
-/// The width of a line, in ems. Characters that the reader's own fonts supply get a generous estimate.
+/// Returns the width of a line, in ems. Characters that the font lacks get a generous estimate, because the browser
+/// draws them in a fallback font.
 pub(super) fn width(text: &str, is_bold: bool) -> f64 {
     let advances = if is_bold { &BOLD } else { &REGULAR };
     let estimate = |c: char| match (c.width().unwrap_or(0), c) {

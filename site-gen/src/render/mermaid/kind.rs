@@ -1,6 +1,6 @@
 //! The types of diagram that are drawn.
 
-/// Each variant needs its `diagram-*` feature of `merman` in `Cargo.toml`.
+/// A supported diagram type. Each variant needs the corresponding `diagram-*` feature of `merman` in `Cargo.toml`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Class,

@@ -15,13 +15,13 @@ use super::source::{Prepared, Source};
 use super::svg::{is_bold, palette};
 use super::{COLUMN, Fault, Kind, font};
 
-/// How much room a layout gets.
+/// The amount of space between the parts of a layout.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Spacing {
-    /// For a diagram that is too wide otherwise.
+    /// Tighter spacing, for a diagram that would otherwise be too wide.
     Compact,
     Normal,
-    /// For a diagram whose labels collide otherwise.
+    /// Wider spacing, for a diagram whose labels would otherwise collide.
     Roomy,
 }
 
@@ -35,7 +35,8 @@ impl Spacing {
     }
 }
 
-/// The author's settings that apply, because they decide what a diagram shows. The theme decides how it looks.
+/// The Mermaid settings that an author may override, as (section, key). They control a diagram's content, while the
+/// theme controls its appearance.
 const AUTHOR_SETTINGS: [(&str, &str); 12] = [
     ("class", "hideEmptyMembersBox"),
     ("gantt", "displayMode"),
@@ -92,7 +93,8 @@ pub(super) fn render(
     }
 }
 
-/// The format of a Gantt chart's ticks, if Mermaid's default, the date, would be the same for several of them.
+/// Returns a format for a Gantt chart's tick labels, or `None` to keep Mermaid's default. The default shows only the
+/// date, which would repeat on a short time span.
 fn axis_format(model: &Value) -> Option<&'static str> {
     let (first, last) = model::time_span(model);
     match model::text(&model["dateFormat"]) {
@@ -129,7 +131,7 @@ fn config(source: &Source<'_>, spacing: Spacing) -> Value {
         "nodeSpacing": spacing.pick(20, 36, 90),
         "rankSpacing": spacing.pick(44, 54, 100),
         "padding": spacing.pick(8, 11, 11),
-        // Otherwise, a subgraph without outside edges runs across the diagram's direction.
+        // Otherwise, a subgraph without outside edges is laid out perpendicular to the diagram's direction.
         "inheritDir": spacing != Spacing::Compact,
     });
     let mut config = json!({
@@ -221,7 +223,8 @@ fn gantt_fault(source: &Source<'_>, reason: &str) -> Option<Fault> {
     })
 }
 
-/// A parse error without its prefix, an offset into the rewritten source, or a long list of the grammar's tokens.
+/// Shortens a parse error by removing its prefix, any offset into the rewritten source, and any long list of expected
+/// tokens.
 fn reason(message: &str) -> &str {
     let message = message.split_once("): ").map_or(message, |(_, reason)| reason);
     match message.split_once("; expected ") {

@@ -42,13 +42,14 @@ pub(super) const LABEL: &str = "mermaid";
 /// The width of the default theme's text column, in pixels.
 const COLUMN: f64 = 656.0;
 
-/// With more edges than this, other spacing rarely untangles a graph, and each attempt is slow.
+/// The edge count above which no other spacing is tried to untangle a graph, because it rarely helps and each attempt
+/// is slow.
 const TANGLED_EDGES: usize = 100;
 
-/// Parsing and layout recurse into nested groups. In bytes.
+/// The stack size for drawing a diagram, in bytes. It is large because parsing and layout recurse into nested groups.
 const STACK: usize = 32 << 20;
 
-/// Why a diagram is not drawn.
+/// The reason that a diagram is not drawn.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Fault {
     /// A range of the source. Empty if the fault concerns the whole diagram.
@@ -116,7 +117,8 @@ fn parse(source: &Source<'_>) -> Result<(Leniency, Prepared, Value), Fault> {
         .or_else(|_| attempt(Leniency::Unstyled))
 }
 
-/// Of the layouts that pass the checks, prefers one with no edge across a node, and then one that fits the column.
+/// Tries different spacings and returns the best layout that passes the checks. Fewer edges across nodes matter most,
+/// followed by fitting the text column.
 fn best_drawing(source: &Source<'_>, leniency: Leniency, model: &Value) -> Result<Drawing, Fault> {
     let attempt = |spacing| {
         let prepared = source.prepare(leniency, spacing);
@@ -130,7 +132,8 @@ fn best_drawing(source: &Source<'_>, leniency: Leniency, model: &Value) -> Resul
         check::labels(&mut drawing, &expected.collect::<Vec<_>>())?;
         Ok(drawing)
     };
-    // Narrow labels are harder to read, so a later layout must save more than a little width.
+    // Narrow labels are harder to read, so a later layout wins on width only if it fits the column or is more than 10%
+    // narrower.
     let is_better =
         |new: &Drawing, old: &Drawing| match new.crossing_edges().len().cmp(&old.crossing_edges().len()) {
             Ordering::Equal => {

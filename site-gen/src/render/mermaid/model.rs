@@ -6,7 +6,7 @@ use super::library::{self, Spacing};
 use super::source::{Leniency, Source};
 use super::{Fault, Kind};
 
-/// The maximum number of nodes and edges. Layout time grows with its cube.
+/// The maximum total number of nodes and edges. Layout time is cubic in that number.
 pub(super) const PARTS_MAX: usize = 500;
 pub(super) const GROUPS_MAX: usize = 40;
 const MINDMAP_NODES_MAX: usize = 150;
@@ -39,7 +39,8 @@ pub(super) fn time_span(model: &Value) -> (i64, i64) {
     spans.reduce(|(first, last), (start, end)| (first.min(start), last.max(end))).unwrap_or_default()
 }
 
-/// Rejects a Gantt chart whose excluded days would take too long to count. It is parsed without them to find out.
+/// Rejects a Gantt chart whose excluded days would take too long to count. To measure its time span, the chart is
+/// parsed without its `excludes` lines.
 pub(super) fn check_calendar(source: &Source<'_>) -> Result<(), Fault> {
     let is_exclusion = |line: &str| line.trim_start().to_ascii_lowercase().starts_with("excludes");
     if source.kind != Kind::Gantt {
@@ -93,7 +94,8 @@ pub(super) fn validate(source: &Source<'_>, model: &Value) -> Result<(), Fault> 
     }
 }
 
-/// Mermaid starts a task after an unknown one today, and gives a task with an invalid end no length.
+/// Returns an error message if a Gantt task refers to an unknown task or has an invalid end. Mermaid would silently
+/// start the task today or give it zero length.
 fn task_mistake(task: &Value, tasks: &[&Value]) -> Option<String> {
     let (start, end) = (text(&task["raw"]["startTime"]["startData"]), text(&task["raw"]["endTime"]["data"]));
     let references = [start.strip_prefix("after "), end.strip_prefix("until ")];
@@ -145,7 +147,7 @@ pub(super) fn labels(kind: Kind, model: &Value) -> Vec<&str> {
     labels
 }
 
-/// Whether a part of the model shows its label. Others have one that is only an ID or a color.
+/// Whether an item's label is drawn. The `label` of some items is only an ID or a color.
 fn is_labeled(kind: Kind, item: &Value, model: &Value) -> bool {
     /// The type of the message that opens a `rect` block.
     const RECT_START: u8 = 22;

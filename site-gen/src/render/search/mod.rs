@@ -24,8 +24,8 @@ use terms::Terms;
 use weigh::Counts;
 use write::{Excerpts, Segment};
 
-/// The file that lists all other search files. Its name has no hash, because every page refers to it and every edit
-/// changes it, so an edit would change every page.
+/// The file that lists all other search files. Its name has no hash: every page refers to this file and every edit
+/// changes it, so a hashed name would make each edit change every page.
 pub const INDEX: &str = "assets/search/index.js";
 
 /// The maximum number of pages in a segment.
@@ -39,7 +39,7 @@ pub(crate) fn add(site: &Site, language: &str, cache: &Cache, destination: &dyn 
     let count = pages.div_ceil(SEGMENT_MAX);
     let of = |number: usize| &searchable[number * pages / count..(number + 1) * pages / count];
     let mut parts = parallel::map(0..count, |number| (number, Part::of(site, of(number), cache)));
-    // A changed segment takes as long as all the others together, so start it first.
+    // A changed segment takes as long as all cached segments together, so start changed segments first.
     parts.sort_unstable_by_key(|(number, part)| (part.known.is_some(), *number));
     let mut segments =
         parallel::map(parts, |(number, part)| (number, part.segment(site, cache, destination)));

@@ -79,8 +79,9 @@ fn without_unsearchable(mut sections: Vec<Section>, document: &Document) -> Vec<
     sections
 }
 
-/// Whether a page is in a track but is not a module, such as a glossary, bibliography or cheat sheet. Its headings are
-/// exactly the words that readers search for, so they would outrank the lesson that explains them.
+/// Whether a page is in a track but is not a module, such as a glossary, bibliography or cheat sheet. The headings of
+/// such a page are exactly the words that readers search for, so it would otherwise outrank the lesson that explains
+/// them.
 pub(super) fn is_beside_lessons(site: &Site, page: &Page) -> bool {
     let index = site.folders.get(&page.folder).map(|folder| &site.pages[folder.index]);
     page.kind == PageKind::Page && index.is_some_and(|index| index.kind == PageKind::Track)
@@ -208,7 +209,8 @@ impl Collector<'_> {
         }
     }
 
-    /// An exercise's title and the prose of its task. A search result must not reveal a hint or the solution.
+    /// Adds an exercise's title and the prose of its task. Hints and the solution are omitted, so that search results
+    /// don't reveal them.
     fn exercise(&mut self, exercise: &Exercise) {
         self.line(&exercise.title);
         for piece in exercise.task.pieces() {

@@ -20,7 +20,7 @@ struct Entry<'a> {
     /// The term. Like the other fields, it is stored as bytes to avoid UTF-8 validation on every read.
     term: &'a [u8],
     is_word: bool,
-    /// The first and last sections that contain the term, numbered within the segment.
+    /// The numbers of the first and last sections that contain the term, counted within the segment.
     ends: (usize, usize),
     /// The gaps between consecutive section numbers.
     distances: &'a [u8],
@@ -57,7 +57,7 @@ impl Terms {
             };
             bytes = postcard::to_extend(&entry, bytes).expect("an entry is plain data");
         }
-        // Copying drops the spare capacity.
+        // Copy the bytes to release the vector's spare capacity.
         Self(Bytes::copy_from_slice(&bytes))
     }
 }

@@ -31,7 +31,7 @@ pub enum Role {
     Compound,
 }
 
-/// Letters that NFKD doesn't decompose, and their spellings on a keyboard that lacks them.
+/// Letters that NFKD doesn't decompose, and their ASCII spellings.
 const LETTERS: [(char, &str); 15] = [
     ('ß', "ss"),
     ('æ', "ae"),
@@ -192,8 +192,8 @@ impl Tokens {
     }
 }
 
-/// Strips the punctuation around a word, if it is a single piece without parts. Most words are, such as `leader` and
-/// `(Raft),`.
+/// Strips the punctuation around a word that is a single piece without camel-case parts, or returns `None` for any
+/// other word. This is the fast path for most words, such as `leader` and `(Raft),`.
 fn plain(word: &str) -> Option<&str> {
     let bytes = word.as_bytes();
     let start = bytes.iter().take_while(|byte| byte.is_ascii_punctuation()).count();

@@ -16,11 +16,12 @@ use super::tokens::{Role, Tokens};
 pub struct Postings {
     /// The sections that contain the term, in order, each with a weight from 1 to [`WEIGHT_MAX`].
     pub sections: Vec<(usize, u8)>,
-    /// Whether the term occurs somewhere as a word, rather than only by joining words.
+    /// Whether the term occurs somewhere as a word, rather than only as a compound of several words.
     pub is_word: bool,
 }
 
-/// The weight that represents a saturated frequency of 1. Finer steps cost bytes and didn't change any ranking.
+/// The weight that represents a saturated frequency of 1. A finer scale would enlarge the index without changing the
+/// ranking.
 pub const WEIGHT_MAX: u8 = 15;
 
 const K1: f64 = 1.2;
@@ -46,15 +47,16 @@ const FIELD_COUNT: usize = 5;
 const WEIGHTS: [f64; FIELD_COUNT] = [2.0, 6.0, 1.5, 1.0, 0.5];
 /// The strength of length normalization for each [`Field`].
 const LENGTH_NORMALIZATION: [f64; FIELD_COUNT] = [0.3, 0.5, 0.3, 0.75, 0.75];
-/// The count of a whole word, in halves.
+/// The amount that a whole word adds to a term's count, in half occurrences.
 const WHOLE: u16 = 2;
-/// The count of a camel-case part, which is less significant than a whole word.
+/// The amount that a camel-case part adds to a term's count, in half occurrences. A part is less significant than a
+/// whole word.
 const PART: u16 = 1;
 
-/// A term's count in each field, in halves.
+/// A term's count in each field, in half occurrences.
 type Halves = [u16; FIELD_COUNT];
 
-/// The factor that ranks sections that repeat other material below otherwise equal ones.
+/// The factor applied to a section that repeats other material, so that it ranks below an otherwise equal section.
 const REPEATED: f64 = 0.5;
 
 /// A page's term counts, before the average lengths are known.
@@ -71,7 +73,8 @@ pub struct Counts {
 struct SectionCounts {
     /// Indexes into the page's terms, ordered by group.
     terms: Vec<u32>,
-    /// The counts and number of terms of each group. Terms with equal counts have the same weight, and most occur once.
+    /// The groups of terms with equal counts, each as those counts and the number of terms. Such terms have the same
+    /// weight, and most terms occur only once.
     groups: Vec<(Halves, u32)>,
     lengths: [f64; FIELD_COUNT],
     /// The factor applied to all term frequencies in the section.
@@ -202,8 +205,8 @@ impl SectionCounts {
     }
 }
 
-/// Returns the average length of each field where it is nonempty. The result is truncated to seven bits, so that an
-/// edit rarely changes weights on other pages.
+/// Returns each field's average length over the sections where it is nonempty. The averages are truncated to seven
+/// significant bits, so that an edit rarely changes weights on other pages.
 fn averages(counts: &[&SectionCounts]) -> [f64; FIELD_COUNT] {
     let mut averages = [1.0; FIELD_COUNT];
     for (field, average) in averages.iter_mut().enumerate() {

@@ -33,7 +33,7 @@ const PLACES_BYTES: usize = 16_000;
 /// The target size of a texts file, in bytes.
 const TEXTS_BYTES: usize = 12_000;
 
-/// The number of sections below which a term is rare.
+/// The minimum number of sections that a term must occur in to count as frequent.
 const FREQUENT: usize = 2;
 
 /// The parts of a page that search results show.
@@ -189,8 +189,8 @@ fn name((url, _): &File) -> &str {
     url.rsplit('/').next().unwrap_or(url)
 }
 
-/// Splits the terms into one or more files. Each comes with the shortest prefix of its first term that distinguishes it
-/// from the previous file.
+/// Splits the terms into shards, one per file. Each shard is paired with the shortest prefix of its first term that
+/// sorts after the previous shard's terms.
 fn shards<'a>(terms: impl Iterator<Item = Term<'a>>) -> impl Iterator<Item = (String, Vec<Term<'a>>)> {
     let mut terms = terms.peekable();
     let mut next = Some(String::new());

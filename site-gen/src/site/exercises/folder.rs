@@ -24,10 +24,11 @@ const FILES: [(&str, &str); 5] = [
     ("model.js", "the nodes, the faults, and the properties"),
 ];
 
-/// Every file becomes part of the page, and the editor accepts no more than this.
+/// The maximum size of an exercise file, in bytes. Every file becomes part of the page, and the editor has the same
+/// limit.
 const FILE_BYTES_MAX: usize = 100_000;
 
-/// A text file, and the name that diagnostics give it.
+/// A text file, and its name in diagnostics.
 struct File {
     name: String,
     text: String,
@@ -39,7 +40,7 @@ impl File {
     }
 }
 
-/// Reads the exercise in `folder`. Returns `None` if it has an error, which is then among the `problems`.
+/// Reads the exercise in `folder`, and adds its diagnostics to `problems`. Returns `None` if any of them is an error.
 pub(super) fn read(
     id: &str,
     folder: &Path,
@@ -100,7 +101,7 @@ impl Reader {
         None
     }
 
-    /// The title and the hints.
+    /// Parses the title and the hints from `exercise.toml`.
     fn manifest(&mut self, file: &File) -> Option<(String, Vec<Document>)> {
         let table = match DeTable::parse(&file.text) {
             Ok(table) => table.into_inner(),
@@ -150,7 +151,8 @@ impl Reader {
         self.markdown(text, &file.name, Some(&Place::of(&file.text, value.span())))
     }
 
-    /// Parses a task or a hint. `place` replaces the places of the problems, for a text that is only a part of its file.
+    /// Parses a task or a hint. If the text is only part of its file, `place` is the location at which its diagnostics
+    /// are reported.
     fn markdown(&mut self, text: &str, file: &str, place: Option<&Place>) -> Option<Document> {
         let parse = || markdown::parse(&SourcePath::new("task.md"), text, self.options);
         let document = guard::guarded(file, parse).map_err(|crash| self.problems.push(*crash)).ok()?;
@@ -167,7 +169,8 @@ impl Reader {
     }
 }
 
-/// The first thing in a text that only a page can have, because it is numbered or listed with the page's other content.
+/// Returns the description and span of a construct that only a page may contain, if the document has one. Such
+/// constructs are numbered or listed with the page's other content.
 fn page_only_content(document: &Document) -> Option<(&'static str, Range<usize>)> {
     if document.start > 0 {
         return Some(("front matter", 0..0));

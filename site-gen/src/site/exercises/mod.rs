@@ -15,7 +15,7 @@ use crate::base::diagnostic::Place;
 use crate::markdown::{EXERCISE, EnabledExercises, Exercise, ParseOptions};
 use crate::{BuildOptions, Diagnostic};
 
-/// The longest key that the progress script stores.
+/// The maximum length of an exercise's name, which is the longest key that the progress script stores.
 const NAME_LENGTH_MAX: usize = 80;
 
 /// An exercise that `site.toml` enables.

@@ -92,7 +92,8 @@ impl<'a> LinkIndex<'a> {
 
     /// The anchor that a fragment names on a page; `None` for the top of the page.
     pub(in crate::site) fn anchor(&self, site: &'a Site, page: PageIndex, fragment: &str) -> Option<Anchor> {
-        // Starlight's anchor for the top of the page, GitHub's for a README, and browser text fragments.
+        // These fragments need no element: anchors for the top of the page, including Starlight's `_top`, and browser
+        // text fragments.
         if ["", "top", "_top"].contains(&fragment) || fragment.starts_with(":~:") {
             return None;
         }

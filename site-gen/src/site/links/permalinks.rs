@@ -33,8 +33,8 @@ impl<'a> Permalinks<'a> {
     }
 }
 
-/// Returns the possible suffixes of a page's URL. Without a slug, Hugo uses the title, which is too ambiguous unless a
-/// date or section precedes it.
+/// Returns the possible suffixes of a page's URL. For a page without a slug, Hugo uses the title. A title alone is too
+/// ambiguous, so it is used only after a date or section.
 fn endings(page: &Page, home: &str) -> Vec<String> {
     let Some(name) = page.url.rsplit('/').nth(1) else { return Vec::new() };
     let mut names = vec![name.trim_start_matches(|c: char| c.is_ascii_digit() || c == '-').to_owned()];

@@ -155,7 +155,7 @@ impl<'a, 's> Resolver<'a, 's> {
         {
             return Target::External(destination.to_owned());
         }
-        // Docusaurus's prefix for a target that is not a page.
+        // Strip `pathname://`, Docusaurus's prefix for a target that is not a page.
         let destination = destination
             .strip_prefix("pathname://")
             .filter(|path| path.starts_with('/') && !path.starts_with("//"))

@@ -40,7 +40,7 @@ impl Contents {
         for entry in &mut all {
             entry.page.take_if(|page| site.visibility(&site.pages[*page]) == Visibility::Unlisted);
         }
-        // Only a sidebar includes all remaining pages, and it may combine several sidebars.
+        // Only a sidebar has an entry for all remaining pages. Such a list may combine several sidebars.
         let is_sidebar = self.has("/");
         let joined = |entries| if is_sidebar { joined(site, entries) } else { entries };
         if site.homes.is_empty() {
@@ -226,7 +226,8 @@ fn joined(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
             groups.push(group.to_vec());
             continue;
         }
-        // The author's group determines the position, even if the folder comes first.
+        // If a folder and an author's group are merged, the author's group determines the position, even if the folder
+        // comes first.
         let is_folder = |first: &usize| groups[*first][0].is_added && groups[*first][0].page.is_none();
         if let Some(first) = by_name
             .get(&name)

@@ -26,8 +26,8 @@ use crate::base::text::ReadError;
 use crate::markdown::Included;
 use crate::{Diagnostic, Error};
 
-/// The maximum number of symbolic links to folders that are followed. Two links in each of a few folders would make the
-/// site grow exponentially.
+/// The maximum number of symbolic links to folders that are followed. Without a limit, a few folders with two links
+/// each could make the site grow exponentially.
 const LINKED_FOLDERS_MAX: usize = 100;
 
 /// The only hidden folder that is published.
@@ -73,7 +73,7 @@ impl SourceTree {
                 true => fs::canonicalize(entry.path()).is_ok_and(|path| others.contains(&path)),
                 false => others.iter().any(|other| other == entry.path()),
             };
-            // Standardized URLs, such as `.well-known/security.txt`.
+            // `.well-known` is hidden but holds standardized URLs, such as `.well-known/security.txt`.
             let is_known = entry.depth() == 1 && entry.file_name() == WELL_KNOWN;
             !is_other && !is_generated(entry) && (is_known || !is_hidden(entry.file_name()))
         };

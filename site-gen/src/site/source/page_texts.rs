@@ -13,7 +13,8 @@ use foldhash::{HashMap, HashSet};
 use super::includes::has_references;
 use crate::base::text::{self, ReadError};
 
-/// The coarsest resolution of timestamps in common file systems. A younger file can change again and keep its timestamp.
+/// The coarsest timestamp resolution of common file systems. A file that was modified more recently than this can
+/// change again without getting a new timestamp.
 const TIMESTAMP_RESOLUTION: Duration = Duration::from_secs(2);
 
 /// Reads a page from disk.
@@ -46,7 +47,7 @@ struct Stamp {
 }
 
 impl Stamp {
-    /// Returns `None` for a file that is too young for its timestamp to be reliable.
+    /// Creates a stamp, or returns `None` if the file was modified too recently for its timestamp to be reliable.
     fn of(metadata: &Metadata) -> Option<Self> {
         #[cfg(unix)]
         use std::os::unix::fs::MetadataExt as _;
@@ -61,7 +62,7 @@ impl Stamp {
 }
 
 impl PageTexts {
-    /// Like [`read`]. An unchanged text is the same allocation as before, which lets later stages skip hashing it.
+    /// Like [`read`], but cached. An unchanged text keeps its allocation, which lets later stages skip hashing it.
     pub(super) fn read(&self, file: &Path) -> Result<Arc<str>, ReadError> {
         let stamp = file.metadata().ok().and_then(|metadata| Stamp::of(&metadata));
         let cached = match self.entries().get_mut(file) {
@@ -79,7 +80,8 @@ impl PageTexts {
         Ok(text)
     }
 
-    /// The texts that name no other file, by their address in memory. Holding them keeps those addresses from being reused.
+    /// Returns the texts that refer to no other file, keyed by their address in memory. The map holds the texts, so
+    /// their addresses can't be reused.
     pub(super) fn without_references(&self) -> HashMap<usize, Arc<str>> {
         let entries = self.entries();
         let texts = entries.values().filter(|entry| !entry.has_references).map(|entry| &entry.text);
@@ -127,7 +129,8 @@ mod tests {
         File::options().write(true).open(file).unwrap().set_modified(modified).unwrap();
     }
 
-    /// Whether a file is read from disk again after `action`. A marker replaces its cached text to show this.
+    /// Whether a file is read from disk again after `action`. The cached text is replaced with a marker, which reveals
+    /// a cache hit.
     fn is_read_again(write: fn(&Path, &str), action: impl FnOnce(&PageTexts, &Path)) -> bool {
         let folder = tempfile::tempdir().unwrap();
         let (file, texts) = (folder.path().join("a.md"), PageTexts::default());

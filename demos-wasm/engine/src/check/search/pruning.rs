@@ -66,7 +66,7 @@ impl Search {
         }
     }
 
-    /// Observation 2: whether the most recently placed write could have overwritten this one.
+    /// Whether the most recently placed write could have overwritten the write at index `place`. (Observation 2.)
     fn is_covered(&self, place: usize, configuration: &Configuration) -> bool {
         self.definite[place].invoked < configuration.covered
     }

@@ -167,7 +167,7 @@ fn conclusion(player: &Player, html: &mut Html) {
         return put!(html, "<p class=\"changed\">This run was played with {}.</p>", listed(changes, "and"));
     }
     let (answer, now_try) = player.run.lesson();
-    // A mission states its own result.
+    // Omit the conclusion for a mission, whose status already explains the result.
     if !answer.is_empty() && player.run.mission().is_none() {
         paragraph(player, "answer", &answer, html);
     }

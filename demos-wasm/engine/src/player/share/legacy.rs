@@ -1,7 +1,7 @@
 //! Compatibility data for links that predate fingerprints.
 //!
-//! Such links exist only for the built-in demos, so these tables are keyed by their IDs. Links with a fingerprint need
-//! no entry.
+//! Such links exist only for the built-in demos, so these tables are keyed by demo ID. Links with a fingerprint need no
+//! entry.
 
 use crate::run::DemoRun;
 use crate::settings::{Settings, Value, Values};

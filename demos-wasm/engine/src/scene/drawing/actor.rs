@@ -234,7 +234,7 @@ impl Painter<'_> {
             }
             None => {}
         }
-        // A peer whose name is too long shows its initial.
+        // A peer whose name doesn't fit inside its disc shows its initial.
         let has_initial = is_disc && !actor.has_name_inside && actor.placement != Placement::Manual;
         let name = if has_initial { &name[..name.chars().next().map_or(0, char::len_utf8)] } else { name };
         if actor.has_name_inside || has_initial {

@@ -5,8 +5,8 @@ use crate::scene::Chart;
 use crate::scene::chart::{Curve, Label};
 
 impl Drawing {
-    /// Divides the drawing into a main area and a smaller one, which is beside it if the drawing is wide and below it otherwise.
-    /// They suit [`Drawing::peers`] and [`Drawing::chart`].
+    /// Divides the drawing into a main area for [`Drawing::peers`] and a smaller area for [`Drawing::chart`]. The
+    /// smaller area is beside the main area in a wide drawing, and below it otherwise.
     pub fn split(&self) -> [Rect; 2] {
         let height = self.height;
         self.pick(

@@ -10,9 +10,9 @@ use crate::scene::route::Route;
 use crate::sim::MessageId;
 use crate::view::Html;
 
-/// The most messages in flight that are drawn. The legend counts the rest.
+/// The maximum number of in-flight messages that are drawn. The legend counts the rest.
 const DOTS_MAX: usize = 150;
-/// With more messages in flight than this, only their tails are drawn, not their whole paths.
+/// The maximum number of in-flight messages for which whole paths are drawn. Above this number, only tails are drawn.
 const PATHS_MAX: usize = 20;
 
 /// The painted messages between the peers of a grid.
@@ -47,7 +47,8 @@ impl Drawing {
                 let (Some(from), Some(to)) = (self.find(message.from), self.find(message.to)) else {
                     continue;
                 };
-                // The curve separates the two directions, and passes beside the peers in between.
+                // Curve the route so that opposite directions don't overlap and messages pass beside the peers in
+                // between.
                 let bend = (from.center.distance(to.center) / 5).min(grid.spacing() / 2 - 4);
                 let control = Route::bent(from.center, to.center, bend).control;
                 let route = Route { from: from.port(control), control, to: to.port(control) };

@@ -10,19 +10,20 @@ use crate::order::in_order;
 use crate::scene::{Stage, join, units};
 use crate::sim::NodeId;
 
-/// The most links that get a wire of their own because of a fault.
+/// The maximum number of faulty links that are drawn as wires.
 const FAULTY_WIRES_MAX: usize = 4;
 
-/// What a grid adds to a drawing. It is called dynamically, so that a module whose demos have no grid contains none of its code.
+/// The elements that a grid adds to a drawing. Dynamic dispatch keeps the grid's code out of WASM modules whose demos
+/// have no grid.
 pub(super) trait GridLayer: std::fmt::Debug + Send + Sync + std::panic::RefUnwindSafe {
     fn contains(&self, node: NodeId) -> bool;
-    /// The borders between neighboring cells whose link is cut. Borders that continue each other form one wall.
+    /// The borders between neighboring cells whose link is cut. Borders that meet in a straight line form one wall.
     fn walls(&self, stage: &Stage<'_>) -> Vec<Segment>;
     /// Wires for the first few links whose faults the walls don't show.
     fn wires(&self, stage: &Stage<'_>) -> Vec<Wire>;
     /// Paints the messages between the peers, and the legend.
     fn paint(&self, drawing: &Drawing, painter: &mut Painter<'_>, walls: &[Segment]) -> Dots;
-    /// The legend in words.
+    /// The legend as text, for screen readers.
     fn summary(&self, drawing: &Drawing, stage: &Stage<'_>) -> String;
 }
 
@@ -41,7 +42,7 @@ impl Grid {
         let (width, height) = (area.width - 2 * margin, area.height - 2 * margin - legend_height);
         let rows = |columns: usize| nodes.len().div_ceil(columns);
         let size = |columns: usize| (width / units(columns), height / units(rows(columns)));
-        // Large cells matter most, but a full last row is worth a little of their size.
+        // Prefer large cells, but accept slightly smaller cells if that fills the last row.
         let merit = |columns: &usize| {
             let ((width, height), empty) = (size(*columns), columns * rows(*columns) - nodes.len());
             width.min(height) * if empty == 0 { 115 } else { 100 - units(empty) }
@@ -78,7 +79,8 @@ impl Grid {
         !stage.hides(a, b) && !stage.log.is_connected(a, b)
     }
 
-    /// The connected component of each peer, identified by the index of its first member. A hidden peer is in the first one.
+    /// The connected component of each peer, identified by the index of its first member. A hidden peer is assigned to
+    /// the first component.
     fn components(&self, stage: &Stage<'_>) -> Vec<usize> {
         let is_hidden = |index: usize| stage.hidden == Some(self.nodes[index]);
         let mut component: Vec<Option<usize>> = vec![None; self.nodes.len()];
@@ -98,7 +100,8 @@ impl Grid {
         component.into_iter().map(|first| first.unwrap_or(default)).collect()
     }
 
-    /// The pairs of indexes whose link is cut or has another fault, although a path connects them.
+    /// The index pairs of peers that are in the same connected component but whose direct link is cut or has another
+    /// fault.
     fn faulty_links(&self, stage: &Stage<'_>, components: &[usize]) -> Vec<(usize, usize)> {
         let links = stage.log.scheduler.links();
         let is_faulty = |&(a, b): &(usize, usize)| {
@@ -181,7 +184,7 @@ impl GridLayer for Grid {
     }
 }
 
-/// The peers that have one status.
+/// The number of peers that share a status, for an entry in the legend.
 struct Tally {
     status: String,
     symbol: Token,

@@ -113,7 +113,7 @@ pub struct Drawing {
     tokens: Vec<Placed>,
     backdrops: Vec<Backdrop>,
     sentences: Vec<String>,
-    /// Sentences that are read aloud in addition to the actors or to `sentences`.
+    /// Extra sentences for screen readers, which supplement `sentences` or the descriptions of the actors.
     summaries: Vec<String>,
     grid: Option<std::sync::Arc<dyn grid::GridLayer>>,
 }

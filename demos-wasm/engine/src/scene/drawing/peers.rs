@@ -1,4 +1,4 @@
-//! Lays out a cluster of up to 64 peers without coordinates: a few on a ring, and more in a grid.
+//! Automatic layout for up to 64 peers: a ring for a small cluster, and a grid for a large one.
 
 use super::grid::Grid;
 use super::painter::Painter;
@@ -9,19 +9,20 @@ use crate::scene::units;
 use crate::sim::NodeId;
 use crate::view::geometry::sine;
 
-/// The most peers that are placed on a ring.
+/// The maximum number of peers on a ring.
 const RING_MAX: usize = 9;
-/// On a larger ring, a wire is drawn only while it is in use.
+/// The maximum number of peers for which all wires are drawn. On a larger ring, a wire is drawn only while it is in
+/// use.
 const WIRED_MAX: usize = 5;
 
-/// How an actor is positioned, which determines how much of it is drawn.
+/// The method by which an actor is positioned, which determines how its caption is drawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Placement {
-    /// By the demo, which also leaves room for the caption.
+    /// The demo positions the actor and leaves room for the caption.
     Manual,
-    /// On a ring with this center. The caption goes wherever there is room.
+    /// The actor is on a ring with this center. The caption goes wherever there is room.
     Ring(Point),
-    /// In a grid. The legend replaces the caption.
+    /// The actor is in a grid. The legend replaces the caption.
     Grid,
 }
 
@@ -50,9 +51,9 @@ impl Drawing {
             (area.width / 2 - diameter / 2 - margin.0).min(area.height * 3 / 4),
             area.height / 2 - diameter / 2 - margin.1,
         );
-        // Two peers face each other along the longer side.
+        // If there are only two peers, place them along the area's longer side.
         let first = if count == 2 && area.width > area.height { 2_700 } else { 0 };
-        // An odd number leaves the bottom of the ring empty.
+        // With an odd number of peers, no peer is at the very bottom of the ring.
         let lowest = -sine(first + count / 2 * 3_600 / count.max(1) + 900);
         let center =
             area.center().offset(0, if first == 0 { radius.1 * (10_000 - lowest) / 20_000 } else { 0 });
@@ -82,7 +83,7 @@ impl Drawing {
         let has_prefix = text_width("S64", true, font) + 8 <= diameter;
         for (index, mut peer) in peers.into_iter().enumerate() {
             (peer.center, peer.placement) = (grid.cell(index).center(), Placement::Grid);
-            // Display names don't fit, so they are only read aloud.
+            // Display names don't fit in a grid, so only screen readers get them.
             let id = peer.node.to_string();
             let is_plain = self.metrics.named(&id) == id;
             let label = if has_prefix && is_plain { id } else { peer.node.number().to_string() };

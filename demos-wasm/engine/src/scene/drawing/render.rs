@@ -48,7 +48,7 @@ impl Drawing {
         self.paint_predictions(&mut painter);
         let mut traffic = Traffic::paint(self, &walls, &mut painter);
         traffic.trails.add(&dots.trails);
-        // The legend of a grid names its partition.
+        // A grid's walls need no label, because its legend describes the partition.
         label_faults(&mut painter, &links, if self.grid.is_some() { &[] } else { &walls });
 
         let mut svg = Html::new();

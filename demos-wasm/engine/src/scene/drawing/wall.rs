@@ -118,8 +118,8 @@ impl Search<'_> {
     }
 }
 
-/// Returns a wall whose normal has this angle, in tenths of a degree, and the width of the gap that contains it.
-/// `share` is its position in that gap, in thousandths.
+/// Returns a wall whose normal has this angle, in tenths of a degree, and the width of the gap that contains the wall.
+/// `share` is the wall's position in that gap, in thousandths.
 fn candidate(cut: &[Link], angle: i64, share: i64, overhang: i64) -> Option<(Segment, i64)> {
     let (cos, sin) = (sine(angle + 900), sine(angle));
     let across = |point: Point| (point.x * cos + point.y * sin) / 10_000;
@@ -157,7 +157,7 @@ pub(super) fn stop(walls: &[Segment], route: Route, margin: i64) -> Option<i64> 
 }
 
 impl Painter<'_> {
-    /// Paints a wall that is twice `half` thick.
+    /// Paints a wall. `half` is half of its thickness.
     pub(super) fn wall(&mut self, [a, b]: Segment, half: i64) {
         let corner = |point: Point, side: i64| {
             let corner = point.beside(b, a, side * half);

@@ -1,4 +1,4 @@
-//! Undoing interventions, and returning to the futures that they replaced.
+//! Undoes interventions, and restores the branches that interventions replaced.
 
 use super::{History, TimedIntervention};
 use crate::sim::Cluster;

@@ -1,4 +1,4 @@
-//! Triggers a scenario's cues, and holds their faults back until readers have seen normal operation.
+//! Triggers a scenario's cues, and delays their faults until readers have seen normal operation.
 
 use super::History;
 use crate::sim::{Cluster, Intervention, Tick};

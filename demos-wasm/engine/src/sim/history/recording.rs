@@ -103,8 +103,8 @@ where
         });
     }
 
-    /// Counts the consecutive cuts that end with the current step, in a cluster that records partitions as cuts. Only the last one
-    /// remains important, so that playback treats the partition as a single event.
+    /// Counts the consecutive cuts that end with the current step, in a cluster that records partitions as cuts. Marks
+    /// the previous cut as routine, so that playback treats the partition as a single event.
     fn join_cuts(&mut self) -> usize {
         let (now, is_large) = (self.now(), uses_cuts(self.roster()));
         let latest = self.all_interventions.iter().rev().zip((0..=self.position).rev());

@@ -2,8 +2,8 @@
 
 use crate::sim::{Intervention, LinkFault};
 
-/// Describes a change to the link matrix or a clock. The sentence is the same for every protocol. `cuts` is the number of cuts in the
-/// series that this step continues.
+/// Describes a change to the link matrix or a clock. The sentence is the same for every protocol. `cuts` is the number
+/// of consecutive cuts up to and including this step.
 pub(super) fn network_sentence(what: Intervention, cuts: usize, lost: usize) -> String {
     let mut sentence = match what {
         Intervention::Cut(from, to) if cuts > 2 => format!("{cuts} links are cut, including {from} → {to}"),

@@ -1,4 +1,4 @@
-//! The marks of events.
+//! Draws the markers for events.
 
 use super::SIGN;
 use super::grid::{BELOW, Grid, ROW};

@@ -1,4 +1,4 @@
-//! The geometry of the diagram: where each time and each process is.
+//! The geometry of the diagram, which maps times and processes to coordinates.
 
 use crate::demos::clocks::diagram::{EventId, LocalClock, Millis, Place, ProcessId};
 use crate::demos::clocks::sheet::Drawing;

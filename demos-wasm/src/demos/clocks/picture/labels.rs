@@ -1,4 +1,4 @@
-//! The timestamps below events, and the words for an event.
+//! The timestamp labels below events, and the descriptions of events for screen readers.
 
 use super::{ENTRIES_MAX, color};
 use crate::demos::clocks::causality::Relation;
@@ -14,7 +14,7 @@ use crate::view::geometry::letters;
 const LETTER: i64 = 66;
 
 impl Drawing {
-    /// The clocks shown below events, as option indexes. Empty while they would give away the answer to an open
+    /// The clocks shown below events, as option indexes. Empty while timestamps would reveal the answer to an open
     /// question.
     pub(in crate::demos::clocks) fn labels(&self) -> Vec<usize> {
         let gives_away = |asked: &Asked| {

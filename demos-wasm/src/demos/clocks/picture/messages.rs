@@ -1,4 +1,4 @@
-//! The arrows of messages.
+//! Draws messages as arrows.
 
 use super::SIGN;
 use super::grid::Grid;
@@ -14,7 +14,7 @@ use crate::view::geometry::Point;
 impl Drawing {
     /// Draws the messages, and the causal edges that pass through hidden hosts.
     pub(super) fn arrows(&self, html: &mut Html, grid: &Grid, relations: &[Relation]) {
-        // A question about vectors must be answered from the vectors alone.
+        // Hide the arrows, because a question about vectors must be answered from the vectors alone.
         let gives_away = |asked: &Asked| matches!(asked.question, Question::Vectors(..));
         if self.is_asking() && self.quiz.as_ref().is_some_and(gives_away) {
             return;

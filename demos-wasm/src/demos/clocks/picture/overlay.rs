@@ -1,4 +1,4 @@
-//! The layer for what the reader is doing: a cut, a drag, or a mission's evidence.
+//! The overlay layer, which shows a cut, a drag in progress, or a mission's evidence.
 
 use super::SIGN;
 use super::grid::{Grid, MARGIN, TOP};

@@ -22,7 +22,7 @@ impl Drawing {
             if contrast.is_none() {
                 highlight(html, grid, self.reach(grid, a));
             }
-            // Wider timestamps leave no room for the label.
+            // Timestamps other than Lamport's are too wide to leave room for the curve's label.
             if self.labels().iter().all(|clock| *clock == 1) {
                 self.missing_link(html, grid, a, b);
             }
@@ -33,7 +33,7 @@ impl Drawing {
         grid.point(self.diagram().place(event)?)
     }
 
-    /// The lines and arrows that an event can influence.
+    /// The line segments and message arrows in an event's causal future.
     fn reach(&self, grid: &Grid, origin: EventId) -> Vec<Segment> {
         let reaches = |event: &EventId| knows(&self.stamps, *event, origin);
         let lines = self.diagram().lines().iter().map(|line| {
@@ -74,7 +74,7 @@ impl Drawing {
         let (from, to) = if a.x <= b.x { (a, b) } else { (b, a) };
         let control = Point { x: to.x + 16, y: from.y + (to.y - from.y) / 8 };
         let Point { x, y } = from.towards(control, 320).towards(control.towards(to, 320), 320);
-        // Timestamps take the room below the line.
+        // If timestamps are shown, they occupy the space below the line, so put the label above it.
         let label = if self.labels().is_empty() {
             Point { x: x - 10, y: y + 6 }
         } else {

@@ -38,8 +38,8 @@ impl Drawing {
         if self.diagram().is_log() { 1 } else { 10 }
     }
 
-    /// A free time on a line, ten steps after its last event or after the given time. If the point halfway to the next
-    /// event is closer, that is used instead.
+    /// A free time on a line, ten steps after `at`, or after the line's last event if `at` is `None`. If the point
+    /// halfway to the next event is closer, that point is used instead.
     pub(super) fn after(&self, process: ProcessId, at: Option<Millis>) -> Millis {
         let (mut last, mut gap) = (self.from, 10 * self.step());
         for &event in self.diagram().line(process).map_or(&[][..], |line| line.events()) {
@@ -145,7 +145,7 @@ impl Drawing {
         *own = count;
         let cut = Cut::new(self.diagram(), &counts);
         self.cut = Some(cut);
-        // The description beside the cut is already announced.
+        // Announce nothing here, because screen readers already announce the description beside the cut.
         if is_over { said("") } else { Reply::Quiet }
     }
 

@@ -199,7 +199,7 @@ fn a_diagram_too_large_for_a_link_has_no_text() {
 
 #[test]
 fn each_rule_rejects_invalid_edits_and_suggests_a_fix() {
-    // a, b on Ann; c, d on Ben; a → c.
+    // Events a and b are on Ann's line, c and d are on Ben's, and a sends a message to c.
     let mut drawn = diagram("LLA5A9B7BcM0-2");
     let (a, b, c, d) = (event('a'), event('b'), event('c'), event('d'));
     let message = |send, receive| Message { send, receive };

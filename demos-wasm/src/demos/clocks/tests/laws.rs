@@ -261,7 +261,7 @@ fn concurrent_events_each_know_more_of_their_own_process() {
 
 #[test]
 fn a_hybrid_clock_uses_local_time_received_time_or_its_counter() {
-    // Ben is two seconds slow: b hears of 2,500 ms and sees 700 ms.
+    // Ben's clock is two seconds slow: event b receives the time 2,500 ms while its local clock reads 700 ms.
     let diagram = diagram("LL-1jkA1xgB230B28kA2e4M0-1M2-3");
     let stamps = Stamps::of(&diagram);
     let hybrids: Vec<(u32, u32)> =

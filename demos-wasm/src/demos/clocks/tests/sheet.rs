@@ -65,7 +65,7 @@ fn causal_past_and_future_are_shown_by_shape_and_label() {
         let tag = text.split("<g class=\"event ").find(|tag| tag.contains(&key)).unwrap();
         tag.split(['"', ' ']).next().unwrap().to_owned()
     };
-    // d: b, then the message to e; c on Ann is after b; a before it.
+    // Events e, f and h are in the causal future of d. The other events are concurrent with d.
     let classes: Vec<String> = (0..8).map(class_of).collect();
     assert_eq!(classes, ["apart", "apart", "apart", "", "after", "after", "apart", "after"]);
     assert!(text.contains("<rect class=\"cone future\"") && text.contains("<rect class=\"cone past\""));
@@ -91,7 +91,7 @@ fn causal_past_and_future_are_shown_by_shape_and_label() {
 fn dragging_moves_an_event_only_within_its_allowed_range() {
     let mut sheet = sheet("order");
     let (x, y) = place(&*sheet, 1);
-    // b sends to e at 300 ms, and a precedes b at 100 ms.
+    // Event b can move only between a, at 100 ms, and e, which receives b's message at 300 ms.
     for (to, at) in [(x + 28, "250"), (x + 4_000, "299"), (0, "101")] {
         let value = format!("{to} {y} {x} {y}");
         sheet.handle("pull:e1", &value);
@@ -457,7 +457,7 @@ fn a_log_is_edited_like_a_drawing_and_a_link_keeps_its_hosts() {
     let mut sheet = sheet("order");
     draw(&mut *sheet, TALK);
     let logged = drawing(&*sheet);
-    // Remove the reply from stock. Events in a log are 10 ms apart, so a key press moves an event by 1 ms.
+    // Delete the reply that the host `stock` sent.
     act(&mut *sheet, &["pick:1", "pick:3", "part"]);
     says(&*sheet, "said", "Deleted the message from event b to event d.");
     act(&mut *sheet, &["let-go", "pick:3"]);
@@ -556,7 +556,8 @@ fn a_log_of_2_000_events_is_drawn_by_viewport_and_a_larger_one_is_rejected() {
     let drawing = part(&*sheet, "drawing");
     let width = drawing.split_once("width=\"").unwrap().1.split_once('"').unwrap().0;
     let width: i64 = width.parse().unwrap();
-    // The page requests more content when it scrolls to its limit, so no event is ever missing from the viewport.
+    // The page requests more content when it scrolls to the edge of the rendered range, so no event is ever missing
+    // from the viewport.
     let (mut met, mut left) = (BTreeSet::new(), 0);
     while left < width {
         act(&mut *sheet, &[&format!("seen {left} {}", left + 800)]);
@@ -698,7 +699,7 @@ fn what_it_says_and_shows_was_reviewed() {
                 };
                 let value = ["90", "-40", "300", "1000"][below(&mut generator, 4)];
                 sheet.handle(&command, value);
-                // There are too many distinct links, and they are tested elsewhere.
+                // Skip the share region, because it produces too many distinct links, and links are tested elsewhere.
                 let parts = (0..).map_while(|place| sheet.part(place)).filter(|part| part.name != "share");
                 for part in parts {
                     let html = self::part(&*sheet, part.name);

@@ -61,7 +61,7 @@ impl Editor for Consistency {
     }
 }
 
-/// Converts an example to an opening for the player.
+/// Converts an example to an opening, which is a starting state that the player offers.
 fn opening(example: &Example) -> Opening {
     let Example { id, title, .. } = *example;
     let info = ScenarioInfo { id, title, questions: Vec::new() };

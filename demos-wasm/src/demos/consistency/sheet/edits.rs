@@ -43,7 +43,7 @@ impl Drawing {
         let own = history.operations.iter().filter(|one| one.client == client);
         let after = own.map(|one| one.to + 2).max().unwrap_or(1);
         let Some(from) = history.room(client, LENGTH, at.unwrap_or(after), None) else { return Reply::Quiet };
-        // Start with the value that a single copy would return.
+        // A new read initially returns the value that a single copy would hold.
         let writes = history.operations.iter().filter(|one| one.is_write && one.item == 0 && one.to < from);
         let latest = writes.max_by_key(|one| one.to).and_then(|one| one.value);
         let value = if is_write { Some(history.fresh(0)) } else { latest };

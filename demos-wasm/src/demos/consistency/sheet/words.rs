@@ -98,8 +98,8 @@ impl Drawing {
         format!("{} holds. {}", property(model), told.join(" "))
     }
 
-    /// Judges which of the markable models are violated. Explains why the weakest of those fails and why the next
-    /// weaker model holds.
+    /// Judges which of the models that the reader can mark are violated. Explains why the weakest violated model fails
+    /// and why the next weaker model holds.
     pub(super) fn judge_violated_models(&self) -> Judgement {
         let out = self.fits[..MARKED.len()].iter().filter(|fits| !**fits).count();
         let around = Model::ALL[out.saturating_sub(1)..=out].iter();

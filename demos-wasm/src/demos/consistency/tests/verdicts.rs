@@ -57,7 +57,8 @@ fn contents(count: usize) -> Vec<History> {
     all
 }
 
-/// These models depend only on program order, so all of one client's operations can precede the next client's.
+/// Models other than linearizability depend only on program order, so the test can place all of one client's operations
+/// before the next client's.
 #[test]
 fn seven_models_equal_brute_force_on_all_histories_of_up_to_five_calls() {
     let mut judged = 0;
@@ -80,8 +81,8 @@ fn seven_models_equal_brute_force_on_all_histories_of_up_to_five_calls() {
     assert_eq!(judged, depth(4_610, 83_922));
 }
 
-/// Linearizability depends only on real-time order, not on clients. Operations therefore start in order, and each ends
-/// after its own start or any later one.
+/// Linearizability depends only on real-time order, not on clients. The test therefore starts the operations in order,
+/// and tries ending each one after its own start and after each later start.
 #[test]
 fn linearizable_equals_brute_force_on_all_histories_of_up_to_five_calls() {
     let (model, mut judged) = (Model::Linearizable, 0);
@@ -104,8 +105,8 @@ fn draw(generator: &mut Rng, below: usize) -> usize {
     usize::try_from(generator.within(&(0..=below as u64 - 1))).unwrap()
 }
 
-/// Generates overlapping operations. A read returns the latest write, except that one read in `odd` returns a random
-/// value.
+/// Generates overlapping operations. A read returns the latest write, except that it returns a random value with
+/// probability 1/`odd`.
 fn random(generator: &mut Rng, count: usize, odd: usize) -> History {
     let (clients, items) = (2 + draw(generator, CLIENTS_MAX - 1), 1 + draw(generator, ITEMS_MAX));
     let (mut history, mut free) = (empty(), [0; CLIENTS_MAX]);
@@ -167,9 +168,9 @@ fn strongest(link: &str) -> Option<Model> {
     Model::ALL.into_iter().find(|model| holds(&history, *model))
 }
 
-/// These follow the diagrams at github.com/mwhittaker/linearizability. A writes 0. While B writes 1, A reads 1 and then
-/// C writes 0, which is 2 here because each write needs a unique value. Finally, B reads C's value in H5, and its own
-/// in H6.
+/// The histories follow the diagrams at github.com/mwhittaker/linearizability. A writes 0. While B writes 1, A reads 1
+/// and then C writes 0, which is 2 here because each write needs a unique value. Finally, B reads C's value in H5, and
+/// the value that B wrote in H6.
 #[test]
 fn of_herlihy_and_wings_register_histories_h5_is_linearizable_and_h6_is_not() {
     let both = "0w0.0.1.2-1w0.1.3.8-0r0.1.4.5-2w0.2.6.7";
@@ -177,8 +178,8 @@ fn of_herlihy_and_wings_register_histories_h5_is_linearizable_and_h6_is_not() {
     assert_eq!(strongest(&format!("{both}-1r0.1.9.10")), Some(Model::Sequential));
 }
 
-/// Ahamad and others (1995) establish this ordering. These are the usual examples, and they haven't been compared with
-/// the paper's figures.
+/// Ahamad and others (1995) establish this ordering. The histories are the usual examples, and they haven't been
+/// compared with the paper's figures.
 #[test]
 fn causal_memory_lies_strictly_between_sequential_and_pram() {
     // Two writes are observed in both orders.

@@ -55,7 +55,7 @@ pub(super) fn draw(drawing: &mut Drawing, picture: Picture<'_>, merge: &Merge, p
     ));
 }
 
-/// Says whose likes each stack holds, until there is a merge to show.
+/// Draws a legend that maps each stack of likes to its device. It is shown until there is a merge to draw.
 pub(super) fn key(drawing: &mut Drawing, config: &Config, panel: Rect) {
     let has_stacks = matches!(config.rules.kind, Kind::GCounter | Kind::PnCounter)
         && config.replication != Replication::Operation

@@ -47,7 +47,7 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
         drawing.describe(outcome.sentence);
     }
     let picture = picture.scaled(drawing.pick(78, 70));
-    // The message behind the latest merge stays as an arrow.
+    // The message that caused the latest merge remains visible as an arrow.
     let cause = latest_merge(moment).and_then(|merge| match &merge.input {
         Input::State(from, state) => Some((*from, merge.replica, state)),
         Input::Operation(..) | Input::LosingWrite(_) => None,

@@ -1,4 +1,4 @@
-//! Tests which law each disabled rule violates, and the shortest history that shows it.
+//! Tests which law is violated when each rule is disabled, and the shortest history that shows the violation.
 
 use super::super::counterexample::{Law, Move, smallest};
 use super::{Element, Kind, Rules, Update};
@@ -19,7 +19,7 @@ fn with_all_rules_no_small_history_breaks_a_law() {
     }
 }
 
-/// The first law that is violated, and the number of steps needed.
+/// The first law that is violated when a rule is disabled, and the number of steps needed to violate it.
 fn first(kind: Kind, breach: Breach, replication: Replication) -> (Law, usize) {
     let found = smallest(Rules::of(kind).without(breach), replication, 6);
     let counterexample = found

@@ -120,8 +120,8 @@ fn deltas_are_shorter_than_states_and_the_page_says_what_a_wrong_clock_lost() {
     assert!(bench.contains("class=\"proof\""), "{bench}");
 }
 
-/// The traffic that the page reports: messages, bytes, and bytes if whole states were sent. The last is omitted for
-/// state-based replication.
+/// The traffic that the page reports: the number of messages, their size in bytes, and the size that whole states would
+/// have had. The last number is omitted for state-based replication.
 fn tally(run: &DemoRun) -> Vec<u32> {
     let mut html = Html::new();
     run.panel(run.now().0 * 1_000, None, true, &mut html);
@@ -277,7 +277,8 @@ fn with_a_rule_disabled_the_page_names_a_law_and_shows_the_smallest_history() {
                 let shell = Player::new(FIGURE, "f", settings("duplicates", options, 1), None).unwrap();
                 let bench = shell.region("bench").into_string();
                 let is_shown = bench.contains("class=\"proof\"");
-                // A guided run asks about the effect of raw clock timestamps, so the page doesn't reveal it in advance.
+                // A guided run asks about the effect of raw clock timestamps, so the page doesn't reveal that effect in
+                // advance.
                 let is_told = breach.concerns(kind, replication) && breach != Breach::ClockAlone;
                 assert_eq!(is_shown, is_told, "{name} by {how} without {}", rule.name);
             }

@@ -62,7 +62,7 @@ impl FaultyWorld {
         self.judge(Action::Request(who, CommandId::USUAL), change)
     }
 
-    /// Delivers a message, or drops it if it crosses a partition.
+    /// Delivers a message, or drops it if it crosses a partition or its receiver is down.
     fn deliver(&mut self, message: MessageId) -> Result<(), LawViolation> {
         let Some(flight) = self.world.flight(message) else { return Ok(()) };
         let meet = self.sides[flight.from.index()] == self.sides[flight.to.index()];

@@ -12,7 +12,7 @@ fn kinds() -> impl Strategy<Value = Kind> {
     (0..Kind::ALL.len()).prop_map(|place| Kind::ALL[place])
 }
 
-/// A history of up to thirty steps, with clocks that tie and go backward.
+/// Generates replicas with a random history of fewer than 30 steps, in which clocks can tie or go backward.
 fn company() -> impl Strategy<Value = ReplicaGroup> {
     let step = (any::<u8>(), any::<u8>(), any::<u8>(), 0..4_u64);
     (kinds(), proptest::collection::vec(step, 0..30)).prop_map(|(kind, steps)| {

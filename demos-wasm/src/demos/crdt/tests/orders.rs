@@ -82,8 +82,8 @@ fn by_operations(company: &ReplicaGroup, order: &[usize], rules: Rules) -> Paylo
     payload
 }
 
-/// Asserts that all orders of the operations give one result, and that all orders of the deltas do too, even with one
-/// delta duplicated.
+/// Asserts that every order of the operations gives the same result, and likewise every order of the deltas, even with
+/// one delta duplicated. Returns the number of orders.
 fn one_result_in_all_orders(company: &ReplicaGroup) -> usize {
     let rules = company.rules;
     let mut order: Vec<usize> = (0..company.operations.len()).collect();

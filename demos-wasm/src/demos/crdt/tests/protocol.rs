@@ -326,7 +326,7 @@ fn a_replica_that_loses_its_counter_violates_the_laws() {
     script.act(Action::Crash(S1));
     script.act(Action::Wipe(S1));
     script.act(Action::Restart(S1));
-    // S1 reuses the dot for another element, and S2 mistakes it for the element that it removed.
+    // S1 reuses the dot for another element, so S2 mistakes the new element for the one that S2 removed.
     script.ask(S1, Update::Add(Element(2)), 0);
     let broken = LAWS.iter().find_map(|law| (law.broken)(&script.world, &script.ghost, Some(S1)));
     assert!(broken.is_some(), "and the laws notice");

@@ -89,7 +89,7 @@ impl FaultyWorld {
         self.judge(Action::Request(who, ask(stroke)), change)
     }
 
-    /// Delivers a message, or drops it if it crosses a partition.
+    /// Delivers a message, or drops it if it crosses a partition or its receiver is down.
     fn deliver(&mut self, message: MessageId) -> Result<(), LawViolation> {
         let Some(flight) = self.world.flight(message) else { return Ok(()) };
         let meet = self.sides[flight.from.index()] == self.sides[flight.to.index()];
@@ -211,8 +211,8 @@ fn liar(id: NodeId, config: &Rc<Config>, claimed: Dot) -> Replica {
     replica
 }
 
-/// The replicas can't detect this themselves: one ignores an operation that it claims to have, and the other waits for
-/// one that never arrives.
+/// The replicas can't detect a false claim themselves. A replica either ignores an operation that it claims to have, or
+/// waits for an operation that never arrives.
 #[test]
 fn an_operation_lost_to_a_false_claim_violates_an_invariant() {
     let typed = Dot { replica: NodeId(0), number: 1 };

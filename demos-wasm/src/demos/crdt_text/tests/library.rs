@@ -17,7 +17,7 @@ use crate::sim::Rng;
 struct MirroredHistory {
     company: ReplicaGroup,
     log: OpLog,
-    /// The library's number for each operation, and the character's right origin.
+    /// For each operation: its dot, its number in the library, and the right origin of the inserted character, if any.
     known: Vec<(Dot, usize, Option<Dot>)>,
 }
 
@@ -63,7 +63,8 @@ impl MirroredHistory {
         self.known.push((dot, time, right));
     }
 
-    /// The operations in a set that aren't in the causal past of any other.
+    /// The library's numbers for the latest operations in `applied`: those that aren't in the causal past of another
+    /// operation in the set.
     fn frontier(&self, applied: &Context) -> Vec<usize> {
         let operations = || self.company.operations.iter().filter(|it| applied.contains(it.dot));
         let is_latest = |dot: Dot| operations().all(|it| !it.past.contains(dot));

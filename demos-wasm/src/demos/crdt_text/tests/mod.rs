@@ -87,7 +87,8 @@ impl ReplicaGroup {
         }
     }
 
-    /// Takes one random action. The caret tends to stay near recent edits, because otherwise there would be no runs.
+    /// Takes one random action. The caret tends to stay near recent edits, so that the histories contain runs of
+    /// adjacent characters.
     fn random_step(&mut self, fate: &mut Rng) {
         let who = below(fate, self.documents.len());
         let count = self.documents[who].visible(self.algorithm).count();

@@ -30,8 +30,8 @@ pub(super) fn text(operations: &[Operation<Edit>], known: &Context, algorithm: A
     order.iter().map(|id| all.iter().find(|(typed, _)| typed == id).unwrap().1.letter).collect()
 }
 
-/// Whether an operation is in effect after all undos and redos. Each undo or redo reverses the latest one in its causal
-/// past, and those that reverse the same one count as one.
+/// Whether an operation is in effect after all undos and redos. Each undo or redo reverses the latest undo or redo in
+/// its causal past. Concurrent reversals of the same operation count only once.
 fn is_in_force(known: &[Operation<Edit>], of: Dot) -> bool {
     fn answers(known: &[Operation<Edit>], of: Dot, past: &Context) -> usize {
         let is_undo =

@@ -122,7 +122,7 @@ fn next_to(now: &NowOf<'_, Raft>, id: NodeId) -> NodeId {
     NodeId((id.0 + 1) % now.world.roster().servers)
 }
 
-/// The largest minority that consists of `leader` and the servers after it.
+/// The largest possible minority, made up of `leader` and the servers that follow it in order of ID.
 fn minority(now: &NowOf<'_, Raft>, leader: NodeId) -> Vec<NodeId> {
     let count = now.world.roster().servers;
     (0..(count - 1) / 2).map(|place| NodeId((leader.0 + place) % count)).collect()
@@ -184,7 +184,7 @@ fn judge_election_race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -
     };
     let right = Some(Choice::Server(winner));
     let is_leading = |record: &Record| record.lane.as_ref().is_some_and(|lane| lane.class == "leader");
-    // Exclude leaders, whose timeouts are heartbeats.
+    // Exclude leaders, whose timers trigger heartbeats rather than elections.
     let stands = |id: NodeId, record: &Record| {
         record.node == Some(id) && record.happening == EventKind::Timeout && !is_leading(record)
     };

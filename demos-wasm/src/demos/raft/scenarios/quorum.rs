@@ -26,7 +26,8 @@ fn is_committed(now: &NowOf<'_, Raft>) -> bool {
     now.ghost.committed().iter().filter(|it| is_request(&it.entry)).count() > EARLIER_WRITES
 }
 
-/// Whether the cluster has a leader and is idle. A slow network never becomes quiet, so the wait is limited.
+/// Whether the cluster has a leader and is idle. A slow network always has messages in flight, so the cluster also
+/// counts as idle one second after the last cue.
 fn is_calm(now: &NowOf<'_, Raft>) -> bool {
     settled(now) && (is_quiet(now) || now.since_cue() > 1_000)
 }
@@ -35,7 +36,7 @@ fn is_ready(now: &NowOf<'_, Raft>) -> bool {
     now.cues_given() >= 3 && is_calm(now)
 }
 
-/// Whether every running server has committed the leader's whole log.
+/// Whether every running voter has committed the leader's whole log.
 fn is_replicated(now: &NowOf<'_, Raft>) -> bool {
     applied_everywhere(now, server(now, leader_or_first(now)).log().last_index().0)
 }

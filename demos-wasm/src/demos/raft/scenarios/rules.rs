@@ -126,7 +126,7 @@ pub(super) const DIVERGENT_HISTORY: MissionOf<Raft> = Mission {
 };
 
 /// Figure 8 of the paper, with three servers. Two former leaders each have an entry that no other server has, and one
-/// of them is down. For a while, a server starts an election only when forced to.
+/// of those leaders is down. For a while, a server starts an election only when forced to.
 const TWO_OLD_ENTRIES: ScenarioOf<Raft> = Scenario {
     requires: &[
         options::NODES.is(3),
@@ -155,7 +155,7 @@ const TWO_OLD_ENTRIES: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| leads(now, S3, 2),
-            // S1 restarts soon, so messages in flight to it would be delivered.
+            // Disconnect S3 from S1 as well, because S1 restarts soon and would receive any messages still in flight.
             act: |_| {
                 vec![
                     Intervention::Cut(S3, S1),

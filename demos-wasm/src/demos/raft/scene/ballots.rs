@@ -102,7 +102,7 @@ fn slots(drawing: &mut Drawing, tally: &Tally<'_>, center: Point, pitch: i64, ha
     left
 }
 
-/// Outlines the slots that a majority fills. `slot` is the area of the first one.
+/// Outlines the vote slots that a majority fills. `slot` is the area of the first slot.
 fn majority(drawing: &mut Drawing, tally: &Tally<'_>, slot: Rect) {
     let needed = i64::from(tally.voters().count() / 2 + 1);
     let area = Rect::new(slot.x, slot.y, needed * slot.width, slot.height);

@@ -81,7 +81,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
     }
 }
 
-/// Whether the logs share a phone's width with their servers, which leaves no room beside them.
+/// Whether the logs have no spare room beside them, because they share a narrow drawing's width with their servers.
 fn is_cramped(drawing: &Drawing, cluster: Cluster<'_>) -> bool {
     drawing.pick(false, cluster.focus == Focus::Membership)
 }
@@ -151,7 +151,8 @@ impl<'a> Table<'a> {
         let mut table = Self { cluster, panel, columns: Vec::new(), scale: 90, right };
         let last = cluster.last_index().max(LogIndex(1));
         let room = right - panel.rows.x - term_room(drawing, cluster);
-        // Configurations have long labels, and entries should not shrink when one is appended.
+        // Configurations have long labels, so start with smaller entries that won't need to shrink when a configuration
+        // is appended.
         let largest = if cluster.focus == Focus::Membership { 105 } else { 200 };
         for scale in [200, 150, 125, 105, 90].into_iter().filter(|scale| *scale <= largest) {
             table.scale = scale;
@@ -343,7 +344,7 @@ impl<'a> Table<'a> {
             let Some(column) = self.columns.iter().find(|column| column.index == index) else { continue };
             let label =
                 Token::note(format!("term {term}")).color(tokens::term_color(term)).align(Align::Start);
-            // The slot of a missing entry is in the way.
+            // Omit the label if it would overlap the slot of a missing entry.
             if self.is_missing(server.id, index.next()) {
                 continue;
             }

@@ -1,4 +1,4 @@
-//! The majorities of a membership change, as outlines around the rows of their servers.
+//! Draws the majorities of a membership change as outlines around the rows of their servers.
 
 use super::members::Group;
 use super::panel::Panel;
@@ -7,7 +7,7 @@ use crate::demos::raft::configuration::Servers;
 use crate::scene::drawing::{Color, Drawing, Point, Rect, Style, Token};
 use crate::sim::NodeId;
 
-/// The center of the labels in a wide drawing.
+/// The x coordinate of the labels' centers in a wide drawing.
 const LABEL_X: i64 = 797;
 
 pub(super) fn draw(drawing: &mut Drawing, panel: &Panel, seats: &Seats, groups: &[Group]) {
@@ -35,7 +35,8 @@ pub(super) fn draw(drawing: &mut Drawing, panel: &Panel, seats: &Seats, groups: 
     }
 }
 
-/// Outlines each run of neighboring rows. The second group is wider, so that both borders stay visible where they overlap.
+/// Outlines each run of adjacent rows in a group's majority. The second group's outline is wider, so that both borders
+/// stay visible where they overlap.
 fn outline(drawing: &mut Drawing, panel: &Panel, seats: &Seats, group: &Group, place: i64) {
     let members: Vec<NodeId> = group.majority.iter().collect();
     for run in members.chunk_by(|a, b| a.0 + 1 == b.0) {
@@ -52,7 +53,7 @@ fn label(group: &Group, scale: i64) -> Token {
     Token::column(parts).gap(0).color(group.color)
 }
 
-/// On a phone, the labels are above the rows.
+/// Draws the groups' labels as cards above the rows, for a narrow drawing.
 fn cards(drawing: &mut Drawing, groups: &[Group]) {
     let count = super::units(groups.len());
     for (place, group) in (0..).zip(groups) {

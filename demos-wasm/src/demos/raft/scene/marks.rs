@@ -8,7 +8,8 @@ use crate::demos::raft::server::Server;
 use crate::scene::drawing::{Align, Color, Drawing, Line, Rect, Style, Token};
 use crate::sim::NodeId;
 
-/// Outlines the copies of the latest entry that the leader counts. `column` gives the left edge and the width of an index.
+/// Outlines the copies of the latest entry that the leader counts toward a quorum. `column` returns the left edge and
+/// width of a log index's column.
 pub(super) fn quorum(
     drawing: &mut Drawing,
     cluster: Cluster<'_>,
@@ -31,8 +32,8 @@ pub(super) fn quorum(
     }
 }
 
-/// Draws a bar after the last entry that each server knows to be committed, and a key. Returns the room that the key takes from
-/// the footer.
+/// Draws a bar after the last entry that each server knows to be committed, and a legend for the bars. Returns the
+/// width that the legend takes from the footer.
 pub(super) fn commit_indexes(
     drawing: &mut Drawing,
     cluster: Cluster<'_>,
@@ -57,8 +58,8 @@ pub(super) fn commit_indexes(
     drawing.put(key("known\ncommit").align(Align::Start), (panel.area.x, y - 1)).width
 }
 
-/// Marks the committed entries that a server lacks since it joined as a learner, or that it has caught up. `cells` are the areas of
-/// the visible indexes.
+/// Shows whether a learner is still catching up with the committed entries or has caught up. `cells` holds the area of
+/// each visible log index.
 pub(super) fn catch_up(
     drawing: &mut Drawing,
     cluster: Cluster<'_>,

@@ -11,10 +11,11 @@ use crate::sim::NodeId;
 
 /// The voters of one configuration.
 pub(super) struct Group {
-    /// Empty if there is no other group.
+    /// The group's name, such as `old`. Empty if there is no other group.
     name: String,
     pub(super) voters: Servers,
-    /// One majority of the voters. Those of two groups have as few servers in common as possible.
+    /// One majority of the voters, chosen so that the majorities of two groups have as few servers in common as
+    /// possible.
     pub(super) majority: Servers,
     pub(super) color: Color,
     /// Whether decisions still need a majority of this group.
@@ -129,7 +130,7 @@ pub(super) fn is_removed(cluster: Cluster<'_>, server: &Server) -> bool {
     })
 }
 
-/// What became of the latest change, until a write follows it.
+/// Describes the outcome of the latest membership change. Returns `None` once a write follows the change.
 pub(super) fn outcome(cluster: Cluster<'_>) -> Option<Phrase> {
     let server = reference(cluster).filter(|_| cluster.focus == Focus::Membership)?;
     if let Some(fact) = cluster.since_last_append(facts::REJECTED).next() {

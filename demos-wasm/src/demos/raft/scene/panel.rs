@@ -1,20 +1,20 @@
-//! The area with a row for each server, and the way in which the servers are arranged around it.
+//! The panel, which has a row for each server, and the arrangement of the servers around it.
 
 use super::{Cluster, Focus, ring, units};
 use crate::scene::drawing::{Align, Color, Drawing, Point, Rect, Style, Token};
 use crate::sim::NodeId;
 
-/// The most servers that fit on an arc.
+/// The maximum number of servers that fit on an arc.
 const ARC_MAX: i64 = 5;
 
-/// Where the servers are.
+/// The arrangement of the servers.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Formation {
-    /// On a ring next to the panel, which repeats their names.
+    /// The servers form a ring next to the panel, whose rows are labeled with their names.
     Ring,
-    /// On an arc around the clients, each at the start of its row.
+    /// The servers form an arc around the clients, each at the start of its row.
     Arc,
-    /// In a column, each at the start of its row.
+    /// The servers form a column, each at the start of its row.
     Column,
 }
 
@@ -91,8 +91,9 @@ impl Panel {
         .into()
     }
 
-    /// Joins a server to its log with a tray that starts behind the server, or repeats its name beside a ring. In a
-    /// column, the log is already next to its server.
+    /// Shows which server a row belongs to. A ring's rows are labeled with server names, and an arc's rows get a
+    /// background strip that starts behind the server. A column needs neither, because each log is already next to its
+    /// server.
     pub(super) fn label_row(&self, drawing: &mut Drawing, cluster: Cluster<'_>, id: NodeId, seat: Point) {
         let (row, is_up) = (self.row(id), cluster.world.is_up(id));
         let color = cluster.server(id).map_or(Color::Gray, |server| ring::role_color(cluster, server));

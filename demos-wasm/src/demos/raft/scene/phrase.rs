@@ -18,7 +18,8 @@ impl Phrase {
         Self { words: words.into(), detail: detail.into(), color }
     }
 
-    /// A violation, a split vote, a membership change, or the count that matters most.
+    /// The phrase that summarizes the cluster's state. In order of priority, it describes a violation, a split vote, a
+    /// membership change, or the most relevant tally.
     pub(super) fn of(cluster: Cluster<'_>) -> Option<Self> {
         Self::violation(cluster)
             .or_else(|| Self::split_vote(cluster))

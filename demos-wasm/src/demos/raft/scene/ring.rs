@@ -1,4 +1,4 @@
-//! The servers, the clients, and the wires between them.
+//! Draws the servers, the clients, and the wires between them.
 
 use super::panel::Formation;
 use super::seats::Seats;
@@ -69,7 +69,7 @@ pub(super) fn timer(cluster: Cluster<'_>, server: &Server) -> Option<(u64, u64)>
 fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Actor {
     let (seat, is_up) = (seats.of(server.id), cluster.world.is_up(server.id));
     let is_outside = !server.configuration.electors().has(server.id) || members::is_removed(cluster, server);
-    // Timers are the subject only in the election demo, and while there is no leader.
+    // Timers matter only in the election demo or while there is no leader.
     let is_timed = cluster.focus == Focus::Elections || cluster.leader().is_none();
     let timer = timer(cluster, server).filter(|_| is_timed);
     let is_on_ring = seats.formation == Formation::Ring;
@@ -171,7 +171,7 @@ fn wires(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
                 drawing.wire(wire);
                 continue;
             }
-            // The wires of a column are nested arches on its left.
+            // In the column formation, the wires are nested arches to the left of the servers.
             let [from, to] = [a, b].map(|id| seats.of(id).at.offset(-seats.disc / 2 - 4, 0));
             let (step, reach) = drawing.pick((26, 88), (9, 28));
             drawing.wire(wire.ends(from, to).bend((step * i64::from(b.0 - a.0)).min(reach)));

@@ -33,7 +33,7 @@ impl Seats {
         }
     }
 
-    /// Each server is at the start of its row, and the clients are to the left of the servers.
+    /// Places each server at the start of its row, and the clients to the left of the servers.
     fn by_rows(drawing: &Drawing, cluster: Cluster<'_>, panel: &Panel) -> Self {
         let servers = cluster.servers().count();
         let clients = units(cluster.world.nodes().len() - servers);
@@ -45,7 +45,8 @@ impl Seats {
         let center = Point { x: 250, y: panel.rows.center().y };
         let seat = |id: NodeId| {
             if id.is_client() {
-                // The clients continue the clockwise order, so that one straight wall can separate neighbors from the rest.
+                // The clients continue the servers' clockwise order, so that a partition of neighboring nodes can be
+                // drawn as one straight wall.
                 let y = center.y
                     - (2 * i64::from(id.number()) - 1 - clients) * if clients == 2 { 85 } else { 60 };
                 return Seat { at: Point { x: 40, y }, caption: Side::Below };
@@ -54,7 +55,7 @@ impl Seats {
                 Formation::Arc => arc[id.index() % arc.len()],
                 Formation::Ring | Formation::Column => drawing.pick(138, 68),
             };
-            // At the ends of the arc, the wires leave on the right.
+            // At the ends of the arc, the wires leave on the right, so the caption goes on the left.
             let is_end = panel.formation == Formation::Arc && clients == 1 && x < center.x;
             Seat {
                 at: Point { x, y: panel.row(id).center().y },
@@ -69,7 +70,7 @@ impl Seats {
         Self { formation: panel.formation, center, disc, is_crowded: servers > ROOMY_MAX, seats }
     }
 
-    /// Clients sit on the ring too.
+    /// Places all nodes, including the clients, on a ring.
     fn ring(drawing: &Drawing, cluster: Cluster<'_>, panel: &Panel) -> Self {
         let count = cluster.world.nodes().len();
         let is_crowded = count > ROOMY_MAX;

@@ -33,7 +33,8 @@ pub(super) fn confirmed_by(server: &Server, condition: impl Fn(&Progress) -> boo
 }
 
 impl<'a> Tally<'a> {
-    /// The tally that a running server is waiting to complete, or else the majority behind its latest success.
+    /// The tally that a server is waiting to complete, or else the tally of its latest success. Returns `None` for a
+    /// follower.
     pub(super) fn of(cluster: Cluster<'_>, server: &'a Server) -> Option<Self> {
         let tally = |kind, members| Some(Self { server, kind, members });
         let leader = match &server.role {
@@ -85,7 +86,9 @@ impl<'a> Tally<'a> {
         self.has_succeeded() && fact.is_some_and(|it| cluster.events.now().saturating_sub(it.at.0) <= limit)
     }
 
-    /// The servers to count. A commit counts the copies in the logs, except while a client's write traces its acknowledgments.
+    /// The servers to show as counted. For a committed entry, these are the voters whose logs contain it, unless the
+    /// drawing is showing the acknowledgments of a client's recent write. In all other cases, they are the tally's
+    /// members.
     pub(super) fn counted(&self, cluster: Cluster<'_>) -> Servers {
         let is_traced = cluster.focus == Focus::Clients && self.is_fresh(cluster);
         if self.kind == Kind::Copies && self.has_succeeded() && !is_traced {

@@ -1,4 +1,4 @@
-//! The race of the election timers while there is no leader: one bar for each follower, on a common scale.
+//! Draws the election timers while there is no leader, as one bar per follower on a common scale.
 
 use super::panel::Panel;
 use super::phrase::Phrase;

@@ -169,7 +169,7 @@ fn entries(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sent: &Entries)
     {
         return None;
     }
-    // The arches of a membership change have no room for a label.
+    // The membership demo draws its wires as arches, which have no room for a label.
     let token = if cluster.focus == Focus::Membership {
         Token::block(16, 16)
             .color(tokens::term_color(last.term))

@@ -10,8 +10,8 @@ use crate::sim::world::place_of;
 use crate::sim::{Action, NodeId};
 
 /// The parameters of a randomized adversary. A run is a sequence of epochs. In each epoch, only the nodes in a random
-/// group can communicate, one of them may time out, they may receive requests, and few messages are delivered.
-/// Probabilities are in percent.
+/// group can communicate. One of those nodes may time out, the group may receive requests, and only a few messages are
+/// delivered. Probabilities are in percent.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Epochs {
     /// The probability that a server in the group starts an election.

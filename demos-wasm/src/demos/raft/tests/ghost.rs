@@ -63,7 +63,8 @@ fn disjoint_quorums_are_detected_when_a_servers_quorums_change() {
     }
 }
 
-/// Shows these servers to the ghost state, as if the last step had changed the server at `place` from `before`.
+/// Makes the ghost state observe these servers, as if the last step had changed the server at index `place` from
+/// `before`.
 fn observe(ghost: &mut GhostState, servers: &[Server], place: usize, before: Server) {
     let mut world = World::new(servers.iter().cloned().map(Member::Server));
     for id in world.ids() {
@@ -125,7 +126,7 @@ fn a_leader_missing_an_entry_committed_after_its_election_is_detected() {
     servers[0] = raft(&leader(Config::new(3), &[], 2)).clone();
     let mut ghost = GhostState::default();
     observe(&mut ghost, &servers, 0, before);
-    // The violation counts even if the leader steps down before the other one commits.
+    // The violation counts even if this leader steps down before the other leader commits.
     servers[0].become_follower(None, &mut Effects::default());
     let before = holding(&servers[1], &[no_op(2)], 0);
     servers[1] = holding(&before, &[no_op(2)], 1);
@@ -213,7 +214,7 @@ fn a_server_that_cannot_campaign_has_no_quorum() {
         let entries = [Entry { term: Term(1), payload }];
         holding(server, &entries, 0).recover(&holding(server, &entries, 0).persistent)
     };
-    // S4 is in neither configuration. Its own lists only S5 and S6.
+    // S4 is in neither configuration. The configuration in its own log lists only S5 and S6.
     let before = servers[3].clone();
     servers[3] = change(&before);
     observe(&mut ghost, &servers, 3, before);

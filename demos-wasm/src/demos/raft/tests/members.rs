@@ -34,7 +34,7 @@ fn refusal(member: &mut Member, asked: Reconfiguration) -> Option<Refusal> {
     }
 }
 
-/// Ongaro's 2015 correction.
+/// Tests the rule that Ongaro added in 2015 to fix single-server membership changes.
 #[test]
 fn a_leader_changes_nothing_before_it_has_committed_an_entry_of_its_term() {
     let mut member = leader(three_of_five(Transition::SingleServer), &[1], 1);

@@ -12,8 +12,8 @@ use crate::demos::raft::safety::{Breach, Property};
 struct Search {
     voters: u8,
     spares: u8,
-    /// The read mode. Read-index reads make a new leader append an empty entry, which prevents older entries from being
-    /// counted on their own.
+    /// The read mode. With read-index reads, a new leader appends an empty entry, so entries from older terms are never
+    /// committed by counting their replicas alone.
     reads: Reads,
     way: Strategy,
 }

@@ -68,7 +68,7 @@ impl<S: Subject> Run<S> {
         self.roster().at(u8::try_from(place).unwrap())
     }
 
-    /// Sends a node a random request from those that it accepts.
+    /// Sends a node a random request, chosen from the requests that it currently accepts.
     fn request(&mut self, at: u64, node: NodeId) {
         let asks = self.stage.asks(node);
         let place = self.below(asks.len());

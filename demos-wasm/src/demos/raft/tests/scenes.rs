@@ -33,7 +33,7 @@ fn labels(run: &DemoRun) -> String {
     format!("|{}|", texts.collect::<Vec<_>>().join("|"))
 }
 
-/// The number of servers that know of a commit. The key has a bar too.
+/// The number of servers that are drawn with a commit bar. The bar in the legend is not counted.
 fn commit_bars(run: &DemoRun) -> usize {
     let svg = svg(run, 0);
     let tags = svg.split("<rect class=\"solid c-green\"").skip(1).filter_map(|rest| rest.split('>').next());

@@ -340,8 +340,8 @@ fn figure_7_a_to_f_are_repaired() {
     stage.compare("figure_7_a_to_f_are_repaired");
 }
 
-/// Figure 8, (a) to (c) and (e). S5 could have won an election instead of (e), so the entry must not count as committed
-/// in (c).
+/// Figure 8, (a) to (c) and (e). Instead of (e), S5 could have won an election and overwritten the entry, so the entry
+/// must not count as committed in (c).
 #[test]
 fn an_old_entry_on_a_majority_is_not_committed() {
     let (s4, s5) = (NodeId(3), NodeId(4));

@@ -146,7 +146,7 @@ pub(super) struct Walk {
     pub(super) dice: Rng,
     pub(super) config: Rc<Config>,
     clients: u8,
-    /// A bit mask of the nodes on the far side of the partition, with one bit per server.
+    /// A bit mask of the nodes on one side of the partition. Servers start at bit 0, and clients at bit 16.
     pub(super) side: u32,
     pub(super) last_value: u32,
 }
@@ -318,7 +318,7 @@ impl Walk {
 
     /// Delivers a message. If none is deliverable, fires a timer instead so that the walk makes progress.
     fn deliver(&mut self) -> Option<Breach> {
-        // Messages that are never delivered are eventually lost.
+        // Drop the oldest message when too many are in flight, so that undeliverable messages don't accumulate.
         if self.world.flights().len() > 60 {
             let oldest = self.world.flights()[0].id;
             self.apply(Action::Lose(oldest));

@@ -81,7 +81,8 @@ fn is_awaited(moment: &View<'_>, buyer: Buyer) -> bool {
         && shop(moment.world).is_some_and(|shop| shop.waits_for().any(|other| other == buyer))
 }
 
-/// Draws the shop's messages to its customers. The payment service's messages to them are already shown in the ledger.
+/// Draws the shop's messages to its customers. Charge notifications from the payment service are omitted, because the
+/// ledger already shows them.
 fn results(drawing: &mut Drawing, moment: &View<'_>, traces: usize) {
     let is_shown = |fate| traces > 0 || matches!(fate, Fate::InFlight(_));
     let messages = moment

@@ -197,8 +197,8 @@ fn every_embedded_guided_run_completes_its_narration_with_three_hundred_seeds() 
     }
 }
 
-/// Plays a guided run to its end, then follows its suggestion to the reader by pressing each client button and awaiting
-/// the response.
+/// Plays a guided run to its end, then tries the run's follow-up suggestion by pressing each of `buttons` on its client
+/// and waiting for the response.
 fn then_try(scenario: &str, mechanism: &str, buttons: &[(u8, &str)]) -> DemoRun {
     let options = vec![("mechanism".to_owned(), Value::Text(mechanism.to_owned()))];
     let mut run = guided(scenario, options, 3);
@@ -232,7 +232,7 @@ fn suggested_actions_have_the_described_outcome() {
     }
     let run = then_try("sibling-explosion", "per-object", &[(0, "Read from A"), (0, "Add milk via A")]);
     assert!(s1(&run).starts_with("one version: "), "{}", s1(&run));
-    // Two entries are not enough for three clients. Three are enough until the vectors are pruned manually.
+    // Two entries are not enough for three clients. Three entries are enough until the vectors are pruned manually.
     for (entries, end) in
         [(2, "2 siblings: nothing | bread"), (3, "one version: bread"), (0, "one version: bread")]
     {

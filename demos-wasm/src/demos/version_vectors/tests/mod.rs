@@ -185,8 +185,8 @@ fn a_write_is_persisted_before_it_is_reported() {
     assert_eq!(server.state.siblings().versions.len(), 1);
 }
 
-/// The server's disk is replaced. It then accepts a write of bread from C2, which has read nothing, and syncs with S2
-/// again.
+/// The server's disk is replaced. The server then accepts a write of bread from C2, which has read nothing, and syncs
+/// with S2 again.
 #[test]
 fn a_wiped_server_reuses_a_dot_and_only_per_client_entries_tolerate_it() {
     let expected = [

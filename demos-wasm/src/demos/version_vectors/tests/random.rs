@@ -151,7 +151,8 @@ impl Run {
         [&self.ghost.lost, &self.ghost.kept, &self.ghost.misordered]
     }
 
-    /// The stored writes that no other stored write has seen. These should remain once all servers have converged.
+    /// The stored writes that no other stored write has seen. Exactly these writes should remain once all servers have
+    /// converged.
     fn latest(&self) -> BTreeSet<Mark> {
         let stored = &self.ghost.stored;
         let is_seen = |write| stored.iter().any(|&other| other != write && self.ghost.has_seen(other, write));

@@ -41,7 +41,8 @@ fn remove_options(body: &mut [String]) {
     }
 }
 
-/// Removes icons and classes. The repair protects the brackets that do not delimit the node.
+/// Removes icons and classes from a mind map node. If `is_repaired` is set, also protects the brackets inside its
+/// label.
 fn mindmap_node(line: &str, is_repaired: bool, stand_ins: &mut StandIns) -> String {
     let line =
         line.split(":::").next().and_then(|line| line.split("::icon(").next()).unwrap_or_default().trim_end();
@@ -55,7 +56,8 @@ fn mindmap_node(line: &str, is_repaired: bool, stand_ins: &mut StandIns) -> Stri
     delimited.unwrap_or_else(|| stand_ins.hide(line, is_bracket))
 }
 
-/// Only a colon before a space separates events, so that a time such as `02:10` stays whole.
+/// Protects `:`, `#` and `;` in a timeline line. Only a colon followed by a space separates events, so a time such as
+/// `02:10` stays whole.
 fn timeline_period(line: &str, stand_ins: &mut StandIns) -> String {
     let is_heading = matches!(first_word(line).0, "title" | "section");
     let parts = if is_heading { vec![line] } else { line.split(": ").collect() };
@@ -66,7 +68,8 @@ fn timeline_period(line: &str, stand_ins: &mut StandIns) -> String {
 
 fn gantt_statement(line: &str, zero_offset: &str, stand_ins: &mut StandIns) -> String {
     match first_word(line).0 {
-        // The build does not depend on the date, and ticks are chosen to fit the column.
+        // Remove `todayMarker` so that the build doesn't depend on the date, and `tickInterval` because ticks are
+        // chosen to fit the column.
         "todayMarker" | "tickInterval" => String::new(),
         "title" | "section" => stand_ins.hide(line, |c| c == '#' || c == ';'),
         _ => line.split(',').map(|field| in_utc(field, zero_offset)).collect::<Vec<_>>().join(","),
@@ -85,7 +88,7 @@ fn in_utc(field: &str, zero_offset: &str) -> String {
     converted.unwrap_or_else(|| field.to_owned())
 }
 
-/// Makes a repeated label unique with zero-width spaces. Mermaid would drop its slice.
+/// Appends zero-width spaces to a repeated pie label to make it unique. Otherwise, Mermaid would drop the slice.
 fn pie_slice(line: &str, seen: &mut HashSet<String>) -> String {
     let Some((label, value)) = line.trim_start().strip_prefix('"').and_then(|rest| rest.rsplit_once('"'))
     else {

@@ -69,7 +69,7 @@ fn quote_labels(line: &str, stand_ins: &mut StandIns) -> String {
     while let Some(c) = rest.chars().next() {
         let follows_name = quoted.ends_with(|c: char| c.is_alphanumeric() || c == '_');
         let can_open = match c {
-            // In `<br>`, it ends a tag.
+            // The `>` of a tag such as `<br>` doesn't open a label.
             '>' => follows_name && !quoted.contains('<'),
             _ => !quoted.ends_with('@'),
         };
@@ -89,7 +89,7 @@ fn quote_labels(line: &str, stand_ins: &mut StandIns) -> String {
         } else {
             let string = rest.strip_prefix('"').and_then(|after| after.find('"')).map(|end| end + 2);
             let (copied, tail) = rest.split_at(string.or_else(|| edge_length(rest)).unwrap_or(c.len_utf8()));
-            // `merman` rejects these in names, although Mermaid accepts them.
+            // `merman` rejects these characters in names, although Mermaid accepts them.
             quoted += &stand_ins.hide(copied, |c| copied.len() == 1 && "*!$'+?".contains(c));
             rest = tail;
         }
@@ -118,7 +118,7 @@ fn label_end(text: &str, close: &str) -> Option<usize> {
             _ if depth == 0 && text[at..].starts_with(close) => return Some(at),
             '(' | '[' | '{' => depth += 1,
             ')' | ']' | '}' if depth > 0 => depth -= 1,
-            // This ends a label with a shorter delimiter, as in `[/path]`.
+            // An unmatched bracket means that the label has a shorter delimiter, as in `[/path]`.
             ')' | ']' | '}' if close.len() > 1 => return None,
             _ => {}
         }

@@ -92,7 +92,7 @@ fn character(name: &str) -> Option<char> {
     decoded.parse().ok().filter(|c: &char| !c.is_control())
 }
 
-/// A label of the parsed model without the markup that [`simplify_tags`] keeps, or Font Awesome icons.
+/// Returns a label of the parsed model with Font Awesome icons and the markup that [`simplify_tags`] keeps removed.
 pub(super) fn without_markup(label: &str) -> String {
     let mut text = label.to_owned();
     for tag in ["<br>", "<br/>", "<br />"] {

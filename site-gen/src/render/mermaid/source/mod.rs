@@ -1,6 +1,7 @@
 //! Rewrites a diagram's source for `merman`. Every line keeps its number, so that errors can be located.
 //!
-//! The rewrites remove what the theme decides, protect text that Mermaid would lose, and accept some common mistakes.
+//! The rewrites remove styling that the theme controls, protect text that Mermaid would lose, and repair some common
+//! mistakes.
 
 mod chart;
 mod class;
@@ -20,12 +21,13 @@ use super::model::{GROUPS_MAX, PARTS_MAX};
 use super::{Fault, Kind};
 pub(super) use stand_ins::StandIns;
 
-/// The maximum number of lines in a diagram whose size is limited by its parts, or whose layout takes linear time.
+/// The maximum number of nonempty lines in a graph or sequence diagram. It can be high because graphs have a separate
+/// limit on nodes and edges, and sequence diagrams are laid out in linear time.
 const LINES_MAX: usize = 5_000;
 /// The maximum length of a line, in bytes.
 const LINE_MAX: usize = 20_000;
 
-/// How much is rewritten. Each level is tried only if the one before does not parse.
+/// The extent to which the source is rewritten. Each level is tried only if the previous level fails to parse.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Leniency {
     Strict,
@@ -38,18 +40,18 @@ pub(super) enum Leniency {
 /// A diagram as it was written.
 pub(super) struct Source<'a> {
     written: &'a str,
-    /// Comments, front matter and directives are empty lines here.
+    /// The source lines, with comments, front matter and directives replaced by empty lines.
     lines: Vec<&'a str>,
     /// The index of the line that declares the type.
     header: usize,
     pub(super) kind: Kind,
-    /// From the front matter or `accTitle`.
+    /// The title from the front matter or `accTitle`.
     pub(super) title: Option<String>,
     /// The author's Mermaid configuration.
     pub(super) settings: Value,
 }
 
-/// A diagram as `merman` gets it.
+/// A diagram's source after it has been rewritten for `merman`.
 pub(super) struct Prepared {
     pub(super) text: String,
     pub(super) stand_ins: StandIns,
@@ -95,7 +97,7 @@ impl<'a> Source<'a> {
         if let Some(index) = self.lines.iter().position(|line| line.len() > LINE_MAX) {
             return Err(Fault::too_large(self.line(index), LINE_MAX, "bytes in a line"));
         }
-        // `a & b --> c & d` multiplies edges before any of them is counted.
+        // `a & b --> c & d` creates an edge for every pair, so limit the `&` operators before parsing.
         let joins = |line: &&str| line.matches("& ").count();
         if self.kind == Kind::Flowchart && self.lines.iter().map(joins).sum::<usize>() > PARTS_MAX {
             return Err(Fault::too_large(0..0, PARTS_MAX, "nodes and edges"));
@@ -156,7 +158,8 @@ fn protect(kind: Kind, line: &str, is_repaired: bool, stand_ins: &mut StandIns) 
     protect_names(kind, &line, is_repaired, stand_ins)
 }
 
-/// Two grammars reject emoji and combining marks in names. Wide letters stay, because lines break between them.
+/// Protects emoji and combining marks, which the flowchart and class grammars reject in names. Wide letters are left
+/// unchanged, because lines may break between them.
 fn protect_names(kind: Kind, line: &str, is_repaired: bool, stand_ins: &mut StandIns) -> String {
     let has_strict_names = is_repaired && matches!(kind, Kind::Flowchart | Kind::Class);
     let is_unusual =
@@ -164,7 +167,7 @@ fn protect_names(kind: Kind, line: &str, is_repaired: bool, stand_ins: &mut Stan
     stand_ins.hide(line, |c| has_strict_names && is_unusual(c))
 }
 
-/// Keeps a semicolon in a label from starting a new state. The repair allows hyphens in names.
+/// Keeps a semicolon in a label from starting a new state. If `is_repaired` is set, also protects hyphens in names.
 fn rewrite_state(line: &mut String, is_repaired: bool, stand_ins: &mut StandIns) {
     if is_repaired && !matches!(styling::first_word(line).0, "style" | "classDef") {
         *line = stand_ins.hide_in_words(line, '-');
@@ -197,7 +200,7 @@ fn line_range(text: &str, index: usize) -> Range<usize> {
     start..start + line.trim().len()
 }
 
-/// The lines of a source, with those that are not drawn left empty, and its title.
+/// Returns the source's lines and its title. Comments, front matter and directives become empty lines.
 fn statements(source: &str) -> (Vec<&str>, Option<String>) {
     let mut title = None;
     // The delimiter that ends the current block.

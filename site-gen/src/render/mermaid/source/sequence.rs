@@ -75,12 +75,13 @@ pub(super) fn rewrite(body: &mut [String], is_repaired: bool, spacing: Spacing, 
     }
 }
 
-/// Mermaid ends a text at `#` or `;`.
+/// Protects `#` and `;`, which Mermaid would treat as the end of the text.
 fn protect(text: &str, stand_ins: &mut StandIns) -> String {
     stand_ins.hide(text.trim().trim_end_matches(';'), |c| c == '#' || c == ';')
 }
 
-/// Breaks lines at spaces to fit `width` ems. Mermaid's own wrapping also breaks and hyphenates identifiers.
+/// Breaks lines at spaces to fit `width` ems. Mermaid's own wrapping is avoided because it splits and hyphenates
+/// identifiers.
 fn wrap(text: &str, width: f64, stand_ins: &StandIns) -> String {
     if text.starts_with("wrap:") || text.starts_with("nowrap:") {
         return text.to_owned();
@@ -101,7 +102,7 @@ fn wrap(text: &str, width: f64, stand_ins: &StandIns) -> String {
     lines.join("<br>")
 }
 
-/// Disguises the keywords that are used as names.
+/// Replaces the letters of participant names that are also keywords with stand-ins.
 fn rename_keywords(body: &mut [String], stand_ins: &mut StandIns) {
     for keyword in NAMES {
         let mut messages = body.iter().filter_map(|line| message(line));
@@ -115,7 +116,8 @@ fn rename_keywords(body: &mut [String], stand_ins: &mut StandIns) {
     }
 }
 
-/// Mermaid rejects the deactivation of an inactive participant, which is common in the second branch of an `alt`.
+/// Removes deactivations of inactive participants. Mermaid rejects them, but they are common in the second branch of an
+/// `alt`.
 fn drop_unmatched_deactivations(body: &mut [String]) {
     let mut depths: HashMap<String, usize> = HashMap::default();
     for line in body {

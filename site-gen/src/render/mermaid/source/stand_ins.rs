@@ -1,12 +1,14 @@
-//! Lets characters that `merman` would take for syntax pass through it as letters.
+//! Replaces characters that `merman` would parse as syntax with placeholder letters (stand-ins), and restores them
+//! afterward.
 
-/// Canadian syllabics: letters that Mermaid accepts in names, and that have no case or line break opportunities.
+/// The letters used as stand-ins. Mermaid accepts Canadian syllabics in names, and they have no case or line break
+/// opportunities.
 const POOL: std::ops::RangeInclusive<char> = '\u{1401}'..='\u{166c}';
 
 /// The substitutions made in one diagram.
 #[derive(Clone)]
 pub(in super::super) struct StandIns {
-    /// Letters of the pool that the source uses itself.
+    /// The letters of the pool that already occur in the source, and so can't be stand-ins.
     taken: Vec<char>,
     /// Each character with its stand-in.
     pairs: Vec<(char, char)>,

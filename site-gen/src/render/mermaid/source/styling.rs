@@ -10,11 +10,11 @@ const PROPERTIES: &str = "animation background border color cursor display fill 
 /// Prefixes of CSS properties that are ordinary words without the hyphen.
 const PREFIXES: [&str; 8] = ["box-", "letter-", "line-", "max-", "min-", "text-", "white-", "word-"];
 
-/// What to do with a line.
+/// The action to apply to a source line.
 #[derive(Clone, Copy)]
 pub(super) enum Action {
     Remove,
-    /// It is CSS, in which `#333;` is not a character reference.
+    /// Leaves the line unchanged because it is CSS, in which `#333;` is not a character reference.
     Keep,
     Rewrite,
 }
@@ -56,7 +56,8 @@ pub(super) fn actions(kind: Kind, lines: &[&str], leniency: Leniency) -> Vec<Act
     actions.collect()
 }
 
-/// Charts have no styling statements, but authors add them. Mermaid would draw some as labels.
+/// Returns the action for each line of a chart. Charts don't support styling statements, but authors add them anyway,
+/// and Mermaid would draw some of them as labels.
 fn chart_actions(kind: Kind, lines: &[&str]) -> Vec<Action> {
     let classes: Vec<&str> = lines
         .iter()

@@ -24,7 +24,7 @@ impl Matrix {
         transform.map_or(Self::IDENTITY, |t| Self([t.a, t.b, t.c, t.d, t.e, t.f]))
     }
 
-    /// The transformation that applies `inner` first.
+    /// Returns the transformation that applies `inner` and then `self`.
     pub(super) fn times(self, inner: Self) -> Self {
         let ([a, b, c, d, ..], [g, h, i, j, k, l]) = (self.0, inner.0);
         let (x, y) = self.apply((k, l));
@@ -47,13 +47,15 @@ impl Matrix {
     }
 }
 
-/// A coordinate with at most one decimal, which also hides differences between the math libraries of platforms.
+/// Formats a coordinate with at most one decimal place. Rounding also hides differences between platforms' math
+/// libraries.
 pub(super) fn number(value: f64) -> String {
     decimals(value, 1)
 }
 
 fn decimals(value: f64, count: usize) -> String {
-    // Layouts produce exact ties, such as 0.25, which the last bit must not decide.
+    // Layouts produce exact ties, such as 0.25. The small offset keeps floating-point error from deciding how they
+    // round.
     let text = format!("{:.count$}", value + 1e-6);
     let text = text.trim_end_matches('0').trim_end_matches('.');
     if text == "-0" { "0".to_owned() } else { text.to_owned() }

@@ -37,7 +37,7 @@ pub(in super::super) enum Role {
 struct Emphasis {
     is_bold: bool,
     is_italic: bool,
-    /// Marks a static member of a class.
+    /// Whether the text is underlined, which marks a static member of a class.
     is_underlined: bool,
 }
 
@@ -48,7 +48,7 @@ struct Line {
     x: f64,
     middle: f64,
     glyphs: Vec<Glyph>,
-    /// In ems.
+    /// The line's width, in ems.
     width: f64,
 }
 
@@ -170,12 +170,12 @@ fn string(glyphs: &[Glyph]) -> String {
     glyphs.iter().map(|(c, _)| c).collect()
 }
 
-/// In ems.
+/// Returns the total width of the glyphs, in ems.
 fn width(glyphs: &[Glyph]) -> f64 {
     glyphs.iter().map(|(c, emphasis)| font::width(c.encode_utf8(&mut [0; 4]), emphasis.is_bold)).sum()
 }
 
-/// Some sizes are only in Mermaid's style sheet.
+/// Returns a label's font size, in pixels. The fallback sizes replace rules that appear only in Mermaid's style sheet.
 fn font_size(kind: Kind, node: Node<'_, '_>) -> f64 {
     let own =
         node.descendants().find_map(|inner| inner.style("font-size")).or_else(|| node.inherited("font-size"));
@@ -260,7 +260,8 @@ fn text_lines(text: Node<'_, '_>, size: f64, stand_ins: &StandIns) -> Vec<Line> 
     lines
 }
 
-/// The lines of a `<foreignObject>`, wrapped and centered in the box that `merman` measured for them, and their anchor.
+/// Returns the lines of a `<foreignObject>` and their text anchor. The text is wrapped and centered in the box that
+/// `merman` measured.
 fn html_lines(object: Node<'_, '_>, size: f64, stand_ins: &StandIns) -> (Vec<Line>, &'static str) {
     let frame =
         Rect::new((object.length("x"), object.length("y")), object.length("width"), object.length("height"));

@@ -77,7 +77,7 @@ impl Drawing {
             font::FAMILY,
             label::DEFAULT_SIZE,
         );
-        // Behind a node, an edge would seem to end there, and another to start.
+        // Draw edges that cross a node last. Behind the node, such an edge would look like two separate edges.
         let crossing = self.crossing_edges();
         let others = (0..self.shapes.len()).filter(|index| !crossing.contains(index));
         svg.extend(others.chain(crossing.iter().copied()).map(|index| self.shapes[index].as_str()));
@@ -98,7 +98,7 @@ impl Drawing {
     }
 }
 
-/// `None` if the SVG is malformed.
+/// Converts `merman`'s SVG to a drawing, or returns `None` if the SVG is malformed.
 pub(super) fn convert(svg: &str, kind: Kind, stand_ins: &StandIns) -> Option<Drawing> {
     let document = Document::parse(svg).ok()?;
     let root = document.root_element();
@@ -144,7 +144,8 @@ impl Converter<'_> {
         }
     }
 
-    /// Moves each section below the events of the one before, which Mermaid lets it overlap. The axis comes first.
+    /// Converts a vertical timeline, moving each section below the previous section's events, because Mermaid lets them
+    /// overlap. The sections are the siblings that follow `axis`.
     fn vertical_timeline(&mut self, axis: Node<'_, '_>) {
         let bottom = |drawing: &Drawing| Rect::around(drawing.extent.iter().copied()).bottom;
         let mut shift = 0.0;
@@ -163,7 +164,8 @@ impl Converter<'_> {
         self.drawing.shapes.rotate_left(count);
     }
 
-    /// The title is published as the figure's caption instead.
+    /// Whether a text element is the diagram's title, which is published as the figure's caption instead of being
+    /// drawn.
     fn is_title(&self, text: Node<'_, '_>) -> bool {
         let is_bare =
             !text.has_attribute("class") && text.parent().is_some_and(|parent| parent.has_tag_name("svg"));

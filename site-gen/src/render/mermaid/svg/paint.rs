@@ -16,7 +16,7 @@ enum Ink {
     Custom(String),
 }
 
-/// How a shape is filled and stroked.
+/// The fill and stroke of a shape.
 #[derive(Clone)]
 pub(super) struct Paint {
     fill: Ink,
@@ -29,7 +29,7 @@ pub(super) struct Paint {
 }
 
 impl Paint {
-    /// An empty class stands for no fill or no stroke.
+    /// Creates a paint from a fill class and a stroke class. An empty class means no fill or no stroke.
     pub(super) fn new(fill: &'static str, stroke: &'static str) -> Self {
         let [fill, stroke] =
             [fill, stroke].map(|class| if class.is_empty() { Ink::None } else { Ink::Class(class) });
@@ -155,7 +155,7 @@ pub(super) fn of_shape(kind: Kind, node: Node<'_, '_>) -> Option<Paint> {
     Some(if node.has_tag_name("line") { Paint { fill: Ink::None, ..paint } } else { paint })
 }
 
-/// The paint of a shape in an arrowhead, given that of its edge.
+/// Returns the paint of a shape in an arrowhead, given the paint of the arrow's edge.
 pub(super) fn of_marker(kind: Kind, id: &str, node: Node<'_, '_>, edge: &Paint) -> Paint {
     let is = |names: &[&str]| names.iter().any(|name| id.contains(name));
     let stroke =
@@ -257,7 +257,7 @@ fn git_graph(node: Node<'_, '_>) -> Option<Paint> {
     })
 }
 
-/// Diagrams whose sections each have a color.
+/// Returns the paint of a shape in a mind map, timeline or journey, where each section has its own color.
 fn sections(kind: Kind, node: Node<'_, '_>) -> Option<Paint> {
     let is_line = node.has_tag_name("line");
     let first = isize::from(kind == Kind::Timeline);
@@ -279,7 +279,7 @@ fn plot(kind: Kind, node: Node<'_, '_>) -> Option<Paint> {
         _ => None,
     };
     Some(match (series("fill"), series("stroke")) {
-        // Two strengths give twelve distinct fills.
+        // Six hues at two intensities give twelve distinct fills.
         (Some(index), _) => Paint::category(index, if index < 6 { "f-half" } else { "f-wash" }),
         (_, Some(index)) => Paint::category(index, "").width(2.5),
         _ if kind == Kind::Pie || node.has("background") => return None,

@@ -1,4 +1,4 @@
-//! Colors. `merman` gets placeholder colors, by which some parts of its output are recognized.
+//! Colors. `merman` is configured with placeholder colors, which identify some parts of its output.
 
 use serde_json::{Value, json};
 use svgtypes::Color;
@@ -28,7 +28,7 @@ pub(in super::super) fn theme_variables() -> Value {
     variables
 }
 
-/// What a color in `merman`'s output stands for.
+/// The meaning of a color in `merman`'s output.
 pub(super) enum Meaning {
     Transparent,
     Ink,

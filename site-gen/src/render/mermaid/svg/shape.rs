@@ -16,7 +16,7 @@ pub(super) struct Outline {
 }
 
 impl Outline {
-    /// `None` if the element is not a shape, or is empty.
+    /// Converts an element's geometry. Returns `None` if the element is not a shape, or is empty.
     pub(super) fn of(node: Node<'_, '_>, matrix: Matrix, default_radius: f64) -> Option<Self> {
         let point = |x, y| (node.length(x), node.length(y));
         match node.tag_name().name() {
