@@ -6,7 +6,7 @@ use super::tally::{Kind, Tally};
 use super::{Cluster, ring, timers, tokens, units};
 use crate::demos::raft::log::Payload;
 use crate::demos::raft::view::label;
-use crate::scene::drawing::{Color, Drawing, Point, Rect, Style, Token};
+use crate::scene::drawing::{Color, Drawing, Line, Point, Rect, Style, Token};
 
 pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
     let tallies = contenders(cluster);
@@ -21,7 +21,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
         let heading = drawing.pick(100, 40);
         let top = center.y - (heading + count * pitch) / 2;
         if drawing.pick(true, false) {
-            phrase.stack(drawing, Point { y: top + 28, ..center }, 220, area.width - 16);
+            phrase.stack(drawing, Point { y: top + 28, ..center }, 140, area.width - 16);
         } else {
             phrase.line(drawing, Point { y: top + 16, ..center }, 140);
         }
@@ -33,18 +33,30 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
         }
         return;
     }
-    phrase.stack(drawing, center.offset(0, drawing.pick(-110, -58)), drawing.pick(280, 200), area.width - 24);
-    let below = center.offset(0, drawing.pick(36, 22));
+    if let Some(tally) = tallies.first().filter(|it| it.timed_out_first(cluster)) {
+        let words = Token::text(format!("{} timed out first", tally.server.id)).bold();
+        let cause = Token::row([tokens::timeout(tally.server.term()), words]).gap(8);
+        drawing.put(cause.scaled(drawing.pick(110, 100)), center.offset(0, drawing.pick(-128, -66)));
+        if drawing.pick(true, false) {
+            drawing.line(Line::new(center.offset(0, -106), center.offset(0, -70)).arrow());
+        }
+    }
+    if drawing.pick(true, false) {
+        phrase.stack(drawing, center.offset(0, -44), 140, area.width - 24);
+    } else {
+        phrase.line(drawing, center.offset(0, -34), 110);
+    }
+    let below = center.offset(0, drawing.pick(48, 20));
     let is_settled = tallies.iter().all(|it| it.has_succeeded() && !it.is_fresh(cluster));
     let write = committed_write(cluster).filter(|_| is_settled);
     // A phone has room for either the votes or the write.
     let tally = tallies.first().filter(|_| drawing.pick(true, write.is_none()));
     if let Some(tally) = tally {
-        let pitch = ((area.width - 16) / i64::from(tally.voters().count())).min(drawing.pick(60, 46));
+        let pitch = ((area.width - 16) / i64::from(tally.voters().count())).min(drawing.pick(48, 42));
         slots(drawing, tally, below, pitch, true);
     }
     if let Some(write) = write {
-        drawing.put(write, below.offset(0, if tally.is_some() { 128 } else { 0 }));
+        drawing.put(write, below.offset(0, if tally.is_some() { 108 } else { 0 }));
     }
 }
 
@@ -77,7 +89,7 @@ fn calm(cluster: Cluster<'_>) -> Phrase {
 fn committed_write(cluster: Cluster<'_>) -> Option<Token> {
     let entry = &cluster.ghost.committed().iter().find(|it| it.entry.payload != Payload::NoOp)?.entry;
     let chip = Token::chip(label(entry)).color(tokens::term_color(entry.term));
-    Some(Token::row([chip, Token::text("on every server").color(Color::Gray)]).gap(8).scaled(110))
+    Some(Token::row([chip, Token::text("a client’s write, on every server").color(Color::Gray)]).gap(8))
 }
 
 /// Draws a slot for each voter around `center`, and returns the left edge.
@@ -109,6 +121,6 @@ fn majority(drawing: &mut Drawing, tally: &Tally<'_>, slot: Rect) {
     let (color, style) =
         if tally.has_succeeded() { (Color::Green, Style::Outline) } else { (Color::Gray, Style::Dashed) };
     drawing.region(area, color, style);
-    let label = Token::text("majority").bold().color(color).scaled(drawing.pick(120, 100));
+    let label = Token::text("majority").bold().color(color);
     drawing.put(label, (area.center().x, area.bottom() + drawing.pick(16, 9)));
 }

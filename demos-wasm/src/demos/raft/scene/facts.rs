@@ -14,6 +14,8 @@ use crate::sim::{Action, Change, World};
 
 /// A server was elected. Numbers: term, the bits of its voters.
 pub(super) const ELECTED: &str = "elected";
+/// A server's election timer expired. Numbers: the term that it wants to lead.
+pub(super) const TIMED_OUT: &str = "timed out";
 /// A running leader stepped down.
 pub(super) const STEPPED_DOWN: &str = "stepped down";
 /// A leader appended an entry other than a no-op.
@@ -76,6 +78,14 @@ fn elections(before: &Server, after: &Server, change: &Change<Member>, facts: &m
             _ => Servers::only(after.id),
         };
         facts.push(fact(ELECTED).with_number(voters.0));
+    }
+    let campaign = change.sent.iter().find_map(|sent| match sent.message {
+        Message::RequestVote { .. } => Some(after.term().0),
+        Message::RequestPreVote { .. } => Some(after.term().0 + 1),
+        _ => None,
+    });
+    if let Some(term) = campaign.filter(|_| change.envelope.is_none() && change.command.is_none()) {
+        facts.push(Fact::new(TIMED_OUT, after.id).with_number(term));
     }
     if before.is_leader() && !after.is_leader() {
         facts.push(fact(STEPPED_DOWN));

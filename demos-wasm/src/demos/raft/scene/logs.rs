@@ -2,6 +2,7 @@
 
 use super::panel::{Formation, Panel};
 use super::phrase::Phrase;
+use super::tally::Tally;
 use super::{Cluster, Focus, facts, marks, tokens, units};
 use crate::check::linearizability::Kind;
 use crate::demos::raft::asks::X;
@@ -69,16 +70,36 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
     };
     let edge = table.columns.last().map_or(panel.rows.x, |column| column.x + column.width)
         + term_room(drawing, cluster);
-    if right - edge >= 170 && panel.formation == Formation::Ring {
-        let at = Point { x: i64::midpoint(edge, right), y: panel.rows.center().y + drawing.pick(20, -6) };
-        phrase.stack(drawing, at, drawing.pick(230, 190), right - edge - 24);
+    if right - edge >= phrase.stack_width(drawing) + 18 && panel.formation == Formation::Ring {
+        let at = Point { x: i64::midpoint(edge + 12, right), y: phrase_y(cluster, panel) };
+        phrase.stack(drawing, at, 140, right - edge - 18);
     } else {
-        phrase.line(
-            drawing,
-            footer,
-            drawing.pick(if cluster.focus == Focus::Membership { 110 } else { 150 }, 110),
-        );
+        phrase.line(drawing, footer, if cluster.focus == Focus::Membership { 90 } else { 110 });
     }
+}
+
+/// The height of a phrase beside the logs: level with the copies that it counts.
+fn phrase_y(cluster: Cluster<'_>, panel: &Panel) -> i64 {
+    let counted = Tally::focal(cluster).map(|tally| tally.counted(cluster));
+    let rows = counted.and_then(|servers| servers.iter().map(|id| panel.row(id)).reduce(Rect::union));
+    (rows.unwrap_or(panel.rows).center().y - 8).clamp(panel.rows.y + 18, panel.rows.bottom() - 36)
+}
+
+/// Whether an entry is gray, because it is committed and the subject is a later write or a change of membership.
+fn is_history(cluster: Cluster<'_>, index: LogIndex, entry: &Entry) -> bool {
+    cluster.is_committed(index, entry)
+        && (cluster.focus == Focus::Membership
+            || cluster.focus == Focus::Clients && index < cluster.last_index())
+}
+
+/// Whether the color of the server's last entry needs a label. The leader's caption explains that of its own term.
+fn needs_term_label(cluster: Cluster<'_>, server: &Server) -> bool {
+    let index = server.log().last_index();
+    let is_explained = |entry: &Entry| {
+        is_history(cluster, index, entry)
+            || cluster.leader().is_some_and(|leader| leader.term() == entry.term)
+    };
+    cluster.focus == Focus::Elections || !server.log().get(index).is_none_or(is_explained)
 }
 
 /// Whether the logs share a phone's width with their servers, which leaves no room beside them.
@@ -88,7 +109,9 @@ fn is_cramped(drawing: &Drawing, cluster: Cluster<'_>) -> bool {
 
 /// The room for the labels of terms, which are needed once entries come from a later term than the first.
 fn term_room(drawing: &Drawing, cluster: Cluster<'_>) -> i64 {
-    let is_needed = cluster.focus != Focus::Terms && cluster.servers().any(|it| it.log().last_term().0 > 1);
+    let is_needed = cluster.focus != Focus::Terms
+        && cluster.servers().any(|it| it.log().last_term().0 > 1)
+        && cluster.servers().any(|it| needs_term_label(cluster, it));
     if is_needed && !is_cramped(drawing, cluster) { drawing.pick(60, 50) } else { 0 }
 }
 
@@ -151,12 +174,11 @@ impl<'a> Table<'a> {
         let mut table = Self { cluster, panel, columns: Vec::new(), scale: 90, right };
         let last = cluster.last_index().max(LogIndex(1));
         let room = right - panel.rows.x - term_room(drawing, cluster);
-        // Configurations have long labels, and entries should not shrink when one is appended.
-        let largest = if cluster.focus == Focus::Membership { 105 } else { 200 };
-        for scale in [200, 150, 125, 105, 90].into_iter().filter(|scale| *scale <= largest) {
+        let largest = if cluster.focus == Focus::Elections { 125 } else { 105 };
+        for scale in [125, 105, 90].into_iter().filter(|scale| *scale <= largest) {
             table.scale = scale;
             let is_low =
-                drawing.size_of(&Token::chip("").scaled(scale)).1 <= panel.row_height - drawing.pick(24, 8);
+                drawing.size_of(&Token::chip("").scaled(scale)).1 <= panel.row_height - drawing.pick(12, 8);
             let width =
                 || (1..=last.0.max(2)).map(|index| table.width(drawing, LogIndex(index))).sum::<i64>();
             if is_low && last.0 <= 5 && !is_compact && width() <= room {
@@ -188,13 +210,26 @@ impl<'a> Table<'a> {
 
     fn width(&self, drawing: &Drawing, index: LogIndex) -> i64 {
         let width = |token: Token| drawing.size_of(&token.scaled(self.scale)).0;
-        let entry = |server| Some(self.entry(server, index, Server::log(server).get(index)?));
+        let entry = |server: &Server| {
+            let entry = server.log().get(index).filter(|it| !self.is_blank(drawing, server, index, it))?;
+            Some(self.entry(server, index, entry))
+        };
         let widest = self.cluster.servers().filter_map(entry).map(width).max().unwrap_or(0);
         if self.cluster.focus == Focus::Terms {
             widest.max(width(Token::chip("1"))) + 3
+        } else if self.cluster.focus == Focus::Membership {
+            widest.max(drawing.pick(26, 12)) + self.margin(drawing)
         } else {
             widest.max(width(Token::chip("x=0"))) + self.margin(drawing)
         }
+    }
+
+    /// Whether an entry has no text. In a membership change, only the leader's recent entries and conflicting ones have any.
+    fn is_blank(&self, drawing: &Drawing, server: &Server, index: LogIndex, entry: &Entry) -> bool {
+        let is_copy = |leader: &Server| leader.id != server.id && leader.log().get(index) == Some(entry);
+        let is_old = index < self.cluster.last_index() && self.cluster.is_committed(index, entry);
+        self.cluster.focus == Focus::Membership
+            && (is_cramped(drawing, self.cluster) || is_old || self.cluster.leader().is_some_and(is_copy))
     }
 
     fn entry(&self, server: &Server, index: LogIndex, entry: &Entry) -> Token {
@@ -206,16 +241,23 @@ impl<'a> Table<'a> {
 
     /// The space between two entries.
     fn margin(&self, drawing: &Drawing) -> i64 {
-        drawing.pick(14, 10) * self.scale / 100
+        if self.cluster.focus == Focus::Membership {
+            return drawing.pick(6, 4);
+        }
+        drawing.pick(if self.cluster.focus == Focus::Clients { 20 } else { 14 }, 10) * self.scale / 100
     }
 
     fn headings(&self, drawing: &mut Drawing) {
         let y = self.panel.heading_y(drawing);
+        if self.cluster.focus == Focus::Membership {
+            drawing.put(Token::note("log").align(Align::Start), (self.panel.rows.x + 3, y + 8));
+            return;
+        }
         if let [Column { index: LogIndex(1), x, width, .. }] = self.columns[..] {
             drawing.put(Token::note("log"), (x + width / 2, y));
             return;
         }
-        let word = Token::note(if self.panel.formation == Formation::Ring { "index" } else { "log index" });
+        let word = Token::note("index");
         let word = drawing.put(word.align(Align::End), (self.panel.rows.x + drawing.pick(0, 5), y));
         for column in &self.columns {
             let (label, x) = (Token::note(column.index.to_string()), column.x + column.width / 2);
@@ -307,9 +349,12 @@ impl<'a> Table<'a> {
                 }
                 continue;
             };
-            let token = if column.is_thin {
+            let token = if column.is_thin || self.is_blank(drawing, server, index, entry) {
                 let style = tokens::entry_style(self.cluster, index, entry);
-                block.color(tokens::term_color(entry.term)).style(style).key(format!("sliver {index}"))
+                block
+                    .color(tokens::term_color(entry.term))
+                    .style(style)
+                    .key(format!("entry {index} {}", entry.term))
             } else {
                 self.entry(server, index, entry).scaled(self.scale).min_size(cell.width, 0)
             };
@@ -317,9 +362,8 @@ impl<'a> Table<'a> {
                 server.is_leader() && index == log.last_index() && !self.cluster.is_committed(index, entry);
             // The quorum's outline already marks a client's write.
             let token = token.highlighted(is_pending && self.cluster.focus != Focus::Clients);
-            let is_background = self.cluster.focus == Focus::Membership
-                && self.cluster.is_committed(index, entry)
-                && !matches!(entry.payload, Payload::Configuration(_));
+            let is_background = is_history(self.cluster, index, entry);
+            let token = token.faded(is_background && self.is_blank(drawing, server, index, entry));
             drawing.hold(id, if is_background { token.color(Color::Gray) } else { token }, cell.center());
         }
     }
@@ -338,7 +382,7 @@ impl<'a> Table<'a> {
         if term_room(drawing, self.cluster) == 0 {
             return;
         }
-        for server in self.cluster.servers() {
+        for server in self.cluster.servers().filter(|it| needs_term_label(self.cluster, it)) {
             let (index, term) = (server.log().last_index(), server.log().last_term());
             let Some(column) = self.columns.iter().find(|column| column.index == index) else { continue };
             let label =

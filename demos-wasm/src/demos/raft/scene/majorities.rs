@@ -1,63 +1,56 @@
-//! The majorities of a membership change, as outlines around the rows of their servers.
+//! The configurations of a membership change, as columns with a ballot in the row of each voter.
 
 use super::members::Group;
 use super::panel::Panel;
-use super::seats::Seats;
-use crate::demos::raft::configuration::Servers;
-use crate::scene::drawing::{Color, Drawing, Point, Rect, Style, Token};
+use super::tokens;
+use crate::scene::drawing::{Align, Color, Drawing, Rect, Style, Token};
 use crate::sim::NodeId;
 
-/// The center of the labels in a wide drawing.
-const LABEL_X: i64 = 797;
-
-pub(super) fn draw(drawing: &mut Drawing, panel: &Panel, seats: &Seats, groups: &[Group]) {
-    for (place, group) in (0..).zip(groups) {
-        outline(drawing, panel, seats, group, place);
+pub(super) fn draw(drawing: &mut Drawing, panel: &Panel, groups: &[Group]) {
+    let centers = drawing.pick([628, 728], [280, 328]);
+    for (group, x) in groups.iter().zip(centers) {
+        column(drawing, panel, group, x);
     }
-    if drawing.pick(false, true) {
-        return cards(drawing, groups);
+    let [old, new] = groups else { return };
+    let (reach, height) = (drawing.pick(42, 24), (panel.row_height - 6).min(48));
+    for (place, id) in old.majority.and(new.majority).iter().enumerate() {
+        let y = panel.row(id).center().y;
+        let band = Rect::new(centers[0] - reach, y - height / 2, centers[1] - centers[0] + 2 * reach, height);
+        drawing.region(band, Color::Ink, Style::Outline);
+        if place == 0 && drawing.pick(true, false) {
+            drawing
+                .put(Token::text("overlap").bold().scaled(115).align(Align::Start), (band.right() + 10, y));
+        }
     }
-    let shared = match groups {
-        [old, new] => old.majority.and(new.majority),
-        _ => Servers::NONE,
-    };
-    let mut labeled = Servers::NONE;
-    for group in groups.iter().rev() {
-        let free = group.majority.except(labeled);
-        let Some(id) = free.except(shared).iter().next().or(free.iter().next()) else { continue };
-        labeled = labeled.with(id);
-        let scale = if panel.row_height < 64 { 120 } else { 200 };
-        drawing.put(label(group, scale), (LABEL_X, panel.row(id).center().y));
-    }
-    if let Some(id) = shared.except(labeled).iter().next() {
-        let chip = Token::chip("overlap").color(Color::Ink).scaled(120);
-        drawing.put(chip, (LABEL_X, panel.row(id).center().y));
+    // Two majorities must share a server if together they need more votes than there are servers.
+    let (votes, servers) = ([old, new].map(|it| it.majority.count()), old.voters.or(new.voters).count());
+    if votes[0] + votes[1] > servers {
+        let count = |index: usize| Token::text(votes[index].to_string()).color(groups[index].color);
+        let rest = Token::text(format!("votes > {servers} servers"));
+        let sum = Token::row([count(0), Token::text("+"), count(1), rest].map(Token::bold)).gap(5);
+        drawing.put(sum.scaled(drawing.pick(115, 100)), drawing.pick((690, 383), (264, 392)));
     }
 }
 
-/// Outlines each run of neighboring rows. The second group is wider, so that both borders stay visible where they overlap.
-fn outline(drawing: &mut Drawing, panel: &Panel, seats: &Seats, group: &Group, place: i64) {
-    let members: Vec<NodeId> = group.majority.iter().collect();
-    for run in members.chunk_by(|a, b| a.0 + 1 == b.0) {
+/// Outlines the voters. Those of one majority have a solid ballot.
+fn column(drawing: &mut Drawing, panel: &Panel, group: &Group, x: i64) {
+    let voters: Vec<NodeId> = group.voters.iter().collect();
+    for run in voters.chunk_by(|a, b| a.0 + 1 == b.0) {
         let rows = panel.row(run[0]).union(panel.row(run[run.len() - 1]));
-        let outset = place * drawing.pick(6, 3);
-        let left = seats.of(run[0]).at.x - seats.disc / 2 - drawing.pick(10, 5) - outset;
-        let area = Rect::new(left, rows.y + 2, drawing.pick(870, 355) + outset - left, rows.height - 4);
-        drawing.region(area, group.color, Style::Outline);
+        let area = Rect::around((x, rows.center().y).into(), drawing.pick(56, 36), rows.height - 4);
+        drawing.region(area, group.color, Style::Soft);
     }
-}
-
-fn label(group: &Group, scale: i64) -> Token {
-    let parts = [Token::text(group.title()).bold(), Token::text(group.size()).bold().scaled(scale)];
-    Token::column(parts).gap(0).color(group.color)
-}
-
-/// On a phone, the labels are above the rows.
-fn cards(drawing: &mut Drawing, groups: &[Group]) {
-    let count = super::units(groups.len());
-    for (place, group) in (0..).zip(groups) {
-        let center = Point { x: 180 + (2 * place + 1 - count) * 80, y: 33 };
-        drawing.region(Rect::around(center, 148, 58), group.color, Style::Outline);
-        drawing.put(label(group, 190), center);
+    for id in voters {
+        let ballot = tokens::ballot().color(group.color).scaled(drawing.pick(130, 110));
+        let is_counted = group.majority.has(id);
+        let ballot = if is_counted { ballot } else { ballot.style(Style::Outline).faded(true) };
+        drawing.put(ballot, (x, panel.row(id).center().y));
     }
+    let (name, size) = match group.name.as_str() {
+        name if drawing.pick(true, false) => (format!("{name} voters"), format!("need {}", group.size())),
+        "" => ("voters".to_owned(), group.size()),
+        name => (name.to_owned(), group.size()),
+    };
+    let heading = Token::column([Token::text(name.trim_start()).bold(), Token::text(size)]);
+    drawing.put(heading.gap(0).color(group.color), (x, panel.rows.y - 22));
 }

@@ -1,7 +1,7 @@
 //! Marks on the logs: the quorum of the latest entry, the commit indexes, and a new server's progress.
 
 use super::Cluster;
-use super::panel::{Formation, Panel};
+use super::panel::Panel;
 use super::tally::{Kind, Tally};
 use crate::demos::raft::log::LogIndex;
 use crate::demos::raft::server::Server;
@@ -42,19 +42,15 @@ pub(super) fn commit_indexes(
     let bar = |height| Token::block(5, height).color(Color::Green);
     let edges: Vec<_> = cluster.running().filter_map(|it| Some((it.id, column(it.commit_index)?))).collect();
     for &(id, (x, width)) in &edges {
-        let token = bar((panel.row_height * 3 / 5).min(60)).key("commit index");
+        let token = bar((panel.row_height * 3 / 5).min(28)).key("commit index");
         drawing.hold(id, token, (x + width - drawing.pick(5, 1), panel.row(id).center().y));
     }
     if edges.is_empty() {
         return 0;
     }
     let y = panel.footer(drawing).y;
-    let key = |words: &str| Token::row([bar(22), Token::note(words).color(Color::Green)]).gap(6);
-    if panel.formation == Formation::Arc {
-        drawing.put(key("known to be committed").align(Align::End), (panel.rows.x - 30, y + 2));
-        return 0;
-    }
-    drawing.put(key("known\ncommit").align(Align::Start), (panel.area.x, y - 1)).width
+    let words = Token::note(drawing.pick("known to be\ncommitted", "known\ncommit"));
+    drawing.put(Token::row([bar(22), words]).gap(6).align(Align::Start), (panel.area.x, y - 1)).width
 }
 
 /// Marks the committed entries that a server lacks since it joined as a learner, or that it has caught up. `cells` are the areas of

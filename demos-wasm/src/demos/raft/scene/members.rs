@@ -12,7 +12,7 @@ use crate::sim::NodeId;
 /// The voters of one configuration.
 pub(super) struct Group {
     /// Empty if there is no other group.
-    name: String,
+    pub(super) name: String,
     pub(super) voters: Servers,
     /// One majority of the voters. Those of two groups have as few servers in common as possible.
     pub(super) majority: Servers,

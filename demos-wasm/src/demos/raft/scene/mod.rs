@@ -5,9 +5,9 @@
 //! | Blue, gold, purple, pink | The term of a vote, an entry, or a server |
 //! | Dashed entry | Not committed |
 //! | Solid entry | Committed, whether or not this server knows it |
-//! | Gray entry | In a membership change, a committed entry other than a configuration |
+//! | Gray entry | A committed entry that is no longer the subject |
 //! | Green bar after an entry | The server's commit index: it knows that the entries up to here are committed |
-//! | Outline around rows | One majority of a configuration |
+//! | Column of ballots | The voters of a configuration. The solid ballots are one of its majorities |
 
 mod ballots;
 mod description;
@@ -142,9 +142,9 @@ pub(super) fn draw<'a>(
         ballots::draw(&mut drawing, cluster, &panel);
     } else {
         for id in cluster.world.servers() {
-            panel.label_row(&mut drawing, cluster, id, seats.of(id).at);
+            panel.label_row(&mut drawing, cluster, id);
         }
-        majorities::draw(&mut drawing, &panel, &seats, &groups);
+        majorities::draw(&mut drawing, &panel, &groups);
         logs::draw(&mut drawing, cluster, &panel);
     }
     traffic::draw(&mut drawing, cluster, messages);

@@ -1,19 +1,14 @@
 //! The area with a row for each server, and the way in which the servers are arranged around it.
 
 use super::{Cluster, Focus, ring, units};
-use crate::scene::drawing::{Align, Color, Drawing, Point, Rect, Style, Token};
+use crate::scene::drawing::{Align, Color, Drawing, Point, Rect, Token};
 use crate::sim::NodeId;
-
-/// The most servers that fit on an arc.
-const ARC_MAX: i64 = 5;
 
 /// Where the servers are.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Formation {
     /// On a ring next to the panel, which repeats their names.
     Ring,
-    /// On an arc around the clients, each at the start of its row.
-    Arc,
     /// In a column, each at the start of its row.
     Column,
 }
@@ -41,26 +36,23 @@ impl Panel {
         match cluster.focus {
             Focus::Membership => attached(
                 Formation::Column,
-                drawing.pick(Rect::new(262, 30, 462, 350), Rect::new(168, 88, 184, 320)),
+                drawing.pick(Rect::new(262, 72, 300, 290), Rect::new(168, 56, 88, 320)),
             ),
-            Focus::Clients if count <= ARC_MAX && drawing.pick(true, false) => {
-                attached(Formation::Arc, Rect::new(528, 30, 346, 340))
-            }
             _ => Self::beside_ring(drawing, cluster.focus, count),
         }
     }
 
     fn beside_ring(drawing: &Drawing, focus: Focus, count: i64) -> Self {
-        let row_height = drawing.pick((290 / count).min(90), (120 / count).clamp(24, 40));
+        let row_height = drawing.pick((260 / count).min(60), (120 / count).clamp(24, 40));
         let (heading, footer, names) = drawing.pick((40, 62, 38), (20, 34, 26));
         let height = heading + count * row_height + footer;
         let left = match focus {
             Focus::Terms => 456,
-            Focus::Clients => 506,
-            Focus::Elections | Focus::Membership => 560,
+            Focus::Clients => 476,
+            Focus::Elections | Focus::Membership => 540,
         };
         let area = drawing.pick(
-            Rect::new(left, (420 - height) / 2, 874 - left, height),
+            Rect::new(left, (420 - height) / 2, if focus == Focus::Terms { 874 } else { 856 } - left, height),
             Rect::new(4, 440 - height, 352, height),
         );
         let rows = Rect::new(area.x + names, area.y + heading, area.width - names, count * row_height);
@@ -85,24 +77,18 @@ impl Panel {
     pub(super) fn footer(&self, drawing: &Drawing) -> Point {
         match self.formation {
             Formation::Ring => (self.area.center().x, self.rows.bottom() + drawing.pick(36, 18)),
-            Formation::Arc => (self.area.center().x, 396),
-            Formation::Column => drawing.pick((self.area.center().x, 402), (180, 425)),
+            Formation::Column => drawing.pick((380, 382), (180, 422)),
         }
         .into()
     }
 
-    /// Joins a server to its log with a tray that starts behind the server, or repeats its name beside a ring. In a
-    /// column, the log is already next to its server.
-    pub(super) fn label_row(&self, drawing: &mut Drawing, cluster: Cluster<'_>, id: NodeId, seat: Point) {
+    /// Repeats a server's name beside a ring. In a column, the log is already next to its server.
+    pub(super) fn label_row(&self, drawing: &mut Drawing, cluster: Cluster<'_>, id: NodeId) {
         let (row, is_up) = (self.row(id), cluster.world.is_up(id));
         let color = cluster.server(id).map_or(Color::Gray, |server| ring::role_color(cluster, server));
         if self.formation == Formation::Ring {
             let name = Token::text(id.to_string()).bold().color(color).faded(!is_up);
             drawing.put(name.align(Align::Start), (self.area.x, row.center().y));
-        } else if self.formation == Formation::Arc {
-            let height = (row.height * 3 / 4).min(76);
-            let tray = Rect::new(seat.x, seat.y - height / 2, row.right() - seat.x, height);
-            drawing.region(tray, if color == Color::Ink { Color::Gray } else { color }, Style::Soft);
         }
     }
 }

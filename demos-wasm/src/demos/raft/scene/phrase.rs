@@ -56,7 +56,7 @@ impl Phrase {
             (Kind::Copies, false) if server.configuration.decides(tally.members) => {
                 "but not committed".to_owned()
             }
-            (Kind::Copies, false) => "confirmed".to_owned(),
+            (Kind::Copies, false) => "not committed".to_owned(),
             (Kind::Heartbeats, _) => format!("confirm {}", server.id),
         };
         let color = match server.role {
@@ -74,11 +74,17 @@ impl Phrase {
         words.scaled(scale.min(width * 96 / natural))
     }
 
+    /// The least width for [`Self::stack`].
+    pub(super) fn stack_width(&self, drawing: &Drawing) -> i64 {
+        let width = |text: &str, scale| drawing.size_of(&Token::text(text).bold().scaled(scale)).0;
+        width(&self.words, 140).max(width(&self.detail, 105))
+    }
+
     /// Draws the words around `at`, and the detail below them.
     pub(super) fn stack(&self, drawing: &mut Drawing, at: Point, scale: i64, width: i64) {
         let words = drawing.headline(self.sized(drawing, scale, width), at);
         if !self.detail.is_empty() {
-            let detail = Token::text(&self.detail).bold().color(self.color).scaled(120);
+            let detail = Token::text(&self.detail).bold().color(self.color).scaled(105);
             drawing.put(detail, (at.x, words.bottom() + drawing.pick(13, 11)));
         }
     }

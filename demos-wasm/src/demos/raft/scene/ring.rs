@@ -13,8 +13,8 @@ use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::store::Operation;
 use crate::demos::raft::view::{operation_label, outcome_label, role};
 use crate::scene::drawing::{Actor, Align, Color, Drawing, Icon, Line, Side, Silhouette, Style, Token, Wire};
-use crate::sim::NodeId;
 use crate::sim::world::place_of;
+use crate::sim::{NodeId, Trouble};
 
 pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     for id in cluster.world.ids() {
@@ -28,12 +28,28 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     for server in cluster.servers() {
         if cluster.world.is_up(server.id) {
             trace(drawing, cluster, seats, server);
-        } else if server.is_leader() && seats.disc > 34 {
+        } else if server.is_leader()
+            && seats.disc > 34
+            && (cluster.focus == Focus::Elections || cluster.leader().is_none())
+        {
             let crown = Token::badge(Icon::CROWN).color(Color::Gray).scaled(110);
             drawing.put(crown, seats.corner(server.id));
         }
     }
     label_timer(drawing, cluster, seats);
+    clear_slow_links(drawing, cluster, seats);
+}
+
+/// Reserves the middle of a slow link to a follower that is behind, so that the link's label moves away from the entry's arrowhead.
+fn clear_slow_links(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
+    let Some(leader) = cluster.leader().filter(|_| seats.formation == Formation::Ring) else { return };
+    for follower in cluster.running().filter(|it| it.log().last_index() < leader.log().last_index()) {
+        let is_slow = cluster.events.scheduler().links().get(leader.id, follower.id).has(Trouble::Slow);
+        let (from, to) = (seats.of(leader.id).at, seats.of(follower.id).at);
+        if is_slow && from.distance(to) > 240 {
+            drawing.put(Token::icon(Icon::filled("", "")).scaled(10), from.towards(to, 515));
+        }
+    }
 }
 
 /// The server's role in a word or two.
@@ -69,7 +85,7 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
     let (seat, is_up) = (seats.of(server.id), cluster.world.is_up(server.id));
     let is_outside = !server.configuration.electors().has(server.id) || members::is_removed(cluster, server);
     // Timers are the subject only in the election demo, and while there is no leader.
-    let is_timed = cluster.focus == Focus::Elections || cluster.leader().is_none();
+    let is_timed = cluster.focus == Focus::Elections && !is_just_won(cluster) || cluster.leader().is_none();
     let timer = timer(cluster, server).filter(|_| is_timed);
     let is_on_ring = seats.formation == Formation::Ring;
     let is_follower = matches!(server.role, Role::Follower { .. });
@@ -100,8 +116,8 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
     if is_narrow && seat.caption == Side::Above && words.len() > 1 && role_name(cluster, server) != "leader" {
         words.remove(0);
     }
-    let is_row = seat.caption == Side::Below || seat.caption == Side::Above && !is_narrow;
-    if words.len() > 1 && is_row && is_on_ring && !seats.is_crowded {
+    let is_row = seat.caption == Side::Below && !seats.is_crowded || seats.is_hexagon && server.id.0 == 0;
+    if words.len() > 1 && is_row && is_on_ring {
         words = vec![Token::row(words).gap(6)];
     }
     words.into_iter().fold(actor.caption(seat.caption), Actor::status)
@@ -110,6 +126,11 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
 /// Whether nothing happens until an election timer expires.
 pub(super) fn is_waiting(cluster: Cluster<'_>) -> bool {
     cluster.is_about_votes() && cluster.running().all(|it| matches!(it.role, Role::Follower { .. }))
+}
+
+/// Whether the votes that have just elected a leader are the subject.
+fn is_just_won(cluster: Cluster<'_>) -> bool {
+    Tally::focal(cluster).is_some_and(|tally| tally.kind == TallyKind::Votes && tally.is_fresh(cluster))
 }
 
 /// Whether the leader counts the server as a member, which the server may not know yet.
@@ -131,7 +152,6 @@ fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
         Role::Follower { .. } if !server.config.first_configuration.voters.has(server.id) => {
             vec![Token::text("new voter").bold().color(Color::Purple)]
         }
-        Role::Follower { .. } if cluster.focus == Focus::Membership => vec![Token::text("voter")],
         Role::Follower { .. } if is_waiting(cluster) => Vec::new(),
         Role::Follower { .. } => {
             let mut latest = cluster.events.facts().iter().rev().take_while(|it| it.kind != facts::ELECTED);
@@ -139,27 +159,29 @@ fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
                 return vec![Token::text("stepped down").bold()];
             }
             let is_alone = cluster.servers().all(|it| it.id == server.id || it.term() != server.term());
-            let is_named = seats.formation == Formation::Arc || cluster.is_about_votes() && seats.disc > 60;
-            if is_alone { vec![term] } else { is_named.then(|| Token::note(name)).into_iter().collect() }
+            if is_alone { vec![term] } else { Vec::new() }
         }
         _ if cluster.is_split() => Vec::new(),
         _ if server.holds_lease() && seats.is_crowded => vec![lease(cluster, server)],
         _ if server.holds_lease() => vec![lease(cluster, server), term],
-        _ if seats.is_crowded => vec![term],
+        _ if seats.is_crowded && !(seats.is_hexagon && name == "leader") => vec![term],
         Role::PreCandidate { .. } => vec![role],
         _ => vec![role, term],
     }
 }
 
-/// Shows the links of leaders and candidates, or all links between servers while there are none.
+/// Shows the links of leaders and candidates to running servers, or all links between servers while there are none.
 fn wires(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     let is_active = |server: &Server| !matches!(server.role, Role::Follower { .. });
     let is_idle = cluster.servers().count() <= 5 && !cluster.servers().any(is_active);
-    let is_leaderless = !cluster.running().any(is_active);
+    let is_hidden = seats.formation == Formation::Column || is_just_won(cluster);
     let uses = |from: NodeId, to: NodeId| match &cluster.world.node(from).process {
         Member::Client(client) => client.leader == to && client.requests.serial() > 0,
         Member::Server(server) => {
-            (is_idle || is_active(server) && (is_leaderless || cluster.world.is_up(from)))
+            !is_hidden
+                && (is_idle || is_active(server))
+                && cluster.world.is_up(from)
+                && cluster.world.is_up(to)
                 && server.configuration.members().has(to)
         }
     };
@@ -196,12 +218,18 @@ fn trace(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Se
     }
     let (to, scale) = (seats.of(server.id).at, tokens::scale(cluster));
     let color = if is_election { tokens::term_color(server.term()) } else { Color::Green };
+    let has_requests = is_election && !is_rival && tally.has_succeeded() && !seats.is_crowded;
+    if has_requests {
+        requests(drawing, cluster, seats, &tally);
+    }
     for member in tally.members.without(server.id).iter() {
         if !cluster.events.is_connected(member, server.id) {
             continue;
         }
         let (from, margin) = (seats.of(member).at, seats.disc / 2 + drawing.pick(12, 10));
-        let (start, tip) = (from.step(to, margin), to.step(from, margin + 2));
+        let aside = if has_requests { drawing.pick(10, 8) } else { 0 };
+        let [start, tip] =
+            [from.step(to, margin), to.step(from, margin + 2)].map(|it| it.beside(from, to, aside));
         let token = tally.token(member).scaled(scale).key(format!("trace {member} {}", server.id));
         let gap = drawing.size_of(&token).0 / 2 + 3;
         if start.distance(tip) < 2 * gap + 8 {
@@ -212,6 +240,27 @@ fn trace(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Se
         drawing.line(Line::new(start, at.step(start, gap)).color(color).thick());
         drawing.line(Line::new(at.step(tip, gap), tip).color(color).thick().arrow());
         drawing.put(token, at);
+    }
+}
+
+/// Draws how a new leader's election began: its timeout, and a gray arrow to each server that has learned of its term.
+fn requests(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, tally: &Tally<'_>) {
+    let (id, term) = (tally.server.id, tally.server.term());
+    if tally.timed_out_first(cluster) && cluster.is_about_votes() {
+        drawing.put(tokens::timeout(term), seats.corner(id).offset(-6, -2));
+    }
+    let (from, margin) = (seats.of(id).at, seats.disc / 2 + drawing.pick(12, 10));
+    let is_asked = |it: &&Server| it.id != id && it.term() == term && cluster.events.is_connected(id, it.id);
+    let mut label = Some(Token::chip("vote?").color(Color::Gray).style(Style::Outline));
+    for other in cluster.running().filter(is_asked) {
+        let (to, has_voted) = (seats.of(other.id).at, tally.members.has(other.id));
+        let aside = if has_voted { drawing.pick(12, 10) } else { 0 };
+        let [start, tip] =
+            [from.step(to, margin + 2), to.step(from, margin - 4)].map(|it| it.beside(from, to, aside));
+        drawing.line(Line::new(start, tip).arrow());
+        if let Some(label) = label.take_if(|_| !has_voted && start.distance(tip) > 90) {
+            drawing.put(label, start.towards(tip, 500));
+        }
     }
 }
 
@@ -228,12 +277,16 @@ fn lease(cluster: Cluster<'_>, server: &Server) -> Token {
 fn label_timer(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     let followers = cluster.running().filter(|it| matches!(it.role, Role::Follower { .. }));
     let mut places = followers.map(|server| seats.of(server.id)).filter(|seat| seat.caption == Side::Below);
-    let Some(seat) = places.next().filter(|_| cluster.is_about_votes() && !seats.is_crowded) else { return };
+    let Some(seat) =
+        places.next().filter(|_| cluster.is_about_votes() && !seats.is_crowded && !is_just_won(cluster))
+    else {
+        return;
+    };
     let radius = seats.disc / 2 + 9;
     let (direction, align) = if seat.at.x > seats.center.x { (1, Align::Start) } else { (-1, Align::End) };
     let end = seat.at.offset(direction * (radius + drawing.pick(14, 8)), drawing.pick(12, 0));
     let label = Token::note("election\ntimer").align(align);
-    if (end.x - seats.center.x).abs() + drawing.size_of(&label).0 + 6 <= seats.center.x + drawing.pick(8, 0) {
+    if (end.x - seats.center.x).abs() + drawing.size_of(&label).0 + 8 <= seats.center.x {
         drawing.line(Line::new(end, seat.at.step(end, radius)));
         drawing.put(label, end.offset(direction * 4, 0));
     }

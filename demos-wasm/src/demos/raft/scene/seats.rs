@@ -22,6 +22,8 @@ pub(super) struct Seats {
     /// The diameter of a server.
     pub(super) disc: i64,
     pub(super) is_crowded: bool,
+    /// Whether six nodes share a wide ring, which still has room for the leader's full caption.
+    pub(super) is_hexagon: bool,
     seats: Vec<(NodeId, Seat)>,
 }
 
@@ -29,7 +31,7 @@ impl Seats {
     pub(super) fn new(drawing: &Drawing, cluster: Cluster<'_>, panel: &Panel) -> Self {
         match panel.formation {
             Formation::Ring => Self::ring(drawing, cluster, panel),
-            Formation::Arc | Formation::Column => Self::by_rows(drawing, cluster, panel),
+            Formation::Column => Self::by_rows(drawing, cluster, panel),
         }
     }
 
@@ -37,11 +39,6 @@ impl Seats {
     fn by_rows(drawing: &Drawing, cluster: Cluster<'_>, panel: &Panel) -> Self {
         let servers = cluster.servers().count();
         let clients = units(cluster.world.nodes().len() - servers);
-        let arc: &[i64] = match servers {
-            5 => &[170, 342, 392, 342, 170],
-            4 => &[200, 380, 380, 200],
-            _ => &[240, 380, 240],
-        };
         let center = Point { x: 250, y: panel.rows.center().y };
         let seat = |id: NodeId| {
             if id.is_client() {
@@ -50,36 +47,32 @@ impl Seats {
                     - (2 * i64::from(id.number()) - 1 - clients) * if clients == 2 { 85 } else { 60 };
                 return Seat { at: Point { x: 40, y }, caption: Side::Below };
             }
-            let x = match panel.formation {
-                Formation::Arc => arc[id.index() % arc.len()],
-                Formation::Ring | Formation::Column => drawing.pick(138, 68),
-            };
-            // At the ends of the arc, the wires leave on the right.
-            let is_end = panel.formation == Formation::Arc && clients == 1 && x < center.x;
-            Seat {
-                at: Point { x, y: panel.row(id).center().y },
-                caption: if is_end { Side::Left } else { Side::Right },
-            }
+            Seat { at: Point { x: drawing.pick(138, 68), y: panel.row(id).center().y }, caption: Side::Right }
         };
-        let disc = match panel.formation {
-            Formation::Arc => (panel.row_height - 12).min(76),
-            Formation::Ring | Formation::Column => drawing.pick((panel.row_height - 8).min(52), 34),
-        };
+        let disc = drawing.pick((panel.row_height - 8).min(46), 34);
         let seats = cluster.world.ids().map(|id| (id, seat(id))).collect();
-        Self { formation: panel.formation, center, disc, is_crowded: servers > ROOMY_MAX, seats }
+        Self {
+            formation: panel.formation,
+            center,
+            disc,
+            is_crowded: servers > ROOMY_MAX,
+            is_hexagon: false,
+            seats,
+        }
     }
 
     /// Clients sit on the ring too.
     fn ring(drawing: &Drawing, cluster: Cluster<'_>, panel: &Panel) -> Self {
         let count = cluster.world.nodes().len();
         let is_crowded = count > ROOMY_MAX;
+        let is_hexagon = count == 6 && drawing.pick(true, false);
         let (width, height) = drawing.pick((panel.area.x - 16, 420), (360, panel.area.y));
         let (disc, side, top, bottom) = if is_crowded {
-            drawing.pick((50, 102, 76, 78), (30, 80, 54, 56))
+            drawing.pick(if is_hexagon { (48, 72, 84, 56) } else { (50, 102, 76, 78) }, (30, 80, 54, 56))
         } else {
             match cluster.focus {
-                Focus::Elections => drawing.pick((84, 66, 58, 80), (50, 42, 38, 58)),
-                _ => drawing.pick((72, 68, 54, 96), (46, 46, 36, 68)),
+                Focus::Elections => drawing.pick((62, 90, 66, 80), (50, 42, 38, 58)),
+                _ => drawing.pick((60, 80, 66, 96), (46, 46, 36, 68)),
             }
         };
         // With an odd count, the lowest nodes are above the bottom of the ellipse.
@@ -90,13 +83,16 @@ impl Seats {
         let center = Point { x: width / 2, y: top + radius.1 };
         let seat = |index| {
             let at = on_ring(index, count, center, radius);
-            Seat {
-                at,
-                caption: if is_crowded { crowded_side(at, center, radius.0) } else { roomy_side(at, center) },
-            }
+            let caption = match (is_hexagon, index) {
+                (true, 0) => Side::Above,
+                (true, 3) => Side::Right,
+                _ if is_crowded && !is_hexagon => crowded_side(at, center, radius.0),
+                _ => roomy_side(at, center),
+            };
+            Seat { at, caption }
         };
         let seats = cluster.world.ids().enumerate().map(|(index, id)| (id, seat(index))).collect();
-        Self { formation: Formation::Ring, center, disc, is_crowded, seats }
+        Self { formation: Formation::Ring, center, disc, is_crowded, is_hexagon, seats }
     }
 
     pub(super) fn count(&self) -> usize {

@@ -84,6 +84,13 @@ impl<'a> Tally<'a> {
         self.has_succeeded() && fact.is_some_and(|it| cluster.events.now().saturating_sub(it.at.0) <= limit)
     }
 
+    /// Whether these are the votes of the first server whose election timer expired for this term.
+    pub(super) fn timed_out_first(&self, cluster: Cluster<'_>) -> bool {
+        let mut timeouts = cluster.events.facts_of(facts::TIMED_OUT);
+        let first = timeouts.find(|fact| facts::term_in(fact) == self.server.term());
+        self.kind == Kind::Votes && first.is_some_and(|fact| fact.node == self.server.id)
+    }
+
     /// The servers to count. A commit counts the copies in the logs, except while a client's write traces its acknowledgments.
     pub(super) fn counted(&self, cluster: Cluster<'_>) -> Servers {
         let is_traced = cluster.focus == Focus::Clients && self.is_fresh(cluster);

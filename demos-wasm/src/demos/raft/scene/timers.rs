@@ -10,10 +10,10 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel, p
     let timers: Vec<_> =
         cluster.running().filter_map(|it| Some((it.id, ring::timer(cluster, it)?))).collect();
     let (area, count) = (panel.area, units(timers.len()).max(1));
-    let pitch = drawing.pick((230 / count).min(50), ((area.height - 62) / count).min(30));
-    let top = drawing.pick(150, area.y + 58);
+    let pitch = drawing.pick((210 / count).min(44), ((area.height - 62) / count).min(30));
+    let top = drawing.pick(166, area.y + 58);
     if drawing.pick(true, false) {
-        phrase.stack(drawing, Point { x: area.center().x, y: 52 }, 200, area.width - 24);
+        phrase.stack(drawing, Point { x: area.center().x, y: 76 }, 130, area.width - 24);
     } else {
         phrase.line(drawing, Point { x: area.center().x, y: area.y + 20 }, 120);
     }

@@ -25,9 +25,18 @@ pub(super) fn term_color(term: Term) -> Color {
 pub(super) fn scale(cluster: Cluster<'_>) -> i64 {
     match cluster.focus {
         _ if cluster.world.nodes().len() > 5 => 100,
-        Focus::Elections => 145,
-        _ => 120,
+        Focus::Elections => 120,
+        _ => 110,
     }
+}
+
+pub(super) fn ballot() -> Token {
+    Token::icon(BALLOT)
+}
+
+/// The mark of the server whose election timer expired first.
+pub(super) fn timeout(term: Term) -> Token {
+    Token::badge(Icon::CLOCK).color(term_color(term))
 }
 
 pub(super) fn vote(voter: NodeId, term: Term) -> Token {

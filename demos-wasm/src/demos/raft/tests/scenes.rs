@@ -54,7 +54,10 @@ fn the_last_frame_of_an_election_keeps_its_cause() {
     assert_endings(
         "raft-election",
         &[
-            ("leader-crash;seed=7", "3 of 5|votes elected S5, term 2, x=1|on every server"),
+            (
+                "leader-crash;seed=7",
+                "3 of 5|votes elected S5, term 2, S5 timed out first, x=1|a client’s write, on every server",
+            ),
             ("split-vote", "split vote|in term 4"),
             ("partition", "deleted, x=2, x=3, stepped down, 5 of 5|committed"),
             ("figure-8", "deleted, x=2, term 3"),
@@ -83,24 +86,27 @@ fn membership_shows_the_old_and_the_new_majority() {
     assert_endings(
         "raft-membership",
         &[
-            ("learner", "promote S4, old majority|2 of 3, new majority|3 of 4, overlap"),
+            (
+                "learner",
+                "promote S4, old voters|need 2 of 3, new voters|need 3 of 4, overlap, 2|+|3|votes &gt; 4 servers",
+            ),
             ("joint", "new|committed, removed"),
             ("two-changes", "rejected, remove S1"),
-            ("two-changes;membership-rule=false", "no overlap, 3 of 5, 2 of 3"),
+            ("two-changes;membership-rule=false", "no overlap, need 3 of 5, need 2 of 3"),
             ("snapshot", "snapshot x=6"),
         ],
     );
     let joint = labels(&pause("raft-membership", "joint", "appends the joint"));
-    assert_eq!(joint.matches(" majority|2 of 3").count(), 2, "{joint}");
+    assert_eq!(joint.matches(" voters|need 2 of 3").count(), 2, "{joint}");
     assert!(joint.contains("|needs both majorities|") && !joint.contains("|overlap|"), "{joint}");
 }
 
 #[test]
 fn a_learner_catches_up_before_its_promotion() {
     let behind = labels(&pause("raft-membership", "learner", "everything that it has missed"));
-    assert!(behind.contains("|catching up|") && behind.matches("|x=2|").count() == 3, "{behind}");
+    assert!(behind.contains("|catching up|") && behind.contains("|joining|"), "{behind}");
     let level = labels(&pause("raft-membership", "learner", "promotes it"));
-    assert!(level.contains("|caught up|") && level.matches("|x=2|").count() == 4, "{level}");
+    assert!(level.contains("|caught up|") && !level.contains("|x=2|"), "{level}");
 }
 
 #[test]
@@ -125,7 +131,7 @@ fn votes_stack_at_the_candidate_and_the_narration_names_its_rival() {
 #[test]
 fn only_the_leader_knows_of_a_commit_at_first() {
     let stored = pause("raft-log", "write", "A follower stores");
-    assert!(labels(&stored).contains("|1 of 3|confirmed|") && !labels(&stored).contains("|committed|"));
+    assert!(labels(&stored).contains("|1 of 3|not committed|") && !labels(&stored).contains("|committed|"));
     let committed = pause("raft-log", "write", "only the leader knows");
     assert!(labels(&committed).contains("|2 of 3|committed|"));
     assert_eq!([stored, committed, pause("raft-log", "write", "")].each_ref().map(commit_bars), [0, 1, 3]);
