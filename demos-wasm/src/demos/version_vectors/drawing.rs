@@ -1,15 +1,13 @@
 //! The drawing: devices with their carts, servers with their versions, and a comparison of two versions.
 
-use super::ghost::Mark;
 use super::mechanism::{Mechanism, Siblings, Version};
 use super::node::{Deed, Message};
 use super::tokens::{Form, Tokens, color};
-use super::vector::VersionVector;
 use super::{VersionVectors, comparison, notation};
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Token, Transit, Wire,
+    Actor, Color, Drawing, Fate, Icon, Point, Rect, Side, Silhouette, Token, Transit, Wire,
 };
 use crate::sim::{NodeId, Weight};
 
@@ -23,10 +21,11 @@ const TRACES: usize = 4;
 pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     let is_counted = |id: &NodeId| id.is_client() == demo.mechanism.is_counted_by_clients();
     let actors = moment.world.ids().filter(is_counted).collect();
-    let tokens = Tokens { ghost: moment.ghost, mechanism: demo.mechanism, actors };
+    let mut tokens = Tokens { ghost: moment.ghost, mechanism: demo.mechanism, actors, compared: [None; 2] };
     let mut drawing = moment.drawing().with_height(420, 440);
     let servers: Vec<_> = moment.world.servers().map(|id| (id, siblings(moment, id))).collect();
     let comparison = comparison::choose(&tokens, &servers);
+    tokens.compared = comparison.as_ref().map_or([None; 2], comparison::Comparison::writes);
     for id in moment.world.ids() {
         if id.is_client() {
             device(&mut drawing, demo, &tokens, id, siblings(moment, id));
@@ -36,12 +35,9 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     }
     wires(&mut drawing, demo, moment);
     if let Some(comparison) = comparison {
-        let top = if demo.servers == 2 { 296 } else { 322 };
-        let area = drawing.pick(Rect::new(190, 232, 500, 146), Rect::new(2, top, 356, 412 - top));
-        let cards = comparison.draw(&mut drawing, &tokens, area);
-        if demo.servers == 2 {
-            origins(&mut drawing, &servers, comparison.writes(), cards);
-        }
+        let top = if demo.servers == 2 { 304 } else { 322 };
+        let area = drawing.pick(Rect::new(190, 214, 510, 128), Rect::new(2, top, 356, 412 - top));
+        comparison.draw(&mut drawing, &tokens, area);
     }
 
     let is_shown = |transit: &Transit<'_, Message>| {
@@ -54,26 +50,21 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
             || step.is_some_and(|step| step.weight == Weight::Important)
     };
     let is_wide = drawing.pick(true, false);
-    drawing.traffic(moment.messages().filter(is_shown), TRACES, |transit| {
+    // A server shows what was written to it, so an arrow is enough.
+    let is_write =
+        |it: &Transit<'_, Message>| it.fate == Fate::Delivered && matches!(it.message, Message::Put(_));
+    let mut writers = Vec::new();
+    for transit in moment.messages().filter(is_write) {
+        let is_busy = moment.world.flights().iter().any(|it| it.from == transit.from);
+        if !is_busy && !writers.contains(&transit.from) {
+            writers.push(transit.from);
+            drawing.message(&transit, None);
+        }
+    }
+    drawing.traffic(moment.messages().filter(|it| is_shown(it) && !is_write(it)), TRACES, |transit| {
         payload(&tokens, transit, siblings(moment, transit.to), is_wide)
     });
     drawing.into()
-}
-
-/// Joins each compared card to the server above it, if that server stores its version.
-fn origins(
-    drawing: &mut Drawing,
-    servers: &[(NodeId, &Siblings)],
-    writes: [Option<Mark>; 2],
-    cards: [Rect; 2],
-) {
-    for ((&(id, stored), write), card) in servers.iter().zip(writes).zip(cards) {
-        if write.map_or(stored.versions.is_empty(), |write| stored.versions.iter().any(|it| it.mark == write))
-        {
-            let (x, top) = (card.center().x, server_area(drawing, 2, id).bottom());
-            drawing.line(Line::new((x, top), (x, card.y)).color(drawing.color_of(id)).thick());
-        }
-    }
 }
 
 /// What a message carries. Reads and syncs that bring the receiver nothing new are routine traffic.
@@ -83,18 +74,13 @@ fn payload(
     known: &Siblings,
     is_wide: bool,
 ) -> Option<Token> {
-    let is_trace = transit.fate == Fate::Delivered;
-    let is_news = |sent: &Siblings| is_trace || sent.versions.iter().any(|version| !known.has(version.write));
-    let form = match (is_trace, is_wide && tokens.actors.len() == 2) {
-        (true, _) => Form::Bare,
-        (false, true) => Form::Stacked,
-        (false, false) => Form::Small,
-    };
+    let is_news = |sent: &Siblings| sent.versions.iter().any(|version| !known.has(version.write));
+    let form = if is_wide && tokens.actors.len() == 2 { Form::Stacked } else { Form::Small };
     let bundle = |siblings, form| bundle(tokens, siblings, form);
     match transit.message {
         Message::Put(put) => {
             let context = (!put.context.is_empty()).then(|| tokens.vector(&put.context, None, form));
-            let card = tokens.card(&put.cart, context, if is_trace { form } else { Form::Stacked });
+            let card = tokens.card(&put.cart, context, Form::Stacked);
             Some(card.key(put.write.to_string()).message_label("write"))
         }
         Message::Got(read) if is_news(read) => Some(bundle(read, Form::Bare).message_label("read")),
@@ -120,11 +106,11 @@ fn bundle(tokens: &Tokens<'_>, siblings: &Siblings, form: Form) -> Token {
 fn server_area(drawing: &Drawing, servers: u8, id: NodeId) -> Rect {
     let (index, count) = (i64::from(id.0), i64::from(servers));
     let (wide, narrow) = if count == 2 {
-        (Rect::new(118 + 408 * index, 6, 236, 160), Rect::new(2 + 206 * index, 168, 150, 102))
+        (Rect::new(176 + 352 * index, 30, 176, 120), Rect::new(14 + 192 * index, 176, 140, 98))
     } else {
         let width = if count == 3 { 190 } else { 150 };
-        let x = 10 + (860 - width) * index / (count - 1);
-        (Rect::new(x, 6, width, 112), Rect::new(2 + 190 * (index % 2), 140 + 90 * (index / 2), 166, 72))
+        let x = 24 + (832 - width) * index / (count - 1);
+        (Rect::new(x, 24, width, 112), Rect::new(2 + 190 * (index % 2), 140 + 90 * (index / 2), 166, 72))
     };
     drawing.pick(wide, narrow)
 }
@@ -154,18 +140,16 @@ fn server(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id:
         cards.extend(stored.versions.iter().map(stored_card));
         let is_shared = tokens.mechanism == Mechanism::PerObject;
         if stored.versions.is_empty() {
-            let zero = (!is_shared).then(|| tokens.vector(&VersionVector::default(), None, form));
-            cards.push(tokens.card(&stored.union(), zero, form).color(Color::Gray));
+            cards.push(tokens.cart(&stored.union(), form));
         }
-        if is_shared {
+        if is_shared && !stored.versions.iter().any(|it| tokens.compared.contains(&Some(it.mark))) {
             let form = if form == Form::Bare && tokens.actors.len() > 2 { Form::Small } else { form };
             cards.push(tokens.vector(&stored.shared, None, form).key("shared"));
         }
         cards
     };
     let pictures = |scale| cards(Form::Bare).into_iter().map(|card| card.scaled(scale)).collect();
-    let enlarged = cards(Form::Large).into_iter().map(|card| card.scaled(125)).collect();
-    let mut alternatives: Vec<Vec<Token>> = [enlarged].into_iter().chain(Form::ALL.map(cards)).collect();
+    let mut alternatives: Vec<Vec<Token>> = Form::ALL.map(cards).into();
     if stored.versions.len() == 2 && tokens.mechanism.compares_versions() && lost.is_none() {
         // On a phone, two siblings keep their counts if the counts lose their names.
         let compact = |version: &Version| {
@@ -233,8 +217,8 @@ fn fill(drawing: &mut Drawing, node: NodeId, area: Rect, alternatives: &[Vec<Tok
 /// A device's silhouette and area.
 fn device_shape(drawing: &Drawing, clients: u8, id: NodeId) -> (Silhouette, Rect) {
     let (silhouette, wide, narrow) = match (id.number(), clients) {
-        (1, 2) => (Silhouette::Phone, ((58, 306), (92, 136)), ((42, 44), (60, 84))),
-        (2, 2) => (Silhouette::Laptop, ((802, 318), (148, 112)), ((300, 42), (112, 76))),
+        (1, 2) => (Silhouette::Phone, ((70, 276), (72, 112)), ((46, 52), (56, 80))),
+        (2, 2) => (Silhouette::Laptop, ((792, 276), (124, 92)), ((296, 50), (100, 72))),
         (1, _) => (Silhouette::Phone, ((146, 340), (72, 98)), ((30, 44), (56, 84))),
         (2, _) => (Silhouette::Laptop, ((800, 330), (140, 88)), ((308, 42), (100, 72))),
         _ => (Silhouette::Tablet, ((44, 262), (80, 96)), ((162, 40), (72, 76))),
@@ -274,7 +258,7 @@ fn device(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id:
         let items: Vec<Token> = cart.0.iter().copied().chain(removed).map(picture).collect();
         if items.is_empty() { vec![tokens.cart(&cart, Form::Flat).scaled(scale)] } else { items }
     };
-    fill(drawing, id, inside.grown(-2), &[(200, true), (150, true), (130, false), (95, false)].map(items));
+    fill(drawing, id, inside.grown(-2), &[(140, true), (130, false), (95, false)].map(items));
 
     let returned = cart.0.iter().find(|item| is_back(**item));
     let remark = returned.map(|item| format!(", and the removed {item} is back")).unwrap_or_default();
@@ -298,7 +282,7 @@ fn wires(drawing: &mut Drawing, demo: &VersionVectors, moment: &View<'_>) {
                 let is_far = (area.center().x - start.x).abs() > 300;
                 let end = (area.center().x - inward * (area.width / 2 - 40), area.bottom());
                 let above = wire.ends(start, end).bend(if is_far { -inward * 40 } else { 0 });
-                drawing.wire(drawing.pick(above, wire));
+                drawing.wire(drawing.pick(above, wire).quiet(true));
             }
         }
         for other in moment.world.servers().filter(|other| *other > server) {
@@ -314,7 +298,7 @@ fn wires(drawing: &mut Drawing, demo: &VersionVectors, moment: &View<'_>) {
         }
     }
     if demo.servers == 2 {
-        let [from, to] = drawing.pick([(440, 28), (440, 166)], [(180, 100), (180, 276)]);
+        let [from, to] = drawing.pick([(440, 46), (440, 150)], [(180, 100), (180, 276)]);
         drawing.suggest_wall(from, to);
     }
 }

@@ -1,6 +1,6 @@
 //! The tokens of the drawing: items, vector entries, and the cards that combine them into versions.
 
-use super::ghost::GhostState;
+use super::ghost::{GhostState, Mark};
 use super::mechanism::{Cart, Item, Mechanism, Version};
 use super::notation;
 use super::vector::{Dot, VersionVector};
@@ -96,6 +96,8 @@ pub(super) struct Tokens<'a> {
     pub(super) mechanism: Mechanism,
     /// The nodes that have an entry in vectors.
     pub(super) actors: Vec<NodeId>,
+    /// The versions whose vectors the comparison shows, so that their cards don't repeat them.
+    pub(super) compared: [Option<Mark>; 2],
 }
 
 impl Tokens<'_> {
@@ -137,8 +139,9 @@ impl Tokens<'_> {
 
     /// A version, with a border in the color of the device that wrote it.
     pub(super) fn version(&self, version: &Version, form: Form) -> Token {
-        let vector =
-            self.mechanism.compares_versions().then(|| self.vector(&version.past, version.dot, form));
+        let has_vector = self.mechanism.compares_versions() && !self.compared.contains(&Some(version.mark));
+        let form = if form == Form::Large && !has_vector { Form::Stacked } else { form };
+        let vector = has_vector.then(|| self.vector(&version.past, version.dot, form));
         self.card(&version.cart, vector, form)
             .color(color(version.write.client))
             .key(version.write.to_string())
