@@ -7,7 +7,7 @@ use super::document::{Algorithm, Edit, Element};
 use super::figure::CrdtText;
 use super::replica::Message;
 use super::tie::Tie;
-use super::tree::{self, Palette};
+use super::tree::{self, Palette, Parts};
 use super::words::{quote, undo};
 use crate::figure::Moment;
 use crate::scene::Scene;
@@ -31,6 +31,14 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
     let documents: Vec<_> = moment.world.nodes().iter().map(|node| node.process.document()).collect();
     let tie = Tie::latest(algorithm, &documents);
     let heads = tie.as_ref().map(Tie::heads);
+    let rival = rival(algorithm, moment, palette);
+    let is_open = is_pair && drawing.pick(true, false);
+    let fork = tie.as_ref().filter(|tie| is_open && rival.is_none() && tie.is_only_edit(&documents, palette));
+    let parts = match fork {
+        Some(_) => Parts::Text,
+        None if is_open => Parts::Apart(if rival.is_some() { 262 } else { 290 }),
+        None => Parts::Together,
+    };
     for id in moment.world.ids() {
         let window = window(&drawing, is_pair, id);
         let actor = Actor::new(id, Silhouette::Server, window.center()).size((window.width, window.height));
@@ -43,7 +51,7 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
         let inside = drawing.actor(actor.filled(true).caption(drawing.pick(Side::Above, narrow_side)));
         let document = moment.world.node(id).process.document();
         let elements = document.elements(algorithm);
-        tree::draw(&mut drawing, id, inside, elements, (algorithm, palette), heads);
+        tree::draw(&mut drawing, id, (inside, parts), elements, (algorithm, palette), heads);
         let tombstones = elements.iter().filter(|element| element.is_deleted).count();
         let noun = if tombstones == 1 { "tombstone" } else { "tombstones" };
         drawing.describe(format!(
@@ -51,9 +59,9 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
             quote(&document.text(algorithm), 60)
         ));
     }
-    drawing.wire((ANN, BOB));
+    drawing.wire(Wire::new(ANN, BOB).quiet(is_pair));
     if is_pair {
-        let [from, to] = drawing.pick([(440, 28), (440, 212)], [(70, 168), (290, 168)]);
+        let [from, to] = drawing.pick([(440, 36), (440, 136)], [(70, 168), (290, 168)]);
         drawing.suggest_wall(from, to);
         characters_between(&mut drawing, moment, palette);
     } else {
@@ -64,15 +72,23 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
             payload(transit, palette)
         });
     }
-    let wide = if is_pair { Rect::new(8, 228, 864, 118) } else { Rect::new(8, 304, 864, 42) };
+    let wide = if is_pair {
+        Rect::new(8, if rival.is_some() { 262 } else { 292 }, 864, if rival.is_some() { 80 } else { 44 })
+    } else {
+        Rect::new(8, 304, 864, 42)
+    };
     let mut footer = drawing.pick(wide, Rect::new(6, 338, 348, 32));
-    if let Some(rival) = rival(&mut drawing, algorithm, moment, palette) {
+    if let Some((rival, sentence)) = rival {
+        drawing.describe(sentence);
         drawing.put(rival, (footer.center().x, footer.bottom() - 17));
         footer = Rect::new(footer.x, footer.y, footer.width, footer.height - 44);
     }
-    match tie {
+    match &tie {
         _ if footer.height < 30 => {}
-        Some(tie) => tie.draw(&mut drawing, palette, footer),
+        Some(tie) if fork.is_some() => {
+            tie.draw_fork(&mut drawing, palette, &documents, Point { x: 450, y: 238 })
+        }
+        Some(tie) => tie.draw_row(&mut drawing, palette, footer.center()),
         None => key(&mut drawing, moment, footer),
     }
     drawing.into()
@@ -81,7 +97,7 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
 fn window(drawing: &Drawing, is_pair: bool, id: NodeId) -> Rect {
     let index = i64::from(id.0);
     if is_pair {
-        drawing.pick(Rect::new(8 + 516 * index, 24, 348, 194), Rect::new(6, 2 + 206 * index, 348, 126))
+        drawing.pick(Rect::new(30 + 490 * index, 36, 330, 88), Rect::new(6, 2 + 206 * index, 348, 126))
     } else {
         drawing.pick(Rect::new(6 + 312 * index, 30, 244, 228), Rect::new(26, 2 + 120 * index, 270, 94))
     }
@@ -106,16 +122,9 @@ fn payload(transit: &Transit<'_, Message>, palette: Palette) -> Option<Token> {
     })
 }
 
-/// Draws each operation in its own lane, so that a word travels side by side. Those sent since the editors reconnected remain as arrows.
+/// Draws the operations in flight. On a phone, each has its own lane, so that a word travels side by side.
 fn characters_between(drawing: &mut Drawing, moment: &View<'_>, palette: Palette) {
-    let last_event =
-        moment.log.interventions().iter().rfind(|event| !matches!(event.what, Intervention::Hurry(..)));
-    let reconnected =
-        last_event.filter(|event| matches!(event.what, Intervention::Heal)).map(|event| event.step);
-    let mut occupied = Vec::new();
     for transit in moment.messages() {
-        let is_trace =
-            transit.fate == Fate::Delivered && reconnected.is_some_and(|step| transit.sent_step > step);
         let is_moving = matches!(transit.fate, Fate::InFlight(_));
         let Message::Operation(operation) = transit.message else {
             // Acknowledgments appear only while they are delayed, so that readers can release them.
@@ -124,12 +133,11 @@ fn characters_between(drawing: &mut Drawing, moment: &View<'_>, palette: Palette
             }
             continue;
         };
-        let lane = (transit.from, i64::from(palette.edit_number(operation.dot) % LANES));
-        if is_moving || is_trace && !occupied.contains(&lane) {
-            occupied.push(lane);
-            let offset = lane.1 + if transit.from == ANN { 0 } else { 4 };
-            let (y, x) = (24 + 30 * offset, 72 + 36 * offset);
-            let ends: [Point; 2] = drawing.pick([(362, y), (518, y)], [(x, 131), (x, 205)]).map(Point::from);
+        if is_moving {
+            let lane = i64::from(palette.edit_number(operation.dot) % LANES);
+            let offset = lane + if transit.from == ANN { 0 } else { 4 };
+            let (y, x) = (if transit.from == ANN { 58 } else { 106 }, 72 + 36 * offset);
+            let ends: [Point; 2] = drawing.pick([(364, y), (516, y)], [(x, 131), (x, 205)]).map(Point::from);
             let [from, to] = if transit.from == ANN { ends } else { [ends[1], ends[0]] };
             drawing.message_between(&transit, payload(&transit, palette), from, to);
         }
@@ -148,8 +156,8 @@ fn key(drawing: &mut Drawing, moment: &View<'_>, area: Rect) {
     drawing.put(row, area.center());
 }
 
-/// What the other algorithm would make of the same operations, if that differs.
-fn rival(drawing: &mut Drawing, algorithm: Algorithm, moment: &View<'_>, palette: Palette) -> Option<Token> {
+/// What the other algorithm would make of the same operations, if that differs, and a sentence that describes it.
+fn rival(algorithm: Algorithm, moment: &View<'_>, palette: Palette) -> Option<(Token, String)> {
     let (other, name) = match algorithm {
         Algorithm::Fugue => (Algorithm::Rga, "RGA"),
         Algorithm::Rga => (Algorithm::Fugue, "Fugue"),
@@ -164,9 +172,9 @@ fn rival(drawing: &mut Drawing, algorithm: Algorithm, moment: &View<'_>, palette
     let tiles = Token::row(visible[visible.len().saturating_sub(RIVAL_MAX)..].iter().map(tile)).gap(2);
     let color = if other == Algorithm::Rga { Color::Red } else { Color::Green };
     let label = Token::text(format!("With {name}:")).bold().color(color);
-    drawing.describe(format!(
+    let sentence = format!(
         "With {name}, the text would be “{}”. RGA interleaves the words",
         quote(&document.text(other), 60)
-    ));
-    Some(Token::row([label, tiles]).gap(8))
+    );
+    Some((Token::row([label, tiles]).gap(8), sentence))
 }

@@ -1,16 +1,21 @@
 //! The tie-break: two editors inserted at the same position, and every replica has to pick the same order.
 
+use std::cmp::Ordering;
+
 use super::document::{Algorithm, Document, Element, find};
 use super::tree::{self, Palette};
 use crate::demos::crdt::Dot;
 use crate::demos::signs;
-use crate::scene::drawing::{Align, Color, Drawing, Icon, Rect, Style, Token};
+use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Point, Style, Token};
 
 /// The first character that one editor inserted at the contested position, and the branch that it begins.
 struct Branch<'a> {
     head: &'a Element,
     characters: Vec<&'a Element>,
 }
+
+/// The most characters of a branch in a fork.
+const FORK_MAX: usize = 5;
 
 pub(super) struct Tie<'a> {
     algorithm: Algorithm,
@@ -88,38 +93,93 @@ impl<'a> Tie<'a> {
         }
     }
 
-    /// Draws the two branches with the values that order them. A low `area` gets only that one row.
-    pub(super) fn draw(&self, drawing: &mut Drawing, palette: Palette, area: Rect) {
-        let ((values, rule), is_tall) = (self.criterion(), area.height > 100);
-        let (center, scale) =
-            (area.center().offset(0, if is_tall { 4 } else { 0 }), if is_tall { 150 } else { 100 });
-        let order = if self.algorithm == Algorithm::Fugue {
-            std::cmp::Ordering::Less
-        } else {
-            std::cmp::Ordering::Greater
+    fn order(&self) -> Ordering {
+        if self.algorithm == Algorithm::Fugue { Ordering::Less } else { Ordering::Greater }
+    }
+
+    fn has(&self, element: &Element) -> bool {
+        self.branches.iter().flat_map(|branch| &branch.characters).any(|it| it.id == element.id)
+    }
+
+    /// Whether a fork shows all that the editors' trees would: two short words, typed from left to right into the original text.
+    pub(super) fn is_only_edit(&self, documents: &[&Document], palette: Palette) -> bool {
+        let is_word = |branch: &Branch<'_>| {
+            branch.characters.len() <= FORK_MAX && branch.characters.is_sorted_by_key(|it| it.id.number)
         };
-        let sign = if self.is_decided { signs::horizontal(Some(order)) } else { Icon::QUESTION };
-        let sign = drawing.put(Token::icon(sign).scaled(scale), center);
-        let sides = [(-1, Align::End, "first"), (1, Align::Start, "second")];
-        for ((branch, value), (direction, align, rank)) in self.branches.iter().zip(&values).zip(sides) {
-            let (color, gap) = (palette.color(branch.head.id), drawing.pick(14, 5));
-            let value = Token::chip(value).color(color).style(Style::Outline).scaled(scale).align(align);
-            let value = drawing.put(value, center.offset(direction * (sign.width / 2 + gap), 0));
-            let word = branch.word(palette, drawing.pick(5, 3)).scaled(scale).align(align);
-            let word = drawing.put(word, value.center().offset(direction * (value.width / 2 + gap + 4), 0));
-            if is_tall && self.is_decided {
-                drawing.put(Token::text(rank).bold().color(color), (word.center().x, word.bottom() + 15));
+        let mut elements = documents.iter().flat_map(|document| document.elements(self.algorithm));
+        self.branches.iter().all(is_word)
+            && elements.all(|it| !it.is_deleted && (self.has(it) || palette.color(it.id) == Color::Gray))
+    }
+
+    /// Draws the two branches one above the other around `center`, between the characters that surround their position.
+    pub(super) fn draw_fork(
+        &self,
+        drawing: &mut Drawing,
+        palette: Palette,
+        documents: &[&Document],
+        center: Point,
+    ) {
+        let (values, rule) = self.criterion();
+        let elements = documents[self.heads()[0].replica.index()].elements(self.algorithm);
+        let (before, rest) = elements.split_at(elements.iter().take_while(|it| !self.has(it)).count());
+        let tile = |element: &Element| tree::tile(element.inserted.letter).color(Color::Gray);
+        let before: Vec<Token> = before[before.len().saturating_sub(3)..].iter().map(tile).collect();
+        let after: Vec<Token> = rest.iter().filter(|it| !self.has(it)).take(3).map(tile).collect();
+        let (start, end) = (center.offset(-190, 0), center.offset(190, 0));
+        let mut value_x = center.x;
+        for ((branch, value), (dy, rank)) in
+            self.branches.iter().zip(values).zip([(-1, "first"), (1, "second")])
+        {
+            let (color, y) = (palette.color(branch.head.id), center.y + dy * 46);
+            let value = Token::chip(value).color(color).style(Style::Outline).scaled(125).align(Align::Start);
+            let value = drawing.put(value, (center.x - 104, y));
+            let word = branch.word(palette, FORK_MAX).scaled(125).align(Align::Start);
+            let word = drawing.put(word, (value.right() + 4, y));
+            value_x = value.center().x;
+            drawing.line(Line::new(start, (start.x + 46, y)).then((value.x - 4, y)).color(color).thick());
+            if !after.is_empty() {
+                let corner = (end.x - 46).max(word.right() + 8);
+                drawing.line(Line::new((word.right() + 4, y), (corner, y)).then(end));
+            }
+            if self.is_decided {
+                drawing.put(Token::text(rank).bold().color(color), (word.center().x, y + dy * 32));
             }
         }
-        drawing.region(area, Color::Gray, Style::Soft);
-        if is_tall {
-            let title = if self.is_decided {
-                format!("tie at the same position: {rule}")
-            } else {
-                "both typed at the same position".to_owned()
-            };
-            drawing.put(Token::text(title).bold().scaled(115), (center.x, area.y + 21));
+        for (tiles, align, at) in [(before, Align::End, start), (after, Align::Start, end)] {
+            if !tiles.is_empty() {
+                drawing.put(Token::row(tiles).gap(2).scaled(125).align(align), at);
+            }
         }
+        let (sign, words) = if self.is_decided {
+            (signs::vertical(self.order()), rule)
+        } else {
+            (Icon::QUESTION, "same position")
+        };
+        drawing.put(Token::icon(sign).scaled(120), (value_x, center.y));
+        drawing.put(Token::text(words).bold().scaled(115).align(Align::Start), (value_x + 34, center.y));
+        self.describe(drawing, rule);
+    }
+
+    /// Draws the two branches in one row, with the values that order them.
+    pub(super) fn draw_row(&self, drawing: &mut Drawing, palette: Palette, center: Point) {
+        let (values, rule) = self.criterion();
+        let sign = if self.is_decided { signs::horizontal(Some(self.order())) } else { Icon::QUESTION };
+        let sign = drawing.put(Token::icon(sign), center);
+        let sides = [(-1, Align::End), (1, Align::Start)];
+        for ((branch, value), (direction, align)) in self.branches.iter().zip(&values).zip(sides) {
+            let (color, gap) = (palette.color(branch.head.id), drawing.pick(14, 5));
+            let value = Token::chip(value).color(color).style(Style::Outline).align(align);
+            let value = drawing.put(value, center.offset(direction * (sign.width / 2 + gap), 0));
+            let word = branch.word(palette, drawing.pick(5, 3)).align(align);
+            drawing.put(word, value.center().offset(direction * (value.width / 2 + gap + 4), 0));
+        }
+        if self.is_decided && drawing.pick(true, false) {
+            drawing.put(Token::note(rule).align(Align::Start), center.offset(280, 0));
+        }
+        self.describe(drawing, rule);
+    }
+
+    fn describe(&self, drawing: &mut Drawing, rule: &str) {
         let [first, second] = self.heads().map(|head| head.replica);
         drawing.describe(if self.is_decided {
             format!("{first} and {second} inserted at the same position. {first}’s text comes first, by the rule “{rule}”")

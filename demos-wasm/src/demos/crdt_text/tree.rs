@@ -80,16 +80,27 @@ fn edge(parent: Point, child: Point, tile_height: i64) -> Line {
     Line::new(parent, (parent.x, middle)).then((child.x, middle)).then(child)
 }
 
-/// Draws the document of `editor` into `area`, and highlights the characters in `contested`.
+/// The parts of an editor's document that are drawn, and where.
+#[derive(Clone, Copy)]
+pub(super) enum Parts {
+    /// The text above the tree, both in the editor's window.
+    Together,
+    /// The text in the window, and the tree below it, down to this y coordinate.
+    Apart(i64),
+    /// Only the text.
+    Text,
+}
+
+/// Draws the document of `editor`, whose window has `area`, and highlights the characters in `contested`.
 pub(super) fn draw(
     drawing: &mut Drawing,
     editor: NodeId,
-    area: Rect,
+    (area, parts): (Rect, Parts),
     elements: &[Element],
     (algorithm, palette): (Algorithm, Palette),
     contested: Option<[Dot; 2]>,
 ) {
-    let (pitch, tile_height) = drawing.pick((32, 28), (25, 22));
+    let (pitch, tile_height) = drawing.pick((30, 28), (25, 22));
     let shown = window(elements, usize::try_from((area.width - 14) / pitch).unwrap_or(1));
     let parents = parents(elements, algorithm, palette);
     let parent = |index: usize| parents[index].filter(|(parent, _)| shown.contains(parent));
@@ -98,10 +109,13 @@ pub(super) fn draw(
         ancestors.map(|(_, continues)| i64::from(!continues)).sum::<i64>()
     };
     let text_y = area.y + drawing.pick(24, 12);
-    let top = text_y + drawing.pick(48, 27);
+    let (top, bottom) = match parts {
+        Parts::Apart(bottom) => (area.bottom() + 38, bottom),
+        Parts::Together | Parts::Text => (text_y + drawing.pick(48, 27), area.bottom()),
+    };
     let deepest = shown.clone().map(level).max().unwrap_or(0);
-    let drop = ((area.bottom() - tile_height / 2 - drawing.pick(6, 0) - top) / deepest.max(1))
-        .min(tile_height * 9 / 4);
+    let drop =
+        ((bottom - tile_height / 2 - drawing.pick(6, 0) - top) / deepest.max(1)).min(tile_height * 9 / 4);
     let column = |index: usize| i64::try_from(index - shown.start).unwrap_or(0);
     let left = area.center().x - pitch * (column(shown.end) - 1) / 2;
     let center = |index: usize| Point { x: left + pitch * column(index), y: top + drop * level(index) };
@@ -110,10 +124,16 @@ pub(super) fn draw(
     for index in shown.clone() {
         let (element, at) = (&elements[index], center(index));
         let (letter, color) = (element.inserted.letter, palette.color(element.id));
-        edges.extend(parent(index).map(|(parent, _)| edge(center(parent), at, tile_height).color(color)));
         let is_contested = contested.is_some_and(|heads| heads.contains(&element.id));
         let tile = tile(letter).color(color).key(element.id.to_string()).highlighted(is_contested);
-        drawing.hold(editor, if element.is_deleted { tile.style(Style::Dashed).struck() } else { tile }, at);
+        if !matches!(parts, Parts::Text) {
+            edges.extend(parent(index).map(|(parent, _)| edge(center(parent), at, tile_height).color(color)));
+            drawing.hold(
+                editor,
+                if element.is_deleted { tile.style(Style::Dashed).struck() } else { tile },
+                at,
+            );
+        }
         if !element.is_deleted && letter != ' ' {
             let text = Token::text(glyph(letter))
                 .bold()
@@ -127,8 +147,10 @@ pub(super) fn draw(
         }
     }
     edges.into_iter().for_each(|edge| drawing.line(edge.above_actors()));
-    let rule = text_y + drawing.pick(22, 12);
-    drawing.line(Line::new((area.x + 6, rule), (area.right() - 6, rule)).faint().above_actors());
+    if matches!(parts, Parts::Together) {
+        let rule = text_y + drawing.pick(22, 12);
+        drawing.line(Line::new((area.x + 6, rule), (area.right() - 6, rule)).faint().above_actors());
+    }
     for (is_cut, x) in [(shown.start > 0, area.x + 1), (shown.end < elements.len(), area.right() - 1)] {
         if is_cut {
             drawing.put(Token::note("…"), (x, text_y));

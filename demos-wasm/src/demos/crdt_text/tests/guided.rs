@@ -100,6 +100,9 @@ fn the_scene_shows_rga_only_where_it_would_interleave_the_words() {
     };
     let (forward, backward) = (picture("two-words"), picture("from-the-top"));
     assert!(forward.contains("Bob’s tree reads “Hi AnnBob!”") && !forward.contains("With RGA"), "{forward}");
+    for label in [">ID 1<", ">lower ID first<", ">second<"] {
+        assert!(forward.contains(label), "the fork has no {label}");
+    }
     assert!(forward.contains("Ann’s text comes first, by the rule “lower ID first”"), "{forward}");
     assert!(backward.contains("With RGA:") && backward.contains("RGA interleaves the words"), "{backward}");
 }
