@@ -7,7 +7,7 @@ use super::{ANN, BEN, CARA, COLORS, EVERYONE, VectorClocks, worksheet};
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Token, Transit, Wire,
+    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
 };
 use crate::sim::NodeId;
 
@@ -80,7 +80,7 @@ fn point(drawing: &Drawing, along: i64, across: i64) -> Point {
 
 fn across(drawing: &Drawing, process: NodeId) -> i64 {
     let lane = i64::from(process.0);
-    drawing.pick(58 + 142 * lane, 60 + 120 * lane)
+    drawing.pick(78 + 128 * lane, 60 + 120 * lane)
 }
 
 /// The links are invisible, because messages cross between the lanes. A partition is a wall between two lanes.
@@ -89,7 +89,7 @@ fn links(drawing: &mut Drawing) {
     drawing.wire(Wire::new(BEN, CARA).quiet(true));
     drawing.wire(Wire::new(ANN, CARA).bend(drawing.pick(-44, 36)).quiet(true));
     for process in [ANN, BEN] {
-        let between = across(drawing, process) + drawing.pick(76, 52);
+        let between = across(drawing, process) + drawing.pick(68, 52);
         drawing.suggest_wall(point(drawing, 8, between), point(drawing, drawing.pick(596, 292), between));
     }
 }
@@ -104,7 +104,7 @@ struct Diagram<'a> {
 impl Diagram<'_> {
     fn along(&self, drawing: &Drawing, slot: i64) -> i64 {
         let slot = slot - self.first;
-        drawing.pick(148 + 136 * slot, 78 + 68 * slot)
+        drawing.pick(156 + 136 * slot, 78 + 68 * slot)
     }
 
     /// The slot in which a message would be received now.
@@ -116,9 +116,9 @@ impl Diagram<'_> {
     /// The ends of a message's arrow. A message that was sent before the first visible slot enters from the edge.
     fn ends(&self, drawing: &Drawing, send: usize, to: NodeId, slot: i64) -> [Point; 2] {
         let (start, end) = (across(drawing, self.ghost.events[send].process), across(drawing, to));
-        let (along, aside) = drawing.pick((22, 27), (19, 22));
+        let (along, aside) = drawing.pick((22, 25), (19, 22));
         let aside = aside * (end - start).signum();
-        let departure = (self.along(drawing, self.slots[send]) + along).max(drawing.pick(84, 50));
+        let departure = (self.along(drawing, self.slots[send]) + along).max(drawing.pick(94, 50));
         [
             point(drawing, departure, start + aside),
             point(drawing, self.along(drawing, slot) - along, end - aside),
@@ -127,8 +127,8 @@ impl Diagram<'_> {
 
     fn lane(&self, drawing: &mut Drawing, process: NodeId) {
         let (across, color) = (across(drawing, process), drawing.color_of(process));
-        let actor = Actor::new(process, Silhouette::Person, point(drawing, drawing.pick(40, 24), across));
-        let size = drawing.pick((48, 52), (32, 34));
+        let actor = Actor::new(process, Silhouette::Person, point(drawing, drawing.pick(54, 24), across));
+        let size = drawing.pick((40, 44), (32, 34));
         drawing.actor(actor.size(size).caption(drawing.pick(Side::Below, Side::Right)));
 
         let own = (0..self.ghost.events.len()).filter(|&event| self.ghost.events[event].process == process);
@@ -145,7 +145,7 @@ impl Diagram<'_> {
         boxes.extend(visible.into_iter().map(|event| self.event(drawing, event)));
 
         // The line stops at each box, because it would show through those that are faded.
-        let mut start = point(drawing, drawing.pick(74, 46), across);
+        let mut start = point(drawing, drawing.pick(84, 46), across);
         for rect in boxes {
             let [near, far] = drawing.pick([rect.x, rect.right()], [rect.y, rect.bottom()]);
             drawing.line(Line::new(start, point(drawing, near, across)).color(color));
@@ -153,8 +153,8 @@ impl Diagram<'_> {
         }
         let end = point(drawing, drawing.pick(634, 312), across);
         drawing.line(Line::new(start, end).color(color).arrow());
-        if process == CARA && drawing.pick(true, false) {
-            drawing.put(Token::note("time"), end.offset(-14, 40));
+        if process == ANN && drawing.pick(true, false) {
+            drawing.put(Token::note("time"), end.offset(-14, -42));
         }
     }
 
@@ -164,28 +164,21 @@ impl Diagram<'_> {
         let is_latest = index + 1 == self.ghost.events.len();
         let is_focus = comparison.map_or(is_latest, |comparison| comparison.events.contains(&index));
         let mut token = vector(event.timestamp).framed().highlighted(is_focus).key(name(index));
-        if event.timestamp.0.iter().all(|count| *count < 10) {
-            token = token.scaled(drawing.pick(110, 100));
-        }
         if self.ghost.misordered.is_some_and(|[_, later]| later == index) {
             token = token.with_badge(Icon::CROSS, Color::Red);
         }
         let is_faded = comparison.is_some() && !is_focus;
         let at = point(drawing, self.along(drawing, slot), across(drawing, event.process));
         let rect = drawing.hold(event.process, token.faded(is_faded), at);
-        let verb = match event.kind {
-            Kind::Local => "tick",
-            Kind::Receive(_) => "merge",
-            Kind::Send(..) => "send",
-        };
-        let verb = drawing.pick(Some(Token::text(verb).color(drawing.color_of(event.process))), None);
-        let name = Token::text(name(index)).bold().scaled(120);
-        let label = Token::row([name].into_iter().chain(verb)).gap(6).faded(is_faded);
-        // An arriving arrow passes on the left.
-        let aside = if matches!(event.kind, Kind::Receive(_)) && event.process != CARA { 10 } else { 0 };
-        let above = if event.process == CARA { rect.bottom() + 17 } else { rect.y - 17 };
+        if is_latest && comparison.is_none() && drawing.pick(true, false) {
+            let band = rect.grown(8);
+            let band = Rect::new(band.x, band.y, worksheet::LEFT + 10 - band.x, band.height);
+            drawing.region(band, drawing.color_of(event.process), Style::Soft);
+        }
+        let label = Token::text(name(index)).bold().scaled(120).faded(is_faded);
+        let above = if event.process == CARA { rect.bottom() + 20 } else { rect.y - 20 };
         if index < 26 || drawing.pick(true, false) {
-            drawing.put(label, drawing.pick((at.x + aside, above), (rect.x - 10, at.y)));
+            drawing.put(label, drawing.pick((at.x, above), (rect.x - 10, at.y)));
         }
         if let Kind::Receive(send) = event.kind {
             self.arrow(drawing, send, index);
@@ -203,14 +196,8 @@ impl Diagram<'_> {
         let color = drawing.color_of(self.ghost.events[send].process);
         let is_emphasized =
             comparison.map_or(is_latest, |comparison| self.connects(comparison.events, send, receive));
-        let line = Line::new(from, to).color(color).arrow();
-        drawing.line(if is_emphasized { line.thick() } else { line });
-        // The latest message keeps its vector, which the worksheet calls “message”.
-        let timestamp = self.ghost.events[send].timestamp;
-        if is_latest && comparison.is_none() && drawing.pick(true, false) {
-            let share = 34_000 / (to.y - from.y).abs().max(34);
-            drawing.put(vector(timestamp), from.towards(to, share));
-        }
+        let line = Line::new(from, to).arrow();
+        drawing.line(if is_emphasized { line.color(color).thick() } else { line });
     }
 
     /// Whether a message is on a causal path between two events.

@@ -9,17 +9,21 @@ use crate::demos::signs;
 use crate::figure::Moment;
 use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Point, Rect, Style, Token};
 
+/// The left edge of the panel in a wide drawing.
+pub(super) const LEFT: i64 = 646;
+
 pub(super) fn draw(drawing: &mut Drawing, moment: &Moment<'_, VectorClocks>) {
     let ghost = moment.ghost;
+    let subject = ghost.events.last().filter(|_| ghost.comparison.is_none());
     drawing.region(
-        drawing.pick(Rect::new(646, 6, 230, 408), Rect::new(2, 316, 356, 122)),
-        Color::Gray,
+        drawing.pick(Rect::new(LEFT, 26, 218, 368), Rect::new(2, 316, 356, 122)),
+        subject.map_or(Color::Gray, |event| drawing.color_of(event.process)),
         Style::Soft,
     );
     if drawing.pick(true, false) {
         for (entry, process) in EVERYONE.into_iter().enumerate() {
             let heading = Token::text(process.to_string()).bold().color(COLORS[entry]);
-            drawing.put(heading, (cell_at(drawing, 0, entry).x, 82));
+            drawing.put(heading, (cell_at(drawing, 0, entry).x, 92));
         }
     }
     match (ghost.comparison, ghost.events.last()) {
@@ -37,12 +41,12 @@ pub(super) fn draw(drawing: &mut Drawing, moment: &Moment<'_, VectorClocks>) {
 }
 
 fn cell_at(drawing: &Drawing, row: usize, entry: usize) -> Point {
-    let y = drawing.pick([124, 180, 266, 368], [333, 359, 392, 421])[row];
-    Point { x: drawing.pick([748, 796, 844], [246, 286, 326])[entry], y }
+    let y = drawing.pick([128, 176, 254, 346], [333, 359, 392, 421])[row];
+    Point { x: drawing.pick([742, 788, 834], [246, 286, 326])[entry], y }
 }
 
 fn title(drawing: &mut Drawing, title: Token) {
-    drawing.put(title.bold().scaled(drawing.pick(125, 115)), drawing.pick((761, 36), (76, 350)));
+    drawing.put(title.bold().scaled(115), drawing.pick((753, 54), (76, 350)));
 }
 
 fn label(drawing: &mut Drawing, row: usize, label: Token) {
@@ -52,7 +56,7 @@ fn label(drawing: &mut Drawing, row: usize, label: Token) {
 
 fn cell(drawing: &Drawing, entry: usize, count: u64) -> Token {
     let style = if count == 0 { Style::Outline } else { Style::Solid };
-    let scale = if count < 10 { drawing.pick(145, 100) } else { 100 };
+    let scale = if count < 10 { drawing.pick(120, 100) } else { 100 };
     Token::chip(count.to_string()).color(COLORS[entry]).style(style).scaled(scale)
 }
 
@@ -121,7 +125,7 @@ fn merge(drawing: &mut Drawing, event: &Event, (send, received): (usize, Vector)
         }
     }
     let (left, right) = (cell_at(drawing, 1, 0), cell_at(drawing, 1, PROCESSES - 1));
-    let (margin, below) = drawing.pick((22, 27), (16, 16));
+    let (margin, below) = drawing.pick((20, 24), (16, 16));
     drawing.line(Line::new(left.offset(-margin, below), right.offset(margin, below)).color(Color::Ink));
     row(drawing, 2, if takes_maximum { "max" } else { "copy" }, merged, |_, cell| cell);
     increment(drawing, event, 2, 3);
@@ -161,6 +165,6 @@ fn compare(drawing: &mut Drawing, ghost: &GhostState, Comparison { events, entri
             Some(Ordering::Equal) => "equal".to_owned(),
             None => "concurrent".to_owned(),
         };
-        drawing.headline(verdict, drawing.pick((761, 378), (76, 400)));
+        drawing.headline(verdict, drawing.pick((753, 362), (76, 400)));
     }
 }

@@ -11,9 +11,9 @@ const DEVICES: [Silhouette; 5] =
 type Place = ((i64, i64), (i64, i64), Side);
 
 const WIDE_TRIANGLE: [Place; 3] = [
-    ((108, 74), (208, 140), Side::Below),
-    ((808, 96), (128, 176), Side::Below),
-    ((436, 322), (160, 152), Side::Left),
+    ((114, 88), (164, 116), Side::Below),
+    ((724, 104), (108, 156), Side::Right),
+    ((410, 306), (124, 136), Side::Left),
 ];
 const NARROW_TRIANGLE: [Place; 3] = [
     ((74, 52), (140, 96), Side::Below),
@@ -34,7 +34,7 @@ impl Layout {
     pub(super) fn new(drawing: &Drawing, replicas: u8) -> Self {
         let is_triangle = replicas <= 3;
         let (panel, headline) = if is_triangle {
-            (Rect::new(552, 236, 324, 160), drawing.pick((460, 160), (62, 254)))
+            (Rect::new(556, 250, 300, 128), drawing.pick((430, 160), (62, 254)))
         } else {
             (Rect::new(560, 150, 314, 150), drawing.pick((717, 110), (180, 164)))
         };

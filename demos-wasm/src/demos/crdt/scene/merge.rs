@@ -12,7 +12,7 @@ pub(super) fn draw(drawing: &mut Drawing, picture: Picture<'_>, merge: &Merge, p
     let (color, kind) = (drawing.color_of(merge.replica), picture.config.rules.kind);
     let is_unchanged = merge.before == merge.after;
     let is_counter = matches!(kind, Kind::GCounter | Kind::PnCounter);
-    let picture = picture.scaled(if is_counter { drawing.pick(108, 88) } else { 100 });
+    let picture = picture.scaled(if is_counter { 88 } else { 100 });
     let (input, label) = match &merge.input {
         Input::State(_, state) => (picture.state(state, None), "received"),
         Input::Operation(origin, effect) => (picture.operation(*origin, effect), "received"),
@@ -20,7 +20,7 @@ pub(super) fn draw(drawing: &mut Drawing, picture: Picture<'_>, merge: &Merge, p
             (picture.operation(merge.replica, effect).with_badge(Icon::CROSS, Color::Red), "new write")
         }
     };
-    let height = panel.height - drawing.pick(58, 46);
+    let height = panel.height - drawing.pick(52, 46);
     let part = |token: Token, label: &str| {
         let label = Token::text(label).scaled(94).color(Color::Ink);
         Token::column([Token::row([token]).min_size(0, height), label]).gap(0)
@@ -32,7 +32,7 @@ pub(super) fn draw(drawing: &mut Drawing, picture: Picture<'_>, merge: &Merge, p
         part(input, if merge.is_duplicate { "duplicate" } else { label }),
         sign(Token::icon(Icon::ARROW).scaled(70)),
         part(
-            picture.state(&merge.after, Some(&merge.before)),
+            picture.state(&merge.after, (!is_counter).then_some(&merge.before)),
             if is_unchanged { "unchanged" } else { "merged" },
         ),
     ];
@@ -65,7 +65,7 @@ pub(super) fn key(drawing: &mut Drawing, config: &Config, panel: Rect) {
     }
     let stack = |id: NodeId| {
         let parts =
-            [Token::icon(Icon::HEART).scaled(170), Token::block(36, 4), Token::text(id.to_string()).bold()];
+            [Token::icon(Icon::HEART).scaled(120), Token::block(26, 3), Token::text(id.to_string()).bold()];
         Token::column(parts).color(drawing.color_of(id))
     };
     let stacks =

@@ -16,7 +16,7 @@ use super::trace::{Input, Merge};
 use super::words;
 use crate::figure::Moment;
 use crate::scene::Scene;
-use crate::scene::drawing::{Color, Drawing, Fate, Icon, Rect, Token, Transit};
+use crate::scene::drawing::{Color, Drawing, Fate, Icon, Rect, Token, Transit, Wire};
 use crate::sim::NodeId;
 use layout::Layout;
 use state::Picture;
@@ -35,7 +35,7 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
         }
         let screen = drawing.actor(actor);
         show_state(&mut drawing, picture, moment, id, screen);
-        (0..id.0).for_each(|other| drawing.wire((NodeId(other), id)));
+        (0..id.0).for_each(|other| drawing.wire(Wire::new(NodeId(other), id).quiet(true)));
     }
     if let Some(merge) = latest_merge(moment) {
         merge::draw(&mut drawing, picture, merge, layout.merge_panel);
@@ -95,6 +95,13 @@ fn show_state(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, id
         let is_small = screen.height < 76;
         let stacks = picture.scaled(if is_small { 80 } else { 100 }).state(state, before);
         let total = Token::text(state::total(kind, state)).bold().color(Color::Ink);
+        let earlier = before.map(|before| state::total(kind, before));
+        let total = match earlier.filter(|it| *it != state::total(kind, state) && it.len() < 3 && !is_small) {
+            Some(earlier) => {
+                Token::row([Token::text(format!("{earlier} →")).color(Color::Gray).scaled(62), total]).gap(2)
+            }
+            None => total,
+        };
         let row = Token::row([stacks.clone(), total.clone().scaled(220)]).gap(screen.width / 10);
         let has_room_for_row = drawing.size_of(&row.clone().scaled(70)).0 <= screen.width;
         if screen.width > screen.height * 5 / 4 && has_room_for_row {
@@ -106,7 +113,7 @@ fn show_state(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, id
         picture.within(screen, drawing.pick(32, 26)).state(state, before)
     };
     // The largest size that fits, because a screen with little on it should be easy to read.
-    let mut sizes = [150, 130, 115, 100, 85].into_iter().map(|percent| token.clone().scaled(percent));
+    let mut sizes = [115, 100, 85].into_iter().map(|percent| token.clone().scaled(percent));
     let fits = |token: &Token| {
         let (width, height) = drawing.size_of(token);
         width <= screen.width - 8 && height <= screen.height - 6

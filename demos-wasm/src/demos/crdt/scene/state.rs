@@ -83,7 +83,7 @@ impl<'a> Picture<'a> {
                 HEARTS_MAX if count > HEARTS_MAX => {
                     Token::text(capped(count)).bold().highlighted(count > known)
                 }
-                _ if level <= count => Token::icon(Icon::HEART).highlighted(level > known),
+                _ if level <= count => Token::icon(Icon::HEART).highlighted(level > known && level == count),
                 _ => Token::icon(Icon::filled("", "")),
             };
             let base = Token::block(self.scale * 18 / 100, 3);
