@@ -74,14 +74,18 @@ impl Drawing {
         if is_ringed {
             put!(html, "<circle class=\"ring\" r=\"12\"/>");
         }
-        put!(html, "<text y=\"-15\">{}</text></g>", event);
+        // The caption of a receive event goes below its line, because the arrow arrives from above.
+        let is_below = self.has_captions()
+            && self.labels().is_empty()
+            && self.diagram().messages().iter().any(|message| message.receive == event);
+        put!(html, "<text x=\"{}\" y=\"-15\">{}</text></g>", if is_below { 6 } else { 0 }, event);
         if let Some(caption) = self.caption(event) {
             put!(
                 html,
                 "<text class=\"deed process {}\" x=\"{}\" y=\"{}\">{}</text>",
                 self.color_of(event),
                 x,
-                y - 29,
+                if is_below { y + 26 } else { y - 29 },
                 caption
             );
         }

@@ -13,18 +13,22 @@ type Segment = Option<(Point, Point)>;
 impl Drawing {
     /// Highlights the compared pair of events, and the pair that contrasts with it.
     pub(super) fn trail(&self, html: &mut Html, grid: &Grid) {
-        let contrast = self.contrast();
-        for (a, b) in self.compared().into_iter().chain(contrast) {
+        for (a, b) in self.compared().into_iter().chain(self.contrast()) {
             if relation(&self.stamps, a, b) != Relation::Concurrent {
                 self.causal_path(html, grid, a, b);
                 continue;
             }
-            if contrast.is_none() {
+            let is_later = self.point(grid, a).map(|at| at.x) > self.point(grid, b).map(|at| at.x);
+            let (earlier, later) = if is_later { (b, a) } else { (a, b) };
+            // An event that the reader has chosen already has its past shaded.
+            if self.first.is_some() {
                 highlight(html, grid, self.reach(grid, a));
+            } else {
+                self.causal_past(html, grid, later);
             }
             // Wider timestamps leave no room for the label.
             if self.labels().iter().all(|clock| *clock == 1) {
-                self.missing_link(html, grid, a, b);
+                self.label_concurrent(html, grid, earlier, later);
             }
         }
     }
@@ -68,31 +72,37 @@ impl Drawing {
         }
     }
 
-    /// Joins two concurrent events with a crossed-out curve.
-    fn missing_link(&self, html: &mut Html, grid: &Grid, a: EventId, b: EventId) {
-        let Some((a, b)) = self.point(grid, a).zip(self.point(grid, b)) else { return };
-        let (from, to) = if a.x <= b.x { (a, b) } else { (b, a) };
-        let control = Point { x: to.x + 16, y: from.y + (to.y - from.y) / 8 };
-        let Point { x, y } = from.towards(control, 320).towards(control.towards(to, 320), 320);
+    /// Shades an event and everything that happened before it as one area.
+    fn causal_past(&self, html: &mut Html, grid: &Grid, event: EventId) {
+        let mut corners = Vec::new();
+        for (line, row) in self.diagram().lines().iter().zip(&grid.rows) {
+            let Some((y, lane)) = row else { continue };
+            let known = line.events().iter().take_while(|it| knows(&self.stamps, event, **it)).count();
+            let x = |index: usize| Some(self.point(grid, *line.events().get(index)?)?.x);
+            let edge = known.checked_sub(1).and_then(x).map_or(0, |last| {
+                x(known).map_or(last + 30, |next| i64::midpoint(last, next).min(last + 30)).min(grid.width)
+            });
+            corners.extend([(edge, lane.start - 2), (edge, y + 14)]);
+        }
+        let bottom = grid.height - 2;
+        let (Some(&(_, top)), Some(&(right, _))) = (corners.first(), corners.last()) else { return };
+        put!(html, "<path class=\"causal-past\" d=\"M0 {}", top);
+        for (x, y) in corners {
+            put!(html, "L{} {}", x, y);
+        }
+        put!(html, "L{} {}H0Z\"/>", right, bottom);
+        if self.labels().is_empty() && right > 0 {
+            put!(html, "<text class=\"tag past\" x=\"8\" y=\"{}\">{}’s past</text>", bottom - 8, event);
+        }
+    }
+
+    /// Labels the earlier of two concurrent events.
+    fn label_concurrent(&self, html: &mut Html, grid: &Grid, earlier: EventId, later: EventId) {
+        let Some(Point { x, y }) = self.point(grid, earlier) else { return };
+        let x = (x + 18).min(grid.width - 108);
         // Timestamps take the room below the line.
-        let label = if self.labels().is_empty() {
-            Point { x: x - 10, y: y + 6 }
-        } else {
-            Point { x: x + 32, y: from.y - 13 }
-        };
-        let (from, to) = (from.step(control, 13), to.step(control, 13));
-        put!(
-            html,
-            "<g class=\"unrelated\"><path d=\"M{} {}Q{} {} {} {}\"/>",
-            from.x,
-            from.y,
-            control.x,
-            control.y,
-            to.x,
-            to.y
-        );
-        put!(html, "<path class=\"cross\" d=\"M{} {}l12 12m0-12l-12 12\"/>", x - 6, y - 6);
-        put!(html, "<text class=\"tag\" x=\"{}\" y=\"{}\">concurrent</text></g>", label.x, label.y);
+        let y = if self.labels().is_empty() { y + 20 } else { y - 8 };
+        put!(html, "<text class=\"tag apart\" x=\"{}\" y=\"{}\">concurrent with {}</text>", x, y, later);
     }
 
     /// The part of a line that lies in the causal past of the event chosen, and the part in its future.

@@ -718,9 +718,9 @@ fn what_it_says_and_shows_was_reviewed() {
 fn the_first_example_contrasts_an_ordered_pair_with_a_concurrent_one() {
     for command in ["choose:0", "choose:1", "play"] {
         let mut sheet = sheet("order");
-        assert!(!part(&*sheet, "drawing").contains(">concurrent<"), "the picture gives the answer away");
+        assert!(!part(&*sheet, "drawing").contains(">concurrent"), "the picture gives the answer away");
         act(&mut *sheet, &[command]);
-        for label in [">a before h<", ">concurrent<", ">deletes<"] {
+        for label in [">a before h<", ">concurrent with h<", ">h’s past<", ">deletes<"] {
             says(&*sheet, "drawing", label);
         }
     }
