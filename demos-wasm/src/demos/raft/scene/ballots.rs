@@ -89,7 +89,7 @@ fn calm(cluster: Cluster<'_>) -> Phrase {
 fn committed_write(cluster: Cluster<'_>) -> Option<Token> {
     let entry = &cluster.ghost.committed().iter().find(|it| it.entry.payload != Payload::NoOp)?.entry;
     let chip = Token::chip(label(entry)).color(tokens::term_color(entry.term));
-    Some(Token::row([chip, Token::text("a client’s write, on every server").color(Color::Gray)]).gap(8))
+    Some(Token::row([chip, Token::text("a client’s write on every server").color(Color::Gray)]).gap(8))
 }
 
 /// Draws a slot for each voter around `center`, and returns the left edge.

@@ -156,7 +156,9 @@ fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
         Role::Follower { .. } => {
             let mut latest = cluster.events.facts().iter().rev().take_while(|it| it.kind != facts::ELECTED);
             if !seats.is_crowded && latest.any(|it| it.kind == facts::STEPPED_DOWN && it.node == server.id) {
-                return vec![Token::text("stepped down").bold()];
+                let words =
+                    if seats.formation == Formation::Column { "stepped\ndown" } else { "stepped down" };
+                return vec![Token::text(words).bold()];
             }
             let is_alone = cluster.servers().all(|it| it.id == server.id || it.term() != server.term());
             if is_alone { vec![term] } else { Vec::new() }

@@ -56,7 +56,7 @@ fn the_last_frame_of_an_election_keeps_its_cause() {
         &[
             (
                 "leader-crash;seed=7",
-                "3 of 5|votes elected S5, term 2, S5 timed out first, x=1|a client’s write, on every server",
+                "3 of 5|votes elected S5, term 2, S5 timed out first, x=1|a client’s write on every server",
             ),
             ("split-vote", "split vote|in term 4"),
             ("partition", "deleted, x=2, x=3, stepped down, 5 of 5|committed"),
