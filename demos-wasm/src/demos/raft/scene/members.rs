@@ -11,8 +11,8 @@ use crate::sim::NodeId;
 
 /// The voters of one configuration.
 pub(super) struct Group {
-    /// The group's name, such as `old`. Empty if there is no other group.
-    name: String,
+    /// Empty if there is no other group.
+    pub(super) name: String,
     pub(super) voters: Servers,
     /// One majority of the voters, chosen so that the majorities of two groups have as few servers in common as
     /// possible.
