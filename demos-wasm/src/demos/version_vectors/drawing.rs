@@ -235,9 +235,13 @@ fn device(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id:
         _ => Side::Below,
     };
     let actor = Actor::new(id, silhouette, area.center()).size((area.width, area.height));
-    let inside = drawing.actor(actor.caption(side));
-
     let cart = view.union();
+    let returned = cart.0.iter().find(|item| tokens.ghost.is_resurrected(view, **item));
+    // The screen is often too small for the names of its items.
+    let status = returned.filter(|_| drawing.pick(demo.clients == 2, false));
+    let status = status.map(|item| Token::text(format!("{item} is back")).bold().color(Color::Red));
+    let inside = drawing.actor(status.into_iter().fold(actor.caption(side), Actor::status));
+
     let removed =
         match tokens.ghost.trace.edits.iter().rfind(|edit| edit.client == id).map(|edit| edit.action) {
             Some(Deed::Remove(item)) if !cart.0.contains(&item) => Some(item),
@@ -260,7 +264,6 @@ fn device(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id:
     };
     fill(drawing, id, inside.grown(-2), &[(140, true), (130, false), (95, false)].map(items));
 
-    let returned = cart.0.iter().find(|item| is_back(**item));
     let remark = returned.map(|item| format!(", and the removed {item} is back")).unwrap_or_default();
     drawing.describe(format!("{id} shows “{}”{remark}", notation::cart(&cart)));
 }
