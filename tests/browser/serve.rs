@@ -33,7 +33,7 @@ async fn open_first(browser: &Browser, server: &Server) {
     browser
         .script("window.notReloaded = true; document.querySelector('details').open = true; scrollTo(0, 900)")
         .await;
-    // Wait until the page receives build events.
+    // Wait for `live.js` to load, then give it time to subscribe to build events.
     browser
         .until("performance.getEntriesByType('resource').some((entry) => entry.name.endsWith('live.js'))")
         .await;

@@ -9,8 +9,8 @@ use crate::{Diagnostic, Severity};
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let mut found = Vec::new();
-    // The file that first uses each id or former position. A translation may reuse the ids and positions of its
-    // original.
+    // The most recent file to use each question ID or former position (`data-was`). The keys include the language,
+    // because a translation may reuse those of its original.
     let (mut ids, mut former_places) = (BTreeMap::new(), BTreeMap::new());
     for page in site.pages.iter().filter(|page| !page.is_borrowed) {
         let Some(document) = page.document.as_deref() else { continue };

@@ -88,7 +88,7 @@ impl Drawing {
         self.history().operations.len().checked_sub(1).map(|last| self.focus.min(last))
     }
 
-    /// The operations that complete the mission, if it is complete.
+    /// For a completed `Task::Achieve`, the operations that violate the `fails` model. Otherwise, the empty set.
     pub(super) fn evidence(&self) -> Calls {
         match self.example.task {
             Task::Achieve { holds, fails, .. } if self.is_opening() && self.holds(holds) => {

@@ -17,7 +17,7 @@ type View<'a> = Moment<'a, LeaderElection>;
 
 const PENCIL: Icon = Icon::filled("write", "M2 22l2-7L17 2l5 5L9 20z");
 
-/// The length of silence that means that a follower has missed a heartbeat, in milliseconds.
+/// The time without a heartbeat, in milliseconds, after which a follower is considered to have missed one.
 const SILENCE: u64 = 130;
 
 /// A server began to act as leader. An empty text means that it stopped.

@@ -54,7 +54,7 @@ impl Seen {
         lost.map(|(order, _)| *order).collect()
     }
 
-    /// The newest address of an order that a client has read.
+    /// The address in the newest version of `order` that `customer` has read, or `Address::Home` if it has read none.
     pub fn newest(&self, customer: NodeId, order: u16) -> Address {
         self.newest.get(&(customer, order)).map_or(Address::Home, |entry| entry.address)
     }

@@ -66,7 +66,7 @@ pub enum Message {
     InstallSnapshot {
         /// The leader's term.
         term: Term,
-        /// The snapshot of the state machine, with the index and term of the last entry that it covers.
+        /// The leader's heartbeat round, which the follower echoes in its response.
         snapshot: Rc<Snapshot>,
         /// The round that a response will confirm.
         round: Round,

@@ -1,4 +1,5 @@
-//! Colors. `merman` is configured with placeholder colors, which identify some parts of its output.
+//! Classifies the colors in `merman`'s output. `merman` is configured with placeholder colors, so that lines, node
+//! backgrounds, and data series can be recognized by color.
 
 use serde_json::{Value, json};
 use svgtypes::Color;
