@@ -30,22 +30,25 @@ function loadRuntime(site) {
   return () => new Checker({ simulator, interpreter });
 }
 
+/** @param {string} text */
+const expectationIn = (text) => /^\/\/ expect: (.*\S)/.exec(text)?.[1];
+
 /**
  * Checks one solution, prints the result, and returns whether it is the expected one.
  * @param {() => any} newChecker
  * @param {string} model
  * @param {string} file
  * @param {"run" | "check"} mode
- * @param {string} [expectation] `pass`, `fail`, or a part of the message.
+ * @param {string} [expectation] `pass`, `fail`, or a part of the message. A part that ends with `$` must end the message.
  */
 async function test(newChecker, model, file, mode, expectation) {
   const code = readFileSync(file, "utf8");
-  const expected = expectation ?? /^\/\/ expect: (.*\S)/.exec(code)?.[1] ?? "pass";
+  const expected = expectation ?? expectationIn(code) ?? "pass";
   const [start, checker] = [performance.now(), newChecker()];
   const { status, message, line, tried = 0, run } = checker.load(code, model) ?? (await checker.search(mode, {}));
   const text = line ? `${message} (line ${line})` : message;
   const hasPassed = status === "passed" || status === "ran";
-  const isExpected = expected === "pass" ? hasPassed : expected === "fail" ? status === "failed" : !hasPassed && text.includes(expected);
+  const isExpected = expected === "pass" ? hasPassed : expected === "fail" ? status === "failed" : !hasPassed && `${text}$`.includes(expected);
   // Readers see the failure only if its link reproduces it.
   const replayed = status === "failed" ? checker.replay(run).message : message;
   const seconds = ((performance.now() - start) / 1000).toFixed(2);
@@ -63,9 +66,13 @@ async function test(newChecker, model, file, mode, expectation) {
 function casesOf(folder) {
   const [starter, tests] = [join(folder, "starter.js"), join(folder, "tests")];
   const names = existsSync(tests) ? readdirSync(tests).filter((name) => name.endsWith(".js")).sort() : [];
+  // Readers see the starter, so its expectation is in a file of its own.
+  const reasonFile = join(tests, "starter.txt");
+  const reason = existsSync(reasonFile) ? expectationIn(readFileSync(reasonFile, "utf8")) : "fail";
+  if (!reason || reason === "pass") fail(`${reasonFile} must start with "// expect: " and a part of the starter's failure message`);
   return [
     [starter, "run", "pass"],
-    [starter, "check", "fail"],
+    [starter, "check", reason],
     [join(folder, "solution.js"), "check", "pass"],
     ...names.map((name) => /** @type {[string, "check"]} */ ([join(tests, name), "check"])),
   ];
