@@ -69,7 +69,8 @@ class Checker {
   load(code, model) {
     const error = this.interpreter.load(code, model);
     const [invalid] = error ? [] : packCall(this.pack, ["exercise.load"]);
-    const outcome = error ? { ...error, status: "error", message: `${error.message}.` } : invalid && JSON.parse(invalid);
+    const place = error?.function ? ` (in the function ${error.function})` : "";
+    const outcome = error ? { ...error, status: "error", message: `${error.message}${place}.` } : invalid && JSON.parse(invalid);
     if (!outcome) return undefined;
     return { ...outcome, message: outcome.message.replace(/^(?!model\.js)./, (/** @type {string} */ first) => first.toUpperCase()) };
   }

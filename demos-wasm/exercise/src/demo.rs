@@ -115,7 +115,7 @@ fn spaced(value: &Value) -> String {
 }
 
 fn brief(message: &Json) -> String {
-    summary::shortened(&summary::plain(&message.value()), 48)
+    summary::shortened(&summary::plain(&message.value()), 64)
 }
 
 /// The event that a handler was called for, as the predicate of a sentence.

@@ -9,7 +9,7 @@
  */
 // eslint-disable-next-line no-unused-vars -- used by interpreter.js
 function exerciseHarness(toJson) {
-  const NODE_KEYS = ["init", "onStart", "onMessage", "onTimer", "onRequest", "requests", "shape", "show"];
+  const NODE_KEYS = ["init", "onStart", "onMessage", "onTimer", "onRequest", "requests", "shape", "show", "showMessage"];
   const SENDS_MAX = 50;
   const EFFECTS_MAX = 200;
   const DELAY_MAX = 60000;
@@ -131,11 +131,11 @@ function exerciseHarness(toJson) {
    * @param {Data[]} nodes
    */
   const describe = (model, nodes) => {
-    const described = nodes.map(({ name, peers, init, shape = "server", requests = [], show }) => {
+    const described = nodes.map(({ name, peers, init, shape = "server", requests = [], show, showMessage }) => {
       const state = init ? init(name, peers) : {};
       if (typeof state !== "object" || state === null || Array.isArray(state)) throw new TypeError("init must return an object");
       toJson(state, "state");
-      return { name, shape, requests, state, has_show: Boolean(show) };
+      return { name, shape, requests, state, has_show: Boolean(show), has_show_message: Boolean(showMessage) };
     });
     const faults = { ...model.faults };
     for (const kind of ["crash", "pause"]) faults[kind] = faults[kind] === true ? Object.keys(model.nodes) : faults[kind] || [];
@@ -189,6 +189,7 @@ function exerciseHarness(toJson) {
     effects = [];
     return (/** @type {Data} */ request) => {
       if (request.op === "show") return toJson(nodes[request.node].show(request.state), "the result");
+      if (request.op === "showMessage") return toJson(nodes[request.node].showMessage(request.message), "the result");
       if (request.op === "check") return check(model[request.kind], nodes, request);
       const result = request.op === "step" ? step(nodes[request.node], request) : describe(model, nodes);
       assertUnchanged();

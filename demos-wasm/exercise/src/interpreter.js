@@ -12,7 +12,7 @@
  * @property {WebAssembly.Global} remaining_depth
  */
 
-/** @typedef {{ message: string, line?: number, column?: number }} CodeError The position is in the reader's code. */
+/** @typedef {{ message: string, line?: number, column?: number, function?: string }} CodeError The place is in the reader's code. */
 
 /** The function calls and loop iterations of the interpreter that one call may take. A typical handler takes 20,000. */
 const INTERPRETER_FUEL = 10_000_000;
@@ -22,14 +22,17 @@ const INTERPRETER_DEPTH = 2000;
 const INTERPRETER_STACK_SIZE = 1 << 20;
 const READER_FILE = "solution.js";
 
+const NOT_AN_OBJECT = "a value is undefined or null where an object is needed";
+const NOT_A_FUNCTION = "the value that is called is not a function";
+
 /** @type {[RegExp, string][]} Boa's wording, and ours. */
 const REWORDINGS = [
   [/ \((native|[\w. ]*:[\d?]+:[\d?]+)\)$/, ""],
   [/,? at line \d+, col(umn)? \d+/, ""],
   [/^RuntimeLimitError.*loop.*/, "a loop runs for too long; it may be endless"],
   [/^RuntimeLimitError.*/, "calls are nested too deeply; a recursion may be endless"],
-  [/cannot convert 'null' or 'undefined' to object/, "a value is undefined or null where an object is needed"],
-  [/not a callable function/, "the value that is called is not a function"],
+  [/cannot convert 'null' or 'undefined' to object/, NOT_AN_OBJECT],
+  [/not a callable function/, NOT_A_FUNCTION],
   [/^Error: |\.$/g, ""],
 ];
 
@@ -51,10 +54,18 @@ function interpreterError(text, { code, model }, file) {
     return source ? [{ name, source, line: Number(line), column: Number(column) }] : [];
   });
   const [, line, column] = /line (\d+), col(?:umn)? (\d+)/.exec(description) ?? [];
-  if (file && line && frames.length === 0) places.push({ name: "", source: file, line: Number(line), column: Number(column) });
+  if (file && line && frames.length === 0) {
+    if (file === READER_FILE) return { message, line: Number(line), column: Number(column) };
+    places.push({ name: "", source: file, line: Number(line), column: Number(column) });
+  }
 
-  const inCode = places.find(({ source }) => source === READER_FILE);
-  if (inCode) return locate(message, code, inCode);
+  const inCode = places.filter(({ source }) => source === READER_FILE);
+  if (inCode.length > 0) {
+    const named = inCode.find(({ name }) => /^[^<]/.test(name));
+    // If a built-in function or `out` has failed, the expression at the reader's position is not at fault.
+    const specific = frames[0].includes(`(${READER_FILE}:`) ? nameExpression(message, code, inCode[0]) : message;
+    return { ...locate(specific, code, inCode[0]), function: named?.name };
+  }
   // While the model loads, the harness reports what is missing from either file, which has no position.
   const inModel = file && places[0]?.source === "harness.js" ? undefined : places.find(({ source }) => source === "model.js");
   // What the model throws on purpose is about the reader's code.
@@ -63,13 +74,39 @@ function interpreterError(text, { code, model }, file) {
 }
 
 /**
+ * Names the expression at fault in a type error, if it is a plain path such as `state.disk.keys`.
+ * @param {string} message
+ * @param {string} code
+ * @param {{ line: number, column: number }} place
+ */
+function nameExpression(message, code, { line, column }) {
+  const text = code.split("\n")[line - 1] ?? "";
+  const [before, after] = [text.slice(0, column - 1), text.slice(column - 1)];
+  const path = String.raw`(?<![\w$.])([a-z_$][\w$]*(?:\.[\w$]+|\[[\w$."']+\])*)`;
+  const find = (/** @type {string} */ pattern, /** @type {string} */ part) => new RegExp(pattern, "i").exec(part)?.[1];
+  if (message.endsWith(NOT_A_FUNCTION)) {
+    const callee = after.startsWith("(") && find(`${path}$`, before);
+    return callee ? message.replace(NOT_A_FUNCTION, () => `${callee} is not a function`) : message;
+  }
+  if (!message.endsWith(NOT_AN_OBJECT)) return message;
+  // A read is reported at its property, and an assignment at its start. So is a method call or spread within either of them.
+  const key = String.raw`[\w$."']+\]`;
+  const object = before.endsWith(".")
+    ? find(`${path}\\.$`, before)
+    : before.endsWith("[")
+      ? new RegExp(`^${key}`).test(after) && find(`${path}\\[$`, before)
+      : !/[.\]][\w$]*\(|\.\.\./.test(after) && find(String.raw`^${path}(?:\.[\w$]+|\[${key}) *[-+]?=(?!=).*;`, after);
+  return object ? message.replace(NOT_AN_OBJECT, () => `${object} is undefined or null, so it has no properties`) : message;
+}
+
+/**
  * Boa knows the positions of calls, assignments, and property accesses. For anything else it gives the start of the function's body.
  * @param {string} message
  * @param {string} code
- * @param {{ name: string, line: number, column: number }} place
+ * @param {{ line: number, column: number }} place
  * @returns {CodeError}
  */
-function locate(message, code, { name, line, column }) {
+function locate(message, code, { line, column }) {
   const lines = code.split("\n");
   if (lines[line - 1]?.[column - 1] !== "{") return { message, line, column };
   const [, variable] = /^ReferenceError: (\w+) is not defined/.exec(message) ?? [];
@@ -77,7 +114,7 @@ function locate(message, code, { name, line, column }) {
     const offset = lines[index].split("//")[0].search(new RegExp(`(?<![\\w."'])${variable}\\b(?!:)`));
     if (offset >= 0) return { message, line: index + 1, column: offset + 1 };
   }
-  return { message: name === "<main>" ? message : `${message} (in the function ${name})`, line, column };
+  return { message, line, column };
 }
 
 /** The reader's code and the model, loaded into an interpreter. Every call starts from the memory as it was after loading. */

@@ -56,6 +56,7 @@ pub(crate) struct NodeModel {
     /// The initial state.
     pub(crate) state: Json,
     pub(crate) has_show: bool,
+    pub(crate) has_show_message: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]

@@ -133,11 +133,18 @@ impl ScriptNode {
         Ok(())
     }
 
-    fn fail(&mut self, handler: &str, error: &CodeError, out: &mut Effects<Self>) {
+    fn fail(&mut self, event: &Event<Self>, error: &CodeError, out: &mut Effects<Self>) {
         self.has_failed = true;
         explain!(out, "stops because of the error");
-        let message =
-            format!("{} fails in {handler}. {}", model().name(self.id), capital(error.message.clone()));
+        // The handler may be the model's, whose name means nothing to the reader.
+        let place = match (&error.function, event) {
+            (Some(function), _) => &format!("in {function}"),
+            (None, Event::Start) => "while starting",
+            (None, Event::Receive { .. }) => "while handling a message",
+            (None, Event::Timeout(_)) => "while handling a timer",
+            (None, Event::Command(_)) => "while handling a request",
+        };
+        let message = format!("{} fails {place}. {}", model().name(self.id), capital(error.message.clone()));
         out.reply(Report::Error(CodeError { message, ..error.clone() }));
     }
 }
@@ -183,13 +190,13 @@ impl Process for ScriptNode {
         ));
         let step = match &*result {
             Ok(step) => step,
-            Err(error) => return self.fail(handler, error, out),
+            Err(error) => return self.fail(&event, error, out),
         };
         if step.state != self.state {
-            explain!(out, "{}", summary::changes(&self.state, &step.state));
+            explain!(out, "{}", summary::changes(self.id, &self.state, &step.state));
         }
         if let Err(error) = self.apply(step, out) {
-            self.fail(handler, &error, out);
+            self.fail(&event, &error, out);
         }
     }
 }

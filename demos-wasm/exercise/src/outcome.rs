@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use crate::model::model;
 use crate::program::CodeError;
-use crate::properties::{self, NO_ERRORS, NO_FLOOD};
+use crate::properties::{self, IDLE, NO_ERRORS, NO_FLOOD};
 
 /// A sentence names up to this many faults, and counts them by kind if there are more.
 const FAULTS_NAMED_MAX: usize = 3;
@@ -30,7 +30,7 @@ pub(crate) struct Outcome {
 
 impl Outcome {
     pub(crate) fn error(error: CodeError) -> Self {
-        let message = format!("{}.", error.message);
+        let message = format!("{}.", error.with_function());
         Self { status: "error", message, line: error.line, column: error.column, ..Self::default() }
     }
 
@@ -77,7 +77,8 @@ fn effect(violation: &Violation) -> (String, Option<CodeError>) {
         _ if matches!(*invariant, NO_ERRORS | NO_FLOOD) => return (evidence.to_owned(), None),
         finding => safety.or(finding.and_then(Result::ok)).unwrap_or_default(),
     };
-    (format!("{evidence}, which violates “{name}”"), None)
+    let (evidence, idle) = evidence.strip_suffix(IDLE).map_or((evidence, ""), |evidence| (evidence, IDLE));
+    (format!("{evidence}, which violates “{name}”{idle}"), None)
 }
 
 /// A fault, as a noun for counting and as a clause.

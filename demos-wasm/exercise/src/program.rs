@@ -49,11 +49,21 @@ pub(crate) struct CodeError {
     /// The position in the reader's code, counted from 1.
     pub(crate) line: Option<u32>,
     pub(crate) column: Option<u32>,
+    /// The innermost of the reader's named functions that was running, if it is known.
+    pub(crate) function: Option<String>,
 }
 
 impl CodeError {
     pub(crate) fn new(message: String) -> Self {
-        Self { message, line: None, column: None }
+        Self { message, line: None, column: None, function: None }
+    }
+
+    /// The message, followed by the function's name.
+    pub(crate) fn with_function(&self) -> String {
+        match &self.function {
+            Some(function) => format!("{} (in the function {function})", self.message),
+            None => self.message.clone(),
+        }
     }
 }
 

@@ -19,6 +19,10 @@ pub(crate) const SAFETY_MAX: usize = 6;
 pub(crate) const NO_ERRORS: usize = 0;
 pub(crate) const NO_FLOOD: usize = 1;
 
+/// Ends the evidence for a liveness property if waiting longer can't help.
+pub(crate) const IDLE: &str =
+    ". At the end, no message is in flight and no timer is set, so nothing more will happen";
+
 const IN_FLIGHT_MAX: usize = 200;
 const TIMEOUTS_MAX: u64 = 2_000;
 
@@ -92,7 +96,8 @@ impl Observer {
 }
 
 fn unchecked(error: &CodeError) -> CodeError {
-    let message = format!("the properties can’t be checked against the nodes’ state. {}", error.message);
+    let message =
+        format!("the properties can’t be checked against the nodes’ state. {}", error.with_function());
     CodeError { message, ..error.clone() }
 }
 
@@ -141,9 +146,15 @@ pub(crate) fn liveness() -> Option<Liveness<ScriptNode, Observer>> {
     }
     let claim = Some(CLAIM.with(|claim| *claim)).filter(|claim| !claim.is_empty())?;
     Some(Liveness::new(claim, model().settle, |world, observer: &Observer, _| match observer.unmet(world) {
-        Ok(unmet) => unmet.map(|(name, evidence)| note(&evidence, Ok(name))),
+        Ok(unmet) => {
+            unmet.map(|(name, evidence)| note(&(evidence + if is_idle(world) { IDLE } else { "" }), Ok(name)))
+        }
         Err(error) => Some(note(&error.message, Err(error.clone()))),
     }))
+}
+
+fn is_idle(world: &World<ScriptNode>) -> bool {
+    world.flights().is_empty() && world.nodes().iter().all(|node| node.up && node.timers().next().is_none())
 }
 
 /// The liveness property or the error behind a violation.

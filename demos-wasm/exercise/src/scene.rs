@@ -10,7 +10,7 @@ use demos_engine::sim::NodeId;
 use crate::demo::Exercise;
 use crate::model::{Shape, model};
 use crate::program::{self, Json};
-use crate::summary::{self, Field};
+use crate::summary::{self, Field, shown};
 
 const ROWS_MAX: usize = 4;
 const MESSAGES_MAX: usize = 40;
@@ -84,16 +84,6 @@ fn actor(drawing: &Drawing, id: NodeId, place: &Place) -> Actor {
     if silhouette == Silhouette::Disc { actor } else { actor.name_outside() }
 }
 
-/// The fields to draw for a state, after the model's `show`.
-fn shown(id: NodeId, state: &Json) -> Vec<Field> {
-    if !model().node(id).has_show {
-        return summary::fields(state);
-    }
-    let result = program::call::<Json>(format!(r#"{{"op":"show","node":{},"state":{state}}}"#, id.index()));
-    // `show` fails on a state of an unexpected shape, which is then worth seeing as it is.
-    summary::fields(result.as_ref().as_ref().unwrap_or(state))
-}
-
 fn panel(drawing: &mut Drawing, moment: &Moment<'_, Exercise>, id: NodeId, place: &Place) {
     let fields = shown(id, &moment.world.node(id).process.state);
     let change = moment.ghost.last_change.as_ref().filter(|(changed, _)| *changed == id);
@@ -160,13 +150,26 @@ fn fitted(drawing: &Drawing, text: &str, width: i64, token: fn(String) -> Token)
     candidates.find(|token| drawing.size_of(token).0 <= width).unwrap_or_else(|| token("…".to_owned()))
 }
 
+/// The message to draw, after the sender's `showMessage`.
+fn shown_message(from: NodeId, message: &Json) -> Json {
+    if !model().node(from).has_show_message {
+        return message.clone();
+    }
+    let request = format!(r#"{{"op":"showMessage","node":{},"message":{message}}}"#, from.index());
+    (*program::call::<Json>(request)).as_ref().unwrap_or(message).clone()
+}
+
 fn payload(transit: &Transit<'_, Json>, colors: &[Color]) -> Token {
-    let (kind, values) = summary::message(transit.message);
+    let (kind, values) = summary::message(&shown_message(transit.from, transit.message));
     let color = colors[transit.from.index()];
     if values.is_empty() {
         return Token::chip(if kind.is_empty() { "empty".to_owned() } else { kind }).color(color);
     }
-    let length = if values.len() == 1 { 12 } else { 5 };
+    let length = match values.len() {
+        1 => 14,
+        ..=summary::NAMED_VALUES_MAX => summary::NAMED_NUMBER_LENGTH,
+        _ => 5,
+    };
     let chips =
         values.iter().take(PAYLOAD_CHIPS_MAX).map(|value| Token::chip(summary::shortened(value, length)));
     let more = (values.len() > PAYLOAD_CHIPS_MAX).then(|| Token::note("…"));

@@ -6,6 +6,10 @@
 /** @typedef {{ id: string, title: string, model: string }} Exercise `model` is the text of `model.js`. */
 /** @typedef {{ wasm: string, base64: string, variable: string }} ModuleFiles A module, and a script that sets `variable` to it. */
 
+/** A failure with more steps than this plays at double speed, which is `DOUBLE_SPEED` in the player's list of speeds. */
+const SHORT_FAILURE_STEPS = 20;
+const DOUBLE_SPEED = 3;
+
 /**
  * Identifies a model in links, with the FNV-1a hash.
  * @param {string} model
@@ -144,7 +148,8 @@ class ExerciseSession {
     try {
       const checker = new Checker(this.modules);
       const { run, ...outcome } = checker.load(code, this.exercise.model) ?? (await task(checker, () => command !== this.commands));
-      if (run) this.show(checker.pack, run);
+      const isLong = outcome.status === "failed" && Number(/\bat=(\d+)/.exec(run ?? "")?.[1]) > SHORT_FAILURE_STEPS;
+      if (run) this.show(checker.pack, run, isLong);
       // A link that was made in the middle of a run opens there.
       const isLinked = outcome.tried === undefined && this.player?.figure.dataset.position !== "0";
       if (run && !isLinked) this.play();
@@ -159,8 +164,9 @@ class ExerciseSession {
    * Replaces the stage.
    * @param {PackExports} pack
    * @param {string} run
+   * @param {boolean} isFast
    */
-  show(pack, run) {
+  show(pack, run, isFast) {
     const figure = document.createElement("figure");
     Object.assign(figure, { className: "demo", id: `exercise-stage-${this.exercise.id}` });
     Object.assign(figure.dataset, { settings: run, run });
@@ -169,7 +175,7 @@ class ExerciseSession {
     figure.innerHTML = `<div class="demo-stage">${packCall(pack, ["exercise.stage"])[0]}</div>`;
     figure.addEventListener("share", () => this.onShare?.(this.currentRun()));
     figure.addEventListener("again", () => {
-      this.show(pack, run);
+      this.show(pack, run, isFast);
       this.play();
       /** @type {HTMLElement | null} */ (this.container.querySelector("button.main"))?.focus();
     });
@@ -178,6 +184,7 @@ class ExerciseSession {
     dispatchEvent(new Event("wheel"));
     this.container.replaceChildren(figure);
     this.player = new ExerciseFigure(pack, figure);
+    if (isFast) this.player.send("page.input", [`speed ${DOUBLE_SPEED}`]);
     animateTokens(figure);
   }
 

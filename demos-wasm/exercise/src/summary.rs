@@ -1,12 +1,17 @@
 //! JSON in a few characters, for labels and narration.
 
+use demos_engine::sim::NodeId;
 use serde_json::Value;
 
 use crate::model::model;
-use crate::program::Json;
+use crate::program::{self, Json};
 
 /// How many changed fields a sentence names.
 const CHANGES_MAX: usize = 2;
+/// A message with up to this many values has room for the names of its numbers.
+pub(crate) const NAMED_VALUES_MAX: usize = 2;
+/// The most characters of a number and its name.
+pub(crate) const NAMED_NUMBER_LENGTH: usize = 10;
 
 /// Cuts a text to at most `length` characters.
 pub(crate) fn shortened(text: &str, length: usize) -> String {
@@ -56,7 +61,7 @@ pub(crate) struct Field {
     pub(crate) is_durable: bool,
 }
 
-pub(crate) fn fields(state: &Json) -> Vec<Field> {
+fn fields(state: &Json) -> Vec<Field> {
     let Value::Object(state) = state.value() else { return Vec::new() };
     let mut fields = Vec::new();
     for (name, value) in state {
@@ -71,10 +76,20 @@ pub(crate) fn fields(state: &Json) -> Vec<Field> {
     fields
 }
 
-/// Describes a change of state, as the predicate of a sentence: “sets term to 2”.
-pub(crate) fn changes(before: &Json, after: &Json) -> String {
-    let before = fields(before);
-    let changed = fields(after).into_iter().filter(|field| !before.contains(field)).take(CHANGES_MAX);
+/// The fields to draw for a state, after the model's `show`.
+pub(crate) fn shown(id: NodeId, state: &Json) -> Vec<Field> {
+    if !model().node(id).has_show {
+        return fields(state);
+    }
+    let result = program::call::<Json>(format!(r#"{{"op":"show","node":{},"state":{state}}}"#, id.index()));
+    // `show` fails on a state of an unexpected shape, which is then worth seeing as it is.
+    fields(result.as_ref().as_ref().unwrap_or(state))
+}
+
+/// Describes a change of state, as the predicate of a sentence: “sets term to 2”. It names only fields that `show` returns.
+pub(crate) fn changes(id: NodeId, before: &Json, after: &Json) -> String {
+    let before = shown(id, before);
+    let changed = shown(id, after).into_iter().filter(|field| !before.contains(field)).take(CHANGES_MAX);
     let describe =
         |field: Field| format!("{} to {}", shortened(&field.name, 20), shortened(&plain(&field.value), 30));
     let changed: Vec<String> = changed.map(describe).collect();
@@ -85,15 +100,22 @@ pub(crate) fn changes(before: &Json, after: &Json) -> String {
     }
 }
 
-/// A message's `type`, which may be empty, and the values of its other fields.
+/// A message's `type`, which may be empty, and the values of its other fields. A number has its field's name if there is room.
 pub(crate) fn message(message: &Json) -> (String, Vec<String>) {
     match message.value() {
         Value::Object(mut fields) => {
             let kind =
                 fields.shift_remove("type").map(|kind| shortened(&plain(&kind), 16)).unwrap_or_default();
-            let values = fields
-                .values()
-                .flat_map(|value| if value.is_array() { parts(value) } else { vec![plain(value)] });
+            let count: usize = fields.values().map(|value| value.as_array().map_or(1, Vec::len)).sum();
+            let values = fields.iter().flat_map(|(name, value)| match value {
+                Value::Array(_) => parts(value),
+                Value::Number(number) if count <= NAMED_VALUES_MAX => {
+                    let number = number.to_string();
+                    let room = NAMED_NUMBER_LENGTH.saturating_sub(number.len() + 1);
+                    vec![if room < 3 { number } else { format!("{} {number}", shortened(name, room)) }]
+                }
+                _ => vec![plain(value)],
+            });
             (kind, values.collect())
         }
         other => (String::new(), parts(&other)),

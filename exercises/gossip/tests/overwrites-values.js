@@ -1,4 +1,4 @@
-// expect: never learns
+// expect: which violates “Every value reaches every node”.$
 function init() {
   return { values: [] };
 }

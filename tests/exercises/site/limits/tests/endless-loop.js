@@ -1,4 +1,4 @@
-// expect: it may be endless (in the function count). (line 2)
+// expect: counter fails in count. A loop runs for too long; it may be endless. (line 2)
 function count(state, out) {
   for (;;);
 }

@@ -1,4 +1,4 @@
-// expect: (line 4)
+// expect: state.missing is undefined or null, so it has no properties. (line 4)
 function count(state, out) {
   const first = 1;
   return state.missing.last + first;

@@ -1,0 +1,5 @@
+// expect: counter fails while handling a message.
+function count(state, out) {
+  state.last = NaN;
+  return 1;
+}

@@ -1,0 +1,6 @@
+// expect: got '{' in if statement. (line 3)
+function count(state, out) {
+  if (state.last {
+    return 1;
+  }
+}
