@@ -14,6 +14,7 @@ const device = (shape) => ({
   requests: ["add milk", "remove milk", "add eggs"],
   init: () => ({ shows: [], cart: solution.init(), queued: [], seen: [] }),
   show: ({ shows, cart }) => (Array.isArray(cart) ? { shows, cart } : { shows, ...cart }),
+  showMessage: ({ type, shows }) => ({ type, shows }),
   onStart: (state, out) => out.setTimer("turn", TURN_MS * (DEVICES.indexOf(out.self) + 1)),
   onRequest: (state, { name, number }) => state.queued.push([name, number]),
   onTimer(state, name, out) {

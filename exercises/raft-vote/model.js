@@ -63,7 +63,15 @@ const handlers = {
 
 const server = {
   init: () => ({ role: "follower", committed: 0, disk: { term: 0, log: [], votedFor: null } }),
-  show: ({ committed, ...state }) => state,
+  // The role and the term share a row, which leaves one for a field of the reader's.
+  show({ role, committed, disk, ...own }) {
+    const { term, ...stored } = disk;
+    return { role: `${role}, term ${term}`, disk: stored, ...own };
+  },
+  showMessage({ type, term, log, length }) {
+    if (type === "append") return { type, log: `log [${log}]` };
+    return type === "ok" ? { type, length } : { type, term };
+  },
   onStart({ disk: { term } }, out) {
     if (term > 0) out.record({ type: "restart", server: out.self, term });
     // S1 and S2 compete in the first election, so that S3's vote decides it.
