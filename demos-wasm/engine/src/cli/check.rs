@@ -75,6 +75,7 @@ fn scope(figure: &dyn Figure, settings: &Settings) -> String {
     let is_rule = |name: &str| figure.options().iter().any(|option| option.is_rule() && option.name == name);
     if settings.options.iter().any(|(name, value)| matches!(value, Value::Flag(false)) && is_rule(name)) {
         text.push_str("\nhint: a rule is off, but a violation may need a longer run; raise the bounds in `Demo::MODEL`, or use `hunt`");
+        text.push_str("\nnote: `check` tests only invariants; if the rule affects liveness, use `hunt`");
     }
     text
 }

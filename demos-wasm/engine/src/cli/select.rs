@@ -70,7 +70,10 @@ pub(super) fn added_options(given: &Settings, searched: &Settings) -> String {
     if added.is_empty() {
         return String::new();
     }
-    format!("\nnote: invariants were checked with {}; use `--set` for other values", added.join(", "))
+    format!(
+        "\nnote: invariants were checked with {} as well as your own settings; use `--set` for other values",
+        added.join(", ")
+    )
 }
 
 /// Formats a settings error, followed by its hint.

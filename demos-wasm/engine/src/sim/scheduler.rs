@@ -244,7 +244,9 @@ impl Scheduler {
             Directive::Seed(node, seed) => {
                 self.take_fixed_seed(node);
                 self.fixed_seeds.push((node, seed));
-                cluster.in_words(format!("The search decides the next random choice of {node}."))
+                cluster.in_words(format!(
+                    "The search fixes the next random choice of {node}, and its next step shows the result."
+                ))
             }
             Directive::Recovered => cluster.start_liveness_bound(self.now)?,
             Directive::Deadline => cluster.check_liveness(self.now)?,
