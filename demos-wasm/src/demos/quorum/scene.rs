@@ -109,11 +109,11 @@ fn stored_writes(drawing: &mut Drawing, moment: &View<'_>) {
     }
 }
 
-/// Declares the links. Once there are results, their arrows replace the clients' wires.
+/// Declares the links. A quiet wire can't be selected, so those that a mission cuts stay visible.
 fn wires(drawing: &mut Drawing, layout: Layout, has_results: bool) {
     for id in [ANN, BEN] {
         let is_quiet = match layout {
-            Layout::Strict => has_results,
+            Layout::Strict => false,
             Layout::Sloppy => id == BEN && has_results,
             Layout::Compact => id == BEN,
         };

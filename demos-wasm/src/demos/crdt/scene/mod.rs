@@ -35,7 +35,7 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
         }
         let screen = drawing.actor(actor);
         show_state(&mut drawing, picture, moment, id, screen);
-        (0..id.0).for_each(|other| drawing.wire(Wire::new(NodeId(other), id).quiet(true)));
+        (0..id.0).for_each(|other| drawing.wire(Wire::new(NodeId(other), id)));
     }
     if let Some(merge) = latest_merge(moment) {
         merge::draw(&mut drawing, picture, merge, layout.merge_panel);
