@@ -45,8 +45,13 @@ pub(super) const ELECTION: ScenarioOf<Raft> = Scenario {
             act: nothing,
             say: |now| {
                 let first = ids(now).find(|&id| server(now, id).term() > Term(0)).unwrap_or(NodeId(0));
+                let cause = if server(now, first).config.additions.pre_vote {
+                    "is the first to win a pre-vote, in which a majority says that it would vote for it"
+                } else {
+                    "times out first"
+                };
                 format!(
-                    "{first} times out first. It starts term 1, votes for itself, and sends RequestVote to \
+                    "{first} {cause}. It starts term 1, votes for itself, and sends RequestVote to \
                      the other servers."
                 )
             },

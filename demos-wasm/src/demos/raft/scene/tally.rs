@@ -70,8 +70,10 @@ impl<'a> Tally<'a> {
     pub(super) fn focal(cluster: Cluster<'a>) -> Option<Self> {
         let rank = |server: &&Server| {
             let is_reading = server.leader().is_some_and(|leader| !leader.reads.is_empty());
-            let term = server.term().0 + u32::from(matches!(server.role, Role::PreCandidate { .. }));
-            (is_reading, term, server.is_leader(), Tally::of(cluster, server).map(|it| it.members.count()))
+            let is_polling = matches!(server.role, Role::PreCandidate { .. });
+            let term = server.term().0 + u32::from(is_polling);
+            let count = Tally::of(cluster, server).map(|it| it.members.count());
+            (is_reading, term, server.is_leader(), !is_polling, count)
         };
         let active = cluster.running().filter(|server| !matches!(server.role, Role::Follower { .. }));
         Self::of(cluster, active.max_by_key(rank)?)

@@ -129,6 +129,12 @@ fn votes_stack_at_the_candidate_and_the_narration_names_its_rival() {
 }
 
 #[test]
+fn with_pre_vote_the_tally_shows_the_candidate_that_the_narration_names() {
+    let run = pause("raft-election", "election;pre-vote=true", "first to win a pre-vote");
+    assert!(!labels(&run).contains("pre-votes for"), "{}", labels(&run));
+}
+
+#[test]
 fn only_the_leader_knows_of_a_commit_at_first() {
     let stored = pause("raft-log", "write", "A follower stores");
     assert!(labels(&stored).contains("|1 of 3|not committed|") && !labels(&stored).contains("|committed|"));
