@@ -84,7 +84,9 @@ fn hint(player: &Player) -> String {
             let nodes = player.nodes_accepting(request).iter().map(NodeId::to_string).collect();
             return format!("Select {}.", listed(nodes, "or"));
         }
-        Some(tool) if tool.targets_messages() && is_playing => "Waiting for the next message…",
+        Some(tool) if tool.targets_messages() && is_playing => {
+            "Waiting for a message between connected nodes…"
+        }
         Some(tool) if tool.targets_messages() && player.selectable_messages().is_empty() => {
             match player.run.next_at() {
                 Some(_) => "Select Play. The run pauses at the next message.",
