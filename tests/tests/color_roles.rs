@@ -35,6 +35,7 @@ const MEANINGS: [(&str, &[&str]); 7] = [
             "lamp",
             "wrong",
             "offender",
+            "straggler",
             "bad",
             "backward",
             "invalid",

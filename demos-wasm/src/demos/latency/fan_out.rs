@@ -32,7 +32,7 @@ pub(super) fn draw(shares: &[(u64, u64)], estimate: Option<usize>, html: &mut Ht
         let scale = if slow < 100 { "1.7" } else { "1.4" };
         put!(
             html,
-            "<text class=\"warn start\" transform=\"translate({} 76) scale({})\">{}%</text>",
+            "<text class=\"bad start\" transform=\"translate({} 76) scale({})\">{}%</text>",
             left + 64,
             scale,
             slow

@@ -73,7 +73,7 @@ pub(super) fn draw(calls: &[Call], html: &mut Html) {
         html,
         "<path class=\"loaded\" d=\"M{} 21V117\"/><text class=\"end{}\" x=\"{}\" y=\"130\">page loaded after {}</text></svg>",
         Tenths(x(loaded)),
-        if is_slow { " warn" } else { "" },
+        if is_slow { " bad" } else { "" },
         Tenths(x(loaded).max(LEFT + 900)),
         format_duration(loaded)
     );
