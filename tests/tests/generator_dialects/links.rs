@@ -174,7 +174,7 @@ fn links_lead_where_their_own_tool_takes_them() {
         let site = project(&[
             config,
             (&format!("{folder}/a/b.md"), &format!("[x]({link})")),
-            (&format!("{folder}/d/Far.md"), "---\naliases: [old]\nurl: /own/\n---\n"),
+            (&format!("{folder}/d/Far.md"), "---\naliases: [old]\nurl: /own/\n---\nText"),
         ]);
         assert!(page(&site, "a/b/").contains("d/Far/index.html") && rules(&site).is_empty(), "{link}");
     }
@@ -221,7 +221,7 @@ fn headings_are_found_whatever_a_tool_makes_of_their_signs() {
 
 #[test]
 fn pages_that_share_a_url_in_their_own_tool_are_all_published() {
-    let post = "---\nslug: report\n---\n";
+    let post = "---\nslug: report\n---\nText";
     let alias = ("content/a/_index.md", "---\naliases: [/2020]\n---\n");
     let site = project(&[
         ("hugo.toml", ""),
@@ -255,7 +255,7 @@ fn a_video_in_a_component_is_a_link_and_an_outline_is_there_anyway() {
 fn a_relative_alias_of_hugo_lies_beside_its_page() {
     let site = project(&[
         ("hugo.toml", ""),
-        ("content/news/x.md", "---\naliases: [first, ../second, /third]\n---\n"),
+        ("content/news/x.md", "---\naliases: [first, ../second, /third]\n---\nText"),
         ("content/news/y/index.md", "---\naliases: [fourth]\n---\n[x](/news/first/)"),
     ]);
     for folder in ["news/first/", "second/", "third/", "news/fourth/"] {
