@@ -16,6 +16,9 @@ const FURNITURE = [
   /<a class="anchor".*?<\/a>/gs,
   /<div class="demo-stage">.*?(?=<details class="demo-story">)/gs,
   /<summary>(?:As text|What happens, step by step)<\/summary>/g,
+  // Only an exercise's title and task are indexed, so that a result can't reveal a hint or the solution.
+  /(?<=<p class="exercise-title">[^<]*<\/p>).*?<\/section>/gs,
+  /<details class="exercise-(?:hint|solution)">.*?<\/details>/gs,
   /<svg.*?<\/svg>/gs,
   /<span class="label">Reading<\/span> <span class="value">about \d+ min<\/span>/g,
   /<a id="_note-[^>]*>.*?<\/a>/g,
