@@ -382,7 +382,7 @@ fn the_sources_are_exactly_what_the_modules_cite_each_with_the_sections_that_do(
 // ---------------------------------------------------------------- the programs
 
 /// The labels of fences that are not programs.
-const NON_PROGRAM_LABELS: [&str; 5] = ["", "text", "demo", "exercise", "style-tokens"];
+const NON_PROGRAM_LABELS: [&str; 4] = ["", "text", "demo", "style-tokens"];
 
 /// Checks that the code in a fence is valid in its language.
 fn check_program(fence: &Fence, folder: &Path) -> Result<(), String> {
@@ -428,7 +428,12 @@ fn every_program_in_the_book_is_valid() {
     let folder = TempDir::new().unwrap();
     let mut checked: BTreeMap<&str, usize> = BTreeMap::new();
     for page in pages() {
-        for fence in page.fences.iter().filter(|fence| !NON_PROGRAM_LABELS.contains(&fence.label.as_str())) {
+        // An `exercise` fence is relabeled when it is read, so its label comes from the source text.
+        let is_program = |fence: &&Fence| {
+            !NON_PROGRAM_LABELS.contains(&fence.label.as_str())
+                && page.text.get(fence.label_span.clone()) != Some("exercise")
+        };
+        for fence in page.fences.iter().filter(is_program) {
             let place = format!("{}: {}", page.path.as_str(), heading_above(page, fence.span.start).text);
             check_program(fence, folder.path())
                 .unwrap_or_else(|why| panic!("{place}: {why}\n{}", fence.code()));
