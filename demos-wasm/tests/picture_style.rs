@@ -87,5 +87,5 @@ fn resolve_colors(value: &str) -> String {
 fn token(name: &str) -> &'static str {
     let definition =
         TOKENS.lines().find_map(|line| line.trim().strip_prefix(name)?.strip_prefix(": light-dark("));
-    definition.and_then(|resolve_colors| resolve_colors.split_once(',')).map_or("inherit", |(light, _)| light)
+    definition.and_then(|colors| colors.split_once(',')).map_or("inherit", |(light, _)| light)
 }

@@ -177,10 +177,10 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
         if pair.player.cursor() < at.0 * 1_000 {
             continue;
         }
-        let comparison_html = pair.comparison_html();
-        let (_, differs) = comparison_html
+        let comparison = pair.comparison_html();
+        let (_, differs) = comparison
             .split_once("The runs diverge at")
-            .unwrap_or_else(|| panic!("{}: {comparison_html}", pair.name()));
+            .unwrap_or_else(|| panic!("{}: {comparison}", pair.name()));
         let near =
             firsts.map(|first| first.filter(|first| first.at.0 <= at.0 + NEAR).map(|first| &first.sentence));
         let is_shared = near[0] == near[1];
@@ -310,9 +310,9 @@ fn runs_whose_timers_differ_are_not_said_to_match() {
     let mut player = raft(Settings { seed: 7, ..Settings::default() });
     player.handle("beside", "timeout");
     player.handle("goto:5", "");
-    let comparison_html = player.region("compare").into_string();
+    let comparison = player.region("compare").into_string();
     assert!(
-        comparison_html.contains("differ only in timers") && !comparison_html.contains("match so far"),
-        "{comparison_html}"
+        comparison.contains("differ only in timers") && !comparison.contains("match so far"),
+        "{comparison}"
     );
 }

@@ -42,8 +42,8 @@ fn a_thousand_operations_of_twenty_clients_take_few_configurations() {
 #[test]
 fn five_thousand_operations_of_twenty_clients_are_judged_whatever_is_wrong_with_them() {
     let long = Shape { operations: 5_000, ..LONG };
-    let [right, with_corrupted_read, _] = efforts(Shape { values: 1_000_000, ..long }, 0..1);
-    assert!(right < 10_000 && with_corrupted_read < 20_000, "{right}, {with_corrupted_read}");
+    let [right, corrupted, _] = efforts(Shape { values: 1_000_000, ..long }, 0..1);
+    assert!(right < 10_000 && corrupted < 20_000, "{right}, {corrupted}");
     // The cause of the impossible read is shortly before it, so the proof takes little more effort than finding an
     // order.
     let history = random::history(&mut Rng::new(0), long);

@@ -20,12 +20,9 @@ thread_local! {
 /// Runs `make` for a file and converts a panic into a diagnostic. No partial state is visible afterward, because all
 /// results are either returned or stored in caches that accept only complete values.
 pub(crate) fn guarded<T>(file: &str, make: impl FnOnce() -> T) -> Result<T, Box<Diagnostic>> {
-    catch_silently(make).map_err(|panic_message| {
-        let problem = Diagnostic::error(
-            "crash",
-            file,
-            format!("internal error while processing this page: {panic_message}"),
-        );
+    catch_silently(make).map_err(|message| {
+        let problem =
+            Diagnostic::error("crash", file, format!("internal error while processing this page: {message}"));
         Box::new(problem.hint("this is a bug in site-gen; please report it and attach the page"))
     })
 }
@@ -70,8 +67,8 @@ fn catch_silently<T>(make: impl FnOnce() -> T) -> Result<T, String> {
     let outcome = catch_unwind(AssertUnwindSafe(make));
     let place = GUARDED.replace(outer).unwrap_or_default();
     outcome.map_err(|cause| {
-        let panic_message = panic_message(cause.as_ref());
-        if place.is_empty() { panic_message.to_owned() } else { format!("{panic_message} ({place})") }
+        let message = panic_message(cause.as_ref());
+        if place.is_empty() { message.to_owned() } else { format!("{message} ({place})") }
     })
 }
 
@@ -100,7 +97,7 @@ mod tests {
     fn a_panic_is_an_error_that_names_the_file_and_says_what_happened_and_where() {
         assert_eq!(guarded("a.md", || 1).ok(), Some(1));
         let position = 7;
-        for (problem, panic_message) in [
+        for (problem, message) in [
             (
                 guarded("a.md", || -> () { panic!("no such note") }),
                 "this page: no such note (site-gen/src/base/guard.rs:",
@@ -112,7 +109,7 @@ mod tests {
         ] {
             let problem = problem.unwrap_err();
             assert_eq!((problem.rule, problem.file.as_str()), ("crash", "a.md"));
-            assert!(problem.message.contains(panic_message), "{}", problem.message);
+            assert!(problem.message.contains(message), "{}", problem.message);
         }
     }
 

@@ -253,8 +253,8 @@ fn built(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Res
 }
 
 fn run_check(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Result<ExitCode, Error> {
-    let run_check = Build::new(options).with_date(date).check(&ProgressLine::default())?;
-    show_report(&run_check, format, options.strict, "checked only")
+    let outcome = Build::new(options).with_date(date).check(&ProgressLine::default())?;
+    show_report(&outcome, format, options.strict, "checked only")
 }
 
 fn list_files(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Result<ExitCode, Error> {

@@ -54,10 +54,10 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         if site.absence(path) == Some(Absence::Withheld) {
             return withheld(document, link).one_of("links to withheld pages");
         }
-        let non_path_hint = backslashes(document, link).or_else(|| {
+        let explanation = backslashes(document, link).or_else(|| {
             non_path_hint(link, defined.entry(document.path.as_str()).or_insert_with(|| labels(document)))
         });
-        if let Some(hint) = non_path_hint {
+        if let Some(hint) = explanation {
             return dead_link_diagnostic(site, document, link, path, None)
                 .hint(hint)
                 .one_of(format!("links to `{}`", link.destination));

@@ -50,14 +50,14 @@ pub fn times(site: &Site, cache: &Cache) -> (Vec<ModuleTime>, Vec<Diagnostic>) {
 }
 
 fn measured(page: &Page, document: &Document, cache: &Cache) -> (Option<ModuleTime>, Vec<Diagnostic>) {
-    let stated_time = stated_time(document).filter(|_| page.kind == PageKind::Module);
-    if stated_time.is_none() && document.summaries.is_empty() {
+    let stated = stated_time(document).filter(|_| page.kind == PageKind::Module);
+    if stated.is_none() && document.summaries.is_empty() {
         return (None, Vec::new());
     }
     let (open, folds) = cache.result(key("way", document), || way(document));
     let mut problems: Vec<_> =
         folds.iter().filter_map(|fold| check_section_time(fold, document, cache)).collect();
-    let module = stated_time.map(|(field, promised)| {
+    let module = stated.map(|(field, promised)| {
         let open = Time::of(&open, document, cache);
         let module = ModuleTime { file: document.path.as_str().to_owned(), promised, open };
         let is_marked = folds.iter().any(|fold| fold.minutes().is_some());

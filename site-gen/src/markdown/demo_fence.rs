@@ -273,10 +273,10 @@ impl Reader {
 
     fn refused(&mut self, table: &DeTable<'_>, manifest: &Manifest, error: SettingsError) {
         let written = table.get("scenario").and_then(|value| value.get_ref().as_str());
-        let to_markdown = written.filter(|_| error.key == "scenario").and_then(|written| {
+        let intended = written.filter(|_| error.key == "scenario").and_then(|written| {
             nearest(written, manifest.scenarios.iter().map(|scenario| scenario.id.as_str()))
         });
-        let hint = to_markdown.map(|name| format!("did you mean `{name}`?")).or(error.hint);
+        let hint = intended.map(|name| format!("did you mean `{name}`?")).or(error.hint);
         self.fault(value_place(table, &error.key), error.message, hint);
     }
 

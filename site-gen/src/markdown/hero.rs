@@ -18,9 +18,9 @@ pub(super) fn markdown(extra: &BTreeMap<String, Value>) -> String {
         text.push_str(&format!("# {title}\n\n"));
     }
     for key in ["text", "tagline"] {
-        if let Some(string_value) = hero.and_then(|hero| string_value(hero, key)) {
+        if let Some(value) = hero.and_then(|hero| string_value(hero, key)) {
             let mark = if key == "tagline" { "" } else { "**" };
-            text.push_str(&format!("{mark}{string_value}{mark}\n\n"));
+            text.push_str(&format!("{mark}{value}{mark}\n\n"));
         }
     }
     let linked = |words: String, value: &Value| match string_value(value, "link") {
@@ -36,8 +36,8 @@ pub(super) fn markdown(extra: &BTreeMap<String, Value>) -> String {
     if !actions.is_empty() {
         text.push_str(&format!("{}\n\n", actions.join(" · ")));
     }
-    if let Some(image_markup) = hero.and_then(|hero| image_markup(hero, "image", HERO_WIDTH)) {
-        text.push_str(&format!("{image_markup}\n\n"));
+    if let Some(image) = hero.and_then(|hero| image_markup(hero, "image", HERO_WIDTH)) {
+        text.push_str(&format!("{image}\n\n"));
     }
     let features = extra.get("features").and_then(Value::as_array).into_iter().flatten();
     for feature in features {
@@ -63,8 +63,8 @@ pub(super) fn markdown(extra: &BTreeMap<String, Value>) -> String {
 
 /// Returns the string value of a key on one line, however it is wrapped in the YAML.
 fn string_value(value: &Value, key: &str) -> Option<String> {
-    let string_value = value.get(key)?.as_str()?.split_whitespace().collect::<Vec<_>>().join(" ");
-    (!string_value.is_empty()).then_some(string_value)
+    let text = value.get(key)?.as_str()?.split_whitespace().collect::<Vec<_>>().join(" ");
+    (!text.is_empty()).then_some(text)
 }
 
 /// Returns the image for a key: a path, an emoji, HTML, or a table that contains one of these. A light variant is

@@ -35,9 +35,9 @@ impl Macros {
         macros.expanded(BUILT_IN);
         macros.expanded(definitions);
         let lines = definitions.lines().filter_map(|line| line.split_once(':'));
-        for (name, expand) in lines.filter(|(name, _)| name.starts_with('\\')) {
-            let count = (1..=9).rfind(|number| expand.contains(&format!("#{number}")));
-            macros.defined.insert(name.to_owned(), (count.unwrap_or(0), expand.to_owned()));
+        for (name, expansion) in lines.filter(|(name, _)| name.starts_with('\\')) {
+            let count = (1..=9).rfind(|number| expansion.contains(&format!("#{number}")));
+            macros.defined.insert(name.to_owned(), (count.unwrap_or(0), expansion.to_owned()));
         }
         macros
     }
@@ -58,15 +58,15 @@ impl Macros {
                 }
                 continue;
             }
-            let Some(expand) = self.expand(&token, &mut input) else {
+            let Some(expansion) = self.expand(&token, &mut input) else {
                 append(&mut plain, &self.command(token, &mut input));
                 continue;
             };
-            self.left = self.left.saturating_sub(expand.len() + 1);
+            self.left = self.left.saturating_sub(expansion.len() + 1);
             if self.left <= least {
                 return None;
             }
-            input.0.extend(expand.chars().rev());
+            input.0.extend(expansion.chars().rev());
         }
         Some(
             with_switches_grouped(&plain)
@@ -78,9 +78,9 @@ impl Macros {
 
     /// Returns the expansion of a token and its arguments, or `None` if the token is not a macro.
     fn expand(&self, token: &str, input: &mut Input) -> Option<String> {
-        let (count, expand) = self.defined.get(token)?;
+        let (count, expansion) = self.defined.get(token)?;
         let arguments: Vec<_> = (0..*count).map(|_| input.argument()).collect();
-        let mut parts = expand.split('#');
+        let mut parts = expansion.split('#');
         let mut filled = parts.next()?.to_owned();
         while let Some(part) = parts.next().filter(|_| filled.len() < FORMULA_MAX) {
             let argument =
@@ -105,13 +105,13 @@ impl Macros {
                 let name = input.argument();
                 // The number of arguments is written as `[2]` or as `#1#2`.
                 let count = input.up_to('{').chars().rev().find_map(|digit| digit.to_digit(10)).unwrap_or(0);
-                let expand = input.argument();
-                let expand = if token.ends_with("Operator") {
-                    format!(r"\operatorname{star}{{{expand}}}")
+                let expansion = input.argument();
+                let expansion = if token.ends_with("Operator") {
+                    format!(r"\operatorname{star}{{{expansion}}}")
                 } else {
-                    expand
+                    expansion
                 };
-                self.defined.insert(name, (count as usize, expand));
+                self.defined.insert(name, (count as usize, expansion));
                 return String::new();
             }
             // Drop the row spacing, which would be parsed as the start of the next row.

@@ -219,14 +219,14 @@ impl<'a> Shortcode<'a> {
         let (inside, behind) = line.split_at(line.find("{{")?);
         let last = Shortcode::at(behind)
             .filter(|last| last.name.is_empty() || last.name.strip_prefix('/') == Some(self.name))?;
-        let to_markdown = match self.name {
+        let converted = match self.name {
             _ if inside.trim().is_empty() || !self.words().is_empty() => return None,
             "highlight" => format!("`` {} ``", inside.trim()),
             "kbd" => format!("<kbd>{inside}</kbd>"),
             "katex" | "math" => format!("${}$", inside.trim()),
             _ => format!("[{inside}](<{}>)", self.said(&["href", "link", "relref"])?),
         };
-        Some((self.written.len() + inside.len() + last.written.len(), to_markdown))
+        Some((self.written.len() + inside.len() + last.written.len(), converted))
     }
 
     /// Returns the term that the shortcode explains or links to, identified by the argument's name.

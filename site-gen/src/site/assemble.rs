@@ -126,7 +126,7 @@ impl Site {
             parallel::map(&self.pages, |page| links::targets(self, page, config, &named));
         let moved = links::moved(self, config, &named);
         let menus = Menus::resolve(self, config, &named);
-        let omission_warning = self.not_found.as_ref().map(|page| links::targets(self, page, config, &named));
+        let omitted = self.not_found.as_ref().map(|page| links::targets(self, page, config, &named));
         let mut listed = self.listed.clone();
         for (page, id) in listed.values_mut().flatten().filter_map(|entry| entry.section.as_mut()) {
             *id = named.anchor(self, *page, id).map(|anchor| anchor.id).unwrap_or_default();
@@ -134,7 +134,7 @@ impl Site {
         self.listed = listed;
         self.in_navigation.extend(menus.pages());
         self.menus = menus;
-        self.set_not_found_targets(omission_warning.unwrap_or_default());
+        self.set_not_found_targets(omitted.unwrap_or_default());
         for (page, targets) in self.pages.iter_mut().zip(targets) {
             page.targets = targets;
         }

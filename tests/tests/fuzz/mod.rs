@@ -103,10 +103,10 @@ fn run_cases(
             }),
             long => vec![long],
         };
-        let minimize = letters.concat();
+        let smallest = letters.concat();
         let fault =
-            faults(&texts_of(&minimize)).into_iter().find(|fault| kind(fault) == new).unwrap_or_default();
-        let fault = format!("case {case}: {fault}\n{minimize:?}");
+            faults(&texts_of(&smallest)).into_iter().find(|fault| kind(fault) == new).unwrap_or_default();
+        let fault = format!("case {case}: {fault}\n{smallest:?}");
         println!("{fault}");
         told.push(fault);
         known.insert(new);

@@ -11,11 +11,10 @@ fn messages_and_hints(files: &[(&str, &str)]) -> Vec<String> {
 
 #[track_caller]
 fn check_messages(files: &[(&str, &str)], parts: &[&str]) {
-    let messages_and_hints = messages_and_hints(files);
+    let messages = messages_and_hints(files);
     assert!(
-        messages_and_hints.len() == parts.len()
-            && messages_and_hints.iter().zip(parts).all(|(one, part)| one.contains(part)),
-        "{messages_and_hints:?}"
+        messages.len() == parts.len() && messages.iter().zip(parts).all(|(one, part)| one.contains(part)),
+        "{messages:?}"
     );
 }
 
@@ -97,11 +96,8 @@ fn a_link_to_a_draft_says_so() {
 fn neither_the_page_itself_nor_a_far_heading_is_suggested() {
     let files =
         [("content/a/kneading.md", "[a](kneading-1.md) [b](#tests)"), ("content/b/x.md", "# X\n\n## Tests")];
-    let messages_and_hints = messages_and_hints(&files);
-    assert!(
-        messages_and_hints.len() == 2 && !messages_and_hints.concat().contains("did you mean"),
-        "{messages_and_hints:?}"
-    );
+    let messages = messages_and_hints(&files);
+    assert!(messages.len() == 2 && !messages.concat().contains("did you mean"), "{messages:?}");
 }
 
 #[test]

@@ -521,9 +521,9 @@ impl FaultInjector {
             }
             Fault::Bridge => {
                 self.awaited = self.hint.late_after;
-                let likely_sender = self.likely_sender(run);
+                let sender = self.likely_sender(run);
                 let servers: Vec<NodeId> =
-                    run.roster().ids().filter(|id| !id.is_client() && *id != likely_sender).collect();
+                    run.roster().ids().filter(|id| !id.is_client() && *id != sender).collect();
                 let middle = self.one_of(&servers);
                 let mut others: Vec<NodeId> = run.roster().ids().filter(|id| Some(*id) != middle).collect();
                 let mut sides = [Vec::new(), Vec::new()];

@@ -110,14 +110,14 @@ fn line_end(log: &str, at: usize) -> usize {
 /// count follows.
 fn escape_literal_braces(expression: &str) -> String {
     let mut parts = expression.split('{');
-    let mut escape_literal_braces = parts.next().unwrap_or_default().to_owned();
+    let mut escaped = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let slashes = escape_literal_braces.len() - escape_literal_braces.trim_end_matches('\\').len();
+        let slashes = escaped.len() - escaped.trim_end_matches('\\').len();
         let is_letter = slashes.is_multiple_of(2) && !is_count(part);
-        escape_literal_braces.push_str(if is_letter { "\\{" } else { "{" });
-        escape_literal_braces.push_str(part);
+        escaped.push_str(if is_letter { "\\{" } else { "{" });
+        escaped.push_str(part);
     }
-    escape_literal_braces
+    escaped
 }
 
 /// Whether the text starts with a repetition count such as `2}`, `2,}` or `2,3}`.

@@ -230,8 +230,8 @@ fn influence(drawing: &Drawing, answer: usize) -> Judgement {
     const ASKED: [EventId; 3] = [EventId(0), EventId(2), EventId(6)];
     const EFFECT: EventId = EventId(7);
     let chosen = ASKED[answer.min(2)];
-    if let Some(deleted_event_judgment) = deleted_event_judgment(drawing, &[chosen, EFFECT]) {
-        return deleted_event_judgment;
+    if let Some(judgment) = deleted_event_judgment(drawing, &[chosen, EFFECT]) {
+        return judgment;
     }
     let (is_cause, because) = reach(drawing, chosen, EFFECT);
     let other = ASKED.iter().position(|&event| !knows(&drawing.stamps, EFFECT, event));
@@ -241,8 +241,8 @@ fn influence(drawing: &Drawing, answer: usize) -> Judgement {
 
 fn happened_before(drawing: &Drawing, _: usize) -> Judgement {
     let (a, d) = (EventId(0), EventId(3));
-    if let Some(deleted_event_judgment) = deleted_event_judgment(drawing, &[a, d]) {
-        return deleted_event_judgment;
+    if let Some(judgment) = deleted_event_judgment(drawing, &[a, d]) {
+        return judgment;
     }
     let (is_cause, mut because) = reach(drawing, a, d);
     if !is_cause && drawing.stamps.lamport(a) < drawing.stamps.lamport(d) {
@@ -306,8 +306,8 @@ fn was_possible(drawing: &Drawing, _: usize) -> Judgement {
 
 fn telephoned(drawing: &Drawing, _: usize) -> Judgement {
     let (c, d) = (EventId(2), EventId(3));
-    if let Some(deleted_event_judgment) = deleted_event_judgment(drawing, &[c, d]) {
-        return deleted_event_judgment;
+    if let Some(judgment) = deleted_event_judgment(drawing, &[c, d]) {
+        return judgment;
     }
     match relation(&drawing.stamps, c, d) {
         Relation::Before => Judgement::answer(0, reach(drawing, c, d).1),

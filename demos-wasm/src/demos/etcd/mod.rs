@@ -226,8 +226,8 @@ impl Demo for Etcd {
             }
             Node::Desk(desk) => {
                 let raises = if desk.raise == Raise::Idle { "" } else { "raising the price" };
-                let record_html = if desk.raise == Raise::Idle { NodeStyle::Plain } else { NodeStyle::Busy };
-                NodeView::new(record_html, raises).inside(if desk.is_open { "online" } else { "" })
+                let style = if desk.raise == Raise::Idle { NodeStyle::Plain } else { NodeStyle::Busy };
+                NodeView::new(style, raises).inside(if desk.is_open { "online" } else { "" })
             }
         }
     }

@@ -220,7 +220,7 @@ impl Demo for Kubernetes {
             let ending = if pod.is_ending { " (terminating)" } else { "" };
             format!("{name} on {}{ending}", pod.machine)
         }));
-        let (record_html, caption) = match *id {
+        let (style, caption) = match *id {
             API => (NodeStyle::Plain, format!("desired: {}", objects.wanted)),
             CONTROLLER => (NodeStyle::Plain, lost_machines(&node.process)),
             _ => match &objects.on(*id)[..] {
@@ -228,7 +228,7 @@ impl Demo for Kubernetes {
                 names => (NodeStyle::Leading, format!("runs {}", listed(names.iter()))),
             },
         };
-        let view = NodeView::new(record_html, caption)
+        let view = NodeView::new(style, caption)
             .inside(format!("rev {}", objects.revision))
             .durable("revision", objects.revision);
         if *id == API {

@@ -109,9 +109,9 @@ pub(super) fn controls(values: &Values, wanted: &dyn Fn(&str) -> bool, live: boo
             }
             OptionKind::Choice { .. } => {
                 put!(html, "<select data-do=\"set:{}\"{}>", name, inert);
-                for (place, (format_duration, _)) in (0..).zip(DISTANCES) {
+                for (place, (text, _)) in (0..).zip(DISTANCES) {
                     let chosen = Flag("selected", place == value);
-                    put!(html, "<option value=\"{}\"{}>{}</option>", place, chosen, format_duration);
+                    put!(html, "<option value=\"{}\"{}>{}</option>", place, chosen, text);
                 }
                 put!(html, "</select>");
             }

@@ -190,12 +190,8 @@ fn the_answer_appears_when_all_pages_have_landed() {
         (frames, before) = (frames + 1, now);
     }
     assert_eq!(frames, 180, "three seconds");
-    let format_duration = part(&*demo, "story");
-    assert!(
-        format_duration.contains("<strong>Not quite.</strong> 6")
-            && format_duration.contains("0.99¹⁰⁰ = 36.6%"),
-        "{format_duration}"
-    );
+    let text = part(&*demo, "story");
+    assert!(text.contains("<strong>Not quite.</strong> 6") && text.contains("0.99¹⁰⁰ = 36.6%"), "{text}");
     act(&mut *demo, "choose:63");
     // With reduced motion, the animation skips to the end.
     demo.stride(16_667);
@@ -211,12 +207,10 @@ fn an_unmoved_slider_is_not_an_answer() {
     act(&mut *demo, "play");
     assert!(demo.is_busy() && !part(&*demo, "story").contains("Try it:"));
     demo.stride(16_667);
-    let format_duration = part(&*demo, "story");
+    let text = part(&*demo, "story");
     assert!(
-        format_duration.contains("0.99¹⁰⁰ = 37%")
-            && format_duration.contains("Try it:")
-            && !format_duration.contains("verdict"),
-        "{format_duration}"
+        text.contains("0.99¹⁰⁰ = 37%") && text.contains("Try it:") && !text.contains("verdict"),
+        "{text}"
     );
     assert!(
         !part(&*demo, "ask").contains("Your prediction") && !part(&*demo, "slow").contains("your estimate: ")
@@ -233,11 +227,8 @@ fn a_verdict_stays_whatever_is_set_afterwards() {
         assert!(first.contains(&format!("<strong>{verdict}</strong> 6")), "{first}");
         for setting in ["set:hedge 30", "set:together true", "set:slow 0"] {
             act(&mut *demo, setting);
-            let format_duration = part(&*demo, "story");
-            assert!(
-                format_duration.contains(&format!("<strong>{verdict}</strong> When you answered, 6")),
-                "{format_duration}"
-            );
+            let text = part(&*demo, "story");
+            assert!(text.contains(&format!("<strong>{verdict}</strong> When you answered, 6")), "{text}");
             // The reader's estimate isn't shown for other pages either.
             assert!(!part(&*demo, "slow").contains("your estimate: "), "{setting}");
         }

@@ -227,7 +227,7 @@ impl Demo for LeaderElection {
     fn view(node: &Place<Node>) -> NodeView {
         let Node { role, leader, lease, ref store, .. } = node.process;
         let name = |id: Option<NodeId>| id.map_or("–".to_owned(), |id| id.to_string());
-        let (record_html, caption) = match role {
+        let (style, caption) = match role {
             Role::Stores => {
                 let (holder, lease) = node::holder(store).unzip();
                 let lease = lease.map_or("–".to_owned(), |lease| lease.to_string());
@@ -239,7 +239,7 @@ impl Demo for LeaderElection {
             Role::Asks | Role::Halts => (NodeStyle::Busy, "candidate"),
             Role::Follows => (NodeStyle::Plain, ""),
         };
-        let view = NodeView::new(record_html, caption).volatile("leader", name(leader));
+        let view = NodeView::new(style, caption).volatile("leader", name(leader));
         if let Some(lease) = lease { view.volatile("last lease", lease) } else { view }
     }
 

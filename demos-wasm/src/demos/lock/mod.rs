@@ -229,13 +229,13 @@ impl Demo for Lock {
                 view
             }
             Node::Till(_, till) => {
-                let (record_html, caption) = match till.phase {
+                let (style, caption) = match till.phase {
                     Phase::Rests => (NodeStyle::Plain, ""),
                     Phase::Asks => (NodeStyle::Busy, "acquiring"),
                     _ => (NodeStyle::Leading, "acts as holder"),
                 };
                 let token = if till.believes() { format!("token {}", till.token) } else { String::new() };
-                NodeView::new(record_html, caption).inside(token).durable("token", till.token)
+                NodeView::new(style, caption).inside(token).durable("token", till.token)
             }
         }
     }

@@ -23,8 +23,8 @@ fn lock_clients<'a>(now: &NowOf<'a, Lock>) -> impl Iterator<Item = (NodeId, bool
 /// The clients that believe they hold the lock, lowest token first. Only a paused client can hold a stale token for
 /// long.
 fn presumed_holders(now: &NowOf<'_, Lock>) -> Vec<(Revision, NodeId)> {
-    let presumed_holders = lock_clients(now).filter(|(.., till)| till.believes());
-    in_order(presumed_holders.map(|(id, _, till)| (till.token, id)), |believer| *believer)
+    let holders = lock_clients(now).filter(|(.., till)| till.believes());
+    in_order(holders.map(|(id, _, till)| (till.token, id)), |believer| *believer)
 }
 
 /// The client that has read the file and will write without checking its clock again.

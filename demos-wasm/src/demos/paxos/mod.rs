@@ -197,13 +197,13 @@ impl Demo for Paxos {
     fn view(node: &Place<Node>) -> NodeView {
         let Node { disk, chosen, .. } = &node.process;
         let value = |value: Option<Value>| value.map_or("–", name);
-        let (record_html, caption) = match (node.process.attempt(), *chosen) {
+        let (style, caption) = match (node.process.attempt(), *chosen) {
             (Some((_, value)), _) => (NodeStyle::Busy, format!("proposing {}", name(value))),
             (None, Some(chosen)) => (NodeStyle::Leading, format!("{} is chosen", name(chosen))),
             (None, None) => (NodeStyle::Plain, String::new()),
         };
         let accepted = disk.accepted.map(|(_, value)| value);
-        NodeView::new(record_html, caption)
+        NodeView::new(style, caption)
             .inside(accepted.map_or(String::new(), |value| name(value).to_owned()))
             .durable("promised", disk.promised)
             .durable("accepted", value(accepted))

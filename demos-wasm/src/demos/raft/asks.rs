@@ -99,35 +99,34 @@ pub(super) fn available_requests(
     }
     // The same tool sends a write from a client or directly to a server, so both requests need the same label.
     let label = if world.ids().any(NodeId::is_client) { "Write x" } else { "Client write" };
-    let mut available_requests = vec![(WRITE, label.to_owned())];
+    let mut requests = vec![(WRITE, label.to_owned())];
     let Some(server) = world.node(node).process.server().filter(|server| server.is_leader()) else {
-        return available_requests;
+        return requests;
     };
     for other in world.servers() {
         let configuration = server.configuration;
         if other != node && configuration.electors().has(other) {
-            available_requests.push((transfer(other), format!("Transfer leadership to {other}")));
+            requests.push((transfer(other), format!("Transfer leadership to {other}")));
         }
         if !has_members {
             continue;
         }
         let change = if configuration.learners.has(other) {
-            available_requests
-                .push((reconfigure(Reconfiguration::Promote(other)), format!("Promote {other}")));
+            requests.push((reconfigure(Reconfiguration::Promote(other)), format!("Promote {other}")));
             continue;
         } else if configuration.voters.has(other) {
             (Reconfiguration::Remove(other), "Remove")
         } else {
             let learner = reconfigure(Reconfiguration::AddLearner(other));
-            available_requests.push((learner, format!("Add {other} as learner")));
+            requests.push((learner, format!("Add {other} as learner")));
             (Reconfiguration::Add(other), "Add")
         };
-        available_requests.push((reconfigure(change.0), format!("{} {other}", change.1)));
+        requests.push((reconfigure(change.0), format!("{} {other}", change.1)));
     }
     if has_members {
-        available_requests.push((TAKE_SNAPSHOT, "Take a snapshot".to_owned()));
+        requests.push((TAKE_SNAPSHOT, "Take a snapshot".to_owned()));
     }
-    available_requests
+    requests
 }
 
 #[cfg(test)]

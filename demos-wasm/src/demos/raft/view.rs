@@ -36,7 +36,7 @@ fn client_view(client: &Client, is_up: bool) -> NodeView {
 }
 
 fn server_view(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
-    let (record_html, name) = role(server);
+    let (style, name) = role(server);
     let all = server.configuration.electors().count();
     let tally = |votes: &Servers| (format!("{name} {}/{all}", votes.count()), votes.count());
     let (caption, spoken) = match &server.role {
@@ -48,13 +48,13 @@ fn server_view(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
             let (caption, votes) = tally(votes);
             (caption, format!("{name} with {votes} of {all} votes"))
         }
-        Role::Follower { .. } if record_html == NodeStyle::Outside => (name.to_owned(), name.to_owned()),
+        Role::Follower { .. } if style == NodeStyle::Outside => (name.to_owned(), name.to_owned()),
         Role::Follower { leader: Some(leader) } => (name.to_owned(), format!("{name} of {leader}")),
         Role::Follower { leader: None } => (name.to_owned(), format!("{name} without a leader")),
         Role::Leader(_) => (name.to_owned(), name.to_owned()),
     };
     let commit_index = if is_up { server.commit_index } else { LogIndex(0) };
-    NodeView::new(record_html, &caption)
+    NodeView::new(style, &caption)
         .inside(format!("term {}", disk.current_term))
         .with_description(if is_up {
             format!("{spoken}, {disk}, commit index {commit_index}")
@@ -82,19 +82,19 @@ pub(super) fn role(server: &Server) -> (NodeStyle, &'static str) {
 
 /// A node's lane in the timeline. It omits vote counts, because each vote would otherwise appear as a state change.
 pub(super) fn lane(node: &Node<Member>) -> Lane {
-    let (record_html, label) = match &node.process {
+    let (style, label) = match &node.process {
         _ if !node.up => return Lane { class: "crashed", label: "crashed".to_owned() },
         Member::Client(client) if client.requests.pending().is_some() => {
             (NodeStyle::Client, "waiting".to_owned())
         }
         Member::Client(_) => (NodeStyle::Client, String::new()),
         Member::Server(server) => {
-            let ((record_html, name), term) = (role(server), server.term());
+            let ((style, name), term) = (role(server), server.term());
             let is_follower = matches!(server.role, Role::Follower { .. });
-            (record_html, if is_follower { format!("term {term}") } else { format!("{name}, term {term}") })
+            (style, if is_follower { format!("term {term}") } else { format!("{name}, term {term}") })
         }
     };
-    Lane { class: record_html.class(), label }
+    Lane { class: style.class(), label }
 }
 
 fn log(disk: &Persistent, commit_index: LogIndex) -> Vec<Block> {

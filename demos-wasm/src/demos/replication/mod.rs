@@ -265,9 +265,9 @@ impl Demo for Replication {
             return NodeView::new(NodeStyle::Client, caption).volatile("last response", response);
         }
         let is_leader = copies.is_some() && rules.way.has_leader();
-        let (record_html, caption) =
+        let (style, caption) =
             if is_leader { (NodeStyle::Leading, "leader") } else { (NodeStyle::Plain, "") };
-        NodeView::new(record_html, caption).durable("orders", numbers(node.process.orders()))
+        NodeView::new(style, caption).durable("orders", numbers(node.process.orders()))
     }
 
     fn message(message: &Message) -> MessageView {

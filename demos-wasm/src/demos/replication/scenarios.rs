@@ -20,9 +20,9 @@ fn accepting_server(now: &NowOf<'_, Replication>) -> NodeId {
 
 /// The two replicas other than the one that accepts orders.
 fn others(now: &NowOf<'_, Replication>) -> [NodeId; 2] {
-    let accepting_server = accepting_server(now);
-    let mut others = now.world.servers().filter(|&id| id != accepting_server);
-    [(); 2].map(|()| others.next().unwrap_or(accepting_server))
+    let acceptor = accepting_server(now);
+    let mut others = now.world.servers().filter(|&id| id != acceptor);
+    [(); 2].map(|()| others.next().unwrap_or(acceptor))
 }
 
 /// The server that has crashed.
@@ -32,15 +32,11 @@ fn crashed(now: &NowOf<'_, Replication>) -> NodeId {
 
 /// Whether the leader has just sent its log and all replicas are up to date.
 fn has_copied(now: &NowOf<'_, Replication>) -> bool {
-    let accepting_server = accepting_server(now);
+    let acceptor = accepting_server(now);
     let orders = |id: NodeId| now.world.node(id).process.orders().len();
     let is_copy = |message: &Message| matches!(message, Message::Copy(..));
-    now.world.servers().all(|id| orders(id) == orders(accepting_server))
-        && now
-            .world
-            .flights()
-            .iter()
-            .any(|flight| flight.from == accepting_server && is_copy(&flight.message))
+    now.world.servers().all(|id| orders(id) == orders(acceptor))
+        && now.world.flights().iter().any(|flight| flight.from == acceptor && is_copy(&flight.message))
 }
 
 /// Whether all replicas have started and the first heartbeats are in flight.

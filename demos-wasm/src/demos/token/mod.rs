@@ -113,12 +113,12 @@ impl Demo for Token {
     }
 
     fn view(node: &sim::Node<Node>) -> NodeView {
-        let (record_html, caption) = if node.process.has_token {
+        let (style, caption) = if node.process.has_token {
             (NodeStyle::Leading, "holds the token")
         } else {
             (NodeStyle::Plain, "")
         };
-        NodeView::new(record_html, caption).durable("passed", node.process.passed)
+        NodeView::new(style, caption).durable("passed", node.process.passed)
     }
 
     fn message(Message::Token(passed): &Message) -> MessageView {

@@ -241,8 +241,8 @@ fn view_of_payment(payment: &Payment) -> NodeView {
     let lamps: usize = payment.ledger.paid.values().sum();
     let taken = if lamps == 0 { String::new() } else { format!("charged €{}", lamps * PRICE) };
     let waiting = payment.queue.len();
-    let record_html = if waiting >= OVERLOAD_THRESHOLD { NodeStyle::Busy } else { NodeStyle::Plain };
-    let mut view = NodeView::new(record_html, taken).durable("total charged", format!("€{}", lamps * PRICE));
+    let style = if waiting >= OVERLOAD_THRESHOLD { NodeStyle::Busy } else { NodeStyle::Plain };
+    let mut view = NodeView::new(style, taken).durable("total charged", format!("€{}", lamps * PRICE));
     // A single request in progress is normal, so show the queue only if others are waiting behind it.
     if waiting > 1 {
         view.log = payment.queue.iter().map(waiting_request).collect();

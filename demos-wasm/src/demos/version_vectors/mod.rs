@@ -249,14 +249,14 @@ impl Demo for VersionVectors {
         let siblings = node.disk.siblings();
         let union = siblings.union();
         let carts: Vec<String> = siblings.versions.iter().map(|version| version.cart.to_string()).collect();
-        let (record_html, writes) = match &node.disk {
+        let (style, writes) = match &node.disk {
             State::Client(client) => (NodeStyle::Client, client.writes),
             // The server has a conflict that a client must resolve.
             State::Server(server) if carts.len() > 1 => (NodeStyle::Busy, server.taken.values().sum()),
             State::Server(server) => (NodeStyle::Plain, server.taken.values().sum()),
         };
         let mut view =
-            NodeView::new(record_html, if carts.is_empty() { "empty".to_owned() } else { carts.join(" | ") })
+            NodeView::new(style, if carts.is_empty() { "empty".to_owned() } else { carts.join(" | ") })
                 .or(format!("merged: {union}"))
                 .or(union.to_string())
                 .or(siblings.count())

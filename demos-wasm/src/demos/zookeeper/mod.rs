@@ -231,12 +231,12 @@ impl Demo for ZooKeeper {
                 return view;
             }
         };
-        let record_html = match till.phase {
+        let style = match till.phase {
             Phase::Holds => NodeStyle::Leading,
             Phase::Looks | Phase::Leaves => NodeStyle::Busy,
             Phase::Outside | Phase::Joins | Phase::Waits(_) => NodeStyle::Plain,
         };
-        let view = NodeView::new(record_html, status(till));
+        let view = NodeView::new(style, status(till));
         if till.place.is_empty() { view } else { view.inside(znode(&till.place)) }
     }
 

@@ -210,9 +210,8 @@ impl Demo for ZooKeeperReads {
             Node::Office(..) => NodeView::new(NodeStyle::Plain, ""),
             Node::Shop(shop) => {
                 let price = shop.seen.last().map_or("–".to_owned(), |(_, price)| price.to_string());
-                let record_html =
-                    if shop.phase() == Phase::Idle { NodeStyle::Plain } else { NodeStyle::Asking };
-                NodeView::new(record_html, format!("shows €{price}"))
+                let style = if shop.phase() == Phase::Idle { NodeStyle::Plain } else { NodeStyle::Asking };
+                NodeView::new(style, format!("shows €{price}"))
                     .volatile("price", price)
                     .volatile("notifications", shop.told)
             }

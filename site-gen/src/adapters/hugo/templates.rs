@@ -13,16 +13,13 @@ const LIST_KINDS: [&str; 4] = ["home", "section", "taxonomy", "term"];
 /// Returns notes about the template-generated files that the site loses. `file` is the name of the project's main
 /// configuration file.
 pub(super) fn report(site: &Located<'_>, settings: &Settings, file: &str) -> Vec<Diagnostic> {
-    let mut omission_warning = vec!["any further pages of long lists (`page/2/`)".to_owned()];
-    omission_warning.extend(other_formats(settings).into_iter().map(|format| match format.as_str() {
+    let mut omitted = vec!["any further pages of long lists (`page/2/`)".to_owned()];
+    omitted.extend(other_formats(settings).into_iter().map(|format| match format.as_str() {
         "rss" => "the RSS feeds (`index.xml`)".to_owned(),
         _ => format!("the files in the output format `{format}`"),
     }));
-    omission_warning.reverse();
-    [lost_urls(file, &omission_warning.join(" and "))]
-        .into_iter()
-        .chain(robots_template(site, settings))
-        .collect()
+    omitted.reverse();
+    [lost_urls(file, &omitted.join(" and "))].into_iter().chain(robots_template(site, settings)).collect()
 }
 
 /// Whether `disableKinds` lists this kind of page or output.

@@ -82,17 +82,15 @@ impl<'a> Found<'a> {
             {
                 format!("{BADGE}{}</sup>", words(tag))
             }
-            Some((Token::Open(parsed), _)) if let Some(image_markdown) = image_markdown(parsed, tag) => {
-                image_markdown
-            }
+            Some((Token::Open(parsed), _)) if let Some(image) = image_markdown(parsed, tag) => image,
             Some((Token::Open(tag), _)) => {
                 let is_empty = self.text[end..].trim_start().starts_with("</");
-                let omission_warning = omission_warning(tag, is_empty, start..start + 1 + tag.name.len());
+                let omitted = omission_warning(tag, is_empty, start..start + 1 + tag.name.len());
                 // Within a sentence, the reader should see that something is missing.
-                let is_hole = omission_warning.is_some()
+                let is_hole = omitted.is_some()
                     && (self.text.starts_with(char::is_alphabetic)
                         || self.text[..start].ends_with(['(', '*', '_']));
-                self.problems.extend(omission_warning);
+                self.problems.extend(omitted);
                 // Within a sentence, the component's children serve as its text.
                 let holds_words =
                     !tag.source.ends_with("/>") && !is_empty && self.text.starts_with(char::is_alphabetic);
@@ -124,9 +122,7 @@ impl<'a> Found<'a> {
                 .static_value(value[1..=length].trim_matches(['{', '}', ' ']))
                 .filter(|_| !before.ends_with("style"))
             {
-                Some(static_value) => {
-                    html.push_str(&format!("{before}=\"{}\"", static_value.replace('"', "&quot;")))
-                }
+                Some(text) => html.push_str(&format!("{before}=\"{}\"", text.replace('"', "&quot;"))),
                 None => {
                     if before.ends_with(" href")
                         || before.ends_with(" src") && self.text[tag.start..].starts_with("<img")
@@ -154,9 +150,9 @@ impl<'a> Found<'a> {
         let whole = || quoted(expression).filter(|text| text.len() + "''".len() == expression.len());
         let number = || expression.parse::<f64>().ok().map(|_| expression);
         let imported = || self.page.imports.get(expression.trim_end_matches(".src")).copied();
-        let static_value =
+        let literal =
             called.or_else(whole).or_else(number).or_else(imported).or_else(|| inner_text(expression));
-        static_value.or_else(|| self.constant(expression)).filter(|text| !text.contains(['\n', '<', '{']))
+        literal.or_else(|| self.constant(expression)).filter(|text| !text.contains(['\n', '<', '{']))
     }
 
     /// Resolves a name in braces to a string that the page exports or to a front matter value.
@@ -247,13 +243,12 @@ fn as_html(tag: &str) -> String {
 /// Converts a component that has a URL and wraps a short text to a Markdown link. Returns the number of bytes consumed
 /// after the tag, and the link.
 fn link(tag: &Tag<'_>, behind: &str) -> Option<(usize, String)> {
-    let link_target =
-        link_target(tag).filter(|_| !tag.source.ends_with("/>") && tag.attribute("title").is_none())?;
+    let url = link_target(tag).filter(|_| !tag.source.ends_with("/>") && tag.attribute("title").is_none())?;
     let end = format!("</{}>", &tag.source[1..=tag.name.len()]);
     let (inside, _) = behind[..behind.floor_char_boundary(MAX_TAG_BYTES)].split_once(&end)?;
     let words = inside.split_whitespace().collect::<Vec<_>>().join(" ");
     let is_words = !words.is_empty() && !inside.trim().contains("\n\n") && !words.contains(['{', '[']);
-    is_words.then(|| (inside.len() + end.len(), format!("[{words}](<{link_target}>)")))
+    is_words.then(|| (inside.len() + end.len(), format!("[{words}](<{url}>)")))
 }
 
 /// Converts a component that names an image to Markdown. `written` is the tag including its expressions.
@@ -303,11 +298,7 @@ pub(in crate::markdown) fn omission_warning(
 /// Converts the readable attributes of a component to Markdown: a title with its URL, a text or a caption.
 pub(in crate::markdown) fn words(tag: &Tag<'_>) -> String {
     let static_value = |names: &[&str]| {
-        names
-            .iter()
-            .find_map(|name| tag.attribute(name))
-            .map(str::trim)
-            .filter(|static_value| !static_value.is_empty())
+        names.iter().find_map(|name| tag.attribute(name)).map(str::trim).filter(|text| !text.is_empty())
     };
     let mut words =
         static_value(&["title", "text", "label", "caption", "summary"]).unwrap_or_default().to_owned();
@@ -315,11 +306,9 @@ pub(in crate::markdown) fn words(tag: &Tag<'_>) -> String {
         let name = tag.source[1..].split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or_default();
         words = format!("{name} {number}: {words}");
     }
-    if let Some(link_target) =
-        link_target(tag).filter(|link_target| !link_target.is_empty() && html::is_safe_url(link_target))
-    {
-        let shown = if words.is_empty() { &link_target } else { &words };
-        words = format!("[{shown}](<{link_target}>)");
+    if let Some(url) = link_target(tag).filter(|url| !url.is_empty() && html::is_safe_url(url)) {
+        let shown = if words.is_empty() { &url } else { &words };
+        words = format!("[{shown}](<{url}>)");
     }
     if let Some(file) = static_value(&["file-name", "filename"]) {
         words = format!("`{file}` {words}").trim_end().to_owned();
@@ -339,14 +328,13 @@ fn link_target(tag: &Tag<'_>) -> Option<String> {
             .filter(|_| tag.name.contains("youtube"))?;
         Some(if id.contains("://") { id.to_owned() } else { format!("https://youtu.be/{id}") })
     };
-    let static_value =
-        tag.attribute("href").or_else(|| tag.attribute("to").filter(|_| tag.name.ends_with("link")));
+    let text = tag.attribute("href").or_else(|| tag.attribute("to").filter(|_| tag.name.ends_with("link")));
     let elsewhere = || {
         ["url", "link", "src"]
             .iter()
             .find_map(|key| tag.attribute(key).filter(|to| to.starts_with("https://")))
     };
-    static_value.or_else(elsewhere).map(|link_target| link_target.trim().to_owned()).or_else(film)
+    text.or_else(elsewhere).map(|url| url.trim().to_owned()).or_else(film)
 }
 
 /// Splits `<A.B c>` into `<A c>`, which parses as HTML, and the member `B`. The member is empty if the name has no dot.

@@ -213,8 +213,8 @@ impl Found<'_> {
             return Some(start + length);
         }
         if let Some(shortcode) = Shortcode::at(rest) {
-            if let Some((length, to_markdown)) = shortcode.pair(rest) {
-                self.change(start..start + length, to_markdown);
+            if let Some((length, converted)) = shortcode.pair(rest) {
+                self.change(start..start + length, converted);
                 return Some(start + length);
             }
             self.shortcode(start, &shortcode);
@@ -280,8 +280,8 @@ impl Found<'_> {
         let problem = Problem::warning("unsupported", range.clone(), message);
         let problem = problem.one_of(&format!("uses of `{}`", shortcode.name));
         let problem = problem.hint("replace it with the equivalent Markdown");
-        let has_image_extension = ["img", "image", "video"].iter().any(|word| shortcode.name.contains(word));
-        let is_small = (holds_text || !words.is_empty()) && !has_image_extension
+        let is_image = ["img", "image", "video"].iter().any(|word| shortcode.name.contains(word));
+        let is_small = (holds_text || !words.is_empty()) && !is_image
             || is_decorative(shortcode.name)
             || shortcode.name.starts_with("page/");
         self.problems.push(if is_small { problem.note() } else { problem });
@@ -297,13 +297,13 @@ impl Found<'_> {
 
     fn shortcode(&mut self, start: usize, shortcode: &Shortcode<'_>) {
         let range = start..start + shortcode.written.len();
-        let to_markdown =
+        let converted =
             shortcode.to_markdown().unwrap_or_else(|| self.unknown_shortcode(range.clone(), shortcode));
         let before = &self.text[..start];
         let is_alone = before.trim().is_empty()
             && self.text[range.end..].lines().next().is_none_or(|rest| rest.trim().is_empty());
         let is_paragraph = is_alone && shortcode.said(&["title", "link"]).is_some();
-        self.change(range, if is_paragraph { format!("\n{before}{to_markdown}\n") } else { to_markdown });
+        self.change(range, if is_paragraph { format!("\n{before}{converted}\n") } else { converted });
     }
 
     fn change(&mut self, range: Range<usize>, text: String) {

@@ -270,16 +270,16 @@ impl<'a> Scanner<'a> {
         (self.prepared.boxes, self.prepared.filled) = (prepared.boxes, prepared.filled);
         self.prepared.is_incomplete |= prepared.is_incomplete;
         let mut said = HashSet::default();
-        let omission_warning = prepared.problems.into_iter().filter(|problem| problem.rule == "unsupported");
-        self.prepared.problems.extend(
-            omission_warning.filter(|problem| said.insert(problem.message.clone())).map(|problem| {
+        let omitted = prepared.problems.into_iter().filter(|problem| problem.rule == "unsupported");
+        self.prepared.problems.extend(omitted.filter(|problem| said.insert(problem.message.clone())).map(
+            |problem| {
                 let hint = format!(
                     "this comes from the included file `{file}`; {}",
                     problem.hint.as_deref().unwrap_or_default()
                 );
                 Problem { span: place.clone(), ..problem.hint(&hint) }
-            }),
-        );
+            },
+        ));
         for new in &mut self.prepared.boxes[known..] {
             if let (Marker::Start { title_at, .. }, _) = new {
                 *title_at = self.at;

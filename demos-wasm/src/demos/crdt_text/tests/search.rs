@@ -36,10 +36,8 @@ fn the_shortest_rga_violation_is_three_letters_and_a_delivery() {
     assert_eq!(phase, Phase::Found);
     let found = found.unwrap();
     assert!(found.evidence.contains("the concurrently typed"), "{}", found.evidence);
-    let asked = found
-        .deeds
-        .iter()
-        .filter(|describe_edit| matches!(describe_edit.what, crate::sim::Intervention::Request(..)));
+    let asked =
+        found.deeds.iter().filter(|event| matches!(event.what, crate::sim::Intervention::Request(..)));
     assert_eq!(asked.count(), 3);
 }
 

@@ -86,11 +86,11 @@ fn reads(reads: Reads) -> Config {
 
 /// The outcomes in S1's responses to clients.
 fn response_outcomes(effects: &[Effect<Member>]) -> Vec<Outcome> {
-    let response_outcomes = sent(effects).into_iter().filter_map(|(_, message)| match message {
+    let outcomes = sent(effects).into_iter().filter_map(|(_, message)| match message {
         Message::Response { outcome, .. } => Some(outcome),
         _ => None,
     });
-    response_outcomes.collect()
+    outcomes.collect()
 }
 
 /// S1 as the leader of term 2, in round 1. Two older entries and its no-op are committed.

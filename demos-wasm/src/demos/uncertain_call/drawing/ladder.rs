@@ -261,11 +261,11 @@ fn stored_key(moment: &View<'_>, attempt: &Attempt<'_>) -> Token {
 /// Draws the total under the ledger, and any violation that the total reveals.
 fn total(drawing: &mut Drawing, moment: &View<'_>, rows: &Rows) {
     let sum: usize = paid(moment.world).map(|(_, charges)| charges * PRICE).sum();
-    let violation_summary = violation_summary(moment);
-    let tone = if violation_summary.is_some() { Color::Red } else { Color::Ink };
+    let summary = violation_summary(moment);
+    let tone = if summary.is_some() { Color::Red } else { Color::Ink };
     let (x, top) = (rows.ledger.center().x, rows.shop.bottom() + 4);
     drawing.put(Token::block(rows.ledger.width - 12, 2), (x, top));
-    let scale = if violation_summary.is_some() { drawing.pick(310, 220) } else { 180 };
+    let scale = if summary.is_some() { drawing.pick(310, 220) } else { 180 };
     let amount = Token::text(format!("€{sum}")).bold().color(tone).scaled(scale);
     let parts = [Token::note("total"), amount];
     drawing.hold(
@@ -274,9 +274,9 @@ fn total(drawing: &mut Drawing, moment: &View<'_>, rows: &Rows) {
         (x, (top + rows.ledger.bottom()) / 2 + 3),
     );
     drawing.describe(format!("Payment has charged €{sum} in total"));
-    if let Some(violation_summary) = violation_summary {
+    if let Some(summary) = summary {
         drawing.headline(
-            Token::text(violation_summary).color(Color::Red).scaled(115),
+            Token::text(summary).color(Color::Red).scaled(115),
             drawing.pick((494, 362), (118, 406)),
         );
     }

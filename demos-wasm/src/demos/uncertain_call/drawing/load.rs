@@ -39,8 +39,8 @@ pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>) {
     );
     results(drawing, moment, 0);
     chart(drawing, moment);
-    if let Some(violation_summary) = violation_summary(moment) {
-        drawing.describe(violation_summary);
+    if let Some(summary) = violation_summary(moment) {
+        drawing.describe(summary);
     }
 }
 
