@@ -47,7 +47,7 @@ impl Demo for Exercise {
         World::new(model().ids().map(ScriptNode::new))
     }
 
-    fn asks(&self, world: &World<ScriptNode>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, world: &World<ScriptNode>, node: NodeId) -> Vec<(CommandId, String)> {
         let requests = if world.is_up(node) { &model().node(node).requests[..] } else { &[] };
         requests.iter().filter_map(|name| Some((command_id(name)?, capital(name.clone())))).collect()
     }
@@ -84,13 +84,13 @@ impl Demo for Exercise {
         if let Some(fields) = state.as_object_mut() {
             fields.shift_remove("disk");
         }
-        let view = NodeView::default().knows("state", spaced(&state));
-        let view = view.knows("timers", node.process.timer_names().join(", "));
-        view.stores("state.disk", node.disk.as_ref().map(|disk| spaced(&disk.value())).unwrap_or_default())
+        let view = NodeView::default().volatile("state", spaced(&state));
+        let view = view.volatile("timers", node.process.timer_names().join(", "));
+        view.durable("state.disk", node.disk.as_ref().map(|disk| spaced(&disk.value())).unwrap_or_default())
     }
 
     fn message(message: &Json) -> MessageView {
-        MessageView::carries(summary::message(message).0).meaning(summary::plain(&message.value()))
+        MessageView::data(summary::message(message).0).with_description(summary::plain(&message.value()))
     }
 
     fn narrate(&self, _: &World<ScriptNode>, action: Action, change: &Change<ScriptNode>) -> String {

@@ -73,8 +73,11 @@ fn outcome(search: &Search) -> Result<Outcome, String> {
 
 /// Encodes a trial as a link's state, positioned at the end so that the player's slider covers the whole run.
 fn link(trial: &Trial) -> String {
-    let actions =
-        trial.run.deeds().iter().map(|action| format!("{}.{}.{}", action.step, action.at.0, action.what));
+    let actions = trial
+        .run
+        .interventions()
+        .iter()
+        .map(|action| format!("{}.{}.{}", action.step, action.at.0, action.what));
     let actions = actions.collect::<Vec<_>>().join(",");
     format!("seed={};v={};at={};do={actions}", trial.plan.seed, Exercise::VERSION, trial.run.position())
 }
@@ -85,13 +88,13 @@ fn replay(state: &str) -> Result<Outcome, String> {
     let is_restored = player.restore(&format!("run::{state}"));
     let linked = player.run();
     let actions = state.split(';').find_map(|field| field.strip_prefix("do=")).unwrap_or_default();
-    if !is_restored || linked.deeds().len() != actions.split_terminator(',').count() {
+    if !is_restored || linked.interventions().len() != actions.split_terminator(',').count() {
         return Ok(Outcome::error(CodeError::new(
             "The run in this link is damaged or incomplete".to_owned(),
         )));
     }
     let mut run = demo::open(player::parse_settings(state).seed);
-    run.replay(linked.deeds().to_vec());
+    run.replay(linked.interventions().to_vec());
     run.seek(run.position().max(linked.position()));
     // Keep playing, because a violation can occur after the last action.
     while run.cluster().violations().is_empty()

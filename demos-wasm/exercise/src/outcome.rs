@@ -113,7 +113,7 @@ fn cause(faults: &[Fault]) -> String {
 /// The faults before the first violation.
 fn faults(run: &DemoRun) -> Vec<Fault> {
     let end = run.records().iter().position(|record| record.violation.is_some()).unwrap_or(usize::MAX);
-    let actions = run.deeds().iter().filter(|action| action.step <= end);
+    let actions = run.interventions().iter().filter(|action| action.step <= end);
     actions.filter_map(|action| fault(run, action.what)).collect()
 }
 

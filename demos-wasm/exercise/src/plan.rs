@@ -1,6 +1,6 @@
 //! A schedule's requests and faults. Each fault includes its repair, so any subset of a plan is a valid plan.
 
-use demos_engine::sim::{CommandId, Generator, Groups, Intervention, NodeId};
+use demos_engine::sim::{CommandId, Groups, Intervention, NodeId, Rng};
 
 use crate::model::{command_id, model};
 
@@ -82,7 +82,7 @@ impl Plan {
 /// Generates one random schedule. Each schedule enables only some kinds of fault, because one kind can mask another
 /// (Groce et al., "Swarm Testing", 2012).
 pub(crate) struct Adversary {
-    random: Generator,
+    random: Rng,
     /// The percentage of messages to lose, to duplicate, and to delay.
     loss: u8,
     duplication: u8,
@@ -94,7 +94,7 @@ impl Adversary {
     /// messages are known.
     pub(crate) fn draw(seed: u64) -> (Plan, Self) {
         // Invert the seed so that this generator differs from the engine's, which uses the seed unchanged.
-        let mut adversary = Self { random: Generator::new(!seed), loss: 0, duplication: 0, delay: 0 };
+        let mut adversary = Self { random: Rng::new(!seed), loss: 0, duplication: 0, delay: 0 };
         let faults = &model().faults;
         let mut rate = |is_allowed| adversary.pick(&[0, 0, 10, 25, 50]).filter(|_| is_allowed).unwrap_or(0);
         let (loss, duplication, delay) = (rate(faults.loss), rate(faults.duplication), rate(faults.delay));

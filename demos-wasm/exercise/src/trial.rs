@@ -29,7 +29,7 @@ pub(crate) struct Trial {
 impl Trial {
     pub(crate) fn new(plan: Plan, adversary: Option<Adversary>) -> Self {
         let mut run = demo::open(plan.seed);
-        run.hush();
+        run.disable_narration();
         let mut agenda: Vec<_> = plan.items.iter().flat_map(|item| item.interventions()).collect();
         agenda.sort_by_key(|(at, _)| *at);
         // All repairs happen by `duration`, so the liveness bound can start right after it.
