@@ -426,7 +426,7 @@ impl Search {
     fn run(&self, effort: &mut Effort<'_>, end: usize, place: &dyn Fn(usize) -> usize) -> End {
         let mut nodes = vec![Node { parent: 0, placements: Vec::new() }];
         let mut seen = Seen::default();
-        let (mut furthest, mut idle, mut patience) = (0, 0, STALL_LIMIT);
+        let (mut furthest, mut idle, mut idle_limit) = (0, 0, STALL_LIMIT);
         let mut waiting = Waiting::default();
         for held in self.initial_values() {
             let start = Configuration {
@@ -451,7 +451,7 @@ impl Search {
             };
             idle += 1;
             if configuration.at > furthest {
-                (furthest, idle, patience) = (configuration.at, 0, STALL_LIMIT);
+                (furthest, idle, idle_limit) = (configuration.at, 0, STALL_LIMIT);
             }
             effort.configurations += 1;
             if effort.configurations >= end {
@@ -460,8 +460,8 @@ impl Search {
             if effort.configurations.is_multiple_of(REPORT_EVERY) {
                 (effort.report)(effort.configurations, place(furthest));
             }
-            if idle == patience && !self.is_window {
-                patience *= 8;
+            if idle == idle_limit && !self.is_window {
+                idle_limit *= 8;
                 if self.is_impossible(furthest, effort, end) {
                     return End::Stuck(furthest);
                 }

@@ -2,7 +2,7 @@
 
 use super::node::{BEAT, Detector, Message, Node};
 use super::timeline::Timeline;
-use super::truth::PATIENCES;
+use super::truth::TIMEOUTS;
 use super::{FailureDetector, PAYMENT, SHOP, STOCK};
 use crate::figure::{Demo, Moment};
 use crate::scene::Scene;
@@ -107,7 +107,8 @@ fn server(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, hidden: Option<N
             } else {
                 "10+ s".to_owned()
             };
-            let timer = Token::gauge(silence, node.patience(PAYMENT), seconds).scaled(drawing.pick(108, 100));
+            let timer =
+                Token::gauge(silence, node.timeout_for(PAYMENT), seconds).scaled(drawing.pick(108, 100));
             let text = Token::text(format!("{opinion}\n{PAYMENT}")).bold();
             let color = if opinion == "trusts" { Color::Gray } else { Color::Gold };
             if drawing.pick(true, false) {
@@ -164,12 +165,12 @@ fn trade_off(drawing: &mut Drawing, demo: &FailureDetector, moment: &View<'_>) {
     let scheduler = moment.log.scheduler();
     // A paused server raises no alarms.
     let clock = |id| if scheduler.is_paused(id) { 0 } else { scheduler.clock(id).read(scheduler.now()) };
-    let alarms = PATIENCES.map(|timeout| match timeout == demo.rules.timeout {
+    let alarms = TIMEOUTS.map(|timeout| match timeout == demo.rules.timeout {
         true => moment.ghost.false_alarms,
         false => moment.ghost.alarms_with(timeout, moment.world, &clock),
     });
     let spoken =
-        alarms.iter().zip(PATIENCES).map(|(alarms, timeout)| format!("{alarms} with a {timeout} ms timeout"));
+        alarms.iter().zip(TIMEOUTS).map(|(alarms, timeout)| format!("{alarms} with a {timeout} ms timeout"));
     drawing.describe(format!("False alarms by timeout: {}", spoken.collect::<Vec<_>>().join(", ")));
     let (left, pitch, y) = drawing.pick((290, 110, 378), (106, 55, 400));
     let heading =
@@ -177,7 +178,7 @@ fn trade_off(drawing: &mut Drawing, demo: &FailureDetector, moment: &View<'_>) {
             .align(Align::End);
     drawing.put(heading, (left - drawing.pick(60, 28), y + 12));
     let most = i64::from(alarms.into_iter().fold(4, u16::max));
-    for ((index, alarms), timeout) in (0..).zip(alarms).zip(PATIENCES) {
+    for ((index, alarms), timeout) in (0..).zip(alarms).zip(TIMEOUTS) {
         let (x, height) = (left + pitch * index, (30 * i64::from(alarms) / most).max(2));
         let is_current = timeout == demo.rules.timeout;
         let color = if alarms > 0 { Color::Red } else { Color::Gray };

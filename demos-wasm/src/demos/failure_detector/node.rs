@@ -129,8 +129,14 @@ impl Node {
         self.peers.get(&id)?.last_silence
     }
 
-    /// The current timeout for a peer, in milliseconds.
+    #[doc(hidden)]
+    #[deprecated = "renamed to `timeout_for`"]
     pub fn patience(&self, id: NodeId) -> u64 {
+        self.timeout_for(id)
+    }
+
+    /// The current timeout for a peer, in milliseconds.
+    pub fn timeout_for(&self, id: NodeId) -> u64 {
         let silences = self.peers.get(&id).map(|peer| &peer.silences);
         match (self.rules.detector, silences) {
             (Detector::Phi, Some(silences)) if silences.len() >= WINDOW_MIN => phi_timeout(silences),
@@ -139,7 +145,7 @@ impl Node {
     }
 
     fn wait_for(&mut self, id: NodeId, out: &mut Effects<Self>) {
-        self.set_deadline(id, self.patience(id), out);
+        self.set_deadline(id, self.timeout_for(id), out);
     }
 
     fn set_deadline(&mut self, id: NodeId, delay: u64, out: &mut Effects<Self>) {
@@ -164,12 +170,12 @@ impl Node {
     }
 
     fn hear(&mut self, id: NodeId, out: &mut Effects<Self>) {
-        let (clock, forgive, patience) = (out.clock(), self.rules.forgive, self.patience(id));
+        let (clock, forgive, timeout) = (out.clock(), self.rules.forgive, self.timeout_for(id));
         let Some(peer) = self.peers.get_mut(&id) else { return };
         let silence = clock.saturating_sub(peer.heard_at);
         peer.last_silence = Some(silence);
         // Neither an outage nor the backlog after a local pause is a sample of the heartbeat interval.
-        if silence < patience && self.resumed_at != Some(clock) {
+        if silence < timeout && self.resumed_at != Some(clock) {
             peer.silences.push_back(silence);
         }
         if peer.silences.len() > WINDOW {

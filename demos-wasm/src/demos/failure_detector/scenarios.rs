@@ -263,9 +263,9 @@ const LEARN: ScenarioOf<FailureDetector> = Scenario {
                 ]
             },
             say: |now| {
-                let patience = now.world.node(SHOP).process.patience(PAYMENT);
+                let timeout = now.world.node(SHOP).process.timeout_for(PAYMENT);
                 format!(
-                    "The shop currently waits {patience} ms for a heartbeat from Payment. Now the link \
+                    "The shop currently waits {timeout} ms for a heartbeat from Payment. Now the link \
                         between them becomes ten times slower."
                 )
             },
@@ -281,13 +281,13 @@ const LEARN: ScenarioOf<FailureDetector> = Scenario {
         wait(
             |now| now.since_cue() > 1_000 && !is_receiving(now),
             |now| {
-                let patience = now.world.node(SHOP).process.patience(PAYMENT);
+                let timeout = now.world.node(SHOP).process.timeout_for(PAYMENT);
                 match detector(now) {
                     Detector::Phi => format!(
-                        "The detector has adapted to the irregular heartbeats. The shop’s timeout is now {patience} ms."
+                        "The detector has adapted to the irregular heartbeats. The shop’s timeout is now {timeout} ms."
                     ),
                     Detector::Timeout | Detector::Ask => {
-                        format!("This detector doesn’t adapt. The shop’s timeout is still {patience} ms.")
+                        format!("This detector doesn’t adapt. The shop’s timeout is still {timeout} ms.")
                     }
                 }
             },

@@ -222,7 +222,7 @@ impl<'a> Timeline<'a, '_> {
         let timeout = log
             .scheduler()
             .clock(self.watcher)
-            .real(self.moment.world.node(self.watcher).process.patience(self.peer));
+            .real(self.moment.world.node(self.watcher).process.timeout_for(self.peer));
         let (from, now, deadline) = (self.x(last), self.x(log.now()), self.x(last + timeout));
         self.bar(drawing, (from, now), Color::Gray);
         let silence = log.now().saturating_sub(last);

@@ -7,13 +7,17 @@ use super::node::{Message, Node};
 use crate::sim::{Action, Change, NodeId, TimerId, World};
 
 /// The timeouts that are compared, in milliseconds.
-pub const PATIENCES: [u64; 5] = [200, 300, 400, 500, 600];
+pub const TIMEOUTS: [u64; 5] = [200, 300, 400, 500, 600];
+
+#[doc(hidden)]
+#[deprecated = "renamed to `TIMEOUTS`"]
+pub const PATIENCES: [u64; 5] = TIMEOUTS;
 
 /// The ghost state for the invariants and the guided runs.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Truth {
-    /// For each of [`PATIENCES`], the number of completed silences of healthy servers that exceeded it.
-    alarms: [u16; PATIENCES.len()],
+    /// For each of [`TIMEOUTS`], the number of completed silences of healthy servers that exceeded it.
+    alarms: [u16; TIMEOUTS.len()],
     /// The number of times that a healthy server was suspected.
     pub false_alarms: u16,
     /// A server that still suspected a peer after receiving a message from it, and that peer.
@@ -48,17 +52,17 @@ impl Truth {
         }
     }
 
-    /// The number of false alarms that one of [`PATIENCES`] would have raised so far, including ongoing silences.
+    /// The number of false alarms that one of [`TIMEOUTS`] would have raised so far, including ongoing silences.
     /// `clock` reads a server's local clock.
-    pub fn alarms_with(&self, patience: u64, world: &World<Node>, clock: &dyn Fn(NodeId) -> u64) -> u16 {
+    pub fn alarms_with(&self, timeout: u64, world: &World<Node>, clock: &dyn Fn(NodeId) -> u64) -> u16 {
         let ids = || world.servers().filter(|&id| world.is_up(id));
         let pairs = ids().flat_map(|watcher| ids().map(move |other| (watcher, other)));
         let lasting = pairs.filter(|&(watcher, other)| {
             let node = &world.node(watcher).process;
             let silence = clock(watcher).saturating_sub(node.heard_at(other));
-            node.knows(other) && !self.was_down.contains(&(watcher, other)) && silence > patience
+            node.knows(other) && !self.was_down.contains(&(watcher, other)) && silence > timeout
         });
-        let place = PATIENCES.iter().position(|known| *known == patience);
+        let place = TIMEOUTS.iter().position(|known| *known == timeout);
         let over = place.map_or(0, |place| self.alarms[place]);
         over.saturating_add(u16::try_from(lasting.count()).unwrap_or(u16::MAX))
     }
@@ -72,8 +76,8 @@ impl Truth {
             return;
         }
         let silence = node.last_silence(heard).unwrap_or(0);
-        for (alarms, patience) in self.alarms.iter_mut().zip(PATIENCES) {
-            *alarms = alarms.saturating_add(u16::from(silence > patience));
+        for (alarms, timeout) in self.alarms.iter_mut().zip(TIMEOUTS) {
+            *alarms = alarms.saturating_add(u16::from(silence > timeout));
         }
     }
 }

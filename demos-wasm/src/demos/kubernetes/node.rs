@@ -465,12 +465,12 @@ impl Node {
         if self.all_leases_expired(now) {
             // The controller itself may have been partitioned, so restart the machines' timeouts in full.
             for (other, machine) in &self.machines {
-                let patience = match machine.health {
+                let timeout = match machine.health {
                     Health::Ready => GRACE,
                     Health::Unknown => GRACE + self.rules.toleration,
                     Health::GivenUp => continue,
                 };
-                out.set_timer(Timer::Silence(*other), patience..=patience);
+                out.set_timer(Timer::Silence(*other), timeout..=timeout);
             }
         }
         let before = self.machines.insert(id, Machine { heard_at: now, health: Health::Ready });

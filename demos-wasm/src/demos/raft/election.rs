@@ -323,8 +323,8 @@ impl Server {
             return refuse(refusal, out);
         }
         explain!(routine, out, "will transfer leadership as soon as {target} has caught up");
-        let patience = self.config.shortest_timeout();
-        out.set_timer(Timer::Transfer, patience..=patience);
+        let timeout = self.config.shortest_timeout();
+        out.set_timer(Timer::Transfer, timeout..=timeout);
         if let Some(leader) = self.leader_mut() {
             leader.transferee = Some(target);
             leader.is_told = false;

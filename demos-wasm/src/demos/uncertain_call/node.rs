@@ -164,14 +164,14 @@ impl Shop {
     }
 
     fn send_charge(&mut self, mut sale: Sale, out: &mut Effects<Node>) {
-        let patience = match self.rules.retry {
+        let timeout = match self.rules.retry {
             Retry::Backoff => {
                 out.random((RESPONSE_TIMEOUT << sale.tries)..=(RESPONSE_TIMEOUT << sale.tries) * 3 / 2)
             }
             Retry::Steady | Retry::Never => RESPONSE_TIMEOUT,
         };
         sale.tries += 1;
-        sale.until = out.clock() + patience;
+        sale.until = out.clock() + timeout;
         let copy = if self.rules.same_id { 1 } else { sale.tries };
         out.send(PAYMENT, Message::Charge(RequestId { buyer: sale.buyer, copy }));
         let place = self.open.partition_point(|other| other.until <= sale.until);

@@ -198,7 +198,7 @@ fn judge_election_race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -
     let began = past[..stood].iter().rposition(is_leading).unwrap_or(0);
     let over = past[stood..].iter().position(is_leading).map_or(past.len(), |steps| stood + steps);
     let has_stood = |id: NodeId| past[began..over].iter().any(|record| stands(id, record));
-    let patience = |id: NodeId| {
+    let timeout = |id: NodeId| {
         let due = past[..stood].iter().rev().find(|record| record.node == Some(id))?.due?;
         let late = due.0.checked_sub(past[stood].at.0)?;
         (now.world.is_up(id) && !has_stood(id)).then_some(late)
@@ -210,13 +210,13 @@ fn judge_election_race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -
         Choice::Server(id) if id != winner && has_stood(id) => {
             format!("{id} also requested votes, but {winner} reached a majority first.")
         }
-        Choice::Server(id) if id != winner => match patience(id) {
+        Choice::Server(id) if id != winner => match timeout(id) {
             Some(late) => format!("{winner}’s election timer expired {late} ms before {id}’s."),
             None => format!("{winner} reached a majority first."),
         },
         Choice::Server(_) | Choice::Answer(_) => {
             let others: Vec<NodeId> = now.world.servers().filter(|id| *id != winner).collect();
-            match others.iter().filter_map(|&id| Some((patience(id)?, id))).min() {
+            match others.iter().filter_map(|&id| Some((timeout(id)?, id))).min() {
                 Some((late, id)) if !others.iter().any(|&id| has_stood(id)) => {
                     format!("{winner}’s election timer expired first, {late} ms before {id}’s.")
                 }
