@@ -1,6 +1,6 @@
 //! Exercises: simulates a reader's JavaScript solution, searches for a schedule in which it fails, and plays that schedule.
 //!
-//! The module is a [pack](demos_engine::pack) with a few more operations and one import, through which it calls the interpreter.
+//! The module is a demo pack with a few more operations and one import, through which it calls the interpreter.
 //! An instance serves one version of the reader's code. `docs/exercises.md` describes what authors and readers write.
 //!
 //! | File | Runs in | Job |
