@@ -61,7 +61,7 @@ fn fate(now: &NowOf<'_, FailureDetector>) -> usize {
 const CURTAIN: ScenarioOf<FailureDetector> = Scenario {
     questions: &[Question {
         id: "what-is-wrong",
-        text: "Three servers exchange heartbeats every 100 ms. Then the heartbeats from Payment stop for \
+        text: "Payment sends the shop a heartbeat every 100 ms. Then its heartbeats stop for \
             almost a second. Take a guess: what has happened to Payment?",
         choices: Choices::Answers(&[
             "It has crashed",
