@@ -117,3 +117,9 @@ fn a_shortcode_of_a_theme_or_a_vendored_module_can_hide_its_body() {
         assert_eq!(project.files_with("zzprivate"), [""; 0]);
     }
 }
+
+#[test]
+fn the_inventory_of_an_api_reference_is_reported() {
+    let site = [("mkdocs.yml", "plugins: [mkdocstrings]"), ("docs/index.md", "# A")];
+    assert_only_first(&site, MKDOCS, "objects.inv");
+}

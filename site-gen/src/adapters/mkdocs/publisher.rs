@@ -227,6 +227,11 @@ impl Publisher for MkDocsPublisher {
         if !self.blogs.is_empty() {
             context.diagnostics.push(lost_urls(&self.file, "the archive and category pages of the blog"));
         }
+        if self.plugins.contains_key("mkdocstrings") {
+            context
+                .diagnostics
+                .push(lost_urls(&self.file, "the API anchors and their inventory, `objects.inv`,"));
+        }
         let mut defaults = FolderDefaults::new();
         each(sources, |source| self.verdict(source, &mut defaults, context))
     }
