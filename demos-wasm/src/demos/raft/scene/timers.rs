@@ -19,18 +19,14 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel, p
     }
     let (left, length) = (area.x + 42, area.width - drawing.pick(112, 104));
     drawing.put(Token::note("time until election").align(Align::Start), (left, top - drawing.pick(14, 10)));
-    let shortest = timers.iter().map(|(_, (remaining, _))| *remaining).min();
+    // All bars look alike, because the reader is asked to predict which timer expires first.
+    let color = Color::Gray;
     for (row, &(id, (remaining, total))) in (0..).zip(&timers) {
-        let (y, is_first) = (top + row * pitch + pitch / 2, Some(remaining) == shortest);
-        let color = if is_first { Color::Gold } else { Color::Gray };
+        let y = top + row * pitch + pitch / 2;
         let width = (length * units(remaining.min(total)) / units(total).max(1)).max(2);
         drawing.put(Token::text(id.to_string()).bold().color(color), (left - 22, y));
-        drawing.put(
-            Token::block(width, pitch * 3 / 5).color(color).faded(!is_first).align(Align::Start),
-            (left, y),
-        );
-        let time = Token::text(duration(remaining)).color(color).align(Align::Start);
-        drawing.put(if is_first { time.bold() } else { time }, (left + width + 8, y));
+        drawing.put(Token::block(width, pitch * 3 / 5).color(color).align(Align::Start), (left, y));
+        drawing.put(Token::text(duration(remaining)).color(color).align(Align::Start), (left + width + 8, y));
     }
     drawing.line(Line::new((left, top), (left, top + count * pitch)).color(Color::Ink));
 }
