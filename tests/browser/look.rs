@@ -384,9 +384,9 @@ fn a_line_drawn_over_the_picture_with_the_mouse_cuts_links() {
         open(&browser, &server, "raft-election").await;
         let gates = "document.querySelectorAll('.picture :is(.wall, .barrier)').length";
         assert_eq!(browser.script(&format!("return {gates}")).await, 0);
-        // Drag from the middle of the scene, across the cluster, to the server on the far side.
+        // Drag from the headline, across the cluster, to the server on the far side.
         browser
-            .drag(&format!("{FIGURE} .picture > svg"), &format!("{FIGURE} .node[data-key=S5]"), false)
+            .drag(&format!("{FIGURE} .picture .conclusion"), &format!("{FIGURE} .node[data-key=S5]"), false)
             .await;
         browser.until(&format!("{gates} >= 1")).await;
         assert_eq!(

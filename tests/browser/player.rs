@@ -151,7 +151,7 @@ fn the_playground_shows_the_title_and_the_controls_in_the_first_screen() {
         let server = serve();
         // These demos have the longest title and the tallest stage.
         for (demo, width, height) in [("cap", 390, 844), ("crdt-text", 1_440, 900)] {
-            browser.resize(width, height).await;
+            browser.become_phone(width, height).await;
             browser.open(&format!("{}playground/{demo}/index.html", server.url())).await;
             browser.until("document.querySelector('figure[data-live]')").await;
             let script = "const box = (selector) => document.querySelector(selector).getBoundingClientRect();
