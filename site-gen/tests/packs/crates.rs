@@ -54,7 +54,13 @@ fn a_built_pack_works_without_rust_until_its_source_changes() {
     let mut site = site();
     site.succeed(&["build"]);
     let built = site.output();
-    assert!(built.values().any(|bytes| *bytes == fs::read(site.path(PACK)).unwrap()));
+    // Publishing adds a fuel counter to the code, and leaves the data after it unchanged.
+    let pack = fs::read(site.path(PACK)).unwrap();
+    assert!(
+        built
+            .values()
+            .any(|bytes| bytes.starts_with(b"\0asm") && bytes.ends_with(&pack[pack.len() - 10_000..]))
+    );
 
     site.has_rust = false;
     fs::remove_dir_all(site.path("dist")).unwrap();
