@@ -48,19 +48,23 @@ fn set_picture(site: &Site, expression: &str) {
     );
 }
 
+/// The sections of a module, except those that publishing changes to add the fuel counter.
+fn sections_without_fuel(module: &[u8]) -> Vec<(u8, &[u8])> {
+    use wasm_encoder::SectionId::{Code, Export, Global};
+    let changed = [Global, Export, Code].map(u8::from);
+    let sections = wasmparser::Parser::new(0).parse_all(module).filter_map(|it| it.unwrap().as_section());
+    sections.filter(|(id, _)| !changed.contains(id)).map(|(id, range)| (id, &module[range])).collect()
+}
+
 #[test]
 #[ignore = "compiles WebAssembly: .ci/run packs"]
 fn a_built_pack_works_without_rust_until_its_source_changes() {
     let mut site = site();
     site.succeed(&["build"]);
     let built = site.output();
-    // Publishing adds a fuel counter to the code, and leaves the data after it unchanged.
     let pack = fs::read(site.path(PACK)).unwrap();
-    assert!(
-        built
-            .values()
-            .any(|bytes| bytes.starts_with(b"\0asm") && bytes.ends_with(&pack[pack.len() - 10_000..]))
-    );
+    let mut modules = built.values().filter(|bytes| bytes.starts_with(b"\0asm"));
+    assert!(modules.any(|module| sections_without_fuel(module) == sections_without_fuel(&pack)));
 
     site.has_rust = false;
     fs::remove_dir_all(site.path("dist")).unwrap();
