@@ -122,7 +122,7 @@ fn links_into_a_generated_reference_are_their_text_and_are_reported() {
     let site =
         configured(("mkdocs.yml", "plugins:\n- mkdocstrings"), "[`Log`][pkg.Log], [int][], a[i][j], [b]");
     assert!(page(&site, "").contains("<code>Log</code>, int, a[i][j], [b]"), "{}", page(&site, ""));
-    assert_eq!(rules(&site), ["unsupported"]);
+    assert_eq!(rules(&site), ["unsupported", "lost-url"]);
 }
 
 #[test]
