@@ -98,8 +98,8 @@ function explainLoss(history, end, order) {
 
 exercise({
   requires: ["init", "allowRead", "allowWrite"],
-  nodes: { lock, Ann: client, Bob: client, storage },
-  faults: { delay: true, pause: ["Ann", "Bob"], crash: ["storage"] },
+  nodes: { lock, Ann: client, Ben: client, storage },
+  faults: { delay: true, pause: ["Ann", "Ben"], crash: ["storage"] },
   maxRequests: 2,
   settle: 1500,
   safety: {
@@ -116,7 +116,7 @@ exercise({
   },
   liveness: {
     "Every order is saved"({ nodes, history }) {
-      const name = ["Ann", "Bob"].find((name) => nodes[name].saved < nodes[name].orders);
+      const name = ["Ann", "Ben"].find((name) => nodes[name].saved < nodes[name].orders);
       if (!name) return;
       const hasRead = history.findLast(({ from }) => from === name)?.type === "read";
       return hasRead

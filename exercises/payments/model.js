@@ -45,10 +45,10 @@ const service = {
 
 exercise({
   requires: ["init", "onPay"],
-  nodes: { service, Ann: customer(30), Bob: customer(20) },
+  nodes: { service, Ann: customer(30), Ben: customer(20) },
   run: [
     ["Ann", "pay"],
-    ["Bob", "pay"],
+    ["Ben", "pay"],
     ["Ann", "pay"],
   ],
   faults: { loss: true, duplication: true, delay: true, crash: ["service"] },
@@ -66,7 +66,7 @@ exercise({
       return `the service treats a repeat of the key ${key} as a new payment and charges it again`;
     },
     "Each key gets its own receipt"({ nodes, history }) {
-      for (const name of ["Ann", "Bob"]) {
+      for (const name of ["Ann", "Ben"]) {
         for (const [key, receipt] of Object.entries(nodes[name].receipts)) {
           const issued = history.find((charge) => charge.key === key)?.receipt;
           if (receipt === issued) continue;
@@ -78,7 +78,7 @@ exercise({
   },
   liveness: {
     "Every payment gets a receipt"({ nodes, history }) {
-      for (const name of ["Ann", "Bob"]) {
+      for (const name of ["Ann", "Ben"]) {
         const [key] = nodes[name].waiting;
         if (!key) continue;
         return history.some((charge) => charge.key === key)

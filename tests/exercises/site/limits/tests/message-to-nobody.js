@@ -1,4 +1,4 @@
-// expect: Bob is not a node
+// expect: Ben is not a node
 function count(state, out) {
-  out.send("Bob", {});
+  out.send("Ben", {});
 }
