@@ -133,6 +133,9 @@ impl JekyllPublisher {
                 .diagnostics
                 .push(lost_urls(&self.file, "the URLs of posts, collections and permalink patterns"));
         }
+        if get("redirect_from").is_some() {
+            context.diagnostics.push(lost_urls(source.name(), "the URLs in `redirect_from`"));
+        }
         page(url, get("search_exclude") != Some(&Value::Bool(true)))
     }
 

@@ -122,6 +122,12 @@ fn starlight_jekyll_and_blog_urls_are_carried_over() {
 }
 
 #[test]
+fn jekyll_redirects_are_reported() {
+    let project = Project::new(&[("_config.yml", ""), ("a.md", "---\nredirect_from: /old/\n---\n# A")]);
+    assert_reported(&project.build(&[]), &["note[lost-url] a.md", "`redirect_from`"]);
+}
+
+#[test]
 fn an_original_url_that_another_page_has_is_reported_and_not_redirected() {
     let project = Project::new(&[
         HUGO,
