@@ -54,6 +54,8 @@ class CodeEditor {
   #shown = [];
   /** Whether Tab indents. It moves the focus until the reader starts editing, and again after Escape. */
   #capturesTab = false;
+  /** Whether `execCommand` is running. WebKit dispatches `beforeinput` for it, which must not be handled as typing. */
+  #isReplacing = false;
   #scroller = create("div", "exercise-scroller", create("div", "exercise-sheet code", this.#lines, this.#field));
   element = create("div", "exercise-editor", this.#scroller, this.#symbolKeys());
 
@@ -150,7 +152,10 @@ class CodeEditor {
     if (text === this.value.slice(start, end)) return;
     this.#field.setSelectionRange(start, end);
     // `execCommand` is deprecated, but nothing else keeps the undo history.
-    if (document.execCommand(text ? "insertText" : "delete", false, text)) return;
+    this.#isReplacing = true;
+    const isReplaced = document.execCommand(text ? "insertText" : "delete", false, text);
+    this.#isReplacing = false;
+    if (isReplaced) return;
     this.#field.setRangeText(text, start, end, "end");
     this.#field.dispatchEvent(new Event("input"));
   }
@@ -166,7 +171,7 @@ class CodeEditor {
    * @param {InputEvent} event
    */
   #onBeforeInput(event) {
-    if (!event.cancelable || event.isComposing) return;
+    if (!event.cancelable || event.isComposing || this.#isReplacing) return;
     const { selectionStart: start, selectionEnd: end } = this.#field;
     const before = this.#lineBefore();
     if (event.inputType === "insertLineBreak") {
