@@ -88,7 +88,7 @@ fn check_reports_as_build_does_and_writes_nothing() {
 #[test]
 fn check_reports_how_long_each_module_takes() {
     let site = site("# Home\n\n[1](module-1-x.md)\n");
-    let text = format!("# Module 1\n\n> **Time to Complete**: 5-10 minutes\n\n{}\n", "word ".repeat(220 * 7));
+    let text = format!("# Module 1\n\n> **Time to Complete**: 5-10 minutes\n\n{}\n", "word ".repeat(200 * 7));
     fs::write(site.path().join("content/module-1-x.md"), text).unwrap();
     let told = String::from_utf8(run(site.path(), &["check"]).stderr).unwrap();
     let expected = "content/module-1-x.md: stated time 5 to 10 minutes, estimated 7 min: text 7 min\n";

@@ -386,8 +386,8 @@ fn a_promised_time_that_the_page_contradicts_is_reported_with_its_parts() {
         let report = Sandbox::with(&[index, ("content/module-1-x.md", &module)]).build();
         report.diagnostics.into_iter().map(|diagnostic| (place(&diagnostic), diagnostic.message)).next()
     };
-    // Reading times assume 220 words a minute.
-    let words = |minutes: usize| "word ".repeat(220 * minutes - 50);
+    // Reading times assume 200 words a minute.
+    let words = |minutes: usize| "word ".repeat(200 * minutes - 50);
     let message =
         |promised: &str, what: &str| format!("this module's stated time is {promised} minutes, but {what}");
     let open = message("15 to 20", "its content outside collapsed sections takes about 21 min: text 21 min");
@@ -399,7 +399,7 @@ fn a_promised_time_that_the_page_contradicts_is_reported_with_its_parts() {
     assert_eq!(told("two weeks", "word"), None);
 
     let question = "Why?\n\n<details>\n<summary>Answer</summary>\n\n**Correct answer: 1**\n\n</details>\n\n";
-    let both = format!("{}\n\n{}", words(19), question.repeat(4));
+    let both = format!("{}\n\n{}", words(19), question.repeat(3));
     let parts = message(
         "15 to 20",
         "its content outside collapsed sections takes about 21 min: text 19 min, questions 2 min",
@@ -416,9 +416,31 @@ fn a_promised_time_that_the_page_contradicts_is_reported_with_its_parts() {
 }
 
 #[test]
+fn a_stated_time_that_the_former_rates_accept_is_only_a_note() {
+    let severities = |file: &str, page: &str, words: usize| {
+        let page = page.replace("TEXT", &"word ".repeat(words));
+        let report = Sandbox::with(&[("content/README.md", "# Home\n"), (file, &page)]).build();
+        let found = report.diagnostics.iter().filter(|found| found.rule == "promised-time");
+        found.map(|found| found.severity).collect::<Vec<_>>()
+    };
+    let timed = "# A\n\n> **Time to Complete**: 20 minutes\n\nTEXT\n";
+    let collapsed = "# A\n\n<details>\n<summary>More (20 minutes)</summary>\n\nTEXT\n\n</details>\n";
+    for page in [timed, collapsed] {
+        assert_eq!(severities("content/module-1-a.md", page, 200 * 20), []);
+        assert_eq!(severities("content/module-1-a.md", page, 220 * 20), [Severity::Note]);
+        assert_eq!(severities("content/module-1-a.md", page, 220 * 22), [Severity::Warning]);
+    }
+    // Pages other than modules were not checked.
+    assert_eq!(severities("content/a.md", timed, 200 * 20), []);
+    assert_eq!(severities("content/a.md", timed, 200 * 30), [Severity::Note]);
+    assert_eq!(severities("content/a.md", timed, 200 * 10), [Severity::Note]);
+    assert_eq!(severities("content/a.md", &timed.replace("to Complete", "to bake"), 200 * 10), []);
+}
+
+#[test]
 fn a_wrong_duration_on_a_collapsed_section_is_reported_at_its_summary() {
     let page = |time: &str| {
-        let words = "word ".repeat(220 * 4);
+        let words = "word ".repeat(200 * 4);
         let text =
             format!("# Home\n\n<details>\n<summary>Deeper ({time})</summary>\n\n{words}\n\n</details>\n");
         Sandbox::with(&[("content/README.md", &text)]).build()

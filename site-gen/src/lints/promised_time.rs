@@ -1,19 +1,21 @@
-//! `promised-time`: the time stated by a module or collapsible section is inaccurate.
+//! `promised-time`: the time stated by a module, another page or a collapsible section is inaccurate.
 //!
 //! A module's time covers the content that is visible by default. Collapsible sections go into more depth and state
 //! their own times, as do exercises, which can't be measured. If the sections state their times, the author has marked
 //! the main path through the module, and the module's time must be accurate. Otherwise, it is unclear what the time
 //! includes, so it is reported only if the visible content takes longer, or if all of the content takes less than a
 //! third of the stated time.
+//!
+//! An upgrade must not break a site's build, so a finding is a warning only if it also holds at [`Rates::FORMER`].
 
 use std::fmt;
 
-use crate::Diagnostic;
 use crate::base::hash::{Key, Parts};
 use crate::base::parallel;
 use crate::markdown::{Document, Field, Fold, Work, minutes, way};
 use crate::site::cache::Cache;
-use crate::site::{Page, PageKind, Site, Time};
+use crate::site::{Page, PageKind, Rates, Site, Time};
+use crate::{Diagnostic, Severity};
 
 /// A module that states its duration at the top.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -50,21 +52,40 @@ pub fn times(site: &Site, cache: &Cache) -> (Vec<ModuleTime>, Vec<Diagnostic>) {
 }
 
 fn measured(page: &Page, document: &Document, cache: &Cache) -> (Option<ModuleTime>, Vec<Diagnostic>) {
-    let stated = stated_time(document).filter(|_| page.kind == PageKind::Module);
+    let stated = stated_time(document, page.kind);
     if stated.is_none() && document.summaries.is_empty() {
         return (None, Vec::new());
     }
-    let (open, folds) = cache.result(key("way", document), || way(document));
-    let mut problems: Vec<_> =
-        folds.iter().filter_map(|fold| check_section_time(fold, document, cache)).collect();
-    let module = stated.map(|(field, promised)| {
-        let open = Time::of(&open, document, cache);
-        let module = ModuleTime { file: document.path.as_str().to_owned(), promised, open };
-        let is_marked = folds.iter().any(|fold| fold.minutes().is_some());
-        problems.extend(check_module_time(field, &module, is_marked, document, cache));
-        module
-    });
-    (module, problems)
+    let (work, folds) = cache.result(key("way", document), || way(document));
+    let timed_folds: Vec<_> = folds.iter().filter(|fold| fold.minutes().is_some()).collect();
+    let check_fold = |fold: &&Fold| {
+        at_both_rates(|rates| {
+            check_section_time(fold, Time::at(rates, &fold.work, document, cache), document)
+        })
+    };
+    let mut problems: Vec<_> = timed_folds.iter().filter_map(check_fold).collect();
+    let Some((field, promised)) = stated else { return (None, problems) };
+    let open = Time::of(&work, document, cache);
+    if page.kind != PageKind::Module {
+        problems.extend(check_page_time(field, promised, open, document));
+        return (None, problems);
+    }
+    let is_marked = !timed_folds.is_empty();
+    let check = |rates| {
+        let open = Time::at(rates, &work, document, cache);
+        let all =
+            || Time::at(rates, &cache.result(key("work", document), || Work::of(document)), document, cache);
+        check_module_time(field, promised, is_marked, open, all, document)
+    };
+    problems.extend(at_both_rates(check));
+    (Some(ModuleTime { file: document.path.as_str().to_owned(), promised, open }), problems)
+}
+
+/// Runs a check at the current rates. Its finding becomes a note unless the former rates also give a warning.
+fn at_both_rates(check: impl Fn(Rates) -> Option<Diagnostic>) -> Option<Diagnostic> {
+    let finding = check(Rates::CURRENT)?;
+    let was_warning = check(Rates::FORMER).is_some_and(|former| former.severity == Severity::Warning);
+    Some(if was_warning { finding } else { finding.note() })
 }
 
 /// The cache key for a document's counts. It includes the title's ID, because a heading that has become the title is no
@@ -73,23 +94,29 @@ fn key(what: &str, document: &Document) -> Key {
     Parts::default().add(what).add(document.key).add(&document.title_id).key()
 }
 
-/// The metadata field that states a time, with its minimum and maximum in minutes.
-fn stated_time(document: &Document) -> Option<(&Field, (usize, usize))> {
+/// The metadata field that states a time, with its minimum and maximum in minutes. On a page other than a module, a
+/// field such as "Time" may mean anything, so only "Time to Complete" counts.
+fn stated_time(document: &Document, kind: PageKind) -> Option<(&Field, (usize, usize))> {
     document.metadata.iter().find_map(|field| {
         let label = field.label.to_lowercase();
-        let is_time = label.contains("time") || label.contains("duration");
+        let is_time = match kind {
+            PageKind::Module => label.contains("time") || label.contains("duration"),
+            PageKind::Page => label == "time to complete",
+            PageKind::Track | PageKind::Folder => false,
+        };
         Some((field, minutes(&field.value).filter(|_| is_time)?))
     })
 }
 
+/// Checks a module's stated time against the time for its visible content (`open`) and for `all` of its content.
 fn check_module_time(
     field: &Field,
-    module: &ModuleTime,
+    promised: (usize, usize),
     is_marked: bool,
+    open: Time,
+    all: impl FnOnce() -> Time,
     document: &Document,
-    cache: &Cache,
 ) -> Option<Diagnostic> {
-    let ModuleTime { promised, open, .. } = *module;
     let (least, most) = promised;
     let (what, time, hint) = if open.minutes() > most {
         (
@@ -104,7 +131,7 @@ fn check_module_time(
             "reduce the stated time, or move content out of collapsible sections",
         )
     } else {
-        let all = Time::of(&cache.result(key("work", document), || Work::of(document)), document, cache);
+        let all = all();
         let allowed = "reduce the stated time or, if the remaining time is for exercises, add `<!-- site-gen: allow promised-time -->`";
         (all.minutes() * 3 < least).then_some(("its entire content", all, allowed))?
     };
@@ -118,11 +145,31 @@ fn check_module_time(
     Some(if shortest.minutes() > most || longest.minutes() < least { finding } else { finding.note() })
 }
 
+/// Whether a time is within a minute of a stated range.
+fn is_close((least, most): (usize, usize), time: Time) -> bool {
+    (least * 60..=most * 60 + 120).contains(&(time.seconds() + 60))
+}
+
+/// Checks the stated time of a page that is not a module. The finding is always a note.
+fn check_page_time(
+    field: &Field,
+    promised: (usize, usize),
+    time: Time,
+    document: &Document,
+) -> Option<Diagnostic> {
+    if is_close(promised, time) {
+        return None;
+    }
+    let (stated, minutes) = (format_minutes(promised), time.minutes());
+    let message = format!("this page's stated time is {stated}, but it takes about {minutes} min: {time}");
+    let hint = format!("change the stated time to `{}`", format_minutes((minutes, minutes)));
+    Some(document.warning("promised-time", field.span.clone(), message).hint(hint).note())
+}
+
 /// Checks a collapsible section's stated time. Such sections are short, so the tolerance is one minute.
-fn check_section_time(fold: &Fold, document: &Document, cache: &Cache) -> Option<Diagnostic> {
+fn check_section_time(fold: &Fold, time: Time, document: &Document) -> Option<Diagnostic> {
     let (least, most) = fold.minutes()?;
-    let time = Time::of(&fold.work, document, cache);
-    if (least * 60..=most * 60 + 120).contains(&(time.seconds() + 60)) {
+    if is_close((least, most), time) {
         return None;
     }
     let minutes = time.minutes();

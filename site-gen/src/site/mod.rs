@@ -49,6 +49,7 @@ pub(crate) use navigation::trail;
 pub use navigation::{Contents, Listed};
 pub(crate) use non_pages::{is_non_documentation, remove_non_documentation, remove_partials};
 pub use page::{Folder, Page, PageIndex, PageKind};
+pub(crate) use time::Rates;
 pub use time::Time;
 pub(crate) use titles::plain_title;
 pub(crate) use unpublished::is_draft;

@@ -3,13 +3,33 @@
 use std::fmt;
 
 use crate::base::catalog::Demo;
-use crate::markdown::{DemoFence, Document, Work};
+use crate::base::guard::catch_panic;
+use crate::markdown::{DemoFence, Document, PlainText, Work, words};
 use crate::site::cache::Cache;
 
-/// The reading speed, in words per minute.
-const WORDS_PER_MINUTE: usize = 220;
-/// The time for one question in the text or in a demo, in seconds.
-const QUESTION_SECONDS: usize = 30;
+/// The assumptions behind an estimate.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Rates {
+    words_per_minute: usize,
+    /// The time for one question in the text or in a demo, including its explanation.
+    question_seconds: usize,
+    /// Whether reading a demo's narration takes time.
+    counts_narration: bool,
+}
+
+impl Rates {
+    /// The rates of every estimate that is shown.
+    pub(crate) const CURRENT: Self =
+        Self { words_per_minute: 200, question_seconds: 45, counts_narration: true };
+    /// The rates before version 0.2. A stated time that they accept must not fail a build.
+    pub(crate) const FORMER: Self =
+        Self { words_per_minute: 220, question_seconds: 30, counts_narration: false };
+
+    fn reading_seconds(self, words: usize) -> usize {
+        words * 60 / self.words_per_minute
+    }
+}
+
 /// The time in seconds for a demo that doesn't reach an answer by itself: a drawing, a mission or a saved run. The
 /// reader decides when such a demo ends, so its duration can't be measured. A minute is enough to understand the demo
 /// and try something.
@@ -19,7 +39,7 @@ const DEMO_MAX: u64 = 24 * 60 * 60;
 
 /// Returns the reading time in minutes, rounded up.
 pub(super) fn reading_minutes(words: usize) -> usize {
-    words.div_ceil(WORDS_PER_MINUTE)
+    words.div_ceil(Rates::CURRENT.words_per_minute)
 }
 
 /// The estimated time for a workload, in seconds.
@@ -27,7 +47,7 @@ pub(super) fn reading_minutes(words: usize) -> usize {
 pub struct Time {
     /// The time to read the text.
     pub text: usize,
-    /// The time to play each demo at 1× until it reaches its answer.
+    /// The time to play each demo at 1× until it reaches its answer, and to read its narration.
     pub demos: usize,
     /// The time to answer the questions, including those in demos.
     pub questions: usize,
@@ -37,12 +57,17 @@ impl Time {
     /// Estimates the time for part of a document. `cache` holds the durations of demos that have already been run.
     #[must_use]
     pub fn of(work: &Work, document: &Document, cache: &Cache) -> Self {
+        Self::at(Rates::CURRENT, work, document, cache)
+    }
+
+    /// Like [`Time::of`], at the given rates.
+    pub(crate) fn at(rates: Rates, work: &Work, document: &Document, cache: &Cache) -> Self {
         let demos = work.demos.iter().filter_map(|fence| document.fences[*fence].shown_demo());
         let asked = work.questions + demos.clone().filter(|(fence, demo)| fence.asks_in(demo)).count();
         Self {
-            text: work.words * 60 / WORDS_PER_MINUTE,
-            demos: demos.map(|(fence, demo)| playback_seconds(fence, demo, cache)).sum(),
-            questions: asked * QUESTION_SECONDS,
+            text: rates.reading_seconds(work.words),
+            demos: demos.map(|(fence, demo)| demo_seconds(rates, fence, demo, cache)).sum(),
+            questions: asked * rates.question_seconds,
         }
     }
 
@@ -85,17 +110,50 @@ impl fmt::Display for Time {
     }
 }
 
-/// Returns the time in seconds for a demo to reach its answer at 1×.
-fn playback_seconds(fence: &DemoFence, demo: &Demo, cache: &Cache) -> usize {
-    if demo.manifest().is_editor || fence.run.is_some() {
+/// Returns the time in seconds to play a demo at 1× until it reaches its answer, and to read its narration.
+fn demo_seconds(rates: Rates, fence: &DemoFence, demo: &Demo, cache: &Cache) -> usize {
+    // A saved run has no narration.
+    if fence.run.is_some() {
         return OPEN_ENDED_DEMO_SECONDS;
     }
-    let seconds = cache.block(&["time", &demo.key(), &format!("{:?}", fence.settings)], || {
+    let words = if rates.counts_narration { narration_words(fence, demo, cache) } else { 0 };
+    let reading = rates.reading_seconds(words);
+    match playback_seconds(fence, demo, cache) {
+        // Playback waits for the reader at each note, and the playing time excludes these pauses.
+        Some(playing) => playing + reading,
+        None => reading.max(OPEN_ENDED_DEMO_SECONDS),
+    }
+}
+
+/// Returns the playing time in seconds, or `None` if the reader decides when the demo ends.
+fn playback_seconds(fence: &DemoFence, demo: &Demo, cache: &Cache) -> Option<usize> {
+    if demo.manifest().is_editor {
+        return None;
+    }
+    let seconds = cache.block(&["playing time", &demo.key(), &format!("{:?}", fence.settings)], || {
         // Any failure was already reported during parsing.
         let seconds = demo.provider().duration(&fence.request()).ok().flatten();
-        seconds.map_or(OPEN_ENDED_DEMO_SECONDS.to_string(), |seconds| seconds.min(DEMO_MAX).to_string())
+        seconds.map(|seconds| seconds.min(DEMO_MAX).to_string()).unwrap_or_default()
     });
-    seconds.parse().unwrap_or(OPEN_ENDED_DEMO_SECONDS)
+    seconds.parse().ok()
+}
+
+/// Counts the words of a demo's question, notes and conclusion. They come from the preview's story, which packs of
+/// every release provide.
+fn narration_words(fence: &DemoFence, demo: &Demo, cache: &Cache) -> usize {
+    let count = cache.block(&["narration", &demo.key(), &format!("{fence:?}")], || {
+        let preview = catch_panic(|| demo.provider().preview(&fence.request()).ok()).flatten();
+        preview.map_or(0, |preview| story_words(&preview.story)).to_string()
+    });
+    count.parse().unwrap_or(0)
+}
+
+/// Counts the words of a story, without the timestamps of its notes, which the player doesn't show.
+fn story_words(story: &str) -> usize {
+    let mut parts = story.split("<span class=\"at\">");
+    let opening = parts.next();
+    let notes = parts.map(|part| part.split_once("</span>").map_or(part, |(_, note)| note));
+    opening.into_iter().chain(notes).map(|html| words(&PlainText::of(html).text)).sum()
 }
 
 #[cfg(test)]
@@ -119,7 +177,7 @@ mod tests {
         let demo = |id: &str, scenario: Option<&str>| {
             let mut fence = DemoFence::of(id);
             fence.settings.scenario = scenario.map(str::to_owned);
-            playback_seconds(&fence, Catalog::built_in().find(id).unwrap(), &Cache::default())
+            demo_seconds(Rates::FORMER, &fence, Catalog::built_in().find(id).unwrap(), &Cache::default())
         };
         let (crash, vote) =
             (demo("raft-election", Some("leader-crash")), demo("raft-election", Some("split-vote")));
@@ -129,5 +187,23 @@ mod tests {
             (demo("clocks", None), demo("latency", None)),
             (OPEN_ENDED_DEMO_SECONDS, OPEN_ENDED_DEMO_SECONDS)
         );
+    }
+
+    #[test]
+    fn narration_is_read_while_playback_waits() {
+        let (fence, cache) = (DemoFence::of("raft-election"), Cache::default());
+        let demo = Catalog::built_in().find(&fence.id).unwrap();
+        let words = narration_words(&fence, demo, &cache);
+        assert!(words > 30, "{words}");
+        let playing = playback_seconds(&fence, demo, &cache).unwrap();
+        assert_eq!(demo_seconds(Rates::CURRENT, &fence, demo, &cache), playing + words * 60 / 200);
+        assert_eq!(demo_seconds(Rates::FORMER, &fence, demo, &cache), playing);
+    }
+
+    #[test]
+    fn a_story_is_counted_without_markup_and_timestamps() {
+        let story = "<p class=\"question\">Who wins?</p><ol><li><span class=\"at\">150 ms</span> \
+                     <span class=\"who\">S1</span> times out.</li></ol><p class=\"answer\">It does.</p>";
+        assert_eq!(story_words(story), 7);
     }
 }
