@@ -13,6 +13,7 @@ mod layout;
 mod loading;
 mod look;
 mod markdown;
+mod moved_content;
 mod patch;
 mod player;
 mod progress;

@@ -16,6 +16,7 @@ mod generator_markdown;
 mod generator_playground;
 mod generator_site;
 mod markdown_features;
+mod moved_content;
 mod question_ids;
 mod search;
 mod site;

@@ -47,6 +47,7 @@ rules! {
     LongLine = "long-line",
     LostUrl = "lost-url",
     Math = "math",
+    MovedAnchor = "moved-anchor",
     OrphanPage = "orphan-page",
     Pack = "pack",
     PortableName = "portable-name",

@@ -141,6 +141,8 @@ pub fn with_levels(
         let severity = match levels.get(diagnostic.rule) {
             None if !wants_advice && is_advice => return None,
             None if UPGRADE_NOTES.iter().any(|rule| diagnostic.is(*rule)) => diagnostic.severity,
+            // The link still works.
+            None if diagnostic.is(RuleId::MovedAnchor) => diagnostic.severity,
             None if wants_advice && diagnostic.place.is_some() => diagnostic.severity.min(Severity::Warning),
             None => diagnostic.severity,
             Some(Level::Error) => Severity::Error,

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use foldhash::{HashMap, HashSet};
+use foldhash::HashMap;
 use pulldown_cmark::{Alignment, Event, Tag, TagEnd, TextMergeStream, html};
 
 use super::text::escaped;
@@ -13,6 +13,7 @@ use crate::base::typography::Typography;
 use crate::base::words::{Words, say};
 use crate::markdown::{AlertKind, Document, Fence, Link, Mark, Piece, SELECTED_TAB, Value, WidgetFence};
 use crate::site::cache::Cache;
+use crate::site::moved_content::FigureIds;
 use crate::site::{AnchorState, Page, Site, Target, module_number, relative_url};
 
 /// The context for rendering pieces.
@@ -62,7 +63,7 @@ impl<'a> Sheet<'a> {
             is_answer: false,
             has_widget: false,
             has_exercise: false,
-            demo_ids: self.document.headings.iter().map(|heading| heading.id.clone()).collect(),
+            figure_ids: FigureIds::of(self.page),
         };
         let mut index = 0;
         while let Some(piece) = pieces.get(index) {
@@ -127,8 +128,7 @@ struct Writer<'a> {
     has_widget: bool,
     /// Whether an exercise has been written, along with the assets that all exercises share.
     has_exercise: bool,
-    /// The demo ids already used on this page.
-    demo_ids: HashSet<String>,
+    figure_ids: FigureIds,
 }
 
 impl<'a> Writer<'a> {
@@ -436,7 +436,7 @@ impl<'a> Writer<'a> {
         self.close_task_label();
         let cache = self.sheet.cache;
         if let Some((demo, provided)) = fence.shown_demo() {
-            let id = self.demo_id(&demo.id);
+            let id = self.figure_ids.next(&demo.id);
             let settings = format!("{demo:?}{provided:?}");
             let figure = cache.block(&["demo", &id, &settings], || demo::figure(demo, provided, &id));
             let style = self.sheet.demo_style.take().map_or(String::new(), |url| {
@@ -457,7 +457,7 @@ impl<'a> Writer<'a> {
             if !std::mem::replace(&mut self.has_exercise, true) {
                 self.block(exercise::assets(self.sheet));
             }
-            let id = self.demo_id(&format!("exercise-{}", fence.exercise.id));
+            let id = self.figure_ids.next(&format!("exercise-{}", fence.exercise.id));
             return self.block(exercise::html(self.sheet, fence, &id));
         }
         if fence.label == tokens::LABEL {
@@ -476,7 +476,7 @@ impl<'a> Writer<'a> {
         if !std::mem::replace(&mut self.has_widget, true) {
             self.block(widget::assets(&site.widgets, &page.url));
         }
-        let id = self.demo_id(&format!("widget-{}", fence.id));
+        let id = self.figure_ids.next(&format!("widget-{}", fence.id));
         self.block(widget::start(fence, &id, &site.widgets));
         match fence.fallback {
             Some(link) => self.image(link, &fence.description, ""),
@@ -501,16 +501,6 @@ impl<'a> Writer<'a> {
             let href = relative_url(&page.url, &module.url);
             Some(diagram::ModuleLink { href, title: &module.title, page: &module.url })
         })
-    }
-
-    fn demo_id(&mut self, id: &str) -> String {
-        let mut unique = id.to_owned();
-        let mut count = 1;
-        while !self.demo_ids.insert(unique.clone()) {
-            count += 1;
-            unique = format!("{id}-{count}");
-        }
-        unique
     }
 
     fn alert(&mut self, kind: AlertKind) {

@@ -31,7 +31,7 @@ pub(super) fn figure(demo: &DemoFence, provided: &Demo, id: &str) -> String {
 }
 
 /// Formats the seed, the options by name, and the scenario, as in `seed=7;nodes=5;scenario=split-vote`.
-fn settings_text(settings: &Settings) -> String {
+pub(super) fn settings_text(settings: &Settings) -> String {
     let mut parts = vec![format!("seed={}", settings.seed)];
     parts.extend(settings.options.iter().map(|(name, value)| match value {
         Value::Integer(number) => format!("{name}={number}"),

@@ -2,6 +2,7 @@
 
 mod brand;
 mod listing;
+mod moved_content;
 mod playground;
 mod whole_track;
 
@@ -116,7 +117,7 @@ impl Shared<'_> {
         parts.add(self.navigation.beside(&page.folder)).add(format!("{:?}", self.children(page)));
         parts.add(site.last_updated(page).unwrap_or_default());
         parts.add([site.visibility(page) as u8, u8::from(site.is_noindex(page))]);
-        parts.add(self.written_listing(page).unwrap_or_default());
+        parts.add(self.written_listing(page).unwrap_or_default()).add(self.moved_content(page));
         parts.add(format!("{:?}{}", self.offers(page), self.has_modules));
         let near = std::iter::once(Some(index)).chain(site.neighbours(index));
         let translations = site.homes.keys().map(|home| site.translation(page, home));
@@ -314,7 +315,7 @@ impl Shared<'_> {
         if document.is_none_or(|document| document.lists_pages) {
             html += &self.listing(page);
         }
-        html
+        html + &self.moved_content(page)
     }
 
     fn page_values(&self, page: &Page, card: Option<&str>, html: &str) -> Value {

@@ -9,6 +9,7 @@ use super::navigation::take_contents;
 use super::publication::{Selection, Verdict};
 use super::{
     Contents, Page, PageIndex, Site, Target, folders, languages, linked_files, links, missing_targets,
+    moved_content,
 };
 use crate::Diagnostic;
 use crate::base::images::OUTSIDE;
@@ -61,7 +62,7 @@ impl Site {
         }
         site.mark_unconverted();
         problems.extend(site.add_pages(documents, &contents, config));
-        let moved = site.resolve_links(config);
+        let moved = site.resolve_links(config, &mut problems);
         problems.extend(site.missing_summary_entries(&contents, config));
         if project.pages.summary_defines_pages {
             problems.extend(site.unlisted_chapters(&contents));
@@ -120,11 +121,12 @@ impl Site {
     }
 
     /// Resolves all links. Returns the project's redirects that lead to pages.
-    fn resolve_links(&mut self, config: &Config) -> Vec<(String, PageIndex)> {
+    fn resolve_links(&mut self, config: &Config, problems: &mut Vec<Diagnostic>) -> Vec<(String, PageIndex)> {
         let named = links::LinkIndex::of(self, &config.project);
         let targets: Vec<Vec<Target>> =
             parallel::map(&self.pages, |page| links::targets(self, page, config, &named));
         let moved = links::moved(self, config, &named);
+        let (moves, invalid_moves) = moved_content::read(self, config, &named);
         let menus = Menus::resolve(self, config, &named);
         let omitted = self.not_found.as_ref().map(|page| links::targets(self, page, config, &named));
         let mut listed = self.listed.clone();
@@ -138,6 +140,8 @@ impl Site {
         for (page, targets) in self.pages.iter_mut().zip(targets) {
             page.targets = targets;
         }
+        self.moves = moves;
+        problems.extend(invalid_moves.into_iter().chain(self.follow_moved_anchors()));
         let has_files = |path: &&str| {
             let inside = format!("{path}/");
             self.files.range(inside.clone()..).next().is_some_and(|(file, _)| file.starts_with(&inside))

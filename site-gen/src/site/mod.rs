@@ -17,6 +17,7 @@ mod languages;
 pub(crate) mod last_updated;
 mod links;
 mod missing_targets;
+pub(crate) mod moved_content;
 pub(crate) mod navigation;
 mod non_pages;
 mod not_found;
@@ -77,6 +78,8 @@ pub struct Site {
     /// Original URLs that differ from their page's URL only in case. A redirect would overwrite the page on some file
     /// systems, so the page itself is written to both URLs.
     pub(crate) other_spellings: BTreeMap<String, PageIndex>,
+    /// The forwarding rules of the pages that content has moved from.
+    moves: moved_content::Moves,
     /// The files that the project publishes.
     selection: publication::Selection,
     /// The new URLs of files that were moved because they conflict with a page, by their paths.

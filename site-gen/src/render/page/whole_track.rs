@@ -52,7 +52,7 @@ impl Shared<'_> {
                 ("title_id", Value::from(title_id)),
                 ("metadata", Value::from(metadata)),
                 ("minutes", Value::from(module.minutes())),
-                ("html", Value::safe_string(&moved.html(&sheet.html(&text)))),
+                ("html", Value::safe_string(&moved.html(&(sheet.html(&text) + &self.moved_content(module))))),
             ]));
             let mut children = outline::outline(document, self.config, &module.language);
             children.retain(|entry| entry.level == 2);

@@ -7,7 +7,7 @@ mod resolver;
 
 pub(crate) use anchors::letters;
 pub(super) use index::LinkIndex;
-pub(super) use resolver::{from_root, moved, targets};
+pub(super) use resolver::{from_page, from_root, moved, targets};
 
 use super::PageIndex;
 use crate::base::url::decoded;

@@ -79,6 +79,18 @@ pub(in crate::site) fn targets<'a>(
     targets.collect()
 }
 
+/// Resolves a path in the front matter of a page, whose file is `source`.
+pub(in crate::site) fn from_page<'a>(
+    site: &'a Site,
+    page: &'a Page,
+    source: &'a SourcePath,
+    config: &'a Config,
+    named: &LinkIndex<'a>,
+    destination: &str,
+) -> Target {
+    Resolver::of(site, page, source, config, named).resolve(destination)
+}
+
 /// Resolves a link in the configuration. Returns `None` if the site has no pages.
 pub(in crate::site) fn from_root<'a>(
     site: &'a Site,

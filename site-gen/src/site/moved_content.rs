@@ -1,0 +1,229 @@
+//! The front matter key `moved_from`, which forwards a page's former anchors and share links to the pages that now
+//! have its content.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use serde_json::Value;
+
+use super::config::Config;
+use super::links::{self, LinkIndex};
+use super::{Anchor, AnchorState, Page, PageIndex, Site, Target, relative_url};
+use crate::base::catalog::Demo;
+use crate::markdown::{DemoFence, Document, Fence};
+use crate::{Diagnostic, Severity};
+
+const KEY: &str = "moved_from";
+
+/// An element of a page.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Location {
+    pub(crate) page: PageIndex,
+    pub(crate) id: String,
+}
+
+/// A demo's figure, which a share link can be opened in.
+pub(crate) struct Figure<'a> {
+    pub(crate) location: Location,
+    pub(crate) fence: &'a DemoFence,
+    pub(crate) demo: &'a Demo,
+}
+
+/// The forwarding rules of one page.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct MovedContent {
+    /// The pages that name this page in `moved_from`, in reading order.
+    pages: Vec<PageIndex>,
+    /// The current location of each anchor that the page no longer has.
+    pub(crate) anchors: BTreeMap<String, Location>,
+}
+
+/// The forwarding rules of each page that content has moved from.
+pub(super) type Moves = BTreeMap<PageIndex, MovedContent>;
+
+/// Reads `moved_from` on every page, and reports invalid values.
+pub(super) fn read<'a>(
+    site: &'a Site,
+    config: &'a Config,
+    named: &LinkIndex<'a>,
+) -> (Moves, Vec<Diagnostic>) {
+    let (mut moves, mut problems) = (Moves::new(), Vec::new());
+    for (index, page) in site.pages.iter().enumerate() {
+        let Some(document) = page.document.as_deref() else { continue };
+        let values = match document.front_matter.extra.get(KEY) {
+            None | Some(Value::Null) => continue,
+            Some(Value::Array(values)) => values.as_slice(),
+            Some(value) => std::slice::from_ref(value),
+        };
+        for value in values {
+            let resolve = |path: &str| links::from_page(site, page, &document.path, config, named, path);
+            match former_page(value, index, resolve) {
+                Ok(former) => moves.entry(former).or_default().pages.push(index),
+                // The original page reports the problem.
+                Err(_) if page.is_borrowed => {}
+                Err((message, hint)) => {
+                    // Another generator's theme may use the key for something else.
+                    let severity = if config.project.is_foreign() { Severity::Note } else { Severity::Error };
+                    let problem = document.warning("front-matter", span(document, value), message).hint(hint);
+                    problems.push(Diagnostic { severity, ..problem });
+                }
+            }
+        }
+    }
+    for (former, moved) in &mut moves {
+        moved.pages.dedup();
+        moved.anchors = forwarded_anchors(site, *former, &moved.pages);
+    }
+    (moves, problems)
+}
+
+/// Resolves one value of `moved_from` on the page `own`. The error is a message and a hint.
+fn former_page(
+    value: &Value,
+    own: PageIndex,
+    resolve: impl Fn(&str) -> Target,
+) -> Result<PageIndex, (String, &'static str)> {
+    let example = "write the path as in a link from this page, such as `../old-page.md`";
+    let Some(path) = value.as_str().filter(|path| !path.trim().is_empty()) else {
+        return Err((format!("`{KEY}` must be a path or a list of paths"), example));
+    };
+    if path.contains('#') {
+        let hint = "remove the `#` and the text after it; every anchor that has moved is forwarded";
+        return Err((format!("`{KEY}` must name a whole page, but `{path}` has an anchor"), hint));
+    }
+    match resolve(path) {
+        Target::Page { page, .. } if page == own => Err((format!("`{KEY}` names this page itself"), example)),
+        Target::Page { page, .. } => Ok(page),
+        _ => Err((
+            format!("`{KEY}` names `{path}`, which is not a page of this site"),
+            "write the path as in a link from this page; if the old page no longer exists, use `aliases` instead",
+        )),
+    }
+}
+
+/// The span of a value in the front matter, or else of the key.
+fn span(document: &Document, value: &Value) -> Range<usize> {
+    let front_matter = &document.text[..document.start];
+    let Some(key) = front_matter.find(KEY) else { return 0..0 };
+    let end = key + KEY.len();
+    let text = value.as_str().filter(|text| !text.trim().is_empty());
+    let found =
+        text.and_then(|text| front_matter[end..].find(text).map(|at| end + at..end + at + text.len()));
+    found.unwrap_or(key..end)
+}
+
+/// Maps the anchors that the page `former` lacks to their locations. The first page that has an anchor gets it.
+fn forwarded_anchors(site: &Site, former: PageIndex, pages: &[PageIndex]) -> BTreeMap<String, Location> {
+    let mut anchors = BTreeMap::new();
+    let mut add = |id: String, location| {
+        anchors.entry(id).or_insert(location);
+    };
+    for &page in pages {
+        for id in written_ids(&site.pages[page]) {
+            add(id.to_owned(), Location { page, id: id.to_owned() });
+        }
+    }
+    // The ids of questions and figures are positions, which change when they move.
+    let former_key = site.original_url(&site.pages[former]);
+    for &page in [former].iter().chain(pages) {
+        let key = site.original_url(&site.pages[page]);
+        for question in site.pages[page].document.iter().flat_map(|document| &document.question_ids) {
+            let was = question.was.as_ref().filter(|was| was.page.as_deref().unwrap_or(key) == former_key);
+            if let Some(was) = was {
+                add(format!("_{}", was.position), Location { page, id: format!("_{}", question.position) });
+            }
+        }
+    }
+    let own_figures = figures(site, former);
+    let mut figure_ids = FigureIds::of(&site.pages[former]);
+    let moved_figures: Vec<_> = pages.iter().flat_map(|page| figures(site, *page)).collect();
+    for figure in own_figures.iter().chain(&moved_figures) {
+        add(figure_ids.next(&figure.fence.id), figure.location.clone());
+    }
+
+    let questions = site.pages[former].document.iter().flat_map(|document| &document.questions);
+    let present = written_ids(&site.pages[former])
+        .map(str::to_owned)
+        .chain(questions.map(|question| format!("_{}", question.name)))
+        .chain(own_figures.into_iter().map(|figure| figure.location.id));
+    for id in present {
+        anchors.remove(&id);
+    }
+    anchors
+}
+
+/// The ids of a page's headings and raw HTML elements.
+fn written_ids(page: &Page) -> impl Iterator<Item = &str> {
+    page.document.iter().flat_map(|document| {
+        let headings = document.headings.iter().map(|heading| &heading.id);
+        let original = document.original_ids.iter().map(|(_, id)| id);
+        headings.chain(original).chain(&document.ids).map(String::as_str).filter(|id| !id.is_empty())
+    })
+}
+
+/// The figures of a page's demos, in order.
+fn figures(site: &Site, page: PageIndex) -> Vec<Figure<'_>> {
+    let mut ids = FigureIds::of(&site.pages[page]);
+    let fences = site.pages[page].document.iter().flat_map(|document| &document.fences);
+    let demos = fences.filter_map(Fence::shown_demo);
+    demos
+        .map(|(fence, demo)| Figure { location: Location { page, id: ids.next(&fence.id) }, fence, demo })
+        .collect()
+}
+
+/// Assigns ids to a page's figures: `lock`, `lock-2`, and so on, skipping the ids of headings.
+pub(crate) struct FigureIds(BTreeSet<String>);
+
+impl FigureIds {
+    pub(crate) fn of(page: &Page) -> Self {
+        let headings = page.document.iter().flat_map(|document| &document.headings);
+        Self(headings.map(|heading| heading.id.clone()).collect())
+    }
+
+    pub(crate) fn next(&mut self, name: &str) -> String {
+        let (mut id, mut count) = (name.to_owned(), 1);
+        while !self.0.insert(id.clone()) {
+            count += 1;
+            id = format!("{name}-{count}");
+        }
+        id
+    }
+}
+
+impl Site {
+    /// The forwarding rules of a page and the figures that its share links can be opened in, starting with its own.
+    /// `None` if no content has moved from the page.
+    pub(crate) fn moved_content(&self, page: &Page) -> Option<(&MovedContent, Vec<Figure<'_>>)> {
+        let (former, moved) = self.moves.iter().find(|(former, _)| self.pages[**former].url == page.url)?;
+        Some((
+            moved,
+            [former].into_iter().chain(&moved.pages).flat_map(|page| figures(self, *page)).collect(),
+        ))
+    }
+
+    /// Points the site's own links at the current locations of forwarded anchors, with a note for each.
+    pub(super) fn follow_moved_anchors(&mut self) -> Vec<Diagnostic> {
+        let (mut followed, mut notes) = (Vec::new(), Vec::new());
+        for (index, page) in self.pages.iter().enumerate() {
+            let Some(document) = page.document.as_deref() else { continue };
+            for (position, (link, target)) in document.links.iter().zip(&page.targets).enumerate() {
+                let Target::Page { page: former, anchor: Some(anchor) } = target else { continue };
+                let moved = self.moves.get(former).and_then(|moved| moved.anchors.get(&anchor.id));
+                let Some(location) = moved.filter(|_| anchor.state == AnchorState::Dead) else { continue };
+                followed.push((index, position, location.clone()));
+                if !page.is_borrowed {
+                    let file = relative_url(document.path.as_str(), self.pages[location.page].file());
+                    // Notes are printed without their hints, so the message names the new target.
+                    let message =
+                        format!("`#{}` has moved; link to `{file}#{}` instead", anchor.id, location.id);
+                    notes.push(document.warning("moved-anchor", link.span.clone(), message).note());
+                }
+            }
+        }
+        for (index, position, Location { page, id }) in followed {
+            let anchor = Some(Anchor { id, state: AnchorState::Found });
+            self.pages[index].targets[position] = Target::Page { page, anchor };
+        }
+        notes
+    }
+}
