@@ -37,6 +37,27 @@ fn the_book_still_has_every_key_in_the_file() {
     assert!(missing.is_empty(), "readers would lose progress on:\n{}", missing.join("\n"));
 }
 
+/// An answer that is saved by position belongs to the question that was released there. That question must either claim
+/// the position with `data-was`, or still be there, unchanged and without an id.
+#[test]
+fn every_released_question_keeps_its_saved_answers() {
+    let pages = book().output.files.keys().filter(|name| name.ends_with(".html"));
+    let pages: Vec<&str> = pages.map(|name| text(book(), name)).collect();
+    let mut lost = Vec::new();
+    for line in fixture("0c89bbb3/questions.tsv").lines() {
+        let [url, position, wording] = line.split('\t').collect::<Vec<_>>()[..] else { panic!("{line}") };
+        let claim = format!("data-was=\"{url}#{position}\"");
+        // The index lists the questions of all modules.
+        let unchanged =
+            format!("data-name=\"{position}\" hidden><a href=\"{url}#_{position}\">{wording}</a>");
+        if !pages.iter().any(|page| page.contains(&claim)) && !text(book(), "index.html").contains(&unchanged)
+        {
+            lost.push(format!("{url}#{position}: {wording}"));
+        }
+    }
+    assert!(lost.is_empty(), "give these questions an id and a `data-was`:\n{}", lost.join("\n"));
+}
+
 #[test]
 #[ignore = "landing tier: needs Node.js"]
 fn the_file_is_imported_whole_and_stored_progress_reaches_the_demos() {

@@ -13,10 +13,10 @@ use demos::editor::DemoEntry;
 use site_gen::config::Config;
 use site_gen::model::{Page, PageKind, Site, module_number};
 use site_gen::parse::{DemoFence, Document, Fence, Heading, Link, ParseOptions, parse};
-use site_gen::source::SourceTree;
+use site_gen::source::{SourcePath, SourceTree};
 use site_gen::{BuildOptions, DemoMode, Silent, generate};
 use tempfile::TempDir;
-use whole_site_tests::repository;
+use whole_site_tests::{node, repository};
 
 /// The concepts that the original track promised to cover, in order.
 const CONCEPTS: [&str; 10] = [
@@ -269,6 +269,37 @@ fn flat(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
+// ---------------------------------------------------------------- the questions
+
+/// The positions of the right answers to a page's multiple-choice questions, which explain each "Option".
+fn right_positions(page: &Document) -> Vec<&str> {
+    let answers = page.text.split("**Correct answer: ").skip(1);
+    let answers = answers.filter_map(|rest| rest.split_once("</details>")?.0.split_once("**"));
+    answers.filter(|(_, explanation)| explanation.contains("Option ")).map(|(position, _)| position).collect()
+}
+
+/// Always picking the same position must not score better than guessing among three choices.
+#[test]
+fn right_answers_are_spread_across_positions() {
+    for module in modules() {
+        let name = module.path.as_str();
+        let is_its_optional_page = |page: &&Document| {
+            page.front_matter.extra.get("moved_from").is_some_and(|from| from.to_string().contains(name))
+        };
+        let own = right_positions(module);
+        assert!(!own.is_empty(), "{name} has no multiple-choice question");
+        let optional = pages().filter(is_its_optional_page).flat_map(right_positions);
+        let all: Vec<&str> = own.iter().copied().chain(optional).collect();
+        for positions in [own, all] {
+            let limit = positions.len().div_ceil(3).max(2);
+            for position in &positions {
+                let count = positions.iter().filter(|other| *other == position).count();
+                assert!(count <= limit, "{name}: option {position} is right too often in {positions:?}");
+            }
+        }
+    }
+}
+
 // ---------------------------------------------------------------- the glossary
 
 fn entries() -> Vec<&'static Heading> {
@@ -395,7 +426,8 @@ fn check_program(fence: &Fence, folder: &Path) -> Result<(), String> {
     match fence.label.as_str() {
         "python" => run("python3", ["-I".as_ref(), file("program.py").as_os_str()]).map(drop),
         "bash" | "sh" => run("bash", ["-n".as_ref(), file("program.sh").as_os_str()]).map(drop),
-        "javascript" | "js" => run("node", ["--check".as_ref(), file("program.js").as_os_str()]).map(drop),
+        // As a module, so that the code is parsed in strict mode, and the same way by every version of Node.js.
+        "javascript" | "js" => output_of(node().arg("--check").arg(file("program.mjs"))).map(drop),
         "go" => run("gofmt", ["-e".as_ref(), file("program.go").as_os_str()]).map(drop),
         "rust" => {
             let metadata = folder.join("program.rmeta");
@@ -413,7 +445,12 @@ fn check_program(fence: &Fence, folder: &Path) -> Result<(), String> {
 
 /// Runs a program and returns its output or its error.
 fn run<'a>(program: &str, arguments: impl IntoIterator<Item = &'a OsStr>) -> Result<String, String> {
-    let output = Command::new(program).args(arguments).stdin(Stdio::null()).output();
+    output_of(Command::new(program).args(arguments))
+}
+
+fn output_of(command: &mut Command) -> Result<String, String> {
+    let program = command.get_program().display().to_string();
+    let output = command.stdin(Stdio::null()).output();
     let output = output.map_err(|error| format!("checking this example needs `{program}`: {error}"))?;
     if output.status.success() {
         Ok(String::from_utf8_lossy(&output.stdout).into_owned())
@@ -423,7 +460,18 @@ fn run<'a>(program: &str, arguments: impl IntoIterator<Item = &'a OsStr>) -> Res
 }
 
 #[test]
-#[ignore = "landing tier: needs Python"]
+#[ignore = "landing tier: needs Node.js"]
+fn a_javascript_listing_with_a_syntax_error_is_rejected() {
+    let check = |code: &str| {
+        let page = parse(&SourcePath::new("a.md"), &format!("```js\n{code}\n```\n"), ParseOptions::default());
+        check_program(&page.fences[0], TempDir::new().unwrap().path())
+    };
+    assert_eq!(check("export const merge = (a, b) => Math.max(a, b);"), Ok(()));
+    assert!(check("export const merge = (a, b) => Math.max(a, b;").unwrap_err().contains("SyntaxError"));
+}
+
+#[test]
+#[ignore = "landing tier: needs Python and Node.js"]
 fn every_program_in_the_book_is_valid() {
     let folder = TempDir::new().unwrap();
     let mut checked: BTreeMap<&str, usize> = BTreeMap::new();
@@ -441,10 +489,10 @@ fn every_program_in_the_book_is_valid() {
         }
     }
     println!("{checked:?}");
-    assert!(checked.contains_key("python") && checked.contains_key("bash"), "{checked:?}");
+    assert!(["python", "bash", "js"].iter().all(|label| checked.contains_key(label)), "{checked:?}");
 }
 
-/// Checks each Python program that is followed by "It printed:" and a text fence with its output.
+/// Checks each Python program that is followed by "It prints:" and a text fence with its output.
 #[test]
 #[ignore = "landing tier: needs Python"]
 fn python_programs_print_what_the_book_says() {
@@ -453,7 +501,7 @@ fn python_programs_print_what_the_book_says() {
     for page in pages() {
         for (program, next) in page.fences.iter().zip(page.fences.iter().skip(1)) {
             let between = flat(&page.text[program.span.end..next.span.start.max(program.span.end)]);
-            if program.label != "python" || next.label != "text" || !between.ends_with("It printed:") {
+            if program.label != "python" || next.label != "text" || !between.ends_with("It prints:") {
                 continue;
             }
             let path = folder.path().join("program.py");
