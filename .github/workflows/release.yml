@@ -1,5 +1,5 @@
-# When a version is tagged, runs the full tier of checks, builds an archive for each platform, and publishes the release.
-# A manual run does everything except publishing.
+# When a version is tagged, checks the tag, runs the full tier of checks, builds an archive for each platform, and publishes
+# the release. A manual run does everything except publishing.
 name: Release
 on:
   push:
@@ -8,7 +8,14 @@ on:
 permissions:
   contents: read
 jobs:
+  version:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v6
+      - if: github.ref_type == 'tag'
+        run: bash .ci/check-tag "$GITHUB_REF_NAME"
   full:
+    needs: version
     runs-on: ubuntu-latest
     container:
       image: rust:bookworm
@@ -24,6 +31,7 @@ jobs:
         run: rustup toolchain install
       - run: bash .ci/run --full
   archive:
+    needs: version
     strategy:
       fail-fast: false
       matrix:

@@ -1,4 +1,5 @@
-//! Records the repository and revision that the program is built from, for the workflow that `init` writes.
+//! Records the repository and revision that the program is built from, for `--version` and the workflow that `init`
+//! writes.
 
 use std::env;
 use std::fs;

@@ -112,6 +112,30 @@ fn paths_in_messages_are_as_the_author_would_type_them_from_here() {
 }
 
 #[test]
+fn the_version_is_that_of_the_package() {
+    let printed = String::from_utf8(run(Path::new("."), &["--version"]).stdout).unwrap();
+    let words: Vec<&str> = printed.split_whitespace().collect();
+    assert_eq!(words[..2], ["site-gen", env!("CARGO_PKG_VERSION")]);
+    if let Some(commit) = words.get(2) {
+        assert!(option_env!("BUILT_REVISION").unwrap().starts_with(commit.trim_matches(['(', ')'])));
+    }
+}
+
+#[test]
+#[cfg(unix)]
+fn a_release_tag_must_match_the_version() {
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../.ci/check-tag");
+    let check = |tag: &str| Command::new("bash").arg(&script).arg(tag).output().unwrap();
+    let version = env!("CARGO_PKG_VERSION");
+    assert_eq!(code(&check(&format!("v{version}"))), 0);
+    for tag in ["v0.0.1", "v", version, &format!("v{version}-rc1")] {
+        let output = check(tag);
+        let message = String::from_utf8_lossy(&output.stderr);
+        assert!(code(&output) == 1 && message.contains(&format!("tag the commit as v{version}")), "{tag}");
+    }
+}
+
+#[test]
 fn usage_and_environment_errors_exit_with_code_two() {
     let site = site("# Home\n");
     assert_eq!(code(&run(site.path(), &["bulid"])), 2);

@@ -6,6 +6,7 @@ mod init;
 mod new;
 mod progress_line;
 mod template;
+mod version;
 mod workflow;
 
 use std::io::{IsTerminal, Write};
@@ -29,7 +30,7 @@ const TIMES_SHOWN: usize = 12;
 
 /// Build a static site with interactive demos from a folder of Markdown files. The default command is `build`.
 #[derive(Debug, Parser)]
-#[command(version, about, max_term_width = 100)]
+#[command(version = version::VERSION.as_str(), about, max_term_width = 100)]
 struct Arguments {
     #[command(subcommand)]
     command: Option<Command>,
