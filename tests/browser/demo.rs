@@ -638,7 +638,10 @@ fn a_link_from_the_browser_replays_natively_with_the_same_fingerprint_and_no_not
             let id = figure.info().id;
             Demo::open(&browser, &alone(&server, id)).await;
             let links: Vec<String> = serde_json::from_value(browser.script(COPY_LINKS).await).unwrap();
-            assert_eq!(links.len(), figure.scenarios().len() - figure.superseded_runs().len(), "{id}");
+            // The first run is open, so it is listed even if it is superseded.
+            let is_listed = |run: &&str| !figure.superseded_runs().contains(run);
+            let later = figure.scenarios().into_iter().skip(1).map(|run| run.id).filter(is_listed);
+            assert_eq!(links.len(), 1 + later.count(), "{id}");
             for link in links {
                 let fragment = link.split_once('#').unwrap().1;
                 assert!(fragment.contains(";fp=") && fragment.contains(";do="), "{fragment}");

@@ -200,7 +200,7 @@ fn generated_pages(
     if theme.templates.contains_key("demo.html") {
         rendered.extend(parallel::map(embedded, |demo| {
             let url = format!("{EMBEDDED}{}/index.html", demo.id());
-            Ok(add(&url, "demo.html", shared.demo(&url, demo, &config.language), &config.language))
+            Ok(add(&url, "demo.html", shared.demo(&url, demo, None, &config.language), &config.language))
         }));
     }
     rendered

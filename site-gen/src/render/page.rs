@@ -212,14 +212,16 @@ impl Shared<'_> {
         context
     }
 
-    /// Returns the template context of a standalone demo page, with the demo's default settings.
+    /// Returns the template context of a standalone demo page, which opens `scenario` or else the demo's first run.
     #[must_use]
-    pub(super) fn demo(&self, url: &str, demo: &Demo, language: &str) -> Context {
+    pub(super) fn demo(&self, url: &str, demo: &Demo, scenario: Option<&str>, language: &str) -> Context {
         let root = "../".repeat(url.matches('/').count());
         let mut context = self.any(url, &root, language);
         context.insert("title", &demo.manifest().title);
-        let make = || demo::figure(&DemoFence::of(demo.id()), demo, demo.id());
-        let figure = self.cache.block(&["demo alone", &demo.key()], make);
+        let mut fence = DemoFence::of(demo.id());
+        fence.settings.scenario = scenario.map(str::to_owned);
+        let make = || demo::figure(&fence, demo, demo.id());
+        let figure = self.cache.block(&["demo alone", &demo.key(), scenario.unwrap_or_default()], make);
         context.insert_value("figure", Value::safe_string(&figure));
         context
     }

@@ -74,10 +74,13 @@ impl Shared<'_> {
         let language = self.site.language(&self.site.pages[playground.home_page]);
         let run = |id: &str| format!("#demo:{}:scenario={id}", info.id);
         let listed = info.scenarios.iter().filter(|it| !it.is_superseded);
+        // A superseded run stays first, because links and fences without a scenario open it.
+        let is_replaced = info.scenarios.first().is_some_and(|it| it.is_superseded);
+        let opening = listed.clone().next().filter(|_| is_replaced).map(|it| it.id.as_str());
         let scenarios = listed.map(|it| LinkTo { title: &it.title, url: run(&it.id) });
         let missions = info.missions.iter().map(|it| LinkTo { title: &it.title, url: run(&it.id) });
 
-        let mut context = self.demo(&url, demo.entry, language);
+        let mut context = self.demo(&url, demo.entry, opening, language);
         context.insert("url", &url);
         context.insert("summary", &info.summary);
         context.insert("overview", &relative_url(&url, &playground.url()));
