@@ -7,11 +7,13 @@ use crate::figure::Moment;
 use crate::order::in_order;
 use crate::scene::Scene;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
+    Actor, Align, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit,
+    Wire,
 };
 use crate::sim::NodeId;
 
 const PERSON: Icon = Icon::filled("customer", "M12 1a5.2 5.2 0 1 0 .01 0zM1.5 23a10.5 10 0 0 1 21 0z");
+const DISC: Icon = Icon::filled("proposer", "M12 0a12 12 0 1 0 .01 0z");
 const DOWN: Icon = Icon::stroked("becomes", "M12 3v17M6 14l6 6 6-6");
 
 /// A ballot and the side of the acceptors on which it is drawn.
@@ -78,6 +80,10 @@ fn chip(value: Value) -> Token {
     Token::chip(name(value)).color(color(value))
 }
 
+fn empty_slot() -> Token {
+    Token::chip("").style(Style::Dashed).color(Color::Gray)
+}
+
 impl<'a> Picture<'a> {
     /// Selects the ballots to draw: the latest ballot, and the earlier ballot that best explains its value. Ann's
     /// proposals are on the left.
@@ -126,20 +132,20 @@ impl<'a> Picture<'a> {
     fn body(&self, id: NodeId) -> Rect {
         let count = self.servers.last().map_or(1, |last| i64::from(last.0) + 1);
         let pitch =
-            self.drawing.pick(if self.is_dense { 330 } else { 342 }, if self.is_dense { 357 } else { 336 })
+            self.drawing.pick(if self.is_dense { 330 } else { 360 }, if self.is_dense { 357 } else { 336 })
                 / count;
         let along = pitch * (2 * i64::from(id.0) + 1 - count) / 2;
         let (width, height) = if self.is_dense {
             self.drawing.pick((210, 34), (44, 88))
         } else {
-            self.drawing.pick((164, 82), (90, 100))
+            self.drawing.pick((190, 94), (92, 124))
         };
         Rect::around(self.drawing.pick((440, 210 + along), (180 + along, 220)).into(), width, height)
     }
 
     fn card(&self, side: i64) -> Rect {
         let (center, (width, height)) =
-            self.drawing.pick(((440 + side * 346, 210), (116, 64)), ((180, 220 + side * 184), (328, 52)));
+            self.drawing.pick(((440 + side * 352, 210), (104, 104)), ((180, 220 + side * 184), (328, 52)));
         Rect::around(center.into(), width, height)
     }
 
@@ -148,56 +154,57 @@ impl<'a> Picture<'a> {
         let (card, body) = (self.card(side), self.body(id));
         let Point { x, y } = body.center();
         let wide = (
-            (card.center().x - side * (card.width / 2 + 8), 210 + (y - 210) / 5),
-            (x + side * (body.width / 2 + 6), y),
+            card.center().step(Point { x: x + side * body.width / 2, y }, card.width / 2 + 6),
+            Point { x: x + side * (body.width / 2 + 6), y },
         );
-        let narrow =
-            ((x, card.center().y - side * (card.height / 2 + 4)), (x, y + side * (body.height / 2 + 4)));
-        let (from, to) = self.drawing.pick(wide, narrow);
-        (from.into(), to.into())
+        let narrow = (
+            Point { x, y: card.center().y - side * (card.height / 2 + 4) },
+            Point { x, y: y + side * (body.height / 2 + 4) },
+        );
+        self.drawing.pick(wide, narrow)
     }
 
-    /// The shield token for an acceptor's promise, which shows the lowest ballot that the acceptor can still accept.
-    fn shield(&self, promised: Ballot) -> Token {
+    /// The token for a promise, which shows the lowest ballot that the acceptor can still accept.
+    fn promise(&self, promised: Ballot) -> Token {
         if promised == Ballot::NONE {
-            let scale = if self.is_dense { 100 } else { 150 };
-            return Token::icon(Icon::SHIELD).scaled(scale).style(Style::Dashed).color(Color::Gray);
+            return empty_slot();
         }
         let wing = self.wings.iter().find(|wing| wing.history.ballot == promised);
-        let text = format!("≥{}", self.number(promised));
-        let shield = match text.chars().count() {
-            ..3 if !self.is_dense => Token::emblem(Icon::SHIELD, text).scaled(95),
-            ..5 => Token::chip(text).style(Style::Outline),
-            _ => Token::text(text).bold(),
+        let text = format!("≥{}{}", if self.is_dense { "" } else { " " }, self.number(promised));
+        let token = if text.chars().count() < 5 || !self.is_dense {
+            Token::chip(text).style(Style::Outline)
+        } else {
+            Token::text(text).bold()
         };
-        shield.color(wing.map_or(Color::Gray, |wing| color(wing.history.wanted)))
+        token.color(wing.map_or(Color::Gray, |wing| color(wing.history.wanted)))
     }
 
     fn acceptor(&mut self, id: NodeId) {
-        let (body, node) = (self.body(id), &self.moment.world.node(id).process);
+        let (body, disk) = (self.body(id), self.moment.world.node(id).process.disk);
         let (is_in_both, Point { x, y }) = (self.is_in_both(id), body.center());
-        let (shield, accepted) =
-            (self.shield(node.disk.promised), node.disk.accepted.map(|(_, value)| value));
-        let empty = Token::chip("").style(Style::Dashed).color(Color::Gray);
-        let is_context = !is_in_both && self.servers.iter().any(|id| self.is_in_both(*id));
-        let style = if is_context { Style::Outline } else { Style::Solid };
-        let (shield, vote) =
-            (shield.faded(is_context), accepted.map_or(empty, |value| chip(value).style(style)));
+        let promise = self.promise(disk.promised);
+        let vote = disk.accepted.map_or_else(empty_slot, |(_, value)| chip(value));
         if self.is_dense {
             let actor = Actor::new(id, Silhouette::Heading, self.drawing.pick((x - 60, y), (x, y - 30)));
             let small = actor.clone().size((32, 26)).short_name(id.number().to_string()).caption(Side::Above);
             self.drawing.actor(self.drawing.pick(actor.caption(Side::Left), small).filled(is_in_both));
-            self.drawing.hold(id, shield, self.drawing.pick((x + 18, y), (x, y)));
-            self.drawing.hold(id, vote, self.drawing.pick((x + 76, y), (x, y + 28)));
+            self.drawing.hold(id, promise, self.drawing.pick((x + 12, y), (x, y)));
+            self.drawing.hold(id, vote, self.drawing.pick((x + 80, y), (x, y + 28)));
+            if self.drawing.pick(id.0 == 0, false) {
+                self.drawing.put(Token::note("promised"), (x + 10, y - 32));
+                self.drawing.put(Token::note("accepted"), (x + 82, y - 32));
+            }
             return;
         }
         let side = if id.index() == 2 { self.drawing.pick(Side::Right, Side::Below) } else { Side::Below };
         let actor = Actor::new(id, Silhouette::Server, (x, y)).size((body.width, body.height)).caption(side);
         let title = self.drawing.pick(format!("{id}: in both"), format!("{}: in both", id.number()));
         self.drawing.actor(if is_in_both { actor.short_name(title).filled(true) } else { actor });
-        let vote = vote.scaled(110).min_size(self.drawing.pick(60, 48), 0);
-        self.drawing.hold(id, shield, self.drawing.pick((x - 42, y + 14), (x, y - 3)));
-        self.drawing.hold(id, vote, self.drawing.pick((x + 32, y + 14), (x, y + 31)));
+        for (side, heading, token) in [(-1, "promised", promise), (1, "accepted", vote)] {
+            let at = Point::from(self.drawing.pick((x + 44 * side, y + 25), (x, y + 22 + 23 * side)));
+            self.drawing.put(Token::note(heading), at.offset(0, self.drawing.pick(-27, -20)));
+            self.drawing.hold(id, token.min_size(self.drawing.pick(66, 52), 0), at);
+        }
     }
 
     /// Adds the wires from a server to the servers after it. A wire is visible only while its link has a fault.
@@ -215,38 +222,68 @@ impl<'a> Picture<'a> {
         self.drawing.suggest_wall(gap.offset(-dx, -dy), gap.offset(dx, dy));
     }
 
-    /// Draws the card of a customer for whom no server has made a proposal.
+    /// Draws a customer for whom no server has made a proposal.
     fn idle_customer(&mut self, side: i64, value: Value) {
         let card = self.card(side);
-        self.drawing.region(card, color(value), Style::Dashed);
-        let parts = [Token::icon(PERSON), Token::text(name(value)).bold()];
-        self.drawing.put(Token::row(parts).gap(8).color(color(value)).scaled(120), card.center());
+        let parts =
+            [Token::icon(PERSON).scaled(self.drawing.pick(260, 160)), Token::text(name(value)).bold()];
+        let figure = self.drawing.pick(Token::column(parts.clone()), Token::row(parts));
+        self.drawing.put(figure.gap(8).color(color(value)).scaled(120), card.center());
     }
 
     /// Draws a ballot's card, with its number, proposer, and value.
     fn ballot(&mut self, wing: Wing<'_>) {
         let (card, History { ballot, wanted, .. }) = (self.card(wing.side), wing.history);
-        self.drawing.region(card, color(*wanted), Style::Soft);
         let number = self.number(*ballot);
-        let noun = if number.contains('.') { "ballot" } else { "round" };
-        let title = Token::text(format!("{noun} {number}")).bold().color(color(*wanted));
-        let title = title.scaled(if number.len() > 3 { 100 } else { 125 });
-        let heading = Token::column([title, Token::note(format!("by {}", ballot.proposer))]).gap(0);
-        self.drawing.put(heading, self.drawing.pick(card.center(), (70, card.center().y).into()));
+        let title = format!("{} {number}", if number.contains('.') { "ballot" } else { "round" });
+        let proposer = Token::note(format!("by {}", ballot.proposer));
+        if self.drawing.pick(true, false) {
+            let disc = Token::emblem(DISC, title).scaled(if number.len() > 1 { 94 } else { 120 });
+            self.drawing.put(disc.color(color(*wanted)).min_size(card.width, card.height), card.center());
+            self.drawing.put(proposer, (card.center().x, card.bottom() + 14));
+            self.phases(wing, card.center().offset(-74, 98));
+        } else {
+            self.drawing.region(card, color(*wanted), Style::Soft);
+            let title = Token::text(title).bold().color(color(*wanted)).scaled(if number.len() > 3 {
+                100
+            } else {
+                125
+            });
+            self.drawing.put(Token::column([title, proposer]).gap(0), (70, card.center().y));
+        }
         let parts = match wing.history.proposed().filter(|value| value != wanted) {
             Some(adopted) => {
                 let (down, right) = (Token::icon(DOWN), Token::icon(Icon::ARROW));
                 let verb = Token::text("adopts").bold();
                 let step = self.drawing.pick(Token::row([down, verb.clone()]), Token::column([verb, right]));
                 let wish = chip(*wanted).style(Style::Outline).scaled(110).struck();
-                vec![wish, step.gap(0), chip(adopted).scaled(150).highlighted(wing.is_latest)]
+                vec![wish, step.gap(0), chip(adopted).scaled(130)]
             }
-            None if wing.is_latest => vec![chip(*wanted).scaled(130)],
-            None => vec![chip(*wanted).style(Style::Outline).scaled(110)],
+            None => vec![chip(*wanted).scaled(130)],
         };
         let value = self.drawing.pick(Token::column(parts.clone()), Token::row(parts)).gap(9);
         let above = (card.center().x, card.y - 12 - self.drawing.size_of(&value).1 / 2);
         self.drawing.put(value, self.drawing.pick(above.into(), card.center().offset(62, 0)));
+    }
+
+    /// Lists the two phases of a ballot in order, starting at `at`, and marks those that have reached a majority.
+    fn phases(&mut self, wing: Wing<'_>, at: Point) {
+        let (is_prepared, is_chosen) = (wing.history.proposed().is_some(), self.is_chosen(wing.history));
+        for (dy, name, has_begun, is_done) in
+            [(0, "phase 1: prepare", true, is_prepared), (26, "phase 2: accept", is_prepared, is_chosen)]
+        {
+            let pending =
+                Token::icon(Icon::DOT).style(if has_begun { Style::Outline } else { Style::Dashed });
+            let mark = if is_done { Token::badge(Icon::CHECK).color(Color::Green) } else { pending };
+            let is_current = has_begun && !is_done && wing.is_latest;
+            let name = if is_current {
+                Token::text(name).bold().color(color(wing.history.wanted))
+            } else {
+                Token::note(name)
+            };
+            let row = Token::row([mark.scaled(75), name]).gap(6).color(Color::Gray);
+            self.drawing.put(row.align(Align::Start), at.offset(0, dy));
+        }
     }
 
     /// Outlines a ballot's majority. The outline extends toward the ballot's card, so that both outlines stay visible
@@ -256,11 +293,11 @@ impl<'a> Picture<'a> {
         let tint = if matches!(phase, Phase::Accept) { Color::Green } else { color(wing.history.wanted) };
         // Only one of two majorities has a border, so that their edges don't tangle.
         let style = if wing.is_latest && self.wings.len() > 1 { Style::Soft } else { Style::Outline };
-        let padding = if self.is_dense { 3 } else { self.drawing.pick(14, 8) };
+        let padding = if self.is_dense { 3 } else { self.drawing.pick(10, 7) };
         let mut groups: Vec<Rect> = Vec::new();
         for (index, &id) in members.iter().enumerate() {
             let body = self.body(id).grown(padding);
-            let (dx, dy) = self.drawing.pick((26 * wing.side, 0), (0, 14 * wing.side));
+            let (dx, dy) = self.drawing.pick((14 * wing.side, 0), (0, 8 * wing.side));
             let rect = body.union(Rect::new(body.x + dx, body.y + dy, body.width, body.height));
             match groups.last_mut() {
                 Some(group) if members[index - 1].0 + 1 == id.0 => *group = group.union(rect),
@@ -277,8 +314,8 @@ impl<'a> Picture<'a> {
             let left = self.wings.iter().find(|wing| wing.side < 0).and_then(|wing| self.majority(*wing));
             let is_left_above =
                 left.map_or(!members.contains(&NodeId(0)), |(_, all)| all.contains(&NodeId(0)));
-            let y = if is_left_above == (wing.side < 0) { 26 } else { 394 };
-            self.drawing.put(label.bold().color(tint), (440 + 13 * wing.side, y));
+            let y = if is_left_above == (wing.side < 0) { 18 } else { 402 };
+            self.drawing.put(label.bold().color(tint), (440 + 7 * wing.side, y));
         }
     }
 
@@ -299,17 +336,14 @@ impl<'a> Picture<'a> {
             self.drawing.line(if history.proposed() == Some(value) { line.thick() } else { line });
             self.label_track(chip(value), "reports", middle);
         } else if let Some(value) = history.accepted(id).filter(|_| !is_promise_shown) {
-            let is_past = !wing.is_latest || is_adopting;
-            self.drawing
-                .line(Line::new(card, acceptor).color(if is_past { Color::Gray } else { own }).arrow());
+            self.drawing.line(Line::new(card, acceptor).color(own).arrow());
             // One label stands for all accept requests.
             if self.servers.iter().find(|id| history.accepted(**id).is_some()) == Some(&id) && !is_adopting {
-                let token = chip(value).style(if is_past { Style::Outline } else { Style::Solid });
-                self.label_track(token, "accept", middle);
+                self.label_track(chip(value), "accept", middle);
             }
         } else if is_promise_shown {
             self.drawing.line(Line::new(acceptor, card).color(own).arrow());
-            self.label_track(Token::icon(Icon::SHIELD).color(own), "promises", middle);
+            self.label_track(self.promise(history.ballot), "promise", middle);
         }
     }
 
@@ -367,10 +401,9 @@ impl<'a> Picture<'a> {
         if is_late || is_early || transit.fate == Fate::Lost && !wing.is_latest {
             return;
         }
-        let shield = Token::icon(Icon::SHIELD).color(color(history.wanted));
         let payload = match *transit.message {
-            Message::Prepare(_) => shield.style(Style::Outline).scaled(125).message_label("prepare"),
-            Message::Promise(_, None) => shield.scaled(125).message_label("promise"),
+            Message::Prepare(_) => self.promise(ballot).style(Style::Dashed).message_label("prepare"),
+            Message::Promise(_, None) => self.promise(ballot).message_label("promise"),
             Message::Promise(_, Some((_, value))) => chip(value).message_label("reports"),
             Message::Accept(_, value) => chip(value).message_label("accept"),
             Message::Accepted(_) => Token::badge(Icon::CHECK).color(Color::Green),
@@ -394,7 +427,7 @@ impl<'a> Picture<'a> {
             [] => return,
         };
         if self.drawing.pick(true, false) {
-            self.drawing.headline(Token::text(words).color(tone), (self.card(wing.side).center().x, 290));
+            self.drawing.headline(Token::text(words).color(tone), (self.card(wing.side).center().x, 372));
         } else {
             let card = self.card(wing.side);
             let icon = if tone == Color::Green { Icon::CHECK } else { Icon::CROSS };

@@ -124,6 +124,7 @@ impl Demo for Paxos {
         (NodeId(6), "Server 7"),
     ];
     const MAIN_OPTION: Option<&'static str> = Some(Options::adopt.name);
+    const SUPERSEDED_RUNS: &'static [&'static str] = &["two-rounds"];
     const CARDS: bool = true;
     const MODEL: Model =
         Model { options: &[], bounds: Bounds { timeouts: [0; 4], ..Bounds::SMALL.with_requests(2) } };

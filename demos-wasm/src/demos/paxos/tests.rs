@@ -64,6 +64,19 @@ fn two_values_are_chosen_without_the_adopt_rule() {
 }
 
 #[test]
+fn a_broken_promise_names_the_accepted_and_the_chosen_value() {
+    let mut cluster = Cluster::new(3, Rules { promise: false, ..ALL });
+    cluster.propose(S1, 'a');
+    cluster.deliver(|_, _, message| matches!(message, Message::Prepare(_) | Message::Promise(..)));
+    cluster.propose(S3, 'b');
+    cluster.deliver(|_, to, message| to == S3 && matches!(message, Message::Accept(..)));
+    assert_eq!(
+        cluster.votes.violation_message().unwrap(),
+        "S3 accepted Ann in ballot 1.1 after promising ballot 2.3; Ann was chosen in ballot 1.1"
+    );
+}
+
+#[test]
 fn a_majority_of_five_is_three() {
     let mut cluster = Cluster::new(5, ALL);
     cluster.propose(S1, 'a');

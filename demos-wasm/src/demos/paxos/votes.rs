@@ -70,6 +70,14 @@ impl Votes {
     /// Describes the violation if an acceptor broke a promise.
     pub fn violation_message(&self) -> Option<String> {
         let (id, ballot, promised) = self.broken?;
-        Some(format!("{id} accepted ballot {ballot} after promising ballot {promised}"))
+        let (_, value) = self.accepted.keys().find(|(known, _)| *known == ballot)?;
+        let outcome = self.two_values().unwrap_or_else(|| match self.chosen.first() {
+            Some((ballot, value)) => format!("{} was chosen in ballot {ballot}", name(*value)),
+            None => "no value is chosen yet".to_owned(),
+        });
+        Some(format!(
+            "{id} accepted {} in ballot {ballot} after promising ballot {promised}; {outcome}",
+            name(*value)
+        ))
     }
 }
