@@ -186,7 +186,7 @@ fn a_refused_action_says_why() {
         (&["restart:1"], "S1 is already running."),
         (&["wipe:1"], "Crash S1 before you wipe its disk."),
         (&["drop:9999"], "That message is no longer in flight."),
-        (&["isolate:1"], "The partition also cuts S1 off from C1 and C2."),
+        (&["isolate:1"], "The partition also cuts S1 off from Ann and Ben."),
     ];
     for (commands, reason) in cases {
         let mut player = Player::new(find_run("raft-log").unwrap(), "f", Settings::default(), None).unwrap();

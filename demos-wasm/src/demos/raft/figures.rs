@@ -44,6 +44,10 @@ pub trait Subject: Clone + Sync + 'static {
     const HINTS: &'static [Hint];
     /// Whether configurations are shown and can be changed.
     const MEMBERSHIP: bool;
+    /// The display names of the nodes.
+    const NAMES: &'static [(NodeId, &'static str)] = &[];
+    /// The guided runs that a better one has replaced.
+    const SUPERSEDED_RUNS: &'static [&'static str] = &[];
     /// The option that readers can change in free play.
     const MAIN_OPTION: Option<&'static str> = None;
 }
@@ -162,6 +166,9 @@ impl Subject for Replication {
     ];
     const SCENARIOS: &'static [ScenarioOf<Raft>] = scenarios::LOG;
     const MAIN_OPTION: Option<&'static str> = Some(options::READS.name);
+    const NAMES: &'static [(NodeId, &'static str)] =
+        &[(NodeId::client(0), "Ann"), (NodeId::client(1), "Ben"), (NodeId::client(2), "Cleo")];
+    const SUPERSEDED_RUNS: &'static [&'static str] = &["write"];
     const MISSIONS: &'static [MissionOf<Raft>] = scenarios::LOG_MISSIONS;
     const INVARIANTS: &'static [Invariant<Member, GhostState>] = invariants::WITH_CLIENTS;
     const MODEL: Model = Model { options: &[options::NODES.is(3), options::CLIENTS.is(2)], bounds: BOUNDS };
@@ -305,6 +312,8 @@ impl<S: Subject> Demo for RaftDemo<S> {
     const OPTIONS: &'static [OptionSpec] = S::OPTIONS;
     const LABELS: &'static [OptionLabel] = options::LABELS;
     const MAIN_OPTION: Option<&'static str> = S::MAIN_OPTION;
+    const NAMES: &'static [(NodeId, &'static str)] = S::NAMES;
+    const SUPERSEDED_RUNS: &'static [&'static str] = S::SUPERSEDED_RUNS;
     /// The election, heartbeat, and retry timers are shown.
     const TIMERS_SHOWN: u8 = 3;
     const STATE: &'static str = "The state of each server. Log entries are shown as term·command, and filled entries are known to \

@@ -322,8 +322,13 @@ pub(super) const WRITE: ScenarioOf<Raft> = Scenario {
             say: |now| {
                 let leader = leader_or_first(now);
                 let index = server(now, leader).log().last_index();
+                let redirect = if leader == S1 {
+                    ""
+                } else {
+                    "C1 tried S1 first, which redirected the request to the leader. "
+                };
                 format!(
-                    "{leader} appends the write to its log at index {index} and sends it to the followers. \
+                    "{redirect}{leader} appends the write to its log at index {index} and sends it to the followers. \
                      The entry is not committed yet."
                 )
             },
@@ -518,7 +523,7 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
         Cue {
             when: |now| response_count(now) >= 1 && applied_everywhere(now, 1),
             act: |now| vec![cut_off(now, &[S1, C2])],
-            say: |_| "A partition separates S1 and client C2 from the rest of the cluster.".to_owned(),
+            say: |_| "A partition separates S1 and C2 from the rest of the cluster.".to_owned(),
         },
         Cue {
             when: |now| leader(now).is_some_and(|new| new != S1),

@@ -46,7 +46,7 @@ pub(super) const MAJORITY: ScenarioOf<Raft> = Scenario {
     title: "A write with one server down and one slow",
     questions: &[Question {
         id: "enough-copies",
-        text: "S5 is down, and the link to S4 is about to become slow. A client sends a write. When does \
+        text: "S5 is down, and the link to S4 is about to become slow. C1 sends a write. When does \
                the leader acknowledge it?",
         choices: Choices::Answers(&[
             "When the leader has stored it",
@@ -127,7 +127,7 @@ pub(super) const MAJORITY: ScenarioOf<Raft> = Scenario {
             act: nothing,
             say: |now| {
                 format!(
-                    "The client has its response. A later AppendEntries message has carried the new commit index, \
+                    "The leader has responded to C1. A later AppendEntries message has carried the new commit index, \
                      so {} now know that the entry is committed.",
                     list(&informed(now))
                 )

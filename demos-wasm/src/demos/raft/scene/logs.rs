@@ -1,13 +1,12 @@
 //! The logs, aligned by index, and the columns beside them.
 
-use super::panel::{Formation, Panel};
+use super::panel::Panel;
 use super::phrase::Phrase;
-use super::tally::Tally;
-use super::{Cluster, Focus, facts, marks, tokens, units};
+use super::tally::{Kind as TallyKind, Tally};
+use super::{Cluster, Focus, facts, tokens, units};
 use crate::check::linearizability::Kind;
 use crate::demos::raft::asks::X;
 use crate::demos::raft::log::{Entry, LogIndex, Payload, Term};
-use crate::demos::raft::safety::Breach;
 use crate::demos::raft::server::Server;
 use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Point, Rect, Style, Token};
 use crate::sim::NodeId;
@@ -42,17 +41,14 @@ struct Table<'a> {
 }
 
 pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
-    let asides =
-        [state(cluster), deleted(cluster).filter(|_| !is_cramped(drawing, cluster))].into_iter().flatten();
+    let asides = [state(cluster), deleted(cluster)].into_iter().flatten();
     let right = asides.fold(panel.rows.right(), |right, aside| aside.draw(drawing, panel, right));
     let table = Table::new(drawing, cluster, panel, right);
     table.headings(drawing);
-    let column_of =
-        |index: LogIndex| table.columns.iter().find(|it| it.index == index).map(|it| (it.x, it.width));
-    match cluster.focus {
-        Focus::Elections | Focus::Terms => table.outline_committed(drawing),
-        Focus::Clients => marks::quorum(drawing, cluster, panel, column_of),
-        Focus::Membership => {}
+    if cluster.focus == Focus::Clients {
+        table.outline_quorum(drawing);
+    } else {
+        table.outline_committed(drawing);
     }
     for server in cluster.servers() {
         table.row(drawing, server);
@@ -60,7 +56,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
     table.label_terms(drawing);
     let mut footer = panel.footer(drawing);
     if cluster.focus == Focus::Clients {
-        footer.x += marks::commit_indexes(drawing, cluster, panel, column_of) / 2;
+        footer.x += table.legend(drawing) / 2;
     }
     let Some(phrase) = Phrase::of(cluster) else {
         if cluster.focus == Focus::Terms {
@@ -70,11 +66,11 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
     };
     let edge = table.columns.last().map_or(panel.rows.x, |column| column.x + column.width)
         + term_room(drawing, cluster);
-    if right - edge >= phrase.stack_width(drawing) + 18 && panel.formation == Formation::Ring {
+    if right - edge >= phrase.stack_width(drawing) + 18 {
         let at = Point { x: i64::midpoint(edge + 12, right), y: phrase_y(cluster, panel) };
         phrase.stack(drawing, at, 140, right - edge - 18);
     } else {
-        phrase.line(drawing, footer, if cluster.focus == Focus::Membership { 90 } else { 110 });
+        phrase.line(drawing, footer, 110);
     }
 }
 
@@ -85,11 +81,11 @@ fn phrase_y(cluster: Cluster<'_>, panel: &Panel) -> i64 {
     (rows.unwrap_or(panel.rows).center().y - 8).clamp(panel.rows.y + 18, panel.rows.bottom() - 36)
 }
 
-/// Whether an entry is gray, because it is committed and the subject is a later write or a change of membership.
+/// Whether an entry is gray, because it is committed and the subject is a later write or term.
 fn is_history(cluster: Cluster<'_>, index: LogIndex, entry: &Entry) -> bool {
-    cluster.is_committed(index, entry)
-        && (cluster.focus == Focus::Membership
-            || cluster.focus == Focus::Clients && index < cluster.last_index())
+    let is_earlier =
+        index < cluster.last_index() || cluster.leader().is_some_and(|it| it.term() > entry.term);
+    cluster.is_committed(index, entry) && cluster.focus == Focus::Clients && is_earlier
 }
 
 /// Whether the color of the server's last entry needs a label. The leader's caption explains that of its own term.
@@ -102,17 +98,12 @@ fn needs_term_label(cluster: Cluster<'_>, server: &Server) -> bool {
     cluster.focus == Focus::Elections || !server.log().get(index).is_none_or(is_explained)
 }
 
-/// Whether the logs share a phone's width with their servers, which leaves no room beside them.
-fn is_cramped(drawing: &Drawing, cluster: Cluster<'_>) -> bool {
-    drawing.pick(false, cluster.focus == Focus::Membership)
-}
-
 /// The width reserved for term labels, which are needed once any log has an entry from a term later than 1.
 fn term_room(drawing: &Drawing, cluster: Cluster<'_>) -> i64 {
     let is_needed = cluster.focus != Focus::Terms
         && cluster.servers().any(|it| it.log().last_term().0 > 1)
         && cluster.servers().any(|it| needs_term_label(cluster, it));
-    if is_needed && !is_cramped(drawing, cluster) { drawing.pick(60, 50) } else { 0 }
+    if is_needed { drawing.pick(60, 50) } else { 0 }
 }
 
 /// Whether the same client request is also earlier in the log.
@@ -174,8 +165,7 @@ impl<'a> Table<'a> {
         let mut table = Self { cluster, panel, columns: Vec::new(), scale: 90, right };
         let last = cluster.last_index().max(LogIndex(1));
         let room = right - panel.rows.x - term_room(drawing, cluster);
-        let largest = if cluster.focus == Focus::Elections { 125 } else { 105 };
-        for scale in [125, 105, 90].into_iter().filter(|scale| *scale <= largest) {
+        for scale in [125, 105, 90] {
             table.scale = scale;
             let is_low =
                 drawing.size_of(&Token::chip("").scaled(scale)).1 <= panel.row_height - drawing.pick(12, 8);
@@ -211,25 +201,15 @@ impl<'a> Table<'a> {
     fn width(&self, drawing: &Drawing, index: LogIndex) -> i64 {
         let width = |token: Token| drawing.size_of(&token.scaled(self.scale)).0;
         let entry = |server: &Server| {
-            let entry = server.log().get(index).filter(|it| !self.is_blank(drawing, server, index, it))?;
+            let entry = server.log().get(index)?;
             Some(self.entry(server, index, entry))
         };
         let widest = self.cluster.servers().filter_map(entry).map(width).max().unwrap_or(0);
         if self.cluster.focus == Focus::Terms {
             widest.max(width(Token::chip("1"))) + 3
-        } else if self.cluster.focus == Focus::Membership {
-            widest.max(drawing.pick(26, 12)) + self.margin(drawing)
         } else {
             widest.max(width(Token::chip("x=0"))) + self.margin(drawing)
         }
-    }
-
-    /// Whether an entry has no text. In a membership change, only the leader's recent entries and conflicting ones have any.
-    fn is_blank(&self, drawing: &Drawing, server: &Server, index: LogIndex, entry: &Entry) -> bool {
-        let is_copy = |leader: &Server| leader.id != server.id && leader.log().get(index) == Some(entry);
-        let is_old = index < self.cluster.last_index() && self.cluster.is_committed(index, entry);
-        self.cluster.focus == Focus::Membership
-            && (is_cramped(drawing, self.cluster) || is_old || self.cluster.leader().is_some_and(is_copy))
     }
 
     fn entry(&self, server: &Server, index: LogIndex, entry: &Entry) -> Token {
@@ -241,18 +221,11 @@ impl<'a> Table<'a> {
 
     /// The space between two entries.
     fn margin(&self, drawing: &Drawing) -> i64 {
-        if self.cluster.focus == Focus::Membership {
-            return drawing.pick(6, 4);
-        }
-        drawing.pick(if self.cluster.focus == Focus::Clients { 20 } else { 14 }, 10) * self.scale / 100
+        drawing.pick(14, 10) * self.scale / 100
     }
 
     fn headings(&self, drawing: &mut Drawing) {
         let y = self.panel.heading_y(drawing);
-        if self.cluster.focus == Focus::Membership {
-            drawing.put(Token::note("log").align(Align::Start), (self.panel.rows.x + 3, y + 8));
-            return;
-        }
         if let [Column { index: LogIndex(1), x, width, .. }] = self.columns[..] {
             drawing.put(Token::note("log"), (x + width / 2, y));
             return;
@@ -332,24 +305,19 @@ impl<'a> Table<'a> {
             drawing.put(Token::note(format!("+{hidden}")).align(Align::End), at);
         }
         self.snapshot(drawing, server);
-        if self.cluster.focus == Focus::Membership {
-            let cells = self.columns.iter().map(|column| (column.index, self.cell(drawing, id, column)));
-            let cells = cells.collect();
-            marks::catch_up(drawing, self.cluster, server, cells);
-        }
         for column in self.columns.iter().filter(|column| column.index > log.base_index()) {
             let (index, cell) = (column.index, self.cell(drawing, id, column));
-            if self.is_violation(id, index) {
+            if self.cluster.is_violation(id, index) {
                 drawing.region(cell.grown(4), Color::Red, Style::Outline);
             }
             let block = Token::block(cell.width, cell.height);
             let Some(entry) = log.get(index) else {
-                if index.0 == 1 && self.cluster.focus != Focus::Membership || self.is_missing(id, index) {
+                if index.0 == 1 {
                     drawing.put(block.color(Color::Gray).style(Style::Outline).faded(true), cell.center());
                 }
                 continue;
             };
-            let token = if column.is_thin || self.is_blank(drawing, server, index, entry) {
+            let token = if column.is_thin {
                 let style = tokens::entry_style(self.cluster, index, entry);
                 block
                     .color(tokens::term_color(entry.term))
@@ -363,17 +331,53 @@ impl<'a> Table<'a> {
             // The quorum's outline already marks a client's write.
             let token = token.highlighted(is_pending && self.cluster.focus != Focus::Clients);
             let is_background = is_history(self.cluster, index, entry);
-            let token = token.faded(is_background && self.is_blank(drawing, server, index, entry));
+            let token =
+                if self.is_unaware(server, index, entry) { token.style(Style::Outline) } else { token };
             drawing.hold(id, if is_background { token.color(Color::Gray) } else { token }, cell.center());
         }
     }
 
-    /// Whether the leader has an entry at this index to send to the server.
-    fn is_missing(&self, id: NodeId, index: LogIndex) -> bool {
-        self.panel.formation != Formation::Ring
-            && self.cluster.leader().is_some_and(|leader| {
-                index <= leader.log().last_index() && leader.configuration.members().has(id)
+    /// Whether an entry is drawn hollow, because it is committed but this server doesn't know that.
+    fn is_unaware(&self, server: &Server, index: LogIndex, entry: &Entry) -> bool {
+        self.cluster.focus == Focus::Clients
+            && index > server.commit_index
+            && self.cluster.world.is_up(server.id)
+            && self.cluster.is_committed(index, entry)
+    }
+
+    /// Explains hollow entries while there are any. Returns the width that the legend takes from the footer.
+    fn legend(&self, drawing: &mut Drawing) -> i64 {
+        let mut hollow = self.cluster.servers().filter_map(|server| {
+            let index = server.log().last_index().min(server.commit_index.next());
+            let entry = server.log().get(index).filter(|entry| self.is_unaware(server, index, entry))?;
+            Some(if is_history(self.cluster, index, entry) {
+                Color::Gray
+            } else {
+                tokens::term_color(entry.term)
             })
+        });
+        let Some(color) = hollow.next() else { return 0 };
+        let sample =
+            Token::block(drawing.pick(26, 16), drawing.pick(20, 14)).color(color).style(Style::Outline);
+        let legend = Token::row([sample, Token::note("unaware of\nthe commit").align(Align::Start)]).gap(8);
+        drawing.put(legend.align(Align::Start), (self.panel.area.x, self.panel.footer(drawing).y - 1)).width
+    }
+
+    /// Outlines the copies of the latest entry that the leader counts toward a quorum.
+    fn outline_quorum(&self, drawing: &mut Drawing) {
+        let cluster = self.cluster;
+        let tally = Tally::focal(cluster)
+            .filter(|it| it.kind == TallyKind::Copies && cluster.ghost.breaches().is_empty());
+        let Some(tally) = tally else { return };
+        let Some(column) = self.columns.iter().find(|it| it.index == tally.server.log().last_index()) else {
+            return;
+        };
+        let color = if tally.has_succeeded() { Color::Green } else { Color::Gray };
+        let members: Vec<NodeId> = tally.counted(cluster).iter().collect();
+        for run in members.chunk_by(|a, b| a.0 + 1 == b.0) {
+            let rows = self.panel.row(run[0]).union(self.panel.row(run[run.len() - 1]));
+            drawing.region(Rect::new(column.x, rows.y, column.width, rows.height), color, Style::Outline);
+        }
     }
 
     /// Labels each term once, to the right of the first log that ends in that term.
@@ -387,10 +391,6 @@ impl<'a> Table<'a> {
             let Some(column) = self.columns.iter().find(|column| column.index == index) else { continue };
             let label =
                 Token::note(format!("term {term}")).color(tokens::term_color(term)).align(Align::Start);
-            // Omit the label if it would overlap the slot of a missing entry.
-            if self.is_missing(server.id, index.next()) {
-                continue;
-            }
             let x = column.x + column.width + drawing.pick(9, 7);
             if !named.contains(&term) && x + drawing.size_of(&label).0 <= self.right {
                 drawing.put(label, (x, self.panel.row(server.id).center().y));
@@ -413,15 +413,5 @@ impl<'a> Table<'a> {
         };
         let is_new = self.cluster.since_last_append(facts::INSTALLED).any(|fact| fact.node == server.id);
         drawing.hold(server.id, token.highlighted(is_new), area.center());
-    }
-
-    fn is_violation(&self, id: NodeId, at: LogIndex) -> bool {
-        self.cluster.ghost.breaches().iter().any(|breach| match *breach {
-            Breach::Incomplete { leader: server, index } | Breach::Different { server, index } => {
-                (server, index) == (id, at)
-            }
-            Breach::Mismatch { one, other, index } => index == at && [one, other].contains(&id),
-            _ => false,
-        })
     }
 }

@@ -15,7 +15,7 @@ pub(super) struct Group {
     pub(super) name: String,
     pub(super) voters: Servers,
     /// One majority of the voters, chosen so that the majorities of two groups have as few servers in common as
-    /// possible.
+    /// possible. If there is no other group, this is all the voters.
     pub(super) majority: Servers,
     pub(super) color: Color,
     /// Whether decisions still need a majority of this group.
@@ -42,8 +42,8 @@ fn majority(voters: Servers, candidates: impl Iterator<Item = NodeId>) -> Server
 }
 
 /// The configurations before and after the latest change, or else the two configurations whose majorities don't
-/// overlap.
-pub(super) fn groups(cluster: Cluster<'_>) -> Vec<Group> {
+/// overlap. `order` is the order of the seats, from whose opposite ends the two majorities are taken.
+pub(super) fn groups(cluster: Cluster<'_>, order: &[NodeId]) -> Vec<Group> {
     if let Some(groups) = disjoint_quorums(cluster) {
         return groups.into();
     }
@@ -57,14 +57,13 @@ pub(super) fn groups(cluster: Cluster<'_>) -> Vec<Group> {
     };
     let (configuration, new) = (server.configuration, server.configuration.voters);
     let old = if configuration.is_joint() { Some(configuration.outgoing) } else { previous_voters(server) };
-    let running_first = || cluster.running().chain(cluster.servers()).map(|it| it.id);
+    let running_first = || order.iter().filter(|id| cluster.world.is_up(**id)).chain(order).copied();
     let Some(old) = old else {
-        return vec![group("", new, majority(new, running_first()), Color::Gold, true)];
+        return vec![group("", new, new, Color::Gold, true)];
     };
     let of_old = majority(old, old.except(new).iter().chain(running_first()));
-    let backward: Vec<NodeId> = of_old.iter().collect();
     let outside = new.except(old).iter().chain(new.except(of_old).iter());
-    let of_new = majority(new, outside.chain(backward.into_iter().rev()));
+    let of_new = majority(new, outside.chain(order.iter().rev().copied()));
     vec![
         group("old", old, of_old, Color::Gold, configuration.is_joint()),
         group("new", new, of_new, Color::Purple, true),
@@ -115,7 +114,7 @@ fn disjoint_quorums(cluster: Cluster<'_>) -> Option<[Group; 2]> {
     };
     let all = cluster.world.servers().fold(Servers::NONE, Servers::with);
     history(one).flat_map(|a| history(other).map(move |b| (a, b))).find_map(|(a, b)| {
-        let mut sides = (0..=all.0).map(Servers).filter(|side| side.has(one) && !side.has(other));
+        let mut sides = (0..=all.0).rev().map(Servers).filter(|side| side.has(one) && !side.has(other));
         let side = sides.find(|&side| a.decides(side) && b.decides(all.except(side)))?;
         Some([group(one, a, side, Color::Purple), group(other, b, all.except(side), Color::Gold)])
     })

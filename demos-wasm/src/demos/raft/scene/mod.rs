@@ -4,17 +4,16 @@
 //! |---|---|
 //! | Blue, gold, purple, pink | The term of a vote, an entry, or a server |
 //! | Dashed entry | Not committed |
-//! | Solid entry | Committed, whether or not this server knows it |
+//! | Hollow entry | Committed, but this server doesn't know that yet. Only the demo with clients draws this distinction |
+//! | Solid entry | Committed |
 //! | Gray entry | A committed entry that is no longer the subject |
-//! | Green bar after an entry | The server's commit index: it knows that the entries up to here are committed |
-//! | Column of ballots | The voters of a configuration. The solid ballots are one of its majorities |
+//! | Ballots beside a server | The votes that it has, and the empty slots that it still needs for a majority |
+//! | Bracket | The voters of a configuration. The outline in the same color is one of its majorities |
 
-mod ballots;
 mod description;
 mod facts;
 mod logs;
 mod majorities;
-mod marks;
 mod members;
 mod panel;
 mod phrase;
@@ -103,6 +102,17 @@ impl<'a> Cluster<'a> {
         self.servers().filter(has).fold(Servers::NONE, |set, other| set.with(other.id))
     }
 
+    /// Whether a server's entry at this index, or its lack of one, violates an invariant.
+    fn is_violation(self, id: NodeId, at: LogIndex) -> bool {
+        self.ghost.breaches().iter().any(|breach| match *breach {
+            Breach::Incomplete { leader: server, index } | Breach::Different { server, index } => {
+                (server, index) == (id, at)
+            }
+            Breach::Mismatch { one, other, index } => index == at && [one, other].contains(&id),
+            _ => false,
+        })
+    }
+
     /// Whether the drawing can omit the logs, because they agree and contain at most one write.
     fn is_about_votes(self) -> bool {
         let is_write = |entry: &&Entry| entry.payload != Payload::NoOp;
@@ -136,15 +146,16 @@ pub(super) fn draw<'a>(
     let mut drawing = drawing.with_height(420, 440);
     let panel = Panel::new(&drawing, cluster);
     let seats = Seats::new(&drawing, cluster, &panel);
-    let groups = if cluster.focus == Focus::Membership { members::groups(cluster) } else { Vec::new() };
+    let groups = if seats.is_line { members::groups(cluster, &seats.order()) } else { Vec::new() };
     ring::draw(&mut drawing, cluster, &seats);
-    if cluster.is_about_votes() {
-        ballots::draw(&mut drawing, cluster, &panel);
+    if seats.is_line {
+        majorities::draw(&mut drawing, cluster, &seats, &groups);
+    } else if cluster.is_about_votes() {
+        timers::draw(&mut drawing, cluster, &seats, panel.area);
     } else {
         for id in cluster.world.servers() {
             panel.label_row(&mut drawing, cluster, id);
         }
-        majorities::draw(&mut drawing, &panel, &groups);
         logs::draw(&mut drawing, cluster, &panel);
     }
     traffic::draw(&mut drawing, cluster, messages);

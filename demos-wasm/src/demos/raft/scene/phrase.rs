@@ -50,9 +50,8 @@ impl Phrase {
     fn count(cluster: Cluster<'_>, tally: &Tally<'_>) -> Self {
         let server = tally.server;
         let detail = match (tally.kind, tally.has_succeeded()) {
-            (Kind::PreVotes, _) => format!("pre-votes for {}", server.id),
-            (Kind::Votes, true) => format!("votes elected {}", server.id),
-            (Kind::Votes, false) => format!("votes for {}", server.id),
+            (Kind::PreVotes, _) => "pre-votes".to_owned(),
+            (Kind::Votes, _) => format!("votes for {}", server.id),
             (Kind::Copies, true) => "committed".to_owned(),
             (Kind::Copies, false) if server.configuration.decides(tally.members) => {
                 "but not committed".to_owned()

@@ -1,7 +1,6 @@
 //! Draws the servers, the clients, and the wires between them.
 
-use super::panel::Formation;
-use super::seats::Seats;
+use super::seats::{Seats, Shape};
 use super::tally::{Kind as TallyKind, Tally};
 use super::{Cluster, Focus, facts, members, tokens};
 use crate::check::linearizability::{Kind, Outcome};
@@ -12,7 +11,7 @@ use crate::demos::raft::safety::{Breach, Property};
 use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::store::Operation;
 use crate::demos::raft::view::{operation_label, outcome_label, role};
-use crate::scene::drawing::{Actor, Align, Color, Drawing, Icon, Line, Side, Silhouette, Style, Token, Wire};
+use crate::scene::drawing::{Actor, Color, Drawing, Icon, Line, Side, Silhouette, Style, Token, Wire};
 use crate::sim::NodeId;
 use crate::sim::world::place_of;
 
@@ -36,7 +35,6 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
             drawing.put(crown, seats.corner(server.id));
         }
     }
-    label_timer(drawing, cluster, seats);
 }
 
 /// The server's role in a word or two.
@@ -73,21 +71,16 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
     let (seat, is_up) = (seats.of(server.id), cluster.world.is_up(server.id));
     let is_outside = !server.configuration.electors().has(server.id) || members::is_removed(cluster, server);
     // Timers are the subject only in the election demo, and while there is no leader.
-    let is_timed = cluster.focus == Focus::Elections && !is_just_won(cluster) || cluster.leader().is_none();
+    let is_timed = cluster.focus == Focus::Elections || cluster.leader().is_none();
     let timer = timer(cluster, server).filter(|_| is_timed);
-    let is_on_ring = seats.formation == Formation::Ring;
     let is_follower = matches!(server.role, Role::Follower { .. });
     let color = match role_color(cluster, server) {
-        Color::Ink if timer.is_some() && !is_waiting(cluster) => Color::Gray,
+        Color::Ink if timer.is_some() => Color::Gray,
         color => color,
     };
     // A leader has no timer arc around it, so its disc can be larger.
-    let size = seats.disc
-        + if server.is_leader() && is_up && seats.formation != Formation::Column {
-            drawing.pick(12, 8)
-        } else {
-            0
-        };
+    let size =
+        seats.disc + if server.is_leader() && is_up && !seats.is_line { drawing.pick(12, 8) } else { 0 };
     let is_idle = is_outside && matches!(role_name(cluster, server), "removed" | "standby");
     let actor = Actor::new(server.id, Silhouette::Disc, seat.at)
         .size((size, size))
@@ -99,26 +92,28 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
         .timer(timer);
     let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
     let mut words = caption(cluster, seats, server);
-    let is_narrow = drawing.pick(false, true);
-    // On a phone, a caption at the top of the ring has no room for both a long role name and the term.
-    if is_narrow && seat.caption == Side::Above && words.len() > 1 && role_name(cluster, server) != "leader" {
+    let ballots = Tally::of(cluster, server).filter(|_| cluster.is_about_votes() && !seats.is_crowded);
+    // On a phone, a caption has no room for a long role name and the term, or for any role name and the ballots.
+    let is_long = seat.caption == Side::Above && role_name(cluster, server) != "leader";
+    let has_role = words.len() > 1 || ballots.is_some() && matches!(server.role, Role::PreCandidate { .. });
+    if drawing.pick(false, has_role && (is_long || ballots.is_some())) {
         words.remove(0);
     }
-    let is_row = seat.caption == Side::Below && !seats.is_crowded || seats.is_hexagon && server.id.0 == 0;
-    if words.len() > 1 && is_row && is_on_ring {
+    let is_row =
+        seat.caption == Side::Below && !seats.is_crowded || seats.shape == Shape::Hexagon && server.id.0 == 0;
+    if words.len() > 1 && (is_row || ballots.is_some() && seat.at.y < seats.center.y) {
+        words = vec![Token::row(words).gap(6)];
+    }
+    words.extend(ballots.map(|tally| tally.ballots().scaled(drawing.pick(135, 110))));
+    if words.len() > 1 && is_row {
         words = vec![Token::row(words).gap(6)];
     }
     words.into_iter().fold(actor.caption(seat.caption), Actor::status)
 }
 
 /// Whether the cluster is idle until an election timer expires.
-pub(super) fn is_waiting(cluster: Cluster<'_>) -> bool {
+fn is_waiting(cluster: Cluster<'_>) -> bool {
     cluster.is_about_votes() && cluster.running().all(|it| matches!(it.role, Role::Follower { .. }))
-}
-
-/// Whether the votes that have just elected a leader are the subject.
-fn is_just_won(cluster: Cluster<'_>) -> bool {
-    Tally::focal(cluster).is_some_and(|tally| tally.kind == TallyKind::Votes && tally.is_fresh(cluster))
 }
 
 /// Whether the leader counts the server as a member, which the server may not know yet.
@@ -138,15 +133,14 @@ fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
         Role::Follower { .. } if name == "learner" => vec![role],
         Role::Follower { .. } if name != "follower" => vec![role.color(Color::Gray)],
         Role::Follower { .. } if !server.config.first_configuration.voters.has(server.id) => {
-            vec![Token::text("new voter").bold().color(Color::Purple)]
+            vec![Token::text("new voter").bold()]
         }
         Role::Follower { .. } if is_waiting(cluster) => Vec::new(),
         Role::Follower { .. } => {
             let mut latest = cluster.events.facts().iter().rev().take_while(|it| it.kind != facts::ELECTED);
             if !seats.is_crowded && latest.any(|it| it.kind == facts::STEPPED_DOWN && it.node == server.id) {
-                let words =
-                    if seats.formation == Formation::Column { "stepped\ndown" } else { "stepped down" };
-                return vec![Token::text(words).bold()];
+                let is_beside = seats.of(server.id).caption == Side::Right;
+                return vec![Token::text(if is_beside { "stepped\ndown" } else { "stepped down" }).bold()];
             }
             let is_alone = cluster.servers().all(|it| it.id == server.id || it.term() != server.term());
             if is_alone { vec![term] } else { Vec::new() }
@@ -154,7 +148,7 @@ fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
         _ if cluster.is_split() => Vec::new(),
         _ if server.holds_lease() && seats.is_crowded => vec![lease(cluster, server)],
         _ if server.holds_lease() => vec![lease(cluster, server), term],
-        _ if seats.is_crowded && !(seats.is_hexagon && name == "leader") => vec![term],
+        _ if seats.is_crowded && !(seats.shape == Shape::Hexagon && name == "leader") => vec![term],
         Role::PreCandidate { .. } => vec![role],
         _ => vec![role, term],
     }
@@ -164,11 +158,10 @@ fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
 fn wires(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     let is_active = |server: &Server| !matches!(server.role, Role::Follower { .. });
     let is_idle = cluster.servers().count() <= 5 && !cluster.servers().any(is_active);
-    let is_hidden = seats.formation == Formation::Column || is_just_won(cluster);
     let uses = |from: NodeId, to: NodeId| match &cluster.world.node(from).process {
         Member::Client(client) => client.leader == to && client.requests.serial() > 0,
         Member::Server(server) => {
-            !is_hidden
+            !seats.is_line
                 && (is_idle || is_active(server))
                 && cluster.world.is_up(from)
                 && cluster.world.is_up(to)
@@ -178,21 +171,21 @@ fn wires(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     for a in cluster.world.servers() {
         for b in cluster.world.ids().filter(|b| *b > a) {
             let wire = Wire::new(a, b).quiet(!uses(a, b) && !uses(b, a));
-            if seats.formation != Formation::Column {
-                drawing.wire(wire);
-                continue;
-            }
-            // In the column formation, the wires are nested arches to the left of the servers.
-            let [from, to] = [a, b].map(|id| seats.of(id).at.offset(-seats.disc / 2 - 4, 0));
-            let (step, reach) = drawing.pick((26, 88), (9, 28));
-            drawing.wire(wire.ends(from, to).bend((step * i64::from(b.0 - a.0)).min(reach)));
-        }
-        if seats.formation == Formation::Column && a.0 > 0 {
-            let (above, at) = (seats.of(NodeId(a.0 - 1)).at, seats.of(a).at);
-            let y = i64::midpoint(above.y, at.y);
-            drawing.suggest_wall((6, y), (at.x + seats.disc / 2, y));
+            drawing.wire(if seats.is_line { arch(drawing, seats, wire, [a, b]) } else { wire });
         }
     }
+}
+
+/// Bends a wire around the servers that are between its ends in the line.
+fn arch(drawing: &Drawing, seats: &Seats, wire: Wire, ends: [NodeId; 2]) -> Wire {
+    let [a, b] = ends.map(|id| seats.of(id).at);
+    let seats_apart = (b.x - a.x + b.y - a.y) * 11 / (10 * seats.pitch());
+    if drawing.pick(seats_apart.abs() == 1, false) {
+        return wire;
+    }
+    let edge = -seats.disc / 2 - 4;
+    let (dx, dy, bend) = drawing.pick((0, edge, -48 * seats_apart.signum()), (edge, 0, 12 * seats_apart));
+    wire.ends(a.offset(dx, dy), b.offset(dx, dy)).bend(bend)
 }
 
 /// Draws the votes or acknowledgments that a server has received as arrows that converge on it.
@@ -201,6 +194,14 @@ fn trace(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Se
         return;
     };
     let is_election = tally.kind == TallyKind::Votes;
+    if tally.timed_out_first(cluster) && cluster.is_about_votes() && !cluster.is_split() && !seats.is_crowded
+    {
+        // The mark goes on the outside of the ring, where no wire arrives.
+        let (at, reach) = (seats.of(server.id).at, seats.disc * 9 / 20);
+        let side = (at.x - seats.center.x).signum();
+        let at = if side == 0 { at.offset(-reach, -reach) } else { at.offset(side * reach, reach) };
+        drawing.put(tokens::timeout(server.term()).scaled(115), at);
+    }
     let is_current = tally.is_fresh(cluster) || is_election && !tally.has_succeeded();
     let is_rival = is_election && role_color(cluster, server) == Color::Red;
     if !is_rival && (!is_current || cluster.is_deposed(server) || !cluster.ghost.breaches().is_empty()) {
@@ -208,49 +209,22 @@ fn trace(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Se
     }
     let (to, scale) = (seats.of(server.id).at, tokens::scale(cluster));
     let color = if is_election { tokens::term_color(server.term()) } else { Color::Green };
-    let has_requests = is_election && !is_rival && tally.has_succeeded() && !seats.is_crowded;
-    if has_requests {
-        requests(drawing, cluster, seats, &tally);
-    }
     for member in tally.members.without(server.id).iter() {
         if !cluster.events.is_connected(member, server.id) {
             continue;
         }
         let (from, margin) = (seats.of(member).at, seats.disc / 2 + drawing.pick(12, 10));
-        let aside = if has_requests { drawing.pick(10, 8) } else { 0 };
-        let [start, tip] =
-            [from.step(to, margin), to.step(from, margin + 2)].map(|it| it.beside(from, to, aside));
+        let (start, tip) = (from.step(to, margin), to.step(from, margin + 2));
         let token = tally.token(member).scaled(scale).key(format!("trace {member} {}", server.id));
         let gap = drawing.size_of(&token).0 / 2 + 3;
         if start.distance(tip) < 2 * gap + 8 {
-            drawing.line(Line::new(start, tip).color(color).thick().arrow());
+            drawing.line(Line::new(start, tip).color(color).arrow());
             continue;
         }
         let at = start.towards(tip, 440);
-        drawing.line(Line::new(start, at.step(start, gap)).color(color).thick());
-        drawing.line(Line::new(at.step(tip, gap), tip).color(color).thick().arrow());
+        drawing.line(Line::new(start, at.step(start, gap)).color(color));
+        drawing.line(Line::new(at.step(tip, gap), tip).color(color).arrow());
         drawing.put(token, at);
-    }
-}
-
-/// Draws how a new leader's election began: its timeout, and a gray arrow to each server that has learned of its term.
-fn requests(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, tally: &Tally<'_>) {
-    let (id, term) = (tally.server.id, tally.server.term());
-    if tally.timed_out_first(cluster) && cluster.is_about_votes() {
-        drawing.put(tokens::timeout(term), seats.corner(id).offset(-6, -2));
-    }
-    let (from, margin) = (seats.of(id).at, seats.disc / 2 + drawing.pick(12, 10));
-    let is_asked = |it: &&Server| it.id != id && it.term() == term && cluster.events.is_connected(id, it.id);
-    let mut label = Some(Token::chip("vote?").color(Color::Gray).style(Style::Outline));
-    for other in cluster.running().filter(is_asked) {
-        let (to, has_voted) = (seats.of(other.id).at, tally.members.has(other.id));
-        let aside = if has_voted { drawing.pick(12, 10) } else { 0 };
-        let [start, tip] =
-            [from.step(to, margin + 2), to.step(from, margin - 4)].map(|it| it.beside(from, to, aside));
-        drawing.line(Line::new(start, tip).arrow());
-        if let Some(label) = label.take_if(|_| !has_voted && start.distance(tip) > 90) {
-            drawing.put(label, start.towards(tip, 500));
-        }
     }
 }
 
@@ -261,25 +235,6 @@ fn lease(cluster: Cluster<'_>, server: &Server) -> Token {
         confirmed.filter_map(|(_, timer)| cluster.events.countdown(server.id, place_of::<Member>(timer)));
     let (left, total) = countdowns.max().unwrap_or_default();
     Token::row([Token::gauge(left, total, "").scaled(85), Token::text("lease").bold()])
-}
-
-/// Labels the timer arc of one follower at the bottom of the ring, if there is room.
-fn label_timer(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
-    let followers = cluster.running().filter(|it| matches!(it.role, Role::Follower { .. }));
-    let mut places = followers.map(|server| seats.of(server.id)).filter(|seat| seat.caption == Side::Below);
-    let Some(seat) =
-        places.next().filter(|_| cluster.is_about_votes() && !seats.is_crowded && !is_just_won(cluster))
-    else {
-        return;
-    };
-    let radius = seats.disc / 2 + 9;
-    let (direction, align) = if seat.at.x > seats.center.x { (1, Align::Start) } else { (-1, Align::End) };
-    let end = seat.at.offset(direction * (radius + drawing.pick(14, 8)), drawing.pick(12, 0));
-    let label = Token::note("election\ntimer").align(align);
-    if (end.x - seats.center.x).abs() + drawing.size_of(&label).0 + 8 <= seats.center.x {
-        drawing.line(Line::new(end, seat.at.step(end, radius)));
-        drawing.put(label, end.offset(direction * 4, 0));
-    }
 }
 
 fn client(cluster: Cluster<'_>, seats: &Seats, id: NodeId) -> Actor {

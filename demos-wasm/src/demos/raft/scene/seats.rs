@@ -1,6 +1,6 @@
 //! The positions of the servers and the clients. No wire passes through a third node.
 
-use super::panel::{Formation, Panel};
+use super::panel::Panel;
 use super::{Cluster, Focus, units};
 use crate::scene::drawing::{Drawing, Point, Side};
 use crate::sim::NodeId;
@@ -16,49 +16,56 @@ pub(super) struct Seat {
     pub(super) caption: Side,
 }
 
+/// The wide rings that have a layout of their own.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Shape {
+    /// Five servers that hold an election. No wire crosses the center, which has room for the headline.
+    Pentagon,
+    /// Six nodes, which still leave room for the leader's full caption.
+    Hexagon,
+    Other,
+}
+
 pub(super) struct Seats {
-    pub(super) formation: Formation,
     pub(super) center: Point,
     /// The diameter of a server.
     pub(super) disc: i64,
     pub(super) is_crowded: bool,
-    /// Whether six nodes share a wide ring, which still has room for the leader's full caption.
-    pub(super) is_hexagon: bool,
+    /// Whether the servers are in a line instead of on a ring.
+    pub(super) is_line: bool,
+    pub(super) shape: Shape,
     seats: Vec<(NodeId, Seat)>,
 }
 
 impl Seats {
     pub(super) fn new(drawing: &Drawing, cluster: Cluster<'_>, panel: &Panel) -> Self {
-        match panel.formation {
-            Formation::Ring => Self::ring(drawing, cluster, panel),
-            Formation::Column => Self::by_rows(drawing, cluster, panel),
+        if cluster.focus == Focus::Membership {
+            Self::line(drawing, cluster)
+        } else {
+            Self::ring(drawing, cluster, panel)
         }
     }
 
-    /// Places each server at the start of its row, and the clients to the left of the servers.
-    fn by_rows(drawing: &Drawing, cluster: Cluster<'_>, panel: &Panel) -> Self {
-        let servers = cluster.servers().count();
-        let clients = units(cluster.world.nodes().len() - servers);
-        let center = Point { x: 250, y: panel.rows.center().y };
-        let seat = |id: NodeId| {
-            if id.is_client() {
-                // The clients continue the servers' clockwise order, so that a partition of neighboring nodes can be
-                // drawn as one straight wall.
-                let y = center.y
-                    - (2 * i64::from(id.number()) - 1 - clients) * if clients == 2 { 85 } else { 60 };
-                return Seat { at: Point { x: 40, y }, caption: Side::Below };
-            }
-            Seat { at: Point { x: drawing.pick(138, 68), y: panel.row(id).center().y }, caption: Side::Right }
+    /// Places the servers in a line. S1 goes between the other original servers and the later ones, because the guided
+    /// runs keep it in both configurations, which then cover neighboring seats.
+    fn line(drawing: &Drawing, cluster: Cluster<'_>) -> Self {
+        let mut ids: Vec<NodeId> = cluster.world.ids().collect();
+        let count = units(ids.len());
+        ids[..if count > 3 { 3 } else { 2 }].rotate_left(1);
+        let pitch = drawing.pick((860 / count).min(280), (356 / count).min(90));
+        let center = drawing.pick((440, 186), (112, 204)).into();
+        let seat = |(place, id): (i64, NodeId)| {
+            let along = pitch * (2 * place + 1 - count) / 2;
+            let at = drawing.pick(Point::offset(center, along, 0), Point::offset(center, 0, along));
+            (id, Seat { at, caption: drawing.pick(Side::Below, Side::Right) })
         };
-        let disc = drawing.pick((panel.row_height - 8).min(46), 34);
-        let seats = cluster.world.ids().map(|id| (id, seat(id))).collect();
         Self {
-            formation: panel.formation,
             center,
-            disc,
-            is_crowded: servers > ROOMY_MAX,
-            is_hexagon: false,
-            seats,
+            disc: drawing.pick((pitch / 2).min(76), (pitch - 20).min(42)),
+            is_crowded: ids.len() > ROOMY_MAX,
+            is_line: true,
+            shape: Shape::Other,
+            seats: (0..).zip(ids).map(seat).collect(),
         }
     }
 
@@ -66,12 +73,18 @@ impl Seats {
     fn ring(drawing: &Drawing, cluster: Cluster<'_>, panel: &Panel) -> Self {
         let count = cluster.world.nodes().len();
         let is_crowded = count > ROOMY_MAX;
-        let is_hexagon = count == 6 && drawing.pick(true, false);
+        let shape = match drawing.pick(count, 0) {
+            5 if cluster.focus == Focus::Elections => Shape::Pentagon,
+            6 => Shape::Hexagon,
+            _ => Shape::Other,
+        };
+        let is_hexagon = shape == Shape::Hexagon;
         let (width, height) = drawing.pick((panel.area.x - 16, 420), (360, panel.area.y));
         let (disc, side, top, bottom) = if is_crowded {
-            drawing.pick(if is_hexagon { (48, 72, 84, 56) } else { (50, 102, 76, 78) }, (30, 80, 54, 56))
+            drawing.pick(if is_hexagon { (56, 56, 72, 44) } else { (50, 102, 76, 78) }, (30, 80, 54, 56))
         } else {
             match cluster.focus {
+                _ if shape == Shape::Pentagon => (74, 100, 54, 54),
                 Focus::Elections => drawing.pick((62, 90, 66, 80), (50, 42, 38, 58)),
                 _ => drawing.pick((60, 80, 66, 96), (46, 46, 36, 68)),
             }
@@ -84,20 +97,31 @@ impl Seats {
         let center = Point { x: width / 2, y: top + radius.1 };
         let seat = |index| {
             let at = on_ring(index, count, center, radius);
-            let caption = match (is_hexagon, index) {
-                (true, 0) => Side::Above,
-                (true, 3) => Side::Right,
+            let caption = match (shape, index) {
+                (Shape::Hexagon, 0) => Side::Above,
+                (Shape::Hexagon, 3) | (Shape::Pentagon, 2) => Side::Right,
+                (Shape::Pentagon, 3) => Side::Left,
                 _ if is_crowded && !is_hexagon => crowded_side(at, center, radius.0),
                 _ => roomy_side(at, center),
             };
             Seat { at, caption }
         };
         let seats = cluster.world.ids().enumerate().map(|(index, id)| (id, seat(index))).collect();
-        Self { formation: Formation::Ring, center, disc, is_crowded, is_hexagon, seats }
+        Self { center, disc, is_crowded, is_line: false, shape, seats }
     }
 
     pub(super) fn count(&self) -> usize {
         self.seats.len()
+    }
+
+    /// The nodes in the order of their seats.
+    pub(super) fn order(&self) -> Vec<NodeId> {
+        self.seats.iter().map(|(id, _)| *id).collect()
+    }
+
+    /// The distance between neighboring seats in a line.
+    pub(super) fn pitch(&self) -> i64 {
+        self.seats[0].1.at.distance(self.seats[1].1.at)
     }
 
     /// The position of a mark on a server's upper left edge.

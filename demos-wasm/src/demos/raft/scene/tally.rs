@@ -3,7 +3,7 @@
 use super::{Cluster, Focus, facts, tokens};
 use crate::demos::raft::configuration::Servers;
 use crate::demos::raft::server::{Progress, Role, Server};
-use crate::scene::drawing::Token;
+use crate::scene::drawing::{Color, Style, Token};
 use crate::sim::NodeId;
 
 /// The kind of response that a server is collecting.
@@ -128,6 +128,14 @@ impl<'a> Tally<'a> {
             Kind::Copies | Kind::Heartbeats => "confirmed",
         };
         format!("{} of {} {noun}", self.members.count(), self.voters().count())
+    }
+
+    /// The votes in a row, followed by an empty slot for each vote that a majority still needs.
+    pub(super) fn ballots(&self) -> Token {
+        let mut row: Vec<Token> = self.members.iter().map(|member| self.token(member)).collect();
+        let empty = Token::icon(tokens::BLANK_BALLOT).color(Color::Gray).style(Style::Dashed);
+        row.resize(row.len().max(self.voters().count() as usize / 2 + 1), empty);
+        Token::row(row).gap(2)
     }
 
     /// The token that represents a member's vote or acknowledgment.

@@ -10,9 +10,12 @@ use crate::demos::raft::view::label;
 use crate::scene::drawing::{Color, Icon, Style, Token};
 use crate::sim::NodeId;
 
-/// A sheet of paper with a folded corner and a check mark.
+/// A sheet of paper with a folded corner and a check mark. Ballots have no spoken name, because the description counts them.
 const BALLOT: Icon =
-    Icon::filled("vote", "M2.5 .5h13l6 6v17h-19zM5.5 14l4.7 4.7 8.3-8.6-2.1-2.1-6.2 6.4-2.6-2.5z");
+    Icon::filled("", "M2.5 .5h13l6 6v17h-19zM5.5 14l4.7 4.7 8.3-8.6-2.1-2.1-6.2 6.4-2.6-2.5z");
+
+/// The slot of a vote that has not arrived.
+pub(super) const BLANK_BALLOT: Icon = Icon::filled("", "M3 1h12.5l5.5 5.5V23H3z");
 
 pub(super) fn term_color(term: Term) -> Color {
     match term.0 {
@@ -28,10 +31,6 @@ pub(super) fn scale(cluster: Cluster<'_>) -> i64 {
         Focus::Elections => 120,
         _ => 110,
     }
-}
-
-pub(super) fn ballot() -> Token {
-    Token::icon(BALLOT)
 }
 
 /// The mark of the server whose election timer expired first.
@@ -80,8 +79,8 @@ pub(super) fn labeled_entry(cluster: Cluster<'_>, text: String, index: LogIndex,
 pub(super) fn entry_style(cluster: Cluster<'_>, index: LogIndex, entry: &Entry) -> Style {
     match cluster.focus {
         _ if cluster.is_committed(index, entry) => Style::Solid,
-        // Dashes would blur entries that are this close together.
-        Focus::Terms => Style::Outline,
+        // Dashes would blur entries that are this small.
+        Focus::Terms | Focus::Membership => Style::Outline,
         _ => Style::Dashed,
     }
 }

@@ -169,16 +169,16 @@ fn entries(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sent: &Entries)
     {
         return None;
     }
-    // The membership demo draws its wires as arches, which have no room for a label.
+    // The membership demo draws entries without their text.
     let token = if cluster.focus == Focus::Membership {
-        Token::block(16, 16)
+        Token::block(14, 14)
             .color(tokens::term_color(last.term))
             .style(tokens::entry_style(cluster, index, last))
     } else {
         tokens::entry(cluster, sender, index, last)
     };
     let earlier =
-        Token::block(8, 16).style(tokens::entry_style(cluster, sent.prev_log_index.next(), &sent.entries[0]));
+        Token::block(7, 14).style(tokens::entry_style(cluster, sent.prev_log_index.next(), &sent.entries[0]));
     Some(match new - 1 {
         0 => token,
         more => Token::row(std::iter::repeat_n(earlier, more.min(3)).chain([token]))

@@ -424,7 +424,7 @@ fn a_lease_holds_when_a_voter_learns_the_term_from_a_refusal() {
 fn a_read_index_read_does_not_wait_for_a_write() {
     let state = "seed=3;reads=index;scenario=write;do=57.600.c1,118.1500.w65-read";
     let run = replay_link(&Registered::<RaftLog>::NEW, state, 6_000);
-    assert!(says(&run, "responds to C1: the value is 1"));
+    assert!(says(&run, "responds to Ann: the value is 1"));
 }
 
 #[test]

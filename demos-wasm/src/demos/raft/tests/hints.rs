@@ -11,10 +11,10 @@ const C1_WRITES: &[&str] = &["tool:ask:", "select:65"];
 
 /// The steps that lead to a stale read, starting with two leaders of which S1 is isolated.
 const WRITE_THEN_READ: [Step; 4] = [
-    ("Select “Write x” and then C1", C1_WRITES),
+    ("Select “Write x” and then Ann", C1_WRITES),
     ("crash S2 and S3", &["tool:crash", "select:2", "tool:crash", "select:3"]),
     ("Select Heal", &["heal"]),
-    ("Select “Read x” and then C2", &["tool:ask:read", "select:66"]),
+    ("Select “Read x” and then Ben", &["tool:ask:read", "select:66"]),
 ];
 
 #[test]
@@ -48,7 +48,7 @@ fn a_reader_who_waits_past_the_lease_is_sent_back() {
 
 #[test]
 fn isolating_a_client_loses_its_response() {
-    let start: [Step; 2] = [("Select “Write x” and then a client", C1_WRITES), ("isolate C1", ISOLATE_C1)];
+    let start: [Step; 2] = [("Select “Write x” and then a client", C1_WRITES), ("isolate Ann", ISOLATE_C1)];
     follow_hints("raft-log", "done-unknown", &start);
     let retry: [Step; 2] =
         [("a write from another client", &["tool:ask:", "select:66"]), ("Select Heal", &["heal"])];

@@ -33,11 +33,11 @@ fn labels(run: &DemoRun) -> String {
     format!("|{}|", texts.collect::<Vec<_>>().join("|"))
 }
 
-/// The number of servers that are drawn with a commit bar. The bar in the legend is not counted.
-fn commit_bars(run: &DemoRun) -> usize {
-    let svg = svg(run, 0);
-    let tags = svg.split("<rect class=\"solid c-green\"").skip(1).filter_map(|rest| rest.split('>').next());
-    tags.filter(|tag| tag.contains("width=\"5\"")).count().saturating_sub(1)
+/// The number of hollow log entries, not counting the sample in their legend.
+fn hollow_entries(run: &DemoRun) -> usize {
+    let is_entry =
+        |token: &&str| token.split_once('>').is_some_and(|it| it.1.starts_with("<rect class=\"tint"));
+    svg(run, 0).split("<g class=\"token\"").skip(1).filter(is_entry).count()
 }
 
 fn assert_endings(demo: &str, cases: &[(&str, &str)]) {
@@ -54,12 +54,9 @@ fn the_last_frame_of_an_election_keeps_its_cause() {
     assert_endings(
         "raft-election",
         &[
-            (
-                "leader-crash;seed=7",
-                "3 of 5|votes elected S5, term 2, S5 timed out first, x=1|a client’s write on every server",
-            ),
+            ("leader-crash;seed=7", "3 of 5|votes for S5, term 2, first timeout, x=1|in every log"),
             ("split-vote", "split vote|in term 4"),
-            ("partition", "deleted, x=2, x=3, stepped down, 5 of 5|committed"),
+            ("partition", "deleted, x=2, x=3, stepped|down, 5 of 5|committed"),
             ("figure-8", "deleted, x=2, term 3"),
             ("figure-8;commit-rule=false", "commit missing"),
         ],
@@ -86,27 +83,24 @@ fn membership_shows_the_old_and_the_new_majority() {
     assert_endings(
         "raft-membership",
         &[
-            (
-                "learner",
-                "promote S4, old voters|need 2 of 3, new voters|need 3 of 4, overlap, 2|+|3|votes &gt; 4 servers",
-            ),
+            ("learner", "promote S4, majority: 2 of 3|old voters, majority: 3 of 4|new voters, in both"),
             ("joint", "new|committed, removed"),
             ("two-changes", "rejected, remove S1"),
-            ("two-changes;membership-rule=false", "no overlap, need 3 of 5, need 2 of 3"),
+            ("two-changes;membership-rule=false", "no overlap, majority: 3 of 5, majority: 2 of 3"),
             ("snapshot", "snapshot x=6"),
         ],
     );
     let joint = labels(&pause("raft-membership", "joint", "appends the joint"));
-    assert_eq!(joint.matches(" voters|need 2 of 3").count(), 2, "{joint}");
-    assert!(joint.contains("|needs both majorities|") && !joint.contains("|overlap|"), "{joint}");
+    assert_eq!(joint.matches("|majority: 2 of 3|").count(), 2, "{joint}");
+    assert!(joint.contains("|needs both majorities|") && !joint.contains("|in both|"), "{joint}");
 }
 
 #[test]
-fn a_learner_catches_up_before_its_promotion() {
+fn a_learner_stays_outside_the_voters_until_its_promotion() {
     let behind = labels(&pause("raft-membership", "learner", "everything that it has missed"));
-    assert!(behind.contains("|catching up|") && behind.contains("|joining|"), "{behind}");
+    assert!(behind.contains("|voters: any 2 of 3|") && behind.contains("|joining|"), "{behind}");
     let level = labels(&pause("raft-membership", "learner", "promotes it"));
-    assert!(level.contains("|caught up|") && !level.contains("|x=2|"), "{level}");
+    assert!(level.contains("|majority: 3 of 4|new voters|"), "{level}");
 }
 
 #[test]
@@ -125,13 +119,26 @@ fn votes_stack_at_the_candidate_and_the_narration_names_its_rival() {
     let traveling = labels(&pause("raft-election", "election", "S5 timed out"));
     assert!(traveling.contains("|2 of 5|votes for S3|") && traveling.contains("|vote|"), "{traveling}");
     let won = labels(&pause("raft-election", "election", "3 of 5 votes"));
-    assert!(won.contains("|3 of 5|votes elected S3|"), "{won}");
+    assert!(won.contains("|3 of 5|votes for S3|"), "{won}");
+}
+
+#[test]
+fn the_timer_race_stays_as_it_was_at_the_first_timeout() {
+    let bars = |settings: &str, words| {
+        let svg = svg(&pause("raft-election", settings, words), 0);
+        let rects = svg.split("<rect class=\"").skip(1).filter_map(|rest| rest.split("/>").next());
+        let bars = rects.filter(|rect| rect.ends_with("rx=\"3\"") && !rect.starts_with("solid c-gray"));
+        bars.map(|rect| rect.split_once('"').unwrap().1.to_owned()).collect::<Vec<_>>()
+    };
+    let won = bars("leader-crash;seed=7", "has won a majority");
+    assert_eq!(won.len(), 4, "the crashed server has no timer");
+    assert_eq!(won, bars("leader-crash;seed=7", "has crashed"), "voting has since reset the timers");
 }
 
 #[test]
 fn with_pre_vote_the_tally_shows_the_candidate_that_the_narration_names() {
     let run = pause("raft-election", "election;pre-vote=true", "first to win a pre-vote");
-    assert!(!labels(&run).contains("pre-votes for"), "{}", labels(&run));
+    assert!(!labels(&run).contains("|pre-votes|"), "{}", labels(&run));
 }
 
 #[test]
@@ -140,14 +147,14 @@ fn only_the_leader_knows_of_a_commit_at_first() {
     assert!(labels(&stored).contains("|1 of 3|not committed|") && !labels(&stored).contains("|committed|"));
     let committed = pause("raft-log", "write", "only the leader knows");
     assert!(labels(&committed).contains("|2 of 3|committed|"));
-    assert_eq!([stored, committed, pause("raft-log", "write", "")].each_ref().map(commit_bars), [0, 1, 3]);
+    assert_eq!([stored, committed, pause("raft-log", "write", "")].each_ref().map(hollow_entries), [0, 2, 0]);
 }
 
 #[test]
 fn a_restart_does_not_make_a_committed_entry_look_tentative() {
     let mut run = pause("raft-log", "figure-8", "Index 1 is committed");
     assert!(!svg(&run, 0).contains("<rect class=\"hollow dashed"));
-    assert_eq!(commit_bars(&run), 4, "S1 has forgotten its commit index");
+    assert_eq!(hollow_entries(&run), 1, "S1 has forgotten its commit index");
     run = pause("raft-log", "figure-8", "(a)");
     assert!(svg(&run, 0).contains("<rect class=\"hollow dashed"), "x=2 is tentative");
 }
@@ -173,13 +180,13 @@ fn election_timers_count_down_between_steps() {
 #[test]
 fn a_leader_that_steps_down_is_marked() {
     let text = labels(&pause("raft-election", "rejoin;seed=3", "steps down"));
-    assert!(text.contains("|stepped down|"), "{text}");
+    assert!(text.replace('|', " ").contains("stepped down"), "{text}");
 }
 
 #[test]
 fn logs_appear_only_when_they_matter_and_terms_are_not_repeated() {
     let won = labels(&pause("raft-election", "leader-crash;seed=7", "has won a majority"));
-    assert!(!won.contains("|x=1|") && won.matches("|term ").count() == 1, "{won}");
+    assert!(!won.contains("|index|") && won.matches("|term ").count() == 1, "{won}");
     let kept = labels(&pause("raft-election", "figure-8", "does not commit it"));
     assert!(kept.contains("|index|") && kept.contains("|3 of 5|but not committed|"), "{kept}");
 }
