@@ -13,8 +13,8 @@ use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::store::Operation;
 use crate::demos::raft::view::{operation_label, outcome_label, role};
 use crate::scene::drawing::{Actor, Align, Color, Drawing, Icon, Line, Side, Silhouette, Style, Token, Wire};
+use crate::sim::NodeId;
 use crate::sim::world::place_of;
-use crate::sim::{LinkFault, NodeId};
 
 pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     for id in cluster.world.ids() {
@@ -37,19 +37,6 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
         }
     }
     label_timer(drawing, cluster, seats);
-    clear_slow_links(drawing, cluster, seats);
-}
-
-/// Reserves the middle of a slow link to a follower that is behind, so that the link's label moves away from the entry's arrowhead.
-fn clear_slow_links(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
-    let Some(leader) = cluster.leader().filter(|_| seats.formation == Formation::Ring) else { return };
-    for follower in cluster.running().filter(|it| it.log().last_index() < leader.log().last_index()) {
-        let is_slow = cluster.events.scheduler().links().get(leader.id, follower.id).has(LinkFault::Slow);
-        let (from, to) = (seats.of(leader.id).at, seats.of(follower.id).at);
-        if is_slow && from.distance(to) > 240 {
-            drawing.put(Token::icon(Icon::filled("", "")).scaled(10), from.towards(to, 515));
-        }
-    }
 }
 
 /// The server's role in a word or two.
