@@ -90,15 +90,14 @@ impl Demo for TwoPhaseCommitDemo {
         scene::scene(moment)
     }
 
-    /// Records when a participant takes and releases its lock.
+    /// Records when a node starts the order, takes its lock, or reaches a decision.
     fn facts(&self, world: &World<Node>, (): &(), _: Action, change: &Change<Node>) -> Vec<Fact> {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
-        match (before.state(), world.node(id).process.state()) {
-            (None, Some(State::Prepared)) => vec![Fact::new("locked", id)],
-            (Some(State::Prepared), Some(State::Committed | State::Aborted)) => {
-                vec![Fact::new("unlocked", id)]
-            }
-            _ => Vec::new(),
+        match world.node(id).process.state().filter(|state| before.state() != Some(*state)) {
+            Some(State::Started) => vec![Fact::new("started", id)],
+            Some(State::Prepared) => vec![Fact::new("locked", id)],
+            Some(State::Committed | State::Aborted) => vec![Fact::new("decided", id)],
+            None => Vec::new(),
         }
     }
 
