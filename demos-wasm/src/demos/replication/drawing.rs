@@ -44,11 +44,13 @@ pub(super) fn draw(way: Way, moment: &Moment<'_, Replication>) -> Scene {
     [ANN, BEN].into_iter().for_each(|id| view.client(&mut drawing, id));
     view.wires(&mut drawing);
     view.steps_to_loss(&mut drawing);
-    view.copy_timer(&mut drawing);
+    match view.copy_timer() {
+        Some((leader, timer)) => drawing.hold(leader, timer, drawing.pick((592, 210), (180, 290))),
+        None => drawing.put(Token::note(mode(way)), drawing.pick((412, 122), (180, 428))),
+    };
     view.messages(&mut drawing);
-    drawing.put(Token::note(mode(way)), drawing.pick((410, 384), (180, 428)));
     if let Some((words, color)) = view.outcome() {
-        drawing.headline(Token::text(words).color(color), drawing.pick((410, 64), (196, 102)));
+        drawing.headline(Token::text(words).color(color), drawing.pick((786, 210), (196, 102)));
     }
     drawing.into()
 }
@@ -65,11 +67,11 @@ fn mode(way: Way) -> &'static str {
 
 fn position(drawing: &Drawing, node: NodeId) -> Point {
     let (wide, narrow) = match node {
-        BEN => ((126, 130), (30, 56)),
-        ANN => ((126, 300), (330, 56)),
-        NodeId(0) => ((410, 210), (180, 184)),
-        NodeId(1) => ((756, 112), (73, 366)),
-        _ => ((756, 308), (287, 366)),
+        BEN => ((128, 112), (30, 56)),
+        ANN => ((128, 308), (330, 56)),
+        NodeId(0) => ((412, 210), (180, 184)),
+        NodeId(1) => ((770, 98), (73, 366)),
+        _ => ((770, 322), (287, 366)),
     };
     drawing.pick(wide, narrow).into()
 }
@@ -156,30 +158,37 @@ impl<'a> View<'a, '_> {
         let side = if id.0 == drawing.pick(1, 0) { Side::Above } else { Side::Below };
         let role = self.role(id);
         let mut actor = Actor::new(id, Silhouette::Store, position(drawing, id))
-            .size(drawing.pick((176, 120), (128, 92)))
+            .size(drawing.pick((196, 140), (128, 92)))
             .caption(side)
-            .faded(self.missing.is_some() && role == "follower")
             .status(if matches!(role, "follower" | "peer") {
                 Token::note(role)
             } else {
                 Token::text(role).bold()
             });
         if is_leader {
-            actor = actor.color(Color::Teal);
+            actor = actor.color(Color::Teal).filled(true);
         }
         if is_leader || role == "stale leader" {
             actor = actor.icon(Icon::CROWN);
         }
         let inside = drawing.actor(actor);
-        let pitch = drawing.pick(if self.slots.len() < SLOTS { 68 } else { 53 }, 41);
+        let (pitch, scale) =
+            drawing.pick(if self.slots.len() < SLOTS { (82, 130) } else { (60, 112) }, (41, 100));
         let left = (1 - i64::try_from(self.slots.len()).unwrap_or(0)) * pitch / 2;
         for (index, &order) in (0..).zip(&self.slots) {
-            drawing.hold(id, self.slot(drawing, id, order), inside.center().offset(left + index * pitch, -1));
+            let (token, at) =
+                (self.slot(drawing, id, order, scale), inside.center().offset(left + index * pitch, -2));
+            // A missing order keeps its color on a crashed replica, which may have the only copy.
+            if self.missing == Some(order) && self.log(id).contains(&order) && !self.moment.world.is_up(id) {
+                drawing.put(token, at);
+            } else {
+                drawing.hold(id, token, at);
+            }
         }
         let hidden = self.log(id).iter().filter(|order| !self.slots.contains(order)).count();
         if hidden > 0 {
             let (dx, dy) = drawing.pick(
-                (if id == NodeId(0) { 108 } else { -108 }, 52),
+                (if id == NodeId(0) { 116 } else { -116 }, 62),
                 (if id == NodeId(2) { -80 } else { 80 }, 30),
             );
             drawing.hold(id, Token::note(format!("+{hidden}")), position(drawing, id).offset(dx, dy));
@@ -188,10 +197,10 @@ impl<'a> View<'a, '_> {
     }
 
     /// The token for an order in a replica, or an empty slot if the replica lacks the order.
-    fn slot(&self, drawing: &Drawing, id: NodeId, order: Order) -> Token {
-        let (card, is_missing) = (card(drawing, order), self.missing == Some(order));
+    fn slot(&self, drawing: &Drawing, id: NodeId, order: Order, scale: i64) -> Token {
+        let (card, is_missing) = (card(drawing, order).scaled(scale), self.missing == Some(order));
         if self.log(id).contains(&order) {
-            return if self.missing.is_some() && !is_missing { card.color(Color::Gray) } else { card };
+            return card;
         }
         let mut overwritten = self.moment.log.facts_of(OVERWRITTEN);
         if overwritten.any(|fact| fact.node == id && facts::orders(fact).contains(&order.number.into())) {
@@ -210,23 +219,21 @@ impl<'a> View<'a, '_> {
     fn client(&self, drawing: &mut Drawing, id: NodeId) {
         let center = position(drawing, id);
         let acknowledged = self.moment.ghost.confirmed.iter().rfind(|order| order.by == id);
-        let is_bystander = self.missing.is_some_and(|order| order.by != id) && self.pending(id).is_none();
-        drawing.actor(Actor::new(id, Silhouette::Person, center).caption(Side::Above).faded(is_bystander));
+        let actor = Actor::new(id, Silhouette::Person, center).size(drawing.pick((68, 74), (42, 44)));
+        drawing.actor(actor.caption(Side::Above));
         let (order, state) = match (self.pending(id), acknowledged) {
             (Some((order, _)), _) => (order, "not acknowledged yet"),
             (None, Some(order)) if self.lost.contains(order) => (*order, "acknowledged but lost"),
             (None, Some(order)) => (*order, "acknowledged"),
             (None, None) => return,
         };
-        let (dx, dy) = drawing.pick((-66, 0), (if id == BEN { 68 } else { -68 }, -18));
-        let (card, at) = (card(drawing, order), center.offset(dx, dy));
+        let (dx, dy) = drawing.pick((-80, 0), (if id == BEN { 68 } else { -68 }, -18));
+        let (card, at) = (card(drawing, order).scaled(drawing.pick(130, 100)), center.offset(dx, dy));
         if let Some((_, attempts)) = self.pending(id) {
             let area = drawing.hold(id, card.style(Style::Dashed), at);
             let label = Token::note(if attempts > 1 { "retrying" } else { "waiting" }).bold();
             drawing.hold(id, label, (at.x, area.bottom() + drawing.pick(16, 11)));
-        } else if self.missing == Some(order) {
-            drawing.hold(id, card, at);
-        } else if !is_bystander {
+        } else {
             drawing.hold(id, card.with_badge(Icon::CHECK, Color::Green), at);
         }
         drawing.describe(format!("{id}’s order {} is {state}", order.number));
@@ -235,13 +242,19 @@ impl<'a> View<'a, '_> {
     fn wires(&self, drawing: &mut Drawing) {
         let is_idle = |id| self.missing.is_some() || self.way.has_leader() && !self.leaders.contains(&id);
         for (a, b) in [(0, 1), (0, 2), (1, 2)].map(|(a, b)| (NodeId(a), NodeId(b))) {
-            drawing.wire(Wire::new(a, b).quiet(is_idle(a) && is_idle(b)));
+            let wire = Wire::new(a, b).quiet(is_idle(a) && is_idle(b));
+            // The wire between the right-hand replicas leaves room for the headline.
+            drawing.wire(if a == NodeId(1) && drawing.pick(true, false) {
+                wire.ends((684, 166), (684, 254))
+            } else {
+                wire
+            });
         }
         for (client, near, far, bends) in [
             (BEN, NodeId(1), NodeId(2), drawing.pick((-30, 130), (0, 84))),
             (ANN, NodeId(2), NodeId(1), drawing.pick((40, -130), (0, -84))),
         ] {
-            drawing.wire(Wire::new(client, NodeId(0)).quiet(is_idle(NodeId(0))));
+            drawing.wire(Wire::new(client, NodeId(0)).quiet(self.missing.is_none() && is_idle(NodeId(0))));
             drawing.wire(
                 Wire::new(client, near).bend(bends.0).quiet(is_idle(near) || drawing.pick(true, false)),
             );
@@ -265,44 +278,48 @@ impl<'a> View<'a, '_> {
             drawing
                 .message(transit, Some(Token::chip("3. overwrite").color(Color::Teal).style(Style::Outline)));
         }
-        let has_room = |id: &NodeId| overwrite.as_ref().is_none_or(|transit| transit.from != *id);
-        let mut lacking =
-            self.moment.world.servers().filter(|id| !facts(STORED).any(|fact| fact.node == *id));
-        let Some(to) = lacking.find(has_room).map(|id| position(drawing, id)) else { return };
+        let is_in_flight = |id: NodeId| {
+            let mut flights = self.moment.world.flights().iter().filter(|flight| flight.to == id);
+            flights.any(|flight| matches!(&flight.message, Message::Copy(_, log, _) if log.contains(&order)))
+        };
+        let has_room =
+            |id: &NodeId| !is_in_flight(*id) && overwrite.as_ref().is_none_or(|transit| transit.from != *id);
+        let lacking = self.moment.world.servers().filter(|id| !facts(STORED).any(|fact| fact.node == *id));
         let from = position(drawing, acknowledgment.from);
-        let [start, stop, end] = [290, 500, 710].map(|share| from.towards(to, share));
-        drawing.line(Line::new(start, stop).color(drawing.color_of(order.by)).dashed());
-        drawing.line(Line::new(stop, end).faint().dashed().arrow());
-        drawing.put(Token::badge(Icon::CROSS).color(Color::Red), stop);
-        let (dx, dy) = drawing.pick(
-            if from.x == to.x { (-76, 0) } else { (-8, if stop.y < 210 { -42 } else { 42 }) },
-            if from.y == to.y { (0, -30) } else { (if stop.x < 180 { -48 } else { 48 }, -10) },
-        );
-        let label = Token::text(drawing.pick("2. not copied", "2. not\ncopied"));
-        drawing.put(label.bold().color(Color::Red), stop.offset(dx, dy));
+        for (index, id) in lacking.filter(has_room).enumerate() {
+            let to = position(drawing, id);
+            let [start, stop, end] = [300, 500, 700].map(|share| from.towards(to, share));
+            drawing.line(Line::new(start, stop).color(Color::Red).dashed());
+            drawing.line(Line::new(stop, end).faint().dashed().arrow());
+            drawing.put(Token::badge(Icon::CROSS).color(Color::Red).scaled(drawing.pick(130, 100)), stop);
+            let (dx, dy) = drawing.pick(
+                if from.x == to.x { (-130, 0) } else { (-8, if stop.y < 210 { -42 } else { 42 }) },
+                if from.y == to.y { (0, -30) } else { (if stop.x < 180 { -48 } else { 48 }, -10) },
+            );
+            if index == 0 {
+                let label = Token::text(drawing.pick("2. not copied", "2. not\ncopied"));
+                drawing.put(label.bold().color(Color::Red), stop.offset(dx, dy));
+            }
+        }
     }
 
-    /// Shows the time until an asynchronous leader sends an order that no follower has yet.
-    fn copy_timer(&self, drawing: &mut Drawing) {
-        let (Way::Asynchronous, &[leader]) = (self.way, &self.leaders[..]) else { return };
-        let Some(order) =
-            self.log(leader).last().filter(|order| holders(self.moment.world, **order).count() == 1)
-        else {
-            return;
-        };
+    /// An asynchronous leader, with the time until it sends an order that no follower has yet.
+    fn copy_timer(&self) -> Option<(NodeId, Token)> {
+        let (Way::Asynchronous, &[leader]) = (self.way, &self.leaders[..]) else { return None };
+        let order =
+            self.log(leader).last().filter(|order| holders(self.moment.world, **order).count() == 1)?;
         let is_sent = self
             .moment
             .world
             .flights()
             .iter()
             .any(|flight| matches!(&flight.message, Message::Copy(_, log, _) if log.contains(order)));
-        if let Some((left, total)) =
-            self.moment.log.countdown(leader, TimerId(0)).filter(|_| !is_sent && self.missing.is_none())
-        {
-            let timer =
-                Token::column([Token::gauge(left, total, "").scaled(130), Token::text("next copy")]).gap(0);
-            drawing.hold(leader, timer, drawing.pick((580, 210), (180, 290)));
-        }
+        let (left, total) =
+            self.moment.log.countdown(leader, TimerId(0)).filter(|_| !is_sent && self.missing.is_none())?;
+        Some((
+            leader,
+            Token::column([Token::gauge(left, total, "").scaled(130), Token::text("next copy")]).gap(0),
+        ))
     }
 
     /// Draws the messages in flight, the latest response to a client, and the copies of the newest order.
@@ -327,7 +344,7 @@ impl<'a> View<'a, '_> {
                 cause.filter(|transit| !transit.from.is_client() && !self.lost.contains(&newest))
             {
                 let label = if matches!(transit.message, Message::Has(..)) { "fetched" } else { "copied" };
-                drawing.message(&transit, Some(parcel(newest).color(Color::Gray).message_label(label)));
+                drawing.message(&transit, Some(parcel(newest).message_label(label)));
             }
         }
         for id in [ANN, BEN].into_iter().filter(|id| self.pending(*id).is_none()) {
