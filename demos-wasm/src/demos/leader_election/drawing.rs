@@ -15,8 +15,6 @@ use crate::view::geometry::on_ring;
 
 type View<'a> = Moment<'a, LeaderElection>;
 
-const PENCIL: Icon = Icon::filled("write", "M2 22l2-7L17 2l5 5L9 20z");
-
 /// The time without a heartbeat, in milliseconds, after which a follower is considered to have missed one.
 const SILENCE: u64 = 130;
 
@@ -102,7 +100,7 @@ pub(super) fn draw(demo: &LeaderElection, moment: &View<'_>) -> Scene {
         count => Token::text(format!("{count} leaders")).color(Color::Red),
     };
     let (wide, narrow) =
-        if demo.algorithm == Algorithm::Lease { ((780, 66), (62, 274)) } else { ((705, 36), (310, 18)) };
+        if demo.algorithm == Algorithm::Lease { ((780, 28), (62, 274)) } else { ((705, 36), (310, 18)) };
     drawing.headline(headline, drawing.pick(wide, narrow));
 
     // Only the messages that explain the current roles remain as arrows.
@@ -164,8 +162,8 @@ fn payload(moment: &View<'_>, transit: &Transit<'_, Message>) -> Token {
 fn position(drawing: &Drawing, demo: &LeaderElection, id: NodeId) -> Point {
     if demo.algorithm == Algorithm::Lease {
         let spread = |length: i64| length * i64::from(id.0) / i64::from(demo.servers - 1);
-        let margin = if demo.servers == 3 { 58 } else { 36 };
-        return drawing.pick((400, margin + spread(2 * (140 - margin))), (48 + spread(264), 166)).into();
+        let margin = if demo.servers == 3 { 48 } else { 32 };
+        return drawing.pick((372, margin + spread(2 * (144 - margin))), (48 + spread(264), 166)).into();
     }
     let (center, radius) = match demo.servers {
         3 => drawing.pick(((245, 246), (200, 160)), ((180, 168), (148, 110))),
@@ -178,7 +176,7 @@ fn server(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>, id: N
     let (server, at) = (&moment.world.node(id).process, position(drawing, demo, id));
     let is_lease = demo.algorithm == Algorithm::Lease;
     let (size, side) = if is_lease {
-        (if demo.servers == 3 { drawing.pick(60, 52) } else { 44 }, drawing.pick(Side::Right, Side::Below))
+        (if demo.servers == 3 { drawing.pick(80, 52) } else { 44 }, drawing.pick(Side::Right, Side::Below))
     } else {
         let size = if demo.servers == 3 { drawing.pick(88, 56) } else { drawing.pick(66, 44) };
         (size, if at.y < drawing.pick(200, 130) { Side::Above } else { Side::Below })
@@ -198,58 +196,76 @@ fn server(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>, id: N
     });
 }
 
-/// Draws the data that the lease protects, with an arrow from each server that believes it may write the data.
+/// Draws the data that the lease protects, with an arrow from each server that believes it may write the data. The page's lines
+/// are in the colors of the leaders that are running.
 fn shared_data(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) {
-    let (leaders, center) = (believers(moment.world), Point::from(drawing.pick((780, 140), (180, 274))));
-    let page =
-        Token::icon(Icon::DOCUMENT).style(Style::Outline).color(Color::Gray).scaled(drawing.pick(360, 260));
+    let (leaders, center) = (believers(moment.world), Point::from(drawing.pick((780, 144), (180, 278))));
+    let is_paused = |id: NodeId| moment.log.outages(id).last().is_some_and(|outage| outage.to.is_none());
+    let writers: Vec<Color> =
+        leaders.iter().filter(|id| !is_paused(**id)).map(|id| leader_color(moment, *id)).collect();
+    let (label, color) = if writers.len() > 1 {
+        (drawing.pick("conflicting writes", "conflicting\nwrites"), Color::Red)
+    } else {
+        ("shared data", Color::Gray)
+    };
+    let page = Token::icon(Icon::DOCUMENT).style(Style::Outline).color(color).scaled(drawing.pick(860, 380));
     let area = drawing.put(page.key("shared data"), center);
-    let at = drawing.pick((center.x, area.bottom() + 14), (area.right() + 46, center.y));
-    drawing.put(Token::note("shared data"), at);
-    let pencils = leaders.iter().take(2).map(|id| Token::icon(PENCIL).color(leader_color(moment, *id)));
-    drawing.put(Token::row(pencils).gap(0).scaled(drawing.pick(100, 80)), center.offset(0, 6));
+    drawing.put(
+        Token::text(label).bold().color(color),
+        drawing.pick((center.x, area.bottom() + 12), (area.right() + 42, center.y)),
+    );
+    let (unit, height) = drawing.pick((12, 14), (4, 5));
+    let line = |(row, split): (usize, i64)| {
+        let part = |index: usize, length| {
+            let color = writers.iter().cycle().nth(row + index).copied().unwrap_or(Color::Gray);
+            Token::block(length * unit, height).color(color)
+        };
+        Token::row([part(0, split), part(1, 8 - split)]).gap(unit / 3)
+    };
+    let lines = Token::column([5, 2, 6, 3].into_iter().enumerate().map(line)).gap(unit - 1);
+    drawing.put(lines, center.offset(0, 3 * unit / 2));
     for &id in &leaders {
         let (at, color) = (position(drawing, demo, id), leader_color(moment, id));
-        let from = drawing.pick(at.offset(104, 0), at.offset(0, 54));
+        let from = drawing.pick(at.offset(116, 0), at.offset(0, 54));
         let to = drawing.pick(
-            (area.x + 8, center.y + (at.y - center.y) / 3),
-            (center.x + (at.x - center.x) / 6, area.y - 3),
+            (area.x + 26, center.y + (at.y - center.y) * 2 / 3),
+            (center.x + (at.x - center.x) / 6, area.y),
         );
         // A paused leader writes only once it resumes.
         let arrow = Line::new(from, to).color(color).arrow();
-        let is_paused = moment.log.outages(id).last().is_some_and(|outage| outage.to.is_none());
-        drawing.line(if is_paused {
-            arrow.dashed()
-        } else if color == Color::Red {
-            arrow.thick()
-        } else {
-            arrow
-        });
+        drawing.line(if is_paused(id) { arrow.dashed() } else { arrow.thick() });
         let Some(lease) = moment.world.node(id).process.lease else { continue };
-        if color != Color::Red {
-            continue;
+        let mut label = format!("lease {lease}");
+        if color == Color::Red {
+            drawing.describe(format!("{id}’s lease {lease} has expired"));
+            label += " expired";
         }
-        drawing.describe(format!("{id}’s lease {lease} has expired"));
         if drawing.pick(true, false) {
-            let label = Token::text(format!("lease {lease} expired")).bold().color(color);
-            let at = from.towards(to.into(), 500).offset(0, if at.y > center.y { 30 } else { -30 });
-            drawing.hold(id, label.key(format!("lease {lease}")), at);
+            drawing.hold(
+                id,
+                Token::chip(label).color(color).key(format!("lease {lease}")),
+                from.towards(to.into(), 460),
+            );
         }
     }
 }
 
 fn store(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) {
-    let actor = Actor::new(id, Silhouette::Store, drawing.pick((124, 140), (180, 48)));
-    let actor = actor.size(drawing.pick((176, 104), (150, 76))).short_name(format!("Lease store ({id})"));
+    let actor = Actor::new(id, Silhouette::Store, drawing.pick((100, 144), (180, 48)));
+    let actor = actor.size(drawing.pick((172, 176), (150, 76))).short_name(format!("Lease store ({id})"));
     let center = drawing.actor(actor.caption(drawing.pick(Side::Below, Side::Right))).center();
     let Some((holder, lease)) = holder(&moment.world.node(id).process.store) else {
         drawing.hold(id, Token::chip("no holder").style(Style::Dashed).color(Color::Gray), center);
         return;
     };
     let (left, total) = moment.log.countdown(id, TimerId(0)).unwrap_or_default();
-    let name = Token::text(format!("lease {lease}: {holder}")).bold();
-    let record = Token::row([Token::gauge(left, total, "").scaled(110), name]);
-    drawing.hold(id, record.gap(8).color(Color::Teal).key(format!("lease {lease}")), center);
+    let parts = [
+        Token::gauge(left, total, drawing.pick(holder.to_string(), String::new()))
+            .scaled(drawing.pick(170, 110)),
+        Token::chip(drawing.pick(format!("lease {lease}"), format!("lease {lease}: {holder}"))),
+    ];
+    let record = drawing.pick(Token::column(parts.clone()), Token::row(parts));
+    drawing.hold(id, record.gap(8).color(Color::Teal).key(format!("lease {lease}")), center.offset(0, -2));
     drawing.describe(format!("The store has granted lease {lease} to {holder}"));
 }
 
@@ -258,7 +274,7 @@ fn store(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) {
 fn history(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) {
     let log = &moment.log;
     let (extent, rows, top, bottom): (_, &[i64], _, _) = if demo.algorithm == Algorithm::Lease {
-        drawing.pick(((66, 846), &[326, 372], 306, 392), ((36, 346), &[368, 410], 346, 426))
+        drawing.pick(((52, 864), &[340, 388], 318, 410), ((36, 346), &[368, 410], 346, 426))
     } else {
         drawing.pick(((540, 850), &[140, 230, 326], 100, 374), ((30, 354), &[366, 416], 334, 434))
     };
@@ -266,7 +282,7 @@ fn history(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) {
     let by_recency = in_order(NodeId::all(demo.servers), |id| (last_led(id), *id));
     let recent =
         NodeId::all(demo.servers).filter(|id| by_recency[by_recency.len() - rows.len()..].contains(id));
-    let mut lanes = Lanes::new(extent, drawing.pick(26, 22), 0, log.now());
+    let mut lanes = Lanes::new(extent, drawing.pick(32, 22), 0, log.now());
     let mut split_labels = Vec::new();
     for split in intervals(log.facts_of(SPLIT)) {
         drawing.describe(format!("Split brain began at {} ms", split.from));
