@@ -21,7 +21,7 @@ const PENCIL: Icon = Icon::filled("write", "M2 22l1.5-7L16 2.5 21.5 8 9 20.5z");
 pub(super) fn draw(rules: Rules, moment: &View<'_>) -> Scene {
     let mut drawing = moment.drawing().with_height(420, 440);
     let has_loss = has_just_lost(moment);
-    lock_service(&mut drawing, moment, has_loss);
+    lock_service(&mut drawing, moment);
     storage(&mut drawing, rules, moment);
     for id in CLIENTS {
         client(&mut drawing, rules, moment, id);
@@ -54,7 +54,7 @@ fn beside(drawing: &Drawing, client: NodeId, wide: (i64, i64), narrow: (i64, i64
 }
 
 fn file_wire(drawing: &Drawing, client: NodeId) -> (Point, Point) {
-    (beside(drawing, client, (184, 186), (84, 130)), beside(drawing, client, (340, 186), (140, 214)))
+    (beside(drawing, client, (162, 180), (84, 130)), beside(drawing, client, (314, 180), (140, 214)))
 }
 
 /// The client that holds the lock according to the lock service, and its token.
@@ -149,8 +149,8 @@ fn payload(drawing: &Drawing, rules: Rules, transit: &Transit<'_, Message>) -> O
     Some(token)
 }
 
-fn lock_service(drawing: &mut Drawing, moment: &View<'_>, is_context: bool) {
-    let actor = Actor::new(LOCK, Silhouette::Server, drawing.pick((440, 60), (180, 44))).faded(is_context);
+fn lock_service(drawing: &mut Drawing, moment: &View<'_>) {
+    let actor = Actor::new(LOCK, Silhouette::Server, drawing.pick((440, 42), (180, 44)));
     let actor =
         actor.size(drawing.pick((150, 68), (104, 62))).caption(drawing.pick(Side::Right, Side::Below));
     let center = drawing.actor(actor).center().offset(0, 2);
@@ -160,18 +160,16 @@ fn lock_service(drawing: &mut Drawing, moment: &View<'_>, is_context: bool) {
         return drawing.describe("The lock is free");
     };
     let (left, total) = moment.log.countdown(LOCK, TimerId(1)).unwrap_or((0, LEASE));
-    let lease =
-        Token::row([Token::gauge(left, total, ""), Token::text(client.to_string()).bold()]).faded(is_context);
+    let lease = Token::row([Token::gauge(left, total, ""), Token::text(client.to_string()).bold()]);
     drawing.hold(LOCK, lease.gap(drawing.pick(10, 3)).color(drawing.color_of(client)).key("lease"), center);
     drawing.describe(format!("{client} holds the lock"));
 }
 
 fn storage(drawing: &mut Drawing, rules: Rules, moment: &View<'_>) {
     let Node::File(_, file) = &moment.world.node(FILE).process else { return };
-    let actor = Actor::new(FILE, Silhouette::Store, drawing.pick((440, 186), (180, 268)));
-    let actor = actor
-        .size(drawing.pick((188, if rules.fencing { 140 } else { 124 }), (160, 108)))
-        .caption(drawing.pick(Side::Above, Side::Right));
+    let actor = Actor::new(FILE, Silhouette::Store, drawing.pick((440, 180), (180, 268)));
+    let actor =
+        actor.size(drawing.pick((240, 164), (160, 108))).caption(drawing.pick(Side::Above, Side::Right));
     let inside = drawing.actor(actor);
     let contents = Contents::of(&file.orders);
     drawing.describe(format!("The order file contains {}", contents.spoken()));
@@ -185,10 +183,15 @@ fn storage(drawing: &mut Drawing, rules: Rules, moment: &View<'_>) {
         let remains = Token::column([picture, Token::text("lost").bold().color(Color::Red)]).gap(1);
         let arrow = Token::icon(Icon::ARROW).scaled(75).color(Color::Red);
         let parts = [remains, arrow, contents.orders(drawing, true)];
-        card = Token::row(parts).gap(if contents.length > 1 { 1 } else { 8 }).framed().color(Color::Red);
+        card = Token::row(parts).gap(if contents.length > 1 { 1 } else { 8 });
         drawing.describe(format!("{writer} overwrote the {name} order from {}", lost.till));
     }
-    drawing.hold(FILE, card.key(format!("file {}", contents.spoken())), center);
+    let scale = if rules.fencing || lost.is_some() && contents.length > 1 { 125 } else { 160 };
+    drawing.hold(
+        FILE,
+        card.scaled(drawing.pick(scale, 100)).key(format!("file {}", contents.spoken())),
+        center,
+    );
     if rules.fencing {
         drawing.describe(format!("The highest token that Storage has seen is {}", file.seen));
         let heading = Token::row([
@@ -205,7 +208,7 @@ fn client(drawing: &mut Drawing, rules: Rules, moment: &View<'_>, id: NodeId) {
     else {
         return;
     };
-    let mut actor = Actor::new(id, Silhouette::Laptop, beside(drawing, id, (108, 180), (63, 84)))
+    let mut actor = Actor::new(id, Silhouette::Laptop, beside(drawing, id, (84, 178), (63, 84)))
         .size(drawing.pick((144, 100), (104, 88)))
         .caption(drawing.pick(Side::Below, Side::Above));
     match &client.phase {
@@ -224,7 +227,7 @@ fn client(drawing: &mut Drawing, rules: Rules, moment: &View<'_>, id: NodeId) {
         let mut parts = vec![lock];
         parts.extend((is_valid || rules.fencing).then(|| Token::text(name).bold()));
         parts.extend((!is_valid).then(|| Token::text("expired").bold().color(Color::Red)));
-        drawing.hold(id, Token::column(parts).gap(0).key("lock"), beside(drawing, id, (108, 82), (36, 170)));
+        drawing.hold(id, Token::column(parts).gap(0).key("lock"), beside(drawing, id, (84, 80), (36, 170)));
         if !is_valid {
             drawing.describe(format!("{id} still acts as the holder, although its lease is over"));
         }
@@ -257,25 +260,25 @@ fn past_write(drawing: &mut Drawing, moment: &View<'_>, fact: &Fact, token: Toke
         .facts_of(EXPIRED)
         .any(|it| it.node == id && it.number(0) == fact.number(0) && it.step < fact.step);
     let is_latest = moment.log.facts_of(WRITE).next_back().is_some_and(|latest| latest.step == fact.step);
-    let own = if is_latest { drawing.color_of(id) } else { Color::Gray };
-    let color = if fact.text == ERASED { Color::Red } else { own };
+    let color = if fact.text == ERASED { Color::Red } else { drawing.color_of(id) };
     let is_rejected = fact.text == REJECTED;
     let tip = if is_rejected { to.step(from, 22) } else { to };
     let arrow = Line::new(from, tip).color(color).arrow();
     drawing.line(if is_latest { arrow.thick() } else { arrow });
-    let has_token = is_latest || !has_just_lost(moment);
+    // After a loss, Storage itself shows both writes.
+    let has_token = !has_just_lost(moment);
     if has_token {
         drawing.put(token, from.towards(tip, 440));
     }
     let label = Token::text(if is_late { "late write" } else { "write" }).bold().color(color);
-    drawing.put(label, beside(drawing, id, (254, if has_token { 152 } else { 168 }), (68, 212)));
+    drawing.put(label, beside(drawing, id, (234, if has_token { 146 } else { 160 }), (68, 212)));
     if is_rejected {
         let (token, highest) = (fact.number(0), fact.number(1));
         drawing.put(Token::icon(Icon::SHIELD).color(Color::Green).scaled(130), to.step(from, 4));
         drawing
             .describe(format!("Storage rejected the write from {id}: token {token} is lower than {highest}"));
         let outcome = Token::text(format!("rejected\n{token} < {highest}")).color(Color::Green);
-        drawing.put(outcome.bold(), beside(drawing, id, (254, 232), (50, 248)));
+        drawing.put(outcome.bold(), beside(drawing, id, (234, 228), (50, 248)));
     }
 }
 
@@ -284,7 +287,7 @@ fn history(drawing: &mut Drawing, rules: Rules, moment: &View<'_>) {
     let log = &moment.log;
     let origin = log.facts_of(HOLDER).next().map_or(0, |fact| fact.at.0);
     let mut lanes = Lanes::new(drawing.pick((100, 846), (62, 350)), drawing.pick(26, 22), origin, log.now());
-    let (rows, above) = drawing.pick(([308, 362], 27), ([352, 400], 23));
+    let (rows, above) = drawing.pick(([314, 368], 27), ([352, 400], 23));
     let leases = intervals(log.facts_of(HOLDER));
     for (id, y) in CLIENTS.into_iter().zip(rows) {
         lanes.lane(drawing, id, y);
@@ -306,9 +309,7 @@ fn history(drawing: &mut Drawing, rules: Rules, moment: &View<'_>) {
                 _ => is_paused_next.then_some((fact, Icon::CHECK, "check", color)),
             }
         });
-        let reads =
-            own(READ).filter(|_| !outages.is_empty()).map(|fact| (fact, Icon::EYE, "read", Color::Gray));
-        let marks: Vec<_> = writes.chain(expiries).chain(checks).chain(reads).collect();
+        let marks: Vec<_> = writes.chain(expiries).chain(checks).collect();
         for (fact, icon, label, color) in marks {
             let Some(x) = lanes.x(fact.at.0) else { continue };
             if lanes.label(drawing, Token::badge(icon).color(color), (x, y)) {
