@@ -51,7 +51,13 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, Etcd>) -> Scene {
     view.watch(&mut drawing);
     view.messages(&mut drawing);
     if let Some((words, color)) = view.outcome() {
-        drawing.headline(Token::text(words).color(color), drawing.pick((124, 342), (180, 26)));
+        let area = drawing.headline(Token::text(words).color(color), drawing.pick((784, 231), (180, 26)));
+        // The lines join the two prices that the headline compares.
+        if view.is_stale() && drawing.pick(true, false) {
+            for (from, to) in [(area.y, 140), (area.bottom(), 326)] {
+                drawing.line(Line::new((784, from), (784, to)).color(color).above_actors());
+            }
+        }
     }
     drawing.into()
 }
@@ -294,13 +300,13 @@ impl View<'_, '_> {
     fn client(&self, drawing: &mut Drawing, id: NodeId) {
         let is_first = id == DESKS[0];
         let (center, end) = if is_first {
-            drawing.pick(((66, 60), (230, 66)), ((96, 32), (96, 124)))
+            drawing.pick(((60, 90), (230, 90)), ((96, 32), (96, 124)))
         } else {
-            drawing.pick(((66, 204), (230, 130)), ((264, 32), (264, 124)))
+            drawing.pick(((60, 292), (232, 156)), ((264, 32), (264, 124)))
         };
         let side = drawing.pick(Side::Below, if is_first { Side::Left } else { Side::Right });
         let mut actor =
-            Actor::new(id, Silhouette::Person, center).size(drawing.pick((46, 50), (42, 44))).caption(side);
+            Actor::new(id, Silhouette::Person, center).size(drawing.pick((56, 60), (42, 44))).caption(side);
         let writes = self.moment.log.facts_of(WRITE).rev().filter(|fact| fact.node == id);
         let is_open = self.moment.world.node(id).process.desk().is_some_and(|client| client.is_open);
         if let Some((age, rejected)) = writes.take(2).enumerate().find(|(_, write)| write.number(1) == 0) {
@@ -312,20 +318,17 @@ impl View<'_, '_> {
         } else if is_open {
             actor = actor.status(if self.server.leases.contains_key(&id) { "online" } else { "no lease" });
         }
-        let is_context = !self.missed().is_empty() && self.moment.log.is_connected(SHOP, STORE);
-        drawing.actor(actor.faded(is_context));
-        let start = Point::from(center).step(end.into(), drawing.pick(36, 27));
+        drawing.actor(actor);
+        let start = Point::from(center).step(end.into(), drawing.pick(40, 27));
         drawing.wire(Wire::new(id, STORE).ends(start, end));
         // Between requests, the wire still shows the client's latest write, which explains the colors of the revisions.
         let is_busy = self.moment.world.flights().iter().any(|flight| flight.from == id || flight.to == id);
         let latest = self.moment.log.facts_of(WRITE).rfind(|write| write.node == id && write.number(1) > 0);
         if let Some(write) = latest.filter(|_| !is_busy && self.moment.log.is_connected(id, STORE)) {
-            let color = if is_context { Color::Gray } else { drawing.color_of(id) };
+            let color = drawing.color_of(id);
             drawing.line(Line::new(start, end).color(color).arrow());
-            if !is_context {
-                let price = Token::chip(format!("€{}", write.number(0))).color(color);
-                drawing.put(price.key(format!("written by {id}")), start.towards(end.into(), 500));
-            }
+            let price = Token::chip(format!("€{}", write.number(0))).color(color);
+            drawing.put(price.key(format!("written by {id}")), start.towards(end.into(), 500));
         }
     }
 
@@ -351,7 +354,8 @@ impl View<'_, '_> {
         let batch = self.batch();
         drawing.wire(Wire::new(STORE, SHOP).ends(top, bottom).quiet(!batch.is_empty()));
         let y = top.y.midpoint(bottom.y) + 8;
-        drawing.suggest_wall((self.store_body.x + 8, y), (self.store_body.right() - drawing.pick(8, 62), y));
+        drawing
+            .suggest_wall((self.store_body.x + 8, y), (self.store_body.right() - drawing.pick(136, 62), y));
 
         let latest = self.moment.log.facts().iter().rfind(|fact| fact.node == SHOP);
         let is_connected = self.moment.log.is_connected(SHOP, STORE);
@@ -363,11 +367,6 @@ impl View<'_, '_> {
             }
         }
         let Some((area, first)) = self.span(drawing, &batch, y).zip(batch.first()) else { return };
-        if *first >= self.cursor() {
-            for [from, to] in batch.iter().map(|revision| self.drop_at(self.column(*revision))) {
-                drawing.line(Line::new(from, to).color(drawing.color_of(SHOP)).arrow());
-            }
-        }
         let label = Token::text(format!("replay\nfrom rev {first}")).bold().color(drawing.color_of(SHOP));
         let reach = drawing.size_of(&label).0 / 2 + 8;
         let x = if area.x > 2 * reach { area.x - reach } else { area.right() + reach };
@@ -403,6 +402,11 @@ impl View<'_, '_> {
                     let shown = &events[events.len().saturating_sub(REVISIONS)..];
                     let cells = shown.iter().map(|event| self.cell(drawing, event));
                     let payload = Token::row(cells).gap(drawing.pick(24, 6)).color(drawing.color_of(SHOP));
+                    let payload = if shown.len() > 1 {
+                        payload.framed().color(drawing.color_of(SHOP))
+                    } else {
+                        payload
+                    };
                     let first = shown.first().map_or(*last, |event| event.revision);
                     let [from, to] = self.drop_at(self.column(first).midpoint(self.column(*last)));
                     drawing.message_between(
