@@ -1,4 +1,4 @@
-//! The drawing: the leader and the follower above their clients, and a timeline of what the clients have observed.
+//! The drawing: the leader and the follower, each with its client, and a lane of what each client has observed.
 
 use super::ZooKeeperReads;
 use super::node::{FIRST_PRICE, FOLLOWER, LEADER, Message, Node, OFFICE, Phase, SHOP, Server};
@@ -51,9 +51,9 @@ pub(super) fn draw(moment: &View<'_>) -> Scene {
     // While replication is slow, a watch that has nothing to report would only distract.
     let is_slow = moment.log.scheduler().links().get(LEADER, FOLLOWER).has(LinkFault::Slow);
     if let Some(watch) = watch(&mut drawing, follower, is_slow) {
-        drawing.hold(FOLLOWER, watch, (inside.center().x, drawing.pick(40, 24)));
+        drawing.hold(FOLLOWER, watch, (inside.center().x, drawing.pick(402, 24)));
     }
-    drawing.actor(Actor::new(OFFICE, Silhouette::Person, drawing.pick((120, 322), (67, 250))));
+    drawing.actor(Actor::new(OFFICE, Silhouette::Person, drawing.pick((372, 84), (67, 250))));
     shop(&mut drawing, moment);
     for link in [(LEADER, FOLLOWER), (OFFICE, LEADER), (SHOP, FOLLOWER)] {
         drawing.wire(link);
@@ -74,9 +74,6 @@ pub(super) fn draw(moment: &View<'_>) -> Scene {
     reply.iter().for_each(|transit| drawing.message(transit, None));
     let others = moment.messages().filter(|transit| reply.is_none() || !is_shops(transit));
     drawing.traffic(others.filter(is_shown), 3, |transit| payload(transit, scale));
-    if is_latest_read_stale(moment) {
-        drawing.headline(Token::text("Stale read").color(Color::Red), drawing.pick((440, 376), (180, 250)));
-    }
     drawing.into()
 }
 
@@ -101,11 +98,11 @@ fn price(euros: impl Into<u64>) -> Token {
 fn server(drawing: &mut Drawing, id: NodeId, server: &Server, lag: u32) -> Rect {
     let is_leader = id == LEADER;
     let center =
-        if is_leader { drawing.pick((120, 110), (67, 82)) } else { drawing.pick((760, 110), (293, 82)) };
+        if is_leader { drawing.pick((98, 84), (67, 82)) } else { drawing.pick((98, 316), (293, 82)) };
     let behind = if lag > 0 { format!(", {lag} behind") } else { String::new() };
     let actor = Actor::new(id, Silhouette::Store, center)
-        .size(drawing.pick((156, 104), (100, 84)))
-        .caption(if is_leader { Side::Above } else { drawing.pick(Side::Left, Side::Below) });
+        .size(drawing.pick((152, 96), (100, 84)))
+        .caption(if is_leader { Side::Above } else { Side::Below });
     let inside = drawing.actor(if is_leader { actor.icon(Icon::CROWN) } else { actor });
     drawing.hold(id, price(server.price()).scaled(140), inside.center().offset(0, -2));
     drawing.describe(format!(
@@ -133,8 +130,8 @@ fn watch(drawing: &mut Drawing, follower: &Server, is_quiet: bool) -> Option<Tok
 
 fn shop(drawing: &mut Drawing, moment: &View<'_>) {
     let Some(shop) = moment.world.node(SHOP).process.shop() else { return };
-    let actor = Actor::new(SHOP, Silhouette::Laptop, drawing.pick((760, 322), (293, 250)))
-        .size(drawing.pick((136, 84), (100, 62)));
+    let actor = Actor::new(SHOP, Silhouette::Laptop, drawing.pick((372, 316), (293, 250)))
+        .size(drawing.pick((124, 84), (100, 62)));
     let status = match shop.phase() {
         Phase::Idle => "",
         Phase::Syncs => "syncing",
@@ -185,31 +182,53 @@ fn timeline(drawing: &mut Drawing, moment: &View<'_>, applied: u64) {
     if let Some(read) = moment.log.facts_of(READ_DONE).next_back() {
         drawing.describe(format!("The shop’s latest read returned €{}", read.number(1)));
     }
-    axis(drawing, entries, lag);
+    let stale =
+        entries.iter().rposition(|(_, label, _)| *label == "read").filter(|_| is_latest_read_stale(moment));
+    lanes(drawing, entries, lag, stale);
 }
 
-/// Draws the latest entries on a time axis, over a band for the replication lag.
-fn axis(drawing: &mut Drawing, mut entries: Vec<(Token, &str, Color)>, lag: Option<(usize, Option<usize>)>) {
-    let (left, right, y) = drawing.pick((220, 650, 290), (16, 344, 374));
+/// Draws the latest entries on their clients' lanes, over a band for the replication lag. A narrow drawing has one lane for both
+/// clients. `stale` is the index of the latest read, if it was stale.
+fn lanes(
+    drawing: &mut Drawing,
+    mut entries: Vec<(Token, &str, Color)>,
+    lag: Option<(usize, Option<usize>)>,
+    stale: Option<usize>,
+) {
+    let (left, right, [admin, shop]) = drawing.pick((450, 868, [84, 316]), (16, 344, [374, 374]));
     let skipped = entries.len().saturating_sub(HISTORY);
     let shown = entries.split_off(skipped);
     let pitch = (right - left - 20) / i64::try_from(shown.len().max(3)).unwrap_or(1);
     let x =
         |index: usize| left + pitch / 2 + pitch * i64::try_from(index.saturating_sub(skipped)).unwrap_or(0);
     if let Some((first, last)) = lag.filter(|(_, last)| last.is_none_or(|last| last >= skipped)) {
-        let (end, half) = (last.map_or(right - 12, |last| x(last) + pitch / 2), drawing.pick(26, 20));
-        let band = Rect::new(x(first), y - half, end - x(first), 2 * half);
-        drawing.region(band, Color::Gold, Style::Outline);
-        let label = Token::text(if band.width > 110 { "replication lag" } else { "lag" });
-        drawing.put(label.bold().color(Color::Gold), (band.center().x, band.y - 14));
+        let (end, margin) = (last.map_or(right - 16, |last| x(last) + pitch / 2), drawing.pick(0, 20));
+        let band = Rect::new(x(first), admin - margin, end - x(first), shop - admin + 2 * margin);
+        drawing.region(band, Color::Gold, Style::Soft);
+        let label = Token::text(if band.width > drawing.pick(140, 110) { "replication lag" } else { "lag" });
+        let at = drawing.pick(band.center(), (band.center().x, band.y - 14).into());
+        drawing.put(label.bold().color(Color::Gold).scaled(drawing.pick(115, 100)), at);
     }
-    drawing.line(Line::new((left, y), (right, y)).faint().arrow());
-    drawing.put(Token::note("time"), (left + 14, y - 30));
+    for (start, y) in drawing.pick(vec![(410, admin), (432, shop)], vec![(left, shop)]) {
+        drawing.line(Line::new((start, y), (right, y)).faint().arrow());
+    }
+    drawing.put(Token::note("time"), drawing.pick((right - 18, admin - 34), (left + 14, shop - 30)));
     for (index, (token, label, color)) in (skipped..).zip(shown) {
-        drawing.put(token, (x(index), y));
+        let (y, side) = if label == "write" { (admin, drawing.pick(-1, 1)) } else { (shop, 1) };
+        drawing.put(token.scaled(drawing.pick(140, 100)), (x(index), y));
+        if stale == Some(index) {
+            drawing.headline(
+                Token::text("Stale read").color(Color::Red),
+                drawing.pick((x(index), y + 42), (180, 250)),
+            );
+            // In a wide drawing, the headline takes the label's place.
+            if drawing.pick(true, false) {
+                continue;
+            }
+        }
         let label = Token::note(label).color(color);
-        let below = drawing.pick(32, 24) + drawing.size_of(&label).1 / 2;
-        drawing.put(label, (x(index), y + below));
+        let distance = 24 + drawing.size_of(&label).1 / 2;
+        drawing.put(label, (x(index), y + side * distance));
     }
 }
 
