@@ -63,7 +63,7 @@ pub(super) fn draw(demo: &Quorum, moment: &View<'_>) -> Scene {
     let servers = if rules.strict { OWNERS.to_vec() } else { [&OWNERS[..], &[HELPER]].concat() };
     servers.iter().for_each(|server| replica(&mut drawing, layout, moment, *server, order));
     [ANN, BEN].into_iter().for_each(|id| client(&mut drawing, layout, rules, moment, id));
-    wires(&mut drawing, layout, !operations.is_empty());
+    wires(&mut drawing, layout, operations.last());
     if layout == Layout::Strict {
         stored_writes(&mut drawing, moment);
     }
@@ -109,12 +109,12 @@ fn stored_writes(drawing: &mut Drawing, moment: &View<'_>) {
     }
 }
 
-/// Declares the links. A quiet wire can't be selected, so those that a mission cuts stay visible.
-fn wires(drawing: &mut Drawing, layout: Layout, has_results: bool) {
+/// Declares the links. A quiet wire can't be selected, so those that a mission cuts stay visible until a read is stale.
+fn wires(drawing: &mut Drawing, layout: Layout, result: Option<&Logged<'_>>) {
     for id in [ANN, BEN] {
         let is_quiet = match layout {
-            Layout::Strict => false,
-            Layout::Sloppy => id == BEN && has_results,
+            Layout::Strict => id == BEN && result.is_some_and(|operation| operation.is_stale),
+            Layout::Sloppy => id == BEN && result.is_some(),
             Layout::Compact => id == BEN,
         };
         OWNERS.into_iter().for_each(|replica| drawing.wire(Wire::new(id, replica).quiet(is_quiet)));
@@ -230,7 +230,7 @@ fn quorum(
     let Some(bounds) = drawing.outline(&members, color, drawing.pick([11, 22], [5, 10])[index]) else {
         return;
     };
-    let Some((_, newest)) = members.iter().filter_map(|id| response(*id)).max() else { return };
+    let Some((version, newest)) = members.iter().filter_map(|id| response(*id)).max() else { return };
     let names = members.iter().map(NodeId::to_string).collect::<Vec<_>>().join(" and ");
     let verb = if is_write { "wrote" } else { "read" };
     drawing.describe(format!(
@@ -242,10 +242,11 @@ fn quorum(
     }
 
     let is_pair = shown.iter().filter(|other| other.client() == BEN).count() == 2;
+    let noun = if is_write { "write" } else { "read" };
     let (lane, label) = match (is_pair, index) {
-        (true, 0) => (-1, format!("1. {verb}")),
-        (true, _) => (1, format!("2. {verb}")),
-        (false, _) => (-i64::from(layout == Layout::Strict), verb.to_owned()),
+        (true, 0) => (-1, format!("first {noun}")),
+        (true, _) => (1, format!("second {noun}")),
+        (false, _) => (-i64::from(layout == Layout::Strict), noun.to_owned()),
     };
     let ben = layout.position(drawing, BEN);
     let [from, to] = drawing
@@ -255,17 +256,19 @@ fn quorum(
         )
         .map(Point::from);
     drawing.line(Line::new(from, to).color(color).arrow());
-    let reply = |(version, text): (u64, &str)| {
-        let style = if text == newest { Style::Solid } else { Style::Outline };
-        Token::chip(text).color(if version == 1 { Color::Gray } else { Color::Gold }).style(style)
+    // The newest reply is the result, and the replies that it beat are struck out below it.
+    let chip = |(version, text): (u64, &str)| {
+        Token::chip(text).color(if version == 1 { Color::Gray } else { Color::Gold })
     };
-    let replies = servers.iter().filter(|id| members.contains(id)).filter_map(|id| response(*id));
-    let result = Token::column(replies.map(reply)).gap(3).framed().color(color);
+    let older = members.iter().filter_map(|id| response(*id)).filter(|(_, text)| *text != newest);
+    let losers = older.map(|reply| chip(reply).style(Style::Outline).struck().scaled(90));
+    let winner = chip((version, newest)).scaled(drawing.pick(130, 110));
+    let result = Token::column([winner].into_iter().chain(losers)).gap(3).framed().color(color);
     let at = from.towards(to, 450);
     let rect = drawing.put(result, at);
     let label = Token::text(label).bold().color(color);
     let side = if lane < 0 { -1 } else { 1 };
-    let beside = (at.x + side * (rect.width + drawing.size_of(&label).0 + 8) / 2, at.y - 10);
+    let beside = (at.x + side * (rect.width + drawing.size_of(&label).0.max(48) + 8) / 2, at.y - 10);
     drawing.put(label, drawing.pick((at.x, rect.y - 14), beside));
     if operation.is_stale {
         drawing.headline(
