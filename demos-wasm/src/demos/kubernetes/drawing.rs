@@ -51,9 +51,23 @@ fn stored<'a>(moment: &View<'a>) -> &'a Objects {
     &moment.world.node(API).process.objects
 }
 
-/// A pod, in the color of its node.
-fn pod(drawing: &Drawing, name: PodName, node: NodeId) -> Token {
-    Token::emblem(Icon::HEXAGON, format!("pod {}", name.0)).color(drawing.color_of(node))
+/// A pod, in the color of its node. A ReplicaSet's pod numbers are arbitrary, so its only pod and that pod's replacement are
+/// labeled by age.
+fn pod(drawing: &Drawing, moment: &View<'_>, name: PodName, node: NodeId, scale: i64) -> Token {
+    let objects = stored(moment);
+    let mut names: Vec<PodName> = running(moment.world).into_iter().map(|(_, name)| name).collect();
+    names.extend(objects.pods.keys());
+    let is_single = objects.wanted == 1 && !moment.world.node(API).process.rules.is_named;
+    let (number, hexagon) =
+        (format!("pod {}", name.0), |label: &str| Token::emblem(Icon::HEXAGON, label).scaled(scale));
+    let label = match (names.iter().any(|other| *other < name), names.iter().any(|other| *other > name)) {
+        (false, true) if is_single => "old",
+        (true, false) if is_single => "new",
+        (false, false) if is_single => "pod",
+        _ => &number,
+    };
+    let (width, height) = drawing.size_of(&hexagon(&number));
+    hexagon(label).min_size(width, height).color(drawing.color_of(node)).key(number)
 }
 
 /// Places as many tokens side by side as fit, and shows the number of omitted tokens.
@@ -140,12 +154,13 @@ fn api_server(drawing: &mut Drawing, moment: &View<'_>) {
     );
     let top = Point { y: inside.y + drawing.pick(36, 20), ..inside.center() };
     let wanted = format!("wants {}", objects.wanted);
-    drawing.hold(API, Token::text(&wanted).bold().scaled(drawing.pick(200, 160)), top);
+    let title = Token::text(format!("{wanted} pod{}", if objects.wanted == 1 { "" } else { "s" }));
+    drawing.hold(API, title.bold().scaled(drawing.pick(180, 160)), top);
     let missing = objects.wanted.saturating_sub(objects.pods.len().max(objects.live().len()));
     let scale = if objects.pods.len() + missing > 2 { 90 } else { drawing.pick(145, 125) };
     let mut records = Vec::new();
     for (name, record) in &objects.pods {
-        let token = pod(drawing, *name, record.machine).scaled(scale);
+        let token = pod(drawing, moment, *name, record.machine, scale);
         let token = match status(objects, record) {
             "ready" => token,
             "not ready" => token.style(Style::Outline).with_badge(Icon::QUESTION, Color::Ink),
@@ -187,12 +202,8 @@ fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, center: (i64, i6
         _ => 90,
     };
     let token = |name: &PodName| {
-        let token = pod(drawing, *name, id).scaled(scale);
-        if state(name) == UNWANTED {
-            token.color(Color::Red).with_badge(EXCLAMATION, Color::Red)
-        } else {
-            token
-        }
+        let token = pod(drawing, moment, *name, id, scale);
+        if state(name) == UNWANTED { token.with_badge(EXCLAMATION, Color::Red) } else { token }
     };
     let tokens = names.iter().map(token).collect();
     hold_row(drawing, id, tokens, inside);

@@ -314,12 +314,11 @@ const TOO_LATE: ScenarioOf<Kubernetes> = Scenario {
         },
         wait(
             |now| now.ghost.unwanted.is_some() || now.since_cue() > ROUND,
-            |now| match now.ghost.unwanted {
-                Some(name) => format!(
-                    "The controller acted on the first change, which was already out of date, and created pod {}.",
-                    name.0
-                ),
+            |now| {
+                match now.ghost.unwanted {
+                Some(_) => "The controller acted on the first change, which was already out of date, and created an extra pod.".to_owned(),
                 None => "The controller didn’t create an extra pod.".to_owned(),
+            }
             },
         ),
         wait(
