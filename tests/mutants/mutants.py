@@ -46,8 +46,8 @@ pub mod mutant {
 
 # Fewer seeds, and a search for a breach that isn't repeated with all rules in force.
 SEEDS = [
-    ("demos-wasm/src/demos/raft/tests/torment.rs", r"0\.\.1_000\b", "0..60"),
-    ("demos-wasm/src/demos/raft/tests/torment.rs", r"0\.\.2_000\b", "0..120"),
+    ("demos-wasm/src/demos/raft/tests/stress.rs", r"0\.\.1_000\b", "0..60"),
+    ("demos-wasm/src/demos/raft/tests/stress.rs", r"0\.\.2_000\b", "0..120"),
     ("demos-wasm/src/demos/raft/tests/timed.rs", r"0\.\.1_000\b", "0..60"),
     ("demos-wasm/src/demos/raft/tests/mutations.rs", r"for seed in 0\.\.seeds", "for seed in 0..seeds / 100"),
 ]
@@ -55,8 +55,8 @@ SEEDS = [
 # Test programs in the order in which they run: (program, arguments). The library's own tests are `demos`.
 STAGES = [
     ("demos", ["sim::"]),
-    ("demos", ["raft::", "--skip", "torment", "--skip", "mutations", "--skip", "timed"]),
-    ("demos", ["torment", "timed"]),
+    ("demos", ["raft::", "--skip", "stress", "--skip", "mutations", "--skip", "timed"]),
+    ("demos", ["stress", "timed"]),
     ("outside", ["history::"]),
     ("outside", ["command::"]),
     ("outside", ["every_demo::"]),

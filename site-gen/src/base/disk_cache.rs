@@ -6,13 +6,13 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
 /// A handle to a cache entry, which may not exist yet.
-pub(crate) struct Kept {
+pub(crate) struct DiskCache {
     path: PathBuf,
     /// The maximum number of files in the entry's folder.
     most: usize,
 }
 
-impl Kept {
+impl DiskCache {
     /// Locates an entry in a folder, which need not exist yet.
     pub(crate) fn new(folder: &Path, name: &str, most: usize) -> Self {
         Self { path: folder.join(name), most }
@@ -58,11 +58,11 @@ impl Kept {
 /// Removes a folder's oldest files until at most `most` remain.
 pub(crate) fn keep_latest(folder: &Path, most: usize) {
     let entries = fs::read_dir(folder).into_iter().flatten().filter_map(Result::ok);
-    let mut kept: Vec<_> =
+    let mut entries: Vec<_> =
         entries.filter_map(|entry| Some((entry.metadata().ok()?.modified().ok()?, entry.path()))).collect();
-    kept.sort_unstable();
-    let too_many = kept.len().saturating_sub(most);
-    for (_, path) in kept.iter().take(too_many) {
+    entries.sort_unstable();
+    let too_many = entries.len().saturating_sub(most);
+    for (_, path) in entries.iter().take(too_many) {
         // Cleanup is best effort.
         let _ = fs::remove_file(path);
     }
@@ -98,16 +98,16 @@ mod tests {
     #[test]
     fn intact_entries_are_read_and_corrupted_ones_are_not() {
         let folder = tempfile::tempdir().unwrap();
-        let kept = Kept::new(&folder.path().join("deep"), "a", 3);
-        assert_eq!(kept.read(), None);
-        kept.write(b"something");
-        assert_eq!(kept.read().as_deref(), Some(&b"something"[..]));
-        let mut bytes = fs::read(&kept.path).unwrap();
+        let cache = DiskCache::new(&folder.path().join("deep"), "a", 3);
+        assert_eq!(cache.read(), None);
+        cache.write(b"something");
+        assert_eq!(cache.read().as_deref(), Some(&b"something"[..]));
+        let mut bytes = fs::read(&cache.path).unwrap();
         bytes[33] ^= 1;
-        fs::write(&kept.path, &bytes).unwrap();
-        assert_eq!(kept.read(), None);
-        fs::write(&kept.path, &bytes[..20]).unwrap();
-        assert_eq!(kept.read(), None);
+        fs::write(&cache.path, &bytes).unwrap();
+        assert_eq!(cache.read(), None);
+        fs::write(&cache.path, &bytes[..20]).unwrap();
+        assert_eq!(cache.read(), None);
     }
 
     #[test]
@@ -115,7 +115,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         for number in 0..9 {
             let name = number.to_string();
-            Kept::new(folder.path(), &name, 6).write(b"x");
+            DiskCache::new(folder.path(), &name, 6).write(b"x");
             // File timestamps may have only millisecond resolution.
             let time = std::time::UNIX_EPOCH + std::time::Duration::from_secs(number + 1);
             fs::File::options()

@@ -9,7 +9,7 @@ use demos::demos::{FAMILIES, Family};
 
 use super::Wanted;
 use super::bindings::{compile_all, made_by, wasm_pack_version};
-use super::kept::{Kept, Modules};
+use super::module_cache::{ModuleCache, Modules};
 use super::pack_assets::TAKE_OVER;
 use super::profile::Profile;
 use super::toolchain::ensure_target;
@@ -80,9 +80,9 @@ fn compile(
         fs::read_to_string(&path).map_err(Error::io("read", &path))
     };
     let (page_side, sheet_side) = (side(PAGE_SCRIPT)?, side(EDITOR_SCRIPT)?);
-    let place = Kept::place(workspace, sources, &made_by, profile);
-    let kept = place.as_ref().and_then(Kept::read).filter(|modules| modules.len() == FAMILIES.len());
-    let mut made = kept.unwrap_or_else(|| vec![Default::default(); FAMILIES.len()]);
+    let place = ModuleCache::place(workspace, sources, &made_by, profile);
+    let cached = place.as_ref().and_then(ModuleCache::read).filter(|modules| modules.len() == FAMILIES.len());
+    let mut made = cached.unwrap_or_else(|| vec![Default::default(); FAMILIES.len()]);
     let is_incomplete = lacks(&made, is_wanted);
     let note = if is_incomplete { "compiled" } else { "loaded from the cache, compiled" };
     if is_incomplete {

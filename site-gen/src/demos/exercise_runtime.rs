@@ -13,7 +13,7 @@ use serde_json::json;
 
 use super::bindings::{JSON_MESSAGES, compiled_module};
 use super::installed::{self, EDITOR_SCRIPT, PAGE_SCRIPT};
-use super::kept::Kept;
+use super::module_cache::ModuleCache;
 use super::pack_assets::{RUNTIME, TAKE_OVER};
 use super::profile::Profile;
 use super::recipe::{EXERCISE_MODULES, build_exercise_modules};
@@ -123,9 +123,9 @@ pub(crate) fn compile_postponed(progress: &dyn Progress, rebuild: impl FnOnce(Pa
     });
 }
 
-fn cache((workspace, fingerprint): &Sources) -> Option<Kept> {
+fn cache((workspace, fingerprint): &Sources) -> Option<ModuleCache> {
     // The fuel instrumentation affects the result, so its source takes the place of the tool version in the cache key.
-    Kept::place(workspace, fingerprint, include_str!("fuel.rs"), Profile::Optimized)
+    ModuleCache::place(workspace, fingerprint, include_str!("fuel.rs"), Profile::Optimized)
 }
 
 fn cached(sources: &Sources) -> Option<Modules> {

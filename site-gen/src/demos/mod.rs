@@ -10,7 +10,7 @@ pub(crate) mod exercise_assets;
 pub(crate) mod exercise_runtime;
 mod fuel;
 mod installed;
-mod kept;
+mod module_cache;
 mod pack_assets;
 pub(crate) mod packs;
 mod profile;
@@ -32,7 +32,7 @@ pub use self::assets::{Bundle, Module};
 pub use self::bindings::compile_anew;
 use self::bindings::{made_by, wasm_pack_version};
 use self::compile::{Compiled, compile_cached, finished, lacks};
-use self::kept::{Kept, Modules};
+use self::module_cache::{ModuleCache, Modules};
 use self::profile::Profile;
 pub(crate) use self::published::LiveDemos;
 #[doc(hidden)]
@@ -94,14 +94,15 @@ fn bundle_of(
 
 /// Whether the site is in a checkout whose current demo sources have not been compiled.
 pub(crate) fn need_compiling(options: &BuildOptions) -> bool {
-    let kept = || {
+    let cached = || {
         let workspace = workspace(options.root()).ok()?;
         let tool = made_by(wasm_pack_version(options.demos, &crate::Silent).ok()?.as_deref());
-        Kept::place(&workspace, &fingerprint(&workspace).ok()?, &tool, Profile::requested().ok()?)?.read()
+        ModuleCache::place(&workspace, &fingerprint(&workspace).ok()?, &tool, Profile::requested().ok()?)?
+            .read()
     };
     options.demos != DemoMode::None
         && !has_no_demo_sources(options)
-        && kept().is_none_or(|modules| lacks(&modules, &|_| true))
+        && cached().is_none_or(|modules| lacks(&modules, &|_| true))
 }
 
 /// Whether the site has no demo sources of its own, so that an installed program's embedded demos are the newest

@@ -18,7 +18,7 @@ pub(crate) mod policy;
 mod portable_name;
 mod promised_time;
 mod question_ids;
-mod refused_address;
+mod script_url;
 mod suggestions;
 mod unknown_language;
 mod unlisted_module;
@@ -47,7 +47,7 @@ pub fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
         pack_run::check,
         portable_name::check,
         question_ids::check,
-        refused_address::check,
+        script_url::check,
         unlisted_module::check,
     ];
     parallel::map(rules, |rule| rule(site))

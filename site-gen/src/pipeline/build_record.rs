@@ -5,7 +5,7 @@ use std::path::Path;
 use serde::{Deserialize, Serialize};
 
 use super::stages::Inputs;
-use crate::base::disk_cache::Kept;
+use crate::base::disk_cache::DiskCache;
 use crate::base::hash::{Key, Parts, key, program};
 use crate::base::output::Manifest;
 use crate::base::parallel;
@@ -16,7 +16,7 @@ const MAX_RECORDS: usize = 40;
 
 /// The record of the last build into an output folder, and the inputs of the current build.
 pub(super) struct Record {
-    kept: Kept,
+    cache: DiskCache,
     last: CompletedBuild,
     /// A hash of the current inputs, or `None` if changes to them can't be detected.
     inputs: Option<Key>,
@@ -37,9 +37,9 @@ impl Record {
         let out = std::path::absolute(options.out_dir()).ok()?;
         let name = Parts::default().add(program()?).add(out.as_os_str().as_encoded_bytes()).key();
         let name = blake3::Hash::from(name).to_hex();
-        let kept = Kept::new(&options.cache.as_ref()?.join("builds"), &name, MAX_RECORDS);
-        let last = kept.read().and_then(|bytes| postcard::from_bytes(&bytes).ok()).unwrap_or_default();
-        Some(Self { kept, last, inputs: Self::key(options, inputs) })
+        let cache = DiskCache::new(&options.cache.as_ref()?.join("builds"), &name, MAX_RECORDS);
+        let last = cache.read().and_then(|bytes| postcard::from_bytes(&bytes).ok()).unwrap_or_default();
+        Some(Self { cache, last, inputs: Self::key(options, inputs) })
     }
 
     fn key(options: &BuildOptions, inputs: &Inputs) -> Option<Key> {
@@ -99,7 +99,7 @@ impl Record {
             (outcome.report.diagnostics.clone(), outcome.report.pages, outcome.withheld);
         let done = CompletedBuild { inputs: self.inputs.filter(|_| is_final), pages, withheld, files, said };
         if let Ok(bytes) = postcard::to_allocvec(&done) {
-            self.kept.write(&bytes);
+            self.cache.write(&bytes);
         }
     }
 }

@@ -8,7 +8,7 @@ mod links;
 mod missed;
 mod navigation;
 mod places;
-mod told;
+mod reporting;
 
 use std::fs;
 

@@ -1,13 +1,13 @@
 //! Tests the types against their laws, all delivery orders, random faults and another library, and with each rule
 //! disabled.
 
-mod breaches;
 mod differential;
 mod guided;
 mod histories;
 mod laws;
 mod orders;
 mod protocol;
+mod violations;
 
 use super::broadcast::Operation;
 use super::context::{Context, Dot};

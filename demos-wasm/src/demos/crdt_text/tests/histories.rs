@@ -186,18 +186,18 @@ fn the_laws_catch_rga_and_spare_what_is_expected() {
 
 #[test]
 fn three_letters_are_enough_to_be_interleaved_by_rga() {
-    let mut torment = FaultyWorld::new(Algorithm::Rga, 0);
-    let press = |torment: &mut FaultyWorld, who, letter| {
-        torment.stroke(NodeId(who), Stroke { at: Some(0), key: Key::Letter(letter) })
+    let mut faulty = FaultyWorld::new(Algorithm::Rga, 0);
+    let press = |faulty: &mut FaultyWorld, who, letter| {
+        faulty.stroke(NodeId(who), Stroke { at: Some(0), key: Key::Letter(letter) })
     };
-    press(&mut torment, 0, 'c').unwrap();
-    press(&mut torment, 0, 'a').unwrap();
-    press(&mut torment, 1, 'X').unwrap();
-    let message = torment.world.flights().iter().find(|flight| flight.from == NodeId(1)).unwrap().id;
-    let (law, evidence) = torment.apply(Action::Deliver(message)).unwrap_err();
+    press(&mut faulty, 0, 'c').unwrap();
+    press(&mut faulty, 0, 'a').unwrap();
+    press(&mut faulty, 1, 'X').unwrap();
+    let message = faulty.world.flights().iter().find(|flight| flight.from == NodeId(1)).unwrap().id;
+    let (law, evidence) = faulty.apply(Action::Deliver(message)).unwrap_err();
     assert_eq!(law, "Backward non-interleaving");
     assert_eq!(evidence, "the concurrently typed “X” appears between “a” and “c”");
-    assert_eq!(torment.world.node(NodeId(0)).process.text(), "aXc");
+    assert_eq!(faulty.world.node(NodeId(0)).process.text(), "aXc");
 }
 
 /// A replica that falsely claims, from the start, to have applied an operation.
@@ -218,43 +218,43 @@ fn an_operation_lost_to_a_false_claim_violates_an_invariant() {
     let typed = Dot { replica: NodeId(0), number: 1 };
     let never = Dot { replica: NodeId(1), number: 9 };
     for (who, claimed) in [(1, typed), (0, never)] {
-        let mut torment = FaultyWorld::new(Algorithm::Fugue, 0);
+        let mut faulty = FaultyWorld::new(Algorithm::Fugue, 0);
         let config = Rc::new(Config { replicas: 2, algorithm: Algorithm::Fugue, gossip: 1..=1 });
-        torment.world = World::new(NodeId::all(2).map(|id| {
+        faulty.world = World::new(NodeId::all(2).map(|id| {
             if id == NodeId(who) { liar(id, &config, claimed) } else { Replica::new(id, config.clone()) }
         }));
-        torment.stroke(NodeId(0), Stroke { at: None, key: Key::Letter('a') }).unwrap();
-        let message = torment.message().unwrap();
-        let (law, _) = torment.apply(Action::Deliver(message)).unwrap_err();
+        faulty.stroke(NodeId(0), Stroke { at: None, key: Key::Letter('a') }).unwrap();
+        let message = faulty.message().unwrap();
+        let (law, _) = faulty.apply(Action::Deliver(message)).unwrap_err();
         assert_eq!(law, "Convergence", "S{} lies", who + 1);
-        let (here, there) = (torment.world.node(NodeId(0)), torment.world.node(NodeId(1)));
+        let (here, there) = (faulty.world.node(NodeId(0)), faulty.world.node(NodeId(1)));
         assert_eq!((here.process.text().as_str(), there.process.text().as_str()), ("a", ""));
     }
 }
 
 #[test]
 fn inserting_the_wrong_letter_violates_an_invariant() {
-    let (mut torment, typist) = (FaultyWorld::new(Algorithm::Fugue, 0), NodeId(0));
+    let (mut faulty, typist) = (FaultyWorld::new(Algorithm::Fugue, 0), NodeId(0));
     let pressed = Stroke { at: None, key: Key::Letter('b') };
-    let taken = torment.world.command(typist, Stroke { key: Key::Letter('a'), ..pressed });
+    let taken = faulty.world.command(typist, Stroke { key: Key::Letter('a'), ..pressed });
     let change = taken.map(|change| Change { command: Some(pressed), ..change });
-    let (law, _) = torment.judge(Action::Request(typist, ask(pressed)), change).unwrap_err();
+    let (law, _) = faulty.judge(Action::Request(typist, ask(pressed)), change).unwrap_err();
     assert_eq!(law, "Completeness");
 }
 
 #[test]
 fn wiping_a_disk_does_not_count_as_losing_operations() {
     let (typist, wiped) = (NodeId(0), NodeId(1));
-    let mut torment = FaultyWorld::new(Algorithm::Fugue, 0);
+    let mut faulty = FaultyWorld::new(Algorithm::Fugue, 0);
     for letter in ['a', 'b'] {
-        torment.stroke(typist, Stroke { at: None, key: Key::Letter(letter) }).unwrap();
-        while let Some(message) = torment.message() {
-            torment.deliver(message).unwrap();
+        faulty.stroke(typist, Stroke { at: None, key: Key::Letter(letter) }).unwrap();
+        while let Some(message) = faulty.message() {
+            faulty.deliver(message).unwrap();
         }
         for action in [Action::Crash(wiped), Action::Wipe(wiped), Action::Restart(wiped)] {
-            torment.apply(action).unwrap();
+            faulty.apply(action).unwrap();
         }
     }
-    let texts = [typist, wiped].map(|id| torment.world.node(id).process.text());
+    let texts = [typist, wiped].map(|id| faulty.world.node(id).process.text());
     assert_eq!(texts, ["ab", ""]);
 }

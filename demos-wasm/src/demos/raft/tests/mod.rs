@@ -12,8 +12,8 @@ mod members;
 mod mutations;
 mod progress;
 mod scenes;
+mod stress;
 mod timed;
-mod torment;
 mod transcripts;
 mod walk;
 

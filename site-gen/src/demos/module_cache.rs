@@ -17,9 +17,9 @@ pub(super) type Modules = Vec<(Vec<u8>, Vec<u8>)>;
 const ENTRIES_MAX: usize = 6;
 
 /// One cache entry.
-pub(super) struct Kept(disk_cache::Kept);
+pub(super) struct ModuleCache(disk_cache::DiskCache);
 
-impl Kept {
+impl ModuleCache {
     /// The entry for these sources, built with this tool and the workspace's compiler. Returns `None` if the compiler's
     /// version can't be determined.
     pub(super) fn place(
@@ -39,7 +39,7 @@ impl Kept {
         }
         let target =
             std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| workspace.join("target"), PathBuf::from);
-        Some(Self(disk_cache::Kept::new(
+        Some(Self(disk_cache::DiskCache::new(
             &target.join(profile.cache_folder()),
             hasher.finalize().to_hex().as_str(),
             ENTRIES_MAX,
@@ -84,18 +84,18 @@ mod tests {
     #[test]
     fn a_cached_result_can_be_read_back() {
         let folder = tempfile::tempdir().unwrap();
-        let kept = Kept(disk_cache::Kept::new(folder.path(), "a", ENTRIES_MAX));
-        assert_eq!(kept.read(), None);
+        let cache = ModuleCache(disk_cache::DiskCache::new(folder.path(), "a", ENTRIES_MAX));
+        assert_eq!(cache.read(), None);
         let modules = vec![(b"glue".to_vec(), b"\0asm".to_vec()), (Vec::new(), b"x".to_vec())];
-        kept.write(&modules);
-        assert_eq!(kept.read(), Some(modules));
+        cache.write(&modules);
+        assert_eq!(cache.read(), Some(modules));
     }
 
     #[test]
     fn different_sources_or_tools_use_different_entries() {
         let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
         let path = |sources: &[u8], tool: &str| {
-            Kept::place(workspace, &blake3::hash(sources), tool, Profile::Optimized)
+            ModuleCache::place(workspace, &blake3::hash(sources), tool, Profile::Optimized)
                 .unwrap()
                 .0
                 .path()
