@@ -78,6 +78,7 @@ pub(super) const TRUTHS: &[Truth] = &[
         let stores = find_step(run, "S4", "stores");
         first_if(stores.is_none() || stores > votes)
     }),
+    ("raft", "old-and-new-candidate", |run| first_if(is_broken(run, "Election Safety"))),
     ("raft", "two-leaders-two-changes", |run| first_if(!is_broken(run, "Quorum overlap"))),
     ("raft", "who-decides", |run| {
         Choice::Answer(if narration_contains(run, "a majority of both configurations") { 2 } else { 0 })

@@ -1,4 +1,4 @@
-//! Membership scenarios: a learner, two concurrent changes, joint consensus, and a snapshot.
+//! Membership scenarios: a learner, rival candidates, two concurrent changes, joint consensus, and a snapshot.
 
 use super::super::configuration::{Reconfiguration, Servers};
 use super::{
@@ -99,9 +99,82 @@ pub(super) const LEARNER: ScenarioOf<Raft> = Scenario {
             when: |now| server(now, S4).configuration.voters.has(S4) && has_committed_configuration(now, S4),
             act: nothing,
             say: |_| {
-                "The cluster now has four voters, so a majority is three servers instead of two. Any old majority \
-                 and any new one have a server in common, so they can never decide separately."
+                "The cluster now has four voters, so a majority is three servers instead of two.".to_owned()
+            },
+        },
+    ],
+};
+
+/// A scenario in which a candidate of the old configuration and one of the new configuration need the same vote.
+pub(super) const RIVALS: ScenarioOf<Raft> = Scenario {
+    id: "rivals",
+    title: "An election during a change",
+    questions: &[Question {
+        id: "old-and-new-candidate",
+        text: "Only two servers will learn that S4 has joined. Then a server with the old configuration and \
+               one with the new configuration start elections. Can both win?",
+        choices: Choices::Answers(&["Yes, each has its own majority", "No, they need the same vote"]),
+        judge: |now, _, _| match now.ghost.leaders().iter().filter(|it| it.term.0 == 2).count() {
+            0 | 1 => Judgement::answer(1, "Both candidates needed S3, which votes only once in a term."),
+            _ => Judgement::answer(0, "Both candidates were elected in term 2."),
+        },
+    }],
+    answer: "When one server is added or removed, every majority of the old configuration overlaps every \
+             majority of the new one. A term therefore still has at most one leader.",
+    now_try: "Crash S3 before the election. Can either candidate win?",
+    options: &[options::NODES.is(4), options::MEMBERS.is(3), LONG_TIMEOUT],
+    requires: &[
+        options::NODES.is(4),
+        options::MEMBERS.is(3),
+        options::CHANGE.named("single"),
+        options::PRE_VOTE.off(),
+        options::CHECK_QUORUM.off(),
+    ],
+    opening: |now| now.cues_given() >= 2 && applied_everywhere(now, 1),
+    cues: &[
+        S1_LEADS,
+        Cue {
+            when: |now| leads(now, S1, 1) && settled(now),
+            act: |_| vec![Intervention::Request(S1, asks::WRITE)],
+            say: |_| String::new(),
+        },
+        Cue {
+            when: |now| {
+                applied_everywhere(now, 1)
+                    && server(now, S1).commit_index == server(now, S1).log().last_index()
+                    && is_quiet(now)
+            },
+            act: |now| vec![cut_off(now, &[S2, S3]), change(Reconfiguration::Add(S4))],
+            say: |_| "S1 adds S4 as a voter, but a partition keeps the entry from S2 and S3.".to_owned(),
+        },
+        Cue {
+            when: |now| server(now, S4).configuration.voters.has(S4) && is_quiet(now),
+            act: |_| {
+                let timeouts = [S2, S4].map(|id| Intervention::fire_timer(id, None));
+                [Intervention::Crash(S1), Intervention::Heal, Intervention::Restart(S1)]
+                    .into_iter()
+                    .chain(timeouts)
+                    .collect()
+            },
+            say: |_| {
+                "S1 restarts as a follower, and S2 and S4 time out. S2 needs two of the three old voters, and \
+                 S4 needs three of the four new voters."
                     .to_owned()
+            },
+        },
+        Cue {
+            when: |now| {
+                let is_ballot =
+                    |it: &Message| matches!(it, Message::RequestVote { .. } | Message::Vote { .. });
+                !now.world.flights().iter().any(|flight| is_ballot(&flight.message))
+            },
+            act: nothing,
+            say: |now| match leader(now) {
+                Some(winner) => format!(
+                    "Both candidates need S3, which has only one vote. It votes for {winner}, so the other \
+                     candidate cannot reach its majority."
+                ),
+                None => "Neither candidate has reached its majority.".to_owned(),
             },
         },
     ],

@@ -37,7 +37,7 @@ pub(super) const LOG: &[ScenarioOf<Raft>] =
     &[logs::WRITE, quorum::MAJORITY, logs::FIGURE_7, logs::FIGURE_8, logs::STALE_READ, logs::RETRY];
 /// The scenarios for `raft-membership`.
 pub(super) const MEMBERSHIP: &[ScenarioOf<Raft>] =
-    &[members::LEARNER, members::TWO_CHANGES, members::JOINT, members::SNAPSHOT];
+    &[members::LEARNER, members::RIVALS, members::TWO_CHANGES, members::JOINT, members::SNAPSHOT];
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
