@@ -29,8 +29,12 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: Cluster<'_>, groups: &[Gr
         }
     }
     for group in groups {
-        let verb = if group.is_in_force { "is" } else { "was" };
-        drawing.describe(format!("The {} {verb} any {} among {}", group.title(), group.size(), group.voters));
+        drawing.describe(format!(
+            "The {} is {}, with a majority of {}",
+            group.title(),
+            group.voters,
+            group.size()
+        ));
     }
     for kind in [facts::DELETED, facts::REJECTED] {
         if let Some(fact) = cluster.since_last_append(kind).next() {

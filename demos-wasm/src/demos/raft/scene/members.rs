@@ -1,11 +1,11 @@
-//! Determines the configurations and example majorities that a membership scene shows.
+//! Determines the configurations that a membership scene shows.
 
 use super::phrase::Phrase;
 use super::{Cluster, Focus, facts, tokens};
 use crate::demos::raft::configuration::{Configuration, Servers};
 use crate::demos::raft::log::Payload;
 use crate::demos::raft::safety::{Breach, Property};
-use crate::demos::raft::server::Server;
+use crate::demos::raft::server::{Role, Server};
 use crate::scene::drawing::Color;
 use crate::sim::NodeId;
 
@@ -14,18 +14,15 @@ pub(super) struct Group {
     /// The group's name, such as `old` or `new`. It is empty if this is the only group.
     pub(super) name: String,
     pub(super) voters: Servers,
-    /// One majority of the voters, chosen so that the majorities of two groups have as few servers in common as
-    /// possible.
-    pub(super) majority: Servers,
+    /// A majority of the voters that has no server in common with a majority of the other group.
+    pub(super) disjoint: Option<Servers>,
     pub(super) color: Color,
-    /// Whether decisions still need a majority of this group.
-    pub(super) is_in_force: bool,
 }
 
 impl Group {
-    /// Returns a label such as `old majority`.
+    /// Returns a label such as `old configuration`.
     pub(super) fn title(&self) -> String {
-        format!("{} majority", self.name).trim_start().to_owned()
+        format!("{} configuration", self.name).trim_start().to_owned()
     }
 
     /// Formats the size of a majority, such as `2 of 3`.
@@ -34,40 +31,23 @@ impl Group {
     }
 }
 
-/// Returns the smallest majority of `voters`, picking servers in the order given by `candidates`.
-fn majority(voters: Servers, candidates: impl Iterator<Item = NodeId>) -> Servers {
-    candidates.filter(|id| voters.has(*id)).fold(Servers::NONE, |chosen, id| {
-        if chosen.count() > voters.count() / 2 { chosen } else { chosen.with(id) }
-    })
-}
-
-/// The configurations before and after the latest change, or else the two configurations whose majorities don't
-/// overlap. `order` is the order of the seats, from whose opposite ends the two majorities are taken.
-pub(super) fn groups(cluster: Cluster<'_>, order: &[NodeId]) -> Vec<Group> {
+/// Returns the configurations before and after the latest change that the leader or a candidate knows of, or else the
+/// two configurations whose majorities don't overlap.
+pub(super) fn groups(cluster: Cluster<'_>) -> Vec<Group> {
     if let Some(groups) = disjoint_quorums(cluster) {
         return groups.into();
     }
-    let Some(server) = reference(cluster) else { return Vec::new() };
-    let group = |name: &str, voters, majority, color, is_in_force| Group {
-        name: name.to_owned(),
-        voters,
-        majority,
-        color,
-        is_in_force,
+    let candidates = cluster.running().filter(|it| matches!(it.role, Role::Candidate { .. }));
+    let Some(server) = candidates.chain(reference(cluster)).max_by_key(|it| it.configuration_index) else {
+        return Vec::new();
     };
+    let group = |name: &str, voters, color| Group { name: name.to_owned(), voters, disjoint: None, color };
     let (configuration, new) = (server.configuration, server.configuration.voters);
     let old = if configuration.is_joint() { Some(configuration.outgoing) } else { previous_voters(server) };
-    let running_first = || order.iter().filter(|id| cluster.world.is_up(**id)).chain(order).copied();
-    let Some(old) = old else {
-        return vec![group("", new, majority(new, running_first()), Color::Gold, true)];
-    };
-    let of_old = majority(old, old.except(new).iter().chain(running_first()));
-    let outside = new.except(old).iter().chain(new.except(of_old).iter());
-    let of_new = majority(new, outside.chain(order.iter().rev().copied()));
-    vec![
-        group("old", old, of_old, Color::Gold, configuration.is_joint()),
-        group("new", new, of_new, Color::Purple, true),
-    ]
+    match old {
+        Some(old) => vec![group("old", old, Color::Gold), group("new", new, Color::Purple)],
+        None => vec![group("", new, Color::Gold)],
+    }
 }
 
 /// Returns the color of the configuration with these voters, which is gray unless the scene shows its majority.
@@ -113,15 +93,17 @@ fn disjoint_quorums(cluster: Cluster<'_>) -> Option<[Group; 2]> {
     let group = |id: NodeId, configuration: Configuration, counted: Servers, color: Color| Group {
         name: format!("{id}’s"),
         voters: configuration.electors(),
-        majority: configuration.electors().and(counted),
+        disjoint: Some(configuration.electors().and(counted)),
         color,
-        is_in_force: true,
     };
     let all = cluster.world.servers().fold(Servers::NONE, Servers::with);
     history(one).flat_map(|a| history(other).map(move |b| (a, b))).find_map(|(a, b)| {
         let mut sides = (0..=all.0).rev().map(Servers).filter(|side| side.has(one) && !side.has(other));
         let side = sides.find(|&side| a.decides(side) && b.decides(all.except(side)))?;
-        Some([group(one, a, side, Color::Purple), group(other, b, all.except(side), Color::Gold)])
+        let mut groups = [group(one, a, side, Color::Gold), group(other, b, all.except(side), Color::Purple)];
+        // The row of servers starts with S2, so the group that contains it comes first.
+        groups.sort_by_key(|group| !group.disjoint.is_some_and(|it| it.has(NodeId(1))));
+        Some(groups)
     })
 }
 

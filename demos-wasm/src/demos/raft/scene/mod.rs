@@ -8,7 +8,8 @@
 //! | Solid entry | Committed |
 //! | Gray entry | A committed entry that is no longer the subject |
 //! | Ballots beside a server | The votes that it has, and the empty slots that it still needs for a majority |
-//! | Box of empty slots | The votes that a configuration's majority needs. The arrows show one such majority |
+//! | Gold and purple brackets | The voters of the old and the new configuration. A server has the color of the one that it uses |
+//! | Gold and purple outlines | The servers that count toward a majority of that configuration |
 
 mod description;
 mod facts;
@@ -18,7 +19,9 @@ mod members;
 mod panel;
 mod phrase;
 mod ring;
+mod row;
 mod seats;
+mod strip;
 mod tally;
 mod tokens;
 mod traffic;
@@ -146,13 +149,17 @@ pub(super) fn draw<'a>(
     messages: impl Iterator<Item = Transit<'a, Message>>,
 ) -> Scene {
     let mut drawing = drawing.with_height(420, 440);
+    if cluster.focus == Focus::Membership {
+        let groups = row::draw(&mut drawing, cluster);
+        let others: Vec<_> = messages.filter(|it| !majorities::trace(&mut drawing, cluster, it)).collect();
+        traffic::draw(&mut drawing, cluster, others.into_iter());
+        description::describe(&mut drawing, cluster, &groups);
+        return drawing.into();
+    }
     let panel = Panel::new(&drawing, cluster);
     let seats = Seats::new(&drawing, cluster, &panel);
-    let groups = if seats.is_line { members::groups(cluster, &seats.order()) } else { Vec::new() };
     ring::draw(&mut drawing, cluster, &seats);
-    if seats.is_line {
-        majorities::draw(&mut drawing, cluster, &seats, &groups);
-    } else if cluster.is_about_votes() {
+    if cluster.is_about_votes() {
         Phrase::draw_election(&mut drawing, cluster, &seats);
     } else {
         for id in cluster.world.servers() {
@@ -161,7 +168,7 @@ pub(super) fn draw<'a>(
         logs::draw(&mut drawing, cluster, &panel);
     }
     traffic::draw(&mut drawing, cluster, messages);
-    description::describe(&mut drawing, cluster, &groups);
+    description::describe(&mut drawing, cluster, &[]);
     drawing.into()
 }
 

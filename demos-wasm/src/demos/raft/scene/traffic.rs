@@ -171,7 +171,7 @@ fn entries(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sent: &Entries)
     }
     let color = match last.payload {
         _ if cluster.focus != Focus::Membership => tokens::term_color(last.term),
-        Payload::Configuration(it) => members::color(&members::groups(cluster, &[]), it.voters),
+        Payload::Configuration(it) => members::color(&members::groups(cluster), it.voters),
         _ => Color::Gray,
     };
     // The membership demo draws entries without their text.

@@ -83,26 +83,31 @@ fn membership_shows_the_old_and_the_new_majority() {
     assert_endings(
         "raft-membership",
         &[
-            ("learner", "promote S4, old majority: 2 of 3, new majority: 3 of 4, both need this vote"),
+            ("learner", "promote S4, old configuration, new configuration, is a majority"),
+            ("rivals;seed=1", "one leader, one vote, already voted, 2 of 3|elected, 2 of 4|needs 3"),
+            ("rivals;seed=2", "one leader, one vote, 1 of 3|needs 2, 3 of 4|elected"),
             ("joint", "new, committed, removed"),
             ("two-changes", "rejected, remove S1"),
-            ("two-changes;membership-rule=false", "no overlap, S1’s majority: 3 of 5, S2’s majority: 2 of 3"),
+            (
+                "two-changes;membership-rule=false",
+                "no overlap, S1’s configuration, 3 of 5, S2’s configuration, 2 of 3",
+            ),
             ("snapshot", "snapshot x=6"),
         ],
     );
     let joint = labels(&pause("raft-membership", "joint", "appends the joint"));
-    assert_eq!(joint.matches(" majority: 2 of 3|").count(), 2, "{joint}");
-    assert!(joint.contains("|needs both majorities|") && !joint.contains("|both need this vote|"), "{joint}");
+    assert_eq!(joint.matches("1 of 3|needs 2|").count(), 2, "{joint}");
+    assert!(joint.contains("|needs both majorities|"), "{joint}");
 }
 
 #[test]
 fn a_learner_stays_outside_the_voters_until_its_promotion() {
     let behind = labels(&pause("raft-membership", "learner", "everything that it has missed"));
-    assert!(behind.contains("|majority: 2 of 3|") && behind.contains("|no vote|"), "{behind}");
+    assert!(behind.contains("|configuration|") && behind.contains("|joining|"), "{behind}");
     assert!(!behind.contains("|S5|"), "the spare server is omitted: {behind}");
     let level = labels(&pause("raft-membership", "learner", "promotes it"));
-    assert!(level.contains("|new majority: 3 of 4|"), "{level}");
-    assert_eq!(level.matches("|promote S4|").count(), 1, "only the leader has the entry: {level}");
+    assert!(level.contains("|1 of 4|needs 3|"), "{level}");
+    assert_eq!(level.matches("|learner S4|").count(), 3, "only the leader has the new entry: {level}");
 }
 
 #[test]
