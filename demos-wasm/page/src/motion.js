@@ -21,12 +21,18 @@ function animateTokens(figure) {
   /** @type {WeakMap<Element, number[]>} */
   const positions = new WeakMap();
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
+  /** @type {string | null | undefined} */
+  let viewBox;
   /** @param {boolean} isAnimated */
   const update = (isAnimated) => {
+    // The wide and the narrow arrangement have unrelated coordinates, so no token slides from one into the other.
+    const previous = viewBox;
+    viewBox = figure.querySelector(".demo-drawing")?.getAttribute("viewBox");
     for (const token of figure.querySelectorAll(".demo-drawing g[transform][data-key]")) {
       const [last, now] = [positions.get(token), tokenPosition(token.getAttribute("transform")) ?? [0, 0]];
       positions.set(token, now);
-      if (!isAnimated) continue;
+      if (viewBox !== previous) token.getAnimations().forEach((animation) => animation.cancel());
+      if (viewBox !== previous || !isAnimated) continue;
       const from = last ?? tokenPosition(token.getAttribute("data-from"));
       if (!from) {
         token.animate([{ offset: 0, opacity: 0 }], 300);
