@@ -150,15 +150,15 @@ pub(super) const RIVALS: ScenarioOf<Raft> = Scenario {
         Cue {
             when: |now| server(now, S4).configuration.voters.has(S4) && is_quiet(now),
             act: |_| {
-                let timeouts = [S2, S4].map(|id| Intervention::fire_timer(id, None));
+                let timeouts = [S2, S1].map(|id| Intervention::fire_timer(id, None));
                 [Intervention::Crash(S1), Intervention::Heal, Intervention::Restart(S1)]
                     .into_iter()
                     .chain(timeouts)
                     .collect()
             },
             say: |_| {
-                "S1 restarts as a follower, and S2 and S4 time out. S2 needs two of the three old voters, and \
-                 S4 needs three of the four new voters."
+                "S1 restarts, and both S1 and S2 start an election. S2 needs two of the three old voters, and \
+                 S1 needs three of the four new voters."
                     .to_owned()
             },
         },

@@ -24,7 +24,7 @@ pub(super) fn contest(cluster: Cluster<'_>) -> Option<Phrase> {
     let is_mixed = all.iter().any(|it| it.server.configuration != all[0].server.configuration);
     (is_mixed && cluster.ghost.breaches().is_empty()).then(|| {
         if all.iter().any(Tally::has_succeeded) {
-            Phrase::new("one leader", "the majorities overlap", Color::Green)
+            Phrase::new("one leader", "", Color::Green)
         } else {
             Phrase::new("two candidates", "", Color::Ink)
         }
@@ -68,7 +68,7 @@ pub(super) fn trace(drawing: &mut Drawing, cluster: Cluster<'_>, transit: &Trans
         }
         Message::Vote { granted: true, .. } => Some(ballot(cluster, tally, voter)),
         Message::Vote { .. } if is_deciding => {
-            Some(Token::badge(Icon::CROSS).color(Color::Ink).message_label("already voted"))
+            Some(Token::badge(Icon::CROSS).color(Color::Ink).message_label("denied"))
         }
         _ if is_flying => None,
         _ => return true,
@@ -87,100 +87,114 @@ fn ballot(cluster: Cluster<'_>, tally: &Tally<'_>, voter: NodeId) -> Token {
     tokens::vote(voter, tally.server.term()).color(color(cluster, tally))
 }
 
+/// The progress of one configuration toward a majority.
+struct Count<'a> {
+    group: &'a Group,
+    /// The election or commit that is being counted, or `None` if the majority is only a possible one.
+    tally: Option<&'a Tally<'a>>,
+    counted: Servers,
+    /// Whether the count belongs to one of two candidates with different configurations.
+    is_rival: bool,
+    is_first: bool,
+}
+
 pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, row: &Row, groups: &[Group]) {
-    let (all, is_wide) = (candidacies(cluster), drawing.pick(true, false));
-    let copies = Tally::focal(cluster).filter(|it| it.kind == Kind::Copies);
+    let mut tallies = candidacies(cluster);
+    tallies.extend(Tally::focal(cluster).filter(|it| it.kind == Kind::Copies));
     for (group, is_first) in groups.iter().zip([true, false]) {
-        let counts = |it: &&Tally<'_>| {
+        let uses_group = |it: &&Tally<'_>| {
             [it.server.configuration.voters, it.server.configuration.outgoing].contains(&group.voters)
         };
-        let tally = all.iter().chain(&copies).filter(counts).max_by_key(|it| it.members.count());
-        let (tally, counted) = match tally {
-            _ if group.disjoint.is_some() => (None, group.disjoint.unwrap_or(Servers::NONE)),
-            Some(tally) if groups.len() == 1 && tally.has_succeeded() => continue,
-            Some(tally) => (Some(tally), tally.counted(cluster).and(group.voters)),
-            None => continue,
-        };
-        let needed = group.voters.count() / 2 + 1;
-        // Each rival's outline also includes the servers whose votes it can hope for.
-        let rival = tally.filter(|_| contest(cluster).is_some());
-        let hoped = cluster.running().filter(|it| rival.is_some_and(|tally| can_vote(it, tally.server)));
-        outline(drawing, row, hoped.fold(counted, |set, it| set.with(it.id)), group.color, is_first);
-        let slots = slots(cluster, group, tally, counted, is_wide);
-        let size = Token::text(format!("{} of {}", counted.count(), group.voters.count())).bold();
-        if is_wide {
-            let x = if is_first { 140 } else { 740 };
-            drawing.put(slots, (x, 352));
-            if rival.is_some() {
-                drawing.put(
-                    Token::text(format!("{} majority", group.name)).bold().color(group.color).scaled(115),
-                    (x, 292),
-                );
+        let tally = tallies.iter().filter(uses_group).max_by_key(|it| it.members.count());
+        let (tally, counted) = match (group.disjoint, tally) {
+            (Some(majority), _) => (None, majority),
+            (None, Some(it)) if groups.len() > 1 || !it.has_succeeded() => {
+                (tally, it.counted(cluster).and(group.voters))
             }
-            let verdict = match tally {
-                _ if counted.count() < needed => Token::text(format!("needs {needed}")),
-                Some(it) if it.kind == Kind::Votes && it.has_succeeded() => {
-                    Token::text("elected").bold().color(Color::Green)
-                }
-                _ => Token::text("is a majority"),
-            };
-            drawing.put(Token::row([size, verdict]).gap(12).color(group.color).scaled(125), (x, 403));
-        } else {
-            let mut own =
-                row.order.iter().copied().filter(|id| group.disjoint.unwrap_or(group.voters).has(*id));
-            let Some(beside) = (if is_first { own.next() } else { own.next_back() }) else { continue };
+            (None, _) => continue,
+        };
+        let count = Count { group, tally, counted, is_rival: contest(cluster).is_some(), is_first };
+        count.outline(drawing, cluster, row);
+        count.summary(drawing, cluster, row);
+    }
+}
+
+impl Count<'_> {
+    fn needed(&self) -> u32 {
+        self.group.voters.count() / 2 + 1
+    }
+
+    /// Outlines the servers that are counted and, for a rival, those whose votes it can hope for. The outline is dashed
+    /// until a majority is counted. The two groups' outlines have different edges, so that their overlap is visible.
+    fn outline(&self, drawing: &mut Drawing, cluster: Cluster<'_>, row: &Row) {
+        let is_hoped = |it: &&Server| self.is_rival && self.tally.is_some_and(|own| can_vote(it, own.server));
+        let servers = cluster.running().filter(is_hoped).fold(self.counted, |set, it| set.with(it.id));
+        let inset = if self.is_first { 8 } else { 0 };
+        let reach = drawing.pick(row.pitch.min(170) * 2 / 5 + 2, row.pitch / 2) - inset;
+        let top = if self.is_rival { 68 } else { 116 } + inset;
+        let style = if self.counted.count() < self.needed() { Style::Dashed } else { Style::Outline };
+        for (run, (from, to)) in row.runs(servers).into_iter().enumerate().filter(|_| servers.count() > 1) {
+            let area = drawing.pick(
+                Rect::new(from.x - reach, top, to.x - from.x + 2 * reach, 268 - inset - top),
+                Rect::new(46 + inset, from.y - reach, 226 - 2 * inset, to.y - from.y + 2 * reach),
+            );
+            drawing.region(area, self.group.color, style);
+            if drawing.pick(self.is_rival && run == 0 && area.width > 200, false) {
+                let title =
+                    Token::text(format!("{} majority", self.group.name)).bold().color(self.group.color);
+                let x = if self.is_first { area.x + 80 } else { area.right() - 84 };
+                drawing.put(title.scaled(120), (x, 102));
+            }
+        }
+    }
+
+    /// Draws the slots with the count: below the row in a wide drawing, and beside the column in a narrow one.
+    fn summary(&self, drawing: &mut Drawing, cluster: Cluster<'_>, row: &Row) {
+        let (group, slots) = (self.group, self.slots(cluster, drawing.pick(true, false)));
+        let size = Token::text(format!("{} of {}", self.counted.count(), group.voters.count())).bold();
+        if drawing.pick(false, true) {
+            let mut own = row.order.iter().filter(|id| group.disjoint.unwrap_or(group.voters).has(**id));
+            let Some(&beside) = (if self.is_first { own.next() } else { own.next_back() }) else { return };
             let name = (!group.name.is_empty()).then(|| Token::text(&group.name).bold());
             let parts = name.into_iter().chain([slots, size]);
             drawing.put(Token::column(parts).gap(0).color(group.color), (311, row.at(beside).y));
+            return;
         }
-    }
-}
-
-/// Outlines the servers that count toward a majority. The two groups' outlines have different edges, so that their
-/// overlap is visible.
-fn outline(drawing: &mut Drawing, row: &Row, servers: Servers, color: Color, is_first: bool) {
-    let (inset, reach) = if is_first { (7, row.pitch * 2 / 5 - 4) } else { (0, row.pitch * 2 / 5 + 2) };
-    for (from, to) in row.runs(servers) {
-        let area = drawing.pick(
-            Rect::new(from.x - reach, 116 + inset, to.x - from.x + 2 * reach, 152 - 2 * inset),
-            Rect::new(46 + inset, from.y - reach, 226 - 2 * inset, to.y - from.y + 2 * reach),
-        );
-        drawing.region(area, color, Style::Outline);
-    }
-}
-
-/// Returns a slot for each server of a majority, filled with that server's vote or acknowledgment if it has arrived.
-fn slots(
-    cluster: Cluster<'_>,
-    group: &Group,
-    tally: Option<&Tally<'_>>,
-    counted: Servers,
-    is_wide: bool,
-) -> Token {
-    let needed = group.voters.count() as usize / 2 + 1;
-    let scale = (if is_wide { 150 } else { 68 }) * 4 / i64::from(counted.count().max(4));
-    let named = |token: Token, id: NodeId| {
-        let name = is_wide.then(|| Token::text(id.to_string()).bold().color(Color::Ink));
-        Token::column([token].into_iter().chain(name)).gap(2)
-    };
-    let filled = |id: NodeId| {
-        let token = match tally {
-            Some(tally) if tally.kind == Kind::Votes => ballot(cluster, tally, id),
-            None => Token::icon(Icon::DOT).color(group.color),
-            _ => Token::badge(Icon::CHECK).color(group.color).key(format!("{} ack {id}", group.name)),
+        let x = 440 + if self.is_first { -1 } else { 1 } * if self.is_rival { 214 } else { 300 };
+        let verdict = match self.tally {
+            _ if self.counted.count() < self.needed() => Token::text(format!("needs {}", self.needed())),
+            Some(it) if it.kind == Kind::Votes && it.has_succeeded() => {
+                Token::text("elected").bold().color(Color::Green)
+            }
+            _ => Token::text("is a majority"),
         };
-        named(token.scaled(scale), id)
-    };
-    let mut slots: Vec<Token> = counted.iter().map(filled).collect();
-    let empty = Token::icon(tokens::BLANK_BALLOT).color(group.color).style(Style::Dashed).scaled(scale);
-    // The vote that a rival has received is crossed out.
-    let taken = cluster.running().filter(|it| {
-        is_wide
-            && is_deciding(cluster, it)
-            && it.persistent.voted_for.is_some_and(|id| tally.is_some_and(|it| it.server.id != id))
-    });
-    let crossed = |it: &Server| named(empty.clone().with_badge(Icon::CROSS, Color::Ink), it.id);
-    slots.extend(taken.map(crossed).take(needed.saturating_sub(slots.len())));
-    slots.resize(needed.max(slots.len()), empty);
-    Token::row(slots).gap(if is_wide { 10 } else { 1 }).align_parts(Align::Start)
+        if self.is_rival {
+            drawing.put(Token::text(group.title()).bold().color(group.color).scaled(110), (x, 298));
+        }
+        drawing.put(slots, (x, 352));
+        drawing.put(Token::row([size, verdict]).gap(12).color(group.color).scaled(125), (x, 403));
+    }
+
+    /// Returns the votes or acknowledgments that have arrived, followed by empty slots: one for every other voter of a
+    /// rival, and otherwise as many as a majority still needs.
+    fn slots(&self, cluster: Cluster<'_>, is_wide: bool) -> Token {
+        let (color, scale) = (self.group.color, if is_wide { 150 } else { 68 });
+        let scale = scale * 4 / i64::from(self.counted.count().max(4));
+        let named = |token: Token, id: NodeId| {
+            let name = is_wide.then(|| Token::text(id.to_string()).bold().color(Color::Ink));
+            Token::column([token.scaled(scale)].into_iter().chain(name)).gap(2)
+        };
+        let filled = |id: NodeId| match self.tally {
+            Some(tally) if tally.kind == Kind::Votes => ballot(cluster, tally, id),
+            Some(_) => Token::badge(Icon::CHECK).color(color).key(format!("{} ack {id}", self.group.name)),
+            None => Token::icon(Icon::DOT).color(color),
+        };
+        let empty = Token::icon(tokens::BLANK_BALLOT).color(color).style(Style::Dashed);
+        let mut slots: Vec<Token> = self.counted.iter().map(|id| named(filled(id), id)).collect();
+        if self.is_rival && is_wide {
+            slots.extend(self.group.voters.except(self.counted).iter().map(|id| named(empty.clone(), id)));
+        }
+        slots.resize(slots.len().max(self.needed() as usize), empty.scaled(scale));
+        Token::row(slots).gap(if is_wide { 10 } else { 1 }).align_parts(Align::Start)
+    }
 }

@@ -70,7 +70,7 @@ impl Row {
 pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>) -> Vec<Group> {
     let (row, groups) = (Row::new(drawing, cluster), members::groups(cluster));
     let contest = majorities::contest(cluster);
-    for (group, level) in groups.iter().zip(0..) {
+    for (group, level) in groups.iter().zip(0..).filter(|_| contest.is_none()) {
         bracket(drawing, &row, group, level);
     }
     for server in cluster.servers().filter(|it| !is_absent(cluster, it)) {
@@ -84,8 +84,9 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>) -> Vec<Group> {
         }
     }
     majorities::draw(drawing, cluster, &row, &groups);
+    let y = if contest.is_some() { 28 } else { 356 };
     match contest.or_else(|| Phrase::of(cluster)) {
-        Some(phrase) if row.is_wide => phrase.stack(drawing, (440, 356).into(), 130, 250),
+        Some(phrase) if row.is_wide => phrase.stack(drawing, (440, y).into(), 130, 250),
         Some(phrase) => phrase.line(drawing, (180, 424).into(), 100),
         None => {}
     }
@@ -150,6 +151,9 @@ fn actor(drawing: &Drawing, cluster: Cluster<'_>, row: &Row, groups: &[Group], s
         .caption(drawing.pick(Side::Below, Side::Right));
     let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
     match role {
+        "follower" if !server.config.first_configuration.voters.has(server.id) => {
+            actor.status(Token::text("new voter").bold().color(color))
+        }
         "follower" if !majorities::is_deciding(cluster, server) => actor,
         "follower" => actor.status(Token::chip("one vote").color(Color::Ink).scaled(drawing.pick(95, 88))),
         _ => actor.status(Token::text(role).bold().color(color)),

@@ -83,14 +83,17 @@ fn membership_shows_the_old_and_the_new_majority() {
     assert_endings(
         "raft-membership",
         &[
-            ("learner", "promote S4, old configuration, new configuration, is a majority"),
-            ("rivals;seed=1", "one leader, one vote, already voted, 2 of 3|elected, 2 of 4|needs 3"),
-            ("rivals;seed=2", "one leader, one vote, 1 of 3|needs 2, 3 of 4|elected"),
+            (
+                "learner",
+                "promote S4, old configuration: 3 voters, new configuration: 4 voters, is a majority",
+            ),
+            ("rivals;seed=2", "one leader, one vote, denied, 2 of 3|elected, 2 of 4|needs 3"),
+            ("rivals;seed=1", "one leader, one vote, 1 of 3|needs 2, 3 of 4|elected"),
             ("joint", "new, committed, removed"),
             ("two-changes", "rejected, remove S1"),
             (
                 "two-changes;membership-rule=false",
-                "no overlap, S1’s configuration, 3 of 5, S2’s configuration, 2 of 3",
+                "no overlap, S1’s configuration: 5 voters, 3 of 5, S2’s configuration: 3 voters, 2 of 3",
             ),
             ("snapshot", "snapshot x=6"),
         ],
@@ -103,7 +106,7 @@ fn membership_shows_the_old_and_the_new_majority() {
 #[test]
 fn a_learner_stays_outside_the_voters_until_its_promotion() {
     let behind = labels(&pause("raft-membership", "learner", "everything that it has missed"));
-    assert!(behind.contains("|configuration|") && behind.contains("|joining|"), "{behind}");
+    assert!(behind.contains("|configuration: 3 voters|") && behind.contains("|joining|"), "{behind}");
     assert!(!behind.contains("|S5|"), "the spare server is omitted: {behind}");
     let level = labels(&pause("raft-membership", "learner", "promotes it"));
     assert!(level.contains("|1 of 4|needs 3|"), "{level}");
