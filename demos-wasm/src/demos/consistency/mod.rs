@@ -3,8 +3,8 @@
 //! - [`history`]: the operations, and their encoding in links. `import` converts Jepsen histories.
 //! - [`model`]: eight models, each defined by an order that must exist (Herlihy and Wing 1990; Lamport 1979; Ahamad and
 //!   others 1995; Lipton and Sandberg 1988; Terry and others 1994). `search` looks for that order.
-//! - `examples`: the questions and missions. [`sheet`]: the editor. `witness` and `picture`: the timeline, and the
-//!   annotations that show why a model holds or fails.
+//! - `examples`: the questions and missions. [`sheet`]: the editor. `witness`, `picture` and `register`: the
+//!   timeline, and the annotations that show why a model holds or fails.
 //!
 //! # Not modeled
 //!
@@ -16,6 +16,7 @@ pub mod history;
 mod import;
 pub mod model;
 mod picture;
+mod register;
 mod search;
 pub mod sheet;
 mod witness;

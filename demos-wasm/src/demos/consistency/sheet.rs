@@ -75,6 +75,11 @@ impl Drawing {
         self.dragged.as_ref().unwrap_or(&self.now.0)
     }
 
+    /// The history without the effect of a drag in progress.
+    pub(super) fn history_before_drag(&self) -> &History {
+        &self.now.0
+    }
+
     pub(super) fn holds(&self, model: Model) -> bool {
         Model::ALL.iter().zip(self.fits).any(|(one, fits)| *one == model && fits)
     }

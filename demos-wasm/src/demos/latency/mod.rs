@@ -4,7 +4,7 @@
 //! - [`page`]: simulates thousands of random page loads at a time. Retrying a slow call on a second server is the
 //!   hedged request of Dean and Barroso, “The Tail at Scale”, CACM, 2013.
 //! - `options`: the page's options. `examples`: a question and two missions.
-//! - [`sheet`]: the editor. `waterfall`: one page load. `picture`: the histogram of all page loads.
+//! - [`sheet`]: the editor. `waterfall`: one page load. `picture` and `fan_out`: summaries of all page loads.
 //!
 //! # Properties
 //!

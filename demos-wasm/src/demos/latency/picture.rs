@@ -106,8 +106,20 @@ impl Drawing {
         marks
     }
 
-    /// Draws the histogram of page loads, or of single calls until the question is answered.
-    pub(super) fn picture(&self, html: &mut Html) {
+    /// Draws one of the two summaries of all page loads. A mission is about p99, so its main picture has the histogram
+    /// and its Lab has the share of slow pages. For a question, the two are swapped. The Lab isn't animated.
+    pub(super) fn summary(&self, is_in_lab: bool, live: bool, html: &mut Html) {
+        let fallen = if is_in_lab { self.pages.len() } else { self.fallen() };
+        if matches!(self.example.task, Task::Answer { .. }) == is_in_lab {
+            self.histogram(fallen, html);
+        } else {
+            let is_linked = !is_in_lab && self.sample.iter().any(|call| call.is_slow);
+            self.slow_pages(fallen, is_linked, live, html);
+        }
+    }
+
+    /// Draws the histogram of the first `fallen` page loads, or of single calls until the question is answered.
+    fn histogram(&self, fallen: usize, html: &mut Html) {
         let page = self.page();
         let call = Page { calls: 1, is_in_turn: false, hedge_after: None, ..page };
         let calls = if self.is_revealed() { Vec::new() } else { call.load(self.seed(), PAGES) };
@@ -116,7 +128,7 @@ impl Drawing {
         } else {
             ("single calls", call, &calls)
         };
-        let (down, above) = all.split_at(self.fallen());
+        let (down, above) = all.split_at(fallen);
         let highest = count(all).iter().map(|[fast, slow]| fast + slow).max().unwrap_or(1);
         let columns = count(down);
         let spoken = if self.is_revealed() { self.result(down) } else { self.describe() };
@@ -163,7 +175,7 @@ impl Drawing {
     }
 
     /// Renders a slider for estimating the share of slow pages, or the result once the question is answered.
-    pub(super) fn slow_pages(&self, live: bool, html: &mut Html) {
+    fn slow_pages(&self, fallen: usize, is_linked: bool, live: bool, html: &mut Html) {
         if !self.is_revealed() {
             return put!(
                 html,
@@ -175,10 +187,10 @@ impl Drawing {
                 Flag("disabled", !live)
             );
         }
-        let (down, _) = self.pages.split_at(self.fallen());
+        let (down, _) = self.pages.split_at(fallen);
         let is_asked = matches!(self.example.task, Task::Answer { .. }) && self.is_opening();
         let shares: Vec<(u64, u64)> =
             self.smaller_fan_outs.iter().copied().chain([(self.page().calls, slow(down))]).collect();
-        super::fan_out::draw(&shares, self.answer().filter(|_| is_asked), html);
+        super::fan_out::draw(&shares, self.answer().filter(|_| is_asked), is_linked, html);
     }
 }

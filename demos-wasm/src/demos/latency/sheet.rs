@@ -48,7 +48,12 @@ impl Editor for Latency {
     }
 
     fn layout(&self) -> Layout {
-        Layout { layers: &["waterfall", "drawing", "slow"], front: &["tools"], lab: &["servers"], keys: KEYS }
+        Layout {
+            layers: &["waterfall", "drawing"],
+            front: &["tools"],
+            lab: &["servers", "statistics"],
+            keys: KEYS,
+        }
     }
 
     fn open(&self, opening: usize, seed: u64, values: &Values) -> Box<dyn editor::Document> {
@@ -108,7 +113,7 @@ pub(super) struct Drawing {
     /// number of calls and the share of slow pages, in parts per million.
     pub(super) smaller_fan_outs: Vec<(u64, u64)>,
     /// The calls of the page load that is shown in detail.
-    sample: Vec<Call>,
+    pub(super) sample: Vec<Call>,
     /// The p99 load time without hedging, or `None` if hedging is disabled.
     pub(super) unhedged: Option<u64>,
     /// The reader's estimate of slow pages, in percent. `None` until the reader moves the slider.
@@ -389,8 +394,7 @@ impl editor::Document for Drawing {
     fn write(&self, part: &str, live: bool, html: &mut Html) {
         match part {
             "waterfall" => super::waterfall::draw(&self.sample, html),
-            "drawing" => self.picture(html),
-            "slow" => self.slow_pages(live, html),
+            "drawing" | "statistics" => self.summary(part == "statistics", live, html),
             "tools" if self.is_revealed() => {
                 put!(html, "<div class=\"controls\">");
                 options::controls(&self.now.values, &|name| self.is_main_option(name), live, html);

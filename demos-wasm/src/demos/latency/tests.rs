@@ -44,9 +44,9 @@ fn part(widget: &dyn Widget, name: &str) -> String {
     html.into_string()
 }
 
-/// Returns the HTML of the demo's animated regions.
+/// Returns the HTML of the two summaries of all page loads.
 fn drawn(widget: &dyn Widget) -> String {
-    ["drawing", "slow"].map(|name| part(widget, name)).concat()
+    ["drawing", "statistics"].map(|name| part(widget, name)).concat()
 }
 
 fn act(widget: &mut dyn Widget, commands: &str) {
@@ -166,16 +166,16 @@ fn an_estimate_within_five_points_of_the_result_is_correct() {
 #[test]
 fn the_answer_appears_when_all_pages_have_landed() {
     let mut demo = widget("one-in-a-hundred");
-    assert!(part(&*demo, "drawing").contains("2,000 single calls") && part(&*demo, "tools").is_empty());
+    assert!(part(&*demo, "statistics").contains("2,000 single calls") && part(&*demo, "tools").is_empty());
     act(&mut *demo, "mark 12");
-    assert!(part(&*demo, "slow").contains("<strong>12%</strong>"));
+    assert!(part(&*demo, "drawing").contains("<strong>12%</strong>"));
     assert!(part(&*demo, "bar").contains("data-do=\"choose:12\""));
     act(&mut *demo, "choose:12");
     assert!(part(&*demo, "ask").contains("Your prediction: 12%"));
     assert!(demo.is_busy() && !part(&*demo, "story").contains("verdict"));
     let moving: Vec<&str> =
         (0..).map_while(|place| demo.part(place)).filter(|part| part.moves).map(|part| part.name).collect();
-    assert_eq!(moving, ["waterfall", "drawing", "slow"]);
+    assert_eq!(moving, ["waterfall", "drawing"]);
     let (mut frames, mut before) = (0, drawn(&*demo));
     while demo.is_busy() {
         demo.advance(16_667);
@@ -204,7 +204,7 @@ fn an_unmoved_slider_is_not_an_answer() {
     let mut demo = widget("one-in-a-hundred");
     let bar = part(&*demo, "bar");
     assert!(bar.contains("data-do=\"play\">Skip question") && !bar.contains("choose:"), "{bar}");
-    assert!(part(&*demo, "slow").contains("<strong>?</strong>"));
+    assert!(part(&*demo, "drawing").contains("<strong>?</strong>"));
     act(&mut *demo, "play");
     assert!(demo.is_busy() && !part(&*demo, "story").contains("Try it:"));
     demo.stride(16_667);
@@ -214,7 +214,8 @@ fn an_unmoved_slider_is_not_an_answer() {
         "{text}"
     );
     assert!(
-        !part(&*demo, "ask").contains("Your prediction") && !part(&*demo, "slow").contains("your estimate: ")
+        !part(&*demo, "ask").contains("Your prediction")
+            && !part(&*demo, "drawing").contains("your estimate: ")
     );
 }
 
@@ -231,12 +232,12 @@ fn a_verdict_stays_whatever_is_set_afterwards() {
             let text = part(&*demo, "story");
             assert!(text.contains(&format!("<strong>{verdict}</strong> When you answered, 6")), "{text}");
             // The estimate is hidden after the options change, because it was made for the original options.
-            assert!(!part(&*demo, "slow").contains("your estimate: "), "{setting}");
+            assert!(!part(&*demo, "drawing").contains("your estimate: "), "{setting}");
         }
         act(&mut *demo, "undo;undo;undo");
         assert!(
             part(&*demo, "story") == first
-                && part(&*demo, "slow").contains(&format!("your estimate: {mark}%"))
+                && part(&*demo, "drawing").contains(&format!("your estimate: {mark}%"))
         );
     }
 }
@@ -384,7 +385,7 @@ fn without_script_there_are_a_picture_a_question_and_a_folded_answer() {
     let predict = Some("How long does it take?");
     let asked =
         preview(DemoEntry::Editor(&Latency), &settings("one-in-a-hundred"), None, predict, None).unwrap();
-    assert!(asked.stage.contains("2,000 page loads"));
+    assert!(asked.stage.contains("Slow pages out of 100"));
 }
 
 #[test]
@@ -425,7 +426,39 @@ fn the_share_of_slow_pages_is_shown_for_growing_fan_outs() {
     let [(1, one), (10, ten)] = page.smaller_fan_outs[..] else { panic!("{:?}", page.smaller_fan_outs) };
     assert!(one.abs_diff(10_000) < 6_000 && ten.abs_diff(95_600) < 20_000, "{one}, {ten}");
     let mut demo = widget("one-in-a-hundred");
-    assert!(!part(&*demo, "slow").contains("per page"));
+    assert!(!part(&*demo, "drawing").contains("per page"));
     act(&mut *demo, "play");
-    assert_eq!(part(&*demo, "slow").matches("per page").count(), 3);
+    assert_eq!(part(&*demo, "drawing").matches("per page").count(), 3);
+}
+
+#[test]
+fn the_histogram_is_in_the_main_picture_only_during_missions() {
+    for (scenario, histogram, grids) in
+        [("one-in-a-hundred", "statistics", "drawing"), ("no-faster-server", "drawing", "statistics")]
+    {
+        let mut demo = widget(scenario);
+        act(&mut *demo, "play");
+        demo.stride(16_667);
+        assert!(part(&*demo, histogram).contains("p99: "), "{scenario}");
+        assert!(part(&*demo, grids).contains("Slow pages out of 100"), "{scenario}");
+    }
+}
+
+#[test]
+fn the_slow_server_shares_a_row_with_its_bar_and_makes_the_page_slow() {
+    let mut demo = widget("one-in-a-hundred");
+    let waterfall = part(&*demo, "waterfall");
+    let red = waterfall.split("class=\"straggler\"").nth(2).unwrap();
+    let rows: Vec<&str> = red
+        .split("/>")
+        .next()
+        .unwrap()
+        .split('M')
+        .skip(2)
+        .filter_map(|line| line.split([' ', 'h']).nth(1))
+        .collect();
+    assert!(matches!(rows[..], [server, bar] if server == bar), "{red}");
+    assert!(waterfall.contains(">slow <") && waterfall.contains("+95 more"));
+    act(&mut *demo, "play;set:hedge 30");
+    assert!(!part(&*demo, "waterfall").contains(">slow <"));
 }

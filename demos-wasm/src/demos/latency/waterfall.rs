@@ -1,4 +1,4 @@
-//! Draws one page load: the page, the servers that it calls, and a waterfall chart of the calls.
+//! Draws one page load: the page, the servers that it calls, and beside each server a bar for the duration of its call.
 
 use super::page::Call;
 use super::sheet::format_duration;
@@ -6,14 +6,12 @@ use crate::put;
 use crate::view::Html;
 use crate::view::geometry::Tenths;
 
-/// The left edge of the waterfall chart. This constant and the three that follow are in tenths of an SVG unit.
-const LEFT: i64 = 1_800;
-const WIDTH: u64 = 1_700;
-const TOP: i64 = 240;
-const HEIGHT: i64 = 900;
-/// The left edge and the side length of the square in which the servers are drawn, in tenths of a unit.
-const SERVERS: (i64, i64) = (780, 900);
-/// The maximum number of parallel calls that get a row in the chart.
+/// The left edge of the bars. This constant and the three that follow are in tenths of an SVG unit.
+const LEFT: i64 = 1_400;
+const WIDTH: u64 = 1_600;
+const TOP: i64 = 220;
+const HEIGHT: i64 = 1_100;
+/// The maximum number of parallel calls that get a row.
 const ROWS: usize = 5;
 
 pub(super) fn draw(calls: &[Call], html: &mut Html) {
@@ -22,76 +20,92 @@ pub(super) fn draw(calls: &[Call], html: &mut Html) {
     let span = calls.iter().map(|call| call.first_end).fold(1, u64::max);
     let x = |time: u64| LEFT + i64::try_from(time * WIDTH / span).unwrap_or(0);
     let shown = rows(calls);
-    let pitch = HEIGHT / i64::try_from(shown.len()).unwrap_or(1);
-    let mut labels = Html::new();
-    let mut paths = [const { String::new() }; 4];
-    for (row, call) in (0..).zip(shown) {
-        let y = Tenths(TOP + pitch * row + pitch / 2);
-        let mut bar = |path: usize, from: u64, to: u64| {
-            paths[path].push_str(&format!(
-                "M{} {y}h{}",
-                Tenths(x(from)),
-                Tenths((x(to) - x(from)).max(if shown.len() > ROWS { 10 } else { 30 }))
-            ));
-        };
-        bar(usize::from(call.is_slow), call.start, call.end);
-        let (at, time) = (x(call.first_end), format_duration(call.end - call.start));
-        if shown.len() <= ROWS && at < LEFT + 1_100 {
-            put!(
-                labels,
-                "<text class=\"start minor\" x=\"{}\" y=\"{}\">{}</text>",
-                Tenths(at + 80),
-                Tenths(y.0 + 42),
-                time
-            );
-        } else if shown.len() <= ROWS && call.is_slow && x(call.end) - x(call.start) > 1_100 {
-            let middle = Tenths(x(call.start).midpoint(x(call.end)));
-            put!(
-                labels,
-                "<text class=\"inverse\" x=\"{}\" y=\"{}\">slow call: {}</text>",
-                middle,
-                Tenths(y.0 + 42),
-                time
-            );
-        }
-        if let Some(sent) = call.hedged_at.filter(|_| call.end < call.first_end) {
-            bar(2, call.end, call.first_end);
-            bar(3, sent, call.end);
-        }
-    }
     put!(
         html,
-        "<svg class=\"demo-timeline spread\" viewBox=\"0 0 360 136\" role=\"img\" aria-label=\"One page load takes {}. {}\">\
-         <text class=\"heading\" x=\"10\" y=\"14\">One page</text><text class=\"heading\" x=\"80\" y=\"14\">{} {}</text>\
-         <text class=\"heading\" x=\"180\" y=\"14\">{}</text>\
-         <path class=\"device\" d=\"M12 54h42v28H12zM7 87h52\"/><path d=\"M18 62h30M18 68h30M18 74h18M58 62l17-30M58 68h17M58 74l17 30\"/>",
+        "<svg class=\"demo-timeline spread\" viewBox=\"0 0 360 152\" role=\"img\" aria-label=\"One page load takes {}. {}\">\
+         <text class=\"heading\" x=\"117\" y=\"15\">{} servers</text>",
         format_duration(loaded),
         remark(calls, slowest),
-        calls.len(),
-        if calls.len() == 1 { "server" } else { "servers" },
-        if shown.len() < calls.len() {
-            format!("{ROWS} of the {} calls", calls.len())
-        } else {
-            "Each call".to_owned()
-        }
+        calls.len()
     );
-    servers(calls, html);
-    let thin = (pitch * 3 / 4).min(110);
-    let thick = if shown.len() > ROWS { thin.max(30) } else { 160 };
-    let styles = [("request", thin), ("straggler", thick), ("abandoned", thin), ("second", thin.max(30))];
-    for ((class, stroke), path) in styles.into_iter().zip(paths) {
-        put!(html, "<path class=\"{}\" stroke-width=\"{}\" d=\"M0 0{}\"/>", class, Tenths(stroke), path);
+    if shown.len() < calls.len() {
+        put!(html, "<text class=\"minor\" x=\"117\" y=\"144\">+{} more</text>", calls.len() - ROWS);
     }
-    html.add(&labels);
+    draw_rows(shown, &x, html);
+    put!(
+        html,
+        "<path class=\"device\" d=\"M12 61h42v29H12zM7 95h52\"/><path d=\"M19 69h28M19 75h28M19 81h17\"/>\
+         <text class=\"heading\" x=\"33\" y=\"112\">1 page</text>"
+    );
+    // The page is complete when its last response arrives.
+    let end = x(loaded).max(LEFT + 30);
     let is_slow = calls.iter().any(|call| call.is_slow);
     put!(
         html,
-        "<path class=\"loaded\" d=\"M{} 21V117\"/><text class=\"end{}\" x=\"{}\" y=\"130\">page loaded after {}</text></svg>",
-        Tenths(x(loaded)),
-        if is_slow { " bad" } else { "" },
-        Tenths(x(loaded).max(LEFT + 900)),
-        format_duration(loaded)
+        "<path class=\"loaded\" d=\"M{} 22V132\"/><text x=\"{}\" y=\"15\">loaded after {}</text>\
+         <path class=\"{}\" stroke-width=\"32\" d=\"M310 77h42\"/><path class=\"inverse\" d=\"M317 70h28M317 77h28M317 84h17\"/>",
+        Tenths(end),
+        Tenths(end.clamp(LEFT + 800, 2_960)),
+        format_duration(loaded),
+        if is_slow { "straggler" } else { "request" }
     );
+    if is_slow {
+        put!(
+            html,
+            "<text class=\"bad\" x=\"331\" y=\"107\">slow </text><text class=\"bad\" x=\"331\" y=\"120\">page</text>"
+        );
+    }
+    put!(html, "</svg>");
+}
+
+/// Draws a row for each call: a wire from the page, the server, and the call's bar. `x` maps a time to its coordinate.
+fn draw_rows(calls: &[Call], x: &dyn Fn(u64) -> i64, html: &mut Html) {
+    let pitch = HEIGHT / i64::try_from(calls.len()).unwrap_or(1);
+    let is_labeled = calls.len() <= ROWS;
+    let thin = (pitch * 3 / 4).min(150);
+    let thick = if is_labeled { 200 } else { thin.max(30) };
+    let mut paths = [
+        ("request", 8),
+        ("straggler", 22),
+        ("request", thin),
+        ("straggler", thick),
+        ("abandoned", 15),
+        ("second", thin.max(30)),
+        ("inverse", 0),
+    ]
+    .map(|(class, stroke)| (class, stroke, String::new()));
+    let mut labels = Html::new();
+    for (row, call) in (0..).zip(calls) {
+        let (y, slow) = (Tenths(TOP + pitch * row + pitch / 2), usize::from(call.is_slow));
+        paths[slow].2.push_str(&format!("M58 77C80 77 80 {y} 100 {y}H{}", Tenths(x(call.start))));
+        paths[2 + slow].2.push_str(&format!("M101 {y}h32"));
+        let mut bar = |path: usize, from: u64, to: u64| {
+            let length = (x(to) - x(from)).max(if is_labeled { 30 } else { 10 });
+            paths[path].2.push_str(&format!("M{} {y}h{}", Tenths(x(from)), Tenths(length)));
+        };
+        bar(2 + slow, call.start, call.end);
+        if let Some(sent) = call.hedged_at.filter(|_| call.end < call.first_end && !call.is_slow) {
+            bar(4, call.end, call.first_end);
+            bar(5, sent, call.end);
+        }
+        if !is_labeled {
+            continue;
+        }
+        paths[6].2.push_str(&format!("M106 {y}h2m4 0h16"));
+        let (start, end, baseline) = (x(call.start), x(call.end), Tenths(y.0 + 42));
+        let time = format_duration(call.end - call.start);
+        let (class, at, text) = match end - start {
+            1_100.. if call.is_slow => ("inverse", start.midpoint(end), format!("slow call: {time}")),
+            500.. => ("inverse", start.midpoint(end), time),
+            _ if end < LEFT + 1_050 => ("start minor remark", end + 80, time),
+            _ => ("end minor remark", start - 50, time),
+        };
+        put!(labels, "<text class=\"{}\" x=\"{}\" y=\"{}\">{}</text>", class, Tenths(at), baseline, text);
+    }
+    for (class, stroke, path) in paths {
+        put!(html, "<path class=\"{}\" stroke-width=\"{}\" d=\"M0 0{}\"/>", class, Tenths(stroke), path);
+    }
+    html.add(&labels);
 }
 
 /// Returns the calls that get a row in the chart. Sequential calls are all shown. Parallel calls are limited to the
@@ -104,26 +118,6 @@ fn rows(calls: &[Call]) -> &[Call] {
         (0..calls.len()).max_by_key(|index| (calls[*index].first_end, calls[*index].end)).unwrap_or(0);
     let first = slowest.saturating_sub(2).min(calls.len() - ROWS);
     &calls[first..first + ROWS]
-}
-
-/// Draws one dot for each server, in a square. Slow servers get larger dots.
-fn servers(calls: &[Call], html: &mut Html) {
-    let count = i64::try_from(calls.len()).unwrap_or(1);
-    let columns = (1..).find(|columns| columns * columns >= count).unwrap_or(1);
-    let (pitch, rows) = (SERVERS.1 / columns, (count + columns - 1) / columns);
-    let top = TOP + (HEIGHT - pitch * (rows - 1)) / 2;
-    let size = (pitch * 2 / 3).min(200);
-    for (class, is_slow, size) in [("server", false, size), ("server straggler", true, size + 50)] {
-        let dot = |(index, _): (i64, &Call)| {
-            format!(
-                "M{} {}h0",
-                Tenths(SERVERS.0 + pitch * (index % columns) + pitch / 2),
-                Tenths(top + pitch * (index / columns))
-            )
-        };
-        let dots: String = (0..).zip(calls).filter(|(_, call)| call.is_slow == is_slow).map(dot).collect();
-        put!(html, "<path class=\"{}\" stroke-width=\"{}\" d=\"M0 0{}\"/>", class, Tenths(size), dots);
-    }
 }
 
 /// Returns a sentence for screen readers that explains what determined the load time.

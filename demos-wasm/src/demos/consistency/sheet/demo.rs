@@ -49,8 +49,8 @@ impl Editor for Consistency {
 
     fn layout(&self) -> Layout {
         Layout {
-            layers: &["names", "drawing", "over", "legend", "models"],
-            front: &["why", "tools"],
+            layers: &["names", "drawing", "over", "models"],
+            front: &["why", "tools", "legend"],
             lab: &["more", "log"],
             keys: KEYS,
         }

@@ -2,7 +2,6 @@
 
 use super::Drawing;
 use crate::demos::consistency::history::Operation;
-use crate::demos::consistency::picture::line;
 use crate::editor::Reply;
 
 /// Parses the pointer's coordinates.
@@ -24,7 +23,8 @@ impl Drawing {
         };
         let (mut history, at) = (self.now.0.clone(), self.scale().time(x));
         let pulled = history.operations[place];
-        let is_under = |one: &Operation| Some(one.client) == line(y) && (one.from..=one.to).contains(&at);
+        let is_under =
+            |one: &Operation| Some(one.client) == self.client_at(y) && (one.from..=one.to).contains(&at);
         let is_others = |one: &Operation| !one.is_write && one.client != pulled.client;
         let below = history.operations.iter().position(|one| is_under(one) && is_others(one));
         let length = pulled.to - pulled.from;
@@ -32,7 +32,7 @@ impl Drawing {
         if let Some(read) = below.filter(|_| pulled.is_write) {
             let one = &mut history.operations[read];
             (one.item, one.value, changed) = (pulled.item, pulled.value, read);
-        } else if Some(pulled.client) == line(y)
+        } else if Some(pulled.client) == self.client_at(y)
             && let Some(from) =
                 history.room(pulled.client, length, at.saturating_sub(length / 2), Some(place))
         {

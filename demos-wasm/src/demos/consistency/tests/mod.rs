@@ -242,10 +242,10 @@ fn the_map_follows_a_call_while_it_is_dragged() {
     );
     assert!(
         part(&*sheet, "models").contains("✗ Not linearizable")
-            && part(&*sheet, "models").contains("✓ Sequential")
+            && part(&*sheet, "legend").contains("✓ Sequential")
     );
     // Drag the read to the left until it overlaps the write, without releasing it.
-    sheet.handle("pull:e1", "70 120");
+    sheet.handle("pull:e1", "120 185");
     assert!(part(&*sheet, "models").contains("✓ Linearizable"));
     assert!(
         part(&*sheet, "story")
@@ -254,7 +254,7 @@ fn the_map_follows_a_call_while_it_is_dragged() {
     sheet.handle("drop:e1", "");
     assert!(part(&*sheet, "models").contains("✗ Not linearizable"), "it was let go nowhere");
     // Dropping a write onto a read makes the read return its value.
-    sheet.handle("drop:e0", "230 120");
+    sheet.handle("drop:e0", "270 185");
     assert!(part(&*sheet, "drawing").contains("cart reads paid = 1"));
     assert!(part(&*sheet, "models").contains("✓ Linearizable"));
     sheet.handle("model:0", "");
@@ -266,7 +266,7 @@ fn the_map_follows_a_call_while_it_is_dragged() {
 #[test]
 fn marked_models_are_judged_once_the_answer_is_moved_by_pointer_keys_or_button() {
     let by_keys = [vec![("go:right", ""); 2], vec![("later", ""); 6]].concat();
-    for moves in [vec![("drop:e2", "300 196")], by_keys, vec![("move-last", "")]] {
+    for moves in [vec![("drop:e2", "310 185")], by_keys, vec![("move-last", "")]] {
         for marks in 0..8 {
             let mut sheet = sheet("which-go-out");
             sheet.handle(&format!("choose:{marks}"), "");
@@ -305,8 +305,7 @@ fn the_timeline_shows_the_causal_chain_only_after_the_answer() {
     sheet.handle("choose:1", "");
     assert_eq!(part(&*sheet, "drawing").matches("class=\"shaft\"").count(), 4);
     assert_eq!(part(&*sheet, "over").matches("✗ stale").count(), 1);
-    let models = part(&*sheet, "models");
-    assert_eq!(models.split("<details>").next().unwrap().matches("<button").count(), 3);
+    assert_eq!(["models", "legend"].map(|name| part(&*sheet, name).matches("<button").count()), [3, 5]);
 }
 
 #[test]
@@ -315,8 +314,21 @@ fn a_stale_read_is_set_against_the_stored_value_and_idle_clients_have_no_lane() 
     assert!(!part(&*sheet, "drawing").contains("linearizable") && !part(&*sheet, "names").contains("stock"));
     sheet.handle("choose:1", "");
     let drawing = part(&*sheet, "drawing");
-    assert!(drawing.contains("nil ≠ 1") && !drawing.contains("Not linearizable"), "{drawing}");
+    assert!(drawing.contains("expected 1") && !drawing.contains("Not linearizable"), "{drawing}");
     assert!(part(&*sheet, "tools").contains("data-do=\"grow:2\">Add client"));
     sheet.handle("grow:2", "");
     assert!(part(&*sheet, "names").contains("stock"));
+}
+
+#[test]
+fn a_stale_value_is_traced_to_its_span_past_the_completed_write() {
+    let mut sheet = sheet("one-copy");
+    let marks = ["<g class=\"c-gray\"><path class=\"shaft\"", "✓ completed", "expected 1"];
+    let shown = |sheet: &dyn Widget| marks.map(|mark| part(sheet, "drawing").contains(mark));
+    assert_eq!(shown(&*sheet), [false; 3], "the question is still open");
+    sheet.handle("choose:1", "");
+    assert_eq!(shown(&*sheet), [true; 3]);
+    // A read that overlaps the write may return nil, so only its arrow from the nil span remains.
+    sheet.handle("drop:e1", "120 185");
+    assert_eq!(shown(&*sheet), [true, false, false]);
 }
