@@ -114,32 +114,39 @@ impl Drawing {
             label(html, span.color(), Point { x: at, y: register.midpoint(bar) + 4 }, &text);
         }
         if let Some(write) = current.and_then(|span| span.write).filter(|write| write.to < read.from) {
-            self.completion(write, line, html);
+            self.completion(write, read, html);
         }
+        // The arrow is dashed because the history doesn't say how the value reached the client.
+        put!(html, "<g stroke-dasharray=\"4 3\">");
         colored_arrow(html, source.color(), start, tip);
-        let value = value_text(read.value);
-        if is_labeled && start.distance(tip) > width(&value) + 80 {
-            let (at, half) = (start.towards(tip, 400), width(&value) / 2 + 5);
-            draw_box(html, (at.x - half, at.x + half), at.y, 18, source.color(), &value);
+        put!(html, "</g>");
+        if is_labeled && start.distance(tip) > 110 {
+            let at = start.towards(tip, 350);
+            let text = if is_stale { "old value" } else { "new value" };
+            draw_box(html, (at.x - 32, at.x + 32), at.y, 17, source.color(), text);
         }
     }
 
-    /// Marks the time at which a write completes with a line that reaches the lane at `y`. Draws nothing if the writer
-    /// has a later operation, which would cover the label.
-    fn completion(&self, write: &Operation, y: i64, html: &mut Html) {
-        if self.history().operations.iter().any(|one| one.client == write.client && one.from > write.from) {
+    /// Marks the time at which a write completes, and brackets the gap until a later read starts. Draws nothing if
+    /// either client has another operation, which could cover the labels.
+    fn completion(&self, write: &Operation, read: &Operation, html: &mut Html) {
+        if self.history().operations.len() > 2 || write.client == read.client {
             return;
         }
-        let (x, line) = (self.scale().x(write.to) + 2, self.client_y(write.client));
-        put!(
+        let (x, start) = (self.scale().x(write.to) + 2, self.scale().x(read.from) - 3);
+        let (from, to) = (self.client_y(write.client), self.client_y(read.client));
+        let direction = (to - from).signum();
+        let (top, bottom) = (from - direction * BAR / 2, to + direction * (BAR / 2 - 4));
+        put!(html, "<path class=\"instant c-green\" d=\"M{} {}V{}", x, top, bottom + direction * 4);
+        put!(html, "M{} {}H{}m0-4v8\"/>", x, bottom, start);
+        label(
             html,
-            "<path class=\"instant c-green\" d=\"M{} {}V{}\"/>",
-            x,
-            line.min(y) - BAR / 2,
-            line.max(y) + BAR / 2
+            Color::Green,
+            Point { x: (x + 42).min(self.right_edge() - 36), y: from - 7 },
+            "✓ completed",
         );
-        let text = "✓ completed";
-        label(html, Color::Green, Point { x: (x + 42).min(self.right_edge() - 36), y: line - 7 }, text);
+        let at = Point { x: x.midpoint(start).min(start - 22), y: to + direction * (BAR / 2 + 10) + 4 };
+        label(html, Color::Green, at, "starts later");
     }
 }
 

@@ -393,7 +393,7 @@ impl editor::Document for Drawing {
 
     fn write(&self, part: &str, live: bool, html: &mut Html) {
         match part {
-            "waterfall" => super::waterfall::draw(&self.sample, html),
+            "waterfall" => super::waterfall::draw(&self.sample, self.page().slow_percent, html),
             "drawing" | "statistics" => self.summary(part == "statistics", live, html),
             "tools" if self.is_revealed() => {
                 put!(html, "<div class=\"controls\">");

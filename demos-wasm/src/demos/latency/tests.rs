@@ -458,7 +458,11 @@ fn the_slow_server_shares_a_row_with_its_bar_and_makes_the_page_slow() {
         .filter_map(|line| line.split([' ', 'h']).nth(1))
         .collect();
     assert!(matches!(rows[..], [server, bar] if server == bar), "{red}");
-    assert!(waterfall.contains(">slow <") && waterfall.contains("+95 more"));
+    assert!(
+        waterfall.contains(">slow <")
+            && waterfall.contains("+95 more")
+            && waterfall.contains("1% of calls are slow")
+    );
     act(&mut *demo, "play;set:hedge 30");
     assert!(!part(&*demo, "waterfall").contains(">slow <"));
 }

@@ -14,7 +14,8 @@ const HEIGHT: i64 = 1_100;
 /// The maximum number of parallel calls that get a row.
 const ROWS: usize = 5;
 
-pub(super) fn draw(calls: &[Call], html: &mut Html) {
+/// Draws the page load that makes `calls`. `slow_percent` is the percentage of requests that stall.
+pub(super) fn draw(calls: &[Call], slow_percent: u64, html: &mut Html) {
     let Some(slowest) = calls.iter().max_by_key(|call| call.end - call.start) else { return };
     let loaded = calls.iter().map(|call| call.end).fold(0, u64::max);
     let span = calls.iter().map(|call| call.first_end).fold(1, u64::max);
@@ -30,6 +31,10 @@ pub(super) fn draw(calls: &[Call], html: &mut Html) {
     );
     if shown.len() < calls.len() {
         put!(html, "<text class=\"minor\" x=\"117\" y=\"144\">+{} more</text>", calls.len() - ROWS);
+    }
+    // Hedging changes the share of slow calls, so the label applies only to a page that doesn't hedge.
+    if calls.iter().all(|call| call.hedged_at.is_none()) {
+        put!(html, "<text x=\"228\" y=\"144\">{}% of calls are slow</text>", slow_percent);
     }
     draw_rows(shown, &x, html);
     put!(

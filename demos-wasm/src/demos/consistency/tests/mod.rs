@@ -323,7 +323,7 @@ fn a_stale_read_is_set_against_the_stored_value_and_idle_clients_have_no_lane() 
 #[test]
 fn a_stale_value_is_traced_to_its_span_past_the_completed_write() {
     let mut sheet = sheet("one-copy");
-    let marks = ["<g class=\"c-gray\"><path class=\"shaft\"", "✓ completed", "expected 1"];
+    let marks = ["<g class=\"c-gray\"><path class=\"shaft\"", "✓ completed", "old value"];
     let shown = |sheet: &dyn Widget| marks.map(|mark| part(sheet, "drawing").contains(mark));
     assert_eq!(shown(&*sheet), [false; 3], "the question is still open");
     sheet.handle("choose:1", "");
