@@ -126,9 +126,12 @@ fn text(drawing: &mut Drawing, replica: &Replica, palette: Palette, area: Rect) 
         let run = |run: &[&Element]| {
             let letters: String = run.iter().map(|element| element.inserted.letter).collect();
             let color = Some(palette.color(run[0].id)).filter(|color| *color != Color::Gray);
-            Token::text(quote(&letters, usize::MAX)).bold().color(color.unwrap_or(Color::Ink))
+            let text = Token::text(quote(&letters, usize::MAX)).bold().color(color.unwrap_or(Color::Ink));
+            // The tails of these letters extend up to 0.08 em beyond their boxes, and would reach under the adjacent run.
+            let space = |has_tail: bool| has_tail.then(|| Token::text("").min_size(font / 10 + 1, 0));
+            [space(letters.starts_with('j')), Some(text), space(letters.ends_with(['q', 'Q']))]
         };
-        elements.chunk_by(|a, b| palette.color(a.id) == palette.color(b.id)).map(run).collect()
+        elements.chunk_by(|a, b| palette.color(a.id) == palette.color(b.id)).flat_map(run).flatten().collect()
     };
     let line = |length: usize| {
         let start = caret.saturating_sub(length * 2 / 3).min(visible.len().saturating_sub(length));

@@ -211,3 +211,19 @@ fn what_it_says_and_shows_was_reviewed() {
         &[&[], &[("replicas", 3), ("loss", 20)], &[("non-interleaving", 0)]],
     );
 }
+
+#[test]
+fn the_tail_of_a_j_does_not_reach_under_the_text_before_it() {
+    let settings = Settings { scenario: Some("from-the-top".to_owned()), ..Settings::default() };
+    let mut player = Player::new(find_run("crdt-text").unwrap(), "f", settings, None).unwrap();
+    player.handle("seek", "31");
+    let picture = player.region("picture").into_string();
+    let attribute = |text: &str, name: &str| -> i64 {
+        let tag = picture.split_once(&format!(">{text}</text>")).unwrap().0;
+        tag.rsplit_once(&format!(" {name}=\"")).unwrap().1.split('"').next().unwrap().parse().unwrap()
+    };
+    let widths = attribute("ea", "textLength") + attribute("jam", "textLength");
+    let gap = attribute("jam", "x") - attribute("ea", "x") - widths / 2;
+    // In the bold font, the tail extends 0.08 em to the left of the letter's box.
+    assert!(gap * 100 >= attribute("jam", "font-size") * 8, "the gap is {gap}");
+}
