@@ -69,7 +69,7 @@ const INVARIANTS: [Invariant<Node, Truth>; 2] = [
             let (leader, follower) = (&leader?.log, &follower?.log);
             let place = (0..follower.len()).find(|&place| leader.get(place) != follower.get(place))?;
             Some(format!(
-                "the follower has €{} at zxid {}, but the leader has no such transaction",
+                "the follower has €{} as transaction {}, but the leader has no such transaction",
                 follower[place],
                 place + 1
             ))
@@ -82,7 +82,7 @@ const INVARIANTS: [Invariant<Node, Truth>; 2] = [
         |_, truth, _| {
             let (read, there) = truth.after_sync.filter(|(read, there)| read < there)?;
             Some(format!(
-                "the shop read the price at zxid {read}, although zxid {there} was committed before the shop called sync"
+                "the shop’s read was at transaction {read}, although transaction {there} was committed before the shop called sync"
             ))
         },
     ),
@@ -222,9 +222,9 @@ impl Demo for ZooKeeperReads {
         match message {
             Message::Raise(_) => MessageView::data("raise by €1").with_description("raise the price by €1"),
             Message::Done(zxid) => MessageView::accept(format!("OK, zxid {zxid}"))
-                .with_description(format!("committed up to zxid {zxid}")),
+                .with_description(format!("committed up to transaction {zxid}")),
             Message::Follow(zxid) => {
-                MessageView::new("beat", "").with_description(format!("heartbeat, at zxid {zxid}"))
+                MessageView::new("beat", "").with_description(format!("heartbeat, at transaction {zxid}"))
             }
             Message::Changes(first, prices) => {
                 let prices: Vec<String> = prices.iter().map(|price| format!("€{price}")).collect();
@@ -232,17 +232,19 @@ impl Demo for ZooKeeperReads {
                     [price] => format!("{price}, zxid {first}"),
                     _ => format!("{} writes", prices.len()),
                 };
-                MessageView::new("sync", label)
-                    .with_description(format!("commit {}, starting at zxid {first}", prices.join(", ")))
+                MessageView::new("sync", label).with_description(format!(
+                    "commit {}, starting at transaction {first}",
+                    prices.join(", ")
+                ))
             }
             Message::Sync(_) => MessageView::request("sync").with_description("sync with the leader"),
             Message::Synced(_, zxid) => MessageView::accept(format!("sync: zxid {zxid}"))
-                .with_description(format!("the sync covers everything up to zxid {zxid}")),
+                .with_description(format!("the sync covers everything up to transaction {zxid}")),
             Message::Get(_) => {
                 MessageView::request("read + watch").with_description("read the price and set a watch on it")
             }
             Message::Price(_, zxid, price) => MessageView::new("client-answer", format!("€{price}"))
-                .with_description(format!("the price is €{price} at zxid {zxid}")),
+                .with_description(format!("the price is €{price} as of transaction {zxid}")),
             Message::Event => {
                 MessageView::new("sync", "watch fired").with_description("the price has changed")
             }
@@ -250,7 +252,7 @@ impl Demo for ZooKeeperReads {
                 MessageView::reject("connection reset").with_description("the connection was closed")
             }
             Message::SetWatches { seen, .. } => MessageView::request(format!("watch from zxid {seen}"))
-                .with_description(format!("register the watch again, from zxid {seen}")),
+                .with_description(format!("register the watch again, from transaction {seen}")),
             Message::Reconnected => MessageView::accept("reconnected")
                 .with_description("the persistent watch is registered again"),
         }

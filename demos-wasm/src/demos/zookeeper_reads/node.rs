@@ -192,7 +192,7 @@ impl Server {
             self.watches.add(PRICE, Interest::Everything, SHOP);
             self.notify(Message::Reconnected, out);
         } else if self.zxid() > seen {
-            explain!(out, "fires the watch at once, because the price has changed since zxid {seen}");
+            explain!(out, "fires the watch at once, because the price changed after transaction {seen}");
             self.notify(Message::Event, out);
         } else {
             self.watches.add(PRICE, Interest::Data, SHOP);
@@ -205,12 +205,12 @@ impl Server {
         if request > self.latest_request {
             (self.latest_request, self.unacknowledged) = (request, None);
         }
-        explain!(routine, out, "answers from its own copy: €{} at zxid {}", self.price(), self.zxid());
+        explain!(routine, out, "answers from its own copy: €{}", self.price());
         out.send(SHOP, Message::Price(request, self.zxid(), self.price()));
     }
 
     fn follow(&self, out: &mut Effects<Node>) {
-        explain!(routine, out, "reports its latest zxid to the leader");
+        explain!(routine, out, "reports its latest transaction to the leader");
         out.send(LEADER, Message::Follow(self.zxid()));
         out.set_timer((), RETRY_TIMEOUT);
     }
@@ -231,7 +231,7 @@ impl Server {
             Message::Raise(raises) => {
                 if raises == self.zxid() + 1 {
                     let price = self.price() + 1;
-                    explain!(out, "commits the price €{price} as zxid {raises}");
+                    explain!(out, "commits the price €{price} as transaction {raises}");
                     self.apply_change(price, out);
                     out.persist(Disk::Server(self.log.clone()));
                     out.send(FOLLOWER, Message::Changes(raises, vec![price]));
@@ -247,14 +247,14 @@ impl Server {
                 out.send(from, Message::Synced(number, self.zxid()))
             }
             Message::Sync(number) if rules.sync => {
-                explain!(out, "asks for the leader’s latest zxid");
+                explain!(out, "asks for the leader’s latest transaction");
                 out.send(LEADER, Message::Sync(number));
             }
             Message::Sync(number) => out.send(from, Message::Synced(number, self.zxid())),
             Message::Synced(number, zxid) => {
                 self.sync = Some((number, zxid));
                 if zxid > self.zxid() {
-                    explain!(out, "is at zxid {}, and waits until it reaches zxid {zxid}", self.zxid());
+                    explain!(out, "is at transaction {}, and waits for transaction {zxid}", self.zxid());
                     self.follow(out);
                 }
             }
@@ -276,7 +276,7 @@ impl Server {
         if rules.order && first > self.zxid() + 1 {
             explain!(
                 out,
-                "sees a gap between zxid {} and zxid {first}, and asks for the missing transactions",
+                "sees a gap between transactions {} and {first}, and asks for the missing ones",
                 self.zxid()
             );
             return self.follow(out);

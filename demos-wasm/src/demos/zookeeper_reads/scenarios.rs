@@ -72,7 +72,7 @@ const STALE: ScenarioOf<ZooKeeperReads> = Scenario {
         judge: |now, _, _| match now.ghost.old {
             Some((read, _)) => Judgement::answer(
                 1,
-                format!("The follower was still at zxid {read}, and answered from its own copy."),
+                format!("The follower still had €{}, and answered from its own copy.", FIRST_PRICE + read),
             ),
             None => {
                 Judgement::answer(0, "In this run, the follower applied the write before the read arrived.")
@@ -90,7 +90,7 @@ const STALE: ScenarioOf<ZooKeeperReads> = Scenario {
             act: |_| vec![Intervention::Request(SHOP, READ)],
             say: |_| {
                 format!(
-                    "The leader has committed €{{{LEADER}.price}} as transaction (zxid) {{{LEADER}.zxid}} and acknowledged it. Now the shop \
+                    "The leader committed and acknowledged €{{{LEADER}.price}} with transaction ID (zxid) {{{LEADER}.zxid}}. Now the shop \
                      reads from the follower."
                 )
             },
@@ -131,7 +131,7 @@ const SYNCED: ScenarioOf<ZooKeeperReads> = Scenario {
             }
             _ => Judgement::answer(
                 0,
-                "The follower asked for the leader’s latest zxid and caught up to it before answering.",
+                "The follower caught up to the leader’s latest transaction before answering.",
             ),
         },
     }],
@@ -157,7 +157,7 @@ const SYNCED: ScenarioOf<ZooKeeperReads> = Scenario {
             },
             act: |_| Vec::new(),
             say: |now| {
-                if is_sync_forwarded(now) { "The follower asks the leader for its latest zxid, and makes the shop wait until it has caught up." } else { "" }.to_owned()
+                if is_sync_forwarded(now) { "The follower asks the leader for its latest transaction, and makes the shop wait until it catches up." } else { "" }.to_owned()
             },
         },
         Cue {
@@ -179,9 +179,7 @@ const TWICE: ScenarioOf<ZooKeeperReads> = Scenario {
         judge: |now, _, _| match now.ghost.skipped {
             Some(zxid) => Judgement::answer(
                 1,
-                format!(
-                    "By the time the shop’s read arrived, the price at zxid {zxid} had been overwritten."
-                ),
+                format!("By the time the shop’s read arrived, €{} had been overwritten.", FIRST_PRICE + zxid),
             ),
             None => Judgement::answer(
                 0,
@@ -233,7 +231,7 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeperReads>] = &[
         standing: |now, links, _| match now.ghost.old {
             Some((read, acknowledged)) => MissionStatus::Done {
                 because: format!(
-                    "The shop read the price at zxid {read} after zxid {acknowledged} had been acknowledged."
+                    "The shop’s read was at transaction {read} after transaction {acknowledged} had been acknowledged."
                 ),
                 evidence: vec![FOLLOWER, SHOP],
             },
@@ -250,7 +248,10 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeperReads>] = &[
         task: "The shop has a persistent watch, which fires on every change. Make the shop miss a price anyway.",
         standing: |now, _, _| match now.ghost.skipped {
             Some(zxid) => MissionStatus::Done {
-                because: format!("The price at zxid {zxid} was overwritten before the shop could read it."),
+                because: format!(
+                    "The price €{} was overwritten before the shop could read it.",
+                    FIRST_PRICE + zxid
+                ),
                 evidence: vec![SHOP],
             },
             None => MissionStatus::Open(format!(
@@ -266,7 +267,7 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeperReads>] = &[
         standing: |now, _, _| match now.ghost.after_sync {
             Some((read, committed)) if read < committed => MissionStatus::Done {
                 because: format!(
-                    "The shop read the price at zxid {read}, although zxid {committed} was committed before the shop called sync."
+                    "The shop’s read was at transaction {read}, although transaction {committed} was committed before the shop called sync."
                 ),
                 evidence: vec![FOLLOWER, SHOP],
             },

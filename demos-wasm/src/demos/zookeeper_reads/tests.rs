@@ -132,3 +132,17 @@ fn the_hints_lead_from_an_isolated_follower_to_a_stale_read() {
         ],
     );
 }
+
+#[test]
+fn the_narration_says_zxid_only_where_it_explains_the_term() {
+    for scenario in ["old-price", "synced", "twice"] {
+        let settings = Settings { scenario: Some(scenario.to_owned()), ..Settings::default() };
+        let mut run = find_run("zookeeper-reads").unwrap().open(&settings).unwrap();
+        while run.is_guided() && run.forward() {}
+        let verdict = run.judge(0, Choice::Answer(0)).unwrap().because;
+        let steps = run.records().iter().flat_map(|record| record.note.iter().chain([&record.sentence]));
+        for text in steps.chain([&verdict]) {
+            assert!(!text.replace("transaction ID (zxid)", "").contains("zxid"), "{scenario}: {text}");
+        }
+    }
+}
