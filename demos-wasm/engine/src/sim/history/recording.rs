@@ -37,7 +37,7 @@ where
         let sentence = match step.by {
             Some(what) if step.report.sentence.is_empty() && !self.is_narration_disabled => {
                 let cuts = self.join_cuts();
-                self.moment.cluster.in_words(network_sentence(what, cuts, step.lost.len()))
+                self.moment.cluster.in_words(network_sentence(what, self.roster(), cuts, step.lost.len()))
             }
             Some(_) | None => step.report.sentence,
         };

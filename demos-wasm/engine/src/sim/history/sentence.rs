@@ -1,10 +1,14 @@
 //! Narration for steps that no node performs, such as changes to links and clocks.
 
-use crate::sim::{Intervention, LinkFault};
+use crate::names::listed;
+use crate::sim::{Groups, Intervention, LinkFault, Roster};
+
+/// The maximum number of nodes that are named on the larger side of a partition.
+const NAMED_MAX: usize = 3;
 
 /// Describes a change to the links or a clock, in a sentence that is the same for every protocol. `cuts` is the number
 /// of consecutive cuts up to and including this step, and `lost` is the number of messages lost as a result.
-pub(super) fn network_sentence(what: Intervention, cuts: usize, lost: usize) -> String {
+pub(super) fn network_sentence(what: Intervention, roster: Roster, cuts: usize, lost: usize) -> String {
     let mut sentence = match what {
         Intervention::Cut(from, to) if cuts > 2 => format!("{cuts} links are cut, including {from} → {to}"),
         Intervention::Cut(from, to) => format!("The link {from} → {to} is cut"),
@@ -16,7 +20,7 @@ pub(super) fn network_sentence(what: Intervention, cuts: usize, lost: usize) -> 
             LinkFault::Reordering => format!("Message ordering on the link {from} → {to} changes"),
         },
         Intervention::Heal => "The network heals".to_owned(),
-        Intervention::Partition(_) => "A network partition separates the nodes".to_owned(),
+        Intervention::Partition(groups) => format!("A network partition {}", separation(groups, roster)),
         Intervention::Pause(node) => format!("{node} pauses, so its messages and timers wait"),
         Intervention::Resume(node) => format!("{node} resumes and handles the waiting messages and timers"),
         Intervention::Duplicate(_) => "A message is duplicated".to_owned(),
@@ -48,4 +52,30 @@ pub(super) fn network_sentence(what: Intervention, cuts: usize, lost: usize) -> 
     }
     sentence.push('.');
     sentence
+}
+
+/// Says which nodes a partition separates, as the predicate of a sentence.
+fn separation(groups: Groups, roster: Roster) -> String {
+    let mut sides: Vec<Vec<String>> = Vec::new();
+    for group in 0..Groups::COUNT {
+        let members = roster.ids().filter(|id| groups.of(roster.position(*id)) == group);
+        sides.push(members.map(|id| id.to_string()).collect());
+    }
+    sides.retain(|side| !side.is_empty());
+    match sides.as_slice() {
+        [] | [_] => "leaves all nodes in one group".to_owned(),
+        [a, b] => {
+            let (few, many) = if b.len() < a.len() { (b, a) } else { (a, b) };
+            let rest = if many.len() > NAMED_MAX {
+                "the other nodes".to_owned()
+            } else {
+                listed(many.clone(), "and")
+            };
+            format!("separates {} from {rest}", listed(few.clone(), "and"))
+        }
+        _ => {
+            let sides = sides.iter().map(|side| format!("({})", side.join(", "))).collect();
+            format!("splits the nodes into {}", listed(sides, "and"))
+        }
+    }
 }
