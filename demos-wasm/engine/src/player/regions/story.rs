@@ -120,6 +120,10 @@ fn narration(player: &Player, html: &mut Html) {
         if player.is_free() {
             let summary = player.figure.info().summary;
             put!(html, "<p class=\"invitation\">{}</p>", first_sentence(summary));
+        } else if !player.playback.is_playing && player.run.position() != player.run.opening() {
+            // The reader has stepped to a position before the first important event. The opening has its question.
+            let last = player.last_record();
+            caption(player, last.map_or("Nothing has happened yet.", |record| &record.sentence), html);
         }
         return;
     };
@@ -127,10 +131,18 @@ fn narration(player: &Player, html: &mut Html) {
         Some(note) if matches!(player.phase(), Phase::Guided | Phase::Answered) => {
             paragraph(player, "note", note, html)
         }
-        // The Lab already describes every event on a separate line.
-        _ if player.panels.lab => {}
-        _ => paragraph(player, "said", &record.sentence, html),
+        _ => caption(player, &record.sentence, html),
     }
+}
+
+/// Writes an event's sentence. Screen readers skip it while the Lab is open, because the Lab announces every event.
+fn caption(player: &Player, sentence: &str, html: &mut Html) {
+    if !player.panels.lab {
+        return paragraph(player, "said", sentence, html);
+    }
+    put!(html, "<div aria-hidden=\"true\">");
+    paragraph(player, "said", sentence, html);
+    put!(html, "</div>");
 }
 
 fn answers(player: &Player, html: &mut Html) {
