@@ -136,7 +136,7 @@ fn a_request_says_who_can_make_it_and_outlives_a_wrong_tap() {
     for command in ["select:1", "tool:ask:price", "select:2"] {
         shell.handle(command, "");
     }
-    assert!(shell.region("tools").as_str().contains("Select Ann or Ben."));
+    assert!(shell.region("tools").as_str().contains("select Ann or Ben in the picture."));
     shell.handle("select:65", "");
     assert_eq!((shell.position(), shell.is_playing()), (before + 1, false));
 }

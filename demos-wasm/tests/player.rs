@@ -4,6 +4,7 @@
 use demos::figure::{Figure, OptionKind, Settings, find_run};
 use demos::lesson::Solution;
 use demos::player::Player;
+use demos::sim::{Groups, Intervention};
 
 use crate::selected;
 
@@ -485,5 +486,66 @@ fn a_suggestion_that_names_a_setting_points_to_the_lab() {
         let story = text(&player, "story");
         assert!(story.contains("Try it:"), "{story}");
         assert_eq!(story.contains("Settings are in the Lab."), names_setting, "{story}");
+    }
+}
+
+#[test]
+fn every_position_that_the_arrow_keys_reach_has_a_sentence() {
+    for figure in selected().filter_map(|entry| entry.run()) {
+        let mut player = Player::new(figure, "f", Settings::default(), None).unwrap();
+        let opening = player.position();
+        for key in [&["ArrowRight"; 12][..], &["ArrowLeft"; 14], &["Home"], &["ArrowRight"; 3]].concat() {
+            player.key(key);
+            let story = text(&player, "story");
+            let has_sentence = ["note", "said"].iter().any(|class| {
+                story
+                    .split_once(&format!("<p class=\"{class}\">"))
+                    .is_some_and(|(_, it)| !it.starts_with("</p>"))
+            });
+            // At the opening, the question takes the place of the narration.
+            let position = player.position();
+            assert_eq!(has_sentence, position != opening, "{} at {position}: {story}", figure.info().id);
+        }
+    }
+}
+
+#[test]
+fn the_lab_keeps_the_caption_but_announces_each_event_only_once() {
+    let mut player = election();
+    run_commands(&mut player, &["lab", "crash:1"]);
+    let story = text(&player, "story");
+    assert!(story.contains("<div aria-hidden=\"true\"><p class=\"said\">S1 crashes"), "{story}");
+}
+
+#[test]
+fn a_request_that_waits_for_a_node_says_what_to_select() {
+    for (demo, expected) in [
+        ("cap", "” needs a client: select Ann or Ben in the picture."),
+        ("crdt", "“Like” needs a target: select Laptop, Phone, or Tablet in the picture."),
+    ] {
+        let mut player = free_play(demo);
+        let tools = text(&player, "tools");
+        let request = tools.split_once("\"tool:ask:").unwrap().1.split('"').next().unwrap();
+        player.handle(&format!("tool:ask:{request}"), "");
+        let tools = text(&player, "tools");
+        assert!(tools.contains(expected), "{tools}");
+    }
+}
+
+#[test]
+fn a_partition_names_the_nodes_that_it_separates() {
+    let split = Groups::alone(0).with(1, 1);
+    for (demo, groups, expected) in [
+        ("crdt", Groups::alone(1), "separates Phone from Laptop and Tablet"),
+        ("crdt", Groups::alone(1).with(2, 1), "separates Laptop from Phone and Tablet"),
+        ("crdt", Groups::alone(1).with(2, 2), "splits the nodes into (Laptop), (Phone), and (Tablet)"),
+        ("crdt", Groups::default(), "leaves all nodes in one group"),
+        ("raft-election", Groups::alone(2), "separates S3 from the other nodes"),
+        ("raft-election", split, "separates S1 and S2 from "),
+    ] {
+        let mut run = find_run(demo).unwrap().open(&Settings::default()).unwrap();
+        assert!(run.intervene(run.now(), Intervention::Partition(groups)));
+        let sentence = &run.records()[run.position() - 1].sentence;
+        assert!(sentence.contains(expected), "{sentence}");
     }
 }

@@ -4,6 +4,8 @@ use super::Player;
 use crate::names::listed;
 use crate::sim::{CommandId, Intervention, NodeId};
 
+pub(super) const NO_NODE_ACCEPTS: &str = "No node can handle that request in its current state.";
+
 impl Player {
     /// Explains why the run rejected an intervention.
     pub(super) fn refusal(&self, what: Intervention) -> String {
@@ -44,10 +46,7 @@ impl Player {
     /// Explains that this node doesn't accept a request, and names the nodes that do.
     pub(super) fn wrong_node(&self, id: NodeId, request: CommandId) -> String {
         let able = self.nodes_accepting(request);
-        let labels = able.first().map(|able| self.run.requests(*able)).unwrap_or_default();
-        let Some((_, label)) = labels.iter().find(|(known, _)| *known == request) else {
-            return "No node can handle that request in its current state.".to_owned();
-        };
+        let Some(label) = self.request_label(request) else { return NO_NODE_ACCEPTS.to_owned() };
         let names = listed(able.iter().map(NodeId::to_string).collect(), "or");
         if !id.is_client() && able.iter().all(|id| id.is_client()) {
             format!("“{label}” is a client’s request, and {id} isn’t a client. Select {names}.")

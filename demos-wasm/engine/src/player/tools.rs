@@ -231,6 +231,12 @@ impl Player {
         self.nodes().filter(accepts).collect()
     }
 
+    /// A request's label at the first node that accepts it, or `None` if no node does.
+    pub(super) fn request_label(&self, request: CommandId) -> Option<String> {
+        let offered = self.run.requests(*self.nodes_accepting(request).first()?);
+        offered.into_iter().find(|(known, _)| *known == request).map(|(_, label)| label)
+    }
+
     /// Whether the current tool acts on messages, and there is a message to select.
     pub(super) fn has_message_target(&self) -> bool {
         self.input.tool.is_some_and(Tool::targets_messages) && !self.selectable_messages().is_empty()

@@ -6,12 +6,15 @@ use super::{comparison, legend, selection};
 use crate::names::listed;
 use crate::player::mode::Phase;
 use crate::player::playback::SPEEDS;
+use crate::player::refusals::NO_NODE_ACCEPTS;
 use crate::player::tools::{FAULTS, Fault, Tool};
 use crate::player::{Player, Selection};
 use crate::put;
 use crate::sim::{CommandId, NodeId};
 use crate::view::Html;
 
+/// The maximum number of nodes that a hint names if all of them accept a request.
+const NAMED_MAX: usize = 3;
 const HEAL: &str = "M12 5v14M5 12h14";
 const UNDO: &str = "M9 4L4 9l5 5M4 9h10a5 5 0 0 1 0 11h-3";
 const MORE: &str = "M4 12h1m6.5 0h1m6.5 0h1";
@@ -81,10 +84,7 @@ fn options(player: &Player, html: &mut Html) {
 fn hint(player: &Player) -> String {
     let is_playing = player.playback.is_playing;
     match player.input.tool {
-        Some(Tool::Request(request)) => {
-            let nodes = player.nodes_accepting(request).iter().map(NodeId::to_string).collect();
-            return format!("Select {}.", listed(nodes, "or"));
-        }
+        Some(Tool::Request(request)) => return request_hint(player, request),
         Some(tool) if tool.targets_messages() && is_playing => {
             "Waiting for a message between connected nodes…"
         }
@@ -107,6 +107,19 @@ fn hint(player: &Player) -> String {
         },
     }
     .to_owned()
+}
+
+/// Says that a request is waiting for a node, and names the nodes that accept it.
+fn request_hint(player: &Player, request: CommandId) -> String {
+    let able = player.nodes_accepting(request);
+    let Some(label) = player.request_label(request) else { return NO_NODE_ACCEPTS.to_owned() };
+    let role = if able.iter().all(|id| id.is_client()) { "client" } else { "target" };
+    let nodes = if able.len() > NAMED_MAX && able.len() == player.run.roster().len() {
+        "any node".to_owned()
+    } else {
+        listed(able.iter().map(NodeId::to_string).collect(), "or")
+    };
+    format!("“{label}” needs a {role}: select {nodes} in the picture.")
 }
 
 /// Writes the buttons for the demo's main requests, and the time controls.
