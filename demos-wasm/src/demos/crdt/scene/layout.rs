@@ -50,13 +50,6 @@ impl Layout {
         .into()
     }
 
-    /// The background of the device that merged last. In a row of devices, it joins the merge like a tab.
-    pub(super) fn tab(&self, id: NodeId) -> Option<Rect> {
-        let (center, (width, height)) = *WIDE_TRIANGLE.get(id.index()).filter(|_| self.is_row())?;
-        let device = Rect::around(Point::from(center), width, height).grown(16);
-        Some(Rect::new(device.x, device.y, device.width, self.merge_panel.y - device.y))
-    }
-
     /// The area below a device for its own updates.
     pub(super) fn below(&self, id: NodeId, replicas: u8) -> Rect {
         let panel = self.merge_panel;

@@ -17,14 +17,13 @@ pub(super) fn draw(drawing: &mut Drawing, picture: Picture<'_>, merge: &Merge, l
     let (lines, is_broken) = rule(picture.config);
     let (rule, panel, color) =
         (lines.replace('\n', " "), layout.merge_panel, drawing.color_of(merge.replica));
-    for area in layout.tab(merge.replica).into_iter().chain([panel]) {
-        drawing.region(area, color, Style::Soft);
-    }
+    drawing.region(panel, color, Style::Soft);
     let name = Token::text(format!("{}:", merge.replica)).bold().color(color);
     let title =
         |text: String| Token::text(text).bold().color(if is_broken { Color::Red } else { Color::Ink });
     let (pitch, top, size) = if panel.width > 400 {
-        drawing.put(title(lines.to_owned()).scaled(115), (panel.x + 86, panel.center().y - 8));
+        let heading = Token::column([name, title(lines.to_owned())]);
+        drawing.put(heading.scaled(115), (panel.x + 86, panel.center().y - 8));
         (186, panel.y + 12, (140, panel.height - 44))
     } else {
         drawing.put(Token::row([name, title(rule.clone())]), (panel.center().x, panel.y + 14));

@@ -66,12 +66,12 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
         drawing.put(Token::text(format!("{before} → {after}")).bold().scaled(scale), headline);
     }
     let picture = picture.scaled(drawing.pick(70, 66));
-    messages(&mut drawing, picture, moment);
+    messages(&mut drawing, picture, moment, &layout);
     drawing.into()
 }
 
 /// Draws the messages. Identical messages share one payload, and the cause of the latest merge remains as an arrow.
-fn messages(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>) {
+fn messages(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, layout: &Layout) {
     let cause = latest_merge(moment).and_then(|merge| match &merge.input {
         Input::State(from, state) => Some((*from, merge.replica, state)),
         Input::Operation(..) | Input::LosingWrite(_) => None,
@@ -84,11 +84,11 @@ fn messages(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>) {
     };
     let is_about_size = picture.config.rules.kind == Kind::GSet;
     let link_of = |it: &Transit<'_, Message>| (it.from.min(it.to), it.from.max(it.to));
-    // The merge panel shows what was received, so the arrow needs a payload only to show the message's size.
+    // The merge panel also shows what was received, so a crowded drawing needs the payload only to show its size.
     let cause = moment.messages().find(|it| it.fate == Fate::Delivered && is_cause(it));
     let mut busy = Vec::new();
     if let Some(cause) = &cause {
-        drawing.message(cause, payload(picture, cause).filter(|_| is_about_size));
+        drawing.message(cause, payload(picture, cause).filter(|_| is_about_size || layout.is_row()));
         busy.push(link_of(cause));
     }
     // Each message that is drawn, with the number of its copies in flight.
