@@ -87,9 +87,13 @@ fn messages(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, layo
     // The merge panel also shows what was received, so a crowded drawing needs the payload only to show its size.
     let cause = moment.messages().find(|it| it.fate == Fate::Delivered && is_cause(it));
     let mut busy = Vec::new();
-    if let Some(cause) = &cause {
-        drawing.message(cause, payload(picture, cause).filter(|_| is_about_size || layout.is_row()));
-        busy.push(link_of(cause));
+    if let Some(mut cause) = cause {
+        // The merge panel says whether the receiver had already seen the message.
+        cause.is_duplicate = false;
+        // Smaller stacks fit between the top of the drawing and the phone.
+        let picture = if picture.has_stacks() { picture.scaled(56) } else { picture };
+        drawing.message(&cause, payload(picture, &cause).filter(|_| is_about_size || layout.is_row()));
+        busy.push(link_of(&cause));
     }
     // Each message that is drawn, with the number of its copies in flight.
     let mut shown: Vec<(Transit<'_, Message>, usize)> = Vec::new();
