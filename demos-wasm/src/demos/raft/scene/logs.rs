@@ -378,11 +378,7 @@ impl<'a> Table<'a> {
             return;
         };
         let color = if tally.has_succeeded() { Color::Green } else { Color::Gray };
-        let members: Vec<NodeId> = tally.counted(cluster).iter().collect();
-        for run in members.chunk_by(|a, b| a.0 + 1 == b.0) {
-            let rows = self.panel.row(run[0]).union(self.panel.row(run[run.len() - 1]));
-            drawing.region(Rect::new(column.x, rows.y, column.width, rows.height), color, Style::Outline);
-        }
+        self.panel.outline(drawing, tally.counted(cluster), (column.x, column.width), color);
     }
 
     /// Labels each term once, to the right of the first log that ends in that term.

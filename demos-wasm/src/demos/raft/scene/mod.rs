@@ -17,6 +17,7 @@ mod majorities;
 mod members;
 mod panel;
 mod phrase;
+mod race;
 mod ring;
 mod seats;
 mod tally;

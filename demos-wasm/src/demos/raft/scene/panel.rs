@@ -1,7 +1,8 @@
 //! The panel, which is next to the ring and has a row for each server.
 
 use super::{Cluster, Focus, ring, units};
-use crate::scene::drawing::{Align, Color, Drawing, Point, Rect, Token};
+use crate::demos::raft::configuration::Servers;
+use crate::scene::drawing::{Align, Color, Drawing, Point, Rect, Style, Token};
 use crate::sim::NodeId;
 
 pub(super) struct Panel {
@@ -14,13 +15,15 @@ pub(super) struct Panel {
 impl Panel {
     pub(super) fn new(drawing: &Drawing, cluster: Cluster<'_>) -> Self {
         let (focus, count) = (cluster.focus, units(cluster.servers().count()));
-        let row_height = drawing.pick((280 / count).min(60), (120 / count).clamp(24, 40));
+        let room = if focus == Focus::Elections { 300 } else { 280 };
+        let row_height = drawing.pick((room / count).min(60), (120 / count).clamp(24, 40));
         let (heading, footer, names) = drawing.pick((40, 62, 38), (20, 34, 26));
         let height = heading + count * row_height + footer;
         let left = match focus {
+            Focus::Elections => 446,
             Focus::Terms => 456,
             Focus::Clients => 476,
-            Focus::Elections | Focus::Membership => 560,
+            Focus::Membership => 560,
         };
         let area = drawing.pick(
             Rect::new(left, (420 - height) / 2, 874 - left, height),
@@ -47,6 +50,21 @@ impl Panel {
     /// Returns the center of the headline below the rows.
     pub(super) fn footer(&self, drawing: &Drawing) -> Point {
         (self.area.center().x, self.rows.bottom() + drawing.pick(36, 18)).into()
+    }
+
+    /// Outlines the rows of `servers` in the column with this left edge and width.
+    pub(super) fn outline(
+        &self,
+        drawing: &mut Drawing,
+        servers: Servers,
+        (x, width): (i64, i64),
+        color: Color,
+    ) {
+        let members: Vec<NodeId> = servers.iter().collect();
+        for run in members.chunk_by(|a, b| a.0 + 1 == b.0) {
+            let rows = self.row(run[0]).union(self.row(run[run.len() - 1]));
+            drawing.region(Rect::new(x, rows.y, width, rows.height), color, Style::Outline);
+        }
     }
 
     /// Repeats a server's name at the start of its row.

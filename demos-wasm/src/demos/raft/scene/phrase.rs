@@ -1,8 +1,9 @@
 //! The short headline that summarizes the current state.
 
-use super::seats::{Seats, Shape};
+use super::panel::Panel;
+use super::seats::Seats;
 use super::tally::{Kind, Tally};
-use super::{Cluster, members, tokens};
+use super::{Cluster, members, race, tokens};
 use crate::demos::raft::safety::Breach;
 use crate::demos::raft::server::Role;
 use crate::scene::drawing::{Align, Color, Drawing, Point, Token};
@@ -30,20 +31,18 @@ impl Phrase {
             .or_else(|| Some(Self::count(cluster, &Tally::focal(cluster)?)))
     }
 
-    /// Draws the headline of an election. The count of votes is shown only while the votes are on the wires.
-    pub(super) fn draw_election(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
-        let tally = Tally::focal(cluster).filter(|it| !it.has_succeeded() || it.is_fresh(cluster));
-        let state = || match (tally, cluster.leader()) {
-            (Some(tally), _) => Self::new(tally.label(), "", Self::count(cluster, &tally).color),
-            (None, Some(leader)) => Self::new(format!("{} leads", leader.id), "", Color::Teal),
-            (None, None) => Self::new("no leader", "", Color::Ink),
-        };
-        let phrase = Self::violation(cluster).or_else(|| Self::split_vote(cluster)).unwrap_or_else(state);
-        if seats.shape == Shape::Pentagon {
-            phrase.stack(drawing, seats.center.offset(0, -16), 130, 170);
-        } else {
-            phrase.stack(drawing, drawing.pick((100, 24), (180, 404)).into(), 110, 180);
-        }
+    /// Draws the timers, the ballots, and the headline of an election.
+    pub(super) fn draw_election(drawing: &mut Drawing, cluster: Cluster<'_>, _: &Seats) {
+        let panel = Panel::new(drawing, cluster);
+        race::draw(drawing, cluster, &panel);
+    }
+
+    /// Returns the headline of an election, which names the leader if there are no votes to count.
+    pub(super) fn of_election(cluster: Cluster<'_>) -> Self {
+        Self::of(cluster).unwrap_or_else(|| match cluster.leader() {
+            Some(leader) => Self::new(format!("{} leads", leader.id), "", Color::Teal),
+            None => Self::new("no leader", "", Color::Ink),
+        })
     }
 
     fn violation(cluster: Cluster<'_>) -> Option<Self> {
@@ -70,6 +69,7 @@ impl Phrase {
         let server = tally.server;
         let detail = match (tally.kind, tally.has_succeeded()) {
             (Kind::PreVotes, _) => "pre-votes".to_owned(),
+            (Kind::Votes, true) if cluster.is_about_votes() => format!("{} elected", server.id),
             (Kind::Votes, _) => format!("votes for {}", server.id),
             (Kind::Copies, true) => "committed".to_owned(),
             (Kind::Copies, false) if server.configuration.decides(tally.members) => {

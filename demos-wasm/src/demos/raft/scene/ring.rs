@@ -5,7 +5,6 @@ use super::tally::{Kind as TallyKind, Tally};
 use super::{Cluster, Focus, facts, members, tokens};
 use crate::check::linearizability::{Kind, Outcome};
 use crate::demos::raft::figures::ELECTION;
-use crate::demos::raft::log::Term;
 use crate::demos::raft::member::{Member, Timer};
 use crate::demos::raft::message::Message;
 use crate::demos::raft::safety::{Breach, Property};
@@ -13,7 +12,6 @@ use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::store::Operation;
 use crate::demos::raft::view::{operation_label, outcome_label, role};
 use crate::scene::drawing::{Actor, Color, Drawing, Icon, Line, Side, Silhouette, Style, Token, Wire};
-use crate::scene::duration;
 use crate::sim::NodeId;
 use crate::sim::world::place_of;
 
@@ -31,7 +29,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
         if cluster.world.is_up(server.id) {
             trace(drawing, cluster, seats, server);
         } else if server.is_leader()
-            && seats.disc > 34
+            && seats.disc > if seats.is_line { 34 } else { 40 }
             && (cluster.focus == Focus::Elections || cluster.leader().is_none())
         {
             let crown = Token::badge(Icon::CROWN).color(Color::Gray).scaled(110);
@@ -80,14 +78,11 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
     let (seat, is_up) = (seats.of(server.id), cluster.world.is_up(server.id));
     let is_outside = !server.configuration.electors().has(server.id) || members::is_removed(cluster, server);
     // Show timers whenever there is no leader, and in the election demo except right after an election.
-    let is_timed = cluster.focus == Focus::Elections || cluster.leader().is_none();
+    let is_won = || cluster.is_about_votes() && Tally::focal(cluster).is_some_and(|it| it.is_fresh(cluster));
+    let is_timed = cluster.focus == Focus::Elections && !is_won() || cluster.leader().is_none();
     let timer = timer(cluster, server).filter(|_| is_timed);
     let is_follower = matches!(server.role, Role::Follower { .. });
-    let is_racing = is_follower && cluster.is_about_votes() && !seats.is_crowded;
-    let shortest = cluster.running().filter_map(|it| self::timer(cluster, it)).min();
-    let is_next = is_racing && is_waiting(cluster) && timer.is_some() && timer == shortest;
     let color = match role_color(cluster, server) {
-        _ if is_next => tokens::term_color(Term(server.term().0 + 1)),
         Color::Ink if timer.is_some() => Color::Gray,
         color => color,
     };
@@ -105,24 +100,15 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
         .timer(timer);
     let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
     let mut words = caption(cluster, seats, server);
-    let ballots = Tally::of(cluster, server).filter(|_| cluster.is_about_votes() && !seats.is_crowded);
-    // On a phone, a caption has no room for a long role name and the term, or for any role name and the ballots.
+    // On a phone, a caption has no room for a long role name and the term.
     let is_long = seat.caption == Side::Above && role_name(cluster, server) != "leader";
-    let has_role = words.len() > 1 || ballots.is_some() && matches!(server.role, Role::PreCandidate { .. });
-    if drawing.pick(false, has_role && (is_long || ballots.is_some())) {
+    if drawing.pick(false, words.len() > 1 && is_long) {
         words.remove(0);
     }
-    let is_row =
-        seat.caption == Side::Below && !seats.is_crowded || seats.shape == Shape::Hexagon && server.id.0 == 0;
-    if words.len() > 1 && (is_row || ballots.is_some() && seat.at.y < seats.center.y) {
-        words = vec![Token::row(words).gap(6)];
-    }
-    let is_roomy = seats.shape == Shape::Pentagon;
-    words.extend(ballots.map(|tally| tally.ballots(is_roomy).scaled(drawing.pick(135, 110))));
-    if let Some((left, _)) = timer.filter(|_| is_racing && is_up && (is_roomy || words.is_empty())) {
-        let left = Token::text(format!("{}{}", drawing.pick("timeout in ", ""), duration(left)));
-        words.push(if is_next { left.bold() } else { left });
-    }
+    // A second line beside the top server would reach the wire to its neighbor.
+    let is_beside = drawing.pick(seat.caption == Side::Right && !seats.is_line, false);
+    let is_row = (seat.caption == Side::Below || is_beside) && !seats.is_crowded
+        || seats.shape == Shape::Hexagon && server.id.0 == 0;
     if words.len() > 1 && is_row {
         words = vec![Token::row(words).gap(6)];
     }
@@ -218,21 +204,6 @@ fn trace(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Se
         return;
     };
     let is_election = tally.kind == TallyKind::Votes;
-    if tally.timed_out_first(cluster) && cluster.is_about_votes() && !cluster.is_split() && !seats.is_crowded
-    {
-        // The mark goes on the outside of the ring, where no wire arrives.
-        let (at, reach) = (seats.of(server.id).at, seats.disc * 9 / 20);
-        let side = (at.x - seats.center.x).signum();
-        let at = if side == 0 { at.offset(-reach, -reach) } else { at.offset(side * reach, reach) };
-        let badge = drawing.put(tokens::timeout(server.term()).scaled(115), at);
-        if seats.shape == Shape::Pentagon {
-            let words = Token::text("timed out\nfirst").bold().color(tokens::term_color(server.term()));
-            // The lowest two servers have their captions on the outside, so their label goes above the caption.
-            let is_low = seats.of(server.id).at.y > seats.center.y;
-            let (dx, dy) = if is_low { (side * 60, -92) } else { (if side > 0 { 58 } else { -58 }, 6) };
-            drawing.put(words, badge.center().offset(dx, dy));
-        }
-    }
     let is_current = tally.is_fresh(cluster) || is_election && !tally.has_succeeded();
     let is_rival = is_election && role_color(cluster, server) == Color::Red;
     if !is_rival && (!is_current || cluster.is_deposed(server) || !cluster.ghost.breaches().is_empty()) {

@@ -19,7 +19,7 @@ pub(super) struct Seat {
 /// The wide rings that have a layout of their own.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Shape {
-    /// Five servers that hold an election. No wire crosses the center, which has room for the headline.
+    /// The five servers of the election demo.
     Pentagon,
     /// Six nodes, which still leave room for the leader's full caption.
     Hexagon,
@@ -27,7 +27,6 @@ pub(super) enum Shape {
 }
 
 pub(super) struct Seats {
-    pub(super) center: Point,
     /// The diameter of a server's disc.
     pub(super) disc: i64,
     pub(super) is_crowded: bool,
@@ -63,7 +62,6 @@ impl Seats {
             (id, Seat { at, caption: drawing.pick(Side::Below, Side::Right) })
         };
         Self {
-            center,
             disc: drawing.pick((pitch / 2).min(72), (pitch - 20).min(42)),
             is_crowded: ids.len() > ROOMY_MAX,
             is_line: true,
@@ -82,40 +80,39 @@ impl Seats {
             _ => Shape::Other,
         };
         let is_hexagon = shape == Shape::Hexagon;
-        // An election has no panel, so its ring is centered in the whole drawing.
-        let is_alone = cluster.is_about_votes();
-        let (right, floor) = if is_alone { (880, 380) } else { (panel.area.x - 16, panel.area.y) };
-        let (width, height) = drawing.pick((right, 420), (360, floor));
+        let (width, height) = drawing.pick((panel.area.x - 16, 420), (360, panel.area.y));
         let (disc, side, top, bottom) = if is_crowded {
-            drawing.pick(if is_hexagon { (56, 56, 72, 44) } else { (50, 102, 76, 78) }, (30, 80, 54, 56))
+            // On a phone, the crash badge covers part of the name on the smallest discs.
+            let narrow = if count == 6 { (40, 76, 53, 53) } else { (30, 80, 54, 56) };
+            let side = if cluster.focus == Focus::Elections { 88 } else { 102 };
+            drawing.pick(if is_hexagon { (56, 56, 72, 44) } else { (50, side, 76, 78) }, narrow)
         } else {
             match cluster.focus {
-                _ if shape == Shape::Pentagon => (74, 100, 54, 54),
-                Focus::Elections => drawing.pick((62, 90, 66, 80), (50, 42, 38, 58)),
+                _ if shape == Shape::Pentagon => (66, 62, 62, 80),
+                Focus::Elections => drawing.pick((62, 66, 66, 80), (50, 42, 38, 58)),
                 _ => drawing.pick((60, 80, 66, 96), (46, 46, 36, 68)),
             }
         };
-        let side = side + if is_alone { drawing.pick(90, 0) } else { 0 };
         // With an odd number of nodes, no node is at the very bottom of the ellipse, so scale the radius by the depth
         // of the lowest node.
         let depth = on_ring(count / 2, count, Point { x: 0, y: 0 }, (0, 1_000)).y;
         let radius = (width / 2 - side, (height - top - bottom) * 1_000 / (1_000 + depth));
         let radius =
             if count.is_multiple_of(4) || is_crowded { radius } else { (radius.0 * 104 / 100, radius.1) };
-        let center = Point { x: width / 2, y: top + radius.1 };
+        // The pentagon keeps its distance from the names in the panel.
+        let center = Point { x: width / 2 - if shape == Shape::Pentagon { 8 } else { 0 }, y: top + radius.1 };
         let seat = |index| {
             let at = on_ring(index, count, center, radius);
             let caption = match (shape, index) {
                 (Shape::Hexagon, 0) => Side::Above,
-                (Shape::Hexagon, 3) | (Shape::Pentagon, 2) => Side::Right,
-                (Shape::Pentagon, 3) => Side::Left,
+                (Shape::Hexagon, 3) => Side::Right,
                 _ if is_crowded && !is_hexagon => crowded_side(at, center, radius.0),
                 _ => roomy_side(at, center),
             };
             Seat { at, caption }
         };
         let seats = cluster.world.ids().enumerate().map(|(index, id)| (id, seat(index))).collect();
-        Self { center, disc, is_crowded, is_line: false, shape, seats }
+        Self { disc, is_crowded, is_line: false, shape, seats }
     }
 
     pub(super) fn count(&self) -> usize {

@@ -3,7 +3,8 @@
 use super::{Cluster, Focus, facts, tokens};
 use crate::demos::raft::configuration::Servers;
 use crate::demos::raft::server::{Progress, Role, Server};
-use crate::scene::drawing::{Align, Color, Style, Token};
+use crate::scene::Fact;
+use crate::scene::drawing::Token;
 use crate::sim::NodeId;
 
 /// The kind of response that a server is collecting.
@@ -56,9 +57,15 @@ impl<'a> Tally<'a> {
         let commit = latest(facts::COMMITTED);
         if cluster.is_about_votes() || !is_replicating && commit.is_none() {
             // Show an election's votes only until the next write. Outside the election demo, don't show the votes of
-            // the first term at all.
+            // the first term at all, nor those of an election that affects no client and no entry.
             let is_recent = cluster.since_last_append(facts::ELECTED).next().is_some();
-            let is_subject = is_recent && (cluster.focus == Focus::Elections || server.term().0 > 1);
+            let is_prelude = cluster.focus == Focus::Clients
+                && cluster.ghost.operations().operations().iter().all(|it| it.returned.is_some())
+                && cluster.holders(server, last).count() as usize == cluster.servers().count()
+                && cluster.last_index() == last
+                && cluster.world.ids().all(|id| cluster.events.is_connected(id, server.id));
+            let is_subject =
+                is_recent && (cluster.focus == Focus::Elections || server.term().0 > 1 && !is_prelude);
             return tally(Kind::Votes, latest(facts::ELECTED).filter(|_| is_subject)?);
         }
         match commit {
@@ -90,11 +97,13 @@ impl<'a> Tally<'a> {
         self.has_succeeded() && fact.is_some_and(|it| cluster.events.now().saturating_sub(it.at.0) <= limit)
     }
 
-    /// Returns whether this tally counts votes for the server whose election timer expired first in this term.
-    pub(super) fn timed_out_first(&self, cluster: Cluster<'_>) -> bool {
-        let mut timeouts = cluster.events.facts_of(facts::TIMED_OUT);
-        let first = timeouts.find(|fact| facts::term_in(fact) == self.server.term());
-        self.kind == Kind::Votes && first.is_some_and(|fact| fact.node == self.server.id)
+    /// Returns the timeouts that started this election, oldest first. A leadership transfer has none.
+    pub(super) fn timeouts<'b>(&self, cluster: Cluster<'b>) -> Vec<&'b Fact> {
+        let term = self.server.term().0 + u32::from(self.kind == Kind::PreVotes);
+        let in_term = || cluster.events.facts_of(facts::TIMED_OUT).filter(|it| facts::term_in(it).0 == term);
+        let Some(own) = in_term().rfind(|it| it.node == self.server.id) else { return Vec::new() };
+        // Failed pre-votes don't advance the term, so the same term may also have timeouts from earlier attempts.
+        in_term().filter(|it| it.at.0.abs_diff(own.at.0) < self.server.config.shortest_timeout()).collect()
     }
 
     /// Returns the servers to include in the displayed count. For a committed entry, these are all voters that store
@@ -132,20 +141,6 @@ impl<'a> Tally<'a> {
             Kind::Copies | Kind::Heartbeats => "confirmed",
         };
         format!("{} of {} {noun}", self.members.count(), self.voters().count())
-    }
-
-    /// The votes in a row, followed by an empty slot for each vote that a majority still needs.
-    /// If `is_named` holds, each vote is labeled with its voter.
-    pub(super) fn ballots(&self, is_named: bool) -> Token {
-        let named = |member: NodeId| {
-            let name = if member == self.server.id { "own".to_owned() } else { member.to_string() };
-            let parts = [self.token(member), Token::note(name).scaled(70)];
-            Token::column(parts.into_iter().take(1 + usize::from(is_named))).gap(0)
-        };
-        let mut row: Vec<Token> = self.members.iter().map(named).collect();
-        let empty = Token::icon(tokens::BLANK_BALLOT).color(Color::Gray).style(Style::Dashed);
-        row.resize(row.len().max(self.voters().count() as usize / 2 + 1), empty);
-        Token::row(row).gap(2).align_parts(Align::Start)
     }
 
     /// Returns the icon that represents a member's vote or acknowledgment.

@@ -1,6 +1,6 @@
 //! Draws the payload of each message. Routine messages are drawn as dots, and only while no other message is in flight.
 
-use super::tally::Tally;
+use super::tally::{Kind, Tally};
 use super::{Cluster, Focus, facts, members, ring, tokens};
 use crate::check::linearizability::Outcome;
 use crate::demos::raft::log::{Payload, count};
@@ -106,7 +106,15 @@ fn payload(cluster: Cluster<'_>, transit: &Transit<'_, Message>) -> Option<Token
 fn election(cluster: Cluster<'_>, transit: &Transit<'_, Message>) -> Option<Token> {
     let term = transit.message.term();
     let is_open = |id| {
-        let is_decided = cluster.leader().is_some_and(|leader| leader.term() == term);
+        // Of a rival's messages, only the votes get an icon, because the others would crowd the leading candidate.
+        let is_decided = cluster.leader().is_some_and(|leader| leader.term() == term)
+            || cluster.is_about_votes()
+                && Tally::focal(cluster).is_some_and(|it| {
+                    it.server.id != id
+                        && it.server.term() == term
+                        && it.kind == Kind::Votes
+                        && it.members.count() > 1
+                });
         cluster.server(id).is_some_and(|server| match server.role {
             Role::Candidate { .. } => server.term() == term && (!is_decided || transit.message.grants()),
             Role::PreCandidate { .. } => true,

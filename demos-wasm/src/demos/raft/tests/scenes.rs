@@ -54,8 +54,8 @@ fn the_last_frame_of_an_election_keeps_its_cause() {
     assert_endings(
         "raft-election",
         &[
-            ("leader-crash;seed=7", "S5 leads, term 2, timed out|first, S3|S4|own"),
-            ("split-vote", "split vote|in term 4"),
+            ("leader-crash;seed=7", "1. heartbeats stop, 2. first timeout, 3. votes, 3 of 5|S5 elected"),
+            ("split-vote", "1. equal timeouts, split vote|in term 4"),
             ("partition", "deleted, x=2, x=3, stepped|down, 5 of 5|committed"),
             ("figure-8", "deleted, x=2, term 3"),
             ("figure-8;commit-rule=false", "commit missing"),
@@ -117,19 +117,38 @@ fn a_write_commits_without_the_slow_and_the_crashed_server() {
 }
 
 #[test]
-fn votes_stack_at_the_candidate_and_the_narration_names_its_rival() {
+fn votes_fill_the_slots_and_the_narration_names_the_rival() {
     let traveling = labels(&pause("raft-election", "election", "S5 timed out"));
-    assert!(traveling.contains("|2 of 5 votes|") && traveling.contains("|vote|"), "{traveling}");
+    assert!(traveling.contains("|2 of 5|votes for S3|") && traveling.contains("|vote|"), "{traveling}");
+    assert!(!traveling.contains("|vote?|"), "the rival's requests have no icons: {traveling}");
     let won = labels(&pause("raft-election", "election", "3 of 5 votes"));
-    assert!(won.contains("|3 of 5 votes|"), "{won}");
+    assert!(won.contains("|3 of 5|S3 elected|"), "{won}");
+}
+
+/// Returns the full length of each election timer that has not expired, from the top row to the bottom row.
+fn timer_lengths(run: &DemoRun) -> Vec<u32> {
+    let width = |bar: &str| bar.split("width=\"").nth(1).unwrap().split('"').next().unwrap().parse().unwrap();
+    svg(run, 0).split("<g class=\"label\"><rect class=\"tint c-gray").skip(1).map(width).collect()
 }
 
 #[test]
-fn the_timers_are_on_the_servers_and_the_count_goes_with_the_votes() {
-    let racing = labels(&pause("raft-election", "leader-crash;seed=7", "has crashed"));
-    assert_eq!(racing.matches("|timeout in ").count(), 4, "the crashed server has no timer: {racing}");
-    let last = labels(&pause("raft-election", "leader-crash;seed=7", ""));
-    assert!(!last.contains("votes"), "{last}");
+fn the_rows_keep_the_timers_as_they_were_at_the_first_timeout() {
+    for settings in ["leader-crash;seed=7", "leader-crash;seed=7;pre-vote=true"] {
+        let racing = pause("raft-election", settings, "has crashed");
+        let text = labels(&racing);
+        assert!(text.contains("|heartbeats stop|") && !text.contains("first timeout"), "{text}");
+        let mut lengths = timer_lengths(&racing);
+        assert_eq!(lengths.len(), 4, "the crashed server has no timer");
+        let shortest = *lengths.iter().min().unwrap();
+        lengths.retain(|length| *length != shortest);
+        assert_eq!(timer_lengths(&pause("raft-election", settings, "")), lengths, "{settings}");
+    }
+}
+
+#[test]
+fn the_log_demo_does_not_open_with_an_election() {
+    let run = find_run("raft-log").unwrap().open(&parse_settings("scenario=majority;seed=26")).unwrap();
+    assert!(!labels(&run).contains("votes"), "{}", labels(&run));
 }
 
 #[test]
