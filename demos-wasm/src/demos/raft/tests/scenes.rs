@@ -56,7 +56,7 @@ fn the_last_frame_of_an_election_keeps_its_cause() {
         &[
             ("leader-crash;seed=7", "1. heartbeats stop, 2. first timeout, 3. votes, 3 of 5|S5 elected"),
             ("split-vote", "1. equal timeouts, split vote|in term 4"),
-            ("partition", "deleted, x=2, x=3, stepped|down, 5 of 5|committed"),
+            ("partition", "deleted, x=2, x=3, stepped down, 5 of 5|committed"),
             ("figure-8", "deleted, x=2, term 3"),
             ("figure-8;commit-rule=false", "commit missing"),
         ],
