@@ -18,6 +18,7 @@ mod majorities;
 mod members;
 mod panel;
 mod phrase;
+mod race;
 mod ring;
 mod row;
 mod seats;
