@@ -1,210 +1,132 @@
-//! Compares two versions entry by entry. Each version is a row, so that the entries of one actor form a column.
+//! Chooses the two versions that the drawing compares, and finds their place in the history of the cart.
 
-use super::ghost::Mark;
-use super::mechanism::{Cart, Item, Siblings, Version};
-use super::notation;
-use super::tokens::{Counter, Form, Tokens, color};
+use super::drawing::{View, siblings};
+use super::ghost::{GhostState, Mark};
+use super::mechanism::{Mechanism, Siblings, Version};
+use super::node::Message;
 use super::vector::Order;
-use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Rect, Style, Token};
-use crate::sim::NodeId;
+use crate::sim::{Intervention, NodeId};
 
-/// One of the two versions in a comparison.
-struct Side {
-    server: NodeId,
-    mark: Option<Mark>,
-    cart: Cart,
-    counters: Vec<Counter>,
+/// The kind of the fact that records a request. The fact's number identifies the request's [`Mark`].
+pub(super) const REQUESTED: &str = "requested";
+
+/// The result of comparing two versions.
+#[derive(Clone, Copy)]
+pub(super) enum Outcome<'a> {
+    /// At least one of the writes has not reached its server yet.
+    Pending,
+    /// The second version is on this server, but some other server lacks one of the two.
+    Unsynced(NodeId),
+    /// A server keeps both versions among these siblings.
+    Kept(&'a Siblings),
+    /// The second version has replaced the first on every server.
+    Replaced,
+    /// A server discarded the first version for the second, whose writer had not seen it.
+    Lost,
+    /// This later version includes both.
+    Merged(&'a Version),
 }
 
-pub(super) struct Comparison {
-    sides: [Side; 2],
-    /// Whether a server kept each version. This is `None` if the versions are on different servers.
-    kept: Option<[bool; 2]>,
-    verdict: String,
-    color: Color,
+/// Two versions of the cart, and what the servers did with them.
+pub(super) struct Comparison<'a> {
+    /// The first version, or `None` for the initial empty cart.
+    pub(super) first: Option<&'a Version>,
+    pub(super) second: &'a Version,
+    pub(super) outcome: Outcome<'a>,
 }
 
-impl Side {
-    /// Creates one side of a comparison, using the siblings' shared vector if there is one, or else the version's own
-    /// vector.
-    fn new(tokens: &Tokens<'_>, (server, siblings): (NodeId, &Siblings), version: Option<&Version>) -> Self {
-        let own = version.filter(|_| tokens.mechanism.compares_versions());
-        Self {
-            server,
-            mark: own.map(|version| version.mark),
-            cart: version.map(|version| version.cart.clone()).unwrap_or_default(),
-            counters: tokens.counters(own.map_or(&siblings.shared, |it| &it.past), own.and_then(|it| it.dot)),
+/// Returns the versions that the writes in flight will create. They have no counters of their own yet.
+pub(super) fn pending(moment: &View<'_>) -> Vec<Version> {
+    let versions = moment.world.flights().iter().filter_map(|flight| match &flight.message {
+        Message::Put(put) if moment.ghost.trace.version(put.mark).is_none() => {
+            let (cart, past) = (put.cart.clone(), put.context.clone());
+            Some(Version { write: put.write, mark: put.mark, cart, dot: None, past })
         }
-    }
-}
-
-/// Chooses the two versions to compare. A lost update on any server takes priority, followed by a false conflict.
-pub(super) fn choose(tokens: &Tokens<'_>, servers: &[(NodeId, &Siblings)]) -> Option<Comparison> {
-    let (ghost, mechanism) = (tokens.ghost, tokens.mechanism);
-    let replacement = |is_lost: bool| {
-        servers.iter().find_map(|&(id, stored)| {
-            let old = &ghost.trace.discarded(id).iter().rfind(|old| old.is_lost == is_lost)?.version;
-            let new = stored.versions.iter().find(|new| mechanism.compare(old, new) == Order::Before)?;
-            let sides = [old, new].map(|version| Side::new(tokens, (id, stored), Some(version)));
-            let (verdict, color) =
-                if is_lost { ("lost update", Color::Red) } else { ("replaced", Color::Ink) };
-            Some(Comparison { sides, kept: Some([false, true]), verdict: verdict.to_owned(), color })
-        })
-    };
-    let siblings = |is_false: bool| {
-        servers.iter().find_map(|&(id, stored)| {
-            let mut pairs =
-                stored.versions.iter().flat_map(|old| stored.versions.iter().map(move |new| [old, new]));
-            let pair = pairs
-                .find(|[old, new]| old.mark != new.mark && ghost.has_seen(new.mark, old.mark) == is_false)?;
-            let sides = pair.map(|version| Side::new(tokens, (id, stored), Some(version)));
-            let (verdict, color) =
-                if is_false { ("false conflict", Color::Red) } else { ("concurrent: keep both", Color::Ink) };
-            Some(Comparison { sides, kept: Some([true; 2]), verdict: verdict.to_owned(), color })
-        })
-    };
-    let is_different = |(_, stored): &&(NodeId, &Siblings)| *stored != servers[0].1;
-    let other = servers.iter().find(is_different);
-    let has_conflict = |(_, stored): &(NodeId, &Siblings)| stored.versions.len() > 1;
-    (replacement(true).or_else(|| siblings(true)))
-        .or_else(|| servers.first().filter(|first| has_conflict(first)).and_then(|_| siblings(false)))
-        .or_else(|| other.map(|other| between(tokens, [servers[0], *other])))
-        .or_else(|| replacement(false))
-        .or_else(|| Some(between(tokens, [*servers.first()?, *servers.get(1)?])))
-}
-
-/// Compares a version from each of two servers, preferring versions that the other server lacks.
-fn between(tokens: &Tokens<'_>, servers: [(NodeId, &Siblings); 2]) -> Comparison {
-    let [left, right] = [0, 1].map(|side| {
-        let versions = &servers[side].1.versions;
-        versions.iter().find(|version| !servers[1 - side].1.has(version.write)).or(versions.first())
+        _ => None,
     });
-    let order = match (left, right) {
-        (Some(left), Some(right)) if tokens.mechanism.compares_versions() => {
-            tokens.mechanism.compare(left, right)
-        }
-        _ => servers[0].1.context().compare(&servers[1].1.context()),
-    };
-    let verdict = match order {
-        Order::Equal => "equal".to_owned(),
-        Order::Before => format!("{} is ahead", servers[1].0),
-        Order::After => format!("{} is ahead", servers[0].0),
-        Order::Concurrent => "concurrent: neither wins".to_owned(),
-    };
-    let sides = [(servers[0], left), (servers[1], right)];
-    Comparison {
-        sides: sides.map(|(server, version)| Side::new(tokens, server, version)),
-        kept: None,
-        verdict,
-        color: Color::Ink,
-    }
+    versions.collect()
 }
 
-impl Comparison {
-    /// Replaces a harmless verdict if a removed item has returned to a device's cart.
-    pub(super) fn with_resurrection(self, item: Option<Item>) -> Self {
-        match item.filter(|_| self.color != Color::Red) {
-            Some(item) => Self { verdict: format!("removed {item} is back"), color: Color::Red, ..self },
-            None => self,
-        }
-    }
-
-    /// Whether the comparison explains why a server discarded the version with this mark.
-    pub(super) fn replaces(&self, mark: Mark) -> bool {
-        let [old, new] = &self.sides;
-        old.mark == Some(mark) && old.server == new.server
-    }
-
-    /// Draws the two versions and the verdict below them.
-    pub(super) fn draw(&self, drawing: &mut Drawing, tokens: &Tokens<'_>) {
-        let [first, second] = &self.sides;
-        // Siblings that share one vector have nothing to compare.
-        let has_entries = first.server != second.server || first.mark.is_some();
-        if has_entries {
-            self.table(drawing, tokens);
-        }
-        let [left, right] = self.sides.each_ref().map(|side| notation::cart(&side.cart));
-        let relation = |entry: usize| {
-            let [a, b] = self.sides.each_ref().map(|side| side.counters[entry]);
-            format!(
-                "{} {} {}",
-                a.count.max(a.dot.unwrap_or(0)),
-                relation(a, b),
-                b.count.max(b.dot.unwrap_or(0))
-            )
-        };
-        let relations: Vec<String> = self.entries().into_iter().map(relation).collect();
-        drawing.describe(format!("Comparing “{left}” with “{right}”: {}", relations.join(" and ")));
-        let y = if has_entries { drawing.pick(402, 427) } else { drawing.pick(320, 370) };
-        drawing.headline(Token::text(&self.verdict).color(self.color), (drawing.bounds().center().x, y));
-    }
-
-    /// Draws a row for each version with its cart, two of its entries, and what the server did with it.
-    fn table(&self, drawing: &mut Drawing, tokens: &Tokens<'_>) {
-        let (middle, entries) = (drawing.bounds().center().x, self.entries());
-        let (rows, margin, form) =
-            drawing.pick(([282, 330], 46, Form::Large), ([356, 384], 30, Form::Stacked));
-        let cell = |row: usize, entry: usize| self.sides[row].counters[entry].token(form);
-        let widths = entries.iter().flat_map(|&entry| [0, 1].map(|row| drawing.size_of(&cell(row, entry)).0));
-        let pitch = widths.max().unwrap_or(0).max(drawing.pick(56, 40)) + drawing.pick(24, 12);
-        let mut is_ahead = [false; 2];
-        for (x, entry) in [middle - pitch / 2, middle + pitch / 2].into_iter().zip(entries) {
-            let counters = self.sides.each_ref().map(|side| side.counters[entry]);
-            let color = color(counters[0].actor);
-            let column =
-                Rect::new(x - pitch / 2 + 3, rows[0] - margin, pitch - 6, rows[1] - rows[0] + 2 * margin);
-            drawing.region(column, color, Style::Soft);
-            for (row, outward) in [(0, -1), (1, 1)] {
-                let leads = !counters[1 - row].includes(counters[row]);
-                drawing.put(cell(row, entry).highlighted(leads), (x, rows[row]));
-                if leads {
-                    let y = rows[row] + outward * drawing.pick(32, 22);
-                    drawing.put(Token::text("ahead").bold().color(color), (x, y));
-                    is_ahead[row] = true;
-                }
-            }
-        }
-        let (left, right) = (middle - pitch - 10, middle + pitch + 10);
-        for (row, side) in self.sides.iter().enumerate() {
-            let form =
-                if side.cart.0.len() > 2 { Form::Small } else { drawing.pick(Form::Large, Form::Small) };
-            drawing.put(tokens.cart(&side.cart, form).align(Align::End), (left, rows[row]));
-            let Some(kept) = self.kept else { continue };
-            let (icon, label, color) = match (kept[row], self.color) {
-                (true, Color::Red) => (Icon::CHECK, "kept", Color::Gray),
-                (true, _) => (Icon::CHECK, "kept", Color::Green),
-                (false, _) => (Icon::CROSS, "dropped", Color::Gray),
-            };
-            let fate = Token::row([Token::badge(icon), Token::text(label).bold()]).color(color);
-            drawing.put(fate.align(Align::Start), (right, rows[row]));
-        }
-        if self.kept.is_none() && is_ahead == [true; 2] {
-            let x = right + 12;
-            drawing.line(Line::new((right, rows[0]), (x, rows[0])).then((x, rows[1])).then((right, rows[1])));
-            let label = Token::text("conflict").bold().scaled(120).align(Align::Start);
-            drawing.put(label, (x + 8, i64::midpoint(rows[0], rows[1])));
-        }
-    }
-
-    /// The two entries that are shown. Where a version is ahead, its first such entry is among them.
-    fn entries(&self) -> Vec<usize> {
-        let [a, b] = self.sides.each_ref().map(|side| &side.counters);
-        let lead = |a: &[Counter], b: &[Counter]| (0..a.len()).find(|&entry| !b[entry].includes(a[entry]));
-        let mut entries: Vec<usize> = Vec::new();
-        for entry in lead(a, b).into_iter().chain(lead(b, a)).chain(0..a.len()) {
-            if entries.len() < 2 && !entries.contains(&entry) {
-                entries.insert(usize::from(entries.first().is_some_and(|first| *first < entry)), entry);
-            }
-        }
-        entries
-    }
+/// Returns the first server that stores `version`.
+pub(super) fn holder(moment: &View<'_>, version: &Version) -> Option<NodeId> {
+    moment.world.servers().find(|&id| siblings(moment, id).versions.iter().any(|it| it.mark == version.mark))
 }
 
-fn relation(left: Counter, right: Counter) -> &'static str {
-    match (left.includes(right), right.includes(left)) {
-        (true, true) => "=",
-        (true, false) => ">",
-        (false, true) => "<",
-        (false, false) => "≠",
+/// Whether the writer of `new` had seen `old`.
+pub(super) fn descends(ghost: &GhostState, new: &Version, old: &Version) -> bool {
+    new.mark != old.mark && ghost.has_seen(new.mark, old.mark)
+}
+
+/// Chooses the two versions to compare, unless nothing has been written. A lost update takes priority, followed by a
+/// false conflict, a real conflict, a write in flight, and finally the newest version with its parents.
+pub(super) fn choose<'a>(
+    moment: &View<'a>,
+    mechanism: Mechanism,
+    pending: &'a [Version],
+) -> Option<Comparison<'a>> {
+    let ghost = moment.ghost;
+    let compare = |first, second, outcome| Comparison { first, second, outcome };
+    // An ancestor comes before its descendant. Concurrent versions are in the order of their devices.
+    let pair = |a: &'a Version, b: &'a Version, outcome| {
+        let is_ordered = descends(ghost, b, a) || !descends(ghost, a, b) && a.write < b.write;
+        if is_ordered { compare(Some(a), b, outcome) } else { compare(Some(b), a, outcome) }
+    };
+    let servers = || moment.world.servers().map(|id| (id, siblings(moment, id)));
+    let stored = || servers().flat_map(|(_, stored)| &stored.versions);
+    let is_newest = |old: &&Version| !stored().any(|new| descends(ghost, new, old));
+    let lost = servers().find_map(|(id, stored)| {
+        let old = ghost.trace.lost(id).next_back()?;
+        let new = stored.versions.iter().find(|new| mechanism.compare(old, new) == Order::Before)?;
+        Some(compare(Some(old), new, Outcome::Lost))
+    });
+    let kept = |is_wanted: &dyn Fn(&Version, &Version) -> bool| {
+        servers().find_map(|(_, stored)| {
+            let mut pairs = stored.versions.iter().flat_map(|a| stored.versions.iter().map(move |b| (a, b)));
+            pairs.find(|(a, b)| is_wanted(a, b)).map(|(a, b)| pair(a, b, Outcome::Kept(stored)))
+        })
+    };
+    let conflict = (lost.or_else(|| kept(&|old, new| descends(ghost, new, old))))
+        .or_else(|| kept(&|a, b| a.mark != b.mark && is_newest(&a) && is_newest(&b)));
+    if conflict.is_some() {
+        return conflict;
     }
+    let newest = stored().find(is_newest);
+    let rival = stored().filter(is_newest).find(|it| Some(it.mark) != newest.map(|newest| newest.mark));
+    if let Some((a, b)) = newest.zip(rival) {
+        let versions = pair(a, b, Outcome::Pending);
+        return Some(Comparison { outcome: Outcome::Unsynced(holder(moment, versions.second)?), ..versions });
+    }
+    if let Some(write) = pending.first() {
+        let other = pending.iter().find(|it| it.mark != write.mark).or(newest);
+        return Some(
+            other.map_or(compare(None, write, Outcome::Pending), |it| pair(it, write, Outcome::Pending)),
+        );
+    }
+    let newest = newest?;
+    let mut ancestors = ghost.trace.versions().rev().filter(|old| descends(ghost, newest, old));
+    let parent = ancestors.next();
+    let is_everywhere = servers().all(|(_, stored)| stored.has(newest.write));
+    Some(match parent.and_then(|a| Some((a, ancestors.find(|b| !descends(ghost, a, b))?))) {
+        Some((a, b)) => pair(a, b, Outcome::Merged(newest)),
+        None if is_everywhere => compare(parent, newest, Outcome::Replaced),
+        None => compare(parent, newest, Outcome::Unsynced(holder(moment, newest)?)),
+    })
+}
+
+/// Whether both versions were written while a partition separated their two servers, and it has since healed.
+pub(super) fn is_from_healed_partition(moment: &View<'_>, versions: [&Version; 2]) -> bool {
+    let [Some(a), Some(b)] = versions.map(|it| moment.ghost.trace.edit(it.mark)) else { return false };
+    let link = (a.server, b.server);
+    let is_cut_at = |mark: Mark| {
+        let step = moment.log.facts_of(REQUESTED).rfind(|fact| fact.numbers == [mark.number()])?.step;
+        let earlier = moment.log.interventions().iter().rev().filter(|event| event.step < step);
+        earlier.map(|event| event.what).find_map(|what| match what {
+            Intervention::Cut(from, to) if (from, to) == link => Some(true),
+            Intervention::Mend(from, to) if (from, to) == link => Some(false),
+            Intervention::Partition(groups) => Some(groups.of(link.0.0.into()) != groups.of(link.1.0.into())),
+            Intervention::Heal => Some(false),
+            _ => None,
+        })
+    };
+    moment.log.is_connected(a.server, b.server) && [a.mark, b.mark].map(is_cut_at) == [Some(true); 2]
 }

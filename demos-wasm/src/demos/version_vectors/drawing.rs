@@ -1,10 +1,9 @@
-//! The drawing: devices with their carts, servers with their versions, and a comparison of two versions.
+//! The drawing: a row of devices and servers with their carts, above a graph of the cart's versions.
 
-use super::comparison::Comparison;
-use super::mechanism::{Item, Mechanism, Siblings, Version};
+use super::mechanism::{Item, Mechanism, Siblings};
 use super::node::{Deed, Message};
-use super::tokens::{Form, Tokens};
-use super::{VersionVectors, comparison, notation};
+use super::tokens::Tokens;
+use super::{VersionVectors, comparison, graph, notation};
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
@@ -12,32 +11,27 @@ use crate::scene::drawing::{
 };
 use crate::sim::{NodeId, Weight};
 
-type View<'a> = Moment<'a, VersionVectors>;
+pub(super) type View<'a> = Moment<'a, VersionVectors>;
 
 /// The gap between adjacent version cards.
-const GAP: i64 = 12;
+const GAP: i64 = 8;
 
 pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     let is_counted = |id: &NodeId| id.is_client() == demo.mechanism.is_counted_by_clients();
     let actors = moment.world.ids().filter(is_counted).collect();
     let tokens = Tokens { ghost: moment.ghost, mechanism: demo.mechanism, actors };
     let mut drawing = moment.drawing().with_height(420, 440);
-    let servers: Vec<_> = moment.world.servers().map(|id| (id, siblings(moment, id))).collect();
     let mut devices = moment.world.ids().filter(|id| id.is_client());
     let returned = devices.find_map(|id| resurrected(&tokens, siblings(moment, id)));
-    let comparison = comparison::choose(&tokens, &servers).map(|it| it.with_resurrection(returned));
     for id in moment.world.ids() {
         if id.is_client() {
             device(&mut drawing, demo, &tokens, id, siblings(moment, id));
         } else {
-            server(&mut drawing, demo, &tokens, (id, siblings(moment, id)), comparison.as_ref());
+            server(&mut drawing, demo, &tokens, id, siblings(moment, id));
         }
     }
     wires(&mut drawing, demo, moment);
-    if let Some(comparison) = comparison {
-        comparison.draw(&mut drawing, &tokens);
-    }
-
+    graph::draw(&mut drawing, &tokens, moment, returned);
     messages(&mut drawing, &tokens, moment);
     drawing.into()
 }
@@ -83,16 +77,14 @@ fn messages(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>) {
 /// What a message carries. Responses and syncs that bring the receiver nothing new are routine traffic.
 fn payload(tokens: &Tokens<'_>, transit: &Transit<'_, Message>, known: &Siblings) -> Option<Token> {
     let is_news = |sent: &Siblings| sent.versions.iter().any(|version| !known.has(version.write));
-    let form = Form::Small;
-    let bundle = |siblings, form| bundle(tokens, siblings, form);
     match transit.message {
         Message::Put(put) => {
-            let context = (!put.context.is_empty()).then(|| tokens.vector(&put.context, None, form));
-            let card = tokens.card(&put.cart, context, form);
+            let context = (!put.context.is_empty()).then(|| tokens.vector(&put.context));
+            let card = Token::column([tokens.cart(&put.cart)].into_iter().chain(context)).framed();
             Some(card.key(put.write.to_string()).message_label("write"))
         }
-        Message::Got(read) if is_news(read) => Some(bundle(read, Form::Bare).message_label("read")),
-        Message::Sync(all) if is_news(all) => Some(bundle(all, form).message_label("sync")),
+        Message::Got(read) if is_news(read) => Some(bundle(tokens, read).message_label("read")),
+        Message::Sync(all) if is_news(all) => Some(bundle(tokens, all).message_label("sync")),
         Message::Overtaken(_) => Some(Token::badge(Icon::CROSS).color(Color::Red).message_label("rejected")),
         // The reads with which every run starts are routine.
         Message::Get if transit.fate != Fate::Delivered && !tokens.ghost.trace.edits.is_empty() => {
@@ -102,81 +94,52 @@ fn payload(tokens: &Tokens<'_>, transit: &Transit<'_, Message>, known: &Siblings
     }
 }
 
-fn siblings<'a>(moment: &View<'a>, node: NodeId) -> &'a Siblings {
+pub(super) fn siblings<'a>(moment: &View<'a>, node: NodeId) -> &'a Siblings {
     moment.world.node(node).disk.siblings()
 }
 
 /// Returns a token that shows the versions in a message, or only their number unless there are one or two.
-fn bundle(tokens: &Tokens<'_>, siblings: &Siblings, form: Form) -> Token {
+fn bundle(tokens: &Tokens<'_>, siblings: &Siblings) -> Token {
     match siblings.versions.as_slice() {
-        [only] => tokens.version(only, form),
-        [first, second] => Token::row([first, second].map(|version| tokens.version(version, Form::Bare))),
+        [only] => tokens.version(only),
+        [first, second] => Token::row([first, second].map(|version| tokens.version(version))),
         all => Token::chip(format!("{} versions", all.len())),
     }
 }
 
 fn server_area(drawing: &Drawing, servers: u8, id: NodeId) -> Rect {
-    let (index, count) = (i64::from(id.0), i64::from(servers));
-    let (wide, narrow) = if count == 2 {
-        (Rect::new(50 + 490 * index, 10, 290, 168), Rect::new(2 + 188 * index, 200, 168, 124))
-    } else {
-        let width = if count == 3 { 190 } else { 150 };
-        let x = 24 + (832 - width) * index / (count - 1);
-        (Rect::new(x, 24, width, 112), Rect::new(2 + 190 * (index % 2), 140 + 90 * (index / 2), 166, 72))
+    let (index, gaps) = (i64::from(id.0), i64::from(servers) - 1);
+    let (margin, width) = match servers {
+        2 => drawing.pick((204, 146), (2, 120)),
+        3 => drawing.pick((170, 124), (2, 96)),
+        _ => drawing.pick((150, 108), (2, 76)),
     };
-    drawing.pick(wide, narrow)
+    let x = margin + (drawing.bounds().width - 2 * margin - width) * index / gaps;
+    drawing.pick(Rect::new(x, 16, width, 88), Rect::new(x, 100, width, 68))
 }
 
-/// Draws a server with its versions, in the largest form that fits.
-fn server(
-    drawing: &mut Drawing,
-    demo: &VersionVectors,
-    tokens: &Tokens<'_>,
-    (id, stored): (NodeId, &Siblings),
-    comparison: Option<&Comparison>,
-) {
+/// Draws a server with a small card for each of its versions.
+fn server(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id: NodeId, stored: &Siblings) {
     let area = server_area(drawing, demo.servers, id);
     let actor = Actor::new(id, Silhouette::Store, area.center()).size((area.width, area.height));
-    let mut inside = drawing.actor(actor.caption(Side::Below));
-    if drawing.pick(demo.servers == 2, false) && stored.versions.len() > 1 {
-        inside.height -= 28;
-        let count = Token::text(format!("{} versions", stored.versions.len())).bold().color(Color::Ink);
-        drawing.hold(id, count, (inside.center().x, inside.bottom() + 8));
-    }
-
-    let ghost = tokens.ghost;
-    let is_outdated = |version: &Version| {
-        stored
-            .versions
-            .iter()
-            .any(|other| other.mark != version.mark && ghost.has_seen(other.mark, version.mark))
-    };
-    let discarded = ghost.trace.discarded(id);
-    let lost = discarded.iter().rfind(|old| old.is_lost).map(|old| &old.version);
-    let is_compared = |old: &&Version| comparison.is_some_and(|it| it.replaces(old.mark));
-    let old = lost.or_else(|| discarded.iter().map(|old| &old.version).rfind(is_compared));
+    let inside = drawing.actor(actor.caption(Side::Below));
     let is_shared = tokens.mechanism == Mechanism::PerObject;
-    let cards = |form: Form| {
-        let stored_card = |version| {
-            let card = tokens.version(version, form);
-            if is_outdated(version) { card.with_badge(Icon::CLOCK, Color::Red) } else { card }
+    let cards = |(scale, has_vector): (i64, bool)| {
+        let card = |version| {
+            let card = tokens.version(version).scaled(scale);
+            let is_outdated =
+                stored.versions.iter().any(|new| comparison::descends(tokens.ghost, new, version));
+            if is_outdated { card.color(Color::Red).style(Style::Dashed) } else { card }
         };
-        let cross = if lost.is_some() { Color::Red } else { Color::Gray };
-        let old_card = |version| tokens.version(version, form).faded(true).with_badge(Icon::CROSS, cross);
-        let mut cards: Vec<Token> = old.map(old_card).into_iter().collect();
-        cards.extend(stored.versions.iter().map(stored_card));
-        let vector = tokens.vector(&stored.shared, None, form);
-        if stored.versions.is_empty() {
-            cards.push(tokens.card(&stored.union(), Some(vector), form).color(Color::Gray));
-        } else if is_shared {
-            cards.push(vector.key("shared"));
+        let mut cards: Vec<Token> = stored.versions.iter().map(card).collect();
+        if cards.is_empty() {
+            cards.push(tokens.cart(&stored.union()).scaled(130));
+        } else if has_vector {
+            cards.push(tokens.vector(&stored.shared).key("shared"));
         }
         cards
     };
-    let pictures = |scale| cards(Form::Bare).into_iter().map(|card| card.scaled(scale)).collect();
-    let mut alternatives: Vec<Vec<Token>> = Form::ALL.map(cards).into();
-    alternatives.extend([75, 60].map(pictures));
-    fill(drawing, id, inside, &alternatives);
+    fill(drawing, id, inside, &[(100, is_shared), (75, is_shared), (55, false)].map(cards));
 
     let versions = stored.versions.iter().map(notation::version).collect::<Vec<_>>().join(" and ");
     drawing.describe(format!(
@@ -184,7 +147,7 @@ fn server(
         stored.count(),
         if versions.is_empty() { "" } else { ": " }
     ));
-    if let Some(lost) = lost {
+    if let Some(lost) = tokens.ghost.trace.lost(id).next_back() {
         drawing.describe(format!("{id} lost {}", notation::version(lost)));
     }
 }
@@ -231,14 +194,11 @@ fn fill(drawing: &mut Drawing, node: NodeId, area: Rect, alternatives: &[Vec<Tok
 }
 
 /// Returns the silhouette and bounding box of a client device.
-fn device_shape(drawing: &Drawing, demo: &VersionVectors, id: NodeId) -> (Silhouette, Rect) {
-    let y = if demo.servers == 2 { 320 } else { 276 };
-    let (silhouette, wide, narrow) = match (id.number(), demo.clients) {
-        (1, 2) => (Silhouette::Phone, ((58, y - 16), (84, 132)), ((46, 52), (56, 80))),
-        (2, 2) => (Silhouette::Laptop, ((812, y), (124, 100)), ((296, 50), (100, 72))),
-        (1, _) => (Silhouette::Phone, ((58, y - 30), (72, 98)), ((30, 44), (56, 84))),
-        (2, _) => (Silhouette::Laptop, ((812, y), (124, 100)), ((308, 42), (100, 72))),
-        _ => (Silhouette::Tablet, ((160, 318), (80, 96)), ((162, 40), (72, 76))),
+fn device_shape(drawing: &Drawing, id: NodeId) -> (Silhouette, Rect) {
+    let (silhouette, wide, narrow) = match id.number() {
+        1 => (Silhouette::Phone, ((50, 56), (60, 96)), ((26, 33), (44, 62))),
+        2 => (Silhouette::Laptop, ((828, 64), (96, 80)), ((318, 30), (80, 56))),
+        _ => (Silhouette::Tablet, ((50, 184), (68, 68)), ((168, 28), (56, 52))),
     };
     let (center, (width, height)) = drawing.pick(wide, narrow);
     (silhouette, Rect::around(Point::from(center), width, height))
@@ -250,9 +210,9 @@ fn resurrected(tokens: &Tokens<'_>, view: &Siblings) -> Option<Item> {
 }
 
 fn device(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id: NodeId, view: &Siblings) {
-    let (silhouette, area) = device_shape(drawing, demo, id);
+    let (silhouette, area) = device_shape(drawing, id);
     let side = match (id.number(), demo.clients) {
-        (1, 2) => drawing.pick(Side::Below, Side::Right),
+        (1, _) => drawing.pick(Side::Below, Side::Right),
         (2, 2) => drawing.pick(Side::Below, Side::Left),
         _ => Side::Below,
     };
@@ -267,21 +227,19 @@ fn device(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id:
             _ => None,
         };
     let is_back = |item| tokens.ghost.is_resurrected(view, item);
-    let items = |(scale, has_name): (i64, bool)| {
+    let items = |scale| {
         let picture = |item| {
-            let color = if is_back(item) { Color::Red } else { Color::Ink };
-            let (icon, name) = match tokens.item(item).scaled(scale) {
-                icon if is_back(item) => (icon.color(color).highlighted(true), "is back".to_owned()),
-                icon if removed == Some(item) => (icon.struck().faded(true), "removed".to_owned()),
-                icon => (icon, item.to_string()),
+            let icon = match tokens.item(item).scaled(scale) {
+                icon if is_back(item) => icon.color(Color::Red).highlighted(true),
+                icon if removed == Some(item) => icon.struck().faded(true),
+                icon => icon,
             };
-            let name = has_name.then(|| Token::text(name).bold().color(color));
-            Token::column([icon].into_iter().chain(name)).gap(1).key(item.to_string())
+            icon.key(item.to_string())
         };
         let items: Vec<Token> = cart.0.iter().copied().chain(removed).map(picture).collect();
-        if items.is_empty() { vec![tokens.cart(&cart, Form::Small).scaled(scale)] } else { items }
+        if items.is_empty() { vec![tokens.cart(&cart).scaled(scale)] } else { items }
     };
-    fill(drawing, id, inside.grown(-2), &[(140, true), (130, false), (95, false)].map(items));
+    fill(drawing, id, inside, &[140, 110, 80, 60].map(items));
 
     let remark = returned.map(|item| format!(", and the removed {item} is back")).unwrap_or_default();
     drawing.describe(format!("{id} shows “{}”{remark}", notation::cart(&cart)));
@@ -296,36 +254,31 @@ fn wires(drawing: &mut Drawing, demo: &VersionVectors, moment: &View<'_>) {
         for client in moment.world.ids().filter(|id| id.is_client()) {
             let is_nearest = (client.number() - 1) % demo.servers == server.0;
             if is_nearest || used.contains(&(client, server)) {
-                let (wire, device) = (Wire::new(client, server), device_shape(drawing, demo, client).1);
-                let inward = if device.x < 440 { 1 } else { -1 };
-                let is_far = (area.center().x - device.center().x).abs() > 300;
-                // In a wide drawing, a wire that could hit the comparison or a device leaves from the device's top.
-                let start = if is_far || demo.servers + demo.clients > 4 {
-                    Point { y: device.y - 6, ..device.center() }
-                } else {
-                    device.center().offset(inward * (device.width / 2 + 4), -10)
+                let (wire, device) = (Wire::new(client, server), device_shape(drawing, client).1);
+                let (inward, neighbor) = if client.number() == 2 { (-1, demo.servers - 1) } else { (1, 0) };
+                let edge = device.center().x + inward * (device.width / 2 + 4);
+                // In a wide drawing, a wire to a distant server passes above or below the servers in between.
+                let wide = match client.number() {
+                    3 => wire.ends((edge, device.y), (area.x + 8, area.bottom())),
+                    _ if server.0 == neighbor => {
+                        wire.ends((edge, 60), (area.center().x - inward * (area.width / 2 + 4), 60))
+                    }
+                    _ => wire
+                        .ends((edge, 22), (area.center().x - inward * area.width / 2, 22))
+                        .bend(-inward * 19),
                 };
-                let inset = if is_far || demo.servers > 2 { 40 } else { 185 };
-                let end = (area.center().x - inward * (area.width / 2 - inset), area.bottom() + 4);
-                let bend = if demo.servers == 2 { 6 } else { 40 };
-                let above = wire.ends(start, end).bend(if is_far { -inward * bend } else { 0 });
-                drawing.wire(drawing.pick(above, wire).quiet(!is_nearest || demo.servers > 2));
+                drawing.wire(drawing.pick(wide, wire).quiet(!is_nearest || demo.servers > 2));
             }
         }
         for other in moment.world.servers().filter(|other| *other > server) {
-            let wire = Wire::new(server, other);
-            let far = server_area(drawing, demo.servers, other);
-            // Two servers that are side by side leave no room between them, so their wire arches above them.
-            let arch = wire.ends((area.right() - 56, area.y - 3), (far.x + 56, far.y - 3)).bend(-48);
-            drawing.wire(match (demo.servers, other.0 - server.0) {
-                (2, _) => drawing.pick(wire, arch),
-                (_, 1) => wire,
-                _ => drawing.pick(wire.bend(90), wire).quiet(true),
-            });
+            let (wire, far) = (Wire::new(server, other), server_area(drawing, demo.servers, other));
+            let arch =
+                wire.ends((area.right() - 8, area.y + 2), (far.x + 8, far.y + 2)).bend(-14).quiet(true);
+            drawing.wire(if other.0 - server.0 == 1 { wire } else { arch });
         }
     }
     if demo.servers == 2 {
-        let [from, to] = drawing.pick([(440, 40), (440, 148)], [(180, 116), (180, 324)]);
+        let [from, to] = drawing.pick([(440, 28), (440, 96)], [(180, 104), (180, 172)]);
         drawing.suggest_wall(from, to);
     }
 }

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::mechanism::{Item, Mechanism, Siblings, Version, WriteId};
 use super::node::{Command, Deed, Message, Node, State};
-use super::trace::{Discarded, Edit, Trace};
+use super::trace::{Edit, Trace};
 use super::vector::Order;
 use crate::sim::{Action, Change, NodeId, World};
 
@@ -21,6 +21,11 @@ impl Mark {
     /// Creates the identifier for a write from the sequence number of the request that caused the write.
     pub fn new(request: u32) -> Self {
         Self(request)
+    }
+
+    /// The sequence number of the request, for use in a fact.
+    pub(super) fn number(self) -> u64 {
+        self.0.into()
     }
 }
 
@@ -119,7 +124,7 @@ impl GhostState {
                 }
                 let has = &server.siblings.versions;
                 if before.state.siblings() != &server.siblings {
-                    self.record_discarded(id, before.state.siblings(), has);
+                    self.record_versions(id, before.state.siblings(), has);
                 }
                 self.check_lost_updates(id, &owed, has);
                 self.check_false_conflicts(id, has);
@@ -159,12 +164,16 @@ impl GhostState {
         self.writes.insert(mark, Write { name: WriteId { client, number }, history });
     }
 
-    fn record_discarded(&mut self, server: NodeId, before: &Siblings, after: &[Version]) {
-        let gone = before.versions.iter().filter(|old| after.iter().all(|kept| kept.mark != old.mark));
-        let is_lost = |old: &Version| !after.iter().any(|kept| self.has_seen(kept.mark, old.mark));
-        let gone: Vec<Discarded> =
-            gone.map(|old| Discarded { version: old.clone(), is_lost: is_lost(old) }).collect();
-        self.trace.discard(server, gone.into_iter());
+    /// Records a server's new versions and the updates that it has just lost.
+    fn record_versions(&mut self, server: NodeId, before: &Siblings, after: &[Version]) {
+        for old in &before.versions {
+            if !after.iter().any(|kept| self.has_seen(kept.mark, old.mark)) {
+                self.trace.lose(server, old);
+            }
+        }
+        for version in after {
+            self.trace.store(version);
+        }
     }
 
     /// Records a lost update if a write in `owed` is not in the causal history of any version that the server still

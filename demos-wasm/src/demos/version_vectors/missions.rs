@@ -93,7 +93,7 @@ fn milk_is_lost(now: &NowOf<'_, VersionVectors>) -> MissionStatus {
     let lost_milk = |server| {
         let is_removed = |mark| trace.removals(Milk).any(|removal| now.ghost.has_seen(mark, removal.mark));
         let stored = siblings(now, server);
-        trace.discarded(server).iter().any(|old| old.is_lost && old.version.cart.0.contains(&Milk))
+        trace.lost(server).any(|old| old.cart.0.contains(&Milk))
             && !has_milk(stored)
             && !stored.versions.iter().any(|version| is_removed(version.mark))
     };

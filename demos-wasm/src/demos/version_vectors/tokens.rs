@@ -62,36 +62,19 @@ impl Counter {
         other.count <= self.count && other.dot.is_none_or(|dot| dot <= self.count || self.dot == Some(dot))
     }
 
-    pub(super) fn token(self, form: Form) -> Token {
-        let has_name = matches!(form, Form::Large | Form::Stacked);
-        let Self { actor, count, dot } = self;
-        let text =
-            |counter: u32| if has_name { notation::dot(Dot { actor, counter }) } else { counter.to_string() };
-        let cell = Token::chip(text(count)).style(if count == 0 { Style::Outline } else { Style::Solid });
-        let dot = dot.map(|dot| Token::emblem(Icon::DOT, dot.to_string()).scaled(70));
-        Token::row([cell].into_iter().chain(dot)).gap(2).color(color(actor)).scaled(if form == Form::Large {
-            115
-        } else {
-            100
-        })
+    /// Returns the entry as a chip, which is hollow if the count is 0.
+    pub(super) fn token(self, has_name: bool) -> Token {
+        self.styled(has_name, if self.count == 0 { Style::Outline } else { Style::Solid })
     }
-}
 
-/// The size and layout of a version's card. The drawing uses the first form in [`Form::ALL`] that fits.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Form {
-    /// Shows large item icons above the vector. A single item is also labeled with its name.
-    Large,
-    /// Shows the item icons above the vector.
-    Stacked,
-    /// Items above a vector whose entries have no actor names.
-    Small,
-    /// Shows the item icons without a vector.
-    Bare,
-}
-
-impl Form {
-    pub(super) const ALL: [Self; 4] = [Self::Large, Self::Stacked, Self::Small, Self::Bare];
+    /// Returns the entry as a chip in the given style, followed by a chip for its dot if it has one.
+    pub(super) fn styled(self, has_name: bool, style: Style) -> Token {
+        let Self { actor, count, dot } = self;
+        let text = if has_name { notation::dot(Dot { actor, counter: count }) } else { count.to_string() };
+        let cell = Token::chip(text).style(if count == 0 { Style::Outline } else { style });
+        let dot = dot.map(|dot| Token::chip(format!("dot {dot}")));
+        Token::row([cell].into_iter().chain(dot)).gap(2).color(color(actor))
+    }
 }
 
 /// A builder for the graphical tokens that show items, vectors, and versions at one step of a run.
@@ -110,22 +93,22 @@ impl Tokens<'_> {
         Token::icon(icon(item)).color(addition.map_or(Color::Ink, |edit| color(edit.client)))
     }
 
-    pub(super) fn cart(&self, cart: &Cart, form: Form) -> Token {
-        let picture = |icon: Token, name: String| match form {
-            Form::Large => {
-                Token::row([icon.scaled(160), Token::text(name).bold().scaled(110).color(Color::Ink)])
-            }
-            Form::Stacked => icon.scaled(130),
-            Form::Small | Form::Bare => icon,
-        };
+    /// Returns a row of the cart's items, or the icon of an empty cart.
+    pub(super) fn cart(&self, cart: &Cart) -> Token {
         if cart.0.is_empty() {
-            return picture(Token::icon(CART).color(Color::Gray), "empty".to_owned());
+            return Token::icon(CART).color(Color::Gray);
         }
-        let item = |&item: &Item| match (form, cart.0.len()) {
-            (Form::Large, 2..) => self.item(item).scaled(160),
-            _ => picture(self.item(item), item.to_string()),
-        };
-        Token::row(cart.0.iter().map(item)).gap(2)
+        Token::row(cart.0.iter().map(|&item| self.item(item))).gap(2)
+    }
+
+    /// Returns a large picture of a cart: one named icon, or several icons in rows of two at `scale` percent.
+    pub(super) fn large_cart(&self, cart: &Cart, scale: i64) -> Token {
+        let items: Vec<Token> = cart.0.iter().map(|&item| self.item(item)).collect();
+        if items.len() > 1 {
+            return Token::column(items.chunks(2).map(|row| Token::row(row.to_vec()).gap(2))).scaled(scale);
+        }
+        let name = cart.0.first().map_or("empty".to_owned(), Item::to_string);
+        Token::column([self.cart(cart).scaled(250), Token::text(name).bold().scaled(120).color(Color::Ink)])
     }
 
     /// The entries of a vector, one for each actor.
@@ -133,21 +116,13 @@ impl Tokens<'_> {
         self.actors.iter().map(|&actor| Counter::of(actor, vector, dot)).collect()
     }
 
-    pub(super) fn vector(&self, vector: &VersionVector, dot: Option<Dot>, form: Form) -> Token {
-        Token::row(self.counters(vector, dot).into_iter().map(|counter| counter.token(form))).gap(3)
+    /// Returns a vector as a row of counts without the actors' names.
+    pub(super) fn vector(&self, vector: &VersionVector) -> Token {
+        Token::row(self.counters(vector, None).into_iter().map(|counter| counter.token(false))).gap(3)
     }
 
-    pub(super) fn card(&self, cart: &Cart, vector: Option<Token>, form: Form) -> Token {
-        Token::column([self.cart(cart, form)].into_iter().chain(vector.filter(|_| form != Form::Bare)))
-            .framed()
-    }
-
-    /// Returns the card for a version, with a border in the color of the device that wrote it.
-    pub(super) fn version(&self, version: &Version, form: Form) -> Token {
-        let vector =
-            self.mechanism.compares_versions().then(|| self.vector(&version.past, version.dot, form));
-        self.card(&version.cart, vector, form)
-            .color(color(version.write.client))
-            .key(version.write.to_string())
+    /// Returns a small card with a version's items and a border in the color of the device that wrote it.
+    pub(super) fn version(&self, version: &Version) -> Token {
+        self.cart(&version.cart).framed().color(color(version.write.client)).key(version.write.to_string())
     }
 }

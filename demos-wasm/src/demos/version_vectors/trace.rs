@@ -1,21 +1,12 @@
 //! The parts of a run's history that the scene and the missions need but no node stores.
 
-use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
+use std::sync::Arc;
 
 use super::ghost::Mark;
 use super::mechanism::{Item, Version};
 use super::node::Deed;
 use crate::sim::NodeId;
-
-/// A version that a server no longer stores.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Discarded {
-    pub(super) version: Version,
-    /// Whether this is a lost update, meaning that no surviving version has the discarded version in its causal
-    /// history.
-    pub(super) is_lost: bool,
-}
 
 /// A write that a client issued.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -26,14 +17,15 @@ pub(super) struct Edit {
     pub(super) action: Deed,
 }
 
-/// A record of the clients' edits and of the versions that servers have discarded.
+/// A record of the clients' edits and of the versions that servers have stored and lost.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(super) struct Trace {
     /// All writes in chronological order, including an entry for each time that a client forgot its cart.
     pub(super) edits: Vec<Edit>,
-    /// For each server, every version that it discarded as a lost update, plus the versions that its latest change
-    /// replaced.
-    discarded: BTreeMap<NodeId, Vec<Discarded>>,
+    /// Every version as a server first stored it, in chronological order. Copies of the trace share the versions.
+    versions: Vec<Arc<Version>>,
+    /// The lost updates, each with the server that discarded it although no surviving version had seen it.
+    lost: Vec<(NodeId, Version)>,
 }
 
 /// Hashes nothing. No invariant reads the trace, so an exhaustive search must treat states that differ only in their
@@ -43,16 +35,32 @@ impl Hash for Trace {
 }
 
 impl Trace {
-    /// Records the versions that a server has just discarded. Earlier records for that server are kept only if they are
-    /// lost updates.
-    pub(super) fn discard(&mut self, server: NodeId, versions: impl Iterator<Item = Discarded>) {
-        let discarded = self.discarded.entry(server).or_default();
-        discarded.retain(|old| old.is_lost);
-        discarded.extend(versions);
+    /// Records a version that a server stores, unless it is already known.
+    pub(super) fn store(&mut self, version: &Version) {
+        if self.version(version.mark).is_none() {
+            self.versions.push(Arc::new(version.clone()));
+        }
     }
 
-    pub(super) fn discarded(&self, server: NodeId) -> &[Discarded] {
-        self.discarded.get(&server).map_or(&[], Vec::as_slice)
+    pub(super) fn versions(&self) -> impl DoubleEndedIterator<Item = &Version> {
+        self.versions.iter().map(Arc::as_ref)
+    }
+
+    pub(super) fn version(&self, mark: Mark) -> Option<&Version> {
+        self.versions().rfind(|version| version.mark == mark)
+    }
+
+    pub(super) fn edit(&self, mark: Mark) -> Option<&Edit> {
+        self.edits.iter().rfind(|edit| edit.mark == mark)
+    }
+
+    pub(super) fn lose(&mut self, server: NodeId, version: &Version) {
+        self.lost.push((server, version.clone()));
+    }
+
+    /// Returns the updates that `server` has lost, oldest first.
+    pub(super) fn lost(&self, server: NodeId) -> impl DoubleEndedIterator<Item = &Version> {
+        self.lost.iter().filter(move |(id, _)| *id == server).map(|(_, version)| version)
     }
 
     /// Returns the writes that removed `item`.

@@ -119,10 +119,11 @@ fn the_last_frame_shows_the_cause_and_the_outcome() {
                 "Server A has 2 siblings: “milk” [A:1] and “bread” [B:1]",
                 "Server B has 2 siblings",
                 "Comparing “milk” with “bread”: 1 > 0 and 0 < 1",
-                "keep both",
+                "“milk” and “bread” both branched from “empty cart” during a partition",
+                "Concurrent",
             ][..],
         ),
-        ("reconciliation", &["Server B has one version: “milk, bread” [A:2 B:1]", "Replaced"]),
+        ("reconciliation", &["Server B has one version: “milk, bread” [A:2 B:1]", "Merged"]),
         ("lost-update", &["“bread” [A:2]", "Server A lost “milk” [A:1]", "Lost update"]),
         (
             "resurrection",
@@ -140,13 +141,25 @@ fn the_last_frame_shows_the_cause_and_the_outcome() {
 }
 
 #[test]
-fn each_concurrent_version_is_drawn_as_ahead_in_one_entry() {
-    for (scenario, expected) in [("ancestor-or-conflict", [2, 2, 0]), ("lost-update", [1, 1, 1])] {
+fn the_graph_forks_from_the_common_ancestor_and_shows_each_vector_once() {
+    let labels =
+        ["empty cart", "add milk", "add bread", "partition", "A:1", "ahead", "both kept", "only one kept"];
+    for (scenario, expected) in
+        [("ancestor-or-conflict", [1, 1, 1, 1, 1, 2, 1, 0]), ("lost-update", [1, 1, 1, 0, 1, 1, 0, 1])]
+    {
         let (run, mut html) = (guided(scenario, Vec::new(), 7), crate::view::Html::new());
         run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
         let count = |label| html.as_str().matches(&format!(">{label}</text>")).count();
-        assert_eq!(["ahead", "kept", "dropped"].map(count), expected, "{scenario}");
+        assert_eq!(labels.map(count), expected, "{scenario}");
     }
+}
+
+#[test]
+fn a_descendant_is_not_drawn_as_a_branch() {
+    let scene = guided("pruning", Vec::new(), 7).describe();
+    assert!(scene.contains("False conflict") && !scene.contains("branched"), "{scene}");
+    let scene = guided("resurrection", Vec::new(), 7).describe();
+    assert!(scene.contains("both branched from “book”"), "{scene}");
 }
 
 #[test]

@@ -1,0 +1,308 @@
+//! Draws the version graph: two versions with their vectors face to face, their origin above, and the outcome below.
+
+use super::comparison::{self, Comparison, Outcome};
+use super::drawing::{View, siblings};
+use super::mechanism::{Cart, Item, Siblings, Version};
+use super::node::Deed;
+use super::notation;
+use super::tokens::{Counter, Tokens, color};
+use super::vector::VersionVector;
+use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Point, Rect, Style, Token};
+
+const WALL: Icon = Icon::filled(
+    "wall",
+    "M8 0h8v24H8zM9.2 1.2v2l2-2zM9.2 6v3.5l5.6-5.6V1.2H14zM9.2 12.3v3.5l5.6-5.6V6.7zM9.2 18.6v3.5l5.6-5.6V13zM11.3 22.8h3.5v-3.5z",
+);
+
+/// Draws the graph. `returned` is a removed item that a device shows again.
+pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>, returned: Option<Item>) {
+    let pending = comparison::pending(moment);
+    let comparison = match comparison::choose(moment, tokens.mechanism, &pending) {
+        None => return only_version(drawing, tokens, None),
+        Some(Comparison { first: None, second, outcome: Outcome::Replaced }) => {
+            return only_version(drawing, tokens, Some(second));
+        }
+        Some(comparison) => comparison,
+    };
+    let versions = [comparison.first, Some(comparison.second)];
+    let counters = versions.map(|version| match (version, comparison.outcome) {
+        (Some(version), _) if pending.contains(version) => Vec::new(),
+        // Siblings that share one vector can be compared only with those of another server.
+        (Some(version), Outcome::Unsynced(_)) if !tokens.mechanism.compares_versions() => {
+            let shared = comparison::holder(moment, version).map(|id| &siblings(moment, id).shared);
+            shared.map(|shared| tokens.counters(shared, None)).unwrap_or_default()
+        }
+        _ => own_counters(tokens, version),
+    });
+    let graph = Graph { tokens, comparison, counters, pending: &pending };
+    let cards = [0, 1].map(|side| graph.card(drawing, side));
+    graph.relations(drawing, cards[0].center().y);
+    graph.origin(drawing, moment, cards);
+    graph.result(drawing, cards, returned);
+    let verdict = match (graph.verdict(moment), returned) {
+        (Some((_, Color::Ink)) | None, Some(item)) => Some((format!("removed {item} is back"), Color::Red)),
+        (verdict, _) => verdict,
+    };
+    if let Some((text, color)) = verdict {
+        drawing.headline(Token::text(text).color(color), drawing.pick((440, 346), (180, 373)));
+    }
+}
+
+/// Draws the cart as one large card, while the history has nothing to compare.
+fn only_version(drawing: &mut Drawing, tokens: &Tokens<'_>, version: Option<&Version>) {
+    let card = summary(drawing, tokens, version, drawing.pick(600, 330));
+    let scale = (drawing.pick(660, 330) * 100 / drawing.size_of(&card).0).min(190);
+    drawing.put(card.scaled(scale).key("origin"), drawing.pick((440, 270), (180, 310)));
+}
+
+/// Returns the entries of a version's own vector, if it has one. `None` stands for the initial empty cart.
+fn own_counters(tokens: &Tokens<'_>, version: Option<&Version>) -> Vec<Counter> {
+    match version {
+        _ if !tokens.mechanism.compares_versions() => Vec::new(),
+        Some(version) => tokens.counters(&version.past, version.dot),
+        None => tokens.counters(&VersionVector::default(), None),
+    }
+}
+
+fn cart_of(version: Option<&Version>) -> Cart {
+    version.map(|version| version.cart.clone()).unwrap_or_default()
+}
+
+/// Returns a one-line card with a version's cart and vector. The entries lose their names if it would exceed `width`.
+fn summary(drawing: &Drawing, tokens: &Tokens<'_>, version: Option<&Version>, width: i64) -> Token {
+    let (cart, counters) = (cart_of(version), own_counters(tokens, version));
+    let card = |has_names: bool| {
+        let name = (has_names && cart.0.len() < 2)
+            .then(|| Token::text(notation::cart(&cart)).bold().color(Color::Ink));
+        let entries = counters.iter().map(|counter| counter.token(has_names));
+        Token::row([tokens.cart(&cart).scaled(120)].into_iter().chain(name).chain(entries)).gap(6).framed()
+    };
+    card(drawing.size_of(&card(true)).0 <= width).color(Color::Gray)
+}
+
+struct Graph<'a> {
+    tokens: &'a Tokens<'a>,
+    comparison: Comparison<'a>,
+    /// The entries of each version's vector. A version that has no vector has no entries.
+    counters: [Vec<Counter>; 2],
+    pending: &'a [Version],
+}
+
+impl Graph<'_> {
+    fn version(&self, side: usize) -> Option<&Version> {
+        [self.comparison.first, Some(self.comparison.second)][side]
+    }
+
+    /// Returns the first version if the second does not descend from it.
+    fn rival(&self) -> Option<&Version> {
+        self.comparison
+            .first
+            .filter(|first| !comparison::descends(self.tokens.ghost, self.comparison.second, first))
+    }
+
+    /// Whether an entry of one side's vector counts a write that the other side lacks.
+    fn leads(&self, side: usize, entry: usize) -> bool {
+        let [own, other] = [side, 1 - side].map(|side| self.counters[side].get(entry));
+        own.zip(other).is_some_and(|(own, other)| !other.includes(*own))
+    }
+
+    fn entry_count(&self) -> i64 {
+        i64::try_from(self.tokens.actors.len()).unwrap_or(i64::MAX)
+    }
+
+    /// The vertical distance between the entries of a vector.
+    fn pitch(&self, drawing: &Drawing) -> i64 {
+        drawing.pick(104, 92) / self.entry_count()
+    }
+
+    /// Draws a version as a large card whose entries face the other version, and returns the card's area.
+    fn card(&self, drawing: &mut Drawing, side: usize) -> Rect {
+        let (version, is_roomy) = (self.version(side), self.tokens.actors.len() == 2);
+        let (inward, offset) = if side == 0 { (Align::End, -1) } else { (Align::Start, 1) };
+        let mirrored = |mut parts: Vec<Token>| {
+            parts.rotate_left(side);
+            Token::row(parts)
+        };
+        let entry = |(entry, counter): (usize, &Counter)| {
+            let (leads, is_short) =
+                (self.leads(side, entry), !counter.actor.is_client() && counter.dot.is_none());
+            let scale = if is_roomy && is_short { if leads { 150 } else { 125 } } else { 94 };
+            let style = if leads { Style::Solid } else { Style::Outline };
+            let label = drawing.pick(leads && is_short, false).then(|| Token::text("ahead").bold());
+            let parts = label.into_iter().chain([counter.styled(true, style).scaled(scale)]);
+            mirrored(parts.collect()).gap(8).color(color(counter.actor)).min_size(0, self.pitch(drawing))
+        };
+        let cart = self.tokens.large_cart(&cart_of(version), drawing.pick(180, 130));
+        let mut parts = vec![cart.min_size(drawing.pick(116, 56), 0)];
+        if !self.counters[side].is_empty() {
+            let entries = Token::column(self.counters[side].iter().enumerate().map(entry));
+            parts.push(entries.gap(0).align_parts(inward).min_size(drawing.pick(144, 78), 0));
+        }
+        let (width, height) = drawing.pick((296, 120), (154, 104));
+        let card = mirrored(parts).framed().min_size(width, height).align(inward);
+        let card = card.color(version.map_or(Color::Gray, |it| color(it.write.client)));
+        let card = match (self.comparison.outcome, side) {
+            _ if version.is_some_and(|it| self.pending.contains(it)) => card.style(Style::Dashed),
+            (Outcome::Lost, 0) => card.color(Color::Red).with_badge(Icon::CROSS, Color::Red),
+            (Outcome::Replaced, 0) | (Outcome::Merged(_), _) => {
+                card.faded(true).with_badge(Icon::CROSS, Color::Gray)
+            }
+            _ => card,
+        };
+        let key = version.map_or("origin".to_owned(), |it| format!("version {}", it.write));
+        let x = drawing.bounds().center().x + offset * drawing.pick(40, 15);
+        drawing.put(card.key(key), (x, drawing.pick(268, 304)))
+    }
+
+    /// Draws the relation between each two entries that face each other. `y` is the middle of the cards.
+    fn relations(&self, drawing: &mut Drawing, y: i64) {
+        let (pitch, count) = (self.pitch(drawing), self.entry_count());
+        let mut y = y - pitch * (count - 1) / 2;
+        let mut relations = Vec::new();
+        for (entry, (a, b)) in self.counters[0].iter().zip(&self.counters[1]).enumerate() {
+            let (sign, color) = match [0, 1].map(|side| self.leads(side, entry)) {
+                [false, false] => ("=", Color::Gray),
+                [true, false] => (">", color(a.actor)),
+                [false, true] => ("<", color(a.actor)),
+                [true, true] => ("≠", color(a.actor)),
+            };
+            let scale = if count == 2 { drawing.pick(250, 200) } else { 125 };
+            let center = Point { y, ..drawing.bounds().center() };
+            drawing.region(Rect::around(center, drawing.pick(120, 60), pitch * 4 / 5), color, Style::Soft);
+            drawing.put(Token::text(sign).bold().scaled(scale).color(color), center);
+            relations.push(format!("{} {sign} {}", a.dot.unwrap_or(a.count), b.dot.unwrap_or(b.count)));
+            y += pitch;
+        }
+        if !relations.is_empty() {
+            let [left, right] = [0, 1].map(|side| notation::cart(&cart_of(self.version(side))));
+            drawing.describe(format!("Comparing “{left}” with “{right}”: {}", relations.join(" and ")));
+        }
+    }
+
+    /// Returns the label for the arrow from `old` to `new`: the edit, or the number of edits if there were several.
+    fn edits(&self, old: Option<&Version>, new: &Version) -> Token {
+        let ghost = self.tokens.ghost;
+        let mut edits = ghost.trace.edits.iter().filter(|edit| {
+            ghost.has_seen(new.mark, edit.mark) && old.is_none_or(|old| !ghost.has_seen(old.mark, edit.mark))
+        });
+        let text = match (edits.next().map(|edit| edit.action), edits.count()) {
+            (Some(Deed::Add(item) | Deed::AddBlindly(item)), 0) => format!("add {item}"),
+            (Some(Deed::Remove(item)), 0) => format!("remove {item}"),
+            (_, 0) => "merge".to_owned(),
+            (_, others) => format!("{} edits", others + 1),
+        };
+        Token::text(text).bold().color(color(new.write.client))
+    }
+
+    /// Draws where the versions came from: a fork from their common ancestor, or an arrow from one to the other.
+    fn origin(&self, drawing: &mut Drawing, moment: &View<'_>, cards: [Rect; 2]) {
+        let (ghost, second) = (self.tokens.ghost, self.comparison.second);
+        let (middle, top) = (drawing.bounds().center().x, cards[0].y - 5);
+        let arrow = |line: Line, version: &Version| line.color(color(version.write.client)).thick().arrow();
+        let Some(first) = self.rival() else {
+            let (reach, rise) = drawing.pick((190, 30), (90, 18));
+            drawing.line(arrow(Line::new((middle - reach, top), (middle + reach, top)).bend(-rise), second));
+            drawing.put(self.edits(self.comparison.first, second), (middle, top - rise - 16));
+            return;
+        };
+        let is_common = |old: &&Version| [first, second].iter().all(|new| ghost.has_seen(new.mark, old.mark));
+        let ancestor = ghost.trace.versions().rfind(is_common);
+        let card = summary(drawing, self.tokens, ancestor, drawing.pick(340, 220)).key("origin");
+        let root = drawing.put(card, (middle, drawing.pick(142, 204)));
+        for (version, edge, outward) in [(first, root.x, -1), (second, root.right(), 1)] {
+            let (x, y) = (middle + outward * drawing.pick(264, 150), root.center().y);
+            drawing.line(arrow(Line::new((edge + outward * 4, y), (x, y)).then((x, top)), version));
+            let label =
+                self.edits(ancestor, version).align(if outward < 0 { Align::Start } else { Align::End });
+            drawing.put(label, (x - outward * drawing.pick(14, 9), top - drawing.pick(30, 13)));
+        }
+        let [a, b] = [first, second].map(|version| notation::cart(&version.cart));
+        let is_healed = comparison::is_from_healed_partition(moment, [first, second]);
+        let (origin, cause) =
+            (notation::cart(&cart_of(ancestor)), if is_healed { " during a partition" } else { "" });
+        drawing.describe(format!("“{a}” and “{b}” both branched from “{origin}”{cause}"));
+        if is_healed {
+            let word = |text, width| Token::text(text).bold().min_size(width, 0);
+            let wall = Token::icon(WALL).scaled(drawing.pick(150, 110));
+            let (before, after) =
+                (word("during", 72).align(Align::End), word("partition", 72).align(Align::Start));
+            let parts = drawing.pick(vec![before, wall.clone(), after], vec![wall, word("partition", 0)]);
+            drawing.put(Token::row(parts).gap(0).color(Color::Gray), (middle, top - drawing.pick(15, 12)));
+        }
+    }
+
+    /// Returns a box with the versions that a server has kept, at the largest size that fits, and a label.
+    fn survivors(&self, drawing: &Drawing, stored: &Siblings, label: &str, color: Color) -> Token {
+        let boxed = |scale: Option<i64>| {
+            let cards = stored.versions.iter().filter_map(|it| Some(self.tokens.version(it).scaled(scale?)));
+            let shared = (!stored.shared.is_empty()).then(|| self.tokens.vector(&stored.shared));
+            let label = Token::text(label).bold().scaled(130);
+            let check = (color == Color::Green).then(|| Token::badge(Icon::CHECK));
+            Token::row(cards.chain(shared).chain([label]).chain(check)).gap(7).framed().color(color)
+        };
+        let fits = |token: &Token| drawing.size_of(token).0 <= drawing.pick(480, 250);
+        [90, 70, 55].into_iter().map(|scale| boxed(Some(scale))).find(fits).unwrap_or_else(|| boxed(None))
+    }
+
+    /// Draws what the server stores after the comparison, with an arrow from each version that survives in it.
+    fn result(&self, drawing: &mut Drawing, cards: [Rect; 2], returned: Option<Item>) {
+        let (tokens, is_fork) = (self.tokens, self.rival().is_some());
+        let (result, color) = match self.comparison.outcome {
+            Outcome::Kept(all) if is_fork && returned.is_some_and(|item| all.union().0.contains(&item)) => {
+                let icon = |item| {
+                    let icon = tokens.item(item).scaled(140);
+                    if returned == Some(item) { icon.color(Color::Red) } else { icon }
+                };
+                let parts =
+                    all.union().0.into_iter().map(icon).chain([Token::text("union").bold().scaled(130)]);
+                (Token::row(parts).gap(8).framed().color(Color::Red), Color::Red)
+            }
+            Outcome::Kept(all) => {
+                let (count, color) = (all.versions.len(), if is_fork { Color::Green } else { Color::Red });
+                let label = if count == 2 { "both kept".to_owned() } else { format!("{count} kept") };
+                (self.survivors(drawing, all, &label, color), color)
+            }
+            Outcome::Lost => {
+                let survivor =
+                    Siblings { versions: vec![self.comparison.second.clone()], ..Siblings::default() };
+                (self.survivors(drawing, &survivor, "only one kept", Color::Red), Color::Red)
+            }
+            Outcome::Merged(merged) => {
+                let card = summary(drawing, tokens, Some(merged), drawing.pick(400, 220));
+                (card.scaled(110).color(Color::Green), Color::Green)
+            }
+            Outcome::Pending | Outcome::Unsynced(_) | Outcome::Replaced => return,
+        };
+        let middle = drawing.bounds().center().x;
+        let area = drawing.put(result.key("result"), (middle, drawing.pick(391, 414)));
+        let skipped = usize::from(matches!(self.comparison.outcome, Outcome::Lost));
+        for (edge, outward) in [(area.x, -1), (area.right(), 1)].into_iter().skip(skipped) {
+            let corner = Point { x: middle + outward * drawing.pick(264, 150), y: area.center().y };
+            let line =
+                Line::new((corner.x, cards[0].bottom() + 4), corner).then((edge + outward * 5, corner.y));
+            drawing.line(line.color(color).thick().arrow());
+        }
+    }
+
+    /// Returns the headline and its color.
+    fn verdict(&self, moment: &View<'_>) -> Option<(String, Color)> {
+        let is_ahead = |side| (0..self.tokens.actors.len()).any(|entry| self.leads(side, entry));
+        let text = match self.comparison.outcome {
+            Outcome::Pending => return None,
+            Outcome::Lost => return Some(("lost update".to_owned(), Color::Red)),
+            Outcome::Kept(_) if self.rival().is_none() => {
+                return Some(("false conflict".to_owned(), Color::Red));
+            }
+            Outcome::Kept(_) => "concurrent: neither wins".to_owned(),
+            Outcome::Merged(_) => "merged".to_owned(),
+            Outcome::Replaced => "replaced".to_owned(),
+            Outcome::Unsynced(server) => match [0, 1].map(is_ahead) {
+                [true, true] => "concurrent: neither wins".to_owned(),
+                [true, false] => format!("{} is ahead", comparison::holder(moment, self.comparison.first?)?),
+                [false, true] => format!("{server} is ahead"),
+                [false, false] => return None,
+            },
+        };
+        Some((text, Color::Ink))
+    }
+}
