@@ -196,7 +196,7 @@ fn fill(drawing: &mut Drawing, node: NodeId, area: Rect, alternatives: &[Vec<Tok
 /// Returns the silhouette and bounding box of a client device.
 fn device_shape(drawing: &Drawing, id: NodeId) -> (Silhouette, Rect) {
     let (silhouette, wide, narrow) = match id.number() {
-        1 => (Silhouette::Phone, ((50, 56), (60, 96)), ((26, 33), (44, 62))),
+        1 => (Silhouette::Phone, ((50, 60), (60, 92)), ((26, 33), (44, 62))),
         2 => (Silhouette::Laptop, ((828, 64), (96, 80)), ((318, 30), (80, 56))),
         _ => (Silhouette::Tablet, ((50, 184), (68, 68)), ((168, 28), (56, 52))),
     };

@@ -2,7 +2,7 @@
 
 use super::comparison::{self, Comparison, Outcome};
 use super::drawing::{View, siblings};
-use super::mechanism::{Cart, Item, Siblings, Version};
+use super::mechanism::{Cart, Item, Version};
 use super::node::Deed;
 use super::notation;
 use super::tokens::{Counter, Tokens, color};
@@ -38,14 +38,7 @@ pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
     let cards = [0, 1].map(|side| graph.card(drawing, side));
     graph.relations(drawing, cards[0].center().y);
     graph.origin(drawing, moment, cards);
-    graph.result(drawing, cards, returned);
-    let verdict = match (graph.verdict(moment), returned) {
-        (Some((_, Color::Ink)) | None, Some(item)) => Some((format!("removed {item} is back"), Color::Red)),
-        (verdict, _) => verdict,
-    };
-    if let Some((text, color)) = verdict {
-        drawing.headline(Token::text(text).color(color), drawing.pick((440, 346), (180, 373)));
-    }
+    graph.outcome(drawing, moment, cards, returned);
 }
 
 /// Draws the cart as one large card, while the history has nothing to compare.
@@ -112,7 +105,7 @@ impl Graph<'_> {
 
     /// The vertical distance between the entries of a vector.
     fn pitch(&self, drawing: &Drawing) -> i64 {
-        drawing.pick(104, 92) / self.entry_count()
+        drawing.pick(98, 92) / self.entry_count()
     }
 
     /// Draws a version as a large card whose entries face the other version, and returns the card's area.
@@ -126,7 +119,7 @@ impl Graph<'_> {
         let entry = |(entry, counter): (usize, &Counter)| {
             let (leads, is_short) =
                 (self.leads(side, entry), !counter.actor.is_client() && counter.dot.is_none());
-            let scale = if is_roomy && is_short { if leads { 150 } else { 125 } } else { 94 };
+            let scale = if is_roomy && is_short { if leads { 145 } else { 125 } } else { 94 };
             let style = if leads { Style::Solid } else { Style::Outline };
             let label = drawing.pick(leads && is_short, false).then(|| Token::text("ahead").bold());
             let parts = label.into_iter().chain([counter.styled(true, style).scaled(scale)]);
@@ -138,7 +131,7 @@ impl Graph<'_> {
             let entries = Token::column(self.counters[side].iter().enumerate().map(entry));
             parts.push(entries.gap(0).align_parts(inward).min_size(drawing.pick(144, 78), 0));
         }
-        let (width, height) = drawing.pick((296, 120), (154, 104));
+        let (width, height) = drawing.pick((296, 114), (154, 104));
         let card = mirrored(parts).framed().min_size(width, height).align(inward);
         let card = card.color(version.map_or(Color::Gray, |it| color(it.write.client)));
         let card = match (self.comparison.outcome, side) {
@@ -151,7 +144,7 @@ impl Graph<'_> {
         };
         let key = version.map_or("origin".to_owned(), |it| format!("version {}", it.write));
         let x = drawing.bounds().center().x + offset * drawing.pick(40, 15);
-        drawing.put(card.key(key), (x, drawing.pick(268, 304)))
+        drawing.put(card.key(key), (x, drawing.pick(288, 318)))
     }
 
     /// Draws the relation between each two entries that face each other. `y` is the middle of the cards.
@@ -169,7 +162,7 @@ impl Graph<'_> {
             let scale = if count == 2 { drawing.pick(250, 200) } else { 125 };
             let center = Point { y, ..drawing.bounds().center() };
             drawing.region(Rect::around(center, drawing.pick(120, 60), pitch * 4 / 5), color, Style::Soft);
-            drawing.put(Token::text(sign).bold().scaled(scale).color(color), center);
+            drawing.put(Token::text(sign).bold().scaled(scale).color(color), center.offset(0, -scale / 80));
             relations.push(format!("{} {sign} {}", a.dot.unwrap_or(a.count), b.dot.unwrap_or(b.count)));
             y += pitch;
         }
@@ -200,7 +193,7 @@ impl Graph<'_> {
         let (middle, top) = (drawing.bounds().center().x, cards[0].y - 5);
         let arrow = |line: Line, version: &Version| line.color(color(version.write.client)).thick().arrow();
         let Some(first) = self.rival() else {
-            let (reach, rise) = drawing.pick((190, 30), (90, 18));
+            let (reach, rise) = drawing.pick((190, 40), (90, 22));
             drawing.line(arrow(Line::new((middle - reach, top), (middle + reach, top)).bend(-rise), second));
             drawing.put(self.edits(self.comparison.first, second), (middle, top - rise - 16));
             return;
@@ -208,13 +201,13 @@ impl Graph<'_> {
         let is_common = |old: &&Version| [first, second].iter().all(|new| ghost.has_seen(new.mark, old.mark));
         let ancestor = ghost.trace.versions().rfind(is_common);
         let card = summary(drawing, self.tokens, ancestor, drawing.pick(340, 220)).key("origin");
-        let root = drawing.put(card, (middle, drawing.pick(142, 204)));
+        let root = drawing.put(card, (middle, drawing.pick(156, 208)));
         for (version, edge, outward) in [(first, root.x, -1), (second, root.right(), 1)] {
             let (x, y) = (middle + outward * drawing.pick(264, 150), root.center().y);
             drawing.line(arrow(Line::new((edge + outward * 4, y), (x, y)).then((x, top)), version));
             let label =
                 self.edits(ancestor, version).align(if outward < 0 { Align::Start } else { Align::End });
-            drawing.put(label, (x - outward * drawing.pick(14, 9), top - drawing.pick(30, 13)));
+            drawing.put(label, (x - outward * drawing.pick(14, 9), top - drawing.pick(36, 16)));
         }
         let [a, b] = [first, second].map(|version| notation::cart(&version.cart));
         let is_healed = comparison::is_from_healed_partition(moment, [first, second]);
@@ -227,82 +220,87 @@ impl Graph<'_> {
             let (before, after) =
                 (word("during", 72).align(Align::End), word("partition", 72).align(Align::Start));
             let parts = drawing.pick(vec![before, wall.clone(), after], vec![wall, word("partition", 0)]);
-            drawing.put(Token::row(parts).gap(0).color(Color::Gray), (middle, top - drawing.pick(15, 12)));
+            drawing.put(Token::row(parts).gap(0).color(Color::Gray), (middle, top - drawing.pick(21, 16)));
         }
     }
 
-    /// Returns a box with the versions that a server has kept, at the largest size that fits, and a label.
-    fn survivors(&self, drawing: &Drawing, stored: &Siblings, label: &str, color: Color) -> Token {
-        let boxed = |scale: Option<i64>| {
-            let cards = stored.versions.iter().filter_map(|it| Some(self.tokens.version(it).scaled(scale?)));
-            let shared = (!stored.shared.is_empty()).then(|| self.tokens.vector(&stored.shared));
-            let label = Token::text(label).bold().scaled(130);
-            let check = (color == Color::Green).then(|| Token::badge(Icon::CHECK));
-            Token::row(cards.chain(shared).chain([label]).chain(check)).gap(7).framed().color(color)
-        };
-        let fits = |token: &Token| drawing.size_of(token).0 <= drawing.pick(480, 250);
-        [90, 70, 55].into_iter().map(|scale| boxed(Some(scale))).find(fits).unwrap_or_else(|| boxed(None))
+    /// Returns the verdict on the two versions, if there is one yet, and its color.
+    fn verdict(&self, moment: &View<'_>) -> Option<(String, Color)> {
+        let is_ahead = |side| (0..self.tokens.actors.len()).any(|entry| self.leads(side, entry));
+        let fixed = |text: &str, color| Some((text.to_owned(), color));
+        let ahead = |server| Some((format!("{server} is ahead"), Color::Ink));
+        match self.comparison.outcome {
+            Outcome::Pending => None,
+            Outcome::Lost => fixed("lost update", Color::Red),
+            Outcome::Kept(_) if self.rival().is_none() => fixed("false conflict", Color::Red),
+            Outcome::Kept(all) if all.versions.len() > 2 => fixed("concurrent: keep all", Color::Green),
+            Outcome::Kept(_) => fixed("concurrent: keep both", Color::Green),
+            Outcome::Merged(_) => fixed("merged", Color::Green),
+            Outcome::Replaced => fixed("replaced", Color::Ink),
+            Outcome::Unsynced(server) => match [0, 1].map(is_ahead) {
+                [true, true] => fixed("concurrent: neither wins", Color::Ink),
+                [true, false] => ahead(comparison::holder(moment, self.comparison.first?)?),
+                [false, true] => ahead(server),
+                [false, false] => None,
+            },
+        }
     }
 
-    /// Draws what the server stores after the comparison, with an arrow from each version that survives in it.
-    fn result(&self, drawing: &mut Drawing, cards: [Rect; 2], returned: Option<Item>) {
-        let (tokens, is_fork) = (self.tokens, self.rival().is_some());
-        let (result, color) = match self.comparison.outcome {
-            Outcome::Kept(all) if is_fork && returned.is_some_and(|item| all.union().0.contains(&item)) => {
+    /// Returns a picture of what remains after the comparison, unless the two cards already show that. If the union of
+    /// the siblings contains the `returned` item, the picture shows the union.
+    fn remainder(&self, returned: Option<Item>) -> Option<Token> {
+        let tokens = self.tokens;
+        let parts: Vec<Token> = match self.comparison.outcome {
+            Outcome::Kept(all) if returned.is_some_and(|item| all.union().0.contains(&item)) => {
                 let icon = |item| {
-                    let icon = tokens.item(item).scaled(140);
-                    if returned == Some(item) { icon.color(Color::Red) } else { icon }
+                    if returned == Some(item) {
+                        tokens.item(item).color(Color::Red)
+                    } else {
+                        tokens.item(item)
+                    }
                 };
-                let parts =
-                    all.union().0.into_iter().map(icon).chain([Token::text("union").bold().scaled(130)]);
-                (Token::row(parts).gap(8).framed().color(Color::Red), Color::Red)
+                all.union().0.into_iter().map(|item| icon(item).scaled(160)).collect()
             }
             Outcome::Kept(all) => {
-                let (count, color) = (all.versions.len(), if is_fork { Color::Green } else { Color::Red });
-                let label = if count == 2 { "both kept".to_owned() } else { format!("{count} kept") };
-                (self.survivors(drawing, all, &label, color), color)
+                let shared = (!all.shared.is_empty()).then(|| tokens.vector(&all.shared));
+                all.versions.iter().map(|version| tokens.version(version)).chain(shared).collect()
             }
-            Outcome::Lost => {
-                let survivor =
-                    Siblings { versions: vec![self.comparison.second.clone()], ..Siblings::default() };
-                (self.survivors(drawing, &survivor, "only one kept", Color::Red), Color::Red)
-            }
+            Outcome::Lost => vec![tokens.version(self.comparison.second)],
             Outcome::Merged(merged) => {
-                let card = summary(drawing, tokens, Some(merged), drawing.pick(400, 220));
-                (card.scaled(110).color(Color::Green), Color::Green)
+                let entries =
+                    own_counters(tokens, Some(merged)).into_iter().map(|it| it.token(true).scaled(120));
+                [tokens.cart(&merged.cart).scaled(150)].into_iter().chain(entries).collect()
             }
-            Outcome::Pending | Outcome::Unsynced(_) | Outcome::Replaced => return,
+            Outcome::Pending | Outcome::Unsynced(_) | Outcome::Replaced => return None,
         };
-        let middle = drawing.bounds().center().x;
-        let area = drawing.put(result.key("result"), (middle, drawing.pick(391, 414)));
+        Some(Token::row(parts))
+    }
+
+    /// Draws the verdict. If a server has acted on it, the surviving branches join in a box that shows what remains.
+    fn outcome(&self, drawing: &mut Drawing, moment: &View<'_>, cards: [Rect; 2], returned: Option<Item>) {
+        let verdict = self.verdict(moment);
+        let returned = returned.filter(|_| !matches!(verdict, Some((_, Color::Red))));
+        let verdict = returned.map(|item| (format!("removed {item} is back"), Color::Red)).or(verdict);
+        let Some((text, color)) = verdict else { return };
+        let center = Point::from(drawing.pick((440, 392), (180, 412)));
+        let Some(remainder) = self.remainder(returned) else {
+            drawing.headline(Token::text(text).color(color), center.offset(0, -10));
+            return;
+        };
+        drawing.describe(&text);
+        let label = Token::text(text).bold().scaled(drawing.pick(140, 100));
+        let label = label.clone().min_size(drawing.size_of(&label).0 + 14, 0);
+        let boxed = |picture: Option<Token>| Token::row(picture.into_iter().chain([label.clone()])).framed();
+        let mut sizes = [90, 70, 55].into_iter().map(|scale| boxed(Some(remainder.clone().scaled(scale))));
+        let result =
+            sizes.find(|it| drawing.size_of(it).0 <= drawing.pick(486, 266)).unwrap_or_else(|| boxed(None));
+        let area = drawing.put(result.color(color).key("result"), center);
         let skipped = usize::from(matches!(self.comparison.outcome, Outcome::Lost));
         for (edge, outward) in [(area.x, -1), (area.right(), 1)].into_iter().skip(skipped) {
-            let corner = Point { x: middle + outward * drawing.pick(264, 150), y: area.center().y };
+            let corner = center.offset(outward * drawing.pick(264, 150), 0);
             let line =
                 Line::new((corner.x, cards[0].bottom() + 4), corner).then((edge + outward * 5, corner.y));
             drawing.line(line.color(color).thick().arrow());
         }
-    }
-
-    /// Returns the headline and its color.
-    fn verdict(&self, moment: &View<'_>) -> Option<(String, Color)> {
-        let is_ahead = |side| (0..self.tokens.actors.len()).any(|entry| self.leads(side, entry));
-        let text = match self.comparison.outcome {
-            Outcome::Pending => return None,
-            Outcome::Lost => return Some(("lost update".to_owned(), Color::Red)),
-            Outcome::Kept(_) if self.rival().is_none() => {
-                return Some(("false conflict".to_owned(), Color::Red));
-            }
-            Outcome::Kept(_) => "concurrent: neither wins".to_owned(),
-            Outcome::Merged(_) => "merged".to_owned(),
-            Outcome::Replaced => "replaced".to_owned(),
-            Outcome::Unsynced(server) => match [0, 1].map(is_ahead) {
-                [true, true] => "concurrent: neither wins".to_owned(),
-                [true, false] => format!("{} is ahead", comparison::holder(moment, self.comparison.first?)?),
-                [false, true] => format!("{server} is ahead"),
-                [false, false] => return None,
-            },
-        };
-        Some((text, Color::Ink))
     }
 }

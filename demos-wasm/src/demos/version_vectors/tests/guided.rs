@@ -120,7 +120,7 @@ fn the_last_frame_shows_the_cause_and_the_outcome() {
                 "Server B has 2 siblings",
                 "Comparing “milk” with “bread”: 1 > 0 and 0 < 1",
                 "“milk” and “bread” both branched from “empty cart” during a partition",
-                "Concurrent",
+                "keep both",
             ][..],
         ),
         ("reconciliation", &["Server B has one version: “milk, bread” [A:2 B:1]", "Merged"]),
@@ -142,8 +142,16 @@ fn the_last_frame_shows_the_cause_and_the_outcome() {
 
 #[test]
 fn the_graph_forks_from_the_common_ancestor_and_shows_each_vector_once() {
-    let labels =
-        ["empty cart", "add milk", "add bread", "partition", "A:1", "ahead", "both kept", "only one kept"];
+    let labels = [
+        "empty cart",
+        "add milk",
+        "add bread",
+        "partition",
+        "A:1",
+        "ahead",
+        "concurrent: keep both",
+        "lost update",
+    ];
     for (scenario, expected) in
         [("ancestor-or-conflict", [1, 1, 1, 1, 1, 2, 1, 0]), ("lost-update", [1, 1, 1, 0, 1, 1, 0, 1])]
     {
