@@ -119,17 +119,23 @@ impl Graph<'_> {
         let entry = |(entry, counter): (usize, &Counter)| {
             let (leads, is_short) =
                 (self.leads(side, entry), !counter.actor.is_client() && counter.dot.is_none());
-            let scale = if is_roomy && is_short { if leads { 145 } else { 125 } } else { 94 };
+            let scale = match (is_roomy, is_short) {
+                (true, true) if leads => 145,
+                (true, true) => 125,
+                (true, false) => drawing.pick(115, 94),
+                (false, _) => 94,
+            };
+            let is_ahead = leads && !self.leads(1 - side, entry);
             let style = if leads { Style::Solid } else { Style::Outline };
-            let label = drawing.pick(leads && is_short, false).then(|| Token::text("ahead").bold());
+            let label = drawing.pick(is_ahead && is_short, false).then(|| Token::text("ahead").bold());
             let parts = label.into_iter().chain([counter.styled(true, style).scaled(scale)]);
             mirrored(parts.collect()).gap(8).color(color(counter.actor)).min_size(0, self.pitch(drawing))
         };
-        let cart = self.tokens.large_cart(&cart_of(version), drawing.pick(180, 130));
-        let mut parts = vec![cart.min_size(drawing.pick(116, 56), 0)];
+        let cart = self.tokens.large_cart(&cart_of(version), drawing.pick(180, 120));
+        let mut parts = vec![cart.min_size(drawing.pick(116, 50), 0)];
         if !self.counters[side].is_empty() {
             let entries = Token::column(self.counters[side].iter().enumerate().map(entry));
-            parts.push(entries.gap(0).align_parts(inward).min_size(drawing.pick(144, 78), 0));
+            parts.push(entries.gap(0).align_parts(inward).min_size(drawing.pick(144, 84), 0));
         }
         let (width, height) = drawing.pick((296, 114), (154, 104));
         let card = mirrored(parts).framed().min_size(width, height).align(inward);
@@ -232,7 +238,9 @@ impl Graph<'_> {
         match self.comparison.outcome {
             Outcome::Pending => None,
             Outcome::Lost => fixed("lost update", Color::Red),
-            Outcome::Kept(_) if self.rival().is_none() => fixed("false conflict", Color::Red),
+            Outcome::Kept(all) if self.rival().is_none() => {
+                fixed(&format!("false conflict: {} kept", all.versions.len()), Color::Red)
+            }
             Outcome::Kept(all) if all.versions.len() > 2 => fixed("concurrent: keep all", Color::Green),
             Outcome::Kept(_) => fixed("concurrent: keep both", Color::Green),
             Outcome::Merged(_) => fixed("merged", Color::Green),
@@ -246,9 +254,9 @@ impl Graph<'_> {
         }
     }
 
-    /// Returns a picture of what remains after the comparison, unless the two cards already show that. If the union of
+    /// Returns a picture of the versions that the verdict concerns, unless the two cards already show that. If the union of
     /// the siblings contains the `returned` item, the picture shows the union.
-    fn remainder(&self, returned: Option<Item>) -> Option<Token> {
+    fn picture_of_outcome(&self, returned: Option<Item>) -> Option<Token> {
         let tokens = self.tokens;
         let parts: Vec<Token> = match self.comparison.outcome {
             Outcome::Kept(all) if returned.is_some_and(|item| all.union().0.contains(&item)) => {
@@ -265,7 +273,9 @@ impl Graph<'_> {
                 let shared = (!all.shared.is_empty()).then(|| tokens.vector(&all.shared));
                 all.versions.iter().map(|version| tokens.version(version)).chain(shared).collect()
             }
-            Outcome::Lost => vec![tokens.version(self.comparison.second)],
+            Outcome::Lost => {
+                vec![tokens.version(self.comparison.first?).color(Color::Red).struck()]
+            }
             Outcome::Merged(merged) => {
                 let entries =
                     own_counters(tokens, Some(merged)).into_iter().map(|it| it.token(true).scaled(120));
@@ -276,14 +286,14 @@ impl Graph<'_> {
         Some(Token::row(parts))
     }
 
-    /// Draws the verdict. If a server has acted on it, the surviving branches join in a box that shows what remains.
+    /// Draws the verdict. If a server has acted on it, the surviving branches join in a box around the verdict.
     fn outcome(&self, drawing: &mut Drawing, moment: &View<'_>, cards: [Rect; 2], returned: Option<Item>) {
         let verdict = self.verdict(moment);
         let returned = returned.filter(|_| !matches!(verdict, Some((_, Color::Red))));
         let verdict = returned.map(|item| (format!("removed {item} is back"), Color::Red)).or(verdict);
         let Some((text, color)) = verdict else { return };
         let center = Point::from(drawing.pick((440, 392), (180, 412)));
-        let Some(remainder) = self.remainder(returned) else {
+        let Some(picture) = self.picture_of_outcome(returned) else {
             drawing.headline(Token::text(text).color(color), center.offset(0, -10));
             return;
         };
@@ -291,7 +301,7 @@ impl Graph<'_> {
         let label = Token::text(text).bold().scaled(drawing.pick(140, 100));
         let label = label.clone().min_size(drawing.size_of(&label).0 + 14, 0);
         let boxed = |picture: Option<Token>| Token::row(picture.into_iter().chain([label.clone()])).framed();
-        let mut sizes = [90, 70, 55].into_iter().map(|scale| boxed(Some(remainder.clone().scaled(scale))));
+        let mut sizes = [90, 70, 55].into_iter().map(|scale| boxed(Some(picture.clone().scaled(scale))));
         let result =
             sizes.find(|it| drawing.size_of(it).0 <= drawing.pick(486, 266)).unwrap_or_else(|| boxed(None));
         let area = drawing.put(result.color(color).key("result"), center);
