@@ -88,7 +88,7 @@ fn server(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, rows: Rows, serv
     if let Some(lease) = server.lease.filter(|_| color == Color::Red) {
         drawing.describe(format!("{id}’s lease {lease} has expired"));
     }
-    let (left, spread, lid) = drawing.pick((44, 52, 314), (14, 20, 346));
+    let (left, spread, lid) = drawing.pick((44, 52, 312), (14, 20, 346));
     let port = (left + i64::from(id.0) * spread / i64::from(servers - 1), lid);
     let bend = (lid - y) / drawing.pick(7, 24);
     drawing.wire(Wire::new(id, NodeId(servers)).ends((x - size / 2 - 4, y), port).bend(bend));
@@ -143,7 +143,7 @@ fn lane(
 }
 
 fn store(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) {
-    let actor = Actor::new(id, Silhouette::Store, drawing.pick((100, 358), (46, 384)));
+    let actor = Actor::new(id, Silhouette::Store, drawing.pick((100, 354), (46, 384)));
     let actor =
         actor.size(drawing.pick((168, 84), (88, 72))).short_name(drawing.pick("Lease store", "Store"));
     let center = drawing.actor(actor).center();
@@ -201,12 +201,16 @@ fn store_lane(drawing: &mut Drawing, lanes: &mut Lanes, moment: &View<'_>, id: N
         if lanes.x(from).is_some() && renewal.text.is_empty() {
             lanes.label(drawing, Token::note("renewed"), (span.x + 16, base - height - 9));
         } else if !renewal.text.is_empty() {
-            let name = drawing.pick(format!("{}’s lease", renewal.node), renewal.node.to_string());
+            let name = drawing.pick(format!("{}: lease time left", renewal.node), renewal.node.to_string());
             lanes.label(
                 drawing,
                 Token::text(name).bold().color(Color::Teal),
-                (span.x + drawing.pick(40, 14), below),
+                (span.x + drawing.pick(64, 14), below),
             );
+        }
+        if let Some(x) = lanes.x(from).filter(|_| !renewal.text.is_empty()) {
+            let tip = (x, rows.bar(renewal.node) + rows.thickness / 2 + 2);
+            drawing.line(Line::new((x, base - height - 4), tip).color(Color::Teal).thick().arrow());
         }
         next = Some(renewal);
     }

@@ -125,18 +125,26 @@ impl Sketch<'_> {
             }
             let (card, contents) = (axis.area(side, (from, to), axis.storage), fact.map(Contents::in_fact));
             let contents = contents.unwrap_or_default();
+            let is_erased =
+                moment.log.facts_of(WRITE).rev().any(|it| Some(it.at.0) == until && it.text == ERASED);
             match contents.newest.last() {
+                Some(_) if is_erased => drawing.region(card.grown(-2), Color::Red, Style::Outline),
                 Some(order) => drawing.region(card.grown(-2), drawing.color_of(order.till), Style::Outline),
                 None => drawing.region(card.grown(-2), Color::Gray, Style::Soft),
             }
             let sizes = [(drawing.pick(230, 140), true), (140, true), (120, false), (80, false)];
             let choices = sizes.map(|(scale, has_names)| contents.token(drawing, scale, has_names));
             labels.fit(drawing, choices, card.grown(-3));
+            if is_erased {
+                let cross = Token::badge(Icon::CROSS).color(Color::Red).scaled(drawing.pick(120, 90));
+                let inset = drawing.pick(14, 8);
+                drawing.put(cross, (card.right() - inset, card.y + inset));
+            }
             until = fact.map(|fact| fact.at.0);
         }
     }
 
-    /// Draws what the latest write did, if it pushed an order out of the file or bounced off the fence.
+    /// Draws what the latest write did, if it erased an order or bounced off the fence.
     fn outcome(&mut self) {
         let Self { drawing, axis, labels, moment, .. } = self;
         let Some(fact) = moment.log.facts_of(WRITE).next_back() else { return };
@@ -144,7 +152,7 @@ impl Sketch<'_> {
         let (order, side, color, words) = if let Some(lost) = order_in(fact, 2) {
             let name = product(lost.token).0;
             drawing.describe(format!("{id} overwrote the {name} order from {}", lost.till));
-            (lost, -1, Color::Red, format!("{name}\nlost"))
+            (lost, -1, Color::Red, format!("{name} lost"))
         } else if fact.text == REJECTED {
             let (token, highest) = (fact.number(0), fact.number(1));
             drawing.describe(format!(
@@ -157,17 +165,13 @@ impl Sketch<'_> {
         };
         let Some(at) = axis.position(fact.at.0) else { return };
         let (picture, words) = (picture(drawing, order), Token::text(words).bold().color(color));
-        let parts = if side < 0 {
-            [
-                picture.scaled(drawing.pick(210, 160)).with_badge(Icon::CROSS, color),
-                words.scaled(drawing.pick(130, 110)),
-            ]
+        let row = if side < 0 {
+            words.scaled(drawing.pick(140, 115))
         } else {
-            [picture.scaled(130), words]
+            Token::row([picture.scaled(130), words]).gap(2)
         };
-        let row = Token::row(parts).gap(if side < 0 { 15 } else { 2 });
         let label = drawing.pick(row.clone(), row.framed().color(color));
-        labels.put(drawing, label, axis.point(id, at + drawing.pick(96, 34), side * drawing.pick(89, 122)));
+        labels.put(drawing, label, axis.point(id, at + drawing.pick(92, 34), side * drawing.pick(89, 122)));
         let from = axis.point(id, at + side * drawing.pick(8, 4), side * edge);
         let to = axis.point(id, at + drawing.pick(32, 26), side * drawing.pick(84, 64));
         let turn = if id == CLIENTS[0] { -side } else { side };
@@ -238,7 +242,7 @@ impl Sketch<'_> {
             cargo.filter(|_| drawing.pick(result != REJECTED, false)).into_iter().chain([label]),
         )
         .gap(0);
-        let gap = drawing.pick(8, 6) + (arrived - sent).min(30) / 3;
+        let gap = drawing.pick(if result == ERASED { 14 } else { 8 }, 6) + (arrived - sent).min(30) / 3;
         let (width, height) = drawing.size_of(&label);
         let (middle, reach) = (i64::midpoint(sent, arrived), drawing.pick(width, height) / 2);
         let sides = if is_write && result != ERASED { [-1, 1] } else { [1, -1] };

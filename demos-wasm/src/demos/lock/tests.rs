@@ -81,7 +81,7 @@ fn the_narration_mentions_the_lease_check_only_if_the_client_makes_one() {
 
 #[test]
 fn the_timeline_shows_the_pause_the_expired_lease_and_the_late_write() {
-    for (scenario, outcome) in [("frozen", ">lost<"), ("refused", ">rejected<")] {
+    for (scenario, outcome) in [("frozen", ">desk lost<"), ("refused", ">rejected<")] {
         let mut run = open(scenario, 0, &[]);
         while run.is_guided() && run.forward() {}
         let mut html = crate::view::Html::new();

@@ -48,7 +48,7 @@ impl Timeline {
             end,
             storage: drawing.pick((-46, 46), (-34, 34)),
             leases: drawing.pick((120, 154), (76, 128)),
-            outages: drawing.pick((158, 208), (131, 178)),
+            outages: drawing.pick((157, 202), (131, 178)),
         };
         let origin = log.facts_of(HOLDER).next().map_or(now, |fact| fact.at.0);
         timeline.present = limit.min(start + timeline.distance_to_present(origin));
