@@ -227,7 +227,7 @@ const OVERLAP: ScenarioOf<Paxos> = Scenario {
             when: |now| late_accept(now).is_some(),
             act: |now| vec![Intervention::Hold(late_accept(now))],
             say: |_| {
-                "A majority has promised to reject anything below round 1, so S1 asks the acceptors to \
+                "A majority has promised to reject anything below ballot 1.1, so S1 asks the acceptors to \
                  accept Ann. Its request to S3 is delayed."
                     .to_owned()
             },
@@ -242,7 +242,7 @@ const OVERLAP: ScenarioOf<Paxos> = Scenario {
             act: |_| vec![propose(S3, "b")],
             say: |_| {
                 "Two of three have accepted Ann, so Ann is chosen. S3 doesn’t know that. It wants Ben, and \
-                 asks for promises in a higher round."
+                 asks for promises in a higher ballot."
                     .to_owned()
             },
         },
@@ -260,7 +260,7 @@ const OVERLAP: ScenarioOf<Paxos> = Scenario {
                     Some(_) => "S3 accepts it despite its promise",
                 };
                 format!(
-                    "The delayed request from round 1 arrives, and {fate}. Meanwhile, S2 promises too, and reports that it has accepted Ann."
+                    "The delayed request from ballot 1.1 arrives, and {fate}. Meanwhile, S2 promises too, and reports that it has accepted Ann."
                 )
             },
         },
@@ -282,7 +282,7 @@ const OVERLAP: ScenarioOf<Paxos> = Scenario {
             act: |_| Vec::new(),
             say: |now| match now.ghost.two_values() {
                 None => {
-                    "Both rounds chose Ann. The second proposal could not change the decision.".to_owned()
+                    "Both ballots chose Ann. The second proposal could not change the decision.".to_owned()
                 }
                 Some(both) => format!("Agreement is violated: {both}."),
             },

@@ -149,12 +149,14 @@ fn the_majorities_overlap_in_server_2_with_every_seed() {
 }
 
 #[test]
-fn a_rejection_is_not_drawn_after_the_acceptor_has_accepted_a_later_ballot() {
+fn the_drawing_traces_the_chosen_value_through_both_ballots() {
     let settings = crate::player::parse_settings("seed=1;scenario=overlap");
     let run = crate::player::pace::guided(crate::demos::find_run("paxos").unwrap(), &settings).unwrap();
     let mut html = crate::view::Html::new();
     run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
-    assert!(html.as_str().contains(">reports<") && !html.as_str().contains(": blocked<"));
+    for label in ["ballot 1.1", "chosen", "in both", "reports", "ballot 2.3", "chosen again"] {
+        assert!(html.as_str().contains(&format!(">{label}<")), "{label}");
+    }
 }
 
 #[test]
