@@ -1,20 +1,28 @@
 //! Draws the etcd demo, with etcd's revisions in one row and, in the same columns below, the revisions that the shop
-//! has received. The watch is drawn as a wire between the rows, at the next revision that the shop expects.
+//! has received. The watch is a wire between the two current prices, and events travel down their columns.
 
 use super::Etcd;
 use super::facts::{EVENTS, FAILED, LISTED, WRITE};
-use super::node::{DESKS, Message, Node, PRICE, Rules, SHOP, STORE, Server, Shop, Timer, key_of, price};
+use super::node::{
+    DESKS, Message, Node, PRICE, Raise, Rules, SHOP, STORE, Server, Shop, Timer, key_of, price,
+};
 use crate::figure::Moment;
 use crate::parts::store::{Revision, Version};
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
+    Actor, Align, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit,
+    Wire,
 };
 use crate::scene::{Fact, Scene};
 use crate::sim::world::place_of;
 use crate::sim::{Intervention, NodeId};
 
-/// The number of revisions that are shown. One more column holds the next revision.
+/// The number of revisions that are shown.
 const REVISIONS: usize = 5;
+
+const STOREFRONT: Icon = Icon::filled(
+    "storefront",
+    "M3 2h18l3 7a3 3 0 0 1-6 0 3 3 0 0 1-6 0 3 3 0 0 1-6 0 3 3 0 0 1-6 0zM2 13.5h20V23H10v-7H5v7H2zM13 16v4h6v-4z",
+);
 
 /// The data needed to draw one instant of a run, including the areas that etcd and the shop occupy.
 struct View<'a, 'b> {
@@ -41,9 +49,9 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, Etcd>) -> Scene {
         server,
         shop,
         changes: &all[all.len().saturating_sub(REVISIONS)..],
-        store_body: drawing.pick(Rect::new(236, 26, 610, 144), Rect::new(4, 126, 352, 104)),
-        shop_body: drawing.pick(Rect::new(236, 292, 610, 100), Rect::new(4, 326, 352, 92)),
-        pitch: drawing.pick(80, 45),
+        store_body: drawing.pick(Rect::new(176, 24, 528, 132), Rect::new(4, 112, 352, 104)),
+        shop_body: drawing.pick(Rect::new(176, 326, 528, 80), Rect::new(4, 342, 352, 60)),
+        pitch: drawing.pick(80, 55),
     };
     view.store(&mut drawing);
     view.watcher(&mut drawing);
@@ -51,7 +59,7 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, Etcd>) -> Scene {
     view.watch(&mut drawing);
     view.messages(&mut drawing);
     if let Some((words, color)) = view.outcome() {
-        drawing.headline(Token::text(words).color(color), drawing.pick((784, 231), (180, 26)));
+        drawing.headline(Token::text(words).color(color), drawing.pick((790, 366), (180, 26)));
     }
     drawing.into()
 }
@@ -64,14 +72,14 @@ impl View<'_, '_> {
     /// The x coordinate of the center of a revision's column, or of the nearest visible column.
     fn column(&self, revision: Revision) -> i64 {
         let index = self.changes.iter().filter(|change| change.revision < revision).count();
-        self.store_body.x + 6 + self.pitch * 11 / 20 + self.pitch * i64::try_from(index).unwrap_or(0)
+        self.store_body.right()
+            - 6
+            - self.pitch * (2 * i64::try_from(REVISIONS - index).unwrap_or(1).max(1) - 1) / 2
     }
 
-    /// Returns the rectangle that encloses the cells of these revisions in the row at `y`, or `None` if there are no
-    /// revisions.
-    fn span(&self, drawing: &Drawing, revisions: &[Revision], y: i64) -> Option<Rect> {
-        let (left, right) = (self.column(*revisions.first()?), self.column(*revisions.last()?));
-        Some(Rect::around((left.midpoint(right), y).into(), right - left + self.pitch, drawing.pick(48, 36)))
+    /// The x coordinate of the current prices and of the watch between them.
+    fn watch_x(&self) -> i64 {
+        self.store_body.x.midpoint(self.column(Revision::NONE) - self.pitch / 2)
     }
 
     /// Returns the latest consecutive revisions that were written while a partition isolated the shop.
@@ -105,7 +113,8 @@ impl View<'_, '_> {
         write.number(1) > 0 && previous.is_some_and(|previous| previous.number(0) + 1 != write.number(0))
     }
 
-    /// Creates the token for one revision, in the color of the client that caused the change.
+    /// Creates the token for one revision, in the color of the client that caused the change. Around a partition,
+    /// the revisions that the shop missed have its color instead, and earlier ones are gray.
     fn cell(&self, drawing: &Drawing, change: &Version) -> Token {
         let cell = if let Some(owner) = DESKS.into_iter().find(|id| key_of(*id) == change.key) {
             let key =
@@ -113,62 +122,47 @@ impl View<'_, '_> {
             if change.value.is_some() { key } else { key.struck().with_badge(Icon::CLOCK, Color::Red) }
         } else {
             let write = self.write(change);
-            let is_history = self.missed().first().is_some_and(|first| change.revision < *first);
-            let color =
-                write.filter(|_| !is_history).map_or(Color::Gray, |write| drawing.color_of(write.node));
-            let chip =
-                Token::chip(euros(std::slice::from_ref(change))).color(color).scaled(drawing.pick(110, 100));
-            let chip = if is_history { chip.style(Style::Outline) } else { chip };
+            let missed = self.missed();
+            let chip = Token::chip(euros(std::slice::from_ref(change))).scaled(drawing.pick(130, 110));
+            let chip = match write.filter(|_| missed.first().is_none_or(|first| change.revision >= *first)) {
+                Some(_) if missed.contains(&change.revision) => chip.color(drawing.color_of(SHOP)),
+                Some(write) => chip.color(drawing.color_of(write.node)),
+                None => chip.color(Color::Gray).style(Style::Outline),
+            };
             if write.is_some_and(|write| self.is_lost_update(write)) {
                 chip.with_badge(Icon::CROSS, Color::Red)
             } else {
                 chip
             }
         };
-        let (width, height) = drawing.pick((56, 34), (39, 30));
+        let (width, height) = drawing.pick((66, 44), (46, 34));
         cell.min_size(width, height).key(format!("revision {}", change.revision))
     }
 
-    /// Draws the current price and keys at the right end of a node.
+    /// Draws the current price and keys at the left end of a node.
     fn state(&self, drawing: &mut Drawing, id: NodeId, inside: Rect, price: Token, keys: Vec<Token>) {
-        let x = inside.right() - drawing.pick(118, 62);
-        drawing.line(Line::new((x, inside.y + 6), (x, inside.bottom() - 14)).faint().above_actors());
+        let x = self.column(Revision::NONE) - self.pitch / 2 - 2;
+        drawing.line(Line::new((x, inside.y + 6), (x, inside.bottom() - 8)).faint().above_actors());
         let price = price.bold().scaled(if keys.is_empty() {
-            drawing.pick(170, 140)
+            drawing.pick(200, 160)
         } else {
             drawing.pick(125, 115)
         });
         let state = Token::column([price].into_iter().chain(keys)).gap(0).key("state");
-        drawing.hold(id, state, (x.midpoint(inside.right()), inside.center().y - drawing.pick(4, 3)));
+        drawing.hold(id, state, (self.watch_x(), inside.center().y));
     }
 
     fn store(&self, drawing: &mut Drawing) {
         let (body, store) = (self.store_body, &self.server.store);
         let actor = Actor::new(STORE, Silhouette::Store, body.center()).size((body.width, body.height));
-        let inside = drawing.actor(actor.caption(drawing.pick(Side::Below, Side::Above)));
-        let y = inside.y + drawing.pick(50, 41);
-        if let Some(area) = self.span(drawing, &self.missed(), y) {
-            let (left, right, top) = (area.x + 8, area.right() - 8, area.bottom() - drawing.pick(2, 0));
-            let bracket = Line::new((left, top), (left, top + 5)).then((right, top + 5)).then((right, top));
-            drawing.line(bracket.above_actors());
-            if area.width > self.pitch && drawing.pick(true, false) {
-                drawing.hold(
-                    STORE,
-                    Token::note(if area.width > 2 * self.pitch {
-                        "missed during partition"
-                    } else {
-                        "during partition"
-                    }),
-                    (area.center().x, top + 18),
-                );
-            }
-        }
+        let inside = drawing.actor(actor.caption(Side::Above));
+        let y = self.rows(drawing)[0];
         for change in self.changes {
             let (x, is_kept) = (self.column(change.revision), store.versions().contains(change));
             drawing.hold(
                 STORE,
                 Token::note(format!("rev {}", change.revision)),
-                (x, y - drawing.pick(30, 26)),
+                (x, y - drawing.pick(34, 27)),
             );
             let cell = self.cell(drawing, change);
             drawing.hold(
@@ -179,8 +173,8 @@ impl View<'_, '_> {
         }
         let is_compacted = |change: &&Version| change.key == PRICE && !store.versions().contains(change);
         if let Some(last) = self.changes.iter().rfind(is_compacted) {
-            let x = self.column(Revision::NONE).midpoint(self.column(last.revision)).max(body.x + 44);
-            drawing.put(Token::text("compacted").bold(), (x, body.bottom() + drawing.pick(14, 10)));
+            let x = self.column(Revision::NONE).midpoint(self.column(last.revision));
+            drawing.put(Token::text("compacted").bold(), (x, body.bottom() + drawing.pick(12, 9)));
             drawing.describe(format!("Revisions up to {} are compacted", last.revision));
         }
         let keys = DESKS.into_iter().filter_map(|id| self.lease(drawing, id)).collect();
@@ -230,9 +224,12 @@ impl View<'_, '_> {
 
     fn watcher(&self, drawing: &mut Drawing) {
         let body = self.shop_body;
-        let inside = drawing
-            .actor(Actor::new(SHOP, Silhouette::Server, body.center()).size((body.width, body.height)));
-        let (y, (width, height)) = (inside.center().y - drawing.pick(6, 5), drawing.pick((56, 34), (39, 30)));
+        let actor = Actor::new(SHOP, Silhouette::Server, body.center()).size((body.width, body.height));
+        let inside = drawing.actor(actor.name_outside().caption(drawing.pick(Side::Left, Side::Below)));
+        let (y, (width, height)) = (self.rows(drawing)[1], drawing.pick((66, 44), (46, 34)));
+        if drawing.pick(true, false) {
+            drawing.put(Token::icon(STOREFRONT).scaled(250).color(drawing.color_of(SHOP)), (84, y));
+        }
         let replayed = self.replayed();
         if !replayed.is_empty() {
             drawing.describe(format!("{} revisions were replayed", replayed.len()));
@@ -253,9 +250,6 @@ impl View<'_, '_> {
             drawing.hold(SHOP, token, (self.column(change.revision), y));
         }
         if self.shop.next > Revision::NONE {
-            let x = self.column(self.watched());
-            drawing.hold(SHOP, Token::icon(Icon::EYE), (x, y));
-            drawing.hold(SHOP, Token::note("watch"), (x, y + drawing.pick(28, 24)));
             drawing.describe(format!(
                 "The shop shows {} and waits for revision {}",
                 euros(&self.shop.heard),
@@ -293,15 +287,15 @@ impl View<'_, '_> {
     }
 
     fn client(&self, drawing: &mut Drawing, id: NodeId) {
-        let is_first = id == DESKS[0];
-        let (center, end) = if is_first {
-            drawing.pick(((60, 90), (230, 90)), ((96, 32), (96, 124)))
-        } else {
-            drawing.pick(((60, 292), (232, 156)), ((264, 32), (264, 124)))
-        };
-        let side = drawing.pick(Side::Below, if is_first { Side::Left } else { Side::Right });
-        let mut actor =
-            Actor::new(id, Silhouette::Person, center).size(drawing.pick((56, 60), (42, 44))).caption(side);
+        let side = if id == DESKS[0] { -1 } else { 1 };
+        let (center, end) = drawing.pick(
+            ((440 + side * 390, 92), (440 + side * 268, 92)),
+            ((180 + side * 92, 28), (180 + side * 92, 112)),
+        );
+        let side = drawing.pick(Side::Below, if side < 0 { Side::Left } else { Side::Right });
+        let is_busy =
+            self.moment.world.node(id).process.desk().is_some_and(|client| client.raise != Raise::Idle);
+        let mut actor = Actor::new(id, Silhouette::Person, center).caption(side);
         let writes = self.moment.log.facts_of(WRITE).rev().filter(|fact| fact.node == id);
         let is_open = self.moment.world.node(id).process.desk().is_some_and(|client| client.is_open);
         if let Some((age, rejected)) = writes.take(2).enumerate().find(|(_, write)| write.number(1) == 0) {
@@ -313,23 +307,20 @@ impl View<'_, '_> {
         } else if is_open {
             actor = actor.status(if self.server.leases.contains_key(&id) { "online" } else { "no lease" });
         }
-        drawing.actor(actor);
-        let start = Point::from(center).step(end.into(), drawing.pick(40, 27));
+        // An idle client recedes while the drawing is about the revisions that the shop missed.
+        drawing.actor(actor.faded(!is_busy && !is_open && !self.missed().is_empty()));
+        let start = Point::from(center).step(end.into(), drawing.pick(30, 25));
         drawing.wire(Wire::new(id, STORE).ends(start, end));
-        // Between requests, the wire still shows the client's latest write, which explains the colors of the revisions.
-        let is_busy = self.moment.world.flights().iter().any(|flight| flight.from == id || flight.to == id);
-        let latest = self.moment.log.facts_of(WRITE).rfind(|write| write.node == id && write.number(1) > 0);
-        if let Some(write) = latest.filter(|_| !is_busy && self.moment.log.is_connected(id, STORE)) {
-            let color = drawing.color_of(id);
-            drawing.line(Line::new(start, end).color(color).arrow());
-            let price = Token::chip(format!("€{}", write.number(0))).color(color);
-            drawing.put(price.key(format!("written by {id}")), start.towards(end.into(), 500));
-        }
+    }
+
+    /// The y coordinates of etcd's row of revisions and of the shop's row.
+    fn rows(&self, drawing: &Drawing) -> [i64; 2] {
+        [self.store_body.y + drawing.pick(88, 68), self.shop_body.center().y]
     }
 
     /// Returns the endpoints of a vertical path at `x`, from etcd down to the shop.
     fn drop_at(&self, x: i64) -> [Point; 2] {
-        [(x, self.store_body.bottom() + 4).into(), (x, self.shop_body.y - 5).into()]
+        [(x, self.store_body.bottom()).into(), (x, self.shop_body.y - 4).into()]
     }
 
     /// Whether a partition separated the shop from etcd at a step.
@@ -343,39 +334,82 @@ impl View<'_, '_> {
         state.unwrap_or(false)
     }
 
-    /// Draws the wire that represents the watch, and arrows for the latest events sent to the shop.
+    /// Draws the watch, the partition that broke it, and an arrow for each of the latest events sent to the shop.
     fn watch(&self, drawing: &mut Drawing) {
-        let [top, bottom] = self.drop_at(self.column(self.watched()));
-        let batch = self.batch();
-        drawing.wire(Wire::new(STORE, SHOP).ends(top, bottom).quiet(!batch.is_empty()));
-        let y = top.y.midpoint(bottom.y) + 8;
-        drawing
-            .suggest_wall((self.store_body.x + 8, y), (self.store_body.right() - drawing.pick(136, 62), y));
-
-        let latest = self.moment.log.facts().iter().rfind(|fact| fact.node == SHOP);
-        let is_connected = self.moment.log.is_connected(SHOP, STORE);
-        if !is_connected {
-            let (color, end) = (drawing.color_of(SHOP), Point { y: y - 24, ..top });
-            drawing.line(Line::new(top, end).color(color).thick());
-            drawing.line(Line::new((top.x, y + 14), bottom).color(color).thick());
-            drawing.put(Token::badge(Icon::CROSS).color(Color::Red), end);
-            let label = Token::text("watch broken").bold().color(Color::Red);
-            let reach = drawing.size_of(&label).0 / 2 + 18;
-            drawing
-                .put(label, end.offset(if end.x < self.store_body.center().x { reach } else { -reach }, 0));
+        let ([top, bottom], tone) = (self.drop_at(self.watch_x()), drawing.color_of(SHOP));
+        let (middle, batch) = (top.towards(bottom, 500), self.batch());
+        let wall = Rect::around((self.store_body.center().x, middle.y).into(), drawing.pick(570, 344), 16);
+        drawing.suggest_wall((wall.x, middle.y), (wall.right(), middle.y));
+        let is_cut = !self.moment.log.is_connected(SHOP, STORE);
+        let has_healed =
+            !is_cut && self.changes.last().is_some_and(|last| self.missed().contains(&last.revision));
+        let is_replay = has_healed && !batch.is_empty();
+        drawing.wire(Wire::new(STORE, SHOP).ends(top, bottom).quiet(is_replay));
+        let label = if is_cut || is_replay {
+            let end = middle.offset(0, -drawing.pick(32, 24));
+            drawing.line(Line::new(top, end).color(tone).thick());
+            drawing.line(Line::new(middle.offset(0, 14), bottom).color(tone).dashed());
+            drawing.put(Token::badge(Icon::CROSS).color(Color::Red).scaled(125), end);
+            Token::text(if is_cut {
+                "watch broken"
+            } else {
+                drawing.pick("2. watch broke", "1. watch broke")
+            })
+            .color(Color::Red)
+        } else {
+            drawing.line(Line::new(top, bottom).color(tone));
+            Token::row([Token::icon(Icon::EYE), Token::text("watch").bold()]).color(tone)
+        };
+        let label = label.bold().scaled(drawing.pick(115, 100)).align(Align::Start);
+        drawing.put(label, middle.offset(drawing.pick(24, 18), -drawing.pick(32, 24)));
+        if has_healed {
+            self.healed_wall(drawing, wall, &batch);
         }
-        if let Some(fact) = latest.filter(|_| is_connected && self.cursor() > self.server.store.revision()) {
-            let range = fact.number(0)..=fact.number(1).max(fact.number(0));
-            for change in self.changes.iter().filter(|change| range.contains(&change.revision.0.into())) {
-                let [from, to] = self.drop_at(self.column(change.revision));
-                drawing.line(Line::new(from, to).color(drawing.color_of(SHOP)).arrow());
+
+        let latest = self.moment.log.facts().iter().rfind(|fact| fact.node == SHOP && fact.kind == EVENTS);
+        let is_latest = |revision: Revision| {
+            !is_cut
+                && self.cursor() > self.server.store.revision()
+                && revision == self.server.store.revision()
+                && latest.is_some_and(|fact| fact.number(1) == u64::from(revision.0))
+        };
+        let ([from, to], reach) = (self.rows(drawing), drawing.pick(28, 22));
+        for revision in self.changes.iter().map(|change| change.revision) {
+            let x = self.column(revision);
+            if is_cut && revision >= self.cursor() {
+                drawing
+                    .line(Line::new((x, from), (x, wall.y - 4)).color(tone).dashed().arrow().above_actors());
+            } else if batch.contains(&revision) || is_latest(revision) {
+                drawing
+                    .line(Line::new((x, from), (x, to - reach)).color(tone).thick().arrow().above_actors());
             }
         }
-        let Some((area, first)) = self.span(drawing, &batch, y).zip(batch.first()) else { return };
-        let label = Token::text(format!("replay\nfrom rev {first}")).bold().color(drawing.color_of(SHOP));
-        let reach = drawing.size_of(&label).0 / 2 + 8;
-        let x = if area.x > 2 * reach { area.x - reach } else { area.right() + reach };
-        drawing.put(label, (x, y - 8));
+        let Some(first) = batch.first() else { return };
+        let label = Token::text(format!(
+            "{}replay\nfrom rev {first}",
+            if is_replay { drawing.pick("3. ", "2. ") } else { "" }
+        ));
+        let label = label.bold().color(tone).scaled(drawing.pick(115, 100));
+        let x = (self.column(*first) - drawing.size_of(&label).0 / 2 - 16).max(top.x + drawing.pick(60, 44));
+        drawing.put(label, (x, middle.y + drawing.pick(44, 32)));
+    }
+
+    /// Draws the remains of a partition that has healed, with an opening for each revision that is replayed.
+    fn healed_wall(&self, drawing: &mut Drawing, wall: Rect, replayed: &[Revision]) {
+        let (mut left, half) = (wall.x, self.pitch / 4);
+        let openings = replayed.iter().map(|revision| self.column(*revision));
+        let watch = replayed.is_empty().then(|| self.watch_x());
+        for x in watch.into_iter().chain(openings).chain([wall.right() + half]) {
+            drawing.region(Rect::new(left, wall.y, x - half - left, wall.height), Color::Ink, Style::Hatched);
+            left = x + half;
+        }
+        let title = Token::text(if replayed.is_empty() { "partition" } else { "1. partition" });
+        let parts = [title.bold().scaled(drawing.pick(115, 100)), Token::note("healed")];
+        if drawing.pick(true, replayed.is_empty()) {
+            let at = drawing.pick((wall.x - 62, wall.center().y), (wall.right() - 44, wall.y + 36));
+            drawing.put(Token::column(parts).gap(0), at);
+        }
+        drawing.describe("The partition that broke the watch has healed");
     }
 
     /// Returns the revisions in a batch of watch events that is in flight to the shop or has just arrived.
@@ -402,24 +436,19 @@ impl View<'_, '_> {
         let mut on_wires = Vec::new();
         for transit in self.moment.messages() {
             match (transit.message, transit.fate) {
-                // Draw watch events moving down the columns of their revisions, instead of along the wire.
+                // Draw a watch event moving down its revision's column, and a batch as a dot on each of its arrows.
                 (Message::News(_, events, last), Fate::InFlight(_)) => {
                     let shown = &events[events.len().saturating_sub(REVISIONS)..];
-                    let cells = shown.iter().map(|event| self.cell(drawing, event));
-                    let payload = Token::row(cells).gap(drawing.pick(24, 6)).color(drawing.color_of(SHOP));
-                    let payload = if shown.len() > 1 {
-                        payload.framed().color(drawing.color_of(SHOP))
-                    } else {
-                        payload
+                    let dot = Token::icon(Icon::DOT).scaled(80).min_size(20, 0);
+                    let payload = match shown {
+                        [event] => self.cell(drawing, event),
+                        _ => Token::row(vec![dot; shown.len()])
+                            .gap(self.pitch - 20)
+                            .color(drawing.color_of(SHOP)),
                     };
                     let first = shown.first().map_or(*last, |event| event.revision);
                     let [from, to] = self.drop_at(self.column(first).midpoint(self.column(*last)));
-                    drawing.message_between(
-                        &transit,
-                        Some(payload.key(format!("revision {last}"))),
-                        from,
-                        to,
-                    );
+                    drawing.message_between(&transit, Some(payload), from, to);
                 }
                 (Message::Watch(_), Fate::Lost) | (Message::News(..), Fate::Delivered) => {}
                 // Hide the watch requests that the shop repeats while it is already up to date.

@@ -63,7 +63,12 @@ fn a_write_whose_response_is_lost_is_not_retried() {
 fn the_final_scene_shows_cause_and_outcome() {
     assert_final_scene::<Etcd>(
         "away",
-        &["shows €14 and waits for revision 7", "3 revisions were replayed", "Caught up"],
+        &[
+            "shows €14 and waits for revision 7",
+            "broke the watch has healed",
+            "3 revisions were replayed",
+            "Caught up",
+        ],
     );
     assert_final_scene::<Etcd>("compacted", &["missed revision 4", "missed revision 5", "Listed again"]);
     assert_final_scene::<Etcd>("race", &["write of €11 failed with a conflict", "the price is €12"]);
