@@ -247,7 +247,14 @@ impl View<'_, '_> {
             } else {
                 gap
             };
-            drawing.hold(SHOP, token, (self.column(change.revision), y));
+            let x = self.column(change.revision);
+            drawing.hold(SHOP, token, (x, y));
+            if drawing.pick(
+                change.revision.next() == self.cursor() && self.is_stale() && !self.is_updating(),
+                false,
+            ) {
+                drawing.put(Token::note(format!("last seen:\nrev {}", change.revision)), (x, body.y - 24));
+            }
         }
         if self.shop.next > Revision::NONE {
             drawing.describe(format!(
@@ -308,9 +315,15 @@ impl View<'_, '_> {
             actor = actor.status(if self.server.leases.contains_key(&id) { "online" } else { "no lease" });
         }
         // An idle client recedes while the drawing is about the revisions that the shop missed.
-        drawing.actor(actor.faded(!is_busy && !is_open && !self.missed().is_empty()));
+        let is_minor = !is_busy && !is_open && !self.missed().is_empty();
+        drawing.actor(actor.faded(is_minor));
         let start = Point::from(center).step(end.into(), drawing.pick(30, 25));
         drawing.wire(Wire::new(id, STORE).ends(start, end));
+        if is_minor && self.moment.log.facts_of(WRITE).any(|write| write.node == id && write.number(1) > 0) {
+            drawing.line(Line::new(start, end).arrow());
+            let (dx, dy) = drawing.pick((0, -16), (26, 0));
+            drawing.put(Token::note("wrote"), start.towards(end.into(), 500).offset(dx, dy));
+        }
     }
 
     /// The y coordinates of etcd's row of revisions and of the shop's row.
@@ -350,12 +363,7 @@ impl View<'_, '_> {
             drawing.line(Line::new(top, end).color(tone).thick());
             drawing.line(Line::new(middle.offset(0, 14), bottom).color(tone).dashed());
             drawing.put(Token::badge(Icon::CROSS).color(Color::Red).scaled(125), end);
-            Token::text(if is_cut {
-                "watch broken"
-            } else {
-                drawing.pick("2. watch broke", "1. watch broke")
-            })
-            .color(Color::Red)
+            Token::text(if is_cut { "watch broken" } else { "2. watch broke" }).color(Color::Red)
         } else {
             drawing.line(Line::new(top, bottom).color(tone));
             Token::row([Token::icon(Icon::EYE), Token::text("watch").bold()]).color(tone)
@@ -363,7 +371,7 @@ impl View<'_, '_> {
         let label = label.bold().scaled(drawing.pick(115, 100)).align(Align::Start);
         drawing.put(label, middle.offset(drawing.pick(24, 18), -drawing.pick(32, 24)));
         if has_healed {
-            self.healed_wall(drawing, wall, &batch);
+            Self::healed_wall(drawing, middle, is_replay);
         }
 
         let latest = self.moment.log.facts().iter().rfind(|fact| fact.node == SHOP && fact.kind == EVENTS);
@@ -385,30 +393,23 @@ impl View<'_, '_> {
             }
         }
         let Some(first) = batch.first() else { return };
-        let label = Token::text(format!(
-            "{}replay\nfrom rev {first}",
-            if is_replay { drawing.pick("3. ", "2. ") } else { "" }
-        ));
+        let label = Token::text(format!("{}replay\nfrom rev {first}", if is_replay { "3. " } else { "" }));
         let label = label.bold().color(tone).scaled(drawing.pick(115, 100));
-        let x = (self.column(*first) - drawing.size_of(&label).0 / 2 - 16).max(top.x + drawing.pick(60, 44));
-        drawing.put(label, (x, middle.y + drawing.pick(44, 32)));
+        let x = (self.column(*first) - drawing.size_of(&label).0 / 2 - 16).max(top.x + 44);
+        drawing.put(label, drawing.pick((776, middle.y), (x, middle.y + 34)));
     }
 
-    /// Draws the remains of a partition that has healed, with an opening for each revision that is replayed.
-    fn healed_wall(&self, drawing: &mut Drawing, wall: Rect, replayed: &[Revision]) {
-        let (mut left, half) = (wall.x, self.pitch / 4);
-        let openings = replayed.iter().map(|revision| self.column(*revision));
-        let watch = replayed.is_empty().then(|| self.watch_x());
-        for x in watch.into_iter().chain(openings).chain([wall.right() + half]) {
-            drawing.region(Rect::new(left, wall.y, x - half - left, wall.height), Color::Ink, Style::Hatched);
-            left = x + half;
+    /// Draws the remains of a partition that has healed, on both sides of the point where it crossed the watch.
+    fn healed_wall(drawing: &mut Drawing, at: Point, is_replay: bool) {
+        let (reach, gap) = (drawing.pick(80, 36), if is_replay { 0 } else { 10 });
+        for x in [at.x - reach, at.x + gap] {
+            drawing.region(Rect::new(x, at.y - 8, reach - gap, 16), Color::Ink, Style::Hatched);
         }
-        let title = Token::text(if replayed.is_empty() { "partition" } else { "1. partition" });
-        let parts = [title.bold().scaled(drawing.pick(115, 100)), Token::note("healed")];
-        if drawing.pick(true, replayed.is_empty()) {
-            let at = drawing.pick((wall.x - 62, wall.center().y), (wall.right() - 44, wall.y + 36));
-            drawing.put(Token::column(parts).gap(0), at);
-        }
+        let plain = drawing.pick("partition", "partition healed");
+        let title = Token::text(if is_replay { "1. partition" } else { plain }).bold();
+        let label =
+            drawing.pick(Token::column([title.clone().scaled(115), Token::note("healed")]).gap(0), title);
+        drawing.put(label, at.offset(drawing.pick(-142, 100), 0));
         drawing.describe("The partition that broke the watch has healed");
     }
 
@@ -436,19 +437,26 @@ impl View<'_, '_> {
         let mut on_wires = Vec::new();
         for transit in self.moment.messages() {
             match (transit.message, transit.fate) {
-                // Draw a watch event moving down its revision's column, and a batch as a dot on each of its arrows.
-                (Message::News(_, events, last), Fate::InFlight(_)) => {
+                // Draw watch events moving down the columns of their revisions, instead of along the wire.
+                (Message::News(_, events, last), Fate::InFlight(progress)) => {
                     let shown = &events[events.len().saturating_sub(REVISIONS)..];
-                    let dot = Token::icon(Icon::DOT).scaled(80).min_size(20, 0);
-                    let payload = match shown {
-                        [event] => self.cell(drawing, event),
-                        _ => Token::row(vec![dot; shown.len()])
-                            .gap(self.pitch - 20)
-                            .color(drawing.color_of(SHOP)),
-                    };
+                    let width = drawing.pick(52, 42);
+                    let cells =
+                        shown.iter().map(|event| self.cell(drawing, event).scaled(78).min_size(width, 0));
+                    let payload = Token::row(cells).gap(self.pitch - width).color(drawing.color_of(SHOP));
                     let first = shown.first().map_or(*last, |event| event.revision);
-                    let [from, to] = self.drop_at(self.column(first).midpoint(self.column(*last)));
-                    drawing.message_between(&transit, Some(payload), from, to);
+                    let [mut from, mut to] = self.drop_at(self.column(first).midpoint(self.column(*last)));
+                    // A batch already has an arrow for each event, so its own path is too short to show another.
+                    if shown.len() > 1 {
+                        let at = from.towards(to, 400 + progress * 2 / 5);
+                        (from, to) = (at.offset(0, -8), at.offset(0, 8));
+                    }
+                    drawing.message_between(
+                        &transit,
+                        Some(payload.key(format!("revision {last}"))),
+                        from,
+                        to,
+                    );
                 }
                 (Message::Watch(_), Fate::Lost) | (Message::News(..), Fate::Delivered) => {}
                 // Hide the watch requests that the shop repeats while it is already up to date.
