@@ -81,7 +81,7 @@ impl<'a> Picture<'a> {
     fn choose_ballots(&mut self, recent: &'a [History<'a>]) {
         let Some((latest, earlier)) = recent.split_first() else { return };
         let other = earlier.iter().find(|history| self.is_chosen(history)).or(earlier.first());
-        let places = self.drawing.pick([(210, 360), (580, 790)], [(80, 152), (234, 318)]);
+        let places = self.drawing.pick([(210, 360), (580, 790)], [(90, 162), (238, 320)]);
         for (history, (prepare, accept)) in other.into_iter().chain([latest]).zip(places) {
             self.ballots.push(Columns {
                 history,
@@ -114,9 +114,16 @@ impl<'a> Picture<'a> {
         self.drawing.pick(128, 124) + self.pitch * i64::from(id.0) + self.pitch / 2
     }
 
+    /// Returns a ballot's round, followed by its proposer only if the other ballot in the drawing has the same round.
+    fn number(&self, ballot: Ballot) -> String {
+        let mut shown = self.ballots.iter().map(|other| other.history.ballot);
+        let is_tied = shown.any(|other| other.round == ballot.round && other != ballot);
+        if is_tied { ballot.to_string() } else { ballot.round.to_string() }
+    }
+
     /// The token for a promise, which shows the lowest ballot that the acceptor can still accept.
     fn promise(&self, history: &History<'_>) -> Token {
-        let number = history.ballot.to_string();
+        let number = self.number(history.ballot);
         let shield = if self.is_dense || number.len() > 4 {
             Token::icon(Icon::SHIELD)
         } else {
@@ -129,11 +136,10 @@ impl<'a> Picture<'a> {
     /// fault.
     fn acceptor(&mut self, id: NodeId) {
         let (y, right) = (self.lane(id), self.drawing.bounds().width - 4);
-        let (x, width) = self.drawing.pick((62, 104), (21, 34));
+        let (x, width) = self.drawing.pick((62, 104), (36, 28));
         let actor = Actor::new(id, Silhouette::Heading, (x, y))
-            .size((width, if self.is_dense { self.drawing.pick(28, 20) } else { self.drawing.pick(40, 34) }))
-            .caption(if self.is_dense { self.drawing.pick(Side::Right, Side::Below) } else { Side::Below })
-            .filled(self.is_in_both(id));
+            .size((width, if self.is_dense { self.drawing.pick(28, 20) } else { self.drawing.pick(40, 28) }))
+            .caption(if self.is_dense { self.drawing.pick(Side::Right, Side::Below) } else { Side::Below });
         self.drawing.actor(self.drawing.pick(actor.clone(), actor.short_name(id.number().to_string())));
         let start = x + width / 2 + 4;
         self.drawing.line(Line::new((start, y), (right, y)).faint());
@@ -143,9 +149,9 @@ impl<'a> Picture<'a> {
             self.drawing.wire(wire.bend(bend));
         }
         let gap = y + self.pitch / 2 + if self.is_dense { 0 } else { 8 };
-        self.drawing.suggest_wall((8, gap), (start + self.drawing.pick(50, 28), gap));
+        self.drawing.suggest_wall((8, gap), (start + 44, gap));
         if id.0 == 0 {
-            let at = self.drawing.pick((x, 408), (24, 108));
+            let at = self.drawing.pick((x, 408), (28, 112));
             self.drawing.put(Token::note(self.drawing.pick("time →", "Server")), at);
         }
     }
@@ -166,10 +172,13 @@ impl<'a> Picture<'a> {
         let margin = drawing.pick(68, 36);
         let banner = Rect::new(prepare - margin, 2, accept - prepare + 2 * margin, drawing.pick(112, 102));
         drawing.region(banner, color(wanted), Style::Soft);
-        let title = Token::text(format!("ballot{}{}", drawing.pick(" ", "\n"), history.ballot));
+        // The proposer's part of the number only breaks ties, so it is less prominent than the round.
+        let round = Token::text(format!("ballot {}", history.ballot.round)).bold().scaled(135);
+        let number = Token::row([round, Token::note(format!(".{}", proposer.number()))]);
+        let title = Token::text(format!("ballot\n{}", history.ballot)).bold();
         let parts = [
-            Token::icon(PERSON).scaled(drawing.pick(200, 170)),
-            title.bold().scaled(drawing.pick(115, 100)),
+            Token::icon(PERSON).scaled(drawing.pick(190, 170)),
+            drawing.pick(number.gap(1).align_parts(Align::End), title),
             Token::note(drawing.pick(format!("by {proposer}"), String::new())),
         ];
         drawing.put(Token::column(parts).gap(1).color(color(wanted)), (prepare, 57));
@@ -237,7 +246,7 @@ impl<'a> Picture<'a> {
             let shield = if disk.promised < history.ballot { shield.struck() } else { shield };
             self.drawing.hold(id, shield, (ballot.prepare, y));
         } else if history.has_rejected_prepare(id) {
-            self.rejection(self.promise(history), (ballot.prepare, y).into());
+            self.rejection(self.promise(history), (ballot.prepare, y).into(), "rejected");
         }
         let Some(value) = history.proposed() else { return };
         let vote = chip(value).scaled(if self.is_dense { 100 } else { self.drawing.pick(135, 115) });
@@ -245,15 +254,26 @@ impl<'a> Picture<'a> {
             let vote = if disk.accepted.is_none() { vote.struck() } else { vote };
             self.drawing.hold(id, vote.key(format!("vote {}", history.ballot)), (ballot.accept, y));
         } else if history.has_rejected_value(id) {
-            self.rejection(chip(value), (ballot.accept, y).into());
+            // A rejection is drawn after the promise that caused it, until the later ballot needs that space.
+            match self.ballots[..] {
+                [_, later] if !ballot.is_latest && later.history.has_promised(id) => {
+                    if later.history.proposed().is_none() {
+                        let [own, higher] =
+                            [history, later.history].map(|history| self.number(history.ballot));
+                        let at = (later.prepare + self.drawing.pick(100, 48), y);
+                        self.rejection(chip(value), at.into(), &format!("{own} < {higher}"));
+                    }
+                }
+                _ => self.rejection(chip(value), (ballot.accept, y).into(), "rejected"),
+            }
         }
     }
 
     /// Draws a request that an acceptor rejected because of its promise.
-    fn rejection(&mut self, request: Token, at: Point) {
+    fn rejection(&mut self, request: Token, at: Point, reason: &str) {
         let area = self.drawing.put(request.style(Style::Dashed).with_badge(Icon::CROSS, Color::Red), at);
         if self.drawing.pick(!self.is_dense, false) {
-            self.drawing.put(Token::note("rejected").color(Color::Red), (at.x, area.bottom() + 11));
+            self.drawing.put(Token::note(reason).color(Color::Red), (at.x, area.bottom() + 11));
         }
     }
 
@@ -278,7 +298,7 @@ impl<'a> Picture<'a> {
             self.drawing.line(Line::new((earlier.accept, from.y), end).color(tone).thick().arrow());
             if self.drawing.pick(self.is_in_both(id) && !self.is_dense, false) {
                 let x = earlier.accept.midpoint(ballot.prepare) + 6;
-                self.drawing.put(Token::text("in both").bold(), (x, from.y - 16));
+                self.drawing.put(Token::text("in both\nmajorities").bold(), (x, from.y - 26));
             }
         }
         if let Some(proposed) = history.proposed().filter(|_| history.is_counted(id)) {
@@ -289,7 +309,7 @@ impl<'a> Picture<'a> {
                 Line::new(from, corner).then((corner.x, 76)).then((to.x + self.drawing.pick(4, 3), 76));
             self.drawing.line(if is_ignored { path.dashed() } else { path.color(tone).thick().arrow() });
             if self.drawing.pick(true, false) {
-                let label = Token::text(if is_ignored { "ignored" } else { "reports" }).bold().color(tone);
+                let label = Token::text(if is_ignored { "ignores" } else { "reports" }).bold().color(tone);
                 let label = Token::row([label, Token::text(name(value)).bold().color(tone)]);
                 self.drawing
                     .put(label.align(Align::End), (corner.x - 10, if self.is_dense { 124 } else { 136 }));
