@@ -97,6 +97,10 @@ async fn look_at(browser: &Browser, width: u32, ends: (u64, u64)) -> Vec<String>
                slider.value = at;
                slider.dispatchEvent(new frames[0].Event('input', {{ bubbles: true }}));
              }}
+             // Measure the tokens where they come to rest.
+             await null;
+             for (const slide of figure.getAnimations({{ subtree: true }}))
+               if (slide.effect.target.closest('.demo-drawing') && !slide.animationName) slide.finish();
              for (const complaint of look(figure))
                if (!found.has(complaint)) found.set(complaint, `${{complaint}} ({width} px, lab ${{tab}}, event ${{at}})`);
            }}

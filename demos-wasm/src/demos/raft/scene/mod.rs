@@ -7,7 +7,7 @@
 //! | Hollow entry | Committed, but this server doesn't know that yet. Only the demo with clients draws this distinction |
 //! | Solid entry | Committed |
 //! | Gray entry | A committed entry that is no longer the subject |
-//! | Ballots beside a server | The votes that it has, and the empty slots that it still needs for a majority |
+//! | Column of ballots | The votes that the leading candidate has received. A name marks a vote for a rival |
 //! | Gold and purple brackets | The voters of the old and the new configuration. A server has the color of the one that it uses |
 //! | Gold and purple outlines | The servers that count toward a majority of that configuration |
 
@@ -37,7 +37,6 @@ use crate::scene::drawing::{Drawing, Transit};
 use crate::scene::{EventLog, Fact, Scene};
 use crate::sim::{NodeId, World};
 use panel::Panel;
-use phrase::Phrase;
 use seats::Seats;
 
 pub(super) use facts::facts;
@@ -161,7 +160,7 @@ pub(super) fn draw<'a>(
     let seats = Seats::new(&drawing, cluster, &panel);
     ring::draw(&mut drawing, cluster, &seats);
     if cluster.is_about_votes() {
-        Phrase::draw_election(&mut drawing, cluster, &seats);
+        race::draw(&mut drawing, cluster, &panel);
     } else {
         for id in cluster.world.servers() {
             panel.label_row(&mut drawing, cluster, id);

@@ -1,9 +1,7 @@
 //! The short headline that summarizes the current state.
 
-use super::panel::Panel;
-use super::seats::Seats;
 use super::tally::{Kind, Tally};
-use super::{Cluster, members, race, tokens};
+use super::{Cluster, members, tokens};
 use crate::demos::raft::safety::Breach;
 use crate::demos::raft::server::Role;
 use crate::scene::drawing::{Align, Color, Drawing, Point, Token};
@@ -29,12 +27,6 @@ impl Phrase {
             .or_else(|| members::rejection(cluster))
             .or_else(|| members::outcome(cluster))
             .or_else(|| Some(Self::count(cluster, &Tally::focal(cluster)?)))
-    }
-
-    /// Draws the timers, the ballots, and the headline of an election.
-    pub(super) fn draw_election(drawing: &mut Drawing, cluster: Cluster<'_>, _: &Seats) {
-        let panel = Panel::new(drawing, cluster);
-        race::draw(drawing, cluster, &panel);
     }
 
     /// Returns the headline of an election, which names the leader if there are no votes to count.

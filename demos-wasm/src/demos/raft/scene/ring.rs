@@ -18,30 +18,23 @@ use crate::sim::world::place_of;
 pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     for id in cluster.world.ids() {
         let actor = match cluster.server(id) {
-            Some(it) if seats.is_line && is_absent(cluster, it) => continue,
             Some(it) => server(drawing, cluster, seats, it),
             None => client(cluster, seats, id).caption(seats.of(id).caption),
         };
         drawing.actor(actor);
     }
-    wires(drawing, cluster, seats);
+    wires(drawing, cluster);
     for server in cluster.servers() {
         if cluster.world.is_up(server.id) {
             trace(drawing, cluster, seats, server);
         } else if server.is_leader()
-            && seats.disc > if seats.is_line { 34 } else { 40 }
+            && seats.disc > 40
             && (cluster.focus == Focus::Elections || cluster.leader().is_none())
         {
             let crown = Token::badge(Icon::CROWN).color(Color::Gray).scaled(110);
             drawing.put(crown, seats.corner(server.id));
         }
     }
-}
-
-/// Returns whether the server is a spare that has taken no part in the run. The membership scene omits such a server.
-fn is_absent(cluster: Cluster<'_>, server: &Server) -> bool {
-    let is_spare = role_name(cluster, server) == "standby" && !is_invited(cluster, server);
-    is_spare && server.id.0 > 3 && !cluster.events.is_involved(server.id)
 }
 
 /// Returns a short name for the server's role, such as `old leader`.
@@ -76,7 +69,6 @@ pub(super) fn timer(cluster: Cluster<'_>, server: &Server) -> Option<(u64, u64)>
 
 fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Actor {
     let (seat, is_up) = (seats.of(server.id), cluster.world.is_up(server.id));
-    let is_outside = !server.configuration.electors().has(server.id) || members::is_removed(cluster, server);
     // Show timers whenever there is no leader, and in the election demo except right after an election.
     let is_won = || cluster.is_about_votes() && Tally::focal(cluster).is_some_and(|it| it.is_fresh(cluster));
     let is_timed = cluster.focus == Focus::Elections && !is_won() || cluster.leader().is_none();
@@ -87,16 +79,13 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
         color => color,
     };
     // A leader has no timer arc around it, so its disc can be larger.
-    let size =
-        seats.disc + if server.is_leader() && is_up && !seats.is_line { drawing.pick(12, 8) } else { 0 };
-    let is_idle = is_outside && matches!(role_name(cluster, server), "removed" | "standby");
+    let size = seats.disc + if server.is_leader() && is_up { drawing.pick(12, 8) } else { 0 };
     let actor = Actor::new(server.id, Silhouette::Disc, seat.at)
         .size((size, size))
         .color(color)
         .filled(server.is_leader())
-        .dashed(is_outside)
         // Fade the disc, so that its outline doesn't compete with the timer arc.
-        .faded(is_idle || is_follower && timer.is_some())
+        .faded(is_follower && timer.is_some())
         .timer(timer);
     let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
     let mut words = caption(cluster, seats, server);
@@ -106,7 +95,7 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
         words.remove(0);
     }
     // A second line beside the top server would reach the wire to its neighbor.
-    let is_beside = drawing.pick(seat.caption == Side::Right && !seats.is_line, false);
+    let is_beside = drawing.pick(seat.caption == Side::Right, false);
     let is_row = (seat.caption == Side::Below || is_beside) && !seats.is_crowded
         || seats.shape == Shape::Hexagon && server.id.0 == 0;
     if words.len() > 1 && is_row {
@@ -121,25 +110,12 @@ fn is_waiting(cluster: Cluster<'_>) -> bool {
     cluster.is_about_votes() && cluster.running().all(|it| matches!(it.role, Role::Follower { .. }))
 }
 
-/// Returns whether the leader counts the server as a member, which the server may not know yet.
-fn is_invited(cluster: Cluster<'_>, server: &Server) -> bool {
-    cluster.leader().is_some_and(|leader| leader.configuration.members().has(server.id))
-}
-
 /// Returns the caption for a server, such as its role and term. An ordinary follower has no caption.
 fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
     let term = Token::text(format!("term {}", server.term())).color(tokens::term_color(server.term()));
     let name = role_name(cluster, server);
     let role = Token::text(name).bold();
     match server.role {
-        Role::Follower { .. } if name == "standby" && is_invited(cluster, server) => {
-            vec![Token::text("joining").bold()]
-        }
-        Role::Follower { .. } if name == "learner" => vec![role],
-        Role::Follower { .. } if name != "follower" => vec![role.color(Color::Gray)],
-        Role::Follower { .. } if !server.config.first_configuration.voters.has(server.id) => {
-            vec![Token::text("new voter").bold()]
-        }
         Role::Follower { .. } if is_waiting(cluster) => Vec::new(),
         Role::Follower { .. } => {
             let mut latest = cluster.events.facts().iter().rev().take_while(|it| it.kind != facts::ELECTED);
@@ -161,14 +137,13 @@ fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
 
 /// Draws the network links. A link is visible if a client, leader or candidate uses it. In a small cluster with no
 /// leader or candidate, all links between running members are visible.
-fn wires(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
+fn wires(drawing: &mut Drawing, cluster: Cluster<'_>) {
     let is_active = |server: &Server| !matches!(server.role, Role::Follower { .. });
     let is_idle = cluster.servers().count() <= 5 && !cluster.servers().any(is_active);
     let uses = |from: NodeId, to: NodeId| match &cluster.world.node(from).process {
         Member::Client(client) => client.leader == to && client.requests.serial() > 0,
         Member::Server(server) => {
-            !seats.is_line
-                && (is_idle || is_active(server))
+            (is_idle || is_active(server))
                 && cluster.world.is_up(from)
                 && cluster.world.is_up(to)
                 && server.configuration.members().has(to)
@@ -176,31 +151,14 @@ fn wires(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     };
     for a in cluster.world.servers() {
         for b in cluster.world.ids().filter(|b| *b > a) {
-            let wire = Wire::new(a, b).quiet(!uses(a, b) && !uses(b, a));
-            drawing.wire(if seats.is_line { arch(drawing, seats, wire, [a, b]) } else { wire });
+            drawing.wire(Wire::new(a, b).quiet(!uses(a, b) && !uses(b, a)));
         }
     }
 }
 
-/// Bends a wire around the servers that are between its ends in the line.
-fn arch(drawing: &Drawing, seats: &Seats, wire: Wire, ends: [NodeId; 2]) -> Wire {
-    let [a, b] = ends.map(|id| seats.of(id).at);
-    let seats_apart = {
-        let distance = b.x - a.x + b.y - a.y;
-        (distance + distance.signum() * seats.pitch() / 2) / seats.pitch()
-    };
-    if drawing.pick(seats_apart.abs() == 1, false) {
-        return wire;
-    }
-    let edge = -seats.disc / 2 - 4;
-    let (dx, dy, bend) =
-        drawing.pick((0, edge, -34 * seats_apart.signum()), (edge, 0, (12 * seats_apart).clamp(-32, 32)));
-    wire.ends(a.offset(dx, dy), b.offset(dx, dy)).bend(bend)
-}
-
 /// Draws the votes or acknowledgments that a server has received as arrows that converge on it.
 fn trace(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Server) {
-    let Some(tally) = Tally::of(cluster, server).filter(|_| cluster.focus != Focus::Membership) else {
+    let Some(tally) = Tally::of(cluster, server) else {
         return;
     };
     let is_election = tally.kind == TallyKind::Votes;

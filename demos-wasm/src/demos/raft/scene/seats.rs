@@ -1,7 +1,7 @@
 //! Positions the servers and clients so that no link passes through a third node.
 
 use super::panel::Panel;
-use super::{Cluster, Focus, units};
+use super::{Cluster, Focus};
 use crate::scene::drawing::{Drawing, Point, Side};
 use crate::sim::NodeId;
 use crate::view::geometry::on_ring;
@@ -30,48 +30,13 @@ pub(super) struct Seats {
     /// The diameter of a server's disc.
     pub(super) disc: i64,
     pub(super) is_crowded: bool,
-    /// Whether the servers are in a line instead of on a ring.
-    pub(super) is_line: bool,
     pub(super) shape: Shape,
     seats: Vec<(NodeId, Seat)>,
 }
 
 impl Seats {
-    pub(super) fn new(drawing: &Drawing, cluster: Cluster<'_>, panel: &Panel) -> Self {
-        if cluster.focus == Focus::Membership {
-            Self::line(drawing, cluster)
-        } else {
-            Self::ring(drawing, cluster, panel)
-        }
-    }
-
-    /// Places the servers in a line. S1 goes between the other original servers and the later ones, because the guided
-    /// runs keep it in both configurations, which then cover neighboring seats.
-    fn line(drawing: &Drawing, cluster: Cluster<'_>) -> Self {
-        let mut ids: Vec<NodeId> = cluster.world.ids().collect();
-        let count = units(ids.len());
-        ids[..if count > 3 { 3 } else { 2 }].rotate_left(1);
-        let pitch =
-            drawing.pick(if count == 5 { 184 } else { (860 / count).min(240) }, (396 / count).min(110));
-        // The fifth of five servers is often absent, so the other four get most of the width.
-        let center = drawing.pick((if count == 5 { 500 } else { 440 }, 186), (72, 206)).into();
-        let seat = |(place, id): (i64, NodeId)| {
-            let along = pitch * (2 * place + 1 - count) / 2;
-            let at = drawing.pick(Point::offset(center, along, 0), Point::offset(center, 0, along));
-            let at = Point { x: at.x.min(816), ..at };
-            (id, Seat { at, caption: drawing.pick(Side::Below, Side::Right) })
-        };
-        Self {
-            disc: drawing.pick((pitch / 2).min(72), (pitch - 20).min(42)),
-            is_crowded: ids.len() > ROOMY_MAX,
-            is_line: true,
-            shape: Shape::Other,
-            seats: (0..).zip(ids).map(seat).collect(),
-        }
-    }
-
     /// Places all nodes, including the clients, on a ring.
-    fn ring(drawing: &Drawing, cluster: Cluster<'_>, panel: &Panel) -> Self {
+    pub(super) fn new(drawing: &Drawing, cluster: Cluster<'_>, panel: &Panel) -> Self {
         let count = cluster.world.nodes().len();
         let is_crowded = count > ROOMY_MAX;
         let shape = match drawing.pick(count, 0) {
@@ -112,21 +77,11 @@ impl Seats {
             Seat { at, caption }
         };
         let seats = cluster.world.ids().enumerate().map(|(index, id)| (id, seat(index))).collect();
-        Self { disc, is_crowded, is_line: false, shape, seats }
+        Self { disc, is_crowded, shape, seats }
     }
 
     pub(super) fn count(&self) -> usize {
         self.seats.len()
-    }
-
-    /// The nodes in the order of their seats.
-    pub(super) fn order(&self) -> Vec<NodeId> {
-        self.seats.iter().map(|(id, _)| *id).collect()
-    }
-
-    /// The distance between neighboring seats in a line.
-    pub(super) fn pitch(&self) -> i64 {
-        self.seats[0].1.at.distance(self.seats[1].1.at)
     }
 
     /// Returns the position for a badge on the upper left edge of a server's disc.
