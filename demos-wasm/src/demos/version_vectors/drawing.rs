@@ -1,4 +1,4 @@
-//! The drawing: a row of devices and servers with their carts, above a graph of the cart's versions.
+//! The drawing: a graph of the cart's versions, above the devices and servers with their current carts.
 
 use super::mechanism::{Item, Mechanism, Siblings};
 use super::node::{Deed, Message};
@@ -115,7 +115,7 @@ fn server_area(drawing: &Drawing, servers: u8, id: NodeId) -> Rect {
         _ => drawing.pick((150, 108), (2, 76)),
     };
     let x = margin + (drawing.bounds().width - 2 * margin - width) * index / gaps;
-    drawing.pick(Rect::new(x, 16, width, 88), Rect::new(x, 100, width, 68))
+    drawing.pick(Rect::new(x, 306, width, 88), Rect::new(x, 262, width, 68))
 }
 
 /// Draws a server with a small card for each of its versions.
@@ -196,9 +196,9 @@ fn fill(drawing: &mut Drawing, node: NodeId, area: Rect, alternatives: &[Vec<Tok
 /// Returns the silhouette and bounding box of a client device.
 fn device_shape(drawing: &Drawing, id: NodeId) -> (Silhouette, Rect) {
     let (silhouette, wide, narrow) = match id.number() {
-        1 => (Silhouette::Phone, ((50, 60), (60, 92)), ((26, 33), (44, 62))),
-        2 => (Silhouette::Laptop, ((828, 64), (96, 80)), ((318, 30), (80, 56))),
-        _ => (Silhouette::Tablet, ((50, 184), (68, 68)), ((168, 28), (56, 52))),
+        1 => (Silhouette::Phone, ((50, 352), (60, 92)), ((26, 407), (44, 62))),
+        2 => (Silhouette::Laptop, ((828, 354), (96, 80)), ((318, 410), (80, 56))),
+        _ => (Silhouette::Tablet, ((50, 212), (68, 68)), ((168, 412), (56, 52))),
     };
     let (center, (width, height)) = drawing.pick(wide, narrow);
     (silhouette, Rect::around(Point::from(center), width, height))
@@ -212,9 +212,9 @@ fn resurrected(tokens: &Tokens<'_>, view: &Siblings) -> Option<Item> {
 fn device(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id: NodeId, view: &Siblings) {
     let (silhouette, area) = device_shape(drawing, id);
     let side = match (id.number(), demo.clients) {
-        (1, _) => drawing.pick(Side::Below, Side::Right),
-        (2, 2) => drawing.pick(Side::Below, Side::Left),
-        _ => Side::Below,
+        (1, _) => drawing.pick(Side::Above, Side::Right),
+        (2, 2) => drawing.pick(Side::Above, Side::Left),
+        _ => Side::Above,
     };
     let actor = Actor::new(id, silhouette, area.center()).size((area.width, area.height));
     let cart = view.union();
@@ -257,15 +257,15 @@ fn wires(drawing: &mut Drawing, demo: &VersionVectors, moment: &View<'_>) {
                 let (wire, device) = (Wire::new(client, server), device_shape(drawing, client).1);
                 let (inward, neighbor) = if client.number() == 2 { (-1, demo.servers - 1) } else { (1, 0) };
                 let edge = device.center().x + inward * (device.width / 2 + 4);
-                // In a wide drawing, a wire to a distant server passes above or below the servers in between.
+                // In a wide drawing, a wire to a distant server passes below or above the servers in between.
                 let wide = match client.number() {
-                    3 => wire.ends((edge, device.y), (area.x + 8, area.bottom())),
+                    3 => wire.ends((edge, device.bottom()), (area.x + 8, area.y + 2)),
                     _ if server.0 == neighbor => {
-                        wire.ends((edge, 60), (area.center().x - inward * (area.width / 2 + 4), 60))
+                        wire.ends((edge, 350), (area.center().x - inward * (area.width / 2 + 4), 350))
                     }
                     _ => wire
-                        .ends((edge, 22), (area.center().x - inward * area.width / 2, 22))
-                        .bend(-inward * 19),
+                        .ends((edge, 388), (area.center().x - inward * area.width / 2, 388))
+                        .bend(inward * 19),
                 };
                 drawing.wire(drawing.pick(wide, wire).quiet(!is_nearest || demo.servers > 2));
             }
@@ -278,7 +278,7 @@ fn wires(drawing: &mut Drawing, demo: &VersionVectors, moment: &View<'_>) {
         }
     }
     if demo.servers == 2 {
-        let [from, to] = drawing.pick([(440, 28), (440, 96)], [(180, 104), (180, 172)]);
+        let [from, to] = drawing.pick([(440, 304), (440, 392)], [(180, 262), (180, 330)]);
         drawing.suggest_wall(from, to);
     }
 }

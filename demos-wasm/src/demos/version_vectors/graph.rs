@@ -11,7 +11,7 @@ use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Point, Rect, Styl
 
 const WALL: Icon = Icon::filled(
     "wall",
-    "M8 0h8v24H8zM9.2 1.2v2l2-2zM9.2 6v3.5l5.6-5.6V1.2H14zM9.2 12.3v3.5l5.6-5.6V6.7zM9.2 18.6v3.5l5.6-5.6V13zM11.3 22.8h3.5v-3.5z",
+    "M9 0h6v24H9zM9.6 5v3l4.8-4.8V.6H14zM9.6 10v3l4.8-4.8v-3zM9.6 15v3l4.8-4.8v-3zM9.6 20v3l4.8-4.8v-3zM9.6 .6V3L12 .6zM11 23.4h3.4V20z",
 );
 
 /// Draws the graph. `returned` is a removed item that a device shows again.
@@ -45,7 +45,7 @@ pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
 fn only_version(drawing: &mut Drawing, tokens: &Tokens<'_>, version: Option<&Version>) {
     let card = summary(drawing, tokens, version, drawing.pick(600, 330));
     let scale = (drawing.pick(660, 330) * 100 / drawing.size_of(&card).0).min(190);
-    drawing.put(card.scaled(scale).key("origin"), drawing.pick((440, 270), (180, 310)));
+    drawing.put(card.scaled(scale).key("origin"), drawing.pick((440, 150), (180, 120)));
 }
 
 /// Returns the entries of a version's own vector, if it has one. `None` stands for the initial empty cart.
@@ -150,7 +150,7 @@ impl Graph<'_> {
         };
         let key = version.map_or("origin".to_owned(), |it| format!("version {}", it.write));
         let x = drawing.bounds().center().x + offset * drawing.pick(40, 15);
-        drawing.put(card.key(key), (x, drawing.pick(288, 318)))
+        drawing.put(card.key(key), (x, drawing.pick(169, 134)))
     }
 
     /// Draws the relation between each two entries that face each other. `y` is the middle of the cards.
@@ -207,13 +207,13 @@ impl Graph<'_> {
         let is_common = |old: &&Version| [first, second].iter().all(|new| ghost.has_seen(new.mark, old.mark));
         let ancestor = ghost.trace.versions().rfind(is_common);
         let card = summary(drawing, self.tokens, ancestor, drawing.pick(340, 220)).key("origin");
-        let root = drawing.put(card, (middle, drawing.pick(156, 208)));
+        let root = drawing.put(card, (middle, drawing.pick(25, 21)));
         for (version, edge, outward) in [(first, root.x, -1), (second, root.right(), 1)] {
             let (x, y) = (middle + outward * drawing.pick(264, 150), root.center().y);
             drawing.line(arrow(Line::new((edge + outward * 4, y), (x, y)).then((x, top)), version));
             let label =
                 self.edits(ancestor, version).align(if outward < 0 { Align::Start } else { Align::End });
-            drawing.put(label, (x - outward * drawing.pick(14, 9), top - drawing.pick(36, 16)));
+            drawing.put(label, (x - outward * drawing.pick(14, 9), top - drawing.pick(44, 18)));
         }
         let [a, b] = [first, second].map(|version| notation::cart(&version.cart));
         let is_healed = comparison::is_from_healed_partition(moment, [first, second]);
@@ -222,11 +222,14 @@ impl Graph<'_> {
         drawing.describe(format!("“{a}” and “{b}” both branched from “{origin}”{cause}"));
         if is_healed {
             let word = |text, width| Token::text(text).bold().min_size(width, 0);
-            let wall = Token::icon(WALL).scaled(drawing.pick(150, 110));
+            let wall = Token::icon(WALL).scaled(drawing.pick(260, 170));
             let (before, after) =
                 (word("during", 72).align(Align::End), word("partition", 72).align(Align::Start));
             let parts = drawing.pick(vec![before, wall.clone(), after], vec![wall, word("partition", 0)]);
-            drawing.put(Token::row(parts).gap(0).color(Color::Gray), (middle, top - drawing.pick(21, 16)));
+            drawing.put(
+                Token::row(parts).gap(drawing.pick(-10, -6)).color(Color::Ink),
+                (middle, top - drawing.pick(23, 17)),
+            );
         }
     }
 
@@ -269,9 +272,10 @@ impl Graph<'_> {
                 };
                 all.union().0.into_iter().map(|item| icon(item).scaled(160)).collect()
             }
+            // The servers below the verdict already show these siblings.
+            Outcome::Kept(all) if all.shared.is_empty() => Vec::new(),
             Outcome::Kept(all) => {
-                let shared = (!all.shared.is_empty()).then(|| tokens.vector(&all.shared));
-                all.versions.iter().map(|version| tokens.version(version)).chain(shared).collect()
+                vec![tokens.vector(&all.shared)]
             }
             Outcome::Lost => {
                 vec![tokens.version(self.comparison.first?).color(Color::Red).struck()]
@@ -292,9 +296,9 @@ impl Graph<'_> {
         let returned = returned.filter(|_| !matches!(verdict, Some((_, Color::Red))));
         let verdict = returned.map(|item| (format!("removed {item} is back"), Color::Red)).or(verdict);
         let Some((text, color)) = verdict else { return };
-        let center = Point::from(drawing.pick((440, 392), (180, 412)));
+        let center = Point::from(drawing.pick((440, 262), (180, 218)));
         let Some(picture) = self.picture_of_outcome(returned) else {
-            drawing.headline(Token::text(text).color(color), center.offset(0, -10));
+            drawing.headline(Token::text(text).color(color), center);
             return;
         };
         drawing.describe(&text);
