@@ -25,7 +25,7 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     let returned = devices.find_map(|id| resurrected(&tokens, siblings(moment, id)));
     for id in moment.world.ids() {
         if id.is_client() {
-            device(&mut drawing, demo, &tokens, id, siblings(moment, id));
+            device(&mut drawing, &tokens, id, siblings(moment, id));
         } else {
             server(&mut drawing, demo, &tokens, id, siblings(moment, id));
         }
@@ -197,8 +197,8 @@ fn fill(drawing: &mut Drawing, node: NodeId, area: Rect, alternatives: &[Vec<Tok
 fn device_shape(drawing: &Drawing, id: NodeId) -> (Silhouette, Rect) {
     let (silhouette, wide, narrow) = match id.number() {
         1 => (Silhouette::Phone, ((50, 352), (60, 92)), ((26, 407), (44, 62))),
-        2 => (Silhouette::Laptop, ((828, 354), (96, 80)), ((318, 410), (80, 56))),
-        _ => (Silhouette::Tablet, ((50, 212), (68, 68)), ((168, 412), (56, 52))),
+        2 => (Silhouette::Laptop, ((828, 354), (96, 80)), ((321, 410), (74, 56))),
+        _ => (Silhouette::Tablet, ((50, 212), (68, 68)), ((139, 412), (50, 52))),
     };
     let (center, (width, height)) = drawing.pick(wide, narrow);
     (silhouette, Rect::around(Point::from(center), width, height))
@@ -209,13 +209,9 @@ fn resurrected(tokens: &Tokens<'_>, view: &Siblings) -> Option<Item> {
     view.union().0.iter().copied().find(|item| tokens.ghost.is_resurrected(view, *item))
 }
 
-fn device(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id: NodeId, view: &Siblings) {
+fn device(drawing: &mut Drawing, tokens: &Tokens<'_>, id: NodeId, view: &Siblings) {
     let (silhouette, area) = device_shape(drawing, id);
-    let side = match (id.number(), demo.clients) {
-        (1, _) => drawing.pick(Side::Above, Side::Right),
-        (2, 2) => drawing.pick(Side::Above, Side::Left),
-        _ => Side::Above,
-    };
+    let side = drawing.pick(Side::Above, if id.number() == 2 { Side::Left } else { Side::Right });
     let actor = Actor::new(id, silhouette, area.center()).size((area.width, area.height));
     let cart = view.union();
     let returned = resurrected(tokens, view);
