@@ -153,15 +153,8 @@ impl Demo for VersionVectors {
     const VERSION: u32 = 5;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
     const LABELS: &'static [OptionLabel] = &[
-        Options::mechanism.label_choices(
-            "Versioning scheme",
-            &[
-                "Dotted version vectors",
-                "One entry per server",
-                "One entry per client",
-                "One vector per object",
-            ],
-        ),
+        Options::mechanism
+            .label_choices("Versioning scheme", &["Dotted", "Per server", "Per client", "Per object"]),
         Options::servers.label("Servers"),
         Options::clients.label("Devices"),
         Options::entries.label("Vector size limit"),

@@ -347,7 +347,7 @@ const RECONCILIATION: ScenarioOf<VersionVectors> = Scenario {
 const LOST_UPDATE: ScenarioOf<VersionVectors> = Scenario {
     questions: &[LOST_UPDATE_QUESTION],
     answer: "With one vector entry per server, the milk is lost. S1 counts the cart with bread as its second write, and [A:2] dominates [A:1] even though the laptop never saw the milk. A dotted version vector avoids this lost update by recording a write’s identity separately from what the device had seen.",
-    now_try: "Change the versioning scheme to “Dotted version vectors”, and then to “One entry per client”. Why does each of them keep the milk?",
+    now_try: "Change the versioning scheme to “Dotted”, and then to “Per client”. Why does each of them keep the milk?",
     options: &[Options::mechanism.named("per-server")],
     opening: has_opened,
     cues: &[
