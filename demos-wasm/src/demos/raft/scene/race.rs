@@ -10,7 +10,7 @@ use crate::demos::raft::figures::ELECTION;
 use crate::demos::raft::member::{Member, Timer};
 use crate::demos::raft::server::Server;
 use crate::scene::Fact;
-use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Point, Style, Token};
+use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Point, Rect, Style, Token};
 use crate::sim::world::place_of;
 use crate::sim::{Action, EventKind, NodeId, Record};
 
@@ -47,8 +47,8 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
         past: &records[..step],
         now,
         start: panel.rows.x + drawing.pick(32, 22),
-        length: drawing.pick(256, 240),
-        ballots: drawing.pick(816, 322),
+        length: drawing.pick(252, 240),
+        ballots: drawing.pick(812, 322),
         is_roomy: panel.row_height >= 56,
     };
     let mut steps = 0;
@@ -81,11 +81,17 @@ impl<'a> Race<'a> {
         self.length * super::units(milliseconds.min(longest)) / super::units(longest)
     }
 
-    /// Labels a row. The label has a number once the election has started.
+    /// Labels a row, and shades it so that the label belongs to it. The label has a number once the election has started.
     fn label(&self, drawing: &mut Drawing, id: NodeId, number: u8, text: &str, color: Color) {
         if self.is_roomy {
             let label = Token::text(self.numbered(number, text)).bold().color(color).align(Align::Start);
-            drawing.put(label, (self.start, self.y(id) - 27));
+            let left = self.panel.area.x - 8;
+            drawing.region(
+                Rect::new(left, self.y(id) - 39, self.ballots - 38 - left, 57),
+                color,
+                Style::Soft,
+            );
+            drawing.put(label, (self.start, self.y(id) - 26));
         }
     }
 
@@ -118,7 +124,7 @@ impl<'a> Race<'a> {
         let heart = tokens::heartbeat().scaled(drawing.pick(105, 85));
         let (heart, skipped, reach) = match crash {
             Some(crash) => {
-                self.label(drawing, id, 1, "heartbeats stop", Color::Ink);
+                self.label(drawing, id, 1, "heartbeats stop", Color::Gray);
                 let silence = self.scale(server, self.now.saturating_sub(crash.at.0));
                 (heart.color(Color::Gray).style(Style::Dashed), 1, silence)
             }
@@ -192,6 +198,9 @@ impl<'a> Race<'a> {
             let rival = server.persistent.voted_for.filter(|it| is_split || *it != tally.server.id);
             if tally.members.has(id) && !is_split {
                 drawing.hold(tally.server.id, tally.token(id).scaled(scale), at);
+                if self.is_roomy && id == tally.server.id {
+                    drawing.put(Token::note("own"), (self.ballots + 47, self.y(id)));
+                }
                 return;
             } else if let Some(rival) = rival.filter(|_| is_same_election) {
                 let name = Token::chip(rival.to_string()).color(tokens::term_color(server.term()));
