@@ -32,8 +32,8 @@ impl Drawing {
             return;
         }
         let is_chosen = self.first == Some(event) || self.second == Some(event);
-        let is_ringed = is_chosen
-            || self.compared().into_iter().chain(self.contrast()).any(|(a, b)| event == a || event == b);
+        let is_in = |pair: Option<(_, _)>| pair.is_some_and(|(a, b)| event == a || event == b);
+        let is_compared = is_chosen || is_in(self.compared());
         let (class, sign) = match relations.get(event.index()) {
             Some(Relation::Before) => ("before", Some("M5-7V7L-8 0Z")),
             Some(Relation::After) => ("after", Some("M-5-7V7L8 0Z")),
@@ -74,8 +74,10 @@ impl Drawing {
             Some(path) => put!(html, "<path d=\"{}\"/>", path),
             None => put!(html, "<circle r=\"{}\"/>", self.radius()),
         }
-        if is_ringed {
-            put!(html, "<circle class=\"ring\" r=\"{}\"/>", self.radius() + 4);
+        if is_compared || is_in(self.contrast()) {
+            // The event that is shown only for contrast has a dashed ring.
+            let dashes = if is_compared { "" } else { " stroke-dasharray=\"4 4\"" };
+            put!(html, "<circle class=\"ring\" r=\"{}\"{}/>", self.radius() + 4, dashes);
         }
         // Labels keep clear of a message that arrives from above.
         let is_reached_from_above = self.diagram().messages().iter().any(|message| {
