@@ -208,10 +208,6 @@ fn store_lane(drawing: &mut Drawing, lanes: &mut Lanes, moment: &View<'_>, id: N
                 (span.x + drawing.pick(64, 14), below),
             );
         }
-        if let Some(x) = lanes.x(from).filter(|_| !renewal.text.is_empty()) {
-            let tip = (x, rows.bar(renewal.node) + rows.thickness / 2 + 2);
-            drawing.line(Line::new((x, base - height - 4), tip).color(Color::Teal).thick().arrow());
-        }
         next = Some(renewal);
     }
     drawing.line(Line::new((lanes.left, base + 2), (lanes.right, base + 2)).arrow());
