@@ -157,7 +157,7 @@ pub(super) const RIVALS: ScenarioOf<Raft> = Scenario {
                     .collect()
             },
             say: |_| {
-                "S1 restarts, and both S1 and S2 start an election. S2 needs two of the three old voters, and \
+                "The partition heals and S1 restarts. S1 and S2 both start an election. S2 needs two of the three old voters, and \
                  S1 needs three of the four new voters."
                     .to_owned()
             },
@@ -378,7 +378,7 @@ pub(super) const SNAPSHOT: ScenarioOf<Raft> = Scenario {
     title: "Catching up after log compaction",
     questions: &[Question {
         id: "missing-entries",
-        text: "S3 is about to miss five writes, and the other servers will compact their logs. What does \
+        text: "S3 is about to miss five writes, and the leader will compact its log. What does \
                the leader send when S3 returns?",
         choices: Choices::Answers(&[
             "Nothing: S3 must be replaced",
@@ -437,8 +437,8 @@ pub(super) const SNAPSHOT: ScenarioOf<Raft> = Scenario {
             act: |_| vec![Intervention::Heal],
             say: |now| {
                 format!(
-                    "S1 has compacted its log up to index {} into a snapshot. The partition heals, but the \
-                     entries that S3 needs no longer exist.",
+                    "S1 has compacted its log up to index {} into a snapshot. The partition heals, but S1 \
+                     no longer has the entries that S3 needs.",
                     server(now, S1).log().base_index()
                 )
             },

@@ -24,7 +24,7 @@ pub(super) fn contest(cluster: Cluster<'_>) -> Option<Phrase> {
     let is_mixed = all.iter().any(|it| it.server.configuration != all[0].server.configuration);
     (is_mixed && cluster.ghost.breaches().is_empty()).then(|| {
         if all.iter().any(Tally::has_succeeded) {
-            Phrase::new("one leader", "", Color::Green)
+            Phrase::new("one leader", "the majorities overlap", Color::Green)
         } else {
             Phrase::new("two candidates", "", Color::Ink)
         }
@@ -131,7 +131,7 @@ impl Count<'_> {
         let servers = cluster.running().filter(is_hoped).fold(self.counted, |set, it| set.with(it.id));
         let inset = if self.is_first { 8 } else { 0 };
         let reach = drawing.pick(row.pitch.min(170) * 2 / 5 + 2, row.pitch / 2) - inset;
-        let top = if self.is_rival { 68 } else { 116 } + inset;
+        let top = if self.is_rival { 84 } else { 116 } + inset;
         let style = if self.counted.count() < self.needed() { Style::Dashed } else { Style::Outline };
         for (run, (from, to)) in row.runs(servers).into_iter().enumerate().filter(|_| servers.count() > 1) {
             let area = drawing.pick(
@@ -141,9 +141,11 @@ impl Count<'_> {
             drawing.region(area, self.group.color, style);
             if drawing.pick(self.is_rival && run == 0 && area.width > 200, false) {
                 let title =
-                    Token::text(format!("{} majority", self.group.name)).bold().color(self.group.color);
+                    Token::text(format!("needed by {}", self.tally.map_or(NodeId(0), |it| it.server.id)))
+                        .bold()
+                        .color(self.group.color);
                 let x = if self.is_first { area.x + 80 } else { area.right() - 84 };
-                drawing.put(title.scaled(120), (x, 102));
+                drawing.put(title.scaled(120), (x, 114));
             }
         }
     }
@@ -160,7 +162,7 @@ impl Count<'_> {
             drawing.put(Token::column(parts).gap(0).color(group.color), (311, row.at(beside).y));
             return;
         }
-        let x = 440 + if self.is_first { -1 } else { 1 } * if self.is_rival { 214 } else { 300 };
+        let (x, y) = (if self.is_first { 140 } else { 740 }, if self.is_rival { 326 } else { 352 });
         let verdict = match self.tally {
             _ if self.counted.count() < self.needed() => Token::text(format!("needs {}", self.needed())),
             Some(it) if it.kind == Kind::Votes && it.has_succeeded() => {
@@ -168,15 +170,11 @@ impl Count<'_> {
             }
             _ => Token::text("is a majority"),
         };
-        if self.is_rival {
-            drawing.put(Token::text(group.title()).bold().color(group.color).scaled(110), (x, 298));
-        }
-        drawing.put(slots, (x, 352));
-        drawing.put(Token::row([size, verdict]).gap(12).color(group.color).scaled(125), (x, 403));
+        drawing.put(slots, (x, y));
+        drawing.put(Token::row([size, verdict]).gap(12).color(group.color).scaled(125), (x, y + 51));
     }
 
-    /// Returns the votes or acknowledgments that have arrived, followed by empty slots: one for every other voter of a
-    /// rival, and otherwise as many as a majority still needs.
+    /// Returns the votes or acknowledgments that have arrived, followed by the empty slots that a majority still needs.
     fn slots(&self, cluster: Cluster<'_>, is_wide: bool) -> Token {
         let (color, scale) = (self.group.color, if is_wide { 150 } else { 68 });
         let scale = scale * 4 / i64::from(self.counted.count().max(4));
@@ -191,9 +189,6 @@ impl Count<'_> {
         };
         let empty = Token::icon(tokens::BLANK_BALLOT).color(color).style(Style::Dashed);
         let mut slots: Vec<Token> = self.counted.iter().map(|id| named(filled(id), id)).collect();
-        if self.is_rival && is_wide {
-            slots.extend(self.group.voters.except(self.counted).iter().map(|id| named(empty.clone(), id)));
-        }
         slots.resize(slots.len().max(self.needed() as usize), empty.scaled(scale));
         Token::row(slots).gap(if is_wide { 10 } else { 1 }).align_parts(Align::Start)
     }

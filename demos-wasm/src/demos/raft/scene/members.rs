@@ -119,7 +119,8 @@ pub(super) fn is_removed(cluster: Cluster<'_>, server: &Server) -> bool {
 
 /// Describes the membership change that the leader has just rejected, if any.
 pub(super) fn rejection(cluster: Cluster<'_>) -> Option<Phrase> {
-    let fact = cluster.since_last_append(facts::REJECTED).next()?;
+    let is_leader = |id| cluster.leader().is_some_and(|it| it.id == id);
+    let fact = cluster.since_last_append(facts::REJECTED).next().filter(|it| is_leader(it.node))?;
     (cluster.focus == Focus::Membership).then(|| Phrase::new(&fact.text, "rejected", Color::Red))
 }
 

@@ -70,7 +70,7 @@ impl Row {
 pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>) -> Vec<Group> {
     let (row, groups) = (Row::new(drawing, cluster), members::groups(cluster));
     let contest = majorities::contest(cluster);
-    for (group, level) in groups.iter().zip(0..).filter(|_| contest.is_none()) {
+    for (group, level) in groups.iter().zip(0..) {
         bracket(drawing, &row, group, level);
     }
     for server in cluster.servers().filter(|it| !is_absent(cluster, it)) {
@@ -84,9 +84,8 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>) -> Vec<Group> {
         }
     }
     majorities::draw(drawing, cluster, &row, &groups);
-    let y = if contest.is_some() { 28 } else { 356 };
     match contest.or_else(|| Phrase::of(cluster)) {
-        Some(phrase) if row.is_wide => phrase.stack(drawing, (440, y).into(), 130, 250),
+        Some(phrase) if row.is_wide => phrase.stack(drawing, (440, 346).into(), 130, 250),
         Some(phrase) => phrase.line(drawing, (180, 424).into(), 100),
         None => {}
     }

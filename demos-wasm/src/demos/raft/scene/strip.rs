@@ -33,7 +33,7 @@ pub(super) fn draw(
     let expected = leader.map_or(0, |it| it.log().last_index().0).max(log.last_index().0);
     let is_labeled = hidden > 0 || row.order[0] == id;
     if expected > 0 && is_labeled && drawing.pick(true, false) {
-        let earlier = hidden.min(log.last_index().0);
+        let earlier = if log.base_index().0 >= hidden { 0 } else { hidden.min(log.last_index().0) };
         let words = if earlier > 0 { format!("+{earlier}") } else { "log".to_owned() };
         drawing.put(Token::note(words).align(Align::End), origin.offset(-step / 2 - 3, 0));
     }
