@@ -11,6 +11,8 @@
 //! | Gold and purple brackets | The voters of the old and the new configuration. A server has the color of the one that it uses |
 //! | Gold and purple outlines | The servers that count toward a majority of that configuration |
 
+mod ballots;
+mod causes;
 mod description;
 mod facts;
 mod logs;
@@ -18,7 +20,6 @@ mod majorities;
 mod members;
 mod panel;
 mod phrase;
-mod race;
 mod ring;
 mod row;
 mod seats;
@@ -36,6 +37,7 @@ use super::server::{Role, Server};
 use crate::scene::drawing::{Drawing, Transit};
 use crate::scene::{EventLog, Fact, Scene};
 use crate::sim::{NodeId, World};
+use causes::Causes;
 use panel::Panel;
 use seats::Seats;
 
@@ -158,9 +160,11 @@ pub(super) fn draw<'a>(
     }
     let panel = Panel::new(&drawing, cluster);
     let seats = Seats::new(&drawing, cluster, &panel);
-    ring::draw(&mut drawing, cluster, &seats);
+    let causes = Causes::of(cluster, &seats);
+    ring::draw(&mut drawing, cluster, &seats, &causes);
+    causes.draw(&mut drawing, cluster, &seats);
     if cluster.is_about_votes() {
-        race::draw(&mut drawing, cluster, &panel);
+        ballots::draw(&mut drawing, cluster, &panel, &causes.next_step());
     } else {
         for id in cluster.world.servers() {
             panel.label_row(&mut drawing, cluster, id);

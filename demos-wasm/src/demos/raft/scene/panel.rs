@@ -15,15 +15,13 @@ pub(super) struct Panel {
 impl Panel {
     pub(super) fn new(drawing: &Drawing, cluster: Cluster<'_>) -> Self {
         let (focus, count) = (cluster.focus, units(cluster.servers().count()));
-        let room = if focus == Focus::Elections { 300 } else { 280 };
-        let row_height = drawing.pick((room / count).min(60), (120 / count).clamp(24, 40));
+        let row_height = drawing.pick((280 / count).min(60), (120 / count).clamp(24, 40));
         let (heading, footer, names) = drawing.pick((40, 62, 38), (20, 34, 26));
         let height = heading + count * row_height + footer;
         let left = match focus {
-            Focus::Elections => 446,
             Focus::Terms => 456,
             Focus::Clients => 476,
-            Focus::Membership => 560,
+            Focus::Elections | Focus::Membership => 560,
         };
         let area = drawing.pick(
             Rect::new(left, (420 - height) / 2, 874 - left, height),

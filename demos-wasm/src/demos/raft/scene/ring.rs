@@ -1,10 +1,12 @@
 //! Draws the servers, the clients, and the wires between them.
 
+use super::causes::Causes;
 use super::seats::{Seats, Shape};
 use super::tally::{Kind as TallyKind, Tally};
 use super::{Cluster, Focus, facts, members, tokens};
 use crate::check::linearizability::{Kind, Outcome};
 use crate::demos::raft::figures::ELECTION;
+use crate::demos::raft::log::Term;
 use crate::demos::raft::member::{Member, Timer};
 use crate::demos::raft::message::Message;
 use crate::demos::raft::safety::{Breach, Property};
@@ -15,10 +17,10 @@ use crate::scene::drawing::{Actor, Color, Drawing, Icon, Line, Side, Silhouette,
 use crate::sim::NodeId;
 use crate::sim::world::place_of;
 
-pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
+pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, causes: &Causes) {
     for id in cluster.world.ids() {
         let actor = match cluster.server(id) {
-            Some(it) => server(drawing, cluster, seats, it),
+            Some(it) => server(drawing, cluster, seats, it, causes),
             None => client(cluster, seats, id).caption(seats.of(id).caption),
         };
         drawing.actor(actor);
@@ -67,14 +69,17 @@ pub(super) fn timer(cluster: Cluster<'_>, server: &Server) -> Option<(u64, u64)>
     Some((left, *server.config.election_timeout.end()))
 }
 
-fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Actor {
+fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Server, causes: &Causes) -> Actor {
     let (seat, is_up) = (seats.of(server.id), cluster.world.is_up(server.id));
-    // Show timers whenever there is no leader, and in the election demo except right after an election.
-    let is_won = || cluster.is_about_votes() && Tally::focal(cluster).is_some_and(|it| it.is_fresh(cluster));
-    let is_timed = cluster.focus == Focus::Elections && !is_won() || cluster.leader().is_none();
+    // Show timers whenever there is no leader, and always in the election demo.
+    let is_timed = cluster.focus == Focus::Elections || cluster.leader().is_none();
     let timer = timer(cluster, server).filter(|_| is_timed);
     let is_follower = matches!(server.role, Role::Follower { .. });
+    let shortest = cluster.running().filter_map(|it| self::timer(cluster, it)).min();
     let color = match role_color(cluster, server) {
+        _ if is_waiting(cluster) && timer.is_some() && timer == shortest => {
+            tokens::term_color(Term(server.term().0 + 1))
+        }
         Color::Ink if timer.is_some() => Color::Gray,
         color => color,
     };
@@ -100,6 +105,13 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
         || seats.shape == Shape::Hexagon && server.id.0 == 0;
     if words.len() > 1 && is_row {
         words = vec![Token::row(words).gap(6)];
+    }
+    if let Some(cause) = causes.caption(server.id).map(|it| it.color(tokens::term_color(server.term()))) {
+        words = [cause].into_iter().chain((!words.is_empty()).then(|| Token::row(words).gap(6))).collect();
+    }
+    // The top server has room to name the arcs.
+    if words.is_empty() && timer.is_some() && is_up && is_beside && seats.shape == Shape::Pentagon {
+        words.push(Token::note("election timer"));
     }
     words.into_iter().fold(actor.caption(seat.caption), Actor::status)
 }

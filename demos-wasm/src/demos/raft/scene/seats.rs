@@ -49,12 +49,11 @@ impl Seats {
         let (disc, side, top, bottom) = if is_crowded {
             // On a phone, the crash badge covers part of the name on the smallest discs.
             let narrow = if count == 6 { (40, 76, 53, 53) } else { (30, 80, 54, 56) };
-            let side = if cluster.focus == Focus::Elections { 88 } else { 102 };
-            drawing.pick(if is_hexagon { (56, 56, 72, 44) } else { (50, side, 76, 78) }, narrow)
+            drawing.pick(if is_hexagon { (56, 56, 72, 44) } else { (50, 102, 76, 78) }, narrow)
         } else {
             match cluster.focus {
-                _ if shape == Shape::Pentagon => (66, 62, 62, 80),
-                Focus::Elections => drawing.pick((62, 66, 66, 80), (50, 42, 38, 58)),
+                _ if shape == Shape::Pentagon => (74, 84, 50, 98),
+                Focus::Elections => drawing.pick((62, 90, 66, 80), (50, 42, 38, 58)),
                 _ => drawing.pick((60, 80, 66, 96), (46, 46, 36, 68)),
             }
         };
@@ -64,10 +63,11 @@ impl Seats {
         let radius = (width / 2 - side, (height - top - bottom) * 1_000 / (1_000 + depth));
         let radius =
             if count.is_multiple_of(4) || is_crowded { radius } else { (radius.0 * 104 / 100, radius.1) };
-        // The pentagon keeps its distance from the names in the panel.
-        let center = Point { x: width / 2 - if shape == Shape::Pentagon { 8 } else { 0 }, y: top + radius.1 };
+        let center = Point { x: width / 2, y: top + radius.1 };
         let seat = |index| {
             let at = on_ring(index, count, center, radius);
+            // The pentagon runs counterclockwise, so that the book's first election reads from left to right.
+            let at = if shape == Shape::Pentagon { Point { x: width - at.x, ..at } } else { at };
             let caption = match (shape, index) {
                 (Shape::Hexagon, 0) => Side::Above,
                 (Shape::Hexagon, 3) => Side::Right,

@@ -3,7 +3,6 @@
 use super::{Cluster, Focus, facts, tokens};
 use crate::demos::raft::configuration::Servers;
 use crate::demos::raft::server::{Progress, Role, Server};
-use crate::scene::Fact;
 use crate::scene::drawing::Token;
 use crate::sim::NodeId;
 
@@ -97,13 +96,11 @@ impl<'a> Tally<'a> {
         self.has_succeeded() && fact.is_some_and(|it| cluster.events.now().saturating_sub(it.at.0) <= limit)
     }
 
-    /// Returns the timeouts that started this election, oldest first. A leadership transfer has none.
-    pub(super) fn timeouts<'b>(&self, cluster: Cluster<'b>) -> Vec<&'b Fact> {
-        let term = self.server.term().0 + u32::from(self.kind == Kind::PreVotes);
-        let in_term = || cluster.events.facts_of(facts::TIMED_OUT).filter(|it| facts::term_in(it).0 == term);
-        let Some(own) = in_term().rfind(|it| it.node == self.server.id) else { return Vec::new() };
-        // Failed pre-votes don't advance the term, so the same term may also have timeouts from earlier attempts.
-        in_term().filter(|it| it.at.0.abs_diff(own.at.0) < self.server.config.shortest_timeout()).collect()
+    /// Returns whether this tally counts votes for the server whose election timer expired first in this term.
+    pub(super) fn timed_out_first(&self, cluster: Cluster<'_>) -> bool {
+        let mut timeouts = cluster.events.facts_of(facts::TIMED_OUT);
+        let first = timeouts.find(|fact| facts::term_in(fact) == self.server.term());
+        self.kind == Kind::Votes && first.is_some_and(|fact| fact.node == self.server.id)
     }
 
     /// Returns the servers to include in the displayed count. For a committed entry, these are all voters that store

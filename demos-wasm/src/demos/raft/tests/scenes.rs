@@ -54,8 +54,8 @@ fn the_last_frame_of_an_election_keeps_its_cause() {
     assert_endings(
         "raft-election",
         &[
-            ("leader-crash;seed=7", "1. heartbeats stop, 2. first timeout, 3. votes, 3 of 5|S5 elected"),
-            ("split-vote", "1. equal timeouts, split vote|in term 4"),
+            ("leader-crash;seed=7", "leader, term 2, 3 of 5|S5 elected"),
+            ("split-vote", "split vote|in term 4"),
             ("partition", "deleted, x=2, x=3, stepped down, 5 of 5|committed"),
             ("figure-8", "deleted, x=2, term 3"),
             ("figure-8;commit-rule=false", "commit missing"),
@@ -90,7 +90,6 @@ fn membership_shows_the_old_and_the_new_majority() {
             ("rivals;seed=2", "one leader, one vote, denied, 2 of 3|elected, 2 of 4|needs 3"),
             ("rivals;seed=1", "one leader, one vote, 1 of 3|needs 2, 3 of 4|elected"),
             ("joint", "new, committed, removed"),
-            ("two-changes", "rejected, remove S1"),
             (
                 "two-changes;membership-rule=false",
                 "no overlap, S1’s configuration: 5 voters, 3 of 5, S2’s configuration: 3 voters, 2 of 3",
@@ -98,6 +97,8 @@ fn membership_shows_the_old_and_the_new_majority() {
             ("snapshot", "snapshot x=6"),
         ],
     );
+    let rejected = labels(&pause("raft-membership", "two-changes", "rejects the request"));
+    assert!(rejected.contains("|remove S1|rejected|"), "{rejected}");
     let joint = labels(&pause("raft-membership", "joint", "appends the joint"));
     assert_eq!(joint.matches("1 of 3|needs 2|").count(), 2, "{joint}");
     assert!(joint.contains("|needs both majorities|"), "{joint}");
@@ -133,23 +134,13 @@ fn votes_fill_the_slots_and_the_narration_names_the_rival() {
     assert!(won.contains("|3 of 5|S3 elected|"), "{won}");
 }
 
-/// Returns the full length of each election timer that has not expired, from the top row to the bottom row.
-fn timer_lengths(run: &DemoRun) -> Vec<u32> {
-    let width = |bar: &str| bar.split("width=\"").nth(1).unwrap().split('"').next().unwrap().parse().unwrap();
-    svg(run, 0).split("<g class=\"label\"><rect class=\"tint c-gray").skip(1).map(width).collect()
-}
-
 #[test]
-fn the_rows_keep_the_timers_as_they_were_at_the_first_timeout() {
-    for settings in ["leader-crash;seed=7", "leader-crash;seed=7;pre-vote=true"] {
-        let racing = pause("raft-election", settings, "has crashed");
-        let text = labels(&racing);
-        assert!(text.contains("|heartbeats stop|") && !text.contains("first timeout"), "{text}");
-        let mut lengths = timer_lengths(&racing);
-        assert_eq!(lengths.len(), 4, "the crashed server has no timer");
-        let shortest = *lengths.iter().min().unwrap();
-        lengths.retain(|length| *length != shortest);
-        assert_eq!(timer_lengths(&pause("raft-election", settings, "")), lengths, "{settings}");
+fn an_election_shows_its_causes_in_order() {
+    let racing = labels(&pause("raft-election", "leader-crash;seed=7", "has crashed"));
+    assert!(racing.contains("|heartbeats stop|") && !racing.contains("times out"), "{racing}");
+    let won = labels(&pause("raft-election", "leader-crash;seed=7", "has won"));
+    for step in ["1. heartbeats stop", "2. times out first", "3. votes"] {
+        assert!(won.contains(&format!("|{step}|")), "{won}");
     }
 }
 
