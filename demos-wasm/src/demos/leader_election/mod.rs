@@ -7,8 +7,6 @@
 //! Not modeled: repairing the ring after a crash, and a replicated store.
 
 mod drawing;
-mod lanes;
-mod lease;
 pub mod node;
 mod scenarios;
 #[cfg(test)]

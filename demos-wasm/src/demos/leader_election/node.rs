@@ -14,7 +14,7 @@ const ELECTION_TIMEOUT: RangeInclusive<u64> = 250..=350;
 /// The interval between a leader's heartbeats, and between a server's requests to the store, in milliseconds.
 const HEARTBEAT_INTERVAL: RangeInclusive<u64> = 80..=100;
 /// The duration of a lease, in milliseconds.
-pub(super) const LEASE: u64 = 300;
+const LEASE: u64 = 300;
 /// The key under which the store records the leader. The key is attached to a lease.
 const KEY: &str = "leader";
 

@@ -193,10 +193,16 @@ fn a_resumed_leader_is_shown_with_its_pause_and_its_expired_lease() {
     let run = crate::player::pace::guided(find_run("leader-election").unwrap(), &settings).unwrap();
     let mut html = crate::view::Html::new();
     run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
-    for label in [">paused<", ">stale leader<", ">no renewal<", ">expires<", ">2 leaders<"] {
+    for label in [
+        ">paused<",
+        ">stale leader<",
+        ">lease expires<",
+        ">lease 1 expired<",
+        ">2 leaders<",
+        ">conflicting writes<",
+    ] {
         assert_eq!(html.as_str().matches(label).count(), 1, "{label}");
     }
-    assert_eq!(html.as_str().matches("M3 19L1.5 6.5").count(), 2, "each leader has one crown");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Records the lock and file events that the drawing depends on, as facts in the event log.
 
-use super::node::{Message, Node, Order, Phase, holder};
+use super::node::{Message, Node, Phase, holder};
 use crate::scene::Fact;
 use crate::sim::{Action, Change, NodeId, World};
 
@@ -12,11 +12,6 @@ pub(super) const EXPIRED: &str = "expired";
 /// The kind of fact recorded when a client reads the file and adds its order. The fact's numbers are the length of the
 /// client's copy, followed by the token and client ID of each recent order, newest first.
 pub(super) const READ: &str = "read";
-/// The kind of fact recorded when the stored file changes. The fact's numbers are the same as for [`READ`].
-pub(super) const STORED: &str = "stored";
-/// The kind of fact recorded when a client starts or stops acting as the holder. The fact's number is the client's
-/// fencing token, and its text is empty if the client stopped.
-pub(super) const BELIEVES: &str = "believes";
 /// The kind of fact recorded when a client checks its lease. The fact's number is 1 if the lease was still valid.
 pub(super) const CHECKED: &str = "checked";
 /// The kind of fact recorded when a write reaches the storage service. The fact's text is the outcome. Its numbers are
@@ -29,30 +24,10 @@ pub(super) const ERASED: &str = "erased";
 /// The maximum number of orders that the drawing shows for a file.
 pub(super) const ORDERS_SHOWN: usize = 2;
 
-fn with_contents(fact: Fact, orders: &[Order]) -> Fact {
-    let newest = orders.iter().rev().take(ORDERS_SHOWN);
-    newest.fold(fact.with_number(orders.len() as u64), |fact, it| {
-        fact.with_number(it.token.0).with_number(it.till.0)
-    })
-}
-
 pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) -> Vec<Fact> {
     let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
     let is_timeout = matches!(action, Action::Fire(..));
     let mut facts = Vec::new();
-    match (before, &world.node(id).process) {
-        (Node::File(_, before), Node::File(_, after)) if before.orders != after.orders => {
-            facts.push(with_contents(Fact::new(STORED, id), &after.orders));
-        }
-        (Node::Till(_, before), Node::Till(_, after)) => {
-            let believes = world.is_up(id) && after.believes();
-            if before.believes() != believes {
-                let text = if believes { "holder" } else { "" };
-                facts.push(Fact::new(BELIEVES, id).with_text(text).with_number(after.token.0));
-            }
-        }
-        _ => {}
-    }
     match (before, &world.node(id).process) {
         (Node::Lock(_, before), Node::Lock(_, after)) if holder(before) != holder(after) => {
             let (client, token) = holder(after).map_or(("", 0), |(client, token, _)| (client, token.0));
@@ -74,7 +49,9 @@ pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) 
         })),
         (Node::Till(rules, before), Node::Till(_, after)) => match (&before.phase, &after.phase) {
             (Phase::Reads, Phase::Adds(orders)) => {
-                facts.push(with_contents(Fact::new(READ, id), orders));
+                let fact = Fact::new(READ, id).with_number(orders.len() as u64);
+                let newest = orders.iter().rev().take(ORDERS_SHOWN);
+                facts.push(newest.fold(fact, |fact, it| fact.with_number(it.token.0).with_number(it.till.0)));
             }
             (Phase::Adds(_), next) if rules.looks && is_timeout => {
                 facts.push(Fact::new(CHECKED, id).with_number(matches!(next, Phase::Sends(_))));

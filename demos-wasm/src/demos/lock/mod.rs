@@ -7,17 +7,15 @@
 //!
 //! Not modeled: lease renewal and a replicated lock service.
 
-mod contents;
 mod drawing;
 mod facts;
 pub(crate) mod intervals;
-pub(crate) mod labels;
+pub(crate) mod lanes;
 pub mod node;
 pub(crate) mod products;
 mod scenarios;
 #[cfg(test)]
 mod tests;
-mod timeline;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};

@@ -80,16 +80,12 @@ fn the_narration_mentions_the_lease_check_only_if_the_client_makes_one() {
 }
 
 #[test]
-fn the_timeline_shows_the_pause_the_expired_lease_and_the_late_write() {
-    for (scenario, outcome) in [("frozen", ">desk lost<"), ("refused", ">rejected<")] {
-        let mut run = open(scenario, 0, &[]);
-        while run.is_guided() && run.forward() {}
-        let mut html = crate::view::Html::new();
-        run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
-        for label in [">paused<", ">lease expired<", ">write<", ">late write<", outcome] {
-            assert_eq!(html.as_str().matches(label).count(), 1, "{scenario}: {label}");
-        }
-    }
+fn the_holder_keeps_its_padlock_until_the_service_releases_the_lock() {
+    let mut run = open("frozen", 0, &[]);
+    while run.is_guided() && run.forward() {}
+    let mut html = crate::view::Html::new();
+    run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
+    assert!(run.describe().contains("holds the lock") && html.as_str().contains(">lock<"));
 }
 
 #[test]

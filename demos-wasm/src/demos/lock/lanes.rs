@@ -1,49 +1,56 @@
-//! A timeline with one lane per node.
+//! A timeline with one lane per node, shared by the `lock` and `leader-election` demos.
 
-use crate::demos::lock::labels::Labels;
 use crate::scene::drawing::{Color, Drawing, Line, Point, Rect, Style, Token};
-use crate::scene::{EventLog, OutageKind};
+use crate::scene::{Align, EventLog, OutageKind};
 use crate::sim::{Intervention, NodeId};
+
+/// The time span that the timeline shows, in milliseconds.
+const SPAN: u64 = 820;
 
 /// A timeline that scrolls to keep the current time in view. Labels that don't fit are omitted, so add the important
 /// labels first.
-pub(super) struct Lanes {
-    pub(super) left: i64,
-    pub(super) right: i64,
+pub(crate) struct Lanes {
+    left: i64,
+    right: i64,
     /// The thickness of a bar.
     thickness: i64,
-    /// The time span that the timeline shows, in milliseconds.
-    span: u64,
     start: u64,
     now: u64,
-    pub(super) labels: Labels,
+    labels: Vec<Rect>,
     /// The x coordinates of the vertical lines that mark events, which labels inside bars must avoid.
     instants: Vec<i64>,
 }
 
 impl Lanes {
-    /// Creates lanes that extend from `left` to `right`.
-    pub(super) fn new((left, right): (i64, i64), thickness: i64, span: u64, now: u64) -> Self {
-        let start = now.saturating_sub(span * 92 / 100);
-        Self { left, right, thickness, span, start, now, labels: Labels::default(), instants: Vec::new() }
+    /// Creates lanes that extend from `left` to `right`. The time axis begins no earlier than `origin`.
+    pub(crate) fn new((left, right): (i64, i64), thickness: i64, origin: u64, now: u64) -> Self {
+        let start = origin.max(now.saturating_sub(SPAN * 86 / 100));
+        Self { left, right, thickness, start, now, labels: Vec::new(), instants: Vec::new() }
     }
 
     /// Returns the x coordinate of a time, or `None` if that time has scrolled out of view.
-    pub(super) fn x(&self, time: u64) -> Option<i64> {
-        let share = i64::try_from(time.checked_sub(self.start)? * 1_000 / self.span).ok()?;
+    pub(crate) fn x(&self, time: u64) -> Option<i64> {
+        let share = i64::try_from(time.checked_sub(self.start)? * 1_000 / SPAN).ok()?;
         Some(self.left + (self.right - self.left) * share.min(1_000) / 1_000)
     }
 
     /// Returns the visible area of a time interval on the lane at `y`. If `to` is `None`, the interval extends to the
     /// current time.
-    pub(super) fn interval(&self, y: i64, from: u64, to: Option<u64>) -> Option<Rect> {
+    pub(crate) fn interval(&self, y: i64, from: u64, to: Option<u64>) -> Option<Rect> {
         let (left, right) = (self.x(from).unwrap_or(self.left), self.x(to.unwrap_or(self.now))?);
         Some(Rect::new(left, y - self.thickness / 2, (right - left).max(6), self.thickness))
     }
 
+    /// Draws a node's name and lane.
+    pub(crate) fn lane(&mut self, drawing: &mut Drawing, node: NodeId, y: i64) {
+        let name = Token::text(node.to_string()).bold().color(drawing.color_of(node)).align(Align::End);
+        self.labels.push(drawing.put(name, (self.left - 8, y)));
+        drawing.line(Line::new((self.left, y), (self.right, y)).faint().arrow());
+    }
+
     /// Draws a node's crashes and pauses as labeled bands around its lane at `y`. Call this method before drawing the
     /// lane's bars. A pause's band extends `drop` units further down, and its label moves down with it.
-    pub(super) fn outages(
+    pub(crate) fn outages(
         &mut self,
         drawing: &mut Drawing,
         log: &EventLog<'_>,
@@ -68,7 +75,7 @@ impl Lanes {
     }
 
     /// Draws a bar, with a label inside it if that fits.
-    pub(super) fn bar(&mut self, drawing: &mut Drawing, rect: Rect, color: Color, label: &str) {
+    pub(crate) fn bar(&mut self, drawing: &mut Drawing, rect: Rect, color: Color, label: &str) {
         drawing.region(rect, color, Style::Solid);
         self.label_inside(drawing, Token::chip(label).color(color).scaled(94), rect);
     }
@@ -88,12 +95,20 @@ impl Lanes {
     }
 
     /// Writes a label if there is room, and returns whether it was written.
-    pub(super) fn label(&mut self, drawing: &mut Drawing, label: Token, at: impl Into<Point>) -> bool {
-        self.labels.put(drawing, label, at)
+    pub(crate) fn label(&mut self, drawing: &mut Drawing, label: Token, at: impl Into<Point>) -> bool {
+        let ((width, height), at) = (drawing.size_of(&label), at.into());
+        let at = Point { x: at.x.min(drawing.bounds().right() - width / 2 - 2), ..at };
+        let rect = Rect::around(at, width + 4, height - 2);
+        let is_free = !self.labels.iter().any(|other| other.overlaps(rect));
+        if is_free {
+            drawing.put(label, at);
+            self.labels.push(rect);
+        }
+        is_free
     }
 
     /// Marks `time` with a labeled vertical line from `top` to `bottom`, if there is room for the label.
-    pub(super) fn instant(
+    pub(crate) fn instant(
         &mut self,
         drawing: &mut Drawing,
         time: u64,
@@ -108,7 +123,7 @@ impl Lanes {
     }
 
     /// Marks the times at which network faults began and were healed.
-    pub(super) fn network_faults(&mut self, drawing: &mut Drawing, log: &EventLog<'_>, extent: (i64, i64)) {
+    pub(crate) fn network_faults(&mut self, drawing: &mut Drawing, log: &EventLog<'_>, extent: (i64, i64)) {
         for event in log.interventions() {
             let label = match event.what {
                 Intervention::Partition(_) => "partition",
