@@ -1,6 +1,7 @@
 //! Display names of nodes. Protocols, text, and links use IDs such as `S1` and `C1`. If a demo names a node, the page
 //! and its screen reader text show that name instead.
 
+pub(crate) use crate::sim::history::listed;
 use crate::sim::{MessageMark, NodeId};
 
 /// The display names that a demo gives its nodes. Other nodes keep their IDs, such as `S1` or `C1`.
@@ -74,16 +75,6 @@ pub fn first_sentence(text: &str) -> &str {
     let mut ends = text.match_indices('.').map(|(at, _)| text.split_at(at + 1));
     let starts_sentence = |rest: &str| matches!(rest.as_bytes(), [b' ', b'A'..=b'Z', ..]);
     ends.find(|(_, rest)| starts_sentence(rest)).map_or(text, |(sentence, _)| sentence)
-}
-
-/// Joins items as in a sentence: “a”, “a or b”, “a, b, or c”.
-pub(crate) fn listed(mut items: Vec<String>, conjunction: &str) -> String {
-    let last = items.pop().unwrap_or_default();
-    match items.as_slice() {
-        [] => last,
-        [first] => format!("{first} {conjunction} {last}"),
-        _ => format!("{}, {conjunction} {last}", items.join(", ")),
-    }
 }
 
 /// Whether a sentence begins after the prefix `before` of `text`. At the start of `text`, this is true only if `text`

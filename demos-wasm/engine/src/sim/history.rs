@@ -8,6 +8,7 @@ mod sentence;
 
 pub use branches::Branch;
 pub use record::{EventKind, MessageRecord, Record, TimedIntervention, Violation};
+pub(crate) use sentence::listed;
 
 use super::cluster::{Cluster, Progress};
 use super::command::CommandId;

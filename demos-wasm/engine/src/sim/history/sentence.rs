@@ -1,6 +1,5 @@
 //! Narration for steps that no node performs, such as changes to links and clocks.
 
-use crate::names::listed;
 use crate::sim::{Groups, Intervention, LinkFault, Roster};
 
 /// The maximum number of nodes that are named on the larger side of a partition.
@@ -77,5 +76,15 @@ fn separation(groups: Groups, roster: Roster) -> String {
             let sides = sides.iter().map(|side| format!("({})", side.join(", "))).collect();
             format!("splits the nodes into {}", listed(sides, "and"))
         }
+    }
+}
+
+/// Joins items as in a sentence: “a”, “a or b”, “a, b, or c”.
+pub(crate) fn listed(mut items: Vec<String>, conjunction: &str) -> String {
+    let last = items.pop().unwrap_or_default();
+    match items.as_slice() {
+        [] => last,
+        [first] => format!("{first} {conjunction} {last}"),
+        _ => format!("{}, {conjunction} {last}", items.join(", ")),
     }
 }
