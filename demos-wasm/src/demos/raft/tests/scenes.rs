@@ -111,7 +111,7 @@ fn a_learner_stays_outside_the_voters_until_its_promotion() {
     assert!(!behind.contains("|S5|"), "the spare server is omitted: {behind}");
     let level = labels(&pause("raft-membership", "learner", "promotes it"));
     assert!(level.contains("|1 of 4|needs 3|"), "{level}");
-    assert_eq!(level.matches("|learner S4|").count(), 3, "only the leader has the new entry: {level}");
+    assert_eq!(level.matches("learner S4|").count(), 3, "only the leader has the new entry: {level}");
 }
 
 #[test]
