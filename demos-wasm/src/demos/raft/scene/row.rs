@@ -2,6 +2,7 @@
 
 use super::members::{self, Group};
 use super::phrase::Phrase;
+use super::tally::Tally;
 use super::{Cluster, majorities, ring, strip, units};
 use crate::demos::raft::config::Transition;
 use crate::demos::raft::configuration::Servers;
@@ -70,8 +71,9 @@ impl Row {
 pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>) -> Vec<Group> {
     let (row, groups) = (Row::new(drawing, cluster), members::groups(cluster));
     let contest = majorities::contest(cluster);
+    let is_alone = groups.len() == 1 && Tally::focal(cluster).is_none_or(|it| it.has_succeeded());
     for (group, level) in groups.iter().zip(0..) {
-        bracket(drawing, &row, group, level);
+        bracket(drawing, &row, group, level, is_alone);
     }
     for server in cluster.servers().filter(|it| !is_absent(cluster, it)) {
         drawing.actor(actor(drawing, cluster, &row, &groups, server));
@@ -92,8 +94,9 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>) -> Vec<Group> {
     groups
 }
 
-/// Draws a bracket across the voters of a group. Each `level` is farther from the servers.
-fn bracket(drawing: &mut Drawing, row: &Row, group: &Group, level: i64) {
+/// Draws a bracket across the voters of a group. Each `level` is farther from the servers. A narrow drawing has room to
+/// name the bracket only if it `is_alone`, without a count beside it.
+fn bracket(drawing: &mut Drawing, row: &Row, group: &Group, level: i64, is_alone: bool) {
     let (reach, count) = (row.pitch * 2 / 5, group.voters.count());
     for (run, (from, to)) in row.runs(group.voters).into_iter().enumerate() {
         let (y, x) = (60 - 34 * level, 350 + 7 * level);
@@ -111,6 +114,8 @@ fn bracket(drawing: &mut Drawing, row: &Row, group: &Group, level: i64) {
                     .color(group.color)
                     .scaled(110);
             drawing.put(title, (start.towards(end, 500).x.clamp(140, 740), y - 14));
+        } else if run == 0 && is_alone {
+            drawing.put(Token::text("voters").bold().color(group.color), (x - 34, start.towards(end, 500).y));
         }
     }
 }
