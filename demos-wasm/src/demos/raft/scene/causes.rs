@@ -61,7 +61,7 @@ impl Causes {
         }
         if let Some(server) = self.first.and_then(|id| cluster.server(id)) {
             let at = seats.of(server.id).at;
-            let outward = if at.x < seats.of(NodeId(0)).at.x { -1 } else { 1 };
+            let outward = if at.x <= seats.of(NodeId(0)).at.x { -1 } else { 1 };
             drawing.put(
                 tokens::timeout(server.term()).scaled(135),
                 at.offset(outward * (seats.disc / 2 + 8), 12),

@@ -102,6 +102,7 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
     // A second line beside the top server would reach the wire to its neighbor.
     let is_beside = drawing.pick(seat.caption == Side::Right, false);
     let is_row = (seat.caption == Side::Below || is_beside) && !seats.is_crowded
+        || seats.shape == Shape::Pentagon
         || seats.shape == Shape::Hexagon && server.id.0 == 0;
     if words.len() > 1 && is_row {
         words = vec![Token::row(words).gap(6)];
