@@ -76,8 +76,13 @@ impl Drawing {
         }
         if is_compared || is_in(self.contrast()) {
             // The event that is shown only for contrast has a dashed ring.
-            let dashes = if is_compared { "" } else { " stroke-dasharray=\"4 4\"" };
-            put!(html, "<circle class=\"ring\" r=\"{}\"{}/>", self.radius() + 4, dashes);
+            let dashes = if is_compared { "none" } else { "4 4" };
+            put!(
+                html,
+                "<circle class=\"ring\" r=\"{}\" stroke-dasharray=\"{}\"/>",
+                self.radius() + 4,
+                dashes
+            );
         }
         // Labels keep clear of a message that arrives from above.
         let is_reached_from_above = self.diagram().messages().iter().any(|message| {
