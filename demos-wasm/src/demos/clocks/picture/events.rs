@@ -15,6 +15,16 @@ use crate::view::geometry::Point;
 const TOUCH: i64 = 22;
 
 impl Drawing {
+    /// Draws a ring around an event that is chosen or compared, and a dashed ring around one that is shown for contrast.
+    fn ring(&self, html: &mut Html, event: EventId, is_chosen: bool) {
+        let is_in = |pair: Option<(_, _)>| pair.is_some_and(|(a, b)| event == a || event == b);
+        let is_compared = is_chosen || is_in(self.compared());
+        if is_compared || is_in(self.contrast()) {
+            let (radius, dashes) = (self.radius() + 4, if is_compared { "none" } else { "4 4" });
+            put!(html, "<circle class=\"ring\" r=\"{}\" stroke-dasharray=\"{}\"/>", radius, dashes);
+        }
+    }
+
     pub(super) fn event(
         &self,
         html: &mut Html,
@@ -32,8 +42,6 @@ impl Drawing {
             return;
         }
         let is_chosen = self.first == Some(event) || self.second == Some(event);
-        let is_in = |pair: Option<(_, _)>| pair.is_some_and(|(a, b)| event == a || event == b);
-        let is_compared = is_chosen || is_in(self.compared());
         let (class, sign) = match relations.get(event.index()) {
             Some(Relation::Before) => ("before", Some("M5-7V7L-8 0Z")),
             Some(Relation::After) => ("after", Some("M-5-7V7L8 0Z")),
@@ -74,16 +82,7 @@ impl Drawing {
             Some(path) => put!(html, "<path d=\"{}\"/>", path),
             None => put!(html, "<circle r=\"{}\"/>", self.radius()),
         }
-        if is_compared || is_in(self.contrast()) {
-            // The event that is shown only for contrast has a dashed ring.
-            let dashes = if is_compared { "none" } else { "4 4" };
-            put!(
-                html,
-                "<circle class=\"ring\" r=\"{}\" stroke-dasharray=\"{}\"/>",
-                self.radius() + 4,
-                dashes
-            );
-        }
+        self.ring(html, event, is_chosen);
         // Labels keep clear of a message that arrives from above.
         let is_reached_from_above = self.diagram().messages().iter().any(|message| {
             message.receive == event && self.ends(grid, *message).is_some_and(|(from, _)| from.y < y)
