@@ -1,4 +1,4 @@
-//! The drawing: a graph of the cart's versions, above the devices and servers with their current carts.
+//! The drawing: the devices and servers with their current carts, above a comparison of two of the cart's versions.
 
 use super::mechanism::{Item, Mechanism, Siblings};
 use super::node::{Deed, Message};
@@ -107,22 +107,22 @@ fn bundle(tokens: &Tokens<'_>, siblings: &Siblings) -> Token {
     }
 }
 
-fn server_area(drawing: &Drawing, servers: u8, id: NodeId) -> Rect {
+pub(super) fn server_area(drawing: &Drawing, servers: u8, id: NodeId) -> Rect {
     let (index, gaps) = (i64::from(id.0), i64::from(servers) - 1);
     let (margin, width) = match servers {
-        2 => drawing.pick((204, 146), (2, 120)),
+        2 => drawing.pick((196, 156), (2, 120)),
         3 => drawing.pick((170, 124), (2, 96)),
         _ => drawing.pick((150, 108), (2, 76)),
     };
     let x = margin + (drawing.bounds().width - 2 * margin - width) * index / gaps;
-    drawing.pick(Rect::new(x, 306, width, 88), Rect::new(x, 262, width, 68))
+    drawing.pick(Rect::new(x, 26, width, 100), Rect::new(x, 110, width, 68))
 }
 
 /// Draws a server with a small card for each of its versions.
 fn server(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id: NodeId, stored: &Siblings) {
     let area = server_area(drawing, demo.servers, id);
     let actor = Actor::new(id, Silhouette::Store, area.center()).size((area.width, area.height));
-    let inside = drawing.actor(actor.caption(Side::Below));
+    let inside = drawing.actor(actor.caption(Side::Above));
     let is_shared = tokens.mechanism == Mechanism::PerObject;
     let cards = |(scale, has_vector): (i64, bool)| {
         let card = |version| {
@@ -139,7 +139,13 @@ fn server(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id:
         }
         cards
     };
-    fill(drawing, id, inside, &[(100, is_shared), (75, is_shared), (55, false)].map(cards));
+    let largest = drawing.pick(125, 100);
+    fill(
+        drawing,
+        id,
+        inside,
+        &[(largest, is_shared), (100, is_shared), (75, is_shared), (55, false)].map(cards),
+    );
 
     let versions = stored.versions.iter().map(notation::version).collect::<Vec<_>>().join(" and ");
     drawing.describe(format!(
@@ -196,9 +202,9 @@ fn fill(drawing: &mut Drawing, node: NodeId, area: Rect, alternatives: &[Vec<Tok
 /// Returns the silhouette and bounding box of a client device.
 fn device_shape(drawing: &Drawing, id: NodeId) -> (Silhouette, Rect) {
     let (silhouette, wide, narrow) = match id.number() {
-        1 => (Silhouette::Phone, ((50, 352), (60, 92)), ((26, 407), (44, 62))),
-        2 => (Silhouette::Laptop, ((828, 354), (96, 80)), ((321, 410), (74, 56))),
-        _ => (Silhouette::Tablet, ((50, 212), (68, 68)), ((139, 412), (50, 52))),
+        1 => (Silhouette::Phone, ((50, 76), (60, 92)), ((26, 33), (44, 62))),
+        2 => (Silhouette::Laptop, ((828, 78), (96, 80)), ((321, 30), (74, 56))),
+        _ => (Silhouette::Tablet, ((50, 216), (68, 68)), ((139, 28), (50, 52))),
     };
     let (center, (width, height)) = drawing.pick(wide, narrow);
     (silhouette, Rect::around(Point::from(center), width, height))
@@ -211,7 +217,7 @@ fn resurrected(tokens: &Tokens<'_>, view: &Siblings) -> Option<Item> {
 
 fn device(drawing: &mut Drawing, tokens: &Tokens<'_>, id: NodeId, view: &Siblings) {
     let (silhouette, area) = device_shape(drawing, id);
-    let side = drawing.pick(Side::Above, if id.number() == 2 { Side::Left } else { Side::Right });
+    let side = drawing.pick(Side::Below, if id.number() == 2 { Side::Left } else { Side::Right });
     let actor = Actor::new(id, silhouette, area.center()).size((area.width, area.height));
     let cart = view.union();
     let returned = resurrected(tokens, view);
@@ -255,26 +261,28 @@ fn wires(drawing: &mut Drawing, demo: &VersionVectors, moment: &View<'_>) {
                 let edge = device.center().x + inward * (device.width / 2 + 4);
                 // In a wide drawing, a wire to a distant server passes below or above the servers in between.
                 let wide = match client.number() {
-                    3 => wire.ends((edge, device.bottom()), (area.x + 8, area.y + 2)),
+                    3 => wire.ends((edge, device.y), (area.x + 8, area.bottom() - 2)),
                     _ if server.0 == neighbor => {
-                        wire.ends((edge, 350), (area.center().x - inward * (area.width / 2 + 4), 350))
+                        wire.ends((edge, 76), (area.center().x - inward * (area.width / 2 + 4), 76))
                     }
                     _ => wire
-                        .ends((edge, 388), (area.center().x - inward * area.width / 2, 388))
-                        .bend(inward * 19),
+                        .ends((edge, 36), (area.center().x - inward * area.width / 2, 36))
+                        .bend(-inward * 19),
                 };
                 drawing.wire(drawing.pick(wide, wire).quiet(!is_nearest || demo.servers > 2));
             }
         }
         for other in moment.world.servers().filter(|other| *other > server) {
             let (wire, far) = (Wire::new(server, other), server_area(drawing, demo.servers, other));
-            let arch =
-                wire.ends((area.right() - 8, area.y + 2), (far.x + 8, far.y + 2)).bend(-14).quiet(true);
+            let arch = wire
+                .ends((area.right() - 8, area.bottom() - 2), (far.x + 8, far.bottom() - 2))
+                .bend(14)
+                .quiet(true);
             drawing.wire(if other.0 - server.0 == 1 { wire } else { arch });
         }
     }
     if demo.servers == 2 {
-        let [from, to] = drawing.pick([(440, 304), (440, 392)], [(180, 262), (180, 330)]);
+        let [from, to] = drawing.pick([(440, 14), (440, 138)], [(180, 96), (180, 180)]);
         drawing.suggest_wall(from, to);
     }
 }

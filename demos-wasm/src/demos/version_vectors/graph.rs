@@ -1,18 +1,13 @@
-//! Draws the version graph: two versions with their vectors face to face, their origin above, and the outcome below.
+//! Draws the version graph: two versions with their vectors face to face, arrows from the servers that accepted them, and the outcome below.
 
 use super::comparison::{self, Comparison, Outcome};
-use super::drawing::{View, siblings};
+use super::drawing::{View, server_area, siblings};
 use super::mechanism::{Cart, Item, Version};
 use super::node::Deed;
 use super::notation;
 use super::tokens::{Counter, Tokens, color};
 use super::vector::VersionVector;
 use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Point, Rect, Style, Token};
-
-const WALL: Icon = Icon::filled(
-    "wall",
-    "M9 0h6v24H9zM9.6 5v3l4.8-4.8V.6H14zM9.6 10v3l4.8-4.8v-3zM9.6 15v3l4.8-4.8v-3zM9.6 20v3l4.8-4.8v-3zM9.6 .6V3L12 .6zM11 23.4h3.4V20z",
-);
 
 /// Draws the graph. `returned` is a removed item that a device shows again.
 pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>, returned: Option<Item>) {
@@ -45,7 +40,7 @@ pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
 fn only_version(drawing: &mut Drawing, tokens: &Tokens<'_>, version: Option<&Version>) {
     let card = summary(drawing, tokens, version, drawing.pick(600, 330));
     let scale = (drawing.pick(660, 330) * 100 / drawing.size_of(&card).0).min(190);
-    drawing.put(card.scaled(scale).key("origin"), drawing.pick((440, 150), (180, 120)));
+    drawing.put(card.scaled(scale).key("origin"), drawing.pick((440, 270), (180, 310)));
 }
 
 /// Returns the entries of a version's own vector, if it has one. `None` stands for the initial empty cart.
@@ -105,7 +100,7 @@ impl Graph<'_> {
 
     /// The vertical distance between the entries of a vector.
     fn pitch(&self, drawing: &Drawing) -> i64 {
-        drawing.pick(98, 92) / self.entry_count()
+        drawing.pick(110, 92) / self.entry_count()
     }
 
     /// Draws a version as a large card whose entries face the other version, and returns the card's area.
@@ -120,8 +115,7 @@ impl Graph<'_> {
             let (leads, is_short) =
                 (self.leads(side, entry), !counter.actor.is_client() && counter.dot.is_none());
             let scale = match (is_roomy, is_short) {
-                (true, true) if leads => 145,
-                (true, true) => 125,
+                (true, true) => drawing.pick(155, 140),
                 (true, false) => drawing.pick(115, 94),
                 (false, _) => 94,
             };
@@ -137,7 +131,7 @@ impl Graph<'_> {
             let entries = Token::column(self.counters[side].iter().enumerate().map(entry));
             parts.push(entries.gap(0).align_parts(inward).min_size(drawing.pick(144, 84), 0));
         }
-        let (width, height) = drawing.pick((296, 114), (154, 104));
+        let (width, height) = drawing.pick((296, 126), (154, 104));
         let card = mirrored(parts).framed().min_size(width, height).align(inward);
         let card = card.color(version.map_or(Color::Gray, |it| color(it.write.client)));
         let card = match (self.comparison.outcome, side) {
@@ -150,7 +144,7 @@ impl Graph<'_> {
         };
         let key = version.map_or("origin".to_owned(), |it| format!("version {}", it.write));
         let x = drawing.bounds().center().x + offset * drawing.pick(40, 15);
-        drawing.put(card.key(key), (x, drawing.pick(169, 134)))
+        drawing.put(card.key(key), (x, drawing.pick(262, 306)))
     }
 
     /// Draws the relation between each two entries that face each other. `y` is the middle of the cards.
@@ -193,7 +187,8 @@ impl Graph<'_> {
         Token::text(text).bold().color(color(new.write.client))
     }
 
-    /// Draws where the versions came from: a fork from their common ancestor, or an arrow from one to the other.
+    /// Draws where the versions came from: an arrow from the server that each was sent to, or one arrow from the
+    /// first version to its descendant.
     fn origin(&self, drawing: &mut Drawing, moment: &View<'_>, cards: [Rect; 2]) {
         let (ghost, second) = (self.tokens.ghost, self.comparison.second);
         let (middle, top) = (drawing.bounds().center().x, cards[0].y - 5);
@@ -206,31 +201,25 @@ impl Graph<'_> {
         };
         let is_common = |old: &&Version| [first, second].iter().all(|new| ghost.has_seen(new.mark, old.mark));
         let ancestor = ghost.trace.versions().rfind(is_common);
-        let card = summary(drawing, self.tokens, ancestor, drawing.pick(340, 220)).key("origin");
-        let root = drawing.put(card, (middle, drawing.pick(25, 21)));
-        for (version, edge, outward) in [(first, root.x, -1), (second, root.right(), 1)] {
-            let (x, y) = (middle + outward * drawing.pick(264, 150), root.center().y);
-            drawing.line(arrow(Line::new((edge + outward * 4, y), (x, y)).then((x, top)), version));
-            let label =
-                self.edits(ancestor, version).align(if outward < 0 { Align::Start } else { Align::End });
-            drawing.put(label, (x - outward * drawing.pick(14, 9), top - drawing.pick(44, 18)));
+        let servers = moment.world.roster().servers;
+        for (version, outward) in [(first, -1), (second, 1)] {
+            let Some(edit) = ghost.trace.edit(version.mark) else { continue };
+            let (server, x) =
+                (server_area(drawing, servers, edit.server), middle + outward * drawing.pick(166, 118));
+            let start = Point { x: server.center().x, y: server.bottom() + 4 };
+            let turn = start.y + drawing.pick(14, 22) + 5 * outward;
+            drawing.line(arrow(Line::new(start, (start.x, turn)).then((x, turn)).then((x, top)), version));
+            // A wide drawing has room outside the arrows, and a narrow one between them.
+            let side = drawing.pick(outward, -outward);
+            let label = self.edits(ancestor, version).scaled(drawing.pick(110, 100));
+            let label = label.align(if side < 0 { Align::End } else { Align::Start });
+            drawing.put(label, (x + side * drawing.pick(14, 9), top - drawing.pick(28, 18)));
         }
         let [a, b] = [first, second].map(|version| notation::cart(&version.cart));
         let is_healed = comparison::is_from_healed_partition(moment, [first, second]);
         let (origin, cause) =
             (notation::cart(&cart_of(ancestor)), if is_healed { " during a partition" } else { "" });
         drawing.describe(format!("“{a}” and “{b}” both branched from “{origin}”{cause}"));
-        if is_healed {
-            let word = |text, width| Token::text(text).bold().min_size(width, 0);
-            let wall = Token::icon(WALL).scaled(drawing.pick(260, 170));
-            let (before, after) =
-                (word("during", 72).align(Align::End), word("partition", 72).align(Align::Start));
-            let parts = drawing.pick(vec![before, wall.clone(), after], vec![wall, word("partition", 0)]);
-            drawing.put(
-                Token::row(parts).gap(drawing.pick(-10, -6)).color(Color::Ink),
-                (middle, top - drawing.pick(23, 17)),
-            );
-        }
     }
 
     /// Returns the verdict on the two versions, if there is one yet, and its color.
@@ -272,8 +261,9 @@ impl Graph<'_> {
                 };
                 all.union().0.into_iter().map(|item| icon(item).scaled(160)).collect()
             }
-            // The servers below the verdict already show these siblings.
-            Outcome::Kept(all) if all.shared.is_empty() => Vec::new(),
+            Outcome::Kept(all) if all.shared.is_empty() => {
+                all.versions.iter().map(|version| tokens.cart(&version.cart).scaled(160)).collect()
+            }
             Outcome::Kept(all) => {
                 vec![tokens.vector(&all.shared)]
             }
@@ -296,9 +286,10 @@ impl Graph<'_> {
         let returned = returned.filter(|_| !matches!(verdict, Some((_, Color::Red))));
         let verdict = returned.map(|item| (format!("removed {item} is back"), Color::Red)).or(verdict);
         let Some((text, color)) = verdict else { return };
-        let center = Point::from(drawing.pick((440, 262), (180, 218)));
+        let center = Point::from(drawing.pick((440, 378), (180, 404)));
         let Some(picture) = self.picture_of_outcome(returned) else {
-            drawing.headline(Token::text(text).color(color), center);
+            let headline = Token::text(text).color(color).scaled(drawing.pick(125, 100));
+            drawing.headline(headline, center.offset(0, -6));
             return;
         };
         drawing.describe(&text);

@@ -256,12 +256,12 @@ const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
                 "The phone adds milk via S1 while the laptop adds bread via S2. Each server will accept its write without consulting the other.".to_owned()
             },
         ),
-        then(reconnect_servers, |now| {
-            format!(
-                "S1 has stored the milk, and S2 has stored the bread. {} The partition heals, and S2 sends its version.",
-                legend(now)
-            )
-        }),
+        Cue {
+            when: |now| !now.world.flights().iter().any(|flight| matches!(flight.message, Message::Put(_))),
+            act: nothing,
+            say: |now| format!("S1 has stored the milk, and S2 has stored the bread. {}", legend(now)),
+        },
+        then(reconnect_servers, |_| "The partition heals, and S2 sends its version.".to_owned()),
         Cue {
             when: s1_is_synced,
             act: nothing,

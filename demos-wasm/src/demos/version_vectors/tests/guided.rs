@@ -141,25 +141,30 @@ fn the_last_frame_shows_the_cause_and_the_outcome() {
 }
 
 #[test]
-fn the_graph_forks_from_the_common_ancestor_and_shows_each_vector_once() {
-    let labels = [
-        "empty cart",
-        "add milk",
-        "add bread",
-        "partition",
-        "A:1",
-        "ahead",
-        "concurrent: keep both",
-        "lost update",
-    ];
+fn the_graph_labels_each_edit_and_shows_each_vector_once() {
+    let labels =
+        ["add milk", "add bread", "partition", "A:1", "ahead", "concurrent: keep both", "lost update"];
     for (scenario, expected) in
-        [("ancestor-or-conflict", [1, 1, 1, 1, 1, 2, 1, 0]), ("lost-update", [1, 1, 1, 0, 1, 1, 0, 1])]
+        [("ancestor-or-conflict", [1, 1, 0, 1, 2, 1, 0]), ("lost-update", [1, 1, 0, 1, 1, 0, 1])]
     {
         let (run, mut html) = (guided(scenario, Vec::new(), 7), crate::view::Html::new());
         run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
         let count = |label| html.as_str().matches(&format!(">{label}</text>")).count();
         assert_eq!(labels.map(count), expected, "{scenario}");
     }
+}
+
+#[test]
+fn a_pause_shows_the_two_vectors_while_the_partition_lasts() {
+    let (mut run, mut html) = (guided("ancestor-or-conflict", Vec::new(), 7), crate::view::Html::new());
+    let is_stored = |note: &String| note.contains("has stored the milk");
+    let step = run.records().iter().position(|it| it.note.as_ref().is_some_and(is_stored)).unwrap();
+    run.seek(step + 1);
+    run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
+    for label in ["partition", "A:1", "B:1", "concurrent: neither wins"] {
+        assert!(html.as_str().contains(&format!(">{label}</text>")), "{label}");
+    }
+    assert!(!html.as_str().contains(">sync</text>"));
 }
 
 #[test]
