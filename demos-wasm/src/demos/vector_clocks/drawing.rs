@@ -22,7 +22,7 @@ pub(super) fn draw(moment: &Moment<'_, VectorClocks>) -> Scene {
     let ghost = moment.ghost;
     let mut drawing = moment.drawing().with_height(420, 440);
     let messages = undelivered(moment);
-    let mut diagram = Diagram { ghost, slots: slots(ghost), first: 0 };
+    let mut diagram = Diagram { ghost, slots: slots(ghost), resent: resent(moment), first: 0 };
     let arrivals = messages.iter().map(|(_, transit)| diagram.arrival(transit.to));
     let last = arrivals.chain(diagram.slots.last().copied()).max().unwrap_or(0);
     diagram.first = (last + 1 - SLOTS).max(0);
@@ -42,6 +42,8 @@ pub(super) fn draw(moment: &Moment<'_, VectorClocks>) -> Scene {
             let color = drawing.color_of(transit.from);
             drawing.line(Line::new(from, to).color(color).dashed());
             let payload = vector(ghost.events[*send].timestamp).color(color).key(name(*send));
+            let label = if is_retransmission(moment, transit) { "resent" } else { "" };
+            let payload = payload.message_label(label);
             drawing.message_between(transit, Some(payload), start, to);
         } else if transit.fate != Fate::Lost {
             drawing.message_between(transit, None, from, to);
@@ -71,6 +73,27 @@ fn undelivered<'a>(moment: &Moment<'a, VectorClocks>) -> Vec<(usize, Transit<'a,
         }
     }
     messages
+}
+
+/// Returns whether a message is a retransmission: an earlier step sent the same data.
+fn is_retransmission(moment: &Moment<'_, VectorClocks>, transit: &Transit<'_, Message>) -> bool {
+    moment
+        .messages()
+        .any(|it| it.message == transit.message && it.sent_step < transit.sent_step && !transit.is_duplicate)
+}
+
+/// Returns the recent receive events whose message arrived only as a retransmission.
+fn resent(moment: &Moment<'_, VectorClocks>) -> Vec<usize> {
+    let delivered = || moment.messages().filter(|it| it.fate == Fate::Delivered);
+    let receipts = delivered().filter_map(|transit| {
+        let Message::Data(number, _) = *transit.message else { return None };
+        let is_first =
+            delivered().all(|it| it.message != transit.message || it.ended_step >= transit.ended_step);
+        let receipt = Kind::Receive(moment.ghost.send_of(number)?);
+        let event = moment.ghost.events.iter().rposition(|event| event.kind == receipt)?;
+        (is_first && is_retransmission(moment, &transit)).then_some(event)
+    });
+    receipts.collect()
 }
 
 /// The position of each event on the time axis. Every event has its own slot, so the events' names are in order.
@@ -114,6 +137,8 @@ fn links(drawing: &mut Drawing) {
 struct Diagram<'a> {
     ghost: &'a GhostState,
     slots: Vec<i64>,
+    /// The receive events whose message arrived as a retransmission.
+    resent: Vec<usize>,
     /// The index of the first visible slot on the time axis.
     first: i64,
 }
@@ -129,17 +154,24 @@ impl Diagram<'_> {
         next_slot(&self.slots, self.ghost.latest(to))
     }
 
-    /// Returns the endpoints of a message's arrow. If the message was sent before the first visible slot, the arrow
-    /// starts at the edge of the diagram.
+    /// Whether an event has scrolled out of the diagram.
+    fn is_hidden(&self, event: usize) -> bool {
+        self.slots[event] < self.first
+    }
+
+    /// Returns the endpoints of a message's arrow. If the send event is hidden, the arrow starts between the lanes,
+    /// because it would otherwise seem to come from a later event.
     fn ends(&self, drawing: &Drawing, send: usize, to: NodeId, slot: i64) -> [Point; 2] {
         let (start, end) = (across(drawing, self.ghost.events[send].process), across(drawing, to));
         let side = (end - start).signum();
         let [(ahead, out), (short, off)] = drawing.pick([(12, 27), (12, 29)], [(19, 14), (0, 56)]);
-        let departure = (self.along(drawing, self.slots[send]) + ahead).max(drawing.pick(94, 50));
-        [
-            point(drawing, departure, start + out * side),
-            point(drawing, self.along(drawing, slot) - short, end - off * side),
-        ]
+        let arrival = self.along(drawing, slot) - short;
+        let (departure, start) = if self.is_hidden(send) {
+            (arrival - drawing.pick(40, 0), end - drawing.pick(64, 80) * side)
+        } else {
+            (self.along(drawing, self.slots[send]) + ahead, start + out * side)
+        };
+        [point(drawing, departure, start), point(drawing, arrival, end - off * side)]
     }
 
     fn lane(&self, drawing: &mut Drawing, process: NodeId) {
@@ -149,8 +181,7 @@ impl Diagram<'_> {
         drawing.actor(actor.size(size).caption(drawing.pick(Side::Below, Side::Right)));
 
         let own = (0..self.ghost.events.len()).filter(|&event| self.ghost.events[event].process == process);
-        let (earlier, visible): (Vec<usize>, Vec<usize>) =
-            own.partition(|&event| self.slots[event] < self.first);
+        let (earlier, visible): (Vec<usize>, Vec<usize>) = own.partition(|&event| self.is_hidden(event));
         let mut boxes = Vec::new();
         // A lane without a visible event shows the process's current clock.
         if visible.is_empty() {
@@ -209,10 +240,24 @@ impl Diagram<'_> {
             comparison.map_or(is_latest, |comparison| self.connects(comparison.events, send, receive));
         let line = Line::new(from, to).arrow();
         drawing.line(if is_emphasized { line.color(color).thick() } else { line });
+        let mut notes = Vec::new();
+        notes.extend(self.is_hidden(send).then(|| format!("from {}", name(send))));
+        notes.extend(self.resent.contains(&receive).then(|| "resent".to_owned()));
+        if !notes.is_empty() {
+            let label = Token::text(notes.join(drawing.pick(", ", "\n"))).bold().color(color);
+            let (dx, dy) = ((to.x - from.x).signum(), (to.y - from.y).signum());
+            let at = match (self.is_hidden(send), drawing.pick(true, false)) {
+                (true, true) => from.offset(0, -12 * dy),
+                (true, false) => from.offset(-24 * dx, 0),
+                (false, true) => from.step(to, 34).offset(44, 0),
+                (false, false) => from.towards(to, 500).offset(0, 14),
+            };
+            drawing.put(label, at);
+        }
         // The latest message's vector is beside its arrow, in the gap next to the receiver's lane.
         let y = to.y - 35 * (to.y - from.y).signum();
         let x = to.x + (from.x - to.x) * 35 / (to.y - from.y).abs().max(1) - 20;
-        if is_latest && comparison.is_none() && drawing.pick(x > 130, false) {
+        if is_latest && comparison.is_none() && !self.is_hidden(send) && drawing.pick(x > 130, false) {
             drawing.put(vector(self.ghost.events[send].timestamp).align(Align::End), (x, y));
         }
     }

@@ -98,6 +98,37 @@ fn a_lost_message_is_resent_with_its_original_vector_and_counted_once() {
     assert!(scene.contains("Ben’s clock is [1,1,0]") && scene.contains("Cara’s clock is [3,0,1]"), "{scene}");
 }
 
+fn has_label(run: &DemoRun, label: &str) -> bool {
+    let mut html = crate::view::Html::new();
+    run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
+    html.as_str().contains(&format!(">{label}</text>"))
+}
+
+#[test]
+fn a_message_that_arrives_after_a_loss_is_labeled_as_resent() {
+    for is_dropped in [false, true] {
+        let mut run = free_play();
+        act(&mut run, Intervention::Request(ANN, send(BEN)));
+        if is_dropped {
+            act(&mut run, Intervention::Drop(MessageId(0)));
+        }
+        run.seek(60);
+        assert!(run.describe().contains("Ben’s clock is [1,1,0]"));
+        assert_eq!(has_label(&run, "resent"), is_dropped);
+    }
+}
+
+#[test]
+fn an_arrow_names_its_send_event_once_that_has_scrolled_away() {
+    for (later_events, is_hidden) in [(0, false), (4, true)] {
+        let mut run = free_play();
+        act(&mut run, Intervention::Request(ANN, send(CARA)));
+        (0..later_events).for_each(|_| act(&mut run, Intervention::Request(ANN, WORK)));
+        run.seek(60);
+        assert_eq!(has_label(&run, "from a"), is_hidden);
+    }
+}
+
 #[test]
 fn a_clock_survives_a_crash_but_not_the_loss_of_its_disk() {
     for is_wiped in [false, true] {
