@@ -3,7 +3,7 @@
 use super::sentence::network_sentence;
 use super::{EventKind, History, MessageRecord, Record, TimedIntervention};
 use crate::sim::{
-    Action, Cluster, Directive, Fact, Intervention, Lane, MessageId, Step, Tick, Weight, uses_cuts,
+    Action, Cluster, Directive, Fact, Intervention, Lane, MessageId, NodeId, Step, Tick, Weight, uses_cuts,
 };
 
 impl<C: Cluster + ?Sized> History<C>
@@ -37,7 +37,13 @@ where
         let sentence = match step.by {
             Some(what) if step.report.sentence.is_empty() && !self.is_narration_disabled => {
                 let cuts = self.join_cuts();
-                self.moment.cluster.in_words(network_sentence(what, self.roster(), cuts, step.lost.len()))
+                let links = self.links_just_cut();
+                self.moment.cluster.in_words(network_sentence(
+                    what,
+                    self.roster(),
+                    (cuts, &links),
+                    step.lost.len(),
+                ))
             }
             Some(_) | None => step.report.sentence,
         };
@@ -117,6 +123,24 @@ where
             previous.weight = Weight::Routine;
         }
         count
+    }
+
+    /// Returns the links that the steps up to the current one have cut in both directions, at the same instant.
+    fn links_just_cut(&self) -> Vec<(NodeId, NodeId)> {
+        let mut links = Vec::new();
+        for (pair, step) in self.all_interventions.rchunks_exact(2).zip((1..=self.position).rev().step_by(2))
+        {
+            match (pair[0].what, pair[1].what) {
+                (Intervention::Cut(a, b), back)
+                    if back == Intervention::Cut(b, a)
+                        && (pair[0].step, pair[0].at) == (step - 1, self.now()) =>
+                {
+                    links.insert(0, (a, b));
+                }
+                _ => break,
+            }
+        }
+        links
     }
 
     fn end_flight(&mut self, message: MessageId, at: Tick, index: usize, lost: bool) {

@@ -1,15 +1,25 @@
 //! Narration for steps that no node performs, such as changes to links and clocks.
 
-use crate::sim::{Groups, Intervention, LinkFault, Roster};
+use crate::sim::{Groups, Intervention, LinkFault, NodeId, Roster};
 
 /// The maximum number of nodes that are named on the larger side of a partition.
 const NAMED_MAX: usize = 3;
 
 /// Describes a change to the links or a clock, in a sentence that is the same for every protocol. `cuts` is the number
-/// of consecutive cuts up to and including this step, and `lost` is the number of messages lost as a result.
-pub(super) fn network_sentence(what: Intervention, roster: Roster, cuts: usize, lost: usize) -> String {
+/// of consecutive cuts up to and including this step, `links` lists the links that those steps cut in both directions,
+/// and `lost` is the number of messages lost as a result.
+pub(super) fn network_sentence(
+    what: Intervention,
+    roster: Roster,
+    (cuts, links): (usize, &[(NodeId, NodeId)]),
+    lost: usize,
+) -> String {
     let mut sentence = match what {
         Intervention::Cut(from, to) if cuts > 2 => format!("{cuts} links are cut, including {from} → {to}"),
+        Intervention::Cut(..) if links.len() > 1 => {
+            let names = links.iter().map(|(a, b)| format!("{a}–{b}")).collect();
+            format!("The links {} are cut", listed(names, "and"))
+        }
         Intervention::Cut(from, to) => format!("The link {from} → {to} is cut"),
         Intervention::Mend(from, to) => format!("The link {from} → {to} is restored"),
         Intervention::Trouble(from, to, fault) => match fault {
