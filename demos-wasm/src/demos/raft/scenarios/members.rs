@@ -7,6 +7,7 @@ use super::{
     nothing, options, server, settled,
 };
 use crate::demos::raft::message::Message;
+use crate::figure::CueOf;
 use crate::sim::NodeId;
 
 /// A long election timeout, so that a server starts an election only when the scenario forces it to.
@@ -14,6 +15,13 @@ const LONG_TIMEOUT: (&str, i64) = options::TIMEOUT.is(3_000);
 /// The option that makes servers ignore candidates while they hear from a leader (§6). Without it, removed servers,
 /// which receive no heartbeats, would keep deposing leaders.
 const STICKY_LEADER: (&str, i64) = options::CHECK_QUORUM.on();
+
+/// Sends S1 one write, without narration, as soon as it leads.
+const S1_WRITES: CueOf<Raft> = Cue {
+    when: |now| leads(now, S1, 1) && settled(now),
+    act: |_| vec![Intervention::Request(S1, asks::WRITE)],
+    say: |_| String::new(),
+};
 
 fn change(reconfiguration: Reconfiguration) -> Intervention {
     Intervention::Request(S1, asks::reconfigure(reconfiguration))
@@ -133,11 +141,7 @@ pub(super) const RIVALS: ScenarioOf<Raft> = Scenario {
     opening: |now| now.cues_given() >= 2 && applied_everywhere(now, 1),
     cues: &[
         S1_LEADS,
-        Cue {
-            when: |now| leads(now, S1, 1) && settled(now),
-            act: |_| vec![Intervention::Request(S1, asks::WRITE)],
-            say: |_| String::new(),
-        },
+        S1_WRITES,
         Cue {
             when: |now| {
                 applied_everywhere(now, 1)
@@ -219,11 +223,7 @@ pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
     opening: |now| leads(now, S1, 1) && settled(now),
     cues: &[
         S1_LEADS,
-        Cue {
-            when: |now| leads(now, S1, 1) && settled(now),
-            act: |_| vec![Intervention::Request(S1, asks::WRITE)],
-            say: |_| String::new(),
-        },
+        S1_WRITES,
         Cue {
             when: |now| applied_everywhere(now, 1) && is_quiet(now),
             act: |_| {
@@ -418,11 +418,7 @@ pub(super) const SNAPSHOT: ScenarioOf<Raft> = Scenario {
     opening: |now| now.cues_given() >= 2 && applied_everywhere(now, 1),
     cues: &[
         S1_LEADS,
-        Cue {
-            when: |now| leads(now, S1, 1) && settled(now),
-            act: |_| vec![Intervention::Request(S1, asks::WRITE)],
-            say: |_| String::new(),
-        },
+        S1_WRITES,
         Cue {
             when: |now| applied_everywhere(now, 1) && is_quiet(now),
             act: |now| {
