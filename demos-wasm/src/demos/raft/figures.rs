@@ -51,6 +51,8 @@ pub trait Subject: Clone + Sync + 'static {
     const SUPERSEDED_RUNS: &'static [&'static str] = &[];
     /// The name of the option that is shown next to the tools when the reader experiments freely.
     const MAIN_OPTION: Option<&'static str> = None;
+    /// The requests that have a button in free play; see [`Demo::MAIN_REQUESTS`].
+    const MAIN_REQUESTS: &'static [&'static str] = &[];
 }
 
 /// The subject of the `raft-election` demo: elections and how they protect the log.
@@ -275,6 +277,8 @@ impl Subject for Membership {
     ];
     const SCENARIOS: &'static [ScenarioOf<Raft>] = scenarios::MEMBERSHIP;
     const MAIN_OPTION: Option<&'static str> = Some(options::CHANGE.name);
+    // The empty ID is that of a write.
+    const MAIN_REQUESTS: &'static [&'static str] = &["", "add-S4", "remove-S3"];
     const MISSIONS: &'static [MissionOf<Raft>] = scenarios::MEMBERSHIP_MISSIONS;
     const INVARIANTS: &'static [Invariant<Member, GhostState>] = invariants::WITH_QUORUMS;
     const MODEL: Model = Model { options: &[options::NODES.is(5), options::MEMBERS.is(3)], bounds: BOUNDS };
@@ -314,6 +318,7 @@ impl<S: Subject> Demo for RaftDemo<S> {
     const OPTIONS: &'static [OptionSpec] = S::OPTIONS;
     const LABELS: &'static [OptionLabel] = options::LABELS;
     const MAIN_OPTION: Option<&'static str> = S::MAIN_OPTION;
+    const MAIN_REQUESTS: &'static [&'static str] = S::MAIN_REQUESTS;
     const NAMES: &'static [(NodeId, &'static str)] = S::NAMES;
     const SUPERSEDED_RUNS: &'static [&'static str] = S::SUPERSEDED_RUNS;
     /// The number of timers that the demo shows: the election, heartbeat and retry timers.
