@@ -27,7 +27,7 @@ pub(super) const ELECTION: ScenarioOf<Raft> = Scenario {
         text: "The servers have just started, each with a random election timeout. Which one becomes the \
                leader?",
         choices: Choices::Server {
-            hint: "Select a server. Its bar shows how long its election timer runs.",
+            hint: "Select a server. The arc around it shows the time left on its timer.",
             flag: "leader",
         },
         judge: judge_election_race,

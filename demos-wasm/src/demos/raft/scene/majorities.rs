@@ -1,195 +1,146 @@
-//! Draws the votes or acknowledgments that have been collected toward a majority of each configuration.
+//! Draws each configuration as a band with one slot for each voter, in line with the servers. A slot is filled once that
+//! voter's vote or acknowledgment has been counted.
 
-use super::members::{self, Group};
-use super::phrase::Phrase;
+use super::members::Group;
+use super::rivals::{Election, can_vote};
 use super::row::Row;
 use super::tally::{Kind, Tally};
-use super::{Cluster, tokens};
+use super::tokens;
 use crate::demos::raft::configuration::Servers;
-use crate::demos::raft::message::Message;
-use crate::demos::raft::server::{Role, Server};
-use crate::scene::drawing::{Align, Color, Drawing, Fate, Icon, Rect, Style, Token, Transit};
+use crate::scene::drawing::{Align, Color, Drawing, Icon, Point, Rect, Style, Token};
 use crate::sim::NodeId;
 
-/// Returns the candidates of the latest term with their votes, including a winner that has not yet appended a change.
-fn candidacies(cluster: Cluster<'_>) -> Vec<Tally<'_>> {
-    let term = cluster.running().map(Server::term).max();
-    let latest = cluster.running().filter(|server| Some(server.term()) == term);
-    latest.filter_map(|server| Tally::of(cluster, server)).filter(|it| it.kind == Kind::Votes).collect()
-}
-
-/// Returns the headline of an election between candidates that use different configurations.
-pub(super) fn contest(cluster: Cluster<'_>) -> Option<Phrase> {
-    let all = candidacies(cluster);
-    let is_mixed = all.iter().any(|it| it.server.configuration != all[0].server.configuration);
-    (is_mixed && cluster.ghost.breaches().is_empty()).then(|| {
-        if all.iter().any(Tally::has_succeeded) {
-            Phrase::new("one leader", "the majorities overlap", Color::Green)
-        } else {
-            Phrase::new("two candidates", "", Color::Ink)
-        }
-    })
-}
-
-/// Returns whether a candidate can get this server's vote: the server is a follower among the candidate's voters, and
-/// its log is no more recent than the candidate's.
-fn can_vote(server: &Server, candidate: &Server) -> bool {
-    let end = |it: &Server| (it.log().last_term(), it.log().last_index());
-    matches!(server.role, Role::Follower { .. })
-        && candidate.configuration.electors().has(server.id)
-        && end(candidate) >= end(server)
-}
-
-/// Returns whether candidates with different configurations compete for this server's vote.
-pub(super) fn is_deciding(cluster: Cluster<'_>, server: &Server) -> bool {
-    contest(cluster).is_some() && candidacies(cluster).iter().all(|it| can_vote(server, it.server))
-}
-
-/// Draws a message of the latest election in its candidate's color. Votes remain as arrows, and so does a deciding
-/// server's refusal. Returns `false` for any other message.
-pub(super) fn trace(drawing: &mut Drawing, cluster: Cluster<'_>, transit: &Transit<'_, Message>) -> bool {
-    let is_request = matches!(transit.message, Message::RequestVote { .. });
-    if !is_request && !matches!(transit.message, Message::Vote { .. }) || transit.fate == Fate::Lost {
-        return false;
-    }
-    let (candidate, voter) = if is_request { (transit.from, transit.to) } else { (transit.to, transit.from) };
-    let all = candidacies(cluster);
-    let Some(tally) =
-        all.iter().find(|it| it.server.id == candidate && it.server.term() == transit.message.term())
-    else {
-        return false;
-    };
-    let is_deciding = cluster.server(voter).is_some_and(|it| is_deciding(cluster, it));
-    let (color, is_flying) = (color(cluster, tally), transit.fate != Fate::Delivered);
-    let token = match transit.message {
-        _ if !is_flying && (is_request || !cluster.events.is_connected(candidate, voter)) => return true,
-        Message::RequestVote { .. } if cluster.server(voter).is_some_and(|it| can_vote(it, tally.server)) => {
-            Some(Token::badge(Icon::QUESTION).color(color).message_label("vote?"))
-        }
-        Message::Vote { granted: true, .. } => Some(ballot(cluster, tally, voter)),
-        Message::Vote { .. } if is_deciding => {
-            Some(Token::badge(Icon::CROSS).color(Color::Ink).message_label("denied"))
-        }
-        _ if is_flying => None,
-        _ => return true,
-    };
-    drawing.message(transit, token.map(|it| it.scaled(drawing.pick(130, 100))));
-    true
-}
-
-/// Returns the color of the configuration that the candidate uses.
-fn color(cluster: Cluster<'_>, tally: &Tally<'_>) -> Color {
-    members::color(&members::groups(cluster), tally.server.configuration.voters)
-}
-
-/// Returns a vote in the color of its candidate's configuration.
-fn ballot(cluster: Cluster<'_>, tally: &Tally<'_>, voter: NodeId) -> Token {
-    tokens::vote(voter, tally.server.term()).color(color(cluster, tally))
-}
-
 /// The progress of one configuration toward a majority.
-struct Count<'a> {
+struct Band<'a> {
     group: &'a Group,
-    /// The election or commit that is being counted, or `None` if the majority is only a possible one.
+    /// The election or commit that is being counted, if any.
     tally: Option<&'a Tally<'a>>,
-    counted: Servers,
-    /// Whether the count belongs to one of two candidates with different configurations.
-    is_rival: bool,
-    is_first: bool,
+    /// The band's y coordinate in a wide drawing, and its x coordinate in a narrow one.
+    across: i64,
 }
 
-pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, row: &Row, groups: &[Group]) {
-    let mut tallies = candidacies(cluster);
-    tallies.extend(Tally::focal(cluster).filter(|it| it.kind == Kind::Copies));
-    for (group, is_first) in groups.iter().zip([true, false]) {
+pub(super) fn draw(drawing: &mut Drawing, election: &Election<'_>, row: &Row, groups: &[Group]) {
+    let cluster = election.cluster;
+    for server in cluster.running().filter(|it| election.is_deciding(it)) {
+        let at = row.at(server.id);
+        let area = drawing.pick(Rect::new(at.x - 52, 4, 104, 370), Rect::new(46, at.y - 26, 313, 52));
+        drawing.region(area, Color::Ink, Style::Soft);
+        if drawing.pick(true, false) {
+            drawing.put(Token::text("overlap").bold(), (at.x, 20));
+        }
+    }
+    let copies = Tally::focal(cluster).filter(|it| it.kind == Kind::Copies);
+    // The bands move up into the place of the logs while those are hidden.
+    let wide = if election.contest().is_some() { [218, 322] } else { [246, 328] };
+    let positions =
+        if groups.len() > 1 { drawing.pick(wide, [288, 336]) } else { [drawing.pick(280, 314); 2] };
+    for (group, across) in groups.iter().zip(positions) {
         let uses_group = |it: &&Tally<'_>| {
-            [it.server.configuration.voters, it.server.configuration.outgoing].contains(&group.voters)
+            let configuration = it.server.configuration;
+            group.disjoint.is_none() && [configuration.voters, configuration.outgoing].contains(&group.voters)
         };
-        let tally = tallies.iter().filter(uses_group).max_by_key(|it| it.members.count());
-        let (tally, counted) = match (group.disjoint, tally) {
-            (Some(majority), _) => (None, majority),
-            (None, Some(it)) if groups.len() > 1 || !it.has_succeeded() => {
-                (tally, it.counted(cluster).and(group.voters))
-            }
-            (None, _) => continue,
-        };
-        let count = Count { group, tally, counted, is_rival: contest(cluster).is_some(), is_first };
-        count.outline(drawing, cluster, row);
-        count.summary(drawing, cluster, row);
+        let tally =
+            election.candidates.iter().chain(&copies).filter(uses_group).max_by_key(|it| it.members.count());
+        Band { group, tally, across }.draw(drawing, election, row);
     }
 }
 
-impl Count<'_> {
-    fn needed(&self) -> u32 {
-        self.group.voters.count() / 2 + 1
-    }
-
-    /// Outlines the servers that are counted and, for a rival, those whose votes it can hope for. The outline is dashed
-    /// until a majority is counted. The two groups' outlines have different edges, so that their overlap is visible.
-    fn outline(&self, drawing: &mut Drawing, cluster: Cluster<'_>, row: &Row) {
-        let is_hoped = |it: &&Server| self.is_rival && self.tally.is_some_and(|own| can_vote(it, own.server));
-        let servers = cluster.running().filter(is_hoped).fold(self.counted, |set, it| set.with(it.id));
-        let inset = if self.is_first { 8 } else { 0 };
-        let reach = drawing.pick(row.pitch.min(170) * 2 / 5 + 2, row.pitch / 2) - inset;
-        let top = if self.is_rival { 84 } else { 116 } + inset;
-        let style = if self.counted.count() < self.needed() { Style::Dashed } else { Style::Outline };
-        for (run, (from, to)) in row.runs(servers).into_iter().enumerate().filter(|_| servers.count() > 1) {
-            let area = drawing.pick(
-                Rect::new(from.x - reach, top, to.x - from.x + 2 * reach, 268 - inset - top),
-                Rect::new(46 + inset, from.y - reach, 226 - 2 * inset, to.y - from.y + 2 * reach),
-            );
-            drawing.region(area, self.group.color, style);
-            if drawing.pick(self.is_rival && run == 0 && area.width > 200, false) {
-                let title =
-                    Token::text(format!("needed by {}", self.tally.map_or(NodeId(0), |it| it.server.id)))
-                        .bold()
-                        .color(self.group.color);
-                let x = if self.is_first { area.x + 80 } else { area.right() - 84 };
-                drawing.put(title.scaled(120), (x, 114));
-            }
+impl Band<'_> {
+    fn draw(&self, drawing: &mut Drawing, election: &Election<'_>, row: &Row) {
+        let group = self.group;
+        let counted = group.disjoint.or(self.tally.map(|it| it.counted(election.cluster).and(group.voters)));
+        let slot = |at: Point| drawing.pick(Point { y: self.across, ..at }, Point { x: self.across, ..at });
+        let (width, height) =
+            drawing.pick((96, if election.contest().is_some() { 84 } else { 72 }), (38, 36));
+        let area = |at| Rect::around(slot(at), width, height);
+        let runs: Vec<Rect> =
+            row.runs(group.voters).into_iter().map(|(a, b)| area(a).union(area(b))).collect();
+        let slots: Vec<_> = group.voters.iter().map(|id| (id, slot(row.at(id)))).collect();
+        let needed = self.needed_by_rival(election, counted).unwrap_or(group.voters);
+        let outlines: Vec<Rect> = row.runs(needed).into_iter().map(|(a, b)| area(a).union(area(b))).collect();
+        let is_short = election.contest().is_some() && !self.tally.is_some_and(Tally::has_succeeded);
+        for run in runs.iter().filter(|_| needed != group.voters) {
+            drawing.region(*run, group.color, Style::Soft);
+        }
+        for outline in outlines {
+            drawing.region(outline, group.color, if is_short { Style::Dashed } else { Style::Outline });
+        }
+        for (id, at) in slots {
+            drawing.put(self.slot(election, counted, id, drawing.pick(190, 115)), at);
+        }
+        if let Some(extent) = runs.into_iter().reduce(Rect::union) {
+            self.labels(drawing, election, extent, counted);
         }
     }
 
-    /// Draws the slots with the count: below the row in a wide drawing, and beside the column in a narrow one.
-    fn summary(&self, drawing: &mut Drawing, cluster: Cluster<'_>, row: &Row) {
-        let (group, slots) = (self.group, self.slots(cluster, drawing.pick(true, false)));
-        let size = Token::text(format!("{} of {}", self.counted.count(), group.voters.count())).bold();
+    /// Returns the voters that one of two rivals has won or can still hope for. Their outline is dashed until it wins.
+    fn needed_by_rival(&self, election: &Election<'_>, counted: Option<Servers>) -> Option<Servers> {
+        let candidate = election.contest().and(self.tally)?.server;
+        let hopes = election.cluster.running().filter(|it| can_vote(it, candidate));
+        Some(hopes.fold(counted?, |set, it| set.with(it.id)))
+    }
+
+    /// Returns a voter's slot, which shows only its name if nothing is being counted.
+    fn slot(&self, election: &Election<'_>, counted: Option<Servers>, id: NodeId, scale: i64) -> Token {
+        let (color, name) = (self.group.color, &self.group.name);
+        let Some(counted) = counted else {
+            return Token::text(id.to_string()).bold().color(color).scaled(scale.min(125));
+        };
+        let votes = self.tally.filter(|it| it.kind == Kind::Votes);
+        let has_refused = election.cluster.server(id).zip(votes).is_some_and(|(voter, tally)| {
+            election.is_deciding(voter)
+                && voter.term() == tally.server.term()
+                && voter.persistent.voted_for.is_some_and(|it| it != tally.server.id)
+        });
+        let token = match (counted.has(id), votes) {
+            (true, Some(tally)) => election.ballot(tally, id),
+            (true, None) => Token::badge(Icon::CHECK).color(color).key(format!("{name} ack {id}")),
+            (false, Some(_)) if has_refused => {
+                return Token::badge(Icon::CROSS).color(Color::Ink).scaled(scale * 3 / 4);
+            }
+            (false, Some(_)) => Token::icon(tokens::BLANK_BALLOT).color(color).style(Style::Dashed),
+            (false, None) => Token::icon(Icon::DOT).color(color).style(Style::Dashed),
+        };
+        token.scaled(scale)
+    }
+
+    /// Draws the configuration's name before the band, and the count after it.
+    fn labels(&self, drawing: &mut Drawing, election: &Election<'_>, band: Rect, counted: Option<Servers>) {
+        let (group, voters) = (self.group, self.group.voters.count());
+        let (needed, center) = (voters / 2 + 1, band.center());
+        let count = counted.map_or(needed, Servers::count);
+        let (verdict, color) = match self.tally.filter(|it| it.kind == Kind::Votes) {
+            _ if counted.is_none() => ("needed".to_owned(), group.color),
+            Some(it) if it.has_succeeded() => (format!("{} elected", it.server.id), Color::Green),
+            Some(_) if election.candidates.iter().any(Tally::has_succeeded) => {
+                ("no majority".to_owned(), group.color)
+            }
+            _ if count < needed => (format!("needs {needed}"), group.color),
+            _ => ("a majority".to_owned(), group.color),
+        };
+        let size = Token::text(format!("{count} of {voters}")).bold().color(color);
+        let title = |text: &str| Token::text(text).bold().color(group.color);
         if drawing.pick(false, true) {
-            let mut own = row.order.iter().filter(|id| group.disjoint.unwrap_or(group.voters).has(**id));
-            let Some(&beside) = (if self.is_first { own.next() } else { own.next_back() }) else { return };
-            let name = (!group.name.is_empty()).then(|| Token::text(&group.name).bold());
-            let parts = name.into_iter().chain([slots, size]);
-            drawing.put(Token::column(parts).gap(0).color(group.color), (311, row.at(beside).y));
+            drawing.put(
+                title(if group.name.is_empty() { "voters" } else { &group.name }),
+                (center.x, band.y - 10),
+            );
+            if counted.is_some() {
+                drawing.put(size, (center.x, band.bottom() + 10));
+            }
             return;
         }
-        let (x, y) = (if self.is_first { 140 } else { 740 }, if self.is_rival { 326 } else { 352 });
-        let verdict = match self.tally {
-            _ if self.counted.count() < self.needed() => Token::text(format!("needs {}", self.needed())),
-            Some(it) if it.kind == Kind::Votes && it.has_succeeded() => {
-                Token::text("elected").bold().color(Color::Green)
+        let name = match self.tally.filter(|it| it.kind == Kind::Votes && band.x > 110) {
+            Some(it) => {
+                let question = Token::text(format!("elect {}?", it.server.id)).color(group.color);
+                let name = title(format!("{} voters", group.name).trim_start()).scaled(120);
+                Token::column([name, question.scaled(110)]).gap(0).align_parts(Align::End)
             }
-            _ => Token::text("is a majority"),
+            None => title(format!("{}\nvoters", group.name).trim_start()).scaled(120),
         };
-        drawing.put(slots, (x, y));
-        drawing.put(Token::row([size, verdict]).gap(12).color(group.color).scaled(125), (x, y + 51));
-    }
-
-    /// Returns the votes or acknowledgments that have arrived, followed by the empty slots that a majority still needs.
-    fn slots(&self, cluster: Cluster<'_>, is_wide: bool) -> Token {
-        let (color, scale) = (self.group.color, if is_wide { 150 } else { 68 });
-        let scale = scale * 4 / i64::from(self.counted.count().max(4));
-        let named = |token: Token, id: NodeId| {
-            let name = is_wide.then(|| Token::text(id.to_string()).bold().color(Color::Ink));
-            Token::column([token.scaled(scale)].into_iter().chain(name)).gap(2)
-        };
-        let filled = |id: NodeId| match self.tally {
-            Some(tally) if tally.kind == Kind::Votes => ballot(cluster, tally, id),
-            Some(_) => Token::badge(Icon::CHECK).color(color).key(format!("{} ack {id}", self.group.name)),
-            None => Token::icon(Icon::DOT).color(color),
-        };
-        let empty = Token::icon(tokens::BLANK_BALLOT).color(color).style(Style::Dashed);
-        let mut slots: Vec<Token> = self.counted.iter().map(|id| named(filled(id), id)).collect();
-        slots.resize(slots.len().max(self.needed() as usize), empty.scaled(scale));
-        Token::row(slots).gap(if is_wide { 10 } else { 1 }).align_parts(Align::Start)
+        drawing.put(name.align(Align::End), (band.x - 12, center.y));
+        let lines = Token::column([size.scaled(170), Token::text(verdict).bold().color(color).scaled(105)]);
+        drawing
+            .put(lines.gap(0).align_parts(Align::Start).align(Align::Start), (band.right() + 14, center.y));
     }
 }

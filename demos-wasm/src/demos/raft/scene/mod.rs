@@ -7,13 +7,13 @@
 //! | Hollow entry | Committed, but this server doesn't know that yet. Only the demo with clients draws this distinction |
 //! | Solid entry | Committed |
 //! | Gray entry | A committed entry that is no longer the subject |
-//! | Column of ballots | The votes that the leading candidate has received. A name marks a vote for a rival |
-//! | Gold and purple brackets | The voters of the old and the new configuration. A server has the color of the one that it uses |
-//! | Gold and purple outlines | The servers that count toward a majority of that configuration |
+//! | Row of ballots | The votes that the leading candidate has received. A name marks a vote for a rival |
+//! | Gold and purple bands | The voters of the old and the new configuration. A server has the color of the one that it uses |
+//! | Filled slot in a band | A vote or an acknowledgment that counts toward a majority of that configuration |
 
-mod ballots;
 mod causes;
 mod description;
+mod election;
 mod facts;
 mod logs;
 mod majorities;
@@ -21,6 +21,7 @@ mod members;
 mod panel;
 mod phrase;
 mod ring;
+mod rivals;
 mod row;
 mod seats;
 mod strip;
@@ -37,7 +38,6 @@ use super::server::{Role, Server};
 use crate::scene::drawing::{Drawing, Transit};
 use crate::scene::{EventLog, Fact, Scene};
 use crate::sim::{NodeId, World};
-use causes::Causes;
 use panel::Panel;
 use seats::Seats;
 
@@ -152,19 +152,14 @@ pub(super) fn draw<'a>(
 ) -> Scene {
     let mut drawing = drawing.with_height(420, 440);
     if cluster.focus == Focus::Membership {
-        let groups = row::draw(&mut drawing, cluster);
-        let others: Vec<_> = messages.filter(|it| !majorities::trace(&mut drawing, cluster, it)).collect();
-        traffic::draw(&mut drawing, cluster, others.into_iter());
-        description::describe(&mut drawing, cluster, &groups);
+        row::draw(&mut drawing, cluster, messages);
         return drawing.into();
     }
     let panel = Panel::new(&drawing, cluster);
     let seats = Seats::new(&drawing, cluster, &panel);
-    let causes = Causes::of(cluster, &seats);
-    ring::draw(&mut drawing, cluster, &seats, &causes);
-    causes.draw(&mut drawing, cluster, &seats);
+    ring::draw(&mut drawing, cluster, &seats);
     if cluster.is_about_votes() {
-        ballots::draw(&mut drawing, cluster, &panel, &causes.next_step());
+        election::draw(&mut drawing, cluster);
     } else {
         for id in cluster.world.servers() {
             panel.label_row(&mut drawing, cluster, id);

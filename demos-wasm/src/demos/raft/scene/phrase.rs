@@ -59,10 +59,14 @@ impl Phrase {
 
     fn count(cluster: Cluster<'_>, tally: &Tally<'_>) -> Self {
         let server = tally.server;
+        // Beside the logs, a green count would look like a commit.
+        if tally.kind == Kind::Votes && tally.has_succeeded() && !cluster.is_about_votes() {
+            return Self::new(format!("{} elected", server.id), tally.label(), Color::Teal);
+        }
         let detail = match (tally.kind, tally.has_succeeded()) {
             (Kind::PreVotes, _) => "pre-votes".to_owned(),
-            (Kind::Votes, true) if cluster.is_about_votes() => format!("{} elected", server.id),
-            (Kind::Votes, _) => format!("votes for {}", server.id),
+            (Kind::Votes, true) => format!("{} elected", server.id),
+            (Kind::Votes, false) => format!("votes for {}", server.id),
             (Kind::Copies, true) => "committed".to_owned(),
             (Kind::Copies, false) if server.configuration.decides(tally.members) => {
                 "but not committed".to_owned()

@@ -1,6 +1,5 @@
 //! Draws the servers, the clients, and the wires between them.
 
-use super::causes::Causes;
 use super::seats::{Seats, Shape};
 use super::tally::{Kind as TallyKind, Tally};
 use super::{Cluster, Focus, facts, members, tokens};
@@ -17,10 +16,10 @@ use crate::scene::drawing::{Actor, Color, Drawing, Icon, Line, Side, Silhouette,
 use crate::sim::NodeId;
 use crate::sim::world::place_of;
 
-pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, causes: &Causes) {
+pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     for id in cluster.world.ids() {
         let actor = match cluster.server(id) {
-            Some(it) => server(drawing, cluster, seats, it, causes),
+            Some(it) => server(drawing, cluster, seats, it),
             None => client(cluster, seats, id).caption(seats.of(id).caption),
         };
         drawing.actor(actor);
@@ -29,9 +28,20 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, c
     for server in cluster.servers() {
         if cluster.world.is_up(server.id) {
             trace(drawing, cluster, seats, server);
+        } else if server.is_leader() && seats.shape == Shape::Pentagon {
+            let (dx, dy) = match seats.of(server.id).caption {
+                Side::Above => (0, -77),
+                Side::Below => (0, -54),
+                _ => (-90, 0),
+            };
+            drawing.put(
+                Token::text("old leader").bold().color(Color::Gray),
+                seats.of(server.id).at.offset(dx, dy),
+            );
         } else if server.is_leader()
             && seats.disc > 40
-            && (cluster.focus == Focus::Elections || cluster.leader().is_none())
+            && (cluster.focus == Focus::Elections
+                || cluster.leader().is_none() && !cluster.is_deposed(server))
         {
             let crown = Token::badge(Icon::CROWN).color(Color::Gray).scaled(110);
             drawing.put(crown, seats.corner(server.id));
@@ -69,26 +79,33 @@ pub(super) fn timer(cluster: Cluster<'_>, server: &Server) -> Option<(u64, u64)>
     Some((left, *server.config.election_timeout.end()))
 }
 
-fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Server, causes: &Causes) -> Actor {
+/// Returns the color of a server and its timer. While the scene shows votes, a follower has the color of its term, and
+/// the follower that will time out first has the color of the next term.
+pub(super) fn color(cluster: Cluster<'_>, server: &Server) -> Color {
+    let (own, color) = (timer(cluster, server), role_color(cluster, server));
+    if color != Color::Ink || own.is_none() || !cluster.is_about_votes() {
+        return color;
+    }
+    let is_next = is_waiting(cluster) && own == cluster.running().filter_map(|it| timer(cluster, it)).min();
+    tokens::term_color(Term(server.term().0 + u32::from(is_next)))
+}
+
+fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Actor {
     let (seat, is_up) = (seats.of(server.id), cluster.world.is_up(server.id));
     // Show timers whenever there is no leader, and always in the election demo.
     let is_timed = cluster.focus == Focus::Elections || cluster.leader().is_none();
     let timer = timer(cluster, server).filter(|_| is_timed);
     let is_follower = matches!(server.role, Role::Follower { .. });
-    let shortest = cluster.running().filter_map(|it| self::timer(cluster, it)).min();
-    let color = match role_color(cluster, server) {
-        _ if is_waiting(cluster) && timer.is_some() && timer == shortest => {
-            tokens::term_color(Term(server.term().0 + 1))
-        }
-        Color::Ink if timer.is_some() => Color::Gray,
-        color => color,
-    };
+    let color = color(cluster, server);
+    let color = if color == Color::Ink && timer.is_some() { Color::Gray } else { color };
     // A leader has no timer arc around it, so its disc can be larger.
     let size = seats.disc + if server.is_leader() && is_up { drawing.pick(12, 8) } else { 0 };
     let actor = Actor::new(server.id, Silhouette::Disc, seat.at)
         .size((size, size))
         .color(color)
-        .filled(server.is_leader())
+        .filled(
+            server.is_leader() || matches!(server.role, Role::Candidate { .. }) && cluster.is_about_votes(),
+        )
         // Fade the disc, so that its outline doesn't compete with the timer arc.
         .faded(is_follower && timer.is_some())
         .timer(timer);
@@ -106,9 +123,6 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
         || seats.shape == Shape::Hexagon && server.id.0 == 0;
     if words.len() > 1 && is_row {
         words = vec![Token::row(words).gap(6)];
-    }
-    if let Some(cause) = causes.caption(server.id).map(|it| it.color(tokens::term_color(server.term()))) {
-        words = [cause].into_iter().chain((!words.is_empty()).then(|| Token::row(words).gap(6))).collect();
     }
     // The top server has room to name the arcs.
     if words.is_empty() && timer.is_some() && is_up && is_beside && seats.shape == Shape::Pentagon {
@@ -153,6 +167,8 @@ fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
 fn wires(drawing: &mut Drawing, cluster: Cluster<'_>) {
     let is_active = |server: &Server| !matches!(server.role, Role::Follower { .. });
     let is_idle = cluster.servers().count() <= 5 && !cluster.servers().any(is_active);
+    // The arrows of the votes that have just won an election stand out more without the other links.
+    let is_won = cluster.is_about_votes() && Tally::focal(cluster).is_some_and(|it| it.is_fresh(cluster));
     let uses = |from: NodeId, to: NodeId| match &cluster.world.node(from).process {
         Member::Client(client) => client.leader == to && client.requests.serial() > 0,
         Member::Server(server) => {
@@ -164,7 +180,7 @@ fn wires(drawing: &mut Drawing, cluster: Cluster<'_>) {
     };
     for a in cluster.world.servers() {
         for b in cluster.world.ids().filter(|b| *b > a) {
-            drawing.wire(Wire::new(a, b).quiet(!uses(a, b) && !uses(b, a)));
+            drawing.wire(Wire::new(a, b).quiet(is_won || !uses(a, b) && !uses(b, a)));
         }
     }
 }
@@ -195,8 +211,9 @@ fn trace(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Se
             continue;
         }
         let at = start.towards(tip, 440);
-        drawing.line(Line::new(start, at.step(start, gap)).color(color));
-        drawing.line(Line::new(at.step(tip, gap), tip).color(color).arrow());
+        let line = |from, to| if is_election { Line::new(from, to).thick() } else { Line::new(from, to) };
+        drawing.line(line(start, at.step(start, gap)).color(color));
+        drawing.line(line(at.step(tip, gap), tip).color(color).arrow());
         drawing.put(token, at);
     }
 }

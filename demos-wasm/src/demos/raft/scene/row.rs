@@ -1,14 +1,15 @@
-//! Draws a membership change: the servers in a row, under brackets for the old and the new configuration.
+//! Draws a membership change: the servers in a row, with their logs, beside a band for each configuration.
 
 use super::members::{self, Group};
 use super::phrase::Phrase;
-use super::tally::Tally;
-use super::{Cluster, majorities, ring, strip, units};
+use super::rivals::Election;
+use super::{Cluster, description, majorities, ring, strip, traffic, units};
 use crate::demos::raft::config::Transition;
 use crate::demos::raft::configuration::Servers;
 use crate::demos::raft::figures::ELECTION;
+use crate::demos::raft::message::Message;
 use crate::demos::raft::server::{Role, Server};
-use crate::scene::drawing::{Actor, Color, Drawing, Icon, Line, Point, Side, Silhouette, Token, Wire};
+use crate::scene::drawing::{Actor, Color, Drawing, Icon, Point, Side, Silhouette, Token, Transit, Wire};
 use crate::sim::NodeId;
 
 /// The positions of the servers: a row in a wide drawing, and a column in a narrow one.
@@ -28,9 +29,9 @@ impl Row {
         let mut order: Vec<NodeId> = cluster.world.servers().collect();
         let count = units(order.len());
         order[..if count > 3 { 3 } else { 2 }].rotate_left(1);
-        let pitch = drawing.pick((856 / count).min(240), (390 / count).min(100));
+        let pitch = drawing.pick((580 / (count - 1).max(1)).min(176), (380 / count).min(100));
         let reach = pitch * (count - 1) / 2;
-        let first = drawing.pick((440 - reach, 178), (82, 206 - reach)).into();
+        let first = drawing.pick((if count > 4 { 414 } else { 440 } - reach, 86), (76, 204 - reach)).into();
         Self { order, pitch, first, is_wide: drawing.pick(true, false) }
     }
 
@@ -51,7 +52,7 @@ impl Row {
     }
 
     fn disc(&self) -> i64 {
-        if self.is_wide { (self.pitch / 2).min(72) } else { (self.pitch - 20).min(44) }
+        if self.is_wide { (self.pitch / 2).min(76) } else { (self.pitch - 20).min(44) }
     }
 
     /// Returns the wire between two servers, which bends around the servers between them.
@@ -60,23 +61,23 @@ impl Row {
         let edge = -self.disc() / 2 - 4;
         let (dx, dy, bend) = match self.is_wide {
             true if apart.abs() == 1 => return wire,
-            true => (0, edge, -34 * apart.signum()),
+            true => (0, edge, -26 * apart.signum()),
             false => (edge, 0, (16 * apart).clamp(-40, 40)),
         };
         wire.ends(self.at(a).offset(dx, dy), self.at(b).offset(dx, dy)).bend(bend)
     }
 }
 
-/// Draws everything but the messages, and returns the configurations that it shows.
-pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>) -> Vec<Group> {
+pub(super) fn draw<'a>(
+    drawing: &mut Drawing,
+    cluster: Cluster<'a>,
+    messages: impl Iterator<Item = Transit<'a, Message>>,
+) {
     let (row, groups) = (Row::new(drawing, cluster), members::groups(cluster));
-    let contest = majorities::contest(cluster);
-    let is_alone = groups.len() == 1 && Tally::focal(cluster).is_none_or(|it| it.has_succeeded());
-    for (group, level) in groups.iter().zip(0..) {
-        bracket(drawing, &row, group, level, is_alone);
-    }
+    let election = Election::of(cluster, &groups);
+    let contest = election.contest();
     for server in cluster.servers().filter(|it| !is_absent(cluster, it)) {
-        drawing.actor(actor(drawing, cluster, &row, &groups, server));
+        drawing.actor(actor(drawing, &row, &groups, server, &election));
         // In an election, a log matters only for its configuration, which the server's color shows.
         if contest.is_none() {
             strip::draw(drawing, cluster, &row, &groups, server);
@@ -85,39 +86,20 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>) -> Vec<Group> {
             drawing.wire(row.wire(server.id, other));
         }
     }
-    majorities::draw(drawing, cluster, &row, &groups);
-    match contest.or_else(|| Phrase::of(cluster)) {
-        Some(phrase) if row.is_wide => phrase.stack(drawing, (440, 346).into(), 130, 250),
-        Some(phrase) => phrase.line(drawing, (180, 424).into(), 100),
-        None => {}
+    // A partition between neighbors in the row is a straight wall.
+    for pair in row.order.windows(2).filter(|it| !cluster.events.is_connected(it[0], it[1])) {
+        let middle = row.at(pair[0]).towards(row.at(pair[1]), 500);
+        let [from, to] =
+            drawing.pick([(0, -78), (0, 48)], [(-72, 0), (28, 0)]).map(|(x, y)| middle.offset(x, y));
+        drawing.suggest_wall(from, to);
     }
-    groups
-}
-
-/// Draws a bracket across the voters of a group. Each `level` is farther from the servers. A narrow drawing has room to
-/// name the bracket only if it `is_alone`, without a count beside it.
-fn bracket(drawing: &mut Drawing, row: &Row, group: &Group, level: i64, is_alone: bool) {
-    let (reach, count) = (row.pitch * 2 / 5, group.voters.count());
-    for (run, (from, to)) in row.runs(group.voters).into_iter().enumerate() {
-        let (y, x) = (60 - 34 * level, 350 + 7 * level);
-        let (start, end, (dx, dy)): (Point, Point, _) = drawing.pick(
-            ((from.x - reach, y).into(), (to.x + reach, y).into(), (0, 10)),
-            ((x, from.y - reach).into(), (x, to.y + reach).into(), (-4, 0)),
-        );
-        drawing.line(
-            Line::new(start.offset(dx, dy), start).then(end).then(end.offset(dx, dy)).color(group.color),
-        );
-        if row.is_wide && run == 0 {
-            let title =
-                Token::text(format!("{}: {count} voter{}", group.title(), if count == 1 { "" } else { "s" }))
-                    .bold()
-                    .color(group.color)
-                    .scaled(110);
-            drawing.put(title, (start.towards(end, 500).x.clamp(140, 740), y - 14));
-        } else if run == 0 && is_alone {
-            drawing.put(Token::text("voters").bold().color(group.color), (x - 34, start.towards(end, 500).y));
-        }
+    majorities::draw(drawing, &election, &row, &groups);
+    if let Some(phrase) = contest.or_else(|| Phrase::of(cluster)) {
+        phrase.line(drawing, drawing.pick((440, 402), (180, 424)).into(), drawing.pick(115, 100));
     }
+    let others: Vec<_> = messages.filter(|it| !election.trace(drawing, it)).collect();
+    traffic::draw(drawing, cluster, others.into_iter());
+    description::describe(drawing, cluster, &groups);
 }
 
 /// Returns whether the server is a spare that has taken no part in the run, and is therefore not drawn.
@@ -136,11 +118,14 @@ fn role(cluster: Cluster<'_>, server: &Server) -> &'static str {
 }
 
 /// Returns a server in the color of the configuration that it uses.
-fn actor(drawing: &Drawing, cluster: Cluster<'_>, row: &Row, groups: &[Group], server: &Server) -> Actor {
+fn actor(drawing: &Drawing, row: &Row, groups: &[Group], server: &Server, election: &Election<'_>) -> Actor {
+    let (cluster, is_deciding) = (election.cluster, election.is_deciding(server));
     let role = role(cluster, server);
     let is_idle = matches!(role, "removed" | "standby");
     let color = match server.role {
-        Role::Leader(_) => ring::role_color(cluster, server),
+        // In a contest, the winner keeps the color of its votes.
+        Role::Leader(_) if election.contest().is_none() => ring::role_color(cluster, server),
+        _ if is_deciding => Color::Ink,
         _ if is_idle || !server.configuration.electors().has(server.id) => Color::Gray,
         _ => members::color(groups, server.configuration.voters),
     };
@@ -156,10 +141,10 @@ fn actor(drawing: &Drawing, cluster: Cluster<'_>, row: &Row, groups: &[Group], s
     let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
     match role {
         "follower" if !server.config.first_configuration.voters.has(server.id) => {
-            actor.status(Token::text("new voter").bold().color(color))
+            actor.status(Token::text("added").bold().color(color))
         }
-        "follower" if !majorities::is_deciding(cluster, server) => actor,
-        "follower" => actor.status(Token::chip("one vote").color(Color::Ink).scaled(drawing.pick(95, 88))),
+        "follower" if !is_deciding => actor,
+        "follower" => actor.status(Token::text("one vote").bold().color(Color::Ink)),
         _ => actor.status(Token::text(role).bold().color(color)),
     }
 }

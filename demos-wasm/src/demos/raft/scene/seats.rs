@@ -52,7 +52,7 @@ impl Seats {
             drawing.pick(if is_hexagon { (56, 56, 72, 44) } else { (50, 102, 76, 78) }, narrow)
         } else {
             match cluster.focus {
-                _ if shape == Shape::Pentagon => (74, 84, 50, 98),
+                _ if shape == Shape::Pentagon => (74, 84, 60, 80),
                 Focus::Elections => drawing.pick((62, 90, 66, 80), (50, 42, 38, 58)),
                 _ => drawing.pick((60, 80, 66, 96), (46, 46, 36, 68)),
             }

@@ -11,7 +11,8 @@ use crate::scene::drawing::{Align, Color, Drawing, Point, Rect, Style, Token};
 const WINDOW: u32 = 5;
 
 /// Draws the end of a server's log as small squares, with a pale one for each entry that the leader has yet to send.
-/// Configuration entries are colored, and the current one is labeled unless the leader's log has the same label.
+/// Configuration entries are colored, and the current one is labeled in the leader's log, or in every log
+/// while there is no leader.
 pub(super) fn draw(
     drawing: &mut Drawing,
     cluster: Cluster<'_>,
@@ -20,15 +21,14 @@ pub(super) fn draw(
     server: &Server,
 ) {
     let (id, log, last) = (server.id, server.log(), cluster.last_index().0);
-    let (step, hidden) = (drawing.pick((row.pitch / 8).min(30), 13), last.saturating_sub(WINDOW));
+    let (step, hidden) = (drawing.pick((row.pitch / 7).min(30), 13), last.saturating_sub(WINDOW));
     let left = step * i64::from((last - hidden).max(1) - 1) / 2;
     let origin =
-        drawing.pick(Point { x: row.at(id).x - left, y: 283 }, Point { x: 208, y: row.at(id).y - 8 });
+        drawing.pick(Point { x: row.at(id).x - left, y: 170 }, Point { x: 196, y: row.at(id).y - 8 });
     let cell = |index: u32| {
         Rect::around(origin.offset(i64::from(index - hidden - 1) * step, 0), step - 3, step.min(20) + 1)
     };
-    let is_distinct =
-        cluster.leader().is_none_or(|it| it.id == id || it.configuration != server.configuration);
+    let is_distinct = cluster.leader().is_none_or(|it| it.id == id);
     let leader = cluster.leader().filter(|it| it.configuration.members().has(id));
     let expected = leader.map_or(0, |it| it.log().last_index().0).max(log.last_index().0);
     let is_labeled = hidden > 0 || row.order[0] == id;
@@ -61,7 +61,7 @@ pub(super) fn draw(
             if index == server.configuration_index && is_distinct {
                 let name = Token::text(tokens::entry_label(server, index, entry)).bold().color(color);
                 let x = area.center().x.min(row.at(id).x + row.pitch / 2 - 60);
-                drawing.put(name, drawing.pick((x, 305), (228, origin.y + 18)));
+                drawing.put(name, drawing.pick((x, 192), (220, origin.y + 18)));
             }
             drawing.hold(id, block.style(style).key(format!("entry {index} {}", entry.term)), area.center());
         } else if index.0 <= expected {

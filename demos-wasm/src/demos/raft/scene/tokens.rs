@@ -28,7 +28,7 @@ pub(super) fn term_color(term: Term) -> Color {
 pub(super) fn scale(cluster: Cluster<'_>) -> i64 {
     match cluster.focus {
         _ if cluster.world.nodes().len() > 5 => 100,
-        Focus::Elections => 120,
+        Focus::Elections => 130,
         _ => 110,
     }
 }

@@ -4,7 +4,7 @@ use crate::demos::find_run;
 use crate::player::{Player, pace, parse_settings};
 use crate::run::DemoRun;
 use crate::scene::Arrangement;
-use crate::sim::{Groups, Intervention, Rng, Weight};
+use crate::sim::{Groups, Intervention, NodeId, Rng, Weight};
 use crate::view::Html;
 
 /// Plays a guided run to the first pause whose narration contains `words`, or to its last pause if `words` is empty.
@@ -83,17 +83,14 @@ fn membership_shows_the_old_and_the_new_majority() {
     assert_endings(
         "raft-membership",
         &[
+            ("learner", "promote S4, old|voters, 2 of 3|needed, new|voters, a majority"),
+            ("rivals;seed=2", "one leader, one vote, denied, 2 of 3|S2 elected, 2 of 4|no majority"),
             (
-                "learner",
-                "promote S4, old configuration: 3 voters, new configuration: 4 voters, is a majority",
+                "rivals;seed=1",
+                "one leader, one vote, old voters|elect S2?|1 of 3|no majority, 3 of 4|S1 elected",
             ),
-            ("rivals;seed=2", "one leader, one vote, denied, 2 of 3|elected, 2 of 4|needs 3"),
-            ("rivals;seed=1", "one leader, one vote, 1 of 3|needs 2, 3 of 4|elected"),
             ("joint", "new, committed, removed"),
-            (
-                "two-changes;membership-rule=false",
-                "no overlap, S1’s configuration: 5 voters, 3 of 5, S2’s configuration: 3 voters, 2 of 3",
-            ),
+            ("two-changes;membership-rule=false", "no overlap, S1’s|voters|3 of 5, S2’s|voters|2 of 3"),
             ("snapshot", "snapshot x=6"),
         ],
     );
@@ -107,11 +104,11 @@ fn membership_shows_the_old_and_the_new_majority() {
 #[test]
 fn a_learner_stays_outside_the_voters_until_its_promotion() {
     let behind = labels(&pause("raft-membership", "learner", "everything that it has missed"));
-    assert!(behind.contains("|configuration: 3 voters|") && behind.contains("|joining|"), "{behind}");
+    assert!(behind.contains("|voters|3 of 3|") && behind.contains("|joining|"), "{behind}");
     assert!(!behind.contains("|S5|"), "the spare server is omitted: {behind}");
     let level = labels(&pause("raft-membership", "learner", "promotes it"));
     assert!(level.contains("|1 of 4|needs 3|"), "{level}");
-    assert_eq!(level.matches("learner S4|").count(), 3, "only the leader has the new entry: {level}");
+    assert!(!level.contains("learner S4"), "a label under a follower would read as its role: {level}");
 }
 
 #[test]
@@ -137,11 +134,37 @@ fn votes_fill_the_slots_and_the_narration_names_the_rival() {
 #[test]
 fn an_election_shows_its_causes_in_order() {
     let racing = labels(&pause("raft-election", "leader-crash;seed=7", "has crashed"));
-    assert!(racing.contains("|heartbeats stop|") && !racing.contains("times out"), "{racing}");
+    assert!(racing.contains("|S2’s heartbeats stop|") && !racing.contains("times out"), "{racing}");
     let won = labels(&pause("raft-election", "leader-crash;seed=7", "has won"));
-    for step in ["1. heartbeats stop", "2. times out first", "3. votes"] {
+    for step in ["1. S2’s heartbeats stop", "2. S5 times out first", "3. a majority votes for S5"] {
         assert!(won.contains(&format!("|{step}|")), "{won}");
     }
+}
+
+#[test]
+fn a_won_election_beside_the_logs_does_not_look_like_a_commit() {
+    let mut run = find_run("raft-log").unwrap().open(&parse_settings("scenario=majority;seed=26")).unwrap();
+    assert!(run.intervene(run.now(), Intervention::Cut(NodeId(0), NodeId(2))));
+    assert!(labels(&run).contains("|S1 elected|3 of 5 votes|"), "{}", labels(&run));
+}
+
+#[test]
+fn only_the_latest_leader_keeps_a_crown_after_a_crash() {
+    let mut run = pause("raft-log", "majority;seed=26", "");
+    let crowns = |run: &DemoRun| svg(run, 0).matches("M3 19L1.5 6.5").count();
+    assert_eq!(crowns(&run), 1);
+    assert!(run.intervene(run.now(), Intervention::Crash(NodeId(0))));
+    assert_eq!(crowns(&run), 1);
+}
+
+#[test]
+fn cutting_several_links_at_once_names_all_of_them() {
+    let mut run = find_run("raft-log").unwrap().open(&parse_settings("scenario=majority;seed=26")).unwrap();
+    for (from, to) in [(0, 2), (2, 0), (0, 3), (3, 0), (1, 3), (3, 1)] {
+        assert!(run.intervene(run.now(), Intervention::Cut(NodeId(from), NodeId(to))));
+    }
+    let sentence = &run.records()[run.position() - 1].sentence;
+    assert!(sentence.starts_with("The links S1–S3, S1–S4, and S2–S4 are cut"), "{sentence}");
 }
 
 #[test]
@@ -188,8 +211,9 @@ fn an_overwritten_entry_is_marked_from_that_step_on() {
 #[test]
 fn election_timers_count_down_between_steps() {
     let run = find_run("raft-election").unwrap().open(&parse_settings("scenario=split-vote")).unwrap();
-    assert_eq!(svg(&run, 0).matches("stroke-dasharray=\"1000 1000\"").count(), 5);
-    assert_eq!(svg(&run, 30).matches("stroke-dasharray=\"800 1000\"").count(), 5);
+    // Each of the five timers is drawn on the ring and in the band.
+    assert_eq!(svg(&run, 0).matches("stroke-dasharray=\"1000 1000\"").count(), 10);
+    assert_eq!(svg(&run, 30).matches("stroke-dasharray=\"800 1000\"").count(), 10);
 }
 
 #[test]
