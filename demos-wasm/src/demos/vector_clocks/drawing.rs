@@ -240,26 +240,34 @@ impl Diagram<'_> {
             comparison.map_or(is_latest, |comparison| self.connects(comparison.events, send, receive));
         let line = Line::new(from, to).arrow();
         drawing.line(if is_emphasized { line.color(color).thick() } else { line });
-        let mut notes = Vec::new();
-        notes.extend(self.is_hidden(send).then(|| format!("from {}", name(send))));
-        notes.extend(self.resent.contains(&receive).then(|| "resent".to_owned()));
-        if !notes.is_empty() {
-            let label = Token::text(notes.join(drawing.pick(", ", "\n"))).bold().color(color);
-            let (dx, dy) = ((to.x - from.x).signum(), (to.y - from.y).signum());
-            let at = match (self.is_hidden(send), drawing.pick(true, false)) {
-                (true, true) => from.offset(0, -12 * dy),
-                (true, false) => from.offset(-24 * dx, 0),
-                (false, true) => from.step(to, 34).offset(44, 0),
-                (false, false) => from.towards(to, 500).offset(0, 14),
-            };
-            drawing.put(label, at);
-        }
+        self.label_arrow(drawing, [send, receive], [from, to]);
         // The latest message's vector is beside its arrow, in the gap next to the receiver's lane.
         let y = to.y - 35 * (to.y - from.y).signum();
         let x = to.x + (from.x - to.x) * 35 / (to.y - from.y).abs().max(1) - 20;
         if is_latest && comparison.is_none() && !self.is_hidden(send) && drawing.pick(x > 130, false) {
             drawing.put(vector(self.ghost.events[send].timestamp).align(Align::End), (x, y));
         }
+    }
+
+    /// Labels an arrow whose send event is hidden, or whose message was resent.
+    fn label_arrow(&self, drawing: &mut Drawing, [send, receive]: [usize; 2], [from, to]: [Point; 2]) {
+        let (is_hidden, is_wide) = (self.is_hidden(send), drawing.pick(true, false));
+        let text = match (is_hidden, self.resent.contains(&receive)) {
+            // In a narrow drawing, the first row may also hold the clocks of the other lanes.
+            _ if !is_wide && self.slots[receive] == self.first => return,
+            (true, true) if is_wide => format!("from {}, resent", name(send)),
+            (true, _) => format!("from {}", name(send)),
+            (false, true) => "resent".to_owned(),
+            (false, false) => return,
+        };
+        let (dx, dy) = ((to.x - from.x).signum(), (to.y - from.y).signum());
+        let at = match (is_hidden, is_wide) {
+            (true, true) => from.offset(0, -12 * dy),
+            (true, false) => from.offset(-26 * dx, 0),
+            (false, true) => from.step(to, 34).offset(44, 0),
+            (false, false) => to.offset(-30 * dx, 8),
+        };
+        drawing.put(Token::text(text).bold().color(drawing.color_of(self.ghost.events[send].process)), at);
     }
 
     /// Returns whether the message from event `send` to event `receive` is on a causal path between events `a` and `b`.
