@@ -2,11 +2,12 @@
 //! voter's vote or acknowledgment has been counted.
 
 use super::members::Group;
-use super::rivals::{Election, can_vote};
+use super::rivals::Election;
 use super::row::Row;
 use super::tally::{Kind, Tally};
 use super::tokens;
 use crate::demos::raft::configuration::Servers;
+use crate::demos::raft::server::Server;
 use crate::scene::drawing::{Align, Color, Drawing, Icon, Point, Rect, Style, Token};
 use crate::sim::NodeId;
 
@@ -23,22 +24,19 @@ pub(super) fn draw(drawing: &mut Drawing, election: &Election<'_>, row: &Row, gr
     let cluster = election.cluster;
     for server in cluster.running().filter(|it| election.is_deciding(it)) {
         let at = row.at(server.id);
-        let area = drawing.pick(Rect::new(at.x - 52, 4, 104, 370), Rect::new(46, at.y - 26, 313, 52));
+        let area = drawing.pick(Rect::new(at.x - 52, 4, 104, 408), Rect::new(46, at.y - 26, 313, 52));
         drawing.region(area, Color::Ink, Style::Soft);
         if drawing.pick(true, false) {
-            drawing.put(Token::text("overlap").bold(), (at.x, 20));
+            drawing.put(Token::text("shared").bold(), (at.x, 20));
         }
     }
     let copies = Tally::focal(cluster).filter(|it| it.kind == Kind::Copies);
-    // The bands move up into the place of the logs while those are hidden.
-    let wide = if election.contest().is_some() { [218, 322] } else { [246, 328] };
+    // In a contest, the bands also take the place of the logs and the headline.
+    let wide = if election.is_contest { [240, 352] } else { [246, 328] };
     let positions =
         if groups.len() > 1 { drawing.pick(wide, [288, 336]) } else { [drawing.pick(280, 314); 2] };
     for (group, across) in groups.iter().zip(positions) {
-        let uses_group = |it: &&Tally<'_>| {
-            let configuration = it.server.configuration;
-            group.disjoint.is_none() && [configuration.voters, configuration.outgoing].contains(&group.voters)
-        };
+        let uses_group = |it: &&Tally<'_>| group.disjoint.is_none() && uses(it.server, group);
         let tally =
             election.candidates.iter().chain(&copies).filter(uses_group).max_by_key(|it| it.members.count());
         Band { group, tally, across }.draw(drawing, election, row);
@@ -50,20 +48,13 @@ impl Band<'_> {
         let group = self.group;
         let counted = group.disjoint.or(self.tally.map(|it| it.counted(election.cluster).and(group.voters)));
         let slot = |at: Point| drawing.pick(Point { y: self.across, ..at }, Point { x: self.across, ..at });
-        let (width, height) =
-            drawing.pick((96, if election.contest().is_some() { 84 } else { 72 }), (38, 36));
+        let (width, height) = drawing.pick((96, if election.is_contest { 84 } else { 72 }), (38, 36));
         let area = |at| Rect::around(slot(at), width, height);
         let runs: Vec<Rect> =
             row.runs(group.voters).into_iter().map(|(a, b)| area(a).union(area(b))).collect();
         let slots: Vec<_> = group.voters.iter().map(|id| (id, slot(row.at(id)))).collect();
-        let needed = self.needed_by_rival(election, counted).unwrap_or(group.voters);
-        let outlines: Vec<Rect> = row.runs(needed).into_iter().map(|(a, b)| area(a).union(area(b))).collect();
-        let is_short = election.contest().is_some() && !self.tally.is_some_and(Tally::has_succeeded);
-        for run in runs.iter().filter(|_| needed != group.voters) {
-            drawing.region(*run, group.color, Style::Soft);
-        }
-        for outline in outlines {
-            drawing.region(outline, group.color, if is_short { Style::Dashed } else { Style::Outline });
+        for run in &runs {
+            drawing.region(*run, group.color, Style::Outline);
         }
         for (id, at) in slots {
             drawing.put(self.slot(election, counted, id, drawing.pick(190, 115)), at);
@@ -71,13 +62,6 @@ impl Band<'_> {
         if let Some(extent) = runs.into_iter().reduce(Rect::union) {
             self.labels(drawing, election, extent, counted);
         }
-    }
-
-    /// Returns the voters that one of two rivals has won or can still hope for. Their outline is dashed until it wins.
-    fn needed_by_rival(&self, election: &Election<'_>, counted: Option<Servers>) -> Option<Servers> {
-        let candidate = election.contest().and(self.tally)?.server;
-        let hopes = election.cluster.running().filter(|it| can_vote(it, candidate));
-        Some(hopes.fold(counted?, |set, it| set.with(it.id)))
     }
 
     /// Returns a voter's slot, which shows only its name if nothing is being counted.
@@ -94,6 +78,7 @@ impl Band<'_> {
         });
         let token = match (counted.has(id), votes) {
             (true, Some(tally)) => election.ballot(tally, id),
+            (true, None) if self.group.disjoint.is_some() => Token::icon(Icon::DOT).color(color),
             (true, None) => Token::badge(Icon::CHECK).color(color).key(format!("{name} ack {id}")),
             (false, Some(_)) if has_refused => {
                 return Token::badge(Icon::CROSS).color(Color::Ink).scaled(scale * 3 / 4);
@@ -104,43 +89,59 @@ impl Band<'_> {
         token.scaled(scale)
     }
 
-    /// Draws the configuration's name before the band, and the count after it.
-    fn labels(&self, drawing: &mut Drawing, election: &Election<'_>, band: Rect, counted: Option<Servers>) {
+    /// Returns the count, such as `2 of 3`, with its meaning and its color. There is no count if nothing is counted.
+    fn verdict(&self, election: &Election<'_>, counted: Option<Servers>) -> (Option<String>, String, Color) {
         let (group, voters) = (self.group, self.group.voters.count());
-        let (needed, center) = (voters / 2 + 1, band.center());
-        let count = counted.map_or(needed, Servers::count);
-        let (verdict, color) = match self.tally.filter(|it| it.kind == Kind::Votes) {
-            _ if counted.is_none() => ("needed".to_owned(), group.color),
+        let needed = voters / 2 + 1;
+        let Some(count) = counted.map(Servers::count) else {
+            let is_replaced = election.cluster.leader().is_some_and(|it| !uses(it, group));
+            let words = if is_replaced { "replaced".to_owned() } else { format!("majority: {needed}") };
+            return (None, words, group.color);
+        };
+        let is_decided = election.candidates.iter().any(Tally::has_succeeded);
+        let (words, color) = match self.tally.filter(|it| it.kind == Kind::Votes) {
             Some(it) if it.has_succeeded() => (format!("{} elected", it.server.id), Color::Green),
-            Some(_) if election.candidates.iter().any(Tally::has_succeeded) => {
-                ("no majority".to_owned(), group.color)
-            }
+            Some(_) if is_decided => ("no majority".to_owned(), group.color),
+            _ if group.disjoint.is_some() => ("could decide".to_owned(), group.color),
             _ if count < needed => (format!("needs {needed}"), group.color),
             _ => ("a majority".to_owned(), group.color),
         };
-        let size = Token::text(format!("{count} of {voters}")).bold().color(color);
-        let title = |text: &str| Token::text(text).bold().color(group.color);
+        (Some(format!("{count} of {voters}")), words, color)
+    }
+
+    /// Draws the configuration's name before the band, and the count after it.
+    fn labels(&self, drawing: &mut Drawing, election: &Election<'_>, band: Rect, counted: Option<Servers>) {
+        let (group, center) = (self.group, band.center());
+        let (count, words, color) = self.verdict(election, counted);
+        let count = count.map(|it| Token::text(it).bold().color(color));
+        let title = |text: &str| Token::text(text.trim_start()).bold().color(group.color);
         if drawing.pick(false, true) {
             drawing.put(
                 title(if group.name.is_empty() { "voters" } else { &group.name }),
                 (center.x, band.y - 10),
             );
-            if counted.is_some() {
-                drawing.put(size, (center.x, band.bottom() + 10));
+            if let Some(count) = count {
+                drawing.put(count, (center.x, band.bottom() + 10));
             }
             return;
         }
         let name = match self.tally.filter(|it| it.kind == Kind::Votes && band.x > 110) {
             Some(it) => {
                 let question = Token::text(format!("elect {}?", it.server.id)).color(group.color);
-                let name = title(format!("{} voters", group.name).trim_start()).scaled(120);
+                let name = title(&format!("{} voters", group.name)).scaled(120);
                 Token::column([name, question.scaled(110)]).gap(0).align_parts(Align::End)
             }
-            None => title(format!("{}\nvoters", group.name).trim_start()).scaled(120),
+            None => title(&format!("{}\nvoters", group.name)).scaled(120),
         };
         drawing.put(name.align(Align::End), (band.x - 12, center.y));
-        let lines = Token::column([size.scaled(170), Token::text(verdict).bold().color(color).scaled(105)]);
+        let words = Token::text(words).bold().color(color).scaled(105);
+        let lines = Token::column(count.map(|it| it.scaled(170)).into_iter().chain([words]));
         drawing
             .put(lines.gap(0).align_parts(Align::Start).align(Align::Start), (band.right() + 14, center.y));
     }
+}
+
+/// Returns whether a server counts majorities of this group's voters.
+fn uses(server: &Server, group: &Group) -> bool {
+    [server.configuration.voters, server.configuration.outgoing].contains(&group.voters)
 }

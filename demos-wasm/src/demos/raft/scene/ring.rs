@@ -28,16 +28,6 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     for server in cluster.servers() {
         if cluster.world.is_up(server.id) {
             trace(drawing, cluster, seats, server);
-        } else if server.is_leader() && seats.shape == Shape::Pentagon {
-            let (dx, dy) = match seats.of(server.id).caption {
-                Side::Above => (0, -77),
-                Side::Below => (0, -54),
-                _ => (-90, 0),
-            };
-            drawing.put(
-                Token::text("old leader").bold().color(Color::Gray),
-                seats.of(server.id).at.offset(dx, dy),
-            );
         } else if server.is_leader()
             && seats.disc > 40
             && (cluster.focus == Focus::Elections
@@ -45,6 +35,15 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
         {
             let crown = Token::badge(Icon::CROWN).color(Color::Gray).scaled(110);
             drawing.put(crown, seats.corner(server.id));
+            if seats.shape == Shape::Pentagon {
+                let seat = seats.of(server.id);
+                let (dx, dy) = match seat.caption {
+                    Side::Above => (0, -77),
+                    Side::Below => (0, -60),
+                    _ => (-96, 0),
+                };
+                drawing.put(Token::text("old leader").bold().color(Color::Gray), seat.at.offset(dx, dy));
+            }
         }
     }
 }

@@ -1,7 +1,6 @@
 //! The latest election in a membership scene, whose candidates may use different configurations.
 
 use super::members::{self, Group};
-use super::phrase::Phrase;
 use super::tally::{Kind, Tally};
 use super::{Cluster, tokens};
 use crate::demos::raft::message::Message;
@@ -15,7 +14,7 @@ pub(super) struct Election<'a> {
     /// The candidates of the latest term with their votes, including a winner that has not yet appended a change.
     pub(super) candidates: Vec<Tally<'a>>,
     /// Whether the candidates use different configurations.
-    is_mixed: bool,
+    pub(super) is_contest: bool,
 }
 
 impl<'a> Election<'a> {
@@ -26,25 +25,23 @@ impl<'a> Election<'a> {
             .filter_map(|server| Tally::of(cluster, server))
             .filter(|it| it.kind == Kind::Votes)
             .collect();
-        let is_mixed = cluster.ghost.breaches().is_empty()
+        let is_contest = cluster.ghost.breaches().is_empty()
             && candidates.iter().any(|it| it.server.configuration != candidates[0].server.configuration);
-        Self { cluster, groups, candidates, is_mixed }
+        Self { cluster, groups, candidates, is_contest }
     }
 
-    /// Returns the headline of an election between candidates that use different configurations.
-    pub(super) fn contest(&self) -> Option<Phrase> {
-        self.is_mixed.then(|| {
-            if self.candidates.iter().any(Tally::has_succeeded) {
-                Phrase::new("one leader", "the majorities overlap", Color::Green)
-            } else {
-                Phrase::new("two candidates", "", Color::Ink)
-            }
-        })
+    /// Summarizes an election between candidates that use different configurations.
+    pub(super) fn summary(&self) -> &'static str {
+        if self.candidates.iter().any(Tally::has_succeeded) {
+            "Only one candidate has won, because the majorities overlap"
+        } else {
+            "Two candidates use different configurations"
+        }
     }
 
     /// Returns whether candidates with different configurations compete for this server's vote.
     pub(super) fn is_deciding(&self, server: &Server) -> bool {
-        self.is_mixed && self.candidates.iter().all(|it| can_vote(server, it.server))
+        self.is_contest && self.candidates.iter().all(|it| can_vote(server, it.server))
     }
 
     /// Draws a message of this election in its candidate's color. Votes remain as arrows, and so does a deciding
@@ -94,7 +91,7 @@ impl<'a> Election<'a> {
 
 /// Returns whether a candidate can get this server's vote: the server is a follower among the candidate's voters, and
 /// its log is no more recent than the candidate's.
-pub(super) fn can_vote(server: &Server, candidate: &Server) -> bool {
+fn can_vote(server: &Server, candidate: &Server) -> bool {
     let end = |it: &Server| (it.log().last_term(), it.log().last_index());
     matches!(server.role, Role::Follower { .. })
         && candidate.configuration.electors().has(server.id)

@@ -75,11 +75,10 @@ pub(super) fn draw<'a>(
 ) {
     let (row, groups) = (Row::new(drawing, cluster), members::groups(cluster));
     let election = Election::of(cluster, &groups);
-    let contest = election.contest();
     for server in cluster.servers().filter(|it| !is_absent(cluster, it)) {
         drawing.actor(actor(drawing, &row, &groups, server, &election));
         // In an election, a log matters only for its configuration, which the server's color shows.
-        if contest.is_none() {
+        if !election.is_contest {
             strip::draw(drawing, cluster, &row, &groups, server);
         }
         for other in cluster.world.servers().filter(|other| *other > server.id) {
@@ -94,7 +93,9 @@ pub(super) fn draw<'a>(
         drawing.suggest_wall(from, to);
     }
     majorities::draw(drawing, &election, &row, &groups);
-    if let Some(phrase) = contest.or_else(|| Phrase::of(cluster)) {
+    if election.is_contest {
+        drawing.describe(election.summary());
+    } else if let Some(phrase) = Phrase::of(cluster) {
         phrase.line(drawing, drawing.pick((440, 402), (180, 424)).into(), drawing.pick(115, 100));
     }
     let others: Vec<_> = messages.filter(|it| !election.trace(drawing, it)).collect();
@@ -123,8 +124,7 @@ fn actor(drawing: &Drawing, row: &Row, groups: &[Group], server: &Server, electi
     let role = role(cluster, server);
     let is_idle = matches!(role, "removed" | "standby");
     let color = match server.role {
-        // In a contest, the winner keeps the color of its votes.
-        Role::Leader(_) if election.contest().is_none() => ring::role_color(cluster, server),
+        Role::Leader(_) => ring::role_color(cluster, server),
         _ if is_deciding => Color::Ink,
         _ if is_idle || !server.configuration.electors().has(server.id) => Color::Gray,
         _ => members::color(groups, server.configuration.voters),
@@ -141,7 +141,7 @@ fn actor(drawing: &Drawing, row: &Row, groups: &[Group], server: &Server, electi
     let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
     match role {
         "follower" if !server.config.first_configuration.voters.has(server.id) => {
-            actor.status(Token::text("added").bold().color(color))
+            actor.icon(Icon::PLUS).status(Token::text("added").bold().color(color))
         }
         "follower" if !is_deciding => actor,
         "follower" => actor.status(Token::text("one vote").bold().color(Color::Ink)),

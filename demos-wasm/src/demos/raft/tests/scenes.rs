@@ -83,14 +83,14 @@ fn membership_shows_the_old_and_the_new_majority() {
     assert_endings(
         "raft-membership",
         &[
-            ("learner", "promote S4, old|voters, 2 of 3|needed, new|voters, a majority"),
-            ("rivals;seed=2", "one leader, one vote, denied, 2 of 3|S2 elected, 2 of 4|no majority"),
+            ("learner", "promote S4, old|voters|replaced, new|voters, a majority"),
+            ("rivals;seed=2", "shared, one vote, denied, 2 of 3|S2 elected, 2 of 4|no majority"),
+            ("rivals;seed=1", "shared, one vote, old voters|elect S2?|1 of 3|no majority, 3 of 4|S1 elected"),
+            ("joint", "new, committed, removed, old|voters|replaced"),
             (
-                "rivals;seed=1",
-                "one leader, one vote, old voters|elect S2?|1 of 3|no majority, 3 of 4|S1 elected",
+                "two-changes;membership-rule=false",
+                "no overlap, S1’s|voters|3 of 5|could decide, S2’s|voters|2 of 3",
             ),
-            ("joint", "new, committed, removed"),
-            ("two-changes;membership-rule=false", "no overlap, S1’s|voters|3 of 5, S2’s|voters|2 of 3"),
             ("snapshot", "snapshot x=6"),
         ],
     );
@@ -109,6 +109,16 @@ fn a_learner_stays_outside_the_voters_until_its_promotion() {
     let level = labels(&pause("raft-membership", "learner", "promotes it"));
     assert!(level.contains("|1 of 4|needs 3|"), "{level}");
     assert!(!level.contains("learner S4"), "a label under a follower would read as its role: {level}");
+}
+
+#[test]
+fn free_play_offers_to_add_the_spare_server_that_is_drawn() {
+    let demo = "raft-membership";
+    let mut player = Player::new(find_run(demo).unwrap(), demo, parse_settings(""), None).unwrap();
+    player.handle("free-play", "");
+    let tools = player.region("tools").into_string();
+    let offered = ["Client write", "Add S4", "Add S5"].map(|label| tools.contains(&format!(">{label}<")));
+    assert_eq!(offered, [true, true, false], "{tools}");
 }
 
 #[test]
