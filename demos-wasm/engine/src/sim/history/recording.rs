@@ -36,14 +36,7 @@ where
         let node = step.report.node;
         let sentence = match step.by {
             Some(what) if step.report.sentence.is_empty() && !self.is_narration_disabled => {
-                let cuts = self.join_cuts();
-                let links = self.links_just_cut();
-                self.moment.cluster.in_words(network_sentence(
-                    what,
-                    self.roster(),
-                    (cuts, &links),
-                    step.lost.len(),
-                ))
+                self.narrate(what, step.lost.len())
             }
             Some(_) | None => step.report.sentence,
         };
@@ -108,6 +101,12 @@ where
             violation,
             solves,
         });
+    }
+
+    /// Returns the sentence for an intervention that no node handles. `lost` is the number of messages lost as a result.
+    fn narrate(&mut self, what: Intervention, lost: usize) -> String {
+        let (cuts, links) = (self.join_cuts(), self.links_just_cut());
+        self.moment.cluster.in_words(network_sentence(what, self.roster(), (cuts, &links), lost))
     }
 
     /// Counts the consecutive link cuts that end with the current step, in a large cluster that records a partition as
