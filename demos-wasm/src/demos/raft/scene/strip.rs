@@ -36,6 +36,8 @@ pub(super) fn draw(
         let earlier = if log.base_index().0 >= hidden { 0 } else { hidden.min(log.last_index().0) };
         let words = if earlier > 0 { format!("+{earlier}") } else { "log".to_owned() };
         drawing.put(Token::note(words).align(Align::End), origin.offset(-step / 2 - 3, 0));
+    } else if expected > 0 && row.order[0] == id {
+        drawing.put(Token::note("log").align(Align::Start), origin.offset(-5, -18));
     }
     if let Some(snapshot) = log.snapshot().filter(|it| it.last_index.0 > hidden) {
         let (area, chip) =
