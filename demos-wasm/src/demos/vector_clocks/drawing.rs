@@ -11,7 +11,7 @@ use crate::scene::drawing::{
     Actor, Align, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit,
     Wire,
 };
-use crate::sim::NodeId;
+use crate::sim::{Intervention, NodeId, TimedIntervention};
 
 /// The number of visible steps on the time axis.
 const SLOTS: i64 = 7;
@@ -64,7 +64,15 @@ fn vector(vector: Vector) -> Token {
 /// message that is already listed or received are omitted.
 fn undelivered<'a>(moment: &Moment<'a, VectorClocks>) -> Vec<(usize, Transit<'a, Message>)> {
     let mut messages: Vec<(usize, Transit<'a, Message>)> = Vec::new();
-    for transit in moment.messages().filter(|transit| transit.fate != Fate::Delivered) {
+    // A loss is drawn at the wall if there is one, which would blame a partition for an earlier loss.
+    let is_cut =
+        |it: &&TimedIntervention| matches!(it.what, Intervention::Cut(..) | Intervention::Partition(_));
+    let latest_cut = moment.log.interventions().iter().rfind(is_cut).map(|it| it.step);
+    let is_shown = |it: &Transit<'_, Message>| match it.fate {
+        Fate::Lost => it.ended_step >= latest_cut,
+        fate => fate != Fate::Delivered,
+    };
+    for transit in moment.messages().filter(is_shown) {
         let Message::Data(number, _) = *transit.message else { continue };
         let Some(send) = moment.ghost.send_of(number) else { continue };
         let is_new = !moment.ghost.is_received(send) && messages.iter().all(|(shown, _)| *shown != send);

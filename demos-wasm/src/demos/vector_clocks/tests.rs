@@ -119,6 +119,16 @@ fn a_message_that_arrives_after_a_loss_is_labeled_as_resent() {
 }
 
 #[test]
+fn a_later_partition_is_not_shown_as_the_cause_of_a_loss() {
+    let mut run = free_play();
+    act(&mut run, Intervention::Request(ANN, send(BEN)));
+    act(&mut run, Intervention::Drop(MessageId(0)));
+    assert!(has_label(&run, "lost"));
+    act(&mut run, Intervention::Cut(ANN, BEN));
+    assert!(!has_label(&run, "lost"));
+}
+
+#[test]
 fn an_arrow_names_its_send_event_once_that_has_scrolled_away() {
     for (later_events, is_hidden) in [(0, false), (4, true)] {
         let mut run = free_play();
