@@ -37,7 +37,7 @@ use super::safety::{Breach, GhostState, acting_leader};
 use super::server::{Role, Server};
 use crate::scene::drawing::{Drawing, Transit};
 use crate::scene::{EventLog, Fact, Scene};
-use crate::sim::{NodeId, World};
+use crate::sim::{Intervention, NodeId, World};
 use panel::Panel;
 use seats::Seats;
 
@@ -136,6 +136,13 @@ impl<'a> Cluster<'a> {
         let term = self.running().next().map(Server::term);
         self.running().count() > 2
             && self.running().all(|it| matches!(it.role, Role::Candidate { .. }) && Some(it.term()) == term)
+    }
+
+    /// Returns whether a link has been cut since the latest election, which that fault therefore didn't cause.
+    fn is_cut_since_election(self) -> bool {
+        let elected = self.events.facts_of(facts::ELECTED).next_back().map_or(0, |fact| fact.step);
+        let mut later = self.events.interventions().iter().rev().take_while(|it| it.step > elected);
+        later.any(|it| matches!(it.what, Intervention::Cut(..) | Intervention::Partition(_)))
     }
 
     /// Returns the facts of the given kind that were recorded since a leader last appended an entry, latest first.

@@ -62,7 +62,8 @@ impl<'a> Tally<'a> {
                 && cluster.ghost.operations().operations().iter().all(|it| it.returned.is_some())
                 && cluster.holders(server, last).count() as usize == cluster.servers().count()
                 && cluster.last_index() == last
-                && cluster.world.ids().all(|id| cluster.events.is_connected(id, server.id));
+                && (cluster.world.ids().all(|id| cluster.events.is_connected(id, server.id))
+                    || cluster.is_cut_since_election());
             let is_subject =
                 is_recent && (cluster.focus == Focus::Elections || server.term().0 > 1 && !is_prelude);
             return tally(Kind::Votes, latest(facts::ELECTED).filter(|_| is_subject)?);

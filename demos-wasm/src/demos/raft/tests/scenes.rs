@@ -1,6 +1,7 @@
 //! Tests that the drawings show the cause and outcome of each guided run, and stay legible with any options.
 
 use crate::demos::find_run;
+use crate::demos::raft::asks;
 use crate::player::{Player, pace, parse_settings};
 use crate::run::DemoRun;
 use crate::scene::Arrangement;
@@ -154,8 +155,15 @@ fn an_election_shows_its_causes_in_order() {
 #[test]
 fn a_won_election_beside_the_logs_does_not_look_like_a_commit() {
     let mut run = find_run("raft-log").unwrap().open(&parse_settings("scenario=majority;seed=26")).unwrap();
-    assert!(run.intervene(run.now(), Intervention::Cut(NodeId(0), NodeId(2))));
+    assert!(run.intervene(run.now(), Intervention::Request(NodeId::client(0), asks::WRITE)));
     assert!(labels(&run).contains("|S1 elected|3 of 5 votes|"), "{}", labels(&run));
+}
+
+#[test]
+fn a_later_partition_does_not_bring_back_an_election() {
+    let mut run = find_run("raft-log").unwrap().open(&parse_settings("scenario=majority;seed=26")).unwrap();
+    assert!(run.intervene(run.now(), Intervention::Cut(NodeId(0), NodeId(2))));
+    assert!(!labels(&run).contains("votes"), "{}", labels(&run));
 }
 
 #[test]
