@@ -1,4 +1,5 @@
-//! Draws the version graph: two versions with their vectors face to face, arrows from the servers that accepted them, and the outcome below.
+//! Draws the version graph: two versions with their vectors face to face, arrows from the servers that accepted them,
+//! and the outcome below.
 
 use super::comparison::{self, Comparison, Outcome};
 use super::drawing::{View, server_area, siblings};

@@ -68,6 +68,7 @@ impl Row {
     }
 }
 
+/// Draws the whole scene, including its messages and its description.
 pub(super) fn draw<'a>(
     drawing: &mut Drawing,
     cluster: Cluster<'a>,
