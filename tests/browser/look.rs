@@ -391,9 +391,9 @@ fn a_line_drawn_over_the_picture_with_the_mouse_cuts_links() {
         open(&browser, &server, "raft-election").await;
         let gates = "document.querySelectorAll('.picture :is(.wall, .barrier)').length";
         assert_eq!(browser.script(&format!("return {gates}")).await, 0);
-        // Drag from the picture's headline, across the cluster, to server S5 on the far side.
+        // Drag from the picture's headline, across the cluster, to server S1 at the top.
         browser
-            .drag(&format!("{FIGURE} .picture .conclusion"), &format!("{FIGURE} .node[data-key=S5]"), false)
+            .drag(&format!("{FIGURE} .picture .conclusion"), &format!("{FIGURE} .node[data-key=S1]"), false)
             .await;
         browser.until(&format!("{gates} >= 1")).await;
         assert_eq!(
