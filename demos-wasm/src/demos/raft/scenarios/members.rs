@@ -289,16 +289,16 @@ pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
             },
             act: nothing,
             say: |now| {
-                if now.ghost.breaches().is_empty() {
+                let election = if leader(now) == Some(S1) { "S1 wins the election. " } else { "" };
+                let outcome = if now.ghost.breaches().is_empty() {
                     "S2 never started a second change, so any two majorities still overlap. No committed \
                      entry can be lost."
-                        .to_owned()
                 } else {
                     "S1, S4, and S5 are a majority of five, and S2 and S3 were a majority of three. The \
                      two majorities have no server in common, so the entry that S2 committed will be \
                      overwritten."
-                        .to_owned()
-                }
+                };
+                format!("{election}{outcome}")
             },
         },
     ],

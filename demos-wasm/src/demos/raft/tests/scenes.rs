@@ -80,6 +80,15 @@ fn the_last_frame_shows_what_clients_saw() {
 }
 
 #[test]
+fn the_last_pause_of_two_changes_reports_the_election_of_s1() {
+    for rule in [true, false] {
+        let run = pause("raft-membership", &format!("two-changes;seed=1;membership-rule={rule}"), "");
+        let note = run.records()[run.position() - 1].note.as_deref().unwrap();
+        assert!(note.starts_with("S1 wins the election. "), "{note}");
+    }
+}
+
+#[test]
 fn membership_shows_the_old_and_the_new_majority() {
     assert_endings(
         "raft-membership",
