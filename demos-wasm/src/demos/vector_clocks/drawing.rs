@@ -24,14 +24,18 @@ pub(super) fn draw(moment: &Moment<'_, VectorClocks>) -> Scene {
     let messages = undelivered(moment);
     let mut diagram = Diagram { ghost, slots: slots(ghost), resent: resent(moment), first: 0 };
     let arrivals = messages.iter().map(|(_, transit)| diagram.arrival(transit.to));
-    let last = arrivals.chain(diagram.slots.last().copied()).max().unwrap_or(0);
+    // A wall needs a slot after the last arrow that it must not cross.
+    let is_broken = moment.log.scheduler().links().any_broken();
+    let walls = [ANN, BEN].into_iter().filter_map(|lane| diagram.last_crossing(lane));
+    let walls = walls.filter(|_| is_broken).map(|slot| slot + 1);
+    let last = arrivals.chain(walls).chain(diagram.slots.last().copied()).max().unwrap_or(0);
     diagram.first = (last + 1 - SLOTS).max(0);
 
     for process in EVERYONE {
         diagram.lane(&mut drawing, process);
         drawing.describe(format!("{process}’s clock is {}", moment.world.node(process).disk.clock));
     }
-    links(&mut drawing);
+    diagram.links(&mut drawing);
     for (index, (send, transit)) in messages.iter().enumerate() {
         let [from, to] = diagram.ends(&drawing, *send, transit.to, diagram.arrival(transit.to));
         // No event is in the way yet, so a narrow drawing has room to reach the receiver's lane.
@@ -130,18 +134,6 @@ fn across(drawing: &Drawing, process: NodeId) -> i64 {
     drawing.pick(78 + 128 * lane, 60 + 120 * lane)
 }
 
-/// Adds the links, which are invisible because messages are drawn across the lanes. A partition is drawn as a wall
-/// between two lanes.
-fn links(drawing: &mut Drawing) {
-    drawing.wire(Wire::new(ANN, BEN).quiet(true));
-    drawing.wire(Wire::new(BEN, CARA).quiet(true));
-    drawing.wire(Wire::new(ANN, CARA).bend(drawing.pick(-44, 36)).quiet(true));
-    for process in [ANN, BEN] {
-        let between = across(drawing, process) + drawing.pick(68, 52);
-        drawing.suggest_wall(point(drawing, 8, between), point(drawing, drawing.pick(596, 292), between));
-    }
-}
-
 struct Diagram<'a> {
     ghost: &'a GhostState,
     slots: Vec<i64>,
@@ -180,6 +172,34 @@ impl Diagram<'_> {
             (self.along(drawing, self.slots[send]) + ahead, start + out * side)
         };
         [point(drawing, departure, start), point(drawing, arrival, end - off * side)]
+    }
+
+    /// Returns the slot of the latest receive event whose arrow crosses the gap between `lane` and the next lane.
+    fn last_crossing(&self, lane: NodeId) -> Option<i64> {
+        let events = &self.ghost.events;
+        let is_before_gap = |event: usize| events[event].process <= lane;
+        let crosses = |&event: &usize| match events[event].kind {
+            Kind::Receive(send) => is_before_gap(send) != is_before_gap(event),
+            _ => false,
+        };
+        (0..events.len()).rfind(crosses).map(|event| self.slots[event])
+    }
+
+    /// Adds the links at the present end of the lanes. They are invisible, because messages are drawn across the lanes.
+    /// A partition is a wall between two lanes. It begins after the last message that was delivered across that gap,
+    /// which would otherwise seem to pass through it.
+    fn links(&self, drawing: &mut Drawing) {
+        for (a, b, bend) in [(ANN, BEN, 0), (BEN, CARA, 0), (ANN, CARA, drawing.pick(24, -14))] {
+            let [at_a, at_b] = [a, b].map(|it| point(drawing, drawing.pick(624, 300), across(drawing, it)));
+            drawing.wire(Wire::new(a, b).ends(at_a, at_b).bend(bend).quiet(true));
+        }
+        for lane in [ANN, BEN] {
+            let crossing = self.last_crossing(lane).filter(|&slot| slot >= self.first);
+            let start = crossing.map_or(8, |slot| self.along(drawing, slot) + drawing.pick(40, 20));
+            let between = across(drawing, lane) + drawing.pick(68, 52);
+            let [from, to] = [start, drawing.pick(644, 312)].map(|along| point(drawing, along, between));
+            drawing.suggest_wall(from, to);
+        }
     }
 
     fn lane(&self, drawing: &mut Drawing, process: NodeId) {

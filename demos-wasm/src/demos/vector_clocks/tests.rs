@@ -129,6 +129,36 @@ fn a_later_partition_is_not_shown_as_the_cause_of_a_loss() {
 }
 
 #[test]
+fn a_wall_begins_after_the_messages_that_were_delivered_across_it() {
+    use crate::scene::Arrangement::{Narrow, Wide};
+    for (arrangement, time_axis) in [(Wide, 0), (Narrow, 1)] {
+        for (receiver, messages) in [(BEN, 1), (CARA, 1), (BEN, 4)] {
+            let mut run = free_play();
+            for _ in 0..messages {
+                act(&mut run, Intervention::Request(ANN, send(receiver)));
+                run.seek(run.position() + 10);
+            }
+            act(&mut run, Intervention::Cut(ANN, BEN));
+            act(&mut run, Intervention::Cut(ANN, CARA));
+            let mut html = crate::view::Html::new();
+            run.static_picture(arrangement, run.now().0 * 1_000, &mut html);
+            let position = |text: &str| -> i64 {
+                text.split(|c: char| !c.is_ascii_digit())
+                    .filter_map(|it| it.parse().ok())
+                    .nth(time_axis)
+                    .unwrap()
+            };
+            let receipt = format!(">{}</text>", super::ghost::name(2 * messages - 1));
+            let receipt = html.as_str().split_once(&receipt).unwrap().0.rsplit_once("translate(").unwrap().1;
+            let walls: Vec<_> = html.as_str().split("class=\"wall\"").skip(1).collect();
+            assert_eq!(walls.len(), 1);
+            let wall = position(walls[0].split_once(" d=").unwrap().1);
+            assert!(wall > position(receipt), "{arrangement:?}: {wall} and {}", position(receipt));
+        }
+    }
+}
+
+#[test]
 fn an_arrow_names_its_send_event_once_that_has_scrolled_away() {
     for (later_events, is_hidden) in [(0, false), (4, true)] {
         let mut run = free_play();
