@@ -289,13 +289,17 @@ impl Diagram<'_> {
             (false, false) => return,
         };
         let (dx, dy) = ((to.x - from.x).signum(), (to.y - from.y).signum());
+        // A centered label in the first slot would reach the caption below an actor.
+        let is_beside_caption = is_hidden && is_wide && self.slots[receive] == self.first;
         let at = match (is_hidden, is_wide) {
+            _ if is_beside_caption => from.offset(-8, -12 * dy),
             (true, true) => from.offset(0, -12 * dy),
             (true, false) => from.offset(-26 * dx, 0),
             (false, true) => from.step(to, 34).offset(44, 0),
             (false, false) => to.offset(-30 * dx, 8),
         };
-        drawing.put(Token::text(text).bold().color(drawing.color_of(self.ghost.events[send].process)), at);
+        let label = Token::text(text).bold().color(drawing.color_of(self.ghost.events[send].process));
+        drawing.put(if is_beside_caption { label.align(Align::Start) } else { label }, at);
     }
 
     /// Returns whether the message from event `send` to event `receive` is on a causal path between events `a` and `b`.
