@@ -201,7 +201,8 @@ step_adaptation() {
 
 # Check the Lighthouse scores and layout shift.
 step_lighthouse() {
-  check_pages tests/lighthouse/lighthouse.mjs --only '^(index|module-5\.2-)'
+  check node tests/html/late-fonts.mjs "$scratch/book"
+  check check_pages tests/lighthouse/lighthouse.mjs --only '^(index|module-5\.2-)'
 }
 
 # Full tier: compare the simulated stores with real etcd and ZooKeeper servers.
