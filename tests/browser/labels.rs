@@ -21,7 +21,11 @@ const VISIT_PAUSES: &str = r"
   const problems = new Map();
   const check = (when) => labels(figure).forEach((problem) => problems.has(problem) || problems.set(problem, `${problem} (${when})`));
   figure.scrollIntoView({ behavior: 'instant' });
-  while (figure.dataset.live !== 'true') await frame();
+  // A demo is mounted only near the viewport, and the previous demo may still scroll the page back to itself.
+  while (figure.dataset.live !== 'true') {
+    figure.scrollIntoView({ behavior: 'instant' });
+    await frame();
+  }
   check('opening');
   const opening = position();
   press('.answers button, .choosing .node:not(.client)');

@@ -33,7 +33,11 @@ const HELPERS: &str = r"
     await frames(4);
   };
   figure.scrollIntoView({ behavior: 'instant' });
-  while (figure.dataset.live !== 'true') await frames(1);";
+  // A demo is mounted only near the viewport, and the previous demo may still scroll the page back to itself.
+  while (figure.dataset.live !== 'true') {
+    figure.scrollIntoView({ behavior: 'instant' });
+    await frames(1);
+  }";
 
 /// A script that returns the element id of the first figure for each simulation demo on the page.
 const SIMULATIONS: &str = "document.querySelectorAll('details:has(figure)').forEach((section) => (section.open = true));
