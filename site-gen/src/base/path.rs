@@ -4,6 +4,7 @@ use std::fmt;
 use std::path::{Component, Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
+use unicode_normalization::UnicodeNormalization as _;
 
 use super::url::decoded;
 
@@ -128,4 +129,10 @@ pub(crate) fn normal(folder: &str, path: &str) -> String {
         }
     }
     parts.join("/")
+}
+
+/// Converts a path to lowercase and normalizes its Unicode, as a case-insensitive file system does when comparing
+/// paths.
+pub(crate) fn case_folded(path: &str) -> String {
+    if path.is_ascii() { path.to_ascii_lowercase() } else { path.to_lowercase().nfc().collect() }
 }

@@ -2,9 +2,9 @@
 //! site is built, checked out, or served.
 
 use foldhash::HashMap;
-use unicode_normalization::UnicodeNormalization as _;
 
 use crate::Diagnostic;
+use crate::base::path::case_folded;
 use crate::site::{Page, Site};
 
 /// The names that Windows reserves for devices, with any extension.
@@ -53,7 +53,7 @@ fn collisions(site: &Site) -> Vec<Diagnostic> {
         let folders =
             url.match_indices('/').map(|(end, _)| Published { url: &url[..end], file, is_folder: true });
         for this in folders.chain([Published { url, file, is_folder: false }]) {
-            let other = *seen.entry(folded(this.url)).or_insert(this);
+            let other = *seen.entry(case_folded(this.url)).or_insert(this);
             found.extend(collision(this, other));
         }
     }
@@ -63,7 +63,7 @@ fn collisions(site: &Site) -> Vec<Diagnostic> {
 fn collision(this: Published<'_>, other: Published<'_>) -> Option<Diagnostic> {
     let file = this.file.filter(|_| !(this.is_folder && other.is_folder))?;
     let difference = match other.file {
-        Some(source) if source != file && folded(source) == folded(file) => {
+        Some(source) if source != file && case_folded(source) == case_folded(file) => {
             format!("this name differs from `{source}`")
         }
         // Don't report identical URLs here. Either `same-url` reports them, or a source file intentionally replaces a
@@ -74,12 +74,6 @@ fn collision(this: Published<'_>, other: Published<'_>) -> Option<Diagnostic> {
     };
     let message = format!("{difference} only in case, so the two collide on case-insensitive file systems");
     Some(Diagnostic::warning("portable-name", file, message).hint("rename one of them"))
-}
-
-/// Converts a path to lowercase and normalizes its Unicode, as a case-insensitive file system does when comparing
-/// paths.
-fn folded(path: &str) -> String {
-    if path.is_ascii() { path.to_ascii_lowercase() } else { path.to_lowercase().nfc().collect() }
 }
 
 /// The reason that Windows rejects a file or folder name, if it does.

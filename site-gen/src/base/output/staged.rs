@@ -15,6 +15,7 @@ use super::{Destination, Held, MARKER, Place, is_irreplaceable, mark};
 use crate::Error;
 use crate::base::hash::Key;
 use crate::base::parallel;
+use crate::base::path::case_folded;
 
 /// The files that a build has written, with the hash of each file's inputs and its metadata on disk.
 #[derive(Debug, Default, Serialize, Deserialize)]
@@ -44,6 +45,12 @@ impl Manifest {
     /// The number of files.
     pub(crate) fn len(&self) -> usize {
         self.0.len()
+    }
+
+    /// Returns two names that are the same file on a case-insensitive file system, if there are any.
+    fn names_differing_in_case(&self) -> Option<(&str, &str)> {
+        let mut seen = foldhash::HashMap::default();
+        self.0.keys().find_map(|name| Some((seen.insert(case_folded(name), name.as_str())?, name.as_str())))
     }
 
     /// Whether a folder contains exactly these files, unmodified.
@@ -107,6 +114,14 @@ impl Staged {
             return Err(failure);
         }
         mark(fresh.path())?;
+        let now = now.into_inner().unwrap_or_else(PoisonError::into_inner);
+        let ignores_case = fresh.path().join(MARKER.to_uppercase()).exists();
+        if ignores_case && let Some((first, second)) = now.names_differing_in_case() {
+            return Err(Error::Environment(format!(
+                "cannot write both `{first}` and `{second}`, because the output folder's file system ignores case; \
+                 rename one of their sources, or change its URL"
+            )));
+        }
         if fresh.path().starts_with(&place.folder) {
             place.exchange_within(&fresh)?;
         } else {
@@ -118,7 +133,7 @@ impl Staged {
             }
         }
         fresh.clear();
-        Ok(now.into_inner().unwrap_or_else(PoisonError::into_inner))
+        Ok(now)
     }
 
     /// Creates a file in the new site by calling `create`, which must fail if the file already exists and otherwise
@@ -197,5 +212,22 @@ mod tests {
         let staged = Staged::begin(&folder.path().join("out"), Manifest::default()).unwrap();
         parallel::map(0..5_000, |_| staged.add("a/b.js", "the same".into()));
         assert_eq!(staged.commit().unwrap().len(), 1);
+    }
+
+    #[test]
+    fn names_that_differ_only_in_case_are_refused_where_one_would_overwrite_the_other() {
+        let folder = tempfile::tempdir().unwrap();
+        let out = folder.path().join("out");
+        let write = |names: &[&str]| {
+            let staged = Staged::begin(&out, Manifest::default()).unwrap();
+            // On a case-sensitive file system, this file makes the marker appear under both spellings.
+            fs::write(staged.fresh.path().join(MARKER.to_uppercase()), "").unwrap();
+            names.iter().for_each(|name| staged.add(name, name.to_string().into()));
+            staged.commit().map(|manifest| manifest.len()).map_err(|error| error.to_string())
+        };
+        assert_eq!(write(&["API/a.html", "api/b.html"]), Ok(2));
+        let error = write(&["API/index.html", "api/index.html"]).unwrap_err();
+        assert!(error.contains("both `API/index.html` and `api/index.html`"), "{error}");
+        assert!(out.join("api/b.html").exists(), "the previous site is gone");
     }
 }
