@@ -13,13 +13,24 @@ use crate::selected;
 
 demos::conformance!(REGISTRY);
 
-fn runs() -> impl Iterator<Item = (&'static dyn Figure, Settings)> {
-    selected().filter_map(|entry| entry.run()).flat_map(|figure| {
+fn runs_of(
+    entries: impl Iterator<Item = DemoEntry>,
+) -> impl Iterator<Item = (&'static dyn Figure, Settings)> {
+    entries.filter_map(|entry| entry.run()).flat_map(|figure| {
         figure.scenarios().into_iter().map(move |scenario| {
             let settings = Settings { seed: 7, scenario: Some(scenario.id.to_owned()), options: Vec::new() };
             (figure, settings)
         })
     })
+}
+
+fn runs() -> impl Iterator<Item = (&'static dyn Figure, Settings)> {
+    runs_of(selected())
+}
+
+/// The first guided run of `raft-election`, whichever demos `DEMOS` selects. The player's tests rely on its events.
+fn first_run() -> (&'static dyn Figure, Settings) {
+    runs_of(REGISTRY.iter().copied()).next().unwrap()
 }
 
 #[test]
@@ -72,7 +83,7 @@ fn assert_same(left: &str, right: &str, what: &str) {
 
 #[test]
 fn a_link_for_another_figure_or_a_broken_one_changes_nothing() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut shell = in_lab(Player::new(figure, "here", settings, None).unwrap());
     let before = seen(&shell);
     for link in [
@@ -135,7 +146,7 @@ fn the_frame_for_another_page_may_use_the_clipboard() {
 
 #[test]
 fn a_link_that_cannot_be_used_says_why() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut shell = in_lab(Player::new(figure, "here", settings, None).unwrap());
     for (state, why) in [
         ("seed=7;nodes=999", "nodes = 999 is out of range. Use an integer from 3 to 7"),
@@ -156,7 +167,7 @@ fn a_link_that_cannot_be_used_says_why() {
 
 #[test]
 fn a_message_of_a_run_is_not_looked_for_in_another() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     for _ in 0..20 {
         shell.handle("next", "");
@@ -174,7 +185,7 @@ fn a_message_of_a_run_is_not_looked_for_in_another() {
 
 #[test]
 fn a_choice_is_for_the_question_that_it_answers() {
-    let figure = runs().next().unwrap().0;
+    let figure = first_run().0;
     let mut shell = Player::new(figure, "f", Settings::default(), None).unwrap();
     let shows_prediction = |shell: &Player| shell.region("ask").as_str().contains("Your prediction: S4.");
     shell.handle("select:4", "");
@@ -191,7 +202,7 @@ fn a_choice_is_for_the_question_that_it_answers() {
 
 #[test]
 fn a_branch_does_not_mention_another_branchs_events() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     for _ in 0..60 {
         shell.handle("next", "");
@@ -209,7 +220,7 @@ fn a_branch_does_not_mention_another_branchs_events() {
 
 #[test]
 fn an_invalid_seed_is_reported_and_the_largest_seed_wraps_around() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     let before = shell.fragment();
     for seed in ["-5", "1e3", "1.5", "", "12345678901234567890123"] {
@@ -225,7 +236,7 @@ fn an_invalid_seed_is_reported_and_the_largest_seed_wraps_around() {
 
 #[test]
 fn a_readers_run_can_be_restored_from_any_other_run() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     shell.handle("new-seed", "");
     assert!(action(&shell, "return:").is_none(), "nothing was done in it");
@@ -322,7 +333,7 @@ fn node_actions_keep_their_positions_in_every_node_state() {
 
 #[test]
 fn acting_in_the_past_forgets_the_future_and_nothing_else() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     for _ in 0..60 {
         shell.handle("next", "");
@@ -358,7 +369,7 @@ fn time_passes_only_while_playing_and_pauses_where_something_is_explained() {
 
 #[test]
 fn keys_do_what_the_list_of_keys_says() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     let position = shell.position();
     assert!(shell.key("ArrowRight").is_some());
@@ -395,7 +406,7 @@ fn bad_settings_are_refused_with_a_hint() {
 
 #[test]
 fn an_option_out_of_range_says_so_and_leaves_the_run_alone() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     let before = shell.fragment();
     shell.handle("option:nodes", "12");
@@ -407,7 +418,7 @@ fn an_option_out_of_range_says_so_and_leaves_the_run_alone() {
 
 #[test]
 fn an_abandoned_branch_can_be_restored() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     for _ in 0..60 {
         shell.handle("next", "");
@@ -427,7 +438,7 @@ fn an_abandoned_branch_can_be_restored() {
 
 #[test]
 fn nodes_go_from_group_to_group_by_drag_or_by_press_and_presets_fill_them() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     let network = |shell: &Player| shell.region("network").into_string();
     assert!(network(&shell).contains("S1, group A; move to the next group"));
@@ -449,7 +460,7 @@ fn nodes_go_from_group_to_group_by_drag_or_by_press_and_presets_fill_them() {
 
 #[test]
 fn a_search_without_a_rule_finds_a_run_that_breaks_something_and_plays_it() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     shell.handle("find:one-vote", "");
     let mut frames = 0;
@@ -473,7 +484,7 @@ fn a_search_without_a_rule_finds_a_run_that_breaks_something_and_plays_it() {
 
 #[test]
 fn a_paused_node_handles_overdue_timers_before_queued_messages() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     // S1 is paused as either a leader or a follower. It resumes long after its timers are due and messages have
     // arrived.
@@ -501,7 +512,7 @@ fn two_in_flight(run: &DemoRun) -> Option<(MessageId, MessageId)> {
 
 #[test]
 fn messages_can_be_reordered_and_held_until_released() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut run = figure.open(&settings).unwrap();
     while two_in_flight(&run).is_none() {
         assert!(run.forward());
@@ -563,7 +574,7 @@ fn center(shell: &Player, node: &str) -> (i64, i64) {
 
 #[test]
 fn a_line_drawn_across_the_picture_cuts_what_it_crosses() {
-    let (figure, settings) = runs().next().unwrap();
+    let (figure, settings) = first_run();
     let mut shell = in_lab(Player::new(figure, "figure", settings, None).unwrap());
     let cuts = |shell: &Player| shell.region("network").as_str().matches("switch off").count();
     assert_eq!(cuts(&shell), 0);
