@@ -147,9 +147,9 @@ fn compile_bindgen(workspace: &Path) -> Result<PathBuf, Error> {
     let mut command = Command::new("cargo");
     command.args(["build", "--package", "demos-bindgen", "--bin", "demos-bindgen"]);
     // Naming `site-gen` doesn't compile it, but selects the same features of serde and other dependencies, so Cargo can
-    // reuse their builds.
+    // reuse the builds of `cargo book`, which turns the default features off.
     if workspace.join("site-gen/Cargo.toml").is_file() {
-        command.args(["--package", "site-gen"]);
+        command.args(["--package", "site-gen", "--no-default-features"]);
     }
     command.args(["--locked", "--profile", BINDGEN_PROFILE, JSON_MESSAGES]).current_dir(workspace);
     let output = run(&mut command, &format!("could not compile wasm-bindgen {WASM_BINDGEN}"))?;
