@@ -22,6 +22,7 @@ mod player;
 mod scenes;
 mod shiviz;
 mod side_by_side;
+#[cfg(feature = "comparisons")]
 mod stateright;
 mod versions;
 

@@ -244,7 +244,7 @@ fn states_with_two_crashes_are_counted_alike() {
 }
 
 #[test]
-#[ignore = "seven million states twice: cargo test --profile bench -p demos-wasm -- --ignored raft_of --nocapture"]
+#[ignore = "seven million states twice: cargo test --profile bench -p demos-wasm --features comparisons -- --ignored raft_of --nocapture"]
 fn raft_of_three_servers_has_seven_million_states_and_each_keeps_every_invariant() {
     assert_eq!(assert_same_state_count::<RaftElection>(RaftElection::MODEL.bounds), 6_911_854);
 }

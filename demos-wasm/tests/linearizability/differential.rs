@@ -1,13 +1,11 @@
-//! Compares the linearizability checker with two independent checkers: a brute-force search and Stateright's
-//! `LinearizabilityTester`.
+//! Compares the linearizability checker with a brute-force search and with the just-in-time checker.
 
 use std::collections::BTreeMap;
 
 use demos::check::just_in_time::{Verdict, verdict};
-use demos::check::linearizability::{History, Kind, Operation, Outcome, Value, check};
+use demos::check::linearizability::{History, Operation, Outcome, Value, check};
 use demos::conformance::depth;
 use demos::sim::Rng;
-use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 
 use super::random::Shape;
 use super::{judge, random, take_effect};
@@ -75,86 +73,6 @@ fn verdict_and_smallest_prefix_are_those_of_brute_force_on_100_000_histories() {
 #[ignore = "ten million histories: cargo test --profile bench -p demos-wasm linearizability:: -- --ignored"]
 fn verdict_and_smallest_prefix_are_those_of_brute_force_on_10_000_000_histories() {
     agrees_with_brute_force(100_000..10_100_000, 9);
-}
-
-/// A map of registers as a Stateright sequential specification, which defines each operation's effect and result in
-/// isolation.
-#[derive(Clone, Debug, Default, PartialEq)]
-struct Registers(BTreeMap<u32, Value>);
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-enum Returned {
-    Seen(Value),
-    Done,
-    Failed,
-}
-
-impl SequentialSpec for Registers {
-    type Op = (u32, Kind);
-    type Ret = Returned;
-
-    fn invoke(&mut self, (key, kind): &Self::Op) -> Returned {
-        let value = self.0.entry(*key).or_insert(Value::INITIAL);
-        match *kind {
-            Kind::Read => Returned::Seen(*value),
-            Kind::Write(new) => {
-                *value = new;
-                Returned::Done
-            }
-            Kind::CompareAndSwap { from, .. } if from != *value => Returned::Failed,
-            Kind::CompareAndSwap { to, .. } => {
-                *value = to;
-                Returned::Done
-            }
-        }
-    }
-}
-
-/// Returns whether Stateright considers the history linearizable. Each Stateright thread performs one operation at a
-/// time and stops after an unknown outcome, exactly like the processes in the random histories.
-fn by_stateright(history: &History) -> bool {
-    let mut events: Vec<(usize, usize, bool)> = Vec::new();
-    for (number, operation) in history.operations().iter().enumerate() {
-        events.push((operation.invoked, number, false));
-        events.extend(operation.returned.map(|returned| (returned, number, true)));
-    }
-    events.sort_unstable();
-    let mut tester = LinearizabilityTester::new(Registers::default());
-    for (_, number, is_return) in events {
-        let operation = &history.operations()[number];
-        if is_return {
-            let returned = match operation.outcome {
-                Outcome::Saw(value) => Returned::Seen(value),
-                Outcome::Mismatch | Outcome::Failed => Returned::Failed,
-                Outcome::Done | Outcome::Unknown => Returned::Done,
-            };
-            tester.on_return(operation.process, returned).unwrap();
-        } else {
-            tester.on_invoke(operation.process, (operation.key.0, operation.kind)).unwrap();
-        }
-    }
-    tester.is_consistent()
-}
-
-#[test]
-fn the_verdict_is_that_of_stateright_on_100_000_histories() {
-    let (mut compared, mut not) = (0, 0);
-    let mut seed = 0;
-    while compared < 100_000 {
-        seed += 1;
-        let mut generator = Rng::new(!seed);
-        let shape = random::small(&mut generator, 6);
-        let history = random::history(&mut generator, shape);
-        // Stateright can't represent an operation that definitely failed.
-        if history.operations().iter().any(|operation| operation.outcome == Outcome::Failed) {
-            continue;
-        }
-        let expected = by_stateright(&history);
-        assert_eq!(check(&history).is_linearizable(), expected, "seed {seed}: {history:#?}");
-        compared += 1;
-        not += usize::from(!expected);
-    }
-    assert!((20_000..80_000).contains(&not), "{not} aren't linearizable");
 }
 
 /// Checks that the two built-in checkers agree, and returns the number of histories in each category. The first index

@@ -7,6 +7,8 @@ mod anomalies;
 mod differential;
 mod effort;
 mod random;
+#[cfg(feature = "comparisons")]
+mod stateright;
 
 use demos::check::linearizability::{History, Kind, Operation, Outcome, Value, Verdict, check};
 

@@ -4,6 +4,7 @@
 mod boxes;
 mod guided;
 mod histories;
+#[cfg(feature = "comparisons")]
 mod library;
 mod oracle;
 mod orders;
