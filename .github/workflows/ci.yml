@@ -19,10 +19,17 @@ jobs:
       options: --init --shm-size 2g
     steps:
       - uses: actions/checkout@v6
-      - run: git config --global --add safe.directory '*'
+      - run: git config --system --add safe.directory '*'
       - name: Install the toolchain in rust-toolchain.toml
         run: rustup toolchain install
+      - name: Cache compiled dependencies
+        uses: Swatinem/rust-cache@v2
+        with:
+          cache-on-failure: true
       - run: bash .ci/run
+        env:
+          # GitHub sets HOME to a folder of another user, and Firefox then refuses to run as root.
+          HOME: /root
   default:
     strategy:
       fail-fast: false
@@ -39,4 +46,8 @@ jobs:
       - uses: actions/checkout@v6
       - name: Install the toolchain in rust-toolchain.toml
         run: rustup toolchain install
+      - name: Cache compiled dependencies
+        uses: Swatinem/rust-cache@v2
+        with:
+          cache-on-failure: true
       - run: cargo test --workspace --locked --no-fail-fast

@@ -26,10 +26,18 @@ jobs:
         with:
           # `.ci/check-install` installs from this repository, which Cargo cannot do with a shallow clone.
           fetch-depth: 0
-      - run: git config --global --add safe.directory '*'
+      - run: git config --system --add safe.directory '*'
       - name: Install the toolchain in rust-toolchain.toml
         run: rustup toolchain install
+      - name: Cache compiled dependencies
+        uses: Swatinem/rust-cache@v2
+        with:
+          cache-on-failure: true
       - run: bash .ci/run --full
+        env:
+          # GitHub sets HOME to a folder of another user, and Firefox then refuses to run as root.
+          HOME: /root
+  # This job uses no cache, so that what is published comes only from the tagged sources.
   archive:
     needs: version
     strategy:
