@@ -19,6 +19,8 @@ apt_install() {
 install_compilers() {
   has rustup || { echo 'install Rust from https://rustup.rs first' >&2; return 1; }
   { has cc && has git; } || apt_install build-essential git ca-certificates || return
+  # Tests send signals with the `kill` program.
+  [[ -x /usr/bin/kill || -x /bin/kill ]] || apt_install procps || return
   rustup target list --installed | grep -x "$wasm_target" >/dev/null || rustup target add "$wasm_target"
 }
 
@@ -32,8 +34,6 @@ install_debian_packages() {
   python3 -c 'import ensurepip' 2>/dev/null || missing+=(python3 python3-venv)
   # Lighthouse loads pages over HTTP/2, which needs a certificate.
   has openssl || missing+=(openssl)
-  # Tests send signals with the `kill` program.
-  [[ -x /usr/bin/kill || -x /bin/kill ]] || missing+=(procps)
   apt_install "${missing[@]}"
 }
 

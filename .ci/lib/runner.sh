@@ -38,9 +38,43 @@ check() {
   "$@" || { echo "failed: $*"; has_failed=true; }
 }
 
+is_ready() {
+  local prerequisite
+  for prerequisite in ${prerequisites[$1]:-}; do
+    [[ -n $(result_of "$prerequisite") ]] || return
+  done
+}
+
+# Runs the steps that no other process takes, one at a time. It always chooses the first step that is ready.
 run_steps() {
-  local name
-  for name in $1; do run_step "$name"; done
+  local name is_waiting=true
+  while $is_waiting; do
+    is_waiting=false
+    for name in $1; do
+      [[ ! -d $scratch/taken/$name ]] || continue
+      is_waiting=true
+      # Only one process can create the folder.
+      if is_ready "$name" && mkdir "$scratch/taken/$name" 2>/dev/null; then
+        run_step "$name"
+        continue 2
+      fi
+    done
+    if $is_waiting; then sleep 1; fi
+  done
+}
+
+# Fails if a step is listed before one of its prerequisites, for which it might wait forever.
+# Usage: check_order STAGE...
+check_order() {
+  local stage name prerequisite earlier=' '
+  for stage; do
+    for name in ${stage//|/}; do
+      for prerequisite in ${prerequisites[$name]:-}; do
+        [[ $earlier == *" $prerequisite "* ]] || { echo "list '$prerequisite' before '$name' in .ci/run" >&2; return 2; }
+      done
+      earlier+="$name "
+    done
+  done
 }
 
 # Runs 'a b', or 'a b | c d' with both sides at once. Unlike a background job, a pipeline can be interrupted with Ctrl+C.

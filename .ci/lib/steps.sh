@@ -10,10 +10,9 @@ step_packages() {
   install_npm_packages tests/lighthouse
 }
 
-# Install geckodriver, wasm-pack and wasm-bindgen.
+# Install geckodriver.
 step_tools() {
   install_geckodriver
-  install_wasm_tools
 }
 
 # Check the formatting of Rust code.
@@ -62,7 +61,8 @@ step_clippy() {
   clippy --workspace --all-targets
   # `--all-targets` leaves out the targets with `test = false`.
   clippy --workspace --test '*'
-  clippy --package demos-engine --package demos-wasm --package demos-exercise --lib --target "$wasm_target"
+  # This checks the engine as packs use it. Each family below also checks the engine and the demos as the book uses them.
+  clippy --package demos-engine --package demos-exercise --lib --target "$wasm_target"
   RUSTFLAGS='--cfg=getrandom_backend="unsupported"' clippy --package demos-interpreter --lib --target "$wasm_target"
   families=$(sed -nE 's/^([a-z_]+) = \["(runs|sheets)"\]$/\1/p' demos-wasm/page/Cargo.toml)
   [[ -n $families ]] || { echo 'found no family of demos in demos-wasm/page/Cargo.toml'; return 1; }
@@ -72,12 +72,16 @@ step_clippy() {
 }
 
 clippy() {
-  check cargo clippy --locked --keep-going "$@" -- -D warnings
+  check nice cargo clippy --locked --keep-going "$@" -- -D warnings
 }
 
 # Build the API documentation.
 step_docs() {
-  RUSTDOCFLAGS='-D warnings' cargo doc --workspace --no-deps --locked --keep-going
+  # Cargo reuses the dependencies that Clippy has checked only if their features and the compiler's wrapper are the same.
+  # Selecting an example enables the features of the development dependencies.
+  RUSTC_WORKSPACE_WRAPPER=$(rustup which clippy-driver) CLIPPY_ARGS=-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__ \
+    RUSTDOCFLAGS='-D warnings' \
+    nice cargo doc --workspace --no-deps --locked --keep-going --lib --bin demo --bin demos-bindgen --example counts
 }
 
 # Compile the demos, and build the book twice: on all cores and on one.
@@ -129,11 +133,6 @@ step_interpreted() {
 # Check the compiled demos and their size, and compile the demo scaffold and the tutorial.
 step_toolchain() {
   cargo_test_tier --test toolchain -- --skip wasm_pack::
-}
-
-# Compile the widget scaffold and a family of demos with wasm-pack.
-step_wasm-pack() {
-  PATH=$wasm_tools/bin:$PATH cargo_test_tier --test toolchain -- wasm_pack::
 }
 
 # Compile demo packs from crates.
@@ -204,6 +203,24 @@ step_adaptation() {
 step_lighthouse() {
   check node tests/html/late-fonts.mjs "$scratch/book"
   check check_pages tests/lighthouse/lighthouse.mjs --only '^(index|module-5\.2-)'
+}
+
+# Full tier: compile the widget scaffold and a family of demos with wasm-pack.
+step_wasm-pack() {
+  install_wasm_tools
+  # The test runs Cargo offline, so download the scaffold's dependencies.
+  site_gen init "$scratch/widget"
+  (cd "$scratch/widget" && site_gen new widget sample)
+  cargo fetch --manifest-path "$scratch/widget/widgets/sample/Cargo.toml"
+  PATH=$wasm_tools/bin:$PATH cargo_test_tier --test toolchain -- wasm_pack::
+}
+
+# Full tier: compare the checkers with Stateright, and the text CRDT with diamond-types.
+step_comparisons() {
+  local selection=(--package demos-wasm --features comparisons) log=$scratch/comparisons.log
+  clippy "${selection[@]}" --tests
+  cargo test --locked --no-fail-fast "${selection[@]}" --lib --test demo_suites -- stateright diamond_types | tee "$log"
+  [[ $(grep -cE '^test result: ok\. [1-9]' "$log") == 2 ]] || { echo 'a comparison did not run'; return 1; }
 }
 
 # Full tier: compare the simulated stores with real etcd and ZooKeeper servers.
