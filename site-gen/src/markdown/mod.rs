@@ -6,43 +6,23 @@
 //!
 //! Every span is a byte range of the original text.
 
-mod admonitions;
-mod attributes;
+mod anchors;
 mod body;
-mod demo_fence;
 mod dialect;
-mod duration;
-mod embeds;
-mod emphasis;
-mod equations;
-mod exercise_fence;
-mod fence;
+mod fences;
 mod foreign;
 mod front_matter;
-mod hero;
+mod header;
 mod hidden;
-mod hidden_lines;
 mod html;
-mod image_layout;
 mod include;
-mod literal_chars;
-mod macros;
+mod inline;
 mod mapped_text;
-mod marked_lines;
-mod marks;
-mod math;
-mod metadata;
-mod original_ids;
 mod packed;
 mod prepare;
-mod question_ids;
-mod raw_html;
-mod shortcode;
-mod slug;
 mod structure;
 mod syntax;
-mod values;
-mod widget_fence;
+mod tex;
 
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
@@ -74,7 +54,14 @@ pub use syntax::Syntax;
 pub(crate) use values::Wanted;
 pub(crate) use widget_fence::{WIDGET, WidgetFence};
 
+use self::anchors::{original_ids, question_ids, slug};
+use self::fences::{demo_fence, exercise_fence, fence, hidden_lines, marked_lines, widget_fence};
+use self::foreign::{admonitions, shortcode, values};
+use self::header::{duration, hero, metadata};
+use self::html::{embeds, raw_html};
+use self::inline::{attributes, emphasis, image_layout, literal_chars, marks};
 use self::packed::Packed;
+use self::tex::{equations, macros, math};
 use crate::base::catalog::Catalog;
 use crate::base::diagnostic::{Lines, Place};
 use crate::base::hash::{Key, Parts};

@@ -49,7 +49,7 @@ mod tests {
     }
 
     #[test]
-    fn text_without_blanks_takes_its_time_too() {
+    fn text_without_spaces_counts_toward_reading_time() {
         assert_eq!(words("Raft elects a leader — 5 servers."), 6);
         assert_eq!(words("過半数の票が必要です。"), 5);
         assert_eq!(words("票"), 1);

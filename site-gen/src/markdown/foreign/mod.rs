@@ -1,7 +1,10 @@
 //! Syntax specific to other generators. It is rendered as intended where possible, and reported otherwise.
 
+pub(super) mod admonitions;
 mod components;
 mod program;
+pub(super) mod shortcode;
+pub(super) mod values;
 
 use std::ops::Range;
 

@@ -1,8 +1,10 @@
 //! Raw HTML in Markdown: the tokenizer, and the allowlists that decide what is published.
 
 mod elements;
+pub(super) mod embeds;
 mod frame;
 mod plain_text;
+pub(super) mod raw_html;
 mod requests;
 mod rewrite;
 mod sanitize;

@@ -10,7 +10,7 @@ const HERO_WIDTH: usize = 160;
 const ICON_WIDTH: usize = 24;
 
 /// Returns the Markdown that precedes a home page's body. Empty for other pages.
-pub(super) fn markdown(extra: &BTreeMap<String, Value>) -> String {
+pub(in crate::markdown) fn markdown(extra: &BTreeMap<String, Value>) -> String {
     let mut text = String::new();
     let hero = extra.get("hero").filter(|hero| hero.is_object());
     // Starlight shows the hero's title as the page's heading, and uses the page's title everywhere else.
@@ -85,7 +85,7 @@ fn image_markup(value: &Value, key: &str, width: usize) -> Option<String> {
 }
 
 /// Returns the title of a home page.
-pub(super) fn title(extra: &BTreeMap<String, Value>) -> Option<String> {
+pub(in crate::markdown) fn title(extra: &BTreeMap<String, Value>) -> Option<String> {
     extra.get("hero")?.get("name")?.as_str().map(str::to_owned)
 }
 

@@ -9,9 +9,9 @@ use serde_json::Value as Json;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use super::{Document, Fence, Link};
 use crate::base::diagnostic::alternatives;
 use crate::base::hash::Parts;
+use crate::markdown::{Document, Fence, Link};
 use crate::{Diagnostic, Severity};
 
 /// The language label of the fence, which is also the rule name of its diagnostics.

@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use super::Problem;
+use crate::markdown::Problem;
 
 /// The supported length units, each with its size in CSS pixels.
 const UNITS: [(&str, f64); 8] = [
@@ -21,7 +21,7 @@ const UNITS: [(&str, f64); 8] = [
 
 /// The size and alignment that an author specified for an image.
 #[derive(Debug, Default)]
-pub(super) struct ImageLayout {
+pub(in crate::markdown) struct ImageLayout {
     width: Option<String>,
     height: Option<String>,
     align: Option<&'static str>,
@@ -32,7 +32,7 @@ pub(super) struct ImageLayout {
 
 impl ImageLayout {
     /// Reads the attributes of an `<img>` or an attribute list. As in browsers, `style` overrides the other attributes.
-    pub(super) fn read(attributes: &[(&str, &str)]) -> Self {
+    pub(in crate::markdown) fn read(attributes: &[(&str, &str)]) -> Self {
         let mut layout = Self::default();
         let first = |name: &str| attributes.iter().find(|(key, _)| *key == name).map(|(_, value)| *value);
         for name in ["width", "height", "align"] {
@@ -77,7 +77,7 @@ impl ImageLayout {
     }
 
     /// The HTML attributes, each preceded by a space.
-    pub(super) fn attributes(&self) -> String {
+    pub(in crate::markdown) fn attributes(&self) -> String {
         let values =
             [("width", self.width.as_deref()), ("height", self.height.as_deref()), ("align", self.align)];
         let html: String =
@@ -86,7 +86,7 @@ impl ImageLayout {
     }
 
     /// The note about the settings that are ignored, if there are any.
-    pub(super) fn problem(&self, span: &Range<usize>) -> Option<Problem> {
+    pub(in crate::markdown) fn problem(&self, span: &Range<usize>) -> Option<Problem> {
         (!self.ignored.is_empty()).then(|| ignored(&self.ignored.join("; "), span))
     }
 }
@@ -121,7 +121,11 @@ fn is_size(text: &str) -> bool {
 }
 
 /// Reports a size in an image's alternative text (Obsidian) or title (Docsify).
-pub(super) fn size_in_text(alternative: &str, title: &str, span: &Range<usize>) -> Option<Problem> {
+pub(in crate::markdown) fn size_in_text(
+    alternative: &str,
+    title: &str,
+    span: &Range<usize>,
+) -> Option<Problem> {
     let in_alternative =
         alternative.rfind('|').map(|at| &alternative[at..]).filter(|size| is_size(&size[1..]));
     let in_title = || title.split(' ').find(|word| word.starts_with(":size="));
@@ -129,7 +133,7 @@ pub(super) fn size_in_text(alternative: &str, title: &str, span: &Range<usize>) 
 }
 
 /// Reports `![alt](a.png =200x)`, which CommonMark reads as text.
-pub(super) fn size_after_url(text: &str, span: &Range<usize>) -> Option<Problem> {
+pub(in crate::markdown) fn size_after_url(text: &str, span: &Range<usize>) -> Option<Problem> {
     let size = text.split("![").skip(1).find_map(|image| {
         let (target, _) = image.split_once("](")?.1.split_once(')')?;
         target.rsplit_once(" =").map(|(_, size)| size).filter(|size| is_size(size))

@@ -7,9 +7,9 @@ use std::fmt;
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::{Document, Fence, Link};
 use crate::base::diagnostic::alternatives;
 use crate::base::hash::{Key, Parts};
+use crate::markdown::{Document, Fence, Link};
 use crate::{Diagnostic, Severity};
 
 /// The language label of the fence, which is also the rule name of its diagnostics.

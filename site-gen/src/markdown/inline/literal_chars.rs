@@ -6,8 +6,8 @@ use std::ops::Range;
 
 use pulldown_cmark::{BrokenLink, Event, LinkType, Options, Parser, Tag};
 
-use super::metadata::Located;
-use super::{Dialect, math};
+use crate::markdown::metadata::Located;
+use crate::markdown::{Dialect, math};
 
 /// The maximum number of times that a text is reparsed. Each pass halves the number of dollar signs that can still be
 /// mispaired.
@@ -24,7 +24,7 @@ const OPTIONS: Options = Options::ENABLE_TABLES
     .union(Options::ENABLE_DEFINITION_LIST);
 
 /// Parses a text into events and their ranges.
-pub(super) fn events(markdown: &str, dialect: Dialect) -> Vec<Located> {
+pub(in crate::markdown) fn events(markdown: &str, dialect: Dialect) -> Vec<Located> {
     read(markdown, dialect, MAX_REPARSES)
 }
 

@@ -5,15 +5,15 @@ use std::ops::Range;
 use foldhash::HashSet;
 use pulldown_cmark::Event;
 
-use super::admonitions::{self, ContainerKind};
-use super::body::{Walker, words};
-use super::html::{self, Tag, Token, Verdict};
-use super::image_layout::ImageLayout;
-use super::mapped_text::MappedText;
-use super::prepare::{self, Marker};
-use super::{DEPTH_MAX, Piece, Problem, Value, attributes, authors_id, embeds, foreign};
 use crate::base::allow_list::Resource;
 use crate::base::url::is_address;
+use crate::markdown::admonitions::{self, ContainerKind};
+use crate::markdown::body::{Walker, words};
+use crate::markdown::html::{self, Tag, Token, Verdict};
+use crate::markdown::image_layout::ImageLayout;
+use crate::markdown::mapped_text::MappedText;
+use crate::markdown::prepare::{self, Marker};
+use crate::markdown::{DEPTH_MAX, Piece, Problem, Value, attributes, authors_id, embeds, foreign};
 
 /// The placeholder name that represents an admonition, collapsible section or tab on the stack of open HTML elements.
 const BOX: &str = "\u{1}";
@@ -23,7 +23,7 @@ const CODE_TABS: &str = "\u{1}tabs";
 
 /// The state of raw HTML processing, including the open elements and any element whose content is being dropped.
 #[derive(Debug, Default)]
-pub(super) struct RawHtml {
+pub(in crate::markdown) struct RawHtml {
     open: Vec<Open>,
     /// The number of Markdown containers open around the current event.
     depth: usize,
@@ -49,19 +49,19 @@ struct Open {
 
 impl RawHtml {
     /// Records the start of a Markdown container.
-    pub(super) fn enter(&mut self) {
+    pub(in crate::markdown) fn enter(&mut self) {
         self.depth += 1;
     }
 
     /// Whether text is being skipped because its enclosing element was dropped.
-    pub(super) fn is_swallowing(&self) -> bool {
+    pub(in crate::markdown) fn is_swallowing(&self) -> bool {
         self.swallowing.is_some()
     }
 }
 
 impl Walker<'_> {
     /// Ends a Markdown container and closes all elements opened inside it.
-    pub(super) fn close_html(&mut self) {
+    pub(in crate::markdown) fn close_html(&mut self) {
         let depth = self.html.depth;
         while let Some(open) = self.html.open.pop_if(|open| open.depth >= depth) {
             if !html::end_is_optional(&open.name) && !open.name.starts_with(BOX) {
@@ -80,7 +80,7 @@ impl Walker<'_> {
 
     /// Sanitizes raw HTML and adds it to the body. `is_block` is true for an HTML block, which may contain whole lines
     /// of text.
-    pub(super) fn raw_html(&mut self, raw: &MappedText, is_block: bool) {
+    pub(in crate::markdown) fn raw_html(&mut self, raw: &MappedText, is_block: bool) {
         if let Some(number) = prepare::mark(raw.text.trim()) {
             return self.mark(number, raw.in_file(&(0..raw.text.len())));
         }
@@ -158,13 +158,13 @@ impl Walker<'_> {
     }
 
     /// Whether an element or container with this name is open.
-    pub(super) fn is_inside(&self, name: &str) -> bool {
+    pub(in crate::markdown) fn is_inside(&self, name: &str) -> bool {
         self.html.open.iter().any(|open| open.name == name)
     }
 
     /// Whether the current position is inside `<code>` or a `v-pre` element, where braces are literal text rather than
     /// macros.
-    pub(super) fn is_verbatim(&self) -> bool {
+    pub(in crate::markdown) fn is_verbatim(&self) -> bool {
         self.html.open.iter().any(|open| {
             let start = self.source.get(open.span.start..).unwrap_or_default();
             open.name == "code"
@@ -176,7 +176,7 @@ impl Walker<'_> {
     }
 
     /// Whether a code block at this position is a tab.
-    pub(super) fn is_code_tab(&self) -> bool {
+    pub(in crate::markdown) fn is_code_tab(&self) -> bool {
         self.html.open.last().is_some_and(|open| open.name == CODE_TABS)
     }
 
@@ -201,7 +201,7 @@ impl Walker<'_> {
     }
 
     /// Gives HTML headings the same ids as GitHub and mdBook do, so that links to them resolve.
-    pub(super) fn name_raw_headings(&mut self) {
+    pub(in crate::markdown) fn name_raw_headings(&mut self) {
         let mut open: Option<(usize, String)> = None;
         for place in 0..self.body.pieces.len() {
             let level = |html: &str, start: &str| {
@@ -353,7 +353,7 @@ impl Walker<'_> {
     }
 
     /// Closes the elements that a browser would implicitly close at a start tag with this name.
-    pub(super) fn close_implied_by(&mut self, name: &str) {
+    pub(in crate::markdown) fn close_implied_by(&mut self, name: &str) {
         let depth = self.html.depth;
         let is_ended = |open: &mut Open| open.depth == depth && html::ends(name, &open.name);
         while let Some(open) = self.html.open.pop_if(is_ended) {

@@ -3,23 +3,23 @@
 
 use std::ops::Range;
 
-use super::body::Walker;
-use super::html::{self, Request, Tag};
-use super::prepare::Prepared;
-use super::{Piece, Problem, Value};
 use crate::base::allow_list::{AllowList, Origin, Resource, with_scheme};
+use crate::markdown::body::Walker;
+use crate::markdown::html::{self, Request, Tag};
+use crate::markdown::prepare::Prepared;
+use crate::markdown::{Piece, Problem, Value};
 
 /// The key under which the encoded `AllowList` is stored among a page's included files. No file can have this name.
 pub(crate) const ALLOWED_HOSTS: &str = ":allowed-hosts";
 
 /// The hosts that a page may load from.
-pub(super) fn allow_list(page: &Prepared<'_>) -> AllowList {
+pub(in crate::markdown) fn allow_list(page: &Prepared<'_>) -> AllowList {
     AllowList::decode(page.values.and_then(|values| values.get(ALLOWED_HOSTS)).map_or("", String::as_str))
 }
 
 impl Walker<'_> {
     /// The URL in an attribute's value, if its host is allowed. A URL on any other host is reported.
-    pub(super) fn allowed_url(
+    pub(in crate::markdown) fn allowed_url(
         &mut self,
         resource: Resource,
         value: &str,
@@ -31,7 +31,7 @@ impl Walker<'_> {
     }
 
     /// Adds an `<iframe>` if its host is allowed. Returns whether the frame was added.
-    pub(super) fn embed_frame(&mut self, tag: &Tag<'_>, span: &Range<usize>) -> bool {
+    pub(in crate::markdown) fn embed_frame(&mut self, tag: &Tag<'_>, span: &Range<usize>) -> bool {
         let source = tag.attribute("src").filter(|_| tag.name == "iframe");
         let Some(url) = source.and_then(|value| self.allowed_url(Resource::Frames, value, span)) else {
             return false;
@@ -42,7 +42,7 @@ impl Walker<'_> {
 
     /// Resolves the `src` of a media element or of one of its sources. Returns `None` if the URL is on a host that is
     /// not allowed.
-    pub(super) fn media_source(&mut self, value: &str, span: &Range<usize>) -> Option<Value> {
+    pub(in crate::markdown) fn media_source(&mut self, value: &str, span: &Range<usize>) -> Option<Value> {
         if Origin::of(&html::unescaped(value)).is_none() {
             return Some(Value::Files(vec![(self.link(value, "", true, span), String::new())]));
         }
@@ -51,7 +51,7 @@ impl Walker<'_> {
 
     /// Reports the resources that the Content Security Policy blocks in a tag that `trust_raw_html` publishes
     /// unchanged.
-    pub(super) fn check_trusted(&mut self, tag: &Tag<'_>, span: &Range<usize>) {
+    pub(in crate::markdown) fn check_trusted(&mut self, tag: &Tag<'_>, span: &Range<usize>) {
         for request in html::requests(tag) {
             if let Request::Load(resource, url) = request {
                 self.report_blocked(resource, &url, span);
@@ -69,7 +69,7 @@ impl Walker<'_> {
 
 /// Adds a hint on how to load an external script or style sheet that was removed from a page. Pages cannot load these
 /// even from an allowed host, because a public host such as a CDN would let any author run any code.
-pub(super) fn with_remedy(problem: Problem, tag: &Tag<'_>) -> Problem {
+pub(in crate::markdown) fn with_remedy(problem: Problem, tag: &Tag<'_>) -> Problem {
     let key = html::requests(tag).into_iter().find_map(|request| match request {
         Request::Load(resource @ Resource::Scripts, url) if url.contains("//") => {
             Some(("extra_js", resource))

@@ -1,9 +1,9 @@
 //! Named values interpolated into a text: Hugo's `{{< param version >}}` and `{{< version >}}`, MkDocs macros such as
 //! `{{ version }}`, and VitePress's `{{ $frontmatter.version }}`.
 
-use super::html::{self, Token};
-use super::prepare::Prepared;
-use super::shortcode::Shortcode;
+use crate::markdown::html::{self, Token};
+use crate::markdown::prepare::Prepared;
+use crate::markdown::shortcode::Shortcode;
 
 /// A reference in a page's text to a named value or a project-defined shortcode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -45,11 +45,11 @@ impl<'a> Wanted<'a> {
 }
 
 /// A value that replaces `length` bytes of the source.
-pub(super) struct Substitution {
-    pub(super) length: usize,
-    pub(super) text: String,
+pub(in crate::markdown) struct Substitution {
+    pub(in crate::markdown) length: usize,
+    pub(in crate::markdown) text: String,
     /// Whether the value is markup rather than literal text.
-    pub(super) is_markup: bool,
+    pub(in crate::markdown) is_markup: bool,
 }
 
 /// The maximum total size of a page's interpolated values, in bytes. The limit is needed because a short name may
@@ -58,13 +58,13 @@ const MAX_SUBSTITUTED_BYTES: usize = 1 << 20;
 
 impl Prepared<'_> {
     /// Counts a value against the page's limit. Returns `false` once the limit is exceeded.
-    pub(super) fn has_room_for(&self, value: &str) -> bool {
+    pub(in crate::markdown) fn has_room_for(&self, value: &str) -> bool {
         self.substituted_bytes.set(self.substituted_bytes.get() + value.len());
         self.substituted_bytes.get() <= MAX_SUBSTITUTED_BYTES
     }
 
     /// Resolves the reference at the start of `text`, if the page or its project defines the value.
-    pub(super) fn substitution_at(&self, text: &str) -> Option<Substitution> {
+    pub(in crate::markdown) fn substitution_at(&self, text: &str) -> Option<Substitution> {
         let (wanted, length) = Wanted::at(text)?;
         let is_read = self.dialect.has_macros || text[2..].starts_with(['<', '%']);
         let own = match wanted {
@@ -79,7 +79,7 @@ impl Prepared<'_> {
     }
 
     /// Resolves the references in `code`, and returns each with its offset.
-    pub(super) fn substitutions_in(&self, code: &str) -> Vec<(usize, Substitution)> {
+    pub(in crate::markdown) fn substitutions_in(&self, code: &str) -> Vec<(usize, Substitution)> {
         let mut end = 0;
         let found = code.match_indices("{{").filter_map(|(at, _)| {
             // `${{ … }}` is a GitHub Actions expression.

@@ -8,7 +8,7 @@ use std::ops::Range;
 
 use foldhash::HashMap;
 
-use super::authors_id;
+use crate::markdown::authors_id;
 
 /// The TeX commands that refer to a label. Each entry also has a prefix that marks the link target until it is
 /// resolved, and the brackets to put around the equation number.
@@ -47,7 +47,7 @@ fn replace_uses(tex: &str, command: &str, replacement: impl Fn(&str) -> String) 
 }
 
 /// Returns the ranges of the equation references in prose. MathJax typesets these even without dollar signs.
-pub(super) fn references_in(text: &str) -> Vec<Range<usize>> {
+pub(in crate::markdown) fn references_in(text: &str) -> Vec<Range<usize>> {
     let mut ranges: Vec<_> =
         REFERENCES.iter().flat_map(|(command, ..)| uses(text, command)).map(|(range, _)| range).collect();
     ranges.sort_by_key(|range| range.start);
@@ -66,7 +66,7 @@ fn encode(text: &str) -> String {
 }
 
 /// Restores the encoded tags and labels in a converted formula, escaped for HTML.
-pub(super) fn decode(mathml: String) -> String {
+pub(in crate::markdown) fn decode(mathml: String) -> String {
     if !mathml.contains(ENCODED) {
         return mathml;
     }
@@ -91,7 +91,11 @@ fn id_of(label: &str) -> String {
 }
 
 /// Rewrites the tags, labels and references of a formula for the converter. `to_text` renders a tag that contains TeX.
-pub(super) fn normalize(tex: &str, is_block: bool, to_text: impl Fn(&str) -> Option<String>) -> String {
+pub(in crate::markdown) fn normalize(
+    tex: &str,
+    is_block: bool,
+    to_text: impl Fn(&str) -> Option<String>,
+) -> String {
     let tex = REFERENCES.iter().fold(tex.to_owned(), |tex, (command, prefix, _)| {
         replace_uses(&tex, command, |label| format!("\\eqref{{{prefix}{}}}", encode(&id_of(label))))
     });
@@ -145,7 +149,7 @@ fn with_numbered_environment(tex: String, is_block: bool) -> String {
 
 /// The labeled equations of a page, and the references to them.
 #[derive(Debug, Default)]
-pub(super) struct Labels {
+pub(in crate::markdown) struct Labels {
     /// Maps the id of each labeled equation to its number, as HTML.
     numbers: HashMap<String, String>,
     /// Each referenced label, and the range of the formula in the source file.
@@ -154,7 +158,7 @@ pub(super) struct Labels {
 
 impl Labels {
     /// Records the labels and references in a converted formula. Returns the ids that the formula defines.
-    pub(super) fn record(&mut self, mathml: &str, span: &Range<usize>) -> Vec<String> {
+    pub(in crate::markdown) fn record(&mut self, mathml: &str, span: &Range<usize>) -> Vec<String> {
         for (_, prefix, _) in REFERENCES {
             let start = format!("<a href=\"#{prefix}");
             let labels = mathml.split(&start).skip(1).filter_map(|rest| rest.split('"').next());
@@ -169,14 +173,14 @@ impl Labels {
     }
 
     /// The references to labels that the page doesn't define.
-    pub(super) fn undefined(&self) -> impl Iterator<Item = (String, Range<usize>)> {
+    pub(in crate::markdown) fn undefined(&self) -> impl Iterator<Item = (String, Range<usize>)> {
         let undefined = self.references.iter().filter(|(label, _)| !self.numbers.contains_key(label));
         undefined.cloned()
     }
 
     /// Replaces each reference in a converted formula with a link that shows the equation's number, or with `??` if the
     /// label is undefined.
-    pub(super) fn resolve(&self, mathml: &mut String) {
+    pub(in crate::markdown) fn resolve(&self, mathml: &mut String) {
         if self.references.is_empty() {
             return;
         }

@@ -31,13 +31,13 @@ pub fn authors_id(id: &str) -> String {
 
 /// Makes slugs unique on a page: `x`, `x-1`, `x-2`.
 #[derive(Debug, Default)]
-pub(super) struct Slugs {
+pub(in crate::markdown) struct Slugs {
     seen: HashMap<String, usize>,
 }
 
 impl Slugs {
     /// Returns the anchor for the next heading with this text.
-    pub(super) fn next(&mut self, text: &str) -> String {
+    pub(in crate::markdown) fn next(&mut self, text: &str) -> String {
         let mut base = authors_id(&slug(text));
         if base.is_empty() {
             // An id can't be empty, but a heading can be empty or consist only of punctuation.
@@ -54,12 +54,12 @@ impl Slugs {
     }
 
     /// Whether this anchor is already in use.
-    pub(super) fn has(&self, id: &str) -> bool {
+    pub(in crate::markdown) fn has(&self, id: &str) -> bool {
         self.seen.contains_key(id)
     }
 
     /// Returns the anchor for an explicit heading id, with a number appended if it is already in use.
-    pub(super) fn explicit(&mut self, id: &str) -> String {
+    pub(in crate::markdown) fn explicit(&mut self, id: &str) -> String {
         let id = authors_id(id);
         let mut candidate = id.clone();
         let mut repeats = 0;

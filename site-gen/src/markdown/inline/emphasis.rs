@@ -23,7 +23,7 @@ fn is_east_asian(character: char) -> bool {
 }
 
 /// The positions at which a line needs `FLANKING_MARK`, as empty ranges with the text to insert.
-pub(super) fn hinges(line: &str) -> Vec<(Range<usize>, String)> {
+pub(in crate::markdown) fn hinges(line: &str) -> Vec<(Range<usize>, String)> {
     if line.is_ascii() || line.contains(FLANKING_MARK) {
         return Vec::new();
     }
@@ -53,7 +53,7 @@ pub(super) fn hinges(line: &str) -> Vec<(Range<usize>, String)> {
 }
 
 /// Removes every `FLANKING_MARK` from an event's text.
-pub(super) fn without_flanking_marks(event: Event<'static>) -> Event<'static> {
+pub(in crate::markdown) fn without_flanking_marks(event: Event<'static>) -> Event<'static> {
     let without = |text: CowStr<'static>| match text.contains(FLANKING_MARK) {
         true => text.replace(FLANKING_MARK, "").into(),
         false => text,

@@ -4,7 +4,7 @@ use foldhash::{HashMap, HashSet};
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
-use super::{Heading, slug};
+use crate::markdown::{Heading, slug};
 
 /// A generator's algorithm for deriving an id from a heading's text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -90,7 +90,7 @@ impl IdStyle {
     /// The ids from the original generator that the page does not already have, each with the index of its heading.
     ///
     /// `derived` has the index and the text of each heading without an explicit id. `others` are the page's other ids.
-    pub(super) fn original_ids(
+    pub(in crate::markdown) fn original_ids(
         self,
         derived: &[(usize, String)],
         headings: &[Heading],

@@ -5,18 +5,18 @@ use std::ops::Range;
 use linkify::{LinkFinder, LinkKind};
 
 /// The only supported attribute without a value. It excludes content from the search index.
-pub(super) const SEARCH_EXCLUDE: &str = "data-search-exclude";
+pub(in crate::markdown) const SEARCH_EXCLUDE: &str = "data-search-exclude";
 
 /// Whether a paragraph consists only of an attribute list for the adjacent block, as in kramdown, Python-Markdown, and
 /// Hugo.
-pub(super) fn is_list(paragraph: &str) -> bool {
+pub(in crate::markdown) fn is_list(paragraph: &str) -> bool {
     let paragraph = paragraph.trim();
     (paragraph.starts_with("{:") || paragraph.starts_with("{.")) && length(paragraph) == paragraph.len()
 }
 
 /// The length in bytes of the attribute list at the start of a text, such as the `{ width="300" }` in `![a](b.png){
 /// width="300" }`. Returns 0 if there is none.
-pub(super) fn length(text: &str) -> usize {
+pub(in crate::markdown) fn length(text: &str) -> usize {
     let Some(inside) = text.strip_prefix('{').and_then(|rest| rest.split_once('}')).map(|(inside, _)| inside)
     else {
         return 0;
@@ -39,13 +39,13 @@ fn is_name(name: &str) -> bool {
 }
 
 /// Whether a line contains only an attribute list for the text above it.
-pub(super) fn is_line(line: &str) -> bool {
+pub(in crate::markdown) fn is_line(line: &str) -> bool {
     let first = line.trim_start_matches(['{', ' ']);
     length(line) == line.len() && (first.starts_with([':', '#', '.']) || first.starts_with(SEARCH_EXCLUDE))
 }
 
 /// The ID in an attribute list.
-pub(super) fn id(list: &str) -> Option<&str> {
+pub(in crate::markdown) fn id(list: &str) -> Option<&str> {
     let words = quoted_words(list.trim_matches(['{', '}', ':', ' ']));
     words.into_iter().find_map(|word| word.strip_prefix('#')).filter(|id| id.split('.').all(is_name))
 }
@@ -61,21 +61,21 @@ fn quoted_words(text: &str) -> Vec<&str> {
 }
 
 /// The `name=value` pairs of an attribute list, without quotes.
-pub(super) fn pairs(list: &str) -> Vec<(&str, &str)> {
+pub(in crate::markdown) fn pairs(list: &str) -> Vec<(&str, &str)> {
     let words = quoted_words(list.trim_matches(['{', '}', ':', ' ']));
     let pairs = words.into_iter().filter_map(|word| word.split_once('='));
     pairs.map(|(name, value)| (name, value.trim_matches(['"', '\'']))).collect()
 }
 
 /// The title of a code block, as in `js [config.js]` or `js title="config.js"`.
-pub(super) fn title(info: &str) -> Option<&str> {
+pub(in crate::markdown) fn title(info: &str) -> Option<&str> {
     let label = info.split_once("tab={\"label\":").and_then(|(_, rest)| rest.split('"').nth(1));
     let named = label.or_else(|| ["tab", "title", "filename"].into_iter().find_map(|key| value(info, key)));
     named.or_else(|| Some(info.split_once(" [")?.1.rsplit_once(']')?.0)).filter(|title| !title.is_empty())
 }
 
 /// The quoted or unquoted value of a key in a fence's info string.
-pub(super) fn value<'a>(info: &'a str, key: &str) -> Option<&'a str> {
+pub(in crate::markdown) fn value<'a>(info: &'a str, key: &str) -> Option<&'a str> {
     let rest = info.match_indices(key).find_map(|(at, _)| info[at + key.len()..].strip_prefix('='))?;
     match rest.chars().next()? {
         quote @ ('"' | '\'') => rest[1..].split(quote).next(),
@@ -84,7 +84,7 @@ pub(super) fn value<'a>(info: &'a str, key: &str) -> Option<&'a str> {
 }
 
 /// The bare URLs that GitHub would autolink in a text, with their destinations.
-pub(super) fn bare_urls(text: &str) -> Vec<(Range<usize>, String)> {
+pub(in crate::markdown) fn bare_urls(text: &str) -> Vec<(Range<usize>, String)> {
     if !["@", "://", "www."].iter().any(|marker| text.contains(marker)) {
         return Vec::new();
     }
@@ -124,7 +124,7 @@ const ICONS: [&str; 5] = ["material-", "octicons-", "fontawesome-", "simple-", "
 
 /// Removes icon shortcodes such as `:material-web:{ .lg }` from a text. A check mark, cross or alert icon on its own
 /// becomes a Unicode symbol. Returns `None` if there are no icons.
-pub(super) fn without_icons(text: &str) -> Option<String> {
+pub(in crate::markdown) fn without_icons(text: &str) -> Option<String> {
     let (mut without, mut at) = (String::new(), 0);
     for (start, _) in text.match_indices(':') {
         let name = &text[start + 1..];
@@ -149,7 +149,7 @@ pub(super) fn without_icons(text: &str) -> Option<String> {
 }
 
 /// Replaces emoji shortcodes, such as `:tada:`, with their emoji.
-pub(super) fn with_emoji(text: &str) -> String {
+pub(in crate::markdown) fn with_emoji(text: &str) -> String {
     let mut rest = text;
     let mut with = String::with_capacity(text.len());
     while let Some(start) = rest.find(':') {

@@ -10,12 +10,12 @@
 //! | ```` ```admonish tip title="Title" ```` | the end of its fence | mdBook |
 //! | `{{#tab name="Title" }}`, `{% hint style="tip" %}` | `{{#endtab }}`, `{% endhint %}` | mdBook, GitBook |
 
-use super::AlertKind;
-use super::html::{self, Token};
+use crate::markdown::AlertKind;
+use crate::markdown::html::{self, Token};
 
 /// The kind of container that a line opens.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum ContainerKind {
+pub(in crate::markdown) enum ContainerKind {
     /// An admonition, with its style and its default title.
     Alert(AlertKind, String),
     /// A collapsible `<details>` element, with its default title and whether it is initially open.
@@ -32,7 +32,7 @@ pub(super) enum ContainerKind {
 
 /// The syntax that closes a container.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum End {
+pub(in crate::markdown) enum End {
     /// The container ends after the text that is indented under its opening line.
     Indented,
     /// The container ends at a line that contains only these characters.
@@ -45,15 +45,15 @@ pub(super) enum End {
 
 /// A line that opens a container.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Opening<'a> {
-    pub(super) kind: ContainerKind,
+pub(in crate::markdown) struct Opening<'a> {
+    pub(in crate::markdown) kind: ContainerKind,
     /// The title as Markdown, or an empty string if there is none.
-    pub(super) title: &'a str,
-    pub(super) end: End,
+    pub(in crate::markdown) title: &'a str,
+    pub(in crate::markdown) end: End,
 }
 
 /// Parses the container that a line opens. The line's indentation must already be removed.
-pub(super) fn opening(line: &str) -> Option<Opening<'_>> {
+pub(in crate::markdown) fn opening(line: &str) -> Option<Opening<'_>> {
     match line.as_bytes().first()? {
         b'!' | b'?' | b'=' => indented(line),
         b':' => fenced(line, ":::"),
@@ -67,7 +67,7 @@ pub(super) fn opening(line: &str) -> Option<Opening<'_>> {
 }
 
 /// Whether a line is the closing delimiter that `end` describes.
-pub(super) fn closes(line: &str, end: &End) -> bool {
+pub(in crate::markdown) fn closes(line: &str, end: &End) -> bool {
     match end {
         End::Indented | End::NextTab => false,
         End::Line(fence) => {
@@ -83,7 +83,7 @@ pub(super) fn closes(line: &str, end: &End) -> bool {
 }
 
 /// The admonition style for a name used by any of the supported tools.
-pub(super) fn style_of_name(name: &str) -> Option<AlertKind> {
+pub(in crate::markdown) fn style_of_name(name: &str) -> Option<AlertKind> {
     Some(match name.to_ascii_lowercase().as_str() {
         "note" | "info" | "todo" | "abstract" | "summary" | "tldr" | "example" | "quote" | "cite"
         | "seealso" | "notice" | "callout" | "admonition" | "primary" | "secondary" | "default" => {
@@ -101,7 +101,7 @@ pub(super) fn style_of_name(name: &str) -> Option<AlertKind> {
 
 /// The admonition style of a `<div>` whose classes mark it as an admonition, such as `class="warning"`,
 /// `class="admonition tip"`, or `class="alert alert-info"`.
-pub(super) fn style_of_classes(classes: &[&str]) -> Option<AlertKind> {
+pub(in crate::markdown) fn style_of_classes(classes: &[&str]) -> Option<AlertKind> {
     match classes {
         [name @ ("note" | "tip" | "warning")] | ["admonition", name] => style_of_name(name),
         ["alert", name] => style_of_name(name.strip_prefix("alert-")?),
@@ -110,7 +110,7 @@ pub(super) fn style_of_classes(classes: &[&str]) -> Option<AlertKind> {
 }
 
 /// Capitalizes a name for use as a title, so that `note` becomes `Note`.
-pub(super) fn as_title(name: &str) -> String {
+pub(in crate::markdown) fn as_title(name: &str) -> String {
     let (first, rest) = name.split_at(name.ceil_char_boundary(1));
     first.to_ascii_uppercase() + &rest.to_ascii_lowercase()
 }
@@ -246,7 +246,7 @@ fn component(line: &str) -> Option<Opening<'_>> {
 }
 
 /// The content of `{{< … >}}` or `{{% … %}}`, if that is the whole line.
-pub(super) fn shortcode_inside(line: &str) -> Option<&str> {
+pub(in crate::markdown) fn shortcode_inside(line: &str) -> Option<&str> {
     let inside = line.trim().strip_prefix("{{")?.strip_suffix("}}")?;
     let inside = inside
         .strip_prefix('<')
@@ -259,7 +259,7 @@ pub(super) fn shortcode_inside(line: &str) -> Option<&str> {
 /// The content of `{{# … }}` or `{% … %}`, if that is the whole line.
 fn statement_inside(line: &str) -> Option<&str> {
     let inside = |start: &str, end: &str| line.trim().strip_prefix(start)?.strip_suffix(end);
-    let directive = super::include::directive(line.trim()).and_then(|rest| rest.strip_suffix("}}"));
+    let directive = crate::markdown::include::directive(line.trim()).and_then(|rest| rest.strip_suffix("}}"));
     directive.or_else(|| inside("{%", "%}")).filter(|inside| !inside.contains('}')).map(str::trim)
 }
 
@@ -291,7 +291,7 @@ fn shortcode(line: &str) -> Option<Opening<'_>> {
 }
 
 /// The arguments of a shortcode, as keys and unquoted values. Positional arguments have an empty key.
-pub(super) fn arguments(text: &str) -> Vec<(&str, &str)> {
+pub(in crate::markdown) fn arguments(text: &str) -> Vec<(&str, &str)> {
     let mut arguments = Vec::new();
     let mut rest = text.trim_start();
     while !rest.is_empty() {

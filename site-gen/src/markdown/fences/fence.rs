@@ -4,15 +4,15 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-use super::demo_fence::{self, DemoFence};
-use super::exercise_fence::ExerciseFence;
-use super::mapped_text::MappedText;
-use super::marked_lines::{self, Marks};
-use super::widget_fence::WidgetFence;
 use crate::Diagnostic;
 use crate::base::catalog::{Catalog, Demo};
 use crate::base::diagnostic::Place;
 use crate::base::path::SourcePath;
+use crate::markdown::demo_fence::{self, DemoFence};
+use crate::markdown::exercise_fence::ExerciseFence;
+use crate::markdown::mapped_text::MappedText;
+use crate::markdown::marked_lines::{self, Marks};
+use crate::markdown::widget_fence::WidgetFence;
 
 /// A code block.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -43,12 +43,12 @@ pub struct Fence {
     #[serde(skip)]
     pub(crate) exercise: Option<ExerciseFence>,
     /// The folder of the included file that contains the block; `None` if the block is in the page itself.
-    pub(super) included_from: Option<String>,
+    pub(in crate::markdown) included_from: Option<String>,
 }
 
 impl Fence {
     /// Creates a block from its info string and text.
-    pub(super) fn new(info: &str, span: Range<usize>, source: &str, text: MappedText) -> Self {
+    pub(in crate::markdown) fn new(info: &str, span: Range<usize>, source: &str, text: MappedText) -> Self {
         let label = label(info).to_owned();
         let label_start =
             span.start + source.get(span.clone()).and_then(|written| written.find(&label)).unwrap_or(0);
@@ -75,7 +75,7 @@ impl Fence {
     }
 
     /// If this is a `demo` block, parses its settings and validates them against the catalog.
-    pub(super) fn read_demo(&mut self, catalog: &Catalog) {
+    pub(in crate::markdown) fn read_demo(&mut self, catalog: &Catalog) {
         if self.is_demo() {
             (self.demo, self.demo_faults) = demo_fence::read(self.code(), catalog);
             self.provided = self.demo.as_ref().and_then(|demo| catalog.find(&demo.id)).cloned();
@@ -117,7 +117,7 @@ impl Fence {
     }
 
     /// Returns diagnostics for a demo's settings, with their locations in the file.
-    pub(super) fn problems(
+    pub(in crate::markdown) fn problems(
         &self,
         path: &SourcePath,
         place: impl Fn(Range<usize>) -> Place,
@@ -135,7 +135,7 @@ impl Fence {
 }
 
 /// The language that an info string names.
-pub(super) fn label(info: &str) -> &str {
+pub(in crate::markdown) fn label(info: &str) -> &str {
     match info.split([' ', '\t', ',', '{', '}', ':', '\n']).find(|word| !word.is_empty()).unwrap_or_default()
     {
         // These are test attributes of rustdoc and mdBook, which imply that the code is Rust.

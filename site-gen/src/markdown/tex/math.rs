@@ -2,14 +2,14 @@
 
 use math_core::{LatexToMathML, MathDisplay};
 
-use super::html::{self, Token};
-use super::macros::Macros;
-use super::{Dialect, equations};
 use crate::base::guard::catch_panic_on_stack;
+use crate::markdown::html::{self, Token};
+use crate::markdown::macros::Macros;
+use crate::markdown::{Dialect, equations};
 
 /// Converts the formulas of one page, whose macros and equation numbers carry over from one formula to the next.
 #[derive(Debug)]
-pub(super) struct Converter {
+pub(in crate::markdown) struct Converter {
     macros: Macros,
     library: LatexToMathML,
 }
@@ -44,12 +44,12 @@ const STYLES: [(&str, &str); 12] = [
 
 impl Converter {
     /// Creates a converter with the site's macro definitions.
-    pub(super) fn new(definitions: &str) -> Self {
+    pub(in crate::markdown) fn new(definitions: &str) -> Self {
         Self { macros: Macros::new(definitions), library: LatexToMathML::default() }
     }
 
     /// Converts a formula to MathML, or returns an error message. A formula that only defines macros gives an empty string.
-    pub(super) fn mathml(&mut self, tex: &str, is_block: bool) -> Result<String, String> {
+    pub(in crate::markdown) fn mathml(&mut self, tex: &str, is_block: bool) -> Result<String, String> {
         let expanded = (tex.len() <= MAX_FORMULA_BYTES)
             .then(|| self.macros.expanded(tex))
             .flatten()
@@ -102,7 +102,7 @@ fn rewritten(mathml: &str) -> Option<String> {
 }
 
 /// Converts a formula to plain text, such as `O(n²)`, `a_i` or `1/2`.
-pub(super) fn plain(mathml: &str) -> String {
+pub(in crate::markdown) fn plain(mathml: &str) -> String {
     let mut text = String::new();
     // Each open element and its number of children so far.
     let mut open: Vec<(String, usize)> = Vec::new();
@@ -195,7 +195,7 @@ fn is_among(names: &str, name: &str) -> bool {
 
 /// Whether the text between two `$` is a formula, rather than text between two prices or shell variables. `behind` is
 /// the text after the closing `$`. In a project that uses formulas, the rest of a word may follow a formula directly.
-pub(super) fn is_formula(tex: &str, behind: &str, dialect: Dialect) -> bool {
+pub(in crate::markdown) fn is_formula(tex: &str, behind: &str, dialect: Dialect) -> bool {
     if dialect.has_formulas
         && !behind.starts_with(|next: char| next.is_ascii_digit() || next.is_ascii_uppercase())
     {
@@ -214,6 +214,6 @@ pub(super) fn is_formula(tex: &str, behind: &str, dialect: Dialect) -> bool {
 }
 
 /// Whether a formula has backticks inside its dollar signs, which is GitHub's unambiguous math syntax.
-pub(super) fn is_marked(tex: &str) -> bool {
+pub(in crate::markdown) fn is_marked(tex: &str) -> bool {
     tex.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).is_some_and(|inside| !inside.contains('`'))
 }

@@ -70,20 +70,20 @@ impl DemoFence {
 
 /// A problem found in a `demo` code block.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Fault {
+pub(in crate::markdown) struct Fault {
     /// The byte range in the fence's text, or `None` for the whole fence.
-    pub(super) place: Option<Range<usize>>,
-    pub(super) message: String,
-    pub(super) hint: Option<String>,
-    pub(super) rule: &'static str,
-    pub(super) severity: Severity,
+    pub(in crate::markdown) place: Option<Range<usize>>,
+    pub(in crate::markdown) message: String,
+    pub(in crate::markdown) hint: Option<String>,
+    pub(in crate::markdown) rule: &'static str,
+    pub(in crate::markdown) severity: Severity,
 }
 
 const OWN_KEYS: &[&str] = &["id", "seed", "scenario", "ask", "predict", "caption", "run", "compare"];
 
 /// Parses and validates a `demo` code block. Returns the demo's settings, or `None` if there is an error, together with
 /// all problems found.
-pub(super) fn read(code: &str, catalog: &Catalog) -> (Option<DemoFence>, Vec<Fault>) {
+pub(in crate::markdown) fn read(code: &str, catalog: &Catalog) -> (Option<DemoFence>, Vec<Fault>) {
     let (table, problems) = DeTable::parse_recoverable(code);
     let mut reader = Reader { faults: Vec::new() };
     for problem in problems {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::Included;
+use crate::markdown::Included;
 
 /// The start of the keys under which the prefixes for hidden lines are stored in a page's map of included files.
 const KEY: &str = ":hidden-lines";
@@ -16,6 +16,6 @@ pub(crate) fn hidden_line_entries(
 }
 
 /// Returns the prefix that hides a line of code in `language`, if the project defines one.
-pub(super) fn prefix<'a>(included: &'a Included, language: &str) -> Option<&'a str> {
+pub(in crate::markdown) fn prefix<'a>(included: &'a Included, language: &str) -> Option<&'a str> {
     included.get(&format!("{KEY} {language}")).map(String::as_str)
 }

@@ -8,16 +8,16 @@ use std::ops::Range;
 
 use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
 
-use super::plain_text;
+use crate::markdown::plain_text;
 
 /// An event and its span in the file.
-pub(super) type Located = (Event<'static>, Range<usize>);
+pub(in crate::markdown) type Located = (Event<'static>, Range<usize>);
 
 /// A field whose value has not yet been converted to pieces.
 #[derive(Debug, Clone, PartialEq)]
-pub(super) struct RawField {
-    pub(super) label: String,
-    pub(super) value: Vec<Located>,
+pub(in crate::markdown) struct RawField {
+    pub(in crate::markdown) label: String,
+    pub(in crate::markdown) value: Vec<Located>,
 }
 
 const LABELS: &[&str] = &[
@@ -40,7 +40,7 @@ const LONGEST: usize = 1_200;
 
 /// Parses the metadata block that starts at `events[start]`, if there is one. Returns its fields and the range of
 /// events that it covers.
-pub(super) fn find(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize>)> {
+pub(in crate::markdown) fn find(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize>)> {
     let start = start + usize::from(matches!(events.get(start), Some((Event::Rule, _))));
     let (segments, end) = match &events.get(start)?.0 {
         Event::Start(Tag::BlockQuote(_)) => quote(events, start)?,

@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 
-use super::mapped_text::MappedText;
+use crate::markdown::mapped_text::MappedText;
 
 /// The element (`mark`, `ins` or `del`) that wraps each highlighted line, by 1-based line number.
-pub(super) type Marks = BTreeMap<usize, String>;
+pub(in crate::markdown) type Marks = BTreeMap<usize, String>;
 
 /// The opening and closing delimiters of comments.
 const COMMENTS: [(&str, &str); 6] =
@@ -16,7 +16,7 @@ const COMMENTS: [(&str, &str); 6] =
 const RANGES_MAX: usize = 100;
 
 /// Returns the lines that a code block's info string selects for highlighting.
-pub(super) fn by_number(info: &str, code: &str) -> Marks {
+pub(in crate::markdown) fn by_number(info: &str, code: &str) -> Marks {
     let braces = info.split_inclusive('}').filter_map(|part| {
         let (before, list) = part.strip_suffix('}')?.rsplit_once('{')?;
         let element = match before.rsplit(' ').next()?.strip_suffix('=') {
@@ -41,7 +41,7 @@ pub(super) fn by_number(info: &str, code: &str) -> Marks {
 }
 
 /// Removes highlighting comments from the code and adds the lines that they select to `marks`.
-pub(super) fn by_comment(code: MappedText, marks: &mut Marks) -> MappedText {
+pub(in crate::markdown) fn by_comment(code: MappedText, marks: &mut Marks) -> MappedText {
     if !code.text.contains("highlight-") && !code.text.contains("[!code ") {
         return code;
     }

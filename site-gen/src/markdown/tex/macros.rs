@@ -20,7 +20,7 @@ const BUILT_IN: &str = r"
 
 /// The macros defined so far on a page.
 #[derive(Debug)]
-pub(super) struct Macros {
+pub(in crate::markdown) struct Macros {
     /// The argument count and replacement text of each macro, keyed by its name including the backslash.
     defined: HashMap<String, (usize, String)>,
     /// The number of bytes that expansion may still add.
@@ -30,7 +30,7 @@ pub(super) struct Macros {
 impl Macros {
     /// Loads a site's definitions, written either in TeX or as one `name:meaning` per line with a backslash before the
     /// name, as in mdbook-katex.
-    pub(super) fn new(definitions: &str) -> Self {
+    pub(in crate::markdown) fn new(definitions: &str) -> Self {
         let mut macros = Self { defined: HashMap::default(), left: PAGE_MAX };
         macros.expanded(BUILT_IN);
         macros.expanded(definitions);
@@ -44,7 +44,7 @@ impl Macros {
 
     /// Expands the macros in a formula and removes its definitions, which stay in effect for later formulas. Returns
     /// `None` if expansion exceeds its limit.
-    pub(super) fn expanded(&mut self, tex: &str) -> Option<String> {
+    pub(in crate::markdown) fn expanded(&mut self, tex: &str) -> Option<String> {
         let (mut input, mut plain) = (Input(tex.chars().rev().collect()), String::new());
         let least = self.left.saturating_sub(FORMULA_MAX);
         let (mut labels, has_rows) = (String::new(), tex.contains(r"\begin"));

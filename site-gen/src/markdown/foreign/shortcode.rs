@@ -1,7 +1,7 @@
 //! Hugo shortcodes: `{{< name key="value" >}}` and `{{% name %}}`. Container shortcodes are handled in `admonitions`.
 
-use super::admonitions::arguments;
 use crate::base::images::has_image_extension;
+use crate::markdown::admonitions::arguments;
 
 /// The maximum length of a shortcode, and the maximum distance to its closing tag, in bytes. The limit bounds the
 /// search time on a page with thousands of unclosed shortcodes.
@@ -15,7 +15,7 @@ const LAYOUT: [&str; 13] = [
 
 /// The content type that a container such as Docsy's `tabpane` declares for its tabs.
 #[derive(Debug)]
-pub(super) enum Pane {
+pub(in crate::markdown) enum Pane {
     /// The container declares no content type, so each tab declares its own.
     Silent,
     /// The tabs contain text, regardless of their language.
@@ -31,17 +31,17 @@ pub(super) enum Pane {
 const LANGUAGE_MAX: usize = 40;
 
 /// An opening or closing tag of a Hugo shortcode.
-pub(super) struct Shortcode<'a> {
+pub(in crate::markdown) struct Shortcode<'a> {
     /// The full source, including the braces.
-    pub(super) written: &'a str,
+    pub(in crate::markdown) written: &'a str,
     /// The name, with a leading slash in a closing shortcode.
-    pub(super) name: &'a str,
+    pub(in crate::markdown) name: &'a str,
     arguments: &'a str,
 }
 
 impl<'a> Shortcode<'a> {
     /// Parses the shortcode at the start of `text`.
-    pub(super) fn at(text: &'a str) -> Option<Self> {
+    pub(in crate::markdown) fn at(text: &'a str) -> Option<Self> {
         let rest = text.strip_prefix("{{")?.strip_prefix(['<', '%'])?;
         let (inside, _) = rest[..rest.floor_char_boundary(MAX_SHORTCODE_BYTES)].split_once("}}")?;
         let written = &text[..inside.len() + "{{<}}".len()];
@@ -51,29 +51,29 @@ impl<'a> Shortcode<'a> {
     }
 
     /// Returns the value of the first of `keys` that is present. An empty key matches a positional argument.
-    pub(super) fn argument(&self, keys: &[&str]) -> Option<&'a str> {
+    pub(in crate::markdown) fn argument(&self, keys: &[&str]) -> Option<&'a str> {
         let arguments = arguments(self.arguments);
         keys.iter().find_map(|wanted| Some(arguments.iter().find(|(key, _)| key == wanted)?.1))
     }
 
     /// If this is a closing tag, the name of the shortcode that it closes.
-    pub(super) fn closed_name(&self) -> Option<&'a str> {
+    pub(in crate::markdown) fn closed_name(&self) -> Option<&'a str> {
         let name = self.name.strip_prefix('/')?;
         Some(if name.is_empty() { self.arguments.trim() } else { name })
     }
 
     /// Whether the tag ends with a slash, and so has no body.
-    pub(super) fn closes_itself(&self) -> bool {
+    pub(in crate::markdown) fn closes_itself(&self) -> bool {
         self.written.trim_end_matches(['}', '>', '%', ' ']).ends_with('/')
     }
 
     /// Whether this is an entry in a file tree, which is rendered as a list.
-    pub(super) fn is_item(&self) -> bool {
+    pub(in crate::markdown) fn is_item(&self) -> bool {
         matches!(self.name, "filetree/folder" | "filetree/file")
     }
 
     /// Returns the file that the shortcode includes. The shortcode's name varies by theme.
-    pub(super) fn file(&self) -> Option<&'a str> {
+    pub(in crate::markdown) fn file(&self) -> Option<&'a str> {
         let name = self.name.to_ascii_lowercase();
         let is_one = ["include", "readfile", "code", "snippet"].iter().any(|part| name.contains(part));
         self.argument(&["file", "path", "src", ""])
@@ -81,7 +81,7 @@ impl<'a> Shortcode<'a> {
     }
 
     /// Returns the language of the content, if the content is code.
-    pub(super) fn language(&self) -> Option<&'a str> {
+    pub(in crate::markdown) fn language(&self) -> Option<&'a str> {
         match self.name {
             _ if self.written.ends_with("/>}}") => None,
             "highlight" | "code" => {
@@ -99,7 +99,7 @@ impl<'a> Shortcode<'a> {
     }
 
     /// Returns the content type that the shortcode declares for its tabs.
-    pub(super) fn pane(&self) -> Pane {
+    pub(in crate::markdown) fn pane(&self) -> Pane {
         match self.argument(&["lang"]) {
             _ if self.name != "tabpane" => Pane::Silent,
             _ if self.holds_text() == Some(true) => Pane::Text,
@@ -116,7 +116,7 @@ impl<'a> Shortcode<'a> {
     }
 
     /// Returns the language of a tab that contains code. A tab with `%` delimiters contains Markdown.
-    pub(super) fn tab_language(&self, pane: &Pane, title: &str) -> Option<String> {
+    pub(in crate::markdown) fn tab_language(&self, pane: &Pane, title: &str) -> Option<String> {
         let holds_text = self.holds_text().unwrap_or(matches!(pane, Pane::Text));
         if self.name != "tab" || holds_text || !self.written.starts_with("{{<") {
             return None;
@@ -131,18 +131,18 @@ impl<'a> Shortcode<'a> {
     }
 
     /// Whether the shortcode encloses some of the following text, assuming that it is closed.
-    pub(super) fn holds(&self, following: &str) -> bool {
+    pub(in crate::markdown) fn holds(&self, following: &str) -> bool {
         !self.written.ends_with("/>}}")
             && end(following, self.name).is_none_or(|end| !following[..end].trim().is_empty())
     }
 
     /// Whether all arguments, if any, affect only appearance.
-    pub(super) fn is_layout(&self) -> bool {
+    pub(in crate::markdown) fn is_layout(&self) -> bool {
         arguments(self.arguments).iter().all(|(key, _)| LAYOUT.contains(key))
     }
 
     /// Returns the equivalent Markdown, or `None` for a theme-specific shortcode.
-    pub(super) fn to_markdown(&self) -> Option<String> {
+    pub(in crate::markdown) fn to_markdown(&self) -> Option<String> {
         match self.name.to_ascii_lowercase().as_str() {
             name if name.starts_with("/*") => Some(unescaped(self.written).replace('<', "&lt;")),
             name if name.is_empty() || name.starts_with('/') || name == "filetree/container" => {
@@ -224,7 +224,7 @@ impl<'a> Shortcode<'a> {
 
     /// Converts a pair of shortcode tags that starts `text` and closes on the same line to a link, formula, key or
     /// inline code. Returns the pair's length in bytes and the equivalent Markdown.
-    pub(super) fn pair(&self, text: &str) -> Option<(usize, String)> {
+    pub(in crate::markdown) fn pair(&self, text: &str) -> Option<(usize, String)> {
         let rest = &text[self.written.len()..];
         let line = rest[..rest.floor_char_boundary(MAX_SHORTCODE_BYTES)].lines().next()?;
         let (inside, behind) = line.split_at(line.find("{{")?);
@@ -241,12 +241,12 @@ impl<'a> Shortcode<'a> {
     }
 
     /// Returns the term that the shortcode explains or links to, taken from an argument such as `term` or `name`.
-    pub(super) fn subject(&self) -> Option<&'a str> {
+    pub(in crate::markdown) fn subject(&self) -> Option<&'a str> {
         self.argument(&["term", "term_id", "label", "name"])
     }
 
     /// Returns the readable text in the arguments, as Markdown. May be empty.
-    pub(super) fn words(&self) -> String {
+    pub(in crate::markdown) fn words(&self) -> String {
         let bare = || {
             self.argument(&[""])
                 .filter(|argument| matches!(self.name, "badge" | "term") || argument.matches(' ').count() > 1)
@@ -265,12 +265,12 @@ impl<'a> Shortcode<'a> {
 }
 
 /// Returns the offset of the first closing shortcode with this name.
-pub(super) fn end(text: &str, name: &str) -> Option<usize> {
+pub(in crate::markdown) fn end(text: &str, name: &str) -> Option<usize> {
     ends(&text[..text.floor_char_boundary(MAX_SHORTCODE_BYTES)], name).next()
 }
 
 /// Returns the offsets of all closing shortcodes with this name, at any distance.
-pub(super) fn ends(text: &str, name: &str) -> impl Iterator<Item = usize> {
+pub(in crate::markdown) fn ends(text: &str, name: &str) -> impl Iterator<Item = usize> {
     text.match_indices('/').filter_map(move |(at, _)| {
         let behind = text[at + 1..].trim_start_matches(' ').strip_prefix(name)?;
         let before = text[..at].trim_end().strip_suffix(['<', '%'])?.strip_suffix("{{")?;
@@ -279,6 +279,6 @@ pub(super) fn ends(text: &str, name: &str) -> impl Iterator<Item = usize> {
 }
 
 /// Converts `{{</* x */>}}` to `{{< x >}}`. Authors use this escape to show a shortcode without calling it.
-pub(super) fn unescaped(text: &str) -> String {
+pub(in crate::markdown) fn unescaped(text: &str) -> String {
     text.replace("{{</*", "{{<").replace("*/>}}", ">}}").replace("{{%/*", "{{%").replace("*/%}}", "%}}")
 }

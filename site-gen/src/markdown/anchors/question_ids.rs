@@ -7,10 +7,10 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-use super::body::Walker;
-use super::html::Tag;
-use super::{Document, Mark, Piece, Problem};
 use crate::Severity;
+use crate::markdown::body::Walker;
+use crate::markdown::html::Tag;
+use crate::markdown::{Document, Mark, Piece, Problem};
 
 /// The rule name for diagnostics about question ids.
 pub(crate) const QUESTION: &str = "question";
@@ -77,7 +77,7 @@ impl Document {
 impl Walker<'_> {
     /// Validates and records the `data-question-id` of the tag that was just emitted, and inserts a marker after the
     /// tag.
-    pub(super) fn read_question_id(&mut self, tag: &Tag<'_>, span: Range<usize>) {
+    pub(in crate::markdown) fn read_question_id(&mut self, tag: &Tag<'_>, span: Range<usize>) {
         let Some(id) = tag.attribute("data-question-id") else {
             if tag.name == "details" && tag.attribute("data-was").is_some() {
                 let hint = "add `data-question-id=\"NAME\"` to this tag";
@@ -105,7 +105,7 @@ impl Walker<'_> {
 
 /// Removes the question ID markers from `pieces`, and returns the IDs with the positions of their questions. Misplaced
 /// IDs are reported in `problems`.
-pub(super) fn attach(
+pub(in crate::markdown) fn attach(
     pieces: &mut Vec<Piece>,
     ids: &[QuestionId],
     problems: &mut Vec<Problem>,

@@ -5,8 +5,8 @@ use std::ops::Range;
 
 use pulldown_cmark::{Event, Tag, TagEnd};
 
-use super::Dialect;
-use super::metadata::Located;
+use crate::markdown::Dialect;
+use crate::markdown::metadata::Located;
 
 /// A pair of inline delimiters, such as `==…==`, and the HTML element that it produces.
 #[derive(Debug, Clone, Copy)]
@@ -37,7 +37,7 @@ pub(crate) const MARKS: [Mark; 8] = [
 type Delimiter = (usize, Range<usize>, String);
 
 /// Replaces paired delimiters in the events with HTML tags.
-pub(super) fn with_marks(events: Vec<Located>, dialect: Dialect) -> Vec<Located> {
+pub(in crate::markdown) fn with_marks(events: Vec<Located>, dialect: Dialect) -> Vec<Located> {
     let marks: Vec<&Mark> =
         MARKS.iter().zip(dialect.marks).filter(|(_, is_on)| *is_on).map(|(mark, _)| mark).collect();
     if marks.is_empty() {

@@ -22,7 +22,7 @@ pub fn minutes(text: &str) -> Option<(usize, usize)> {
 }
 
 /// The duration at the end of a heading or summary, as in `With Python (12 minutes)`.
-pub(super) fn minutes_at_end(text: &str) -> Option<(usize, usize)> {
+pub(in crate::markdown) fn minutes_at_end(text: &str) -> Option<(usize, usize)> {
     let (_, time) = text.trim_end().strip_suffix(')')?.rsplit_once('(')?;
     // Require a leading digit or `~`, because text such as `(longer than 5 min)` doesn't state a duration.
     minutes(time).filter(|_| time.starts_with(|first: char| first.is_ascii_digit() || first == '~'))

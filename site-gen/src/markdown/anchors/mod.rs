@@ -1,0 +1,5 @@
+//! The ids of headings and questions.
+
+pub(super) mod original_ids;
+pub(super) mod question_ids;
+pub(super) mod slug;

@@ -1,0 +1,8 @@
+//! Fenced blocks: code, demos, exercises and widgets.
+
+pub(super) mod demo_fence;
+pub(super) mod exercise_fence;
+pub(super) mod fence;
+pub(super) mod hidden_lines;
+pub(super) mod marked_lines;
+pub(super) mod widget_fence;

@@ -1,0 +1,5 @@
+//! TeX formulas.
+
+pub(super) mod equations;
+pub(super) mod macros;
+pub(super) mod math;
