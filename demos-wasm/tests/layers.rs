@@ -23,6 +23,9 @@ const LAYERS: [&str; 14] = [
     "run",
 ];
 
+/// The folders that only group modules, which the crate's root re-exports.
+const GROUPS: [&str; 4] = ["configuration", "properties", "running", "wording"];
+
 fn sources(folder: &Path) -> Vec<PathBuf> {
     let mut files = Vec::new();
     for entry in std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
@@ -37,8 +40,8 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
 
 /// Returns the top-level module that a file belongs to, such as `sim`.
 fn module(file: &Path, root: &Path) -> String {
-    let first = file.strip_prefix(root).unwrap().components().next().unwrap();
-    first.as_os_str().to_str().unwrap().trim_end_matches(".rs").to_owned()
+    let mut parts = file.strip_prefix(root).unwrap().iter().map(|part| part.to_str().unwrap());
+    parts.find(|part| !GROUPS.contains(part)).unwrap().trim_end_matches(".rs").to_owned()
 }
 
 #[test]

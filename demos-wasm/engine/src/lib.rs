@@ -3,30 +3,29 @@
 pub mod check;
 #[cfg(all(feature = "tools", not(target_arch = "wasm32")))]
 pub mod cli;
+mod configuration;
 #[cfg(all(feature = "tools", not(target_arch = "wasm32")))]
 pub mod conformance;
-pub mod demo_cluster;
 pub mod editor;
 pub mod explore;
 pub mod figure;
-pub mod hint;
-pub mod invariant;
 pub mod lesson;
-pub mod liveness;
-pub mod model;
-pub mod names;
-pub mod narration;
-pub mod options;
 pub mod order;
 pub mod pack;
 pub mod page;
 pub mod player;
 pub mod prelude;
-pub mod run;
+mod properties;
+mod running;
 pub mod scene;
-pub mod settings;
 #[doc(hidden)]
 #[deprecated = "renamed to `player`"]
 pub mod shell;
 pub mod sim;
 pub mod view;
+mod wording;
+
+pub use configuration::{options, settings};
+pub use properties::{hint, invariant, liveness, model};
+pub use running::{demo_cluster, run};
+pub use wording::{names, narration};

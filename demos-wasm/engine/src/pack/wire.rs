@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_encoding_is_that_of_abi_version_1() {
+    fn the_encoding_matches_abi_version_1() {
         assert_eq!(encode(&["ok", "", "é"]), b"\x02\0\0\0ok\0\0\0\0\x02\0\0\0\xc3\xa9");
         assert_eq!(decode(&encode(&["ok", "", "é\n"])).unwrap(), ["ok", "", "é\n"]);
         assert!(decode(b"").unwrap().is_empty());

@@ -72,7 +72,7 @@ fn instruct(world: &mut World<TestProcess>, instruction: Instruction) -> Change<
 }
 
 #[test]
-fn a_world_has_its_servers_and_clients_and_nobody_else() {
+fn a_world_has_only_its_servers_and_clients() {
     let world = world();
     assert!(world.has(S2) && world.has(NodeId::client(0)));
     assert!(!world.has(UNKNOWN_NODE) && !world.has(NodeId::client(1)));
@@ -108,7 +108,7 @@ fn a_timer_is_armed_until_it_is_taken_back_or_runs_out_and_no_other_with_it() {
 }
 
 #[test]
-fn what_is_written_can_be_lost_until_it_is_flushed_or_something_is_synced() {
+fn a_write_can_be_lost_until_the_next_flush_or_sync() {
     let mut world = world();
     let unsynced = |world: &World<TestProcess>| world.node(S1).has_unsynced_writes();
     assert!(!unsynced(&world));

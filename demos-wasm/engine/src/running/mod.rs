@@ -1,0 +1,4 @@
+//! A demo while it runs.
+
+pub mod demo_cluster;
+pub mod run;

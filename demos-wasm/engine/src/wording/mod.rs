@@ -1,0 +1,4 @@
+//! How nodes and steps are put into words.
+
+pub mod names;
+pub mod narration;
