@@ -555,7 +555,7 @@ mod tests {
     }
 
     #[test]
-    fn a_folder_that_is_not_ours_is_refused_and_left_as_it_was() {
+    fn a_foreign_folder_is_refused_and_left_unchanged() {
         let theirs = tempfile::tempdir().unwrap();
         fs::write(theirs.path().join("thesis.txt"), "years of work").unwrap();
         let refused = output(&[("index.html", "")]).write(theirs.path());
