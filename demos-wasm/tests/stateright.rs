@@ -222,7 +222,7 @@ fn a_small_raft_has_as_many_states_for_stateright_as_for_us() {
 }
 
 #[test]
-fn losses_duplicates_and_power_failures_are_counted_alike() {
+fn state_counts_match_with_losses_duplicates_and_power_failures() {
     let bounds = Bounds {
         timeouts: [1, 1, 0, 0],
         crashes: 0,
@@ -236,7 +236,7 @@ fn losses_duplicates_and_power_failures_are_counted_alike() {
 }
 
 #[test]
-fn states_with_two_crashes_are_counted_alike() {
+fn state_counts_match_with_two_crashes() {
     let full = Bounds { crashes: 2, in_flight: 3, ..RaftElection::MODEL.bounds };
     let small = Bounds { timeouts: [1, 1, 0, 0], in_flight: 2, ..full };
     let (bounds, expected) = depth((small, 582), (full, 1_116_126));

@@ -382,7 +382,7 @@ fn the_link_that_is_copied_while_time_passes_is_of_that_moment() {
 }
 
 #[test]
-fn where_the_clipboard_is_closed_the_link_is_there_to_be_copied_by_hand() {
+fn the_link_is_shown_for_manual_copying_if_the_clipboard_is_blocked() {
     in_browser(|browser| async move {
         let server = serve();
         let demo = Demo::open(&browser, &alone(&server, "raft-election")).await;

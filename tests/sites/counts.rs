@@ -41,7 +41,7 @@ fn generated_markup_is_not_counted() {
 }
 
 #[test]
-fn our_own_book_loses_nothing_on_the_way() {
+fn the_book_loses_no_content_when_it_is_built() {
     for folder in ["content", "tests/fixtures/counts"] {
         let comparison =
             counts::compare(&repository().join(Path::new(folder))).unwrap_or_else(|error| panic!("{error}"));

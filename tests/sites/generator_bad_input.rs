@@ -133,7 +133,7 @@ fn a_long_path_has_a_card_all_the_same() {
 }
 
 #[test]
-fn an_output_folder_that_is_not_ours_is_refused_before_any_work() {
+fn a_foreign_output_folder_is_refused_before_any_work() {
     let site = Sandbox::with(&[("content/README.md", "# Home\n"), ("dist/thesis.txt", "years of work")]);
     assert!(matches!(build(&site.options(), &Silent), Err(Error::ForeignOutput { .. })));
     assert_eq!(site.output().len(), 1);

@@ -90,7 +90,7 @@ fn the_current_page_is_marked_in_the_navigation_and_only_it() {
 }
 
 #[test]
-fn tracks_that_are_not_ours_lead_to_where_they_are_published() {
+fn links_to_external_tracks_use_their_published_urls() {
     let config =
         "[external]\n\"../other\" = \"https://other.example/docs\"\n\"old/\" = \"https://old.example\"\n";
     let text = "# Home\n\n[a](../other/) [b](../other/module-1-x.md#part) [c](../other/sub/README.md) [d](old/x.pdf)\n";

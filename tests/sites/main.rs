@@ -30,7 +30,7 @@ use whole_site_tests::static_book as built_book;
 const DEMO_MODE: DemoMode = DemoMode::None;
 
 #[test]
-fn no_file_of_tests_is_forgotten() {
+fn every_test_file_is_listed_in_its_main_rs() {
     for folder in ["tests/sites", "tests/browser", "tests/toolchain", "demos-wasm/tests", "site-gen/tests"]
         .map(|name| whole_site_tests::repository().join(name))
     {

@@ -8,7 +8,7 @@ use whole_site_tests::{build_book, repository};
 use crate::{DEMO_MODE, built_book};
 
 #[test]
-fn every_internal_link_leads_to_a_file_and_a_heading_that_are_there() {
+fn every_internal_link_leads_to_an_existing_file_and_heading() {
     let dead = dead(built_book());
     assert!(dead.is_empty(), "{dead:#?}");
 }

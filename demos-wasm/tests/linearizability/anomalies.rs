@@ -163,7 +163,7 @@ fn a_chain_of_unknown_swaps_can_explain_a_value() {
 }
 
 #[test]
-fn an_unknown_write_of_what_is_there_already_can_hide_another_write() {
+fn an_unknown_write_of_the_current_value_can_hide_another_write() {
     let mut script = Script::default();
     script.invoke(1, write(0));
     let hidden = script.invoke(2, write(1));

@@ -61,7 +61,7 @@ fn agrees_with_brute_force(seeds: std::ops::Range<u64>, operations_max: u64) -> 
 }
 
 #[test]
-fn verdict_and_smallest_prefix_are_those_of_brute_force_on_100_000_histories() {
+fn verdict_and_smallest_prefix_match_brute_force_on_100_000_histories() {
     let [linearizable, not] = agrees_with_brute_force(0..depth(10_000, 100_000), 6);
     assert!(
         linearizable > depth(1_000, 20_000) && not > depth(1_000, 20_000),
@@ -71,7 +71,7 @@ fn verdict_and_smallest_prefix_are_those_of_brute_force_on_100_000_histories() {
 
 #[test]
 #[ignore = "ten million histories: cargo test --profile bench -p demos-wasm linearizability:: -- --ignored"]
-fn verdict_and_smallest_prefix_are_those_of_brute_force_on_10_000_000_histories() {
+fn verdict_and_smallest_prefix_match_brute_force_on_10_000_000_histories() {
     agrees_with_brute_force(100_000..10_100_000, 9);
 }
 

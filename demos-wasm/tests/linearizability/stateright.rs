@@ -68,7 +68,7 @@ fn by_stateright(history: &History) -> bool {
 }
 
 #[test]
-fn the_verdict_is_that_of_stateright_on_100_000_histories() {
+fn the_verdict_matches_stateright_on_100_000_histories() {
     let (mut compared, mut not) = (0, 0);
     let mut seed = 0;
     while compared < 100_000 {

@@ -148,7 +148,7 @@ fn one_line_ends_two_boxes_unless_the_outer_one_has_its_own() {
 }
 
 #[test]
-fn no_heading_in_html_lies_in_another() {
+fn html_headings_are_never_nested() {
     let html = page(&project(&[("index.md", "<h2><div><h2><h2>a\n\nb")]), "");
     assert_eq!((html.matches("<h2").count(), html.matches("</h2").count()), (1, 1), "{html}");
 }

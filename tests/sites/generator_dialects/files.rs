@@ -16,7 +16,7 @@ fn packages_earlier_outputs_and_templates_of_mkdocs_are_no_content() {
 }
 
 #[test]
-fn what_hugo_withholds_is_not_published() {
+fn pages_that_hugo_withholds_are_not_published() {
     let site = project(&[
         ("hugo.toml", ""),
         ("content/_index.md", "![Logo](parts/logo.png)"),
@@ -59,7 +59,7 @@ fn a_readme_beside_an_index_is_a_page_where_its_tool_makes_one() {
 }
 
 #[test]
-fn templates_and_styles_of_a_web_application_are_not_ours() {
+fn templates_and_styles_of_a_web_application_are_not_used_as_a_theme() {
     for config in ["pyproject.toml", "mkdocs.yml"] {
         let site = project(&[
             (config, ""),
@@ -127,7 +127,7 @@ fn a_key_counts_only_at_its_own_place_whatever_python_has_beside_it() {
 }
 
 #[test]
-fn the_content_lies_where_the_configuration_says() {
+fn the_configuration_names_the_content_folder() {
     for config in [
         ("hugo.yaml", "contentDir: text/en"),
         ("hugo.toml", "[[module.mounts]]\nsource = 'text/en'\ntarget = 'content'"),
@@ -166,7 +166,7 @@ fn a_cascade_withholds_its_targets_alone() {
 }
 
 #[test]
-fn what_a_configuration_excludes_is_no_page_and_neither_is_a_template() {
+fn excluded_files_and_templates_are_not_pages() {
     for config in [
         ("mkdocs.yml", "exclude_docs: |\n  *.tmp.md  # notes\n  /parts/\n  a/*\n  !a/kept.md"),
         ("docs/.vitepress/config.js", "export default { srcExclude: ['**/*.tmp.md', 'parts/**'] }"),

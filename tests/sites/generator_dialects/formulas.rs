@@ -3,7 +3,7 @@
 use super::*;
 
 #[test]
-fn dollar_signs_tear_no_markup_apart() {
+fn dollar_signs_do_not_split_markup() {
     check(
         "[a.$x](https://a.org), [a.$y](https://b.org), **$z** and `$w`",
         &[">a.$x</a>", ">a.$y</a>", "<strong>$z<", "<code>$w<"],

@@ -65,7 +65,7 @@ fn paragraphs_and_empty_links_may_have_ids() {
 }
 
 #[test]
-fn copies_in_markdown_link_only_to_files_that_are_there() {
+fn markdown_copies_link_only_to_existing_files() {
     let site = project(&[("index.md", "# A\n\n[all](b/) [one](b/c.md)"), ("b/c.md", "# C")]);
     assert!(site.output.files["index.md"].ends_with(b"[all](b/index.html) [one](b/c/index.md)\n"));
 }
@@ -243,7 +243,7 @@ fn a_video_in_a_component_is_a_link_and_an_outline_is_there_anyway() {
 }
 
 #[test]
-fn a_relative_alias_of_hugo_lies_beside_its_page() {
+fn a_relative_hugo_alias_is_a_sibling_of_its_page() {
     let site = project(&[
         ("hugo.toml", ""),
         ("content/news/x.md", "---\naliases: [first, ../second, /third]\n---\nText"),

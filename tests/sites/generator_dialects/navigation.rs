@@ -481,7 +481,7 @@ fn a_part_called_home_is_the_first_page_that_it_begins_with() {
 }
 
 #[test]
-fn a_first_page_that_nobody_wrote_shows_the_written_navigation() {
+fn a_generated_home_page_shows_the_configured_navigation() {
     let site = project(&[
         ("astro.config.mjs", "f({ sidebar: [{ label: 'Begin', items: ['v/b', 'v/a'] }] })"),
         ("src/pages/index.astro", ""),

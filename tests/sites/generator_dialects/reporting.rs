@@ -242,7 +242,7 @@ fn diagnostics_with_the_same_cause_are_grouped() {
 }
 
 #[test]
-fn a_hint_names_no_heading_or_page_that_is_only_a_little_alike() {
+fn a_hint_suggests_no_heading_or_page_that_is_only_slightly_similar() {
     let site = project(&[
         ("index.md", "## Server options\n[a](#client-options) [b](a/cli.md#run)"),
         ("b/cli.md", ""),

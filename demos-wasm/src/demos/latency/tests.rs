@@ -100,7 +100,7 @@ fn light_is_never_beaten() {
 }
 
 #[test]
-fn percentiles_are_those_of_the_pages_shown() {
+fn percentiles_match_the_pages_shown() {
     let mut generator = Rng::new(3);
     for count in [1_u64, 2, 3, 99, 100, 101, 250] {
         let load = |_| Loaded { time: generator.within(&(0..=300)), is_slow: false };
@@ -362,7 +362,7 @@ fn a_slider_that_moves_is_one_edit() {
 }
 
 #[test]
-fn without_script_there_are_a_picture_a_question_and_a_folded_answer() {
+fn the_static_preview_has_a_scene_a_question_and_a_collapsed_answer() {
     for example in EXAMPLES {
         let still = preview(DemoEntry::Editor(&Latency), &settings(example.id), None, None, None).unwrap();
         assert!(still.stage.contains("<svg") && still.stage.contains("class=\"question\""));

@@ -102,7 +102,7 @@ fn by_crdts(diagram: &Diagram) -> Vec<VClock<u8>> {
 }
 
 #[test]
-fn vectors_and_their_order_are_those_of_the_crdts_crate_on_20_000_random_diagrams() {
+fn vectors_and_their_order_match_the_crdts_crate_on_random_diagrams() {
     for seed in 0..depth(2_000, 20_000) {
         let diagram = small(!seed);
         let (stamps, theirs) = (Stamps::of(&diagram), by_crdts(&diagram));

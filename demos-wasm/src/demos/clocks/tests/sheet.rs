@@ -651,7 +651,7 @@ fn the_number_of_processes_stays_between_two_and_six() {
 
 /// Compares the text and markup that random commands produce with a stored snapshot.
 #[test]
-fn what_it_says_and_shows_was_reviewed() {
+fn its_text_matches_the_snapshot() {
     const LETTERS: &[&str] = &[
         "a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m", "n", "o", "p", "q", "r", "s", "t",
         "u", "v", "w", "x", "y", "z",

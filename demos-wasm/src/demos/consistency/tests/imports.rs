@@ -75,7 +75,7 @@ fn each_session_guarantee_is_violated_by_its_own_anomaly() {
 }
 
 #[test]
-fn what_cannot_be_drawn_is_refused_with_its_line_and_the_command_to_use() {
+fn input_that_cannot_be_drawn_is_refused_with_its_line_and_the_command_to_use() {
     let many = |count: usize, operation: fn(usize) -> String| {
         (0..count).map(|index| log(&[&operation(index)])).collect()
     };

@@ -419,7 +419,7 @@ fn every_type_supports_the_requests_that_it_offers() {
 }
 
 #[test]
-fn every_guided_run_comes_to_its_end_and_what_it_tells_was_reviewed_whatever_is_chosen() {
+fn every_guided_run_ends_and_matches_its_snapshot_for_every_choice() {
     let mut variants = single_option_variants(FIGURE);
     for kind in names("type") {
         for replication in names("replication") {
@@ -438,7 +438,7 @@ fn every_guided_run_comes_to_its_end_and_what_it_tells_was_reviewed_whatever_is_
 }
 
 #[test]
-fn what_it_says_and_shows_was_reviewed() {
+fn its_text_matches_the_snapshot() {
     compare(
         "what_crdts_say",
         &["crdt"],

@@ -208,7 +208,7 @@ fn an_operation_that_was_lost_is_sent_again_until_everyone_has_it() {
 }
 
 #[test]
-fn an_operation_outlives_the_replica_that_made_it() {
+fn an_operation_survives_the_loss_of_its_replica() {
     let mut script = Script::new(Kind::GSet, Replication::Operation);
     script.ask(S1, Update::Add(APPLE), 0);
     script.deliver(S1, S2);

@@ -169,7 +169,7 @@ fn typed_text_is_stored_compactly_in_the_link() {
 }
 
 #[test]
-fn every_guided_run_comes_to_its_end_and_what_it_tells_was_reviewed_whatever_is_chosen() {
+fn every_guided_run_ends_and_matches_its_snapshot_for_every_choice() {
     let mut variants = single_option_variants(find_run("crdt-text").unwrap());
     for replicas in 2..=3 {
         for (latency, jitter) in [(1, 0), (1, 500), (500, 0), (500, 500)] {
@@ -192,7 +192,7 @@ fn every_guided_run_comes_to_its_end_and_what_it_tells_was_reviewed_whatever_is_
 }
 
 #[test]
-fn what_it_says_and_shows_was_reviewed() {
+fn its_text_matches_the_snapshot() {
     compare(
         "what_text_says",
         &["crdt-text"],

@@ -287,7 +287,7 @@ fn a_leader_offers_the_requests_that_could_succeed() {
 }
 
 #[test]
-fn what_raft_says_and_shows_was_reviewed() {
+fn the_text_of_raft_matches_the_snapshot() {
     compare(
         "what_raft_says",
         &["raft-election", "raft-log", "raft-membership"],

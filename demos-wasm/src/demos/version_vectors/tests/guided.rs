@@ -327,7 +327,7 @@ fn offered_requests_are_valid_and_the_default_comes_first() {
 }
 
 #[test]
-fn every_guided_run_comes_to_its_end_and_what_it_tells_was_reviewed_whatever_is_chosen() {
+fn every_guided_run_ends_and_matches_its_snapshot_for_every_choice() {
     let figure = &Entry::<VersionVectors>::NEW;
     let mut variants = single_option_variants(figure);
     for (name, entries) in MECHANISMS {
@@ -347,7 +347,7 @@ fn every_guided_run_comes_to_its_end_and_what_it_tells_was_reviewed_whatever_is_
 }
 
 #[test]
-fn what_it_says_and_shows_was_reviewed() {
+fn its_text_matches_the_snapshot() {
     compare(
         "what_carts_say",
         &["version-vectors"],

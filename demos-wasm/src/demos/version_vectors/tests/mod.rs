@@ -49,7 +49,7 @@ proptest! {
     })]
 
     #[test]
-    fn vectors_compare_and_merge_as_those_of_the_crdts_crate(
+    fn vectors_compare_and_merge_as_in_the_crdts_crate(
         left in prop::collection::vec(0_u32..4, 0..5),
         right in prop::collection::vec(0_u32..4, 0..5)
     ) {
