@@ -3,8 +3,8 @@
 
 Usage: pin_api.py API_DIR RELEASE demos_engine.json demos.json site_gen.json
 
-The inputs are rustdoc JSON files (format version 57), with each crate after the one that it depends on. The output goes to
-API_DIR/RELEASE, and leaves out what the other releases in API_DIR already pin. See README.md.
+The inputs are rustdoc JSON files (format version 57), with each crate after the one that it depends on. The script rewrites
+one file per crate in API_DIR, and keeps every existing pin that the new ones don't imply. See README.md.
 """
 
 import json
@@ -51,14 +51,9 @@ PRIVATE_STD = re.compile(
 # Dependencies whose types appear in signatures. Their positions are checked, but they are not named.
 UNNAMED = "<dependency>"
 SKIPPED_TRAITS = {"Freeze", "Unpin", "UnsafeUnpin", "UnwindSafe", "RefUnwindSafe", "StructuralPartialEq", "Drop"}
-# Each file has its own types, because two releases can pin the same trait.
-SUPPORT = """
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
-struct Minimal<T>(T);
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
-struct Complete<T>(T);
-fn is<T: ?Sized>(_: &T) {}
-"""
+# Each trait's pin has its own types, because a trait that has changed is pinned once for each release.
+DERIVES = "#[derive(std::fmt::Debug, Clone, PartialEq, Eq, std::hash::Hash)]"
+IMPLEMENTERS = f"{DERIVES} struct Minimal<T>(T); {DERIVES} struct Complete<T>(T);"
 
 
 def kind_of(item):
@@ -326,8 +321,12 @@ def implemented(crate, inner):
 
 
 def trait(crate, path, inner):
-    """Implements the trait twice: with the required items only, and with all of them."""
+    """Implements the trait and its supertraits twice: with the required items only, and with all of them."""
     printer = Printer(crate)
+    for bound in inner["bounds"]:
+        if key := "trait_bound" in bound and crate.key(bound["trait_bound"]["trait"]["id"]):
+            owner, id = key
+            yield from trait(owner, owner.path(id), kind_of(owner.item(id))[1])
     required, provided = [], []
     for item in map(crate.item, inner["items"]):
         (kind, it), name = kind_of(item), item["name"]
@@ -347,7 +346,7 @@ def trait(crate, path, inner):
     yield from [f"impl<T: {path}> {path} for Minimal<T> {{", *required, "}"]
     yield from [f"impl<T: {path}> {path} for Complete<T> {{", *required, *provided, "}"]
     if inner["is_dyn_compatible"]:
-        yield f"fn _object(_: &dyn {path}) {{}}"
+        yield f"const _: fn(&dyn {path}) = |_| {{}};"
 
 
 def pins(crate, id):
@@ -376,7 +375,7 @@ def pins(crate, id):
                 bounds.append("D: demos::figure::Demo")
             clauses = f" where {', '.join(bounds)}" if bounds else ""
             return [f"fn _alias{params}(it: &{own}){clauses} {{ is::<{target}>(it) }}"]
-    return list(trait(crate, path, inner)) if kind == "trait" else []
+    return [IMPLEMENTERS, *trait(crate, path, inner)] if kind == "trait" else []
 
 
 def shorten(text, known):
@@ -397,45 +396,100 @@ def imports(paths, suffix):
     return "".join(f"use {module}::{{{', '.join(names)}}};\n" for module, names in modules.items())
 
 
-def pinned(files):
-    """The paths and the lines of earlier output, with what `shorten` imported written out again."""
-    paths, lines = set(), set()
-    for text in map(Path.read_text, files):
-        uses = re.findall(r"^use ([\w:]+)::\{(.*)\};$", text, re.MULTILINE)
-        names = [(module, name) for module, names in uses if module != "super" for name in names.split(", ")]
-        paths |= {f"{module}::{name.removesuffix(' as _')}" for module, name in names}
-        full = {name: f"{module}::{name}" for module, name in names}
-        text = re.sub(r"(?<!::)\b[A-Z]\w*", lambda match, full=full: full.get(match[0], match[0]), text)
-        lines |= {line.strip().removeprefix("const _: () = { ").removesuffix(" };") for line in text.splitlines()}
-    return paths, lines
+def reexports(crate):
+    """Checks that all paths of an item name the same item, because a name that two globs disagree on can't be imported."""
+    groups = {}
+    for (owner, id), paths in crate.paths.items():
+        home, name = owner.path(id).rsplit("::", 1)
+        for module, own_name in (path.rsplit("::", 1) for path in paths):
+            if module != home and own_name == name and kind_of(owner.item(id))[0] not in ("module", "variant"):
+                groups.setdefault((module, home), set()).add(f"{name} as _")
+    for (module, home), names in sorted(groups.items()):
+        yield [f"mod same {{ use ::{module}::*; use ::{home}::*; use self::{{{', '.join(sorted(names))}}}; }}"]
 
 
-def generate(crate, release, earlier):
-    old_paths, old_lines = pinned(earlier)
+def read_pins(file):
+    """The paths and the blocks of an earlier output, with what `shorten` imported written out again."""
+    text = file.read_text() if file.exists() else ""
+    uses = re.findall(r"^use ([\w:]+)::\{(.*)\};$", text, re.MULTILINE)
+    names = [(module, name) for module, names in uses for name in names.split(", ")]
+    paths = {f"{module}::{name.removesuffix(' as _')}" for module, name in names if name.endswith(" as _")}
+    full = {name: f"{module}::{name}" for module, name in names}
+    # The first alternative skips the names of associated types.
+    text = re.sub(r"(?:type |<|, )\w+ = |(?<!::)\b[A-Z]\w*\b(?! as _)", lambda match: full.get(match[0], match[0]), text)
     blocks = []
-    for id in sorted((id for owner, id in crate.paths if owner is crate), key=crate.path):
-        lines = pins(crate, id)
-        if kind_of(crate.item(id))[0] != "trait" or all(line.strip() in old_lines for line in lines):
-            lines = [line for line in lines if line.strip() not in old_lines]
+    for many, one, constant in re.findall(r"^const _: \(\) = \{(?:\n((?:    .*\n)+)| (.*) )\};$|^(const _: .*)$", text, re.MULTILINE):
+        blocks.append([line[4:] for line in many.splitlines()] or [one or constant])
+    return paths, blocks
+
+
+class Claims:
+    """What the pins seen so far check, regardless of the path by which they name an item."""
+
+    def __init__(self):
+        self.homes, self.seen = {}, set()
+
+    def learn_paths(self, crate):
+        for (owner, id), paths in crate.paths.items():
+            if kind_of(owner.item(id))[0] != "module":
+                home = owner.path(id)
+                self.homes |= {path: home for path in paths if path.split("::")[-1] == home.split("::")[-1]}
+
+    def normalize(self, text):
+        item = r"\b(?:demos|demos_engine|site_gen)(?:::[a-z_0-9]+)*(?:::[A-Z]\w*)?"
+        return re.sub(item, lambda match: self.homes.get(match[0], match[0]), text)
+
+    def add(self, pin):
+        """Records a pin, and returns whether it checks anything new. A list of traits or names makes one claim for each."""
+        pin = self.normalize(pin)
+        listed = re.fullmatch(r"fn _traits\d+(.* -> Box<impl )(.*?)(>(?: where .*)? \{ it \})|(mod same .* self::\{)(.*)(\}; \})", pin)
+        claims = {pin}
+        if listed:
+            before, items, after = (group for group in listed.groups() if group)
+            claims = {before + item + after for item in items.split(", " if pin.startswith("mod") else " + ")}
+        is_new = not claims <= self.seen
+        self.seen |= claims
+        return is_new
+
+    def keep_new(self, blocks):
+        for block in blocks:
+            if IMPLEMENTERS not in block:
+                yield [line for line in block if self.add(line)]
+            elif self.add("\n".join(block)):
+                yield block
+
+
+def format_blocks(blocks):
+    text = ""
+    for lines in blocks:
         if len(lines) == 1:
-            blocks.append(lines[0] if lines[0].startswith("const _:") else f"const _: () = {{ {lines[0]} }};")
+            text += (lines[0] if lines[0].startswith("const _:") else f"const _: () = {{ {lines[0]} }};") + "\n"
         elif lines:
-            blocks.append("\n    ".join(["const _: () = {", *lines]) + "\n};")
-    every_path = imports({path for paths in crate.paths.values() for path in paths} - old_paths, " as _")
+            text += "\n    ".join(["const _: () = {", *lines]) + "\n};\n"
+    return text
+
+
+def generate(crate, release, earlier, claims):
+    old_paths, old_blocks = earlier
+    claims.learn_paths(crate)
+    own = sorted((id for owner, id in crate.paths if owner is crate), key=crate.path)
+    text = format_blocks(claims.keep_new([*(pins(crate, id) for id in own), *reexports(crate)]))
+    text += "\n// Pins from earlier releases that those above don't imply, such as deprecated names.\n"
+    text += format_blocks(claims.keep_new(old_blocks))
+    every_path = imports({path for paths in crate.paths.values() for path in paths} | old_paths, " as _")
     return (
-        f"// Generated by pin_api.py from `{crate.name}` at {release}. Do not edit.\n\n"
-        f"mod paths {{\n{every_path}}}\n{SUPPORT}\n" + shorten("\n".join(blocks), PRELUDE) + "\n"
+        f"// Generated by pin_api.py from `{crate.name}` at {release} and earlier releases. Do not edit.\n\n"
+        f"mod paths {{\n{every_path}}}\n\nfn is<T: ?Sized>(_: &T) {{}}\n\n" + shorten(text, PRELUDE)
     )
 
 
 def main(folder, release, *files):
-    crates = []
-    Path(folder, release).mkdir(exist_ok=True)
+    crates, claims = [], Claims()
     for file in files:
         crate = Crate(file, list(crates))
         crates.append(crate)
-        output = Path(folder, release, f"{crate.name}.rs")
-        output.write_text(generate(crate, release, set(Path(folder).rglob(output.name)) - {output}))
+        output = Path(folder, f"{crate.name}.rs")
+        output.write_text(generate(crate, release, read_pins(output), claims))
 
 
 if __name__ == "__main__":

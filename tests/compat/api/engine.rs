@@ -4,5 +4,5 @@
 #![allow(clippy::all, clippy::pedantic, reason = "generated code")]
 
 #[rustfmt::skip]
-#[path = "0c89bbb3/demos_engine.rs"]
-mod demos_engine_0c89bbb3;
+#[path = "demos_engine.rs"]
+mod pins;
