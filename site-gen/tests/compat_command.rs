@@ -54,6 +54,7 @@ fn exit_codes() {
         (CLEAN, "completions powershell", 0),
         (CLEAN, "completions zsh", 0),
         (CLEAN, "template", 0),
+        (CLEAN, "files", 0),
         (WARNING, "build", 0),
         (WARNING, "check", 0),
         (WARNING, "build --strict", 1),
@@ -68,6 +69,8 @@ fn exit_codes() {
         (CLEAN, "completions no-such-shell", 2),
         (CLEAN, "template no-such-template", 2),
         (CLEAN, "new demo Not_A_Name", 2),
+        (CLEAN, "new exercise Not_A_Name", 2),
+        (CLEAN, "build --date tomorrow", 2),
     ] {
         assert_eq!(run(&site(page), line).status.code(), Some(code), "site-gen {line} on {page:?}");
     }
@@ -78,13 +81,18 @@ fn exit_codes() {
 #[test]
 fn every_command_accepts_its_flags() {
     let source = "--config a --content b --theme c --strict";
-    let build = format!("{source} --out d --base-url https://example.org/ --drafts");
-    let mut lines = vec![format!("check {source} --format json"), format!("renew {source}")];
+    let build = format!("{source} --out d --base-url https://example.org/ --drafts --date 2030-01-31");
+    let mut lines = vec![
+        format!("check {source} --date 2030-01-31 --format json"),
+        format!("files {source} --date 2030-01-31 --drafts --format json"),
+        format!("renew {source}"),
+    ];
     lines.extend(
         [
             "init a --repository https://example.org/a --revision 0123456789abcdef0123456789abcdef01234567",
             "new demo a --config b",
             "new widget a --config b",
+            "new exercise a --config b",
             "template a --config b --theme c",
             "demos --config a --format json",
         ]
@@ -131,6 +139,7 @@ fn scaffolding_commands_write_to_the_released_paths() {
         ("init", "site.toml"),
         ("new demo ring", "demos/ring/Cargo.toml"),
         ("new widget clock", "widgets/clock/Cargo.toml"),
+        ("new exercise echo", "exercises/echo/model.js"),
         ("template page.html", "templates/page.html"),
     ] {
         assert_eq!(run(&root, line).status.code(), Some(0), "site-gen {line}");
@@ -154,7 +163,7 @@ fn json_reports() {
     let module = lines.iter().find_map(|line| line.get("module")).unwrap();
     assert_fields(module, "file", "minutes text demos questions");
     assert_eq!(module["promised"], serde_json::json!([1, 2]));
-    assert_fields(&lines.last().unwrap()["summary"], "", "pages errors warnings files_written");
+    assert_fields(&lines.last().unwrap()["summary"], "", "pages errors warnings files_written withheld");
 
     let lines = json(&site(WARNING), "build --format json");
     assert_eq!(lines[0]["severity"], "warning");
@@ -162,9 +171,28 @@ fn json_reports() {
 }
 
 #[test]
+fn json_list_of_files_follows_the_date() {
+    let root = site(CLEAN);
+    fs::write(root.path().join("hugo.toml"), "title = \"Hugo\"\n").unwrap();
+    fs::write(root.path().join("content/later.md"), "---\ntitle: Later\npublishDate: 2030-01-31\n---\n")
+        .unwrap();
+    for (date, status, url) in
+        [("2030-01-30", "withheld", None), ("2030-02-01", "published", Some("later/index.html"))]
+    {
+        let files = json(&root, &format!("files --date {date} --format json"));
+        let later = files.iter().find(|line| line["file"] == "content/later.md").unwrap();
+        assert_eq!(later["status"], status);
+        assert_fields(later, "reason", "");
+        for name in ["url", "original_url"] {
+            assert_eq!(later.get(name), Some(&url.into()), "`{name}` in {later}");
+        }
+    }
+}
+
+#[test]
 fn json_list_of_demos() {
     let demos = json(&site(CLEAN), "demos --format json");
-    assert!(demos.len() >= 21);
+    assert!(demos.len() >= 22);
     for demo in demos {
         assert_fields(&demo, "id title summary source", "");
         for option in demo["options"].as_array().unwrap() {

@@ -5,7 +5,8 @@ use crate::{generate, site, text};
 const RULES: &str = "config crash dead-anchor dead-link demo diagram duplicate-heading duplicate-id encoding \
     external-image front-matter image-alternative long-line math orphan-page portable-name promised-time raw-html \
     same-url skipped-level style-token symlink template unbalanced-tag unknown-language unknown-tag \
-    unlisted-module unreadable unsupported blocked-resource ignored-setting pack saved-run widget";
+    unlisted-module unreadable unsupported blocked-resource ignored-setting pack saved-run widget \
+    absolute-link exercise host-file large-file lost-url moved-anchor question unlisted-chapter";
 
 const EVERY_KEY: &str = r#"
 content = "pages"
@@ -138,6 +139,48 @@ fn every_later_key_takes_effect() {
     assert!(files.contains_key("playground/index.html") && !files.contains_key("index.md"));
 }
 
+/// `exercises.rs` covers the other key that `0a2a2671` added.
+#[test]
+fn the_publishing_keys_take_effect() {
+    let publish = |keys: &str| {
+        let root = site(&[
+            ("site.toml", &format!("base_url = \"https://example.org/\"\n{keys}")),
+            ("content/README.md", "# Home\n\n[A](a.md)\n"),
+            ("content/a.md", "# A\n"),
+            ("content/notes/b.md", "# B\n"),
+            ("static/_headers", "/*\n"),
+        ]);
+        generate(root.path())
+    };
+    for (style, url) in
+        [("index-html", "a/index.html"), ("trailing-slash", "/a/"), ("no-trailing-slash", "/a")]
+    {
+        let site = publish(&format!("url_style = \"{style}\""));
+        assert!(text(&site, "index.html").contains(&format!("href=\"{url}\"")), "{style}");
+    }
+    for (key, file) in
+        [("host_files = false", "_headers"), ("withhold.own = [\"/notes/\"]", "notes/b/index.html")]
+    {
+        assert!(publish("").output.files.contains_key(file), "{file}");
+        assert!(!publish(key).output.files.contains_key(file), "{key}");
+    }
+}
+
+#[test]
+fn findings_about_publishing_keep_their_rule_ids() {
+    let root = site(&[
+        ("site.toml", "base_url = \"https://example.org/\"\n"),
+        ("content/README.md", "# Home\n\n[Gone](https://example.org/gone/) [Moved](a.md#moved) [B](b.md)\n"),
+        ("content/a.md", "# A\n"),
+        ("content/b.md", "---\nmoved_from: a.md\n---\n# B\n\n## Moved\n\nText.\n"),
+        ("static/_headers", "/*\n"),
+    ]);
+    let found = generate(root.path()).report.diagnostics;
+    for rule in ["absolute-link", "host-file", "moved-anchor"] {
+        assert!(found.iter().any(|diagnostic| diagnostic.rule == rule), "{rule}: {found:#?}");
+    }
+}
+
 #[test]
 fn the_other_released_forms_of_values_are_accepted() {
     for line in [
@@ -154,8 +197,8 @@ fn the_other_released_forms_of_values_are_accepted() {
 }
 
 #[test]
-fn findings_about_packs_and_widgets_keep_their_rule_ids() {
-    for rule in ["pack", "widget"] {
+fn findings_about_missing_folders_keep_their_rule_ids() {
+    for rule in ["exercise", "pack", "widget"] {
         let config = format!("[{rule}s.clock]\npath = \"missing\"\n");
         let root = site(&[("site.toml", &config), ("content/README.md", WIDGET_PAGE)]);
         let found = generate(root.path()).report.diagnostics;
@@ -184,6 +227,10 @@ fn findings_keep_their_rule_ids() {
         ("duplicate-heading", "## A\n\nText.\n\n## A\n\nText."),
         ("external-image", "![A cat](https://example.org/cat.png)"),
         ("math", "```math\n\\nosuchcommand{x}\n```"),
+        (
+            "question",
+            "<details data-question-id=\"not an id\"><summary>Answer</summary>\n\nYes.\n\n</details>",
+        ),
         ("raw-html", "<script>alert(1)</script>"),
         ("skipped-level", "#### Deep"),
         ("style-token", "```style-tokens\n--no-such-token\n```"),

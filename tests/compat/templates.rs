@@ -1,17 +1,19 @@
-//! A site whose own templates print every documented variable.
+//! Sites whose own templates print the documented variables.
 
 use crate::{fixture, fixture_path, generate, site, text};
 
 /// `themed-site.txt` lists, under each `# FILE`, text that the released generator wrote to that file.
 #[test]
 fn overridden_templates_get_every_documented_variable() {
-    let site = generate(&fixture_path("themed-site"));
-    assert!(!site.report.failed(true), "{:#?}", site.report);
-    let mut page = "";
-    for line in fixture("themed-site.txt").lines() {
-        match line.strip_prefix("# ") {
-            Some(file) => page = text(&site, file),
-            None => assert!(page.contains(line), "`{line}` is missing from:\n{page}"),
+    for name in ["themed-site", "0a2a2671/themed-site"] {
+        let site = generate(&fixture_path(name));
+        assert!(!site.report.failed(true), "{:#?}", site.report);
+        let mut page = "";
+        for line in fixture(&format!("{name}.txt")).lines() {
+            match line.strip_prefix("# ") {
+                Some(file) => page = text(&site, file),
+                None => assert!(page.contains(line), "`{line}` is missing from:\n{page}"),
+            }
         }
     }
 }
