@@ -1,4 +1,4 @@
-//! Two packs that `0c89bbb3` compiled, with ABI 1. `browser/` checks how they look and play.
+//! Packs that earlier releases compiled, with ABI 1. `browser/` checks how they look and play.
 
 use std::fs;
 
@@ -7,19 +7,21 @@ use site_gen::{BuildOptions, DemoMode, Silent};
 use crate::{fixture, fixture_path, generate, options, site, text};
 
 #[test]
-fn both_packs_build_into_a_site_and_are_published() {
-    let folder = fixture_path("0c89bbb3/packs");
-    // The site uses no built-in demo, so nothing is compiled.
-    let options = BuildOptions { demos: DemoMode::BuiltIn, ..options(&folder) };
-    let built = site_gen::generate(&options, &Silent).unwrap();
-    assert_eq!(built.report.diagnostics, []);
-    for (pack, demo, picture, story) in [
-        ("scene", "two-phase-commit", "demo-scene", "Checkout crashes while it is counting the votes."),
-        ("ring", "token", "demo-ring", "One round later payment crashes, with the token in its memory."),
+fn every_pack_builds_into_a_site_and_is_published() {
+    let crash = "Checkout crashes while it is counting the votes.";
+    for (release, pack, demo, story) in [
+        ("0c89bbb3", "scene", "two-phase-commit", crash),
+        ("0c89bbb3", "ring", "token", "One round later payment crashes, with the token in its memory."),
+        ("0a2a2671", "drawing", "two-phase-commit", crash),
     ] {
+        let folder = fixture_path(release).join("packs");
+        // The site uses no built-in demo, so nothing is compiled.
+        let options = BuildOptions { demos: DemoMode::BuiltIn, ..options(&folder) };
+        let built = site_gen::generate(&options, &Silent).unwrap();
+        assert_eq!(built.report.diagnostics, []);
         for page in [format!("{pack}/index.html"), format!("embed/{demo}/index.html")] {
             assert!(
-                text(&built, &page).contains(&format!("<svg class=\"{picture}")),
+                text(&built, &page).contains(&format!("<svg class=\"demo-{pack}")),
                 "{page} has no preview"
             );
         }

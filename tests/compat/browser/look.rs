@@ -107,14 +107,14 @@ impl Tour<'_> {
     }
 }
 
-fn assert_released_look(pack: &str) {
+fn assert_released_look(release: &str, pack: &str) {
     // From disk, a page waits for its fonts instead of using a fallback when they are slow.
     let folder = TempDir::new().unwrap();
     let [live, preview] = [("live", DemoMode::BuiltIn), ("preview", DemoMode::None)].map(|(name, demos)| {
-        packs_site(demos).write(&folder.path().join(name)).unwrap();
+        packs_site(release, demos).write(&folder.path().join(name)).unwrap();
         format!("file://{}/{name}/{pack}/index.html", folder.path().display())
     });
-    let file = fixture_path(&format!("{pack}-look.tsv"));
+    let file = fixture_path(&format!("{release}/{pack}-look.tsv"));
     let released = &recording::parse(&fs::read_to_string(&file).unwrap_or_default());
     in_chromium(async |browser| {
         let mut tour = Tour { browser, released, current: Vec::new(), seen: BTreeSet::new() };
@@ -134,10 +134,15 @@ fn assert_released_look(pack: &str) {
 
 #[test]
 fn the_pack_with_a_scene_looks_as_it_did() {
-    assert_released_look("scene");
+    assert_released_look("0c89bbb3", "scene");
 }
 
 #[test]
 fn the_pack_with_the_default_ring_looks_as_it_did() {
-    assert_released_look("ring");
+    assert_released_look("0c89bbb3", "ring");
+}
+
+#[test]
+fn the_pack_with_a_drawing_looks_as_it_did() {
+    assert_released_look("0a2a2671", "drawing");
 }

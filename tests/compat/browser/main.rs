@@ -16,12 +16,12 @@ use whole_site_tests::browser::{Browser, in_browser};
 const LIVE: &str = "document.querySelector('figure[data-live]')";
 
 fn fixture_path(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("compat/fixtures/0c89bbb3").join(name)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("compat/fixtures").join(name)
 }
 
-/// The site with both released packs. It uses no built-in demo, so nothing is compiled.
-fn packs_site(demos: DemoMode) -> Output {
-    let options = BuildOptions { demos, ..BuildOptions::new(fixture_path("packs/site.toml")) };
+/// The site with the packs of a release. It uses no built-in demo, so nothing is compiled.
+fn packs_site(release: &str, demos: DemoMode) -> Output {
+    let options = BuildOptions { demos, ..BuildOptions::new(fixture_path(release).join("packs/site.toml")) };
     let site = site_gen::generate(&options, &Silent).unwrap();
     assert!(!site.report.failed(true), "{:#?}", site.report);
     site.output

@@ -1,13 +1,17 @@
 //! The released packs respond to a reader, through the current loader and under the current security policy.
 
 use site_gen::DemoMode;
-use site_gen::serve::Mount;
+use site_gen::serve::{Mount, Server};
 use whole_site_tests::browser::Browser;
 use whole_site_tests::served;
 
 use crate::{LIVE, fixture_path, in_chromium, packs_site};
 
 const POSITION: &str = "Number(document.querySelector('figure[data-demo]').dataset.position)";
+
+fn serve(release: &str) -> Server {
+    served(&packs_site(release, DemoMode::BuiltIn), Mount::untouched("docs/v1"))
+}
 
 async fn click(browser: &Browser, command: &str) {
     browser.click(&format!(".demo-stage [data-do='{command}']")).await;
@@ -18,10 +22,14 @@ async fn position(browser: &Browser) -> u64 {
 }
 
 #[test]
-fn both_packs_play_rewind_take_faults_and_restore_their_links() {
-    let server = served(&packs_site(DemoMode::BuiltIn), Mount::untouched("docs/v1"));
+fn every_pack_plays_rewinds_takes_faults_and_restores_its_links() {
+    let [first, second] = ["0c89bbb3", "0a2a2671"].map(serve);
     in_chromium(async |browser| {
-        for (pack, note) in [("scene", "each participant locks its data"), ("ring", "has token number 2")] {
+        for (server, pack, note) in [
+            (&first, "scene", "each participant locks its data"),
+            (&first, "ring", "has token number 2"),
+            (&second, "drawing", "each participant locks its data"),
+        ] {
             browser.open(&format!("{}{pack}/", server.url())).await;
             browser.until(LIVE).await;
             click(&browser, "choose:0").await;
@@ -53,8 +61,8 @@ fn both_packs_play_rewind_take_faults_and_restore_their_links() {
 
 #[test]
 fn released_links_open_in_the_pack_with_a_scene() {
-    let server = served(&packs_site(DemoMode::BuiltIn), Mount::untouched("docs/v1"));
-    let links = std::fs::read_to_string(fixture_path("two-phase-commit-links.txt")).unwrap();
+    let server = serve("0c89bbb3");
+    let links = std::fs::read_to_string(fixture_path("0c89bbb3/two-phase-commit-links.txt")).unwrap();
     assert!(!links.is_empty());
     in_chromium(async |browser| {
         for link in links.lines() {
