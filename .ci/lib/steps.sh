@@ -146,6 +146,7 @@ step_exercises() {
   node tests/exercises/check.mjs "$scratch/exercises" exercises/*/ tests/exercises/site/limits
   node tests/html/exercise.mjs "$scratch/exercises"
   node tests/exercises/check.mjs "$scratch/exercises" tests/compat/fixtures/*/exercises/*/
+  node tests/compat/exercise-links.mjs "$scratch/exercises" tests/compat/fixtures/0a2a2671
 }
 
 # Run the browser tests: every other `test = false` target in tests/Cargo.toml.

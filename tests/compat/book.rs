@@ -19,7 +19,7 @@ pub(crate) fn book() -> &'static Generated {
 #[test]
 fn every_released_url_and_anchor_exists() {
     let mut missing = Vec::new();
-    let urls = fixture("book-urls.txt") + &fixture("0c89bbb3/book-urls.txt");
+    let urls = ["book-urls.txt", "0c89bbb3/book-urls.txt", "0a2a2671/book-urls.txt"].map(fixture).concat();
     for line in urls.lines().filter(|line| !line.starts_with('#')) {
         let mut words = line.split(' ');
         let url = words.next().unwrap();

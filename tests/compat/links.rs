@@ -7,7 +7,8 @@ use demos::figure::{self, Settings};
 use demos::shell::{self, Widget};
 use demos::view::Html;
 
-use crate::{RELEASES, fixture};
+use crate::book::book;
+use crate::{RELEASES, fixture, text};
 
 fn open(link: &str) -> Box<dyn Widget> {
     let id = link.split(':').nth(1).unwrap();
@@ -59,6 +60,28 @@ fn a_released_link_opens_the_same_drawing() {
             let current = open(link).fragment();
             for (name, value) in link.split([';', ':']).filter_map(|part| part.split_once('=')) {
                 assert_eq!(field(&current, name), Some(value), "{link} opens as {current}");
+            }
+        }
+    }
+}
+
+/// The book's pages link to guided runs, missions and free play by name, without a version.
+#[test]
+fn the_run_links_of_the_released_book_open_what_they_name() {
+    for link in fixture("0a2a2671/book-links.txt").lines() {
+        // This demo is in the book's pack, whose runs are listed on its playground page.
+        if link.starts_with("demo:two-phase-commit:") {
+            let page = text(book(), "playground/two-phase-commit/index.html");
+            assert!(page.contains(&format!("#{link}\"")), "{link} is gone");
+            continue;
+        }
+        let widget = open(link);
+        let current = widget.fragment();
+        assert!(!shows_notice(&*widget), "{link} shows a notice");
+        match field(link, "scenario") {
+            Some(scenario) => assert_eq!(field(&current, "scenario"), Some(scenario), "{link}"),
+            None => {
+                assert!(current.split([';', ':']).any(|part| part == "free"), "{link} opens as {current}")
             }
         }
     }

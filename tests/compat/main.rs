@@ -6,6 +6,7 @@ mod api;
 mod book;
 mod config;
 mod embedding;
+mod exercises;
 #[allow(deprecated, reason = "written against a released API")]
 mod links;
 mod packs;
@@ -23,7 +24,7 @@ use site_gen::{BuildOptions, DemoMode, Generated, Silent};
 use tempfile::TempDir;
 
 /// The releases that have links and fences in `fixtures/`, oldest first.
-const RELEASES: [&str; 3] = ["620d878", "cc1ada9", "0c89bbb3"];
+const RELEASES: [&str; 4] = ["620d878", "cc1ada9", "0c89bbb3", "0a2a2671"];
 
 fn fixture_path(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("compat/fixtures").join(name)

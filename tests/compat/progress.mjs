@@ -65,4 +65,5 @@ await open(storage).tools.querySelector('input[type="file"]').listeners.change()
 
 const { figures } = open({ [key]: JSON.stringify({ pages, missions, last }) });
 const solved = Object.fromEntries(figures.map(({ dataset }) => [dataset.demo, dataset.solved]));
-process.stdout.write(JSON.stringify({ imported: JSON.parse(storage[key]), solved }));
+const [answers, exercises] = ['answers', 'exercises'].map((part) => JSON.parse(storage[`${part}:${book}`]));
+process.stdout.write(JSON.stringify({ imported: { ...JSON.parse(storage[key]), answers, exercises }, solved }));

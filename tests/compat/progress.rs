@@ -1,4 +1,4 @@
-//! A progress file in the released format, with every question, task and mission of the released book.
+//! A progress file in each released format, with every question, task, mission and exercise of the book at the time.
 
 use serde_json::Value;
 use whole_site_tests::{node, repository};
@@ -6,21 +6,43 @@ use whole_site_tests::{node, repository};
 use crate::book::book;
 use crate::{fixture, fixture_path, text};
 
-fn released() -> Value {
-    serde_json::from_str(&fixture("progress.json")).unwrap()
+const VERSION_1: &str = "progress.json";
+const VERSION_2: &str = "0a2a2671/progress.json";
+
+fn released(name: &str) -> Value {
+    serde_json::from_str(&fixture(name)).unwrap()
+}
+
+fn pages() -> Vec<&'static str> {
+    let names = book().output.files.keys().filter(|name| name.ends_with(".html"));
+    names.map(|name| text(book(), name)).collect()
 }
 
 #[test]
-fn the_book_still_has_every_key_in_the_file() {
-    let file = released();
+fn the_book_still_has_every_page_task_and_mission_in_the_files() {
+    let missing = [VERSION_1, VERSION_2].map(|name| missing_keys(&released(name))).concat();
+    assert!(missing.is_empty(), "readers would lose progress on:\n{}", missing.join("\n"));
+}
+
+#[test]
+fn the_book_still_has_every_question_id_and_exercise() {
+    let (file, pages) = (released(VERSION_2), pages());
+    for (part, attribute) in [("answers", "data-id"), ("exercises", "data-exercise")] {
+        let is_gone =
+            |id: &&String| !pages.iter().any(|page| page.contains(&format!("{attribute}=\"{id}\"")));
+        let gone: Vec<_> = file[part].as_object().unwrap().keys().filter(is_gone).collect();
+        assert!(gone.is_empty(), "readers would lose these {part}: {gone:?}");
+    }
+}
+
+fn missing_keys(file: &Value) -> Vec<String> {
     let mut missing = Vec::new();
     for (url, progress) in file["pages"].as_object().unwrap() {
         let keys = |part: &str| progress[part].as_object().unwrap().keys();
         // A question that has moved says where it was.
         let is_claimed = |id: &&String| {
             let claim = format!("data-was=\"{url}#{id}\"");
-            let mut pages = book().output.files.keys().filter(|name| name.ends_with(".html"));
-            pages.any(|name| text(book(), name).contains(&claim))
+            pages().iter().any(|page| page.contains(&claim))
         };
         let attributes = [format!("data-book={}", file["book"]), format!("data-page=\"{url}\"")]
             .into_iter()
@@ -30,19 +52,20 @@ fn the_book_still_has_every_key_in_the_file() {
         missing.extend(attributes.filter(|it| !page.contains(it)).map(|it| format!("{url}: {it}")));
     }
     for (demo, solved) in file["missions"].as_object().unwrap() {
-        let missions = demos::figure::find(demo).unwrap().missions();
-        let gone = solved.as_str().unwrap().split(' ').filter(|id| missions.iter().all(|it| it.id != *id));
+        // The playground also covers the demos of the book's pack.
+        let page = text(book(), &format!("playground/{demo}/index.html"));
+        let gone =
+            solved.as_str().unwrap().split(' ').filter(|id| !page.contains(&format!(":scenario={id}\"")));
         missing.extend(gone.map(|id| format!("{demo}: mission {id}")));
     }
-    assert!(missing.is_empty(), "readers would lose progress on:\n{}", missing.join("\n"));
+    missing
 }
 
 /// An answer that is saved by position belongs to the question that was released there. That question must either claim
 /// the position with `data-was`, or still be there, unchanged and without an id.
 #[test]
 fn every_released_question_keeps_its_saved_answers() {
-    let pages = book().output.files.keys().filter(|name| name.ends_with(".html"));
-    let pages: Vec<&str> = pages.map(|name| text(book(), name)).collect();
+    let pages = pages();
     let mut lost = Vec::new();
     for line in fixture("0c89bbb3/questions.tsv").lines() {
         let [url, position, wording] = line.split('\t').collect::<Vec<_>>()[..] else { panic!("{line}") };
@@ -60,18 +83,23 @@ fn every_released_question_keeps_its_saved_answers() {
 
 #[test]
 #[ignore = "landing tier: needs Node.js"]
-fn the_file_is_imported_whole_and_stored_progress_reaches_the_demos() {
+fn each_file_is_imported_whole_and_stored_progress_reaches_the_demos() {
+    assert_imported(VERSION_1, &["pages", "missions", "last"]);
+    assert_imported(VERSION_2, &["pages", "missions", "last", "answers", "exercises"]);
+}
+
+fn assert_imported(name: &str, parts: &[&str]) {
     let output = node()
         .arg(repository().join("tests/compat/progress.mjs"))
         .arg(repository().join("static/progress.js"))
-        .arg(fixture_path("progress.json"))
+        .arg(fixture_path(name))
         .output()
         .unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let result: Value = serde_json::from_slice(&output.stdout).unwrap();
-    let file = released();
-    for part in ["pages", "missions", "last"] {
-        assert_eq!(result["imported"][part], file[part], "{part}");
+    let file = released(name);
+    for part in parts {
+        assert_eq!(result["imported"][part], file[part], "{name}: {part}");
     }
     // A figure is identified by its demo's id alone, so no version, wording or picture can reset a mission.
     assert_eq!(result["solved"], file["missions"]);

@@ -25,7 +25,8 @@ fn accepts(kind: OptionKind, released: &Value) -> bool {
 #[test]
 fn every_released_demo_keeps_its_options_scenarios_questions_and_missions() {
     let mut missing = Vec::new();
-    for line in (fixture("demos.jsonl") + &fixture("0c89bbb3/demos.jsonl")).lines() {
+    for line in ["demos.jsonl", "0c89bbb3/demos.jsonl", "0a2a2671/demos.jsonl"].map(fixture).concat().lines()
+    {
         let released: Value = serde_json::from_str(line).unwrap();
         let id = released["id"].as_str().unwrap();
         let demo = figure::find(id).unwrap_or_else(|| panic!("the demo {id} is gone"));

@@ -1,0 +1,25 @@
+//! The exercises of `0a2a2671`, as an author's folders. The `exercises` step of `.ci/run` checks their verdicts and links.
+
+use std::fs;
+
+use crate::{fixture_path, generate, text};
+
+#[test]
+fn every_released_folder_builds_with_its_task_and_hints() {
+    let root = fixture_path("0a2a2671");
+    let site = generate(&root);
+    assert_eq!(site.report.diagnostics, []);
+    let page = text(&site, "index.html");
+    let folders: Vec<_> = fs::read_dir(root.join("exercises")).unwrap().map(Result::unwrap).collect();
+    assert_eq!(folders.len(), 6);
+    for name in folders.iter().map(|folder| folder.file_name().into_string().unwrap()) {
+        assert!(page.contains(&format!("data-exercise=\"{name}\"")), "{name} is missing");
+    }
+    for (file, expected) in [
+        ("task.md", "A phone, a laptop, and a tablet each keep a copy of one cart."),
+        ("exercise.toml", "A shopping cart as a CRDT"),
+        ("exercise.toml", "When two devices edit concurrently, neither cart is the newer one."),
+    ] {
+        assert!(page.contains(expected), "`{expected}` from cart/{file} is missing");
+    }
+}
