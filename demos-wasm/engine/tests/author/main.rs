@@ -10,6 +10,7 @@ mod gossip;
 mod inspection;
 mod large_cluster;
 mod page_protocol;
+mod panels;
 mod partitions;
 mod payment;
 mod sampled_gossip;
