@@ -326,10 +326,40 @@ fn four_clocks_are_shown_one_by_one_or_side_by_side() {
     says(&*sheet, "said", "offset can be at most 46,655 ms");
 }
 
+/// Whether event `a` happened before event `b` in the `order` example.
+fn precedes(a: char, b: char) -> bool {
+    let futures = [('a', "bcefh"), ('b', "cefh"), ('d', "efh"), ('e', "fh"), ('f', "h"), ('g', "h")];
+    futures.iter().any(|(event, future)| *event == a && future.contains(b))
+}
+
+/// Grades an answer to a question about the `order` example. `overlay` is drawn after the answer, and marks any message
+/// that makes a cut inconsistent.
+fn is_correct(quiz: &str, offer: &str, overlay: &str) -> bool {
+    let event_after = |words: &str| Some(quiz.split_once(words)?.1.chars().next().unwrap());
+    let answer = offer.strip_prefix("answer:").unwrap();
+    if let Some((a, b)) = event_after("Did event ").zip(event_after("or after event ")) {
+        answer
+            == if precedes(a, b) {
+                "before"
+            } else if precedes(b, a) {
+                "after"
+            } else {
+                "concurrent"
+            }
+    } else if let Some((a, b)) = event_after("follow that event ").zip(event_after("before event ")) {
+        (answer == "yes") == precedes(a, b)
+    } else if let Some(a) = event_after("concurrent with ") {
+        let b = char::from(b'a' + answer.parse::<u8>().unwrap());
+        !precedes(a, b) && !precedes(b, a)
+    } else {
+        (answer == "no") == overlay.contains("class=\"offender\"")
+    }
+}
+
 #[test]
 fn the_quiz_hides_spoilers_keeps_score_and_explains() {
     let mut sheet = sheet("order");
-    let mut kinds = 0;
+    let (mut kinds, mut score) = (0, 0);
     for round in 0..25 {
         act(&mut *sheet, &["ask"]);
         let quiz = part(&*sheet, "quiz");
@@ -350,11 +380,14 @@ fn the_quiz_hides_spoilers_keeps_score_and_explains() {
             assert!(!part(&*sheet, "over").contains("offender"));
         }
         assert!(!quiz.contains("class=\"answer\""));
-        act(&mut *sheet, &[&offers[round % offers.len()]]);
-        let told = part(&*sheet, "quiz");
-        assert!(told.contains("Correct. ") || told.contains("Not quite. "), "{told}");
-        says(&*sheet, "quiz", &format!(" of {} correct.", round + 1));
+        let offer = &offers[round % offers.len()];
+        act(&mut *sheet, &[offer]);
+        let is_correct = is_correct(&quiz, offer, &part(&*sheet, "over"));
+        score += usize::from(is_correct);
+        says(&*sheet, "quiz", if is_correct { ">Correct. " } else { ">Not quite. " });
+        says(&*sheet, "quiz", &format!(">{score} of {} correct.", round + 1));
     }
+    assert!((1..25).contains(&score), "both verdicts occur");
     assert_eq!(kinds, 7);
     act(&mut *sheet, &["let-go"]);
     assert_eq!(part(&*sheet, "quiz"), "");
