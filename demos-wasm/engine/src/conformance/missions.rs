@@ -41,6 +41,16 @@ fn highlight_markers(figure: &dyn Figure, mission: MissionInfo) -> Result<Vec<St
     Ok(words(&highlighted).difference(&words(&plain)).map(|&word| word.to_owned()).collect())
 }
 
+/// Whether `picture` highlights a node as evidence. Only a custom picture, which isn't a scene, may ignore evidence.
+fn highlights_a_node(figure: &dyn Figure, mission: MissionInfo, picture: &str) -> Result<bool, String> {
+    if ["<svg class=\"demo-scene", "<svg class=\"demo-drawing"].iter().any(|tag| picture.contains(tag)) {
+        let mut classes = picture.split("<g class=\"node ").skip(1).filter_map(|rest| rest.split('"').next());
+        return Ok(classes.any(|list| list.split(' ').any(|class| class == "evidence")));
+    }
+    let markers = highlight_markers(figure, mission)?;
+    Ok(markers.is_empty() || markers.iter().any(|marker| words(picture).contains(marker.as_str())))
+}
+
 /// Checks that "Show solution" completes the mission and highlights a node as evidence, or explains why the mission is
 /// impossible.
 pub fn mission_solutions_complete_their_missions(demos: &[DemoEntry]) -> Outcome {
@@ -60,9 +70,8 @@ pub fn mission_solutions_complete_their_missions(demos: &[DemoEntry]) -> Outcome
             "the solution does not complete the mission, and ends with: {}\n{RECORD_AGAIN}",
             text_of(&story)
         );
-        let (picture, markers) = (shell.region("picture").into_string(), highlight_markers(figure, mission)?);
         ensure!(
-            markers.is_empty() || markers.iter().any(|marker| words(&picture).contains(marker.as_str())),
+            highlights_a_node(figure, mission, shell.region("picture").as_str())?,
             "the picture highlights no node\nhelp: list the nodes that show the result in `evidence` of `MissionStatus::Done`."
         );
         ensure!(shell.solved().is_empty(), "watching the solution counts as solving the mission");

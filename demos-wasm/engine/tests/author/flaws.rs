@@ -89,6 +89,12 @@ fn a_mission_without_evidence_is_caught_in_a_scene_and_on_the_ring() {
     assert_fails::<{ payment::NO_EVIDENCE_ON_THE_RING }>(check, &["highlights no node"]);
 }
 
+#[test]
+fn a_scene_that_cannot_highlight_its_evidence_is_caught() {
+    let check = checks::mission_solutions_complete_their_missions;
+    assert_fails::<{ payment::DRAWS_NO_NODE }>(check, &["highlights no node"]);
+}
+
 /// Runs one conformance test of this program in a child process, because the environment is shared by all tests.
 #[test]
 fn a_mistyped_demo_in_the_environment_fails_the_suite() {

@@ -17,6 +17,7 @@ pub(crate) const WRONG_SOLUTION: u8 = 8;
 pub(crate) const CHARGES_EVERY_REQUEST: u8 = 9;
 pub(crate) const NO_EVIDENCE: u8 = 10;
 pub(crate) const NO_EVIDENCE_ON_THE_RING: u8 = 11;
+pub(crate) const DRAWS_NO_NODE: u8 = 12;
 
 const SHOP: NodeId = NodeId(0);
 const BANK: NodeId = NodeId(1);
@@ -180,6 +181,9 @@ impl<const FLAW: u8> Demo for Payment<FLAW> {
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
         if FLAW == NO_EVIDENCE_ON_THE_RING {
             return Scene::new();
+        }
+        if FLAW == DRAWS_NO_NODE {
+            return Scene::new().with(Text::new("No evidence"));
         }
         let bank = Card::node(BANK).row("Charges", charges(moment.world).to_string());
         if FLAW == HIDES_THE_SHOP {
