@@ -6,12 +6,13 @@ use demos::view::Html;
 use crate::selected;
 
 #[test]
-fn no_demo_falls_back_to_the_default_picture() {
+fn every_demo_has_its_own_drawing() {
     for figure in selected().filter_map(|entry| entry.run()) {
         let scenarios = figure.scenarios().into_iter().map(|scenario| scenario.id);
         for id in scenarios.chain(figure.missions().into_iter().map(|mission| mission.id)) {
             let run =
                 figure.open(&Settings { scenario: Some(id.to_owned()), ..Settings::default() }).unwrap();
+            assert!(run.has_own_scene(), "{} {id}", figure.info().id);
             let mut html = Html::new();
             run.picture(run.now().0 * 1_000, None, true, &mut html);
             assert!(html.as_str().starts_with("<svg class=\"demo-drawing"), "{} {id}", figure.info().id);

@@ -64,7 +64,9 @@ pub(super) fn scene<D: Demo>(demo: &D, moment: &Moment<'_, D>) -> Scene {
         Some(token.color(color))
     });
     drawing.describe(demo.describe(moment.world));
-    drawing.into()
+    let mut scene = Scene::from(drawing);
+    scene.is_fallback = true;
+    scene
 }
 
 fn peer<D: Demo>(moment: &Moment<'_, D>, id: NodeId) -> Actor {

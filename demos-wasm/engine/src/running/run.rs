@@ -280,6 +280,13 @@ impl DemoRun {
         self.staged(view, Arrangement::Wide).is_some_and(|(scene, _)| scene.is_drawing())
     }
 
+    /// Whether the demo defines the current scene, instead of using the default scene or a picture.
+    #[doc(hidden)]
+    pub fn has_own_scene(&self) -> bool {
+        let view = self.context(self.now().0 * 1_000, None, false, &NO_OVERLAY);
+        self.staged(view, Arrangement::Wide).is_some_and(|(scene, _)| !scene.is_fallback)
+    }
+
     /// The messages in flight that the scene draws at time `cursor`, in microseconds; `None` if the demo has no scene.
     pub(crate) fn drawn_messages(&self, cursor: u64) -> Option<Vec<MessageId>> {
         self.layout(cursor, Arrangement::Wide).map(|layout| layout.messages)

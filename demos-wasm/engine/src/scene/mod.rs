@@ -115,6 +115,8 @@ pub struct Scene {
     min_height: i64,
     /// An optional drawing, which is shown in place of the panels.
     drawing: Option<Drawing>,
+    /// Whether the engine made this scene for a demo that defines none.
+    pub(crate) is_fallback: bool,
 }
 
 impl From<Drawing> for Scene {

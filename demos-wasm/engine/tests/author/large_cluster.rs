@@ -43,6 +43,14 @@ fn picture(run: &DemoRun, arrangement: Arrangement) -> String {
 }
 
 #[test]
+fn the_default_scene_is_not_a_demos_own() {
+    assert_eq!(
+        [GOSSIP, PANEL, MINIMAL].map(|figure| running(figure, 3).has_own_scene()),
+        [true, true, false]
+    );
+}
+
+#[test]
 fn any_number_of_peers_fits_and_can_be_selected_also_with_faults() {
     for (figure, nodes) in
         [GOSSIP, MINIMAL].into_iter().flat_map(|figure| (2..=64).map(move |nodes| (figure, nodes)))
