@@ -21,6 +21,7 @@ mod exhaustive;
 mod limitation;
 mod minimize;
 mod random;
+mod reducer;
 mod reenact;
 mod schedule;
 mod shrink;
@@ -41,6 +42,8 @@ pub use limitation::Limitation;
 #[expect(deprecated, reason = "a released name")]
 pub use random::{Find, Hunt};
 pub use random::{Finding, RandomSearch};
+#[doc(hidden)]
+pub use reducer::{Reducer, Removal};
 pub use shrink::{Shrinker, Trimmer};
 pub use stall::{RunLength, Stall, StallConfig, find_stall};
 #[cfg(feature = "exhaustive")]
