@@ -4,6 +4,7 @@
 //! delivered. Each candidate is therefore played in full, with its repairs and a fair network up to the deadline.
 
 use super::counterexample::Counterexample;
+use super::reducer::Reducer;
 use super::schedule::{FaultSource, Outcome, Schedule, take_over};
 use super::shrink::MessageMatcher;
 use super::stall::StallConfig;
@@ -40,13 +41,14 @@ impl Failure {
     }
 }
 
-/// The simplification to try next.
-#[derive(Debug, Clone, Copy)]
-enum Candidate {
+/// The kind of simplification that is being tried.
+#[derive(Debug)]
+enum Phase {
     /// End the faulty phase this many milliseconds earlier, dropping any faults after that time.
     Earlier(u64),
-    /// Remove up to `length` faults before the index `end`.
-    Without { length: usize, end: usize },
+    /// Remove faults.
+    Fewer(Reducer),
+    Done,
 }
 
 /// Incrementally simplifies a [`Failure`], until a whole round of simplifications yields no schedule that still stalls
@@ -57,7 +59,7 @@ pub(super) struct Minimizer {
     best: Failure,
     /// The time of the scenario's opening state. No faults occur before this time.
     start: Tick,
-    candidate: Option<Candidate>,
+    phase: Phase,
     /// The schedule that tests the current simplification, or `None` if it hasn't started yet.
     schedule: Option<Schedule>,
     has_improved: bool,
@@ -74,17 +76,17 @@ impl Minimizer {
             event_limit,
             best,
             start,
-            candidate: None,
+            phase: Phase::Earlier(u64::MAX),
             schedule: None,
             has_improved: false,
             budget,
         };
-        minimizer.candidate = minimizer.normalize(Candidate::Earlier(u64::MAX));
+        minimizer.normalize();
         minimizer
     }
 
     pub(super) fn is_over(&self) -> bool {
-        self.candidate.is_none() || self.budget == 0
+        matches!(self.phase, Phase::Done) || self.budget == 0
     }
 
     /// The simplest counterexample so far.
@@ -95,27 +97,29 @@ impl Minimizer {
     /// Tries simplifications until about `events` events have been played or minimization ends.
     pub(super) fn advance(&mut self, events: usize) {
         for _ in 0..events {
-            let Some(candidate) = self.candidate.filter(|_| self.budget > 0) else { return };
+            if self.is_over() {
+                return;
+            }
             self.budget -= 1;
-            let Some(mut schedule) = self.schedule.take().or_else(|| self.open(candidate)) else {
-                return self.candidate = None;
+            let Some(mut schedule) = self.schedule.take().or_else(|| self.open()) else {
+                return self.phase = Phase::Done;
             };
             match schedule.step() {
                 None => self.schedule = Some(schedule),
-                Some(Outcome::Violated) => {
-                    self.conclude(candidate, Failure::of(&schedule, &self.best.found.settings))
-                }
-                Some(Outcome::Passed | Outcome::Inconclusive) => self.conclude(candidate, None),
+                Some(Outcome::Violated) => self.conclude(Failure::of(&schedule, &self.best.found.settings)),
+                Some(Outcome::Passed | Outcome::Inconclusive) => self.conclude(None),
             }
         }
     }
 
-    fn open(&self, candidate: Candidate) -> Option<Schedule> {
-        let (mut faults, mut until) = (self.best.faults.clone(), self.best.recovered_at);
-        match candidate {
-            Candidate::Earlier(milliseconds) => until = Tick(until.0 - milliseconds),
-            Candidate::Without { length, end } => _ = faults.drain(end.saturating_sub(length)..end),
-        }
+    /// Starts the schedule that tests the current simplification.
+    fn open(&self) -> Option<Schedule> {
+        let Failure { faults, recovered_at, .. } = &self.best;
+        let (faults, until) = match &self.phase {
+            Phase::Earlier(milliseconds) => (faults.clone(), Tick(recovered_at.0 - milliseconds)),
+            Phase::Fewer(reducer) => (reducer.removal()?.apply_from_end(faults), *recovered_at),
+            Phase::Done => return None,
+        };
         let faults = faults.into_iter().flatten().filter(|fault| fault.at <= until).collect();
         let mut run = self.figure.open(&self.best.found.settings).ok()?;
         take_over(&mut run);
@@ -123,39 +127,33 @@ impl Minimizer {
         Some(Schedule::new(run, source, self.event_limit))
     }
 
-    /// Keeps the candidate's schedule if it still stalls, and selects the next candidate.
-    fn conclude(&mut self, candidate: Candidate, failure: Option<Failure>) {
-        let next = match candidate {
-            Candidate::Earlier(milliseconds) if failure.is_some() => Candidate::Earlier(milliseconds),
-            Candidate::Earlier(milliseconds) => Candidate::Earlier(milliseconds / 2),
-            Candidate::Without { length, end } => {
-                Candidate::Without { length, end: end.saturating_sub(length) }
-            }
-        };
+    /// Keeps the simplified schedule if it still stalls, and selects the next simplification.
+    fn conclude(&mut self, failure: Option<Failure>) {
+        match (&mut self.phase, &failure) {
+            (Phase::Earlier(milliseconds), None) => *milliseconds /= 2,
+            (Phase::Fewer(reducer), Some(failure)) => reducer.accept(failure.faults.len()),
+            (Phase::Fewer(reducer), None) => reducer.reject(),
+            (Phase::Earlier(_), Some(_)) | (Phase::Done, _) => {}
+        }
         if let Some(failure) = failure {
             (self.best, self.has_improved) = (failure, true);
         }
-        self.candidate = self.normalize(next);
+        self.normalize();
     }
 
-    /// Returns the first simplification, starting with `candidate`, that would change the best schedule, or `None` if
-    /// there are no more.
-    fn normalize(&mut self, mut candidate: Candidate) -> Option<Candidate> {
-        let (count, span) = (self.best.faults.len(), self.best.recovered_at.0.saturating_sub(self.start.0));
+    /// Advances to the first simplification that would change the best schedule.
+    fn normalize(&mut self) {
+        let span = self.best.recovered_at.0.saturating_sub(self.start.0);
         loop {
-            candidate = match candidate {
-                Candidate::Earlier(milliseconds) => match milliseconds.min(span) {
-                    0 => Candidate::Without { length: count, end: count },
-                    milliseconds => return Some(Candidate::Earlier(milliseconds)),
+            self.phase = match &self.phase {
+                Phase::Earlier(milliseconds) => match span.min(*milliseconds) {
+                    0 => Phase::Fewer(Reducer::new(self.best.faults.len(), 0)),
+                    milliseconds => return self.phase = Phase::Earlier(milliseconds),
                 },
-                Candidate::Without { length: 0, .. } if std::mem::take(&mut self.has_improved) => {
-                    Candidate::Earlier(span)
+                Phase::Fewer(reducer) if reducer.removal().is_none() => {
+                    if std::mem::take(&mut self.has_improved) { Phase::Earlier(span) } else { Phase::Done }
                 }
-                Candidate::Without { length: 0, .. } => return None,
-                Candidate::Without { length, end } => match end.min(count) {
-                    0 => Candidate::Without { length: (length / 2).min(count), end: count },
-                    end => return Some(Candidate::Without { length, end }),
-                },
+                Phase::Fewer(_) | Phase::Done => return,
             };
         }
     }

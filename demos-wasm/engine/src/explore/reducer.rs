@@ -30,6 +30,12 @@ impl Removal {
             .map(|(_, item)| item.clone())
             .collect()
     }
+
+    /// Like [`Removal::apply`], but counts from the last item. Removing a late fault disturbs less of a timed run.
+    pub(super) fn apply_from_end<T: Clone>(&self, items: &[T]) -> Vec<T> {
+        let reversed: Vec<&T> = items.iter().rev().collect();
+        self.apply(&reversed).into_iter().rev().cloned().collect()
+    }
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -134,6 +140,11 @@ mod tests {
         assert_eq!(reduce(100, 0, |items| [3, 41, 99].iter().all(|item| items.contains(item))), [3, 41, 99]);
         assert_eq!(reduce(7, 7, |_| true), []);
         assert_eq!(reduce(0, 7, |_| true), []);
+    }
+
+    #[test]
+    fn a_removal_can_count_from_the_end() {
+        assert_eq!(Removal::Chunk(1..3).apply_from_end(&[1, 2, 3, 4, 5]), [1, 2, 5]);
     }
 
     #[test]

@@ -9,6 +9,7 @@
 //! are removed instead, and the remaining ones keep their original times.
 
 use super::counterexample::Counterexample;
+use super::reducer::Reducer;
 use crate::figure::Figure;
 use crate::run::DemoRun;
 use crate::sim::{
@@ -34,19 +35,6 @@ struct MessageRef {
     to: NodeId,
 }
 
-/// The next removal to try.
-#[derive(Debug, Clone, Copy)]
-enum Next {
-    /// Remove `length` events, starting at index `from`. `gone` records whether this pass has already removed a chunk
-    /// of this length.
-    Widget { length: usize, from: usize, gone: bool },
-    /// Remove the events at these two indexes together. Some events are only removable in pairs, such as those of two
-    /// election candidates that overtake each other in turn.
-    Pair { first: usize, second: usize },
-    /// No single event and no pair of events can be removed.
-    Nothing,
-}
-
 /// Incrementally removes events until no single event or pair of events can be removed.
 pub struct Shrinker {
     root: Box<dyn Cluster>,
@@ -57,7 +45,7 @@ pub struct Shrinker {
     /// actions with updated message IDs.
     remaining: Vec<usize>,
     actions: Vec<Action>,
-    next: Next,
+    reducer: Reducer,
 }
 
 impl Shrinker {
@@ -77,15 +65,15 @@ impl Shrinker {
         let events = to_events(&*root, actions, seeds)?;
         let everything: Vec<usize> = (0..events.len()).collect();
         let (remaining, actions) = (Vec::new(), Vec::new());
-        let mut shrinker = Self { root, invariant, events, remaining, actions, next: Next::Nothing };
+        let mut shrinker = Self { root, invariant, events, remaining, actions, reducer: Reducer::new(0, 0) };
         let does_break = shrinker.attempt(&everything);
-        shrinker.next = shrinker.round();
+        shrinker.reducer = Reducer::new(shrinker.remaining.len(), usize::MAX);
         does_break.then_some(shrinker)
     }
 
     /// Whether nothing more can be removed.
     pub fn is_over(&self) -> bool {
-        matches!(self.next, Next::Nothing)
+        self.reducer.removal().is_none()
     }
 
     /// The remaining actions.
@@ -105,49 +93,14 @@ impl Shrinker {
     /// Tries removing events until about `actions` actions have been replayed or shrinking ends.
     pub fn advance(&mut self, actions: usize) {
         let mut played = 0;
-        while played < actions && !self.is_over() {
-            let count = self.remaining.len();
-            played += 1 + count;
-            self.next = match self.next {
-                Next::Widget { length: 0, .. } => Next::Pair { first: 0, second: 1 },
-                // Repeat the pass over single events, because removing one event can make an earlier one removable.
-                Next::Widget { length: 1, from, gone: true } if from >= count => {
-                    Next::Widget { length: 1, from: 0, gone: false }
-                }
-                Next::Widget { length, from, .. } if from >= count => {
-                    Next::Widget { length: length / 2, from: 0, gone: false }
-                }
-                Next::Widget { length, from, gone } => {
-                    let mut without = self.remaining.clone();
-                    without.drain(from..(from + length).min(count));
-                    match self.attempt(&without) {
-                        true => Next::Widget { length, from, gone: true },
-                        false => Next::Widget { length, from: from + length, gone },
-                    }
-                }
-                Next::Pair { first, .. } if first + 1 >= count => Next::Nothing,
-                Next::Pair { first, second } if second >= count => {
-                    Next::Pair { first: first + 1, second: first + 2 }
-                }
-                Next::Pair { first, second } => {
-                    let mut without = self.remaining.clone();
-                    without.remove(second);
-                    without.remove(first);
-                    if self.attempt(&without) {
-                        self.round()
-                    } else {
-                        Next::Pair { first, second: second + 1 }
-                    }
-                }
-                Next::Nothing => Next::Nothing,
-            };
+        while let Some(removal) = self.reducer.removal().filter(|_| played < actions) {
+            played += 1 + self.remaining.len();
+            if self.attempt(&removal.apply(&self.remaining)) {
+                self.reducer.accept(self.remaining.len());
+            } else {
+                self.reducer.reject();
+            }
         }
-    }
-
-    /// Returns the first removal of a new round. A round starts with chunks of half the remaining events and proceeds
-    /// to shorter ones.
-    fn round(&self) -> Next {
-        Next::Widget { length: self.remaining.len().div_ceil(2), from: 0, gone: false }
     }
 
     /// Replays the events at these indexes, skipping any that are no longer possible. If they violate the invariant,
@@ -242,6 +195,8 @@ fn with_message(action: Action, message: MessageId) -> Action {
 
 /// Shrinks a timing-dependent counterexample by incrementally removing interventions, until the violation needs all
 /// that remain.
+///
+/// It removes one at a time instead of using a [`Reducer`], because removing a chunk can lead to a much longer run.
 pub struct Trimmer {
     figure: &'static dyn Figure,
     found: Counterexample,
