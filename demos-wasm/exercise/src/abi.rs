@@ -24,8 +24,7 @@ unsafe extern "C" {
     safe fn host_evaluate(request: *const u8);
 }
 
-/// Sends a JSON request to the harness in the JavaScript interpreter, and returns the response, a `Result` encoded as
-/// JSON.
+/// Sends a request to `harness.js`. The response is `+` and a result, or `-` and an error.
 pub(crate) fn evaluate(request: &str) -> String {
     let request = wire::encode(&[request]);
     host_evaluate(request.as_ptr());

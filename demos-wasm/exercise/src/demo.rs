@@ -10,9 +10,9 @@ use demos_engine::scene::Color;
 use demos_engine::sim::Node;
 use serde_json::Value;
 
+use crate::json::Json;
 use crate::model::{command_id, model};
 use crate::node::{Request, ScriptNode};
-use crate::program::Json;
 use crate::properties::{self, Observer};
 use crate::{scene, summary};
 
@@ -86,11 +86,11 @@ impl Demo for Exercise {
         }
         let view = NodeView::default().volatile("state", spaced(&state));
         let view = view.volatile("timers", node.process.timer_names().join(", "));
-        view.durable("state.disk", node.disk.as_ref().map(|disk| spaced(&disk.value())).unwrap_or_default())
+        view.durable("state.disk", node.disk.value().get("disk").map(spaced).unwrap_or_default())
     }
 
     fn message(message: &Json) -> MessageView {
-        MessageView::data(summary::message(message).0).with_description(summary::plain(&message.value()))
+        MessageView::data(summary::message(message.value()).0).with_description(summary::plain(&message.value()))
     }
 
     fn narrate(&self, _: &World<ScriptNode>, action: Action, change: &Change<ScriptNode>) -> String {
@@ -114,7 +114,7 @@ fn spaced(value: &Value) -> String {
     format!("{value:#}").lines().map(str::trim_start).collect::<Vec<_>>().join(" ")
 }
 
-fn brief(message: &Json) -> String {
+pub(crate) fn brief(message: &Json) -> String {
     summary::shortened(&summary::plain(&message.value()), 64)
 }
 
@@ -154,10 +154,8 @@ const ENTRY: Entry<Exercise> = Entry::NEW;
 
 impl Figure for NamedExercise {
     fn names(&self) -> Names {
-        thread_local! {
-            static NAMES: Names = Names(model().ids().map(|id| (id, model().name(id))).collect::<Vec<_>>().leak());
-        }
-        NAMES.with(|names| *names)
+        let model = model();
+        Names(model.names.get_or_init(|| model.ids().map(|id| (id, model.name(id))).collect()))
     }
 
     fn info(&self) -> Info {
@@ -207,9 +205,4 @@ impl Figure for NamedExercise {
     fn open(&self, settings: &Settings) -> Result<DemoRun, SettingsError> {
         ENTRY.open(settings)
     }
-}
-
-/// Creates a run with this seed, in which no node has started yet.
-pub(crate) fn open(seed: u64) -> DemoRun {
-    ENTRY.open(&Settings { seed, ..Settings::default() }).expect("any seed is valid")
 }

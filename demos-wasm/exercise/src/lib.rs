@@ -1,27 +1,27 @@
-//! Exercises: simulates a reader's JavaScript solution, searches for a schedule in which it fails, and plays that schedule.
+//! Exercises: simulates a reader's JavaScript solution, searches for a schedule in which it fails, and explains that schedule.
 //!
-//! The module is a demo pack with a few more operations and one import, through which it calls the interpreter.
-//! An instance serves one version of the reader's code. `docs/exercises.md` describes what authors and readers write.
-//!
-//! | File | Runs in | Job |
-//! |---|---|---|
-//! | `harness.js` | The interpreter | Calls handlers and properties, and collects their effects |
-//! | `interpreter.js` | The page | Hosts the interpreter, with limits and fresh memory for each call |
-//! | `checker.js` | The page | Connects the two modules, and drives a search in slices |
-//! | `session.js` | The page | The interface for the editor, and the stage |
+//! The module is a demo pack with [a few more operations](operations) and one import, through which it calls a JavaScript engine.
+//! An instance serves one version of the reader's code. `docs/exercises.md` describes what authors and readers write, and
+//! `README.md` beside this crate describes the scripts that host it.
 
 #![cfg(target_arch = "wasm32")]
 
 mod abi;
+mod call;
+mod citation;
 mod demo;
+mod json;
+mod linearizability;
+mod link;
 mod model;
 mod node;
 mod operations;
-mod outcome;
-mod plan;
 mod program;
 mod properties;
+mod report;
 mod scene;
 mod search;
+mod simulation;
 mod summary;
-mod trial;
+mod timeline;
+mod validate;

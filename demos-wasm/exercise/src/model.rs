@@ -1,21 +1,28 @@
-//! The data that an exercise's `model.js` declares, excluding its functions. The reader's code can tamper with this
-//! data, so it is validated here.
+//! The data that an exercise's `model.js` declares, excluding its functions.
+//!
+//! Each named test is a whole [`Model`], because it can override any setting. One of them is selected at a time.
 
-use std::cell::OnceCell;
-use std::ops::RangeInclusive;
+use std::cell::{Cell, OnceCell};
 
 use demos_engine::sim::{CommandId, NodeId};
 use serde::Deserialize;
 
-use crate::program::{self, CodeError, Json};
-use crate::properties::SAFETY_MAX;
+use crate::json::Json;
+use crate::program::{self, CodeError};
+use crate::properties::Checks;
+use crate::validate;
 
-const NODES_MAX: usize = 6;
-const NAME_LENGTH_MAX: usize = 10;
-
-#[derive(Debug, Clone, Deserialize)]
+/// The settings of one test.
+#[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub(crate) struct Model {
+    /// The test's position in [`tests`].
+    #[serde(skip)]
+    pub(crate) index: usize,
+    pub(crate) name: String,
+    pub(crate) group: String,
+    /// The number of named tests in the exercise. Without any, the model is searched as in version 0.2.
+    pub(crate) tests: usize,
     pub(crate) nodes: Vec<NodeModel>,
     /// The requests of the fault-free run, each as a node name and a request name.
     pub(crate) run: Vec<(String, String)>,
@@ -23,41 +30,75 @@ pub(crate) struct Model {
     /// The names of the safety properties.
     pub(crate) safety: Vec<String>,
     pub(crate) liveness: Vec<String>,
+    pub(crate) linearizable: bool,
     /// The length of the period in which requests and faults occur, in milliseconds.
     pub(crate) duration: u64,
     /// The time that the nodes have to recover after faults stop and before liveness is checked, in milliseconds.
     pub(crate) settle: u64,
+    pub(crate) min_requests: u64,
     pub(crate) max_requests: u64,
     pub(crate) max_messages: u64,
+    pub(crate) max_in_flight: u64,
+    pub(crate) max_state_bytes: u64,
     pub(crate) schedules: u64,
+    /// Whether safety must hold for any order of deliveries and timeouts.
+    pub(crate) untimed: bool,
+    /// The length of an untimed schedule.
+    pub(crate) steps: Option<u64>,
+    pub(crate) script: Vec<Waypoint>,
+    pub(crate) ending: Option<Ending>,
+    pub(crate) has_abstract: bool,
+    /// Whether `init` draws random numbers, so that it must run again at every start.
+    pub(crate) has_random_init: bool,
+    #[serde(skip)]
+    pub(crate) checks: OnceCell<Checks>,
+    /// The nodes' names, in the form that the engine needs.
+    #[serde(skip)]
+    pub(crate) names: OnceCell<Vec<(NodeId, &'static str)>>,
 }
 
 impl Default for Model {
     fn default() -> Self {
         Self {
+            index: 0,
+            name: String::new(),
+            group: String::new(),
+            tests: 0,
             nodes: Vec::new(),
             run: Vec::new(),
             faults: Faults::default(),
             safety: Vec::new(),
             liveness: Vec::new(),
+            linearizable: false,
             duration: 600,
             settle: 1_000,
+            min_requests: 1,
             max_requests: 4,
             max_messages: 500,
+            max_in_flight: 200,
+            max_state_bytes: 16 << 10,
             schedules: 300,
+            untimed: false,
+            steps: None,
+            script: Vec::new(),
+            ending: None,
+            has_abstract: false,
+            has_random_init: false,
+            checks: OnceCell::new(),
+            names: OnceCell::new(),
         }
     }
 }
 
-#[derive(Debug, Clone, Deserialize)]
+#[derive(Deserialize)]
 pub(crate) struct NodeModel {
     pub(crate) name: String,
     pub(crate) shape: Shape,
     pub(crate) requests: Vec<String>,
     /// The initial state.
     pub(crate) state: Json,
-    pub(crate) has_show: bool,
-    pub(crate) has_show_message: bool,
+    /// The names of the node's members that are functions.
+    pub(crate) functions: Vec<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -70,39 +111,113 @@ pub(crate) enum Shape {
     Laptop,
 }
 
-#[derive(Debug, Clone, Default, Deserialize)]
+#[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub(crate) struct Faults {
     pub(crate) loss: bool,
     pub(crate) duplication: bool,
     pub(crate) delay: bool,
-    pub(crate) partition: bool,
+    pub(crate) partition: Partitions,
     /// The names of the nodes that can crash. `pause` lists the nodes that can pause.
     pub(crate) crash: Vec<String>,
     pub(crate) pause: Vec<String>,
 }
 
-thread_local! {
-    static MODEL: OnceCell<&'static Model> = const { OnceCell::new() };
+#[derive(Deserialize)]
+#[serde(untagged, expecting = "`partition` must be true, false, or a list of groups of nodes")]
+pub(crate) enum Partitions {
+    /// Whether the search chooses partitions.
+    Random(bool),
+    /// The groups of a partition that lasts for the whole period of faults.
+    Lasting(Vec<Vec<String>>),
 }
 
-/// Reads the model from the interpreter.
+impl Default for Partitions {
+    fn default() -> Self {
+        Self::Random(false)
+    }
+}
+
+impl Partitions {
+    pub(crate) fn are_random(&self) -> bool {
+        matches!(self, Self::Random(true))
+    }
+
+    pub(crate) fn lasting(&self) -> &[Vec<String>] {
+        if let Self::Lasting(groups) = self { groups } else { &[] }
+    }
+}
+
+/// One stage of a test's script. `docs/exercises.md` describes the fields.
+#[derive(Clone, Default, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields, default)]
+pub(crate) struct Waypoint {
+    pub(crate) crash: Vec<String>,
+    pub(crate) restart: Vec<String>,
+    pub(crate) lose: bool,
+    pub(crate) requests: Vec<(String, String)>,
+    pub(crate) groups: Option<Vec<Vec<String>>>,
+    pub(crate) block: Vec<(String, String)>,
+    pub(crate) timers: Option<Vec<String>>,
+    pub(crate) steps: Option<u64>,
+    pub(crate) optional: bool,
+    pub(crate) has_until: bool,
+    pub(crate) has_plan: bool,
+}
+
+/// The faults that remain while a test settles, and the requests that are made then.
+#[derive(Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub(crate) struct Ending {
+    pub(crate) crash: Vec<String>,
+    pub(crate) groups: Vec<Vec<String>>,
+    pub(crate) requests: Vec<(String, String)>,
+}
+
+thread_local! {
+    static TESTS: Cell<&'static [Model]> = const { Cell::new(&[]) };
+    static SELECTED: Cell<usize> = const { Cell::new(0) };
+}
+
+/// Reads and validates the model and its tests.
 pub(crate) fn load() -> Result<(), CodeError> {
-    let model: Model = (*program::call(r#"{"op":"describe"}"#.to_owned())).clone()?;
-    model.validate().map_err(|problem| CodeError::new(format!("model.js is invalid: {problem}")))?;
-    MODEL.with(|slot| {
-        slot.get_or_init(|| Box::leak(Box::new(model)));
-    });
+    let mut tests = vec![read(0)?];
+    for index in 1..=tests[0].tests {
+        tests.push(read(index)?);
+    }
+    TESTS.set(tests.leak());
     Ok(())
 }
 
-/// Returns the model of the loaded exercise. The model is global because the engine's callbacks are plain functions,
-/// which can't capture it.
+fn read(index: usize) -> Result<Model, CodeError> {
+    let model = Model { index, ..program::parse(&program::evaluate("describe", index, &[])?)? };
+    validate::model(&model).map_err(|problem| match index {
+        0 => CodeError::invalid_model(&problem),
+        _ => CodeError::invalid_model(&format!("in test {index}, “{}”, {problem}", model.name)),
+    })?;
+    Ok(model)
+}
+
+/// The model itself, followed by its named tests.
+pub(crate) fn tests() -> &'static [Model] {
+    TESTS.get()
+}
+
+/// Makes [`model`] return this test.
+pub(crate) fn select(test: &Model) {
+    SELECTED.set(test.index);
+}
+
+/// Returns the selected test. It is global because the engine's callbacks are plain functions, which can't capture it.
 pub(crate) fn model() -> &'static Model {
-    MODEL.with(|slot| *slot.get().expect("`exercise.load` is the first operation"))
+    tests().get(SELECTED.get()).expect("`exercise.load` is the first operation")
 }
 
 impl Model {
+    pub(crate) fn has_named_tests(&self) -> bool {
+        self.tests > 0
+    }
+
     pub(crate) fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..).map(NodeId).take(self.nodes.len())
     }
@@ -119,9 +234,28 @@ impl Model {
         self.ids().find(|id| self.name(*id) == name)
     }
 
-    /// The time at which a schedule ends, in milliseconds.
+    pub(crate) fn find_all(&self, names: &[String]) -> Vec<NodeId> {
+        names.iter().filter_map(|name| self.find(name)).collect()
+    }
+
+    /// Whether the node is a person or a device that uses servers.
+    pub(crate) fn is_client(&self, id: NodeId) -> bool {
+        let serves = |node: &NodeModel| matches!(node.shape, Shape::Server | Shape::Store);
+        !serves(self.node(id)) && self.nodes.iter().any(serves)
+    }
+
+    pub(crate) fn allows_loss(&self) -> bool {
+        self.faults.loss || self.faults.partition.are_random()
+    }
+
+    /// The time at which a timed schedule ends, in milliseconds.
     pub(crate) fn deadline(&self) -> u64 {
         self.duration + self.settle
+    }
+
+    /// The number of steps in an untimed schedule.
+    pub(crate) fn untimed_steps(&self) -> u64 {
+        self.steps.unwrap_or((8 * self.max_requests).max(150))
     }
 
     /// Looks up a request that a node accepts.
@@ -130,64 +264,14 @@ impl Model {
         Some((id, command_id(request)?))
     }
 
-    fn validate(&self) -> Result<(), String> {
-        within("the number of nodes", self.nodes.len() as u64, 1..=NODES_MAX as u64)?;
-        within("the number of safety properties", self.safety.len() as u64, 0..=SAFETY_MAX as u64)?;
-        within("`duration`", self.duration, 100..=10_000)?;
-        within("`settle`", self.settle, 1..=10_000)?;
-        within("`maxRequests`", self.max_requests, 1..=20)?;
-        within("`maxMessages`", self.max_messages, 1..=5_000)?;
-        within("`schedules`", self.schedules, 2..=10_000)?;
-        within("the number of requests in `run`", self.run.len() as u64, 0..=self.duration / 100)?;
-        if self.safety.is_empty() && self.liveness.is_empty() {
-            return Err("it has no `safety` or `liveness` property, so any solution would pass".to_owned());
-        }
-        self.ids().try_for_each(|id| self.node(id).validate(id))?;
-        let mut faulty = self.faults.crash.iter().chain(&self.faults.pause);
-        if let Some(name) = faulty.find(|name| self.find(name).is_none()) {
-            return Err(format!("`faults` names the unknown node “{name}”"));
-        }
-        match self.run.iter().find(|(node, request)| self.request(node, request).is_none()) {
-            Some((node, request)) => Err(format!("`run` needs a node “{node}” with the request “{request}”")),
-            None => Ok(()),
-        }
-    }
-}
-
-impl NodeModel {
-    fn validate(&self, id: NodeId) -> Result<(), String> {
-        let name = &self.name;
-        // The engine writes names into HTML without escaping them.
-        if !is_words(name, NAME_LENGTH_MAX) {
-            return Err(format!(
-                "the name “{name}” must be 1 to {NAME_LENGTH_MAX} letters, digits, and spaces"
-            ));
-        }
-        if name.split(' ').any(|word| NodeId::read(word).is_some_and(|other| other != id || word != name)) {
-            return Err(format!("the name “{name}” is reserved; call this node “{id}”, or use a word"));
-        }
-        match self.requests.iter().find(|request| command_id(request).is_none()) {
-            Some(request) => {
-                Err(format!("the request “{request}” must be 1 to 15 letters, digits, and spaces"))
-            }
-            None => Ok(()),
-        }
+    /// All requests that any node accepts.
+    pub(crate) fn requests(&self) -> Vec<(NodeId, CommandId)> {
+        let of_node = |id| self.node(id).requests.iter().filter_map(move |name| Some((id, command_id(name)?)));
+        self.ids().flat_map(of_node).collect()
     }
 }
 
 /// Returns the ID by which shared links and buttons refer to a request, or `None` if the request's name is invalid.
 pub(crate) fn command_id(request: &str) -> Option<CommandId> {
-    CommandId::read(&request.replace(' ', "-")).filter(|_| is_words(request, 15))
-}
-
-fn is_words(text: &str, length_max: usize) -> bool {
-    (1..=length_max).contains(&text.len())
-        && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b' ')
-}
-
-fn within(what: &str, value: u64, range: RangeInclusive<u64>) -> Result<(), String> {
-    if range.contains(&value) {
-        return Ok(());
-    }
-    Err(format!("{what} must be from {} to {}, but is {value}", range.start(), range.end()))
+    CommandId::read(&request.replace(' ', "-")).filter(|_| validate::is_words(request, 15))
 }

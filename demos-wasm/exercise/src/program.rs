@@ -1,49 +1,27 @@
-//! Calls the reader's solution and the author's model in the JavaScript interpreter. Results are cached, because each
-//! depends only on its request.
+//! Calls the reader's solution and the author's model through `harness.js`. Results are cached, because each depends only on
+//! its request.
 
 use std::any::Any;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
-use std::fmt;
+use std::hash::Hash;
 use std::rc::Rc;
 
+use demos_engine::sim::{Fingerprint, NodeId};
+use serde::Deserialize;
 use serde::de::DeserializeOwned;
-use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
-/// The maximum total size of cached requests and responses, in bytes. The cache is cleared when it exceeds this size.
-const CACHE_SIZE_MAX: usize = 8 << 20;
+use crate::model::{Model, model};
 
-/// A JSON value as text, which is cheap to clone, compare, and hash.
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) struct Json(Rc<str>);
-
-impl Json {
-    pub(crate) fn value(&self) -> Value {
-        serde_json::from_str(&self.0).unwrap_or_default()
-    }
-}
-
-impl From<&Value> for Json {
-    fn from(value: &Value) -> Self {
-        Self(value.to_string().into())
-    }
-}
-
-impl fmt::Display for Json {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str(&self.0)
-    }
-}
-
-impl<'de> Deserialize<'de> for Json {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Ok(Self::from(&Value::deserialize(deserializer)?))
-    }
-}
+/// The size at which the cache is cleared, in bytes.
+const CACHE_SIZE_MAX: usize = 24 << 20;
+/// An estimate of the memory that a cache entry needs besides its text, in bytes.
+const ENTRY_SIZE: usize = 200;
 
 /// An error from running JavaScript code, such as an exception or an exceeded limit.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Default, Deserialize)]
+#[serde(default)]
 pub(crate) struct CodeError {
     /// The error message, without a final period.
     pub(crate) message: String,
@@ -56,7 +34,11 @@ pub(crate) struct CodeError {
 
 impl CodeError {
     pub(crate) fn new(message: String) -> Self {
-        Self { message, line: None, column: None, function: None }
+        Self { message, ..Self::default() }
+    }
+
+    pub(crate) fn invalid_model(problem: &str) -> Self {
+        Self::new(format!("model.js is invalid: {problem}"))
     }
 
     /// Returns the error message, followed by the name of the failing function if it is known.
@@ -70,7 +52,7 @@ impl CodeError {
 
 #[derive(Default)]
 struct Cache {
-    results: BTreeMap<String, Rc<dyn Any>>,
+    results: BTreeMap<u64, Rc<dyn Any>>,
     size: usize,
 }
 
@@ -78,26 +60,56 @@ thread_local! {
     static CACHE: RefCell<Cache> = RefCell::default();
 }
 
-/// Sends a JSON request to `harness.js` and returns the parsed response. A repeated request is served from the cache.
-pub(crate) fn call<T: DeserializeOwned + 'static>(request: String) -> Rc<Result<T, CodeError>> {
-    let cached = CACHE.with_borrow(|cache| cache.results.get(&request).cloned());
-    if let Some(result) = cached.and_then(|result| result.downcast().ok()) {
-        return result;
+/// Sends a request, which is a list of lines, and returns the response.
+pub(crate) fn evaluate(operation: &str, test: usize, arguments: &[&str]) -> Result<String, CodeError> {
+    let test = test.to_string();
+    let mut response = crate::abi::evaluate(&[&[operation, &test], arguments].concat().join("\n"));
+    match response.strip_prefix('-') {
+        Some(error) => Err(parse(error)?),
+        None => {
+            response.drain(..usize::from(response.starts_with('+')));
+            Ok(response)
+        }
     }
-    let response = crate::abi::evaluate(&request);
-    let result: Result<T, CodeError> = serde_json::from_str(&response).unwrap_or_else(|error| {
+}
+
+/// Parses a response that is JSON.
+pub(crate) fn parse<T: DeserializeOwned>(response: &str) -> Result<T, CodeError> {
+    serde_json::from_str(response).map_err(|error| {
         // Omit the error's position, because it refers to JSON that the author never sees.
-        let message = error.to_string();
-        let message = message.split(" at line ").next().unwrap_or_default();
-        Err(CodeError::new(format!("model.js is invalid: {message}")))
-    });
-    let result = Rc::new(result);
+        CodeError::invalid_model(error.to_string().split(" at line ").next().unwrap_or_default())
+    })
+}
+
+/// Returns the value that is cached for `key`, or computes it. `compute` also returns the value's size, in bytes.
+pub(crate) fn cached<T: 'static>(key: &impl Hash, compute: impl FnOnce() -> (T, usize)) -> Rc<T> {
+    let key = Fingerprint::of(key);
+    let known = CACHE.with_borrow(|cache| cache.results.get(&key).cloned());
+    if let Some(value) = known.and_then(|value| value.downcast().ok()) {
+        return value;
+    }
+    let (value, size) = compute();
+    let value = Rc::new(value);
     CACHE.with_borrow_mut(|cache| {
         if cache.size > CACHE_SIZE_MAX {
             *cache = Cache::default();
         }
-        cache.size += request.len() + response.len();
-        cache.results.insert(request, result.clone());
+        cache.size += size + ENTRY_SIZE;
+        cache.results.insert(key, value.clone());
     });
-    result
+    value
+}
+
+/// Calls one of a node's functions for display, such as `show`. `arguments` is JSON, separated by commas.
+///
+/// Returns `None` if the node has no such function, or if it fails because the reader's data has an unexpected shape.
+pub(crate) fn member(id: NodeId, name: &str, arguments: &str) -> Option<Value> {
+    let model: &Model = model();
+    model.node(id).functions.iter().find(|known| *known == name)?;
+    let result = cached(&("member", model.index, id, name, arguments), || {
+        let response = evaluate("member", model.index, &[model.name(id), name, &format!("[{arguments}]")]).ok();
+        let size = response.as_ref().map_or(0, String::len);
+        (response, size)
+    });
+    serde_json::from_str(result.as_deref()?).ok()
 }

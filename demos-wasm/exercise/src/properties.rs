@@ -1,48 +1,69 @@
-//! The properties that a run must satisfy: those that the exercise's author defines, and two built-in invariants that
-//! forbid code errors and floods of messages or timeouts.
+//! The properties that a run must satisfy: those that the exercise's author defines, and built-in invariants that forbid code
+//! errors and floods of messages or timeouts.
 
-use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use demos_engine::figure::{Invariant, Liveness};
 use demos_engine::invariant::Judge;
-use demos_engine::sim::{Action, Change, NodeId, World};
-use serde_json::Value;
+use demos_engine::sim::{Action, Change, Fingerprint, NodeId, World};
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
 
-use crate::model::model;
-use crate::node::{Report, ScriptNode};
-use crate::program::{self, CodeError, Json};
-use crate::summary;
+use crate::json::Json;
+use crate::linearizability::Operations;
+use crate::model::{Model, model};
+use crate::node::{Reply, ScriptNode};
+use crate::program::{self, CodeError};
+use crate::{citation, summary};
 
-pub(crate) const SAFETY_MAX: usize = 6;
-/// The index of the built-in invariant that forbids code errors. `NO_FLOOD` is the index of the other built-in
-/// invariant.
-pub(crate) const NO_ERRORS: usize = 0;
-pub(crate) const NO_FLOOD: usize = 1;
+pub(crate) const SAFETY_MAX: usize = 32;
+/// The indexes of the built-in invariants, which precede the author's.
+const NO_ERRORS: usize = 0;
+const NO_FLOOD: usize = 1;
+const BUILT_IN: usize = 2;
 
-/// The sentence appended to the description of a liveness violation if the system is idle, so that waiting longer can't
-/// help.
-pub(crate) const IDLE: &str =
-    ". At the end, no message is in flight and no timer is set, so nothing more will happen";
-
-const IN_FLIGHT_MAX: usize = 200;
 const TIMEOUTS_MAX: u64 = 2_000;
 
 /// The ghost state that the properties are evaluated against. Nodes can't read it.
 #[derive(Clone, Default, Hash)]
 pub(crate) struct Observer {
-    /// The values that the nodes have recorded for the property checks, as comma-separated JSON.
-    history: Rc<str>,
+    /// The values that the nodes have recorded, as comma-separated JSON.
+    history: Rc<String>,
+    history_fingerprint: u64,
+    /// The number of recorded values.
+    pub(crate) records: usize,
     /// The number of messages sent up to the deadline; `timeouts` counts timeouts in the same period. Later events
     /// aren't counted, because the reader can keep a run going indefinitely.
     messages: u64,
     timeouts: u64,
     error: Option<CodeError>,
-    /// For each safety property, a description of its current violation, if any.
-    violations: Vec<Option<String>>,
+    /// The last evaluation of the safety properties.
+    safety: Option<Evaluation>,
+    operations: Rc<Operations>,
+    /// A description of the first operation that is not linearizable.
+    anomaly: Option<String>,
     /// The node whose state changed last, and its previous state.
     pub(crate) last_change: Option<(NodeId, Json)>,
+}
+
+#[derive(Clone, Hash, Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Evaluation {
+    /// For each property, a description of its violation, if any.
+    violations: Vec<Option<String>>,
+    /// If no property read the nodes, only a new record can change the result.
+    has_read_nodes: bool,
+}
+
+/// The reason that a run fails.
+#[derive(Clone)]
+pub(crate) enum Failure {
+    Error(CodeError),
+    Flood(String),
+    /// `evidence` may contain [citations](citation).
+    Safety { name: &'static str, evidence: String },
+    /// `is_idle` is true if nothing more will happen, so that waiting longer can't help.
+    Liveness { name: &'static str, evidence: String, is_idle: bool },
 }
 
 impl Observer {
@@ -52,49 +73,110 @@ impl Observer {
             self.messages += change.sent.len() as u64;
             self.timeouts += u64::from(matches!(action, Action::Fire(..)));
         }
-        for report in &change.replies {
-            match report {
-                Report::Record(value) if self.history.is_empty() => self.history = value.to_string().into(),
-                Report::Record(value) => self.history = format!("{},{value}", self.history).into(),
-                Report::Error(error) => self.error = self.error.take().or_else(|| Some(error.clone())),
+        for reply in &change.replies {
+            match reply {
+                Reply::Record(value) => self.record(value),
+                Reply::Error(error) => _ = self.error.get_or_insert_with(|| error.clone()),
             }
         }
         let has_changed = before.state != world.node(id).process.state;
         if has_changed {
             self.last_change = Some((id, before.state.clone()));
         }
-        let is_new = has_changed || !change.replies.is_empty() || self.violations.is_empty();
-        if is_new && self.error.is_none() && !model().safety.is_empty() {
-            match &*self.evaluate("safety", world) {
-                Ok(violations) => self.violations.clone_from(violations),
-                Err(error) => self.error = Some(unchecked(error)),
+        let has_changed = has_changed || matches!(action, Action::Crash(_) | Action::Restart(_));
+        let is_outdated = self.safety.as_ref().is_none_or(|last| has_changed && last.has_read_nodes);
+        if (is_outdated || !change.replies.is_empty()) && self.error.is_none() && !model().safety.is_empty() {
+            match self.ask("check", "safety", world) {
+                Ok(evaluation) => self.safety = Some(evaluation),
+                Err(error) => self.error = Some(unchecked(&error)),
             }
         }
     }
 
-    fn evaluate(&self, kind: &str, world: &World<ScriptNode>) -> Rc<Result<Vec<Option<String>>, CodeError>> {
-        let states: Vec<String> = world.nodes().iter().map(|node| node.process.state.to_string()).collect();
-        let (kind, states) = (Value::from(kind), states.join(","));
-        program::call(format!(
-            r#"{{"op":"check","kind":{kind},"states":[{states}],"history":[{}]}}"#,
-            self.history
-        ))
+    fn record(&mut self, value: &Json) {
+        let history = Rc::make_mut(&mut self.history);
+        history.extend([if self.records == 0 { "" } else { "," }, value.as_str()]);
+        self.history_fingerprint = Fingerprint::of(&(self.history_fingerprint, value));
+        if model().linearizable && self.anomaly.is_none() {
+            self.anomaly = Rc::make_mut(&mut self.operations).observe(self.records, value);
+        }
+        self.records += 1;
     }
 
-    /// Returns the name of the first liveness property that doesn't currently hold, and a description of the violation.
-    fn unmet(&self, world: &World<ScriptNode>) -> Result<Option<(&'static str, String)>, CodeError> {
-        let results = (*self.evaluate("liveness", world)).clone().map_err(|error| unchecked(&error))?;
-        Ok(model().liveness.iter().zip(results).find_map(|(name, result)| Some((name.as_str(), result?))))
+    /// Calls a function of the model that takes the state of the whole run, such as a property.
+    pub(crate) fn ask<T: DeserializeOwned + Clone + 'static>(
+        &self,
+        operation: &str,
+        argument: &str,
+        world: &World<ScriptNode>,
+    ) -> Result<T, CodeError> {
+        let states: Vec<_> = world.nodes().iter().map(|node| (&node.process.state, node.up)).collect();
+        let key = (operation, argument, model().index, self.history_fingerprint, &states);
+        let result = program::cached(&key, || {
+            let down: Vec<_> = world.ids().filter(|id| !world.is_up(*id)).map(|id| model().name(id)).collect();
+            let down = down.join(",");
+            let mut arguments = vec![argument, &down, &self.history];
+            arguments.extend(states.iter().map(|(state, _)| state.as_str()));
+            let response = program::evaluate(operation, model().index, &arguments);
+            let size = response.as_ref().map_or(0, String::len);
+            (response.and_then(|text| program::parse::<T>(&text)), size)
+        });
+        (*result).clone()
+    }
+
+    /// Returns the first liveness property that doesn't hold now.
+    pub(crate) fn unmet(&self, world: &World<ScriptNode>) -> Option<Failure> {
+        let evaluation: Evaluation = match self.ask("check", "liveness", world) {
+            Ok(evaluation) => evaluation,
+            Err(error) => return Some(Failure::Error(unchecked(&error))),
+        };
+        let is_idle = world.flights().is_empty()
+            && world.nodes().iter().all(|node| node.up && node.timers().next().is_none());
+        let mut properties = model().liveness.iter().zip(evaluation.violations);
+        properties.find_map(|(name, evidence)| Some(Failure::Liveness { name, evidence: evidence?, is_idle }))
+    }
+
+    /// Returns the current violation of the invariant with this index. The index after the last invariant is liveness.
+    pub(crate) fn failure(&self, invariant: usize, world: &World<ScriptNode>) -> Option<Failure> {
+        let model = model();
+        match invariant {
+            NO_ERRORS => self.error.clone().map(Failure::Error),
+            NO_FLOOD => self.flood(world).map(Failure::Flood),
+            _ => match model.safety.get(invariant - BUILT_IN) {
+                Some(name) => {
+                    let evidence = self.safety.as_ref()?.violations.get(invariant - BUILT_IN)?.clone()?;
+                    Some(Failure::Safety { name, evidence })
+                }
+                None if invariant < checks(model).invariants.len() => {
+                    Some(Failure::Safety { name: "Linearizability", evidence: self.anomaly.clone()? })
+                }
+                None => self.unmet(world),
+            },
+        }
     }
 
     fn flood(&self, world: &World<ScriptNode>) -> Option<String> {
-        let limit = model().max_messages;
-        if world.flights().len() > IN_FLIGHT_MAX {
-            Some(format!("the nodes flood the network with more than {IN_FLIGHT_MAX} messages at a time"))
-        } else if self.messages > limit {
-            Some(format!("the nodes flood the network with more than {limit} messages"))
+        let model = model();
+        let Model { max_in_flight, max_messages, .. } = *model;
+        // With named tests, there is room for every node to poll every 5 ms.
+        let polls = if model.has_named_tests() { model.deadline() / 5 * model.nodes.len() as u64 } else { 0 };
+        let timeouts_max = TIMEOUTS_MAX.max(polls + polls.min(max_messages));
+        if world.flights().len() as u64 > max_in_flight {
+            Some(format!("the nodes flood the network with more than {max_in_flight} messages at a time"))
+        } else if self.messages > max_messages {
+            Some(format!("the nodes flood the network with more than {max_messages} messages"))
         } else {
-            (self.timeouts > TIMEOUTS_MAX).then(|| format!("timers fire more than {TIMEOUTS_MAX} times"))
+            (self.timeouts > timeouts_max).then(|| format!("timers fire more than {timeouts_max} times"))
+        }
+    }
+}
+
+impl Failure {
+    /// Describes the failure in the form that the engine keeps.
+    fn evidence(self) -> String {
+        match self {
+            Self::Error(CodeError { message, .. }) | Self::Flood(message) => message,
+            Self::Safety { evidence, .. } | Self::Liveness { evidence, .. } => citation::plain(&evidence),
         }
     }
 }
@@ -105,76 +187,41 @@ fn unchecked(error: &CodeError) -> CodeError {
     CodeError { message, ..error.clone() }
 }
 
-fn violation<const INDEX: usize>(
-    _: &World<ScriptNode>,
-    observer: &Observer,
-    _: Option<NodeId>,
-) -> Option<String> {
-    observer.violations.get(INDEX)?.clone()
+/// A test's properties, in the form that the engine needs.
+pub(crate) struct Checks {
+    invariants: Vec<Invariant<ScriptNode, Observer>>,
+    /// The conjunction of the liveness properties, because the engine checks only one.
+    claim: String,
+}
+
+fn checks(model: &'static Model) -> &'static Checks {
+    // The engine's invariants are plain functions, so each index needs its own.
+    macro_rules! judges {
+        ($($index:literal)*) => {
+            [$(|world, observer: &Observer, _| observer.failure($index, world).map(Failure::evidence)),*]
+        };
+    }
+    const JUDGES: [Judge<ScriptNode, Observer>; BUILT_IN + SAFETY_MAX + 1] =
+        judges!(0 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20 21 22 23 24 25 26 27 28 29 30 31 32 33 34);
+    model.checks.get_or_init(|| {
+        let built_in =
+            [("No errors", "every handler returns normally"), ("No flood", "the number of messages stays small")];
+        let own = model.safety.iter().map(String::as_str).chain(model.linearizable.then_some("Linearizability"));
+        let all = built_in.into_iter().chain(own.map(|name| (name, "checked after every step")));
+        let clauses: Vec<String> = model.liveness.iter().map(|name| summary::uncapitalized(name)).collect();
+        Checks {
+            invariants: all.zip(JUDGES).map(|((name, meaning), judge)| Invariant::new(name, meaning, "", judge)).collect(),
+            claim: clauses.join(", and "),
+        }
+    })
 }
 
 pub(crate) fn invariants() -> &'static [Invariant<ScriptNode, Observer>] {
-    thread_local! {
-        static INVARIANTS: &'static [Invariant<ScriptNode, Observer>] = list_invariants().leak();
-    }
-    INVARIANTS.with(|invariants| *invariants)
+    &checks(model()).invariants
 }
 
-fn list_invariants() -> Vec<Invariant<ScriptNode, Observer>> {
-    let mut invariants: Vec<Invariant<ScriptNode, Observer>> = vec![
-        Invariant::new("No errors", "every handler returns normally", "", |_, observer: &Observer, _| {
-            observer.error.as_ref().map(|error| note(&error.message, Err(error.clone())))
-        }),
-        Invariant::new(
-            "No flood",
-            "the number of messages stays small",
-            "",
-            |world, observer: &Observer, _| observer.flood(world),
-        ),
-    ];
-    let judges: [Judge<ScriptNode, Observer>; SAFETY_MAX] =
-        [violation::<0>, violation::<1>, violation::<2>, violation::<3>, violation::<4>, violation::<5>];
-    let safety = model().safety.iter().zip(judges);
-    invariants
-        .extend(safety.map(|(name, judge)| Invariant::new(name, "checked after every step", "", judge)));
-    invariants
-}
-
-/// Combines the author's liveness properties into their conjunction, because the engine checks only one.
 pub(crate) fn liveness() -> Option<Liveness<ScriptNode, Observer>> {
-    thread_local! {
-        static CLAIM: &'static str = {
-            let clauses: Vec<String> = model().liveness.iter().map(|name| summary::uncapitalized(name)).collect();
-            clauses.join(", and ").leak()
-        };
-    }
-    let claim = Some(CLAIM.with(|claim| *claim)).filter(|claim| !claim.is_empty())?;
-    Some(Liveness::new(claim, model().settle, |world, observer: &Observer, _| match observer.unmet(world) {
-        Ok(unmet) => {
-            unmet.map(|(name, evidence)| note(&(evidence + if is_idle(world) { IDLE } else { "" }), Ok(name)))
-        }
-        Err(error) => Some(note(&error.message, Err(error.clone()))),
-    }))
-}
-
-fn is_idle(world: &World<ScriptNode>) -> bool {
-    world.flights().is_empty() && world.nodes().iter().all(|node| node.up && node.timers().next().is_none())
-}
-
-/// The cause of a violation: the name of an unmet liveness property, or an error in the code.
-type Finding = Result<&'static str, CodeError>;
-
-thread_local! {
-    /// The cause of each violation, keyed by the violation's description, which is the only detail that the engine
-    /// keeps.
-    static FINDINGS: RefCell<BTreeMap<String, Finding>> = RefCell::default();
-}
-
-fn note(evidence: &str, finding: Finding) -> String {
-    FINDINGS.with_borrow_mut(|findings| findings.insert(evidence.to_owned(), finding));
-    evidence.to_owned()
-}
-
-pub(crate) fn finding(evidence: &str) -> Option<Finding> {
-    FINDINGS.with_borrow(|findings| findings.get(evidence).cloned())
+    let claim = Some(checks(model()).claim.as_str()).filter(|claim| !claim.is_empty())?;
+    let unmet = |world: &_, observer: &Observer, _| observer.unmet(world).map(Failure::evidence);
+    Some(Liveness::new(claim, model().settle, unmet))
 }

@@ -8,14 +8,18 @@ use demos_engine::scene::drawing::{
 use demos_engine::sim::NodeId;
 
 use crate::demo::Exercise;
+use crate::json::Json;
 use crate::model::{Shape, model};
-use crate::program::{self, Json};
 use crate::summary::{self, Field, shown};
 
 const ROWS_MAX: usize = 4;
 const MESSAGES_MAX: usize = 40;
 const PAYLOAD_CHIPS_MAX: usize = 4;
 const NARROW_HEIGHT: i64 = 420;
+/// The most nodes that fit in a drawing of the usual height. More are drawn in two longer columns.
+const COMPACT_NODES_MAX: i64 = 6;
+/// The distance between the nodes of a long column, in a wide and in a narrow drawing.
+const COLUMN_PITCH: (i64, i64) = (136, 106);
 
 /// The positions of a node, its caption, and its panel.
 struct Place {
@@ -27,7 +31,12 @@ struct Place {
 }
 
 pub(crate) fn draw(moment: &Moment<'_, Exercise>) -> Scene {
-    let mut drawing = moment.drawing().with_height(400, NARROW_HEIGHT);
+    let count = model().ids().map(|_| 1).sum::<i64>();
+    let rows = (count + 1) / 2;
+    let mut drawing = match count {
+        ..=COMPACT_NODES_MAX => moment.drawing().with_height(400, NARROW_HEIGHT),
+        _ => moment.drawing().with_height(rows * COLUMN_PITCH.0, rows * COLUMN_PITCH.1),
+    };
     for id in model().ids() {
         let place = place(id, drawing.arrangement());
         drawing.actor(actor(&drawing, id, &place));
@@ -49,6 +58,9 @@ fn place(id: NodeId, arrangement: Arrangement) -> Place {
     let leading = (count / 2).max(1);
     let is_first = index < leading;
     let (slot, slots) = if is_first { (index, leading) } else { (index - leading, count - leading) };
+    if count > COMPACT_NODES_MAX {
+        return place_in_column(is_first, 2 * slot + 1 + (count + 1) / 2 - slots, arrangement);
+    }
     // The node's position along its row or column, from -2 to 2.
     let offset = if slots == 1 { 0 } else { slot * 4 / (slots - 1) - 2 };
     // The middle node of three is set back, so that it doesn't block the wire between the other two.
@@ -67,6 +79,22 @@ fn place(id: NodeId, arrangement: Arrangement) -> Place {
     let width = if slots == 1 { 240 } else { 360 / slots - 6 };
     let panel = Point { x: (2 * slot + 1) * 180 / slots, y: NARROW_HEIGHT / 2 + outward * 110 };
     Place { center: Point { x, y }, caption, panel: Rect::around(panel, width, 0) }
+}
+
+/// Positions a node in one of two long columns. `half_rows` is its distance from the top, in halves of the pitch.
+fn place_in_column(is_first: bool, half_rows: i64, arrangement: Arrangement) -> Place {
+    let outward = if is_first { -1 } else { 1 };
+    let (middle, pitch, (near, far), panel_offset, width) = match arrangement {
+        Arrangement::Wide => (440, COLUMN_PITCH.0, (90, 170), 327, 214),
+        _ => (180, COLUMN_PITCH.1, (28, 40), 122, 112),
+    };
+    // The column bulges outward, so that wires between its nodes pass beside those in between.
+    let rows = model().ids().map(|_| 1).sum::<i64>().midpoint(1);
+    let from_center = half_rows - rows;
+    let x = middle + outward * (far - (far - near) * from_center.pow(2) / (rows - 1).pow(2));
+    let y = half_rows * pitch / 2;
+    let panel = Rect::around(Point { x: middle + outward * panel_offset, y }, width, 0);
+    Place { center: Point { x, y }, caption: Side::Below, panel }
 }
 
 fn actor(drawing: &Drawing, id: NodeId, place: &Place) -> Actor {
@@ -152,18 +180,8 @@ fn fitted(drawing: &Drawing, text: &str, width: i64, token: fn(String) -> Token)
     candidates.find(|token| drawing.size_of(token).0 <= width).unwrap_or_else(|| token("…".to_owned()))
 }
 
-/// Returns the message to draw: the result of the sender's `showMessage` function, or the original message if that
-/// function is missing or fails.
-fn shown_message(from: NodeId, message: &Json) -> Json {
-    if !model().node(from).has_show_message {
-        return message.clone();
-    }
-    let request = format!(r#"{{"op":"showMessage","node":{},"message":{message}}}"#, from.index());
-    (*program::call::<Json>(request)).as_ref().unwrap_or(message).clone()
-}
-
 fn payload(transit: &Transit<'_, Json>, colors: &[Color]) -> Token {
-    let (kind, values) = summary::message(&shown_message(transit.from, transit.message));
+    let (kind, values) = summary::message(summary::shown_message(transit.from, transit.message));
     let color = colors[transit.from.index()];
     if values.is_empty() {
         return Token::chip(if kind.is_empty() { "empty".to_owned() } else { kind }).color(color);

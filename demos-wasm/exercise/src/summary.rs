@@ -3,8 +3,9 @@
 use demos_engine::sim::NodeId;
 use serde_json::Value;
 
+use crate::json::Json;
 use crate::model::model;
-use crate::program::{self, Json};
+use crate::program;
 
 /// The maximum number of changed fields that a sentence names.
 const CHANGES_MAX: usize = 2;
@@ -62,8 +63,8 @@ pub(crate) struct Field {
     pub(crate) is_durable: bool,
 }
 
-fn fields(state: &Json) -> Vec<Field> {
-    let Value::Object(state) = state.value() else { return Vec::new() };
+fn fields(state: Value) -> Vec<Field> {
+    let Value::Object(state) = state else { return Vec::new() };
     let mut fields = Vec::new();
     for (name, value) in state {
         let is_durable = name == "disk";
@@ -80,12 +81,14 @@ fn fields(state: &Json) -> Vec<Field> {
 /// Returns the fields to draw for a node's state. If the model defines a `show` function for the node, the state is
 /// passed through that function first.
 pub(crate) fn shown(id: NodeId, state: &Json) -> Vec<Field> {
-    if !model().node(id).has_show {
-        return fields(state);
-    }
-    let result = program::call::<Json>(format!(r#"{{"op":"show","node":{},"state":{state}}}"#, id.index()));
     // `show` can fail if the state has an unexpected shape. In that case, the raw state helps the reader debug.
-    fields(result.as_ref().as_ref().unwrap_or(state))
+    fields(program::member(id, "show", state.as_str()).unwrap_or_else(|| state.value()))
+}
+
+/// Returns the message to draw: the result of the sender's `showMessage` function, or the original message if that
+/// function is missing or fails.
+pub(crate) fn shown_message(from: NodeId, message: &Json) -> Value {
+    program::member(from, "showMessage", message.as_str()).unwrap_or_else(|| message.value())
 }
 
 /// Describes a change of state, as the predicate of a sentence: “sets term to 2”. It names only fields that `show` returns.
@@ -104,8 +107,8 @@ pub(crate) fn changes(id: NodeId, before: &Json, after: &Json) -> String {
 
 /// Returns a message's `type`, which may be empty, and the formatted values of its other fields. A number is prefixed
 /// with its field name if there is room.
-pub(crate) fn message(message: &Json) -> (String, Vec<String>) {
-    match message.value() {
+pub(crate) fn message(message: Value) -> (String, Vec<String>) {
+    match message {
         Value::Object(mut fields) => {
             let kind =
                 fields.shift_remove("type").map(|kind| shortened(&plain(&kind), 16)).unwrap_or_default();

@@ -1,0 +1,131 @@
+//! One call of a JavaScript handler, and the effects that it asks for.
+
+use std::rc::Rc;
+
+use demos_engine::sim::{Fingerprint, NodeId};
+use serde::Deserialize;
+
+use crate::json::Json;
+use crate::model::model;
+use crate::program::{self, CodeError};
+
+/// The arguments and the result of a handler.
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Call {
+    node: NodeId,
+    handler: &'static str,
+    /// The seed of `Math.random`.
+    seed: u32,
+    state: Json,
+    /// The arguments between `state` and `out`, as a JSON array.
+    values: String,
+    pub(crate) result: Result<Response, CodeError>,
+}
+
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Response {
+    pub(crate) state: Json,
+    /// Whether the handler drew a random number.
+    pub(crate) has_drawn: bool,
+    pub(crate) effects: Vec<Effect>,
+}
+
+/// A use of `out`.
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Effect {
+    Send(NodeId, Json),
+    /// The delays are in milliseconds.
+    SetTimer { name: Rc<str>, min: u32, max: u32 },
+    CancelTimer(String),
+    Record(Json),
+    /// The hash of the kind of moment that the model marks.
+    Mark(u64),
+    Note(String),
+    Log(String),
+}
+
+/// What the reader's code did in a call.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct Trace {
+    pub(crate) calls: Vec<crate::report::FunctionCall>,
+    pub(crate) lines: Vec<u32>,
+    pub(crate) logs: Vec<String>,
+}
+
+impl Call {
+    pub(crate) fn new(node: NodeId, handler: &'static str, seed: u32, state: &Json, values: &str) -> Rc<Self> {
+        let perform = || {
+            let (state, values) = (state.clone(), values.to_owned());
+            let mut call = Self { node, handler, seed, state, values, result: Err(CodeError::default()) };
+            let response = call.evaluate("step");
+            let size = call.values.len() + response.as_ref().map_or(0, String::len);
+            call.result = response.and_then(|text| {
+                Response::parse(&text, &call).ok_or_else(|| CodeError::new("its result is invalid".to_owned()))
+            });
+            (call, size)
+        };
+        // Most calls draw no random number, so their result holds for every seed.
+        let key = ("step", model().index, node, handler, state, values);
+        let call = program::cached(&key, perform);
+        let is_valid = call.seed == seed || call.result.as_ref().is_ok_and(|response| !response.has_drawn);
+        if is_valid { call } else { program::cached(&(key, seed), perform) }
+    }
+
+    fn evaluate(&self, operation: &str) -> Result<String, CodeError> {
+        let (name, seed) = (model().name(self.node), self.seed.to_string());
+        program::evaluate(operation, model().index, &[name, self.handler, &seed, self.state.as_str(), &self.values])
+    }
+
+    /// Repeats the call with tracing.
+    pub(crate) fn trace(&self) -> Trace {
+        self.evaluate("trace").and_then(|response| program::parse(&response)).unwrap_or_default()
+    }
+
+    pub(crate) fn effects(&self) -> &[Effect] {
+        self.result.as_ref().map_or(&[], |response| &response.effects)
+    }
+}
+
+impl Response {
+    fn parse(text: &str, call: &Call) -> Option<Self> {
+        let mut lines = text.split('\n');
+        let state = Json::new(lines.next()?);
+        Some(Self {
+            // Sharing an unchanged state saves memory.
+            state: if state == call.state { call.state.clone() } else { state },
+            has_drawn: lines.next()? == "true",
+            effects: lines.filter(|line| !line.is_empty()).map(|line| Effect::parse(line, call.node)).collect::<Option<_>>()?,
+        })
+    }
+}
+
+impl Effect {
+    fn parse(line: &str, node: NodeId) -> Option<Self> {
+        let (kind, rest) = line.split_once('\t')?;
+        Some(match kind {
+            "send" => {
+                let (to, message) = rest.split_once('\t')?;
+                // The engine delivers a node's message to itself within the same step, which might then never end.
+                Self::Send(model().find(to).filter(|to| *to != node)?, Json::new(message))
+            }
+            "set" => {
+                let mut fields = rest.split('\t');
+                let name = unquoted(fields.next()?).into();
+                let mut delay = || fields.next()?.parse().ok().filter(|delay| *delay > 0);
+                Self::SetTimer { name, min: delay()?, max: delay()? }
+            }
+            "cancel" => Self::CancelTimer(unquoted(rest)),
+            "record" => Self::Record(Json::new(rest)),
+            "mark" => Self::Mark(Fingerprint::of(&rest)),
+            "note" => Self::Note(unquoted(rest)),
+            "log" => Self::Log(unquoted(rest)),
+            _ => return None,
+        })
+    }
+}
+
+/// Parses a JSON string. One with an unpaired surrogate, which Rust can't represent, keeps its escapes.
+fn unquoted(text: &str) -> String {
+    serde_json::from_str(text).unwrap_or_else(|_| text.trim_matches('"').to_owned())
+}

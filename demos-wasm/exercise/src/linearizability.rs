@@ -1,0 +1,107 @@
+//! Passes the calls and returns that clients record to the engine's linearizability checker.
+
+use demos_engine::check::linearizability::{self, History, Key, Kind, Outcome, Value, Verdict};
+use demos_engine::sim::Fingerprint;
+use serde_json::Value as Data;
+
+use crate::citation::cite;
+use crate::json::Json;
+use crate::summary::plain;
+
+/// The effort after which the checker gives up on a key, without reporting a violation.
+const CONFIGURATIONS_MAX: usize = 100_000;
+
+/// The operations on a key-value store in one run.
+#[derive(Clone, Default, Hash)]
+pub(crate) struct Operations {
+    history: History,
+    /// For each operation of `history`, the record of its call, and the index and content of the record of its return.
+    records: Vec<(Json, Option<(usize, Json)>)>,
+    /// For each operation, the hash of its client and sequence number.
+    ids: Vec<u64>,
+}
+
+impl Operations {
+    /// Adds the record at this index of the run's history. Returns a description if it makes the history non-linearizable.
+    pub(crate) fn observe(&mut self, index: usize, record: &Json) -> Option<String> {
+        let data = record.value();
+        let id = Fingerprint::of(&(data["client"].to_string(), data["seq"].to_string()));
+        match data["type"].as_str()? {
+            "call" => {
+                let kind = match data["op"].as_str()? {
+                    "get" => Kind::Read,
+                    "put" => Kind::Write(value(&data["value"])),
+                    "cas" => Kind::CompareAndSwap { from: value(&data["expected"]), to: value(&data["value"]) },
+                    _ => return None,
+                };
+                self.history.invoke(value(&data["client"]).0, Key(value(&data["key"]).0), kind);
+                self.records.push((record.clone(), None));
+                self.ids.push(id);
+                None
+            }
+            "return" => {
+                let number = self.ids.iter().rposition(|known| *known == id)?;
+                self.records[number].1.get_or_insert((index, record.clone()));
+                self.complete(number, &data["value"]).then(|| self.explain(number))
+            }
+            _ => None,
+        }
+    }
+
+    /// Records an operation's result, and returns whether no order of the operations explains it.
+    fn complete(&mut self, number: usize, result: &Data) -> bool {
+        let kind = self.history.operations()[number].kind;
+        let outcome = match kind {
+            Kind::Read => Outcome::Saw(value(result)),
+            Kind::CompareAndSwap { .. } if *result != true => Outcome::Mismatch,
+            Kind::Write(_) | Kind::CompareAndSwap { .. } => Outcome::Done,
+        };
+        self.history.complete(number, outcome);
+        // A write can always be ordered last.
+        !matches!(kind, Kind::Write(_))
+            && matches!(
+                linearizability::check_within(&self.history, CONFIGURATIONS_MAX, &mut |_| {}).0,
+                Verdict::Not { .. }
+            )
+    }
+
+    fn explain(&self, number: usize) -> String {
+        let operations = self.history.operations();
+        let operation = &operations[number];
+        let earlier = (0..number).filter(|other| {
+            let other = &operations[*other];
+            other.key == operation.key && other.returned.is_some_and(|event| event < operation.invoked)
+        });
+        let result = self.describe(number);
+        match earlier.max_by_key(|other| operations[*other].returned) {
+            Some(earlier) => format!(
+                "{}, and in an operation that begins later, {result}; no order of the operations explains that",
+                self.describe(earlier)
+            ),
+            None => format!("{result}, and no order of the operations explains that"),
+        }
+    }
+
+    /// Describes a finished operation, such as “Ann reads x=1”.
+    fn describe(&self, number: usize) -> String {
+        let (call, Some((index, returned))) = &self.records[number] else { return String::new() };
+        let (call, result) = (call.value(), returned.value()["value"].take());
+        let [client, key, written, expected] = ["client", "key", "value", "expected"].map(|name| plain(&call[name]));
+        let action = match self.history.operations()[number].kind {
+            Kind::Read if result.is_null() => format!("finds {key} unset"),
+            Kind::Read => format!("reads {key}={}", plain(&result)),
+            Kind::Write(_) => format!("finishes writing {key}={written}"),
+            Kind::CompareAndSwap { .. } if result == true => format!("swaps {key} from {expected} to {written}"),
+            Kind::CompareAndSwap { .. } => format!("fails to swap {key} from {expected} to {written}"),
+        };
+        format!("{client} {}", cite(*index, &action))
+    }
+}
+
+/// Converts JSON to a number that is equal for equal values. `null` stands for an unset key.
+fn value(data: &Data) -> Value {
+    if data.is_null() {
+        return Value::INITIAL;
+    }
+    Value(u32::try_from(Fingerprint::of(&data.to_string()) >> 32).unwrap_or(0) | 1)
+}

@@ -1,0 +1,120 @@
+//! A run as the state of a shared link, in the format of the engine's player.
+
+use demos_engine::figure::Demo;
+use demos_engine::player::share::{self, Replay};
+use demos_engine::sim::{Fingerprint, Intervention, Tick, TimedIntervention};
+
+use crate::demo::{Exercise, NamedExercise};
+use crate::model::{self, Model};
+use crate::simulation::Simulation;
+
+/// The bits of a seed above this one are the index of the run's test, so that links which the player writes keep it.
+const TEST_SHIFT: u32 = 40;
+/// Starts the field with the hash of a run. It has no `=`, so that the player doesn't read it as an option.
+const CHECKSUM: &str = "sum-";
+/// The most steps that are replayed for a link.
+const STEPS_MAX: usize = 400_000;
+
+const DAMAGED: &str = "The run in this link is damaged or incomplete";
+const DIVERGED: &str = "This code no longer behaves as it did when the link was made, so the link’s run can’t be shown. \
+                        Use Check to find a new one";
+
+/// Combines a test and a number below 2⁴⁰ into the seed of a run.
+pub(crate) fn seed(test: &Model, number: u64) -> u64 {
+    (test.index as u64) << TEST_SHIFT | number
+}
+
+/// Encodes a run. The link opens at the end of the run, so that the player's slider covers all of it.
+pub(crate) fn encode(run: &Simulation) -> String {
+    let actions = run.log.iter().enumerate().filter_map(|(step, entry)| {
+        entry.by.map(|(Tick(at), what)| format!("{step}.{at}.{what}"))
+    });
+    let actions = actions.collect::<Vec<_>>().join(",");
+    let (seed, version, length) = (run.seed, Exercise::VERSION, run.log.len());
+    format!("seed={seed};v={version};{CHECKSUM}{};at={length};do={actions}", checksum(run))
+}
+
+/// Hashes the events and messages of a run.
+fn checksum(run: &Simulation) -> String {
+    let events: Vec<_> = run.log.iter().map(|entry| entry.action).collect();
+    let messages: Vec<_> = run.messages.iter().map(|message| &message.body).collect();
+    format!("{:08x}", Fingerprint::of(&(events, messages, run.violated())) >> 32)
+}
+
+pub(crate) struct Link<'a> {
+    state: &'a str,
+    pub(crate) test: &'static Model,
+    pub(crate) seed: u64,
+    pub(crate) actions: Vec<TimedIntervention>,
+    /// The number of steps.
+    pub(crate) length: usize,
+    /// The hash of the run, if a search wrote the link. The player writes its own.
+    checksum: Option<&'a str>,
+}
+
+impl<'a> Link<'a> {
+    pub(crate) fn parse(state: &'a str) -> Result<Self, &'static str> {
+        let field = |prefix: &str| state.split(';').find_map(|field| field.strip_prefix(prefix));
+        let seed = share::parse_settings(state).seed;
+        let index = if model::tests()[0].has_named_tests() { seed >> TEST_SHIFT } else { 0 };
+        let test = usize::try_from(index).ok().and_then(|index| model::tests().get(index)).ok_or(DAMAGED)?;
+        let mut actions: Vec<TimedIntervention> = Vec::new();
+        for text in field("do=").unwrap_or_default().split_terminator(',') {
+            actions.push(action(text, actions.last()).ok_or(DAMAGED)?);
+        }
+        let position = field("at=").map_or(Ok(0), str::parse).map_err(|_| DAMAGED)?;
+        let length = actions.last().map_or(0, |last| last.step.saturating_add(1)).max(position);
+        if length > STEPS_MAX {
+            return Err(DAMAGED);
+        }
+        Ok(Self { state, test, seed, actions, length, checksum: field(CHECKSUM) })
+    }
+
+    /// Whether a search wrote the link, so that its faults are those that the test allows.
+    pub(crate) fn is_from_search(&self) -> bool {
+        self.checksum.is_some()
+    }
+
+    /// Plays the run up to its first failure, and calls `observe` after each step.
+    pub(crate) fn replay(&self, mut observe: impl FnMut(&Simulation)) -> Result<Simulation, &'static str> {
+        let mut run = Simulation::new(self.test, self.seed);
+        let mut actions = self.actions.iter().peekable();
+        let error = if self.is_from_search() { DIVERGED } else { DAMAGED };
+        while run.failure().is_none() && run.log.len() < STEPS_MAX {
+            // The player's link may be from the middle of a run, and a violation can occur after its last action.
+            let continues = !self.is_from_search() && run.next_at().is_some_and(|at| at <= self.test.deadline());
+            let has_stepped = match actions.next_if(|action| action.step == run.log.len()) {
+                Some(action) => run.intervene(action.at.0, action.what),
+                None if run.log.len() < self.length || continues => run.advance(),
+                None => break,
+            };
+            if !has_stepped {
+                return Err(error);
+            }
+            observe(&run);
+        }
+        let is_same = match self.checksum {
+            Some(linked) => linked == checksum(&run),
+            None => self.is_same_for_player(),
+        };
+        if is_same { Ok(run) } else { Err(DIVERGED) }
+    }
+
+    fn is_same_for_player(&self) -> bool {
+        !self.state.contains(";fp=")
+            || share::saved_run(&NamedExercise, self.state).is_some_and(|saved| saved.replay == Replay::Same)
+    }
+}
+
+/// Parses an action. One that omits its step and time follows the previous action.
+fn action(text: &str, previous: Option<&TimedIntervention>) -> Option<TimedIntervention> {
+    let (step, at, what) = match text.split_once('.') {
+        Some((step, rest)) => {
+            let (at, what) = rest.split_once('.')?;
+            (step.parse().ok()?, Tick(at.parse::<u32>().ok()?.into()), what)
+        }
+        None => (previous?.step.checked_add(1)?, previous?.at, text),
+    };
+    let what: Intervention = what.parse().ok()?;
+    previous.is_none_or(|previous| previous.step < step).then_some(TimedIntervention { step, at, what })
+}

@@ -1,0 +1,79 @@
+//! Chooses the steps of a run that a report shows. Routine traffic is folded away.
+
+use demos_engine::sim::{Action, Directive, Intervention, MessageId};
+
+use super::verdict::{Part, Reference};
+use super::view::Moment;
+use crate::call::Effect;
+use crate::simulation::{Entry, Simulation};
+
+/// The most steps that a folded and a whole report show. A longer one omits its middle.
+const FOLDED_MAX: usize = 160;
+const WHOLE_MAX: usize = 500;
+
+/// Names the kind of step that an entry is, or returns `None` if it only affects a message or a link.
+pub(super) fn kind(entry: &Entry) -> Option<&'static str> {
+    Some(match (entry.action, entry.intervention()) {
+        (Some(Action::Start(_)), _) => "start",
+        (Some(Action::Deliver(_)), _) => "deliver",
+        (Some(Action::Fire(..)), _) => "timer",
+        (Some(Action::Request(..)), _) => "request",
+        (Some(Action::Crash(_) | Action::PowerFailure(_)), _) => "crash",
+        (Some(Action::Restart(_)), _) => "restart",
+        (_, Some(Intervention::Pause(_))) => "pause",
+        (_, Some(Intervention::Resume(_))) => "resume",
+        (_, Some(Intervention::Partition(_) | Intervention::Cut(..))) => "partition",
+        (_, Some(Intervention::Heal)) => "heal",
+        (_, Some(what)) if what.directive() == Some(Directive::Deadline) => "deadline",
+        _ => return None,
+    })
+}
+
+/// The entry whose handler sent a message, or sent the original of a copy.
+pub(super) fn sender(run: &Simulation, id: MessageId) -> usize {
+    let message = &run.messages[id.index()];
+    message.copy_of.map_or(message.sent_by, |original| sender(run, original))
+}
+
+/// The step that stands for an entry in a link. For the fault of a message, that is the step that sent it.
+pub(super) fn target(run: &Simulation, entry: usize) -> usize {
+    use Intervention::{Drop, Duplicate, Hold};
+    match run.log[entry].intervention() {
+        Some(Drop(id) | Duplicate(id) | Hold(Some(id))) => sender(run, id),
+        _ => entry,
+    }
+}
+
+/// Returns the indexes of the entries to show, in order.
+pub(super) fn shown(run: &Simulation, moments: &[Moment], verdict: &[Part], is_whole: bool) -> Vec<usize> {
+    let mut is_cited = vec![false; run.log.len()];
+    for part in verdict {
+        if let Reference::Fault(entry) | Reference::Evidence(entry) = part.reference {
+            is_cited[target(run, entry)] = true;
+        }
+    }
+    let last = run.log.len().saturating_sub(1);
+    let mut is_shown: Vec<bool> = (0..run.log.len())
+        .map(|index| {
+            let is_failure = index == last && run.failure().is_some();
+            is_whole || is_cited[index] || is_failure || is_notable(&run.log[index], &moments[index])
+        })
+        .collect();
+    for index in (0..run.log.len()).rev() {
+        if let (true, Some(Action::Deliver(id))) = (is_shown[index], run.log[index].action) {
+            is_shown[sender(run, id)] = true;
+        }
+    }
+    let shown: Vec<usize> = (0..run.log.len()).filter(|index| is_shown[*index] && kind(&run.log[*index]).is_some()).collect();
+    let limit = if is_whole { WHOLE_MAX } else { FOLDED_MAX };
+    let omitted = limit / 2..shown.len().saturating_sub(limit / 2);
+    let kept = shown.iter().enumerate().filter(|(place, entry)| !omitted.contains(place) || is_cited[**entry]);
+    kept.map(|(_, entry)| *entry).collect()
+}
+
+fn is_notable(entry: &Entry, moment: &Moment) -> bool {
+    // The search has chosen this step, and shrinking has found it necessary.
+    let is_chosen = entry.by.is_some();
+    let is_reported = |effect: &Effect| matches!(effect, Effect::Record(_) | Effect::Mark(_) | Effect::Note(_) | Effect::Log(_));
+    is_chosen || moment.call.as_ref().is_some_and(|call| call.effects().iter().any(is_reported)) || moment.changes_view()
+}

@@ -1,0 +1,176 @@
+//! The sentence that says whether a run fails and, if so, which faults led to that.
+
+use demos_engine::names::capital;
+use demos_engine::sim::{Action, Intervention, MessageId};
+
+use crate::citation;
+use crate::model::model;
+use crate::properties::Failure;
+use crate::simulation::Simulation;
+
+/// The maximum number of faults that a sentence lists individually. Above this number, faults are counted by kind.
+const FAULTS_NAMED_MAX: usize = 3;
+
+/// A part of the sentence.
+pub(super) struct Part {
+    pub(super) text: String,
+    pub(super) reference: Reference,
+}
+
+/// The entry of the run's log that a part refers to.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Reference {
+    None,
+    Fault(usize),
+    /// A step that a property has cited.
+    Evidence(usize),
+    /// The place for a mention of the last step. The part itself has no text.
+    End,
+}
+
+impl Part {
+    fn text(text: impl Into<String>) -> Self {
+        Self { text: text.into(), reference: Reference::None }
+    }
+}
+
+pub(super) fn of(run: &Simulation) -> Vec<Part> {
+    let faults = faults(run);
+    let Some(failure) = run.failure() else {
+        return vec![Part::text(if faults.is_empty() {
+            "Your code works in this run, which has no faults. Use Check to try it with faults."
+        } else {
+            "Your code violates nothing in this run."
+        })];
+    };
+    let mut parts = cause(run, faults);
+    parts[0].text = capital(std::mem::take(&mut parts[0].text));
+    parts.push(Part::text(", "));
+    let (name, evidence) = match failure {
+        Failure::Error(error) => (None, &error.message),
+        Failure::Flood(evidence) => (None, evidence),
+        Failure::Safety { name, evidence } | Failure::Liveness { name, evidence, .. } => (Some(name), evidence),
+    };
+    parts.extend(citation::parts(evidence).map(|(text, record)| {
+        let entry = record.and_then(|record| run.log.iter().position(|entry| entry.records > record));
+        Part { text: text.to_owned(), reference: entry.map_or(Reference::None, Reference::Evidence) }
+    }));
+    if let Some(name) = name {
+        parts.extend([Part::text(format!(", which violates “{name}”")), Part { reference: Reference::End, ..Part::text("") }]);
+    }
+    if matches!(failure, Failure::Liveness { is_idle: true, .. }) {
+        parts.push(Part::text(". At the end, no message is in flight and no timer is set, so nothing more will happen"));
+    }
+    parts.push(Part::text("."));
+    parts
+}
+
+/// The text for a fault: singular and plural nouns for counting, and a clause that describes it.
+struct Fault {
+    singular: &'static str,
+    plural: &'static str,
+    clause: String,
+    entry: usize,
+}
+
+/// Returns the opening phrase of a failure's explanation, which lists the faults, such as “after S1 crashes”.
+fn cause(run: &Simulation, faults: Vec<Fault>) -> Vec<Part> {
+    let is_repeat = |(index, fault): (usize, &Fault)| faults[..index].iter().any(|it| it.clause == fault.clause);
+    let mut items = Vec::new();
+    if faults.len() > FAULTS_NAMED_MAX || faults.iter().enumerate().any(is_repeat) {
+        for (index, fault) in faults.iter().enumerate() {
+            let is_same = |other: &&Fault| other.singular == fault.singular;
+            if !faults[..index].iter().any(|other| is_same(&other)) {
+                let count = faults.iter().filter(is_same).count();
+                items.push(Part::text(format!("{count} {}", if count == 1 { fault.singular } else { fault.plural })));
+            }
+        }
+    } else {
+        items.extend(faults.into_iter().map(|fault| Part { text: fault.clause, reference: Reference::Fault(fault.entry) }));
+    }
+    let count = items.len();
+    let mut parts = vec![Part::text(if count == 0 { timing(run) } else { "after " })];
+    for (index, item) in items.into_iter().enumerate() {
+        let separator = match index {
+            0 => "",
+            1 if count == 2 => " and ",
+            _ if index + 1 == count => ", and ",
+            _ => ", ",
+        };
+        parts.extend([Part::text(separator), item]);
+    }
+    parts
+}
+
+/// Describes a run without faults. An untimed one may still have unusual timing.
+fn timing(run: &Simulation) -> &'static str {
+    let (mut pending, mut has_timeouts) = (std::collections::BTreeSet::new(), false);
+    for entry in &run.log {
+        // A message is slow if a timer fires, or if a message that was sent in a later step arrives, while it waits.
+        let sent_by = match (entry.intervention(), entry.action) {
+            (Some(Intervention::Deliver(id)), _) => run.messages[id.index()].sent_by,
+            (Some(Intervention::Hurry(..)), _) => usize::MAX,
+            _ => 0,
+        };
+        if pending.first().is_some_and(|oldest: &usize| run.messages[*oldest].sent_by < sent_by) {
+            return "when some messages are slow";
+        }
+        has_timeouts |= sent_by == usize::MAX;
+        if let Some(Action::Deliver(id) | Action::Lose(id)) = entry.action {
+            pending.remove(&id.index());
+        }
+        pending.extend(entry.sent.clone());
+    }
+    if has_timeouts { "with this order of timeouts" } else { "even without faults" }
+}
+
+fn faults(run: &Simulation) -> Vec<Fault> {
+    (0..run.log.len()).filter_map(|entry| fault(run, entry)).collect()
+}
+
+fn fault(run: &Simulation, entry: usize) -> Option<Fault> {
+    let name = |id| model().name(id);
+    let message = |id: MessageId, outcome: &str| {
+        let message = &run.messages[id.index()];
+        match message.copy_of {
+            Some(_) => format!("the copy is {outcome}"),
+            None => format!("a message from {} to {} is {outcome}", name(message.from), name(message.to)),
+        }
+    };
+    let (singular, plural, clause) = match run.log[entry].intervention()? {
+        Intervention::Drop(id) => ("lost message", "lost messages", message(id, "lost")),
+        Intervention::Duplicate(id) => ("duplicated message", "duplicated messages", message(id, "duplicated")),
+        Intervention::Hold(Some(id)) => ("delayed message", "delayed messages", message(id, "delayed")),
+        Intervention::Deliver(id) if is_overtaken(run, id, entry) => {
+            ("delayed message", "delayed messages", message(id, "delayed"))
+        }
+        Intervention::Crash(id) | Intervention::PowerFailure(id) => ("crash", "crashes", format!("{} crashes", name(id))),
+        Intervention::Pause(id) => ("pause", "pauses", format!("{} pauses", name(id))),
+        Intervention::Partition(groups) => {
+            let isolated: Vec<_> = model().ids().filter(|id| groups.of(id.index()) != 0).collect();
+            let next = run.log.get(entry + 1).and_then(|next| next.intervention());
+            let has_bridge = matches!(next, Some(Intervention::Mend(..)));
+            let clause = match isolated[..] {
+                [id] if !has_bridge && model().ending.is_none() => format!("{} is cut off for a while", name(id)),
+                _ => "the network is partitioned".to_owned(),
+            };
+            ("partition", "partitions", clause)
+        }
+        Intervention::Cut(from, to) => {
+            ("failed link", "failed links", format!("the link from {} to {} fails", name(from), name(to)))
+        }
+        _ => return None,
+    };
+    Some(Fault { singular, plural, clause, entry })
+}
+
+/// Whether a message that was sent later on the same link has arrived before this entry.
+fn is_overtaken(run: &Simulation, id: MessageId, entry: usize) -> bool {
+    let message = &run.messages[id.index()];
+    let sent = message.copy_of.unwrap_or(id);
+    run.log[message.sent_by..entry].iter().any(|between| {
+        let Some(Action::Deliver(other)) = between.action else { return false };
+        let overtaker = &run.messages[other.index()];
+        overtaker.copy_of.unwrap_or(other) > sent && (overtaker.from, overtaker.to) == (message.from, message.to)
+    })
+}

@@ -1,0 +1,246 @@
+//! Plays the schedules of each test until one fails, and then shrinks that failure.
+//!
+//! All budgets are counts, so the verdict is the same on every machine. The search is resumable after any step.
+
+mod adversary;
+mod corpus;
+mod dice;
+mod plan;
+mod script;
+mod settle;
+mod shrink;
+mod steps;
+mod timed;
+mod trial;
+mod untimed;
+
+use std::collections::VecDeque;
+
+use serde::{Deserialize, Serialize};
+
+use self::corpus::Corpus;
+use self::plan::Plan;
+use self::shrink::Shrinker;
+use self::trial::Trial;
+use crate::link::{self, Link};
+use crate::model::{self, Model};
+use crate::program::CodeError;
+use crate::report::{Outcome, TestResult, TestStatus};
+use crate::simulation::Simulation;
+
+/// The bits of a schedule's seed that hold its number. The next as many bits hold the seed of the search.
+const NUMBER_BITS: u32 = 20;
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub(crate) struct Options {
+    mode: Mode,
+    /// The link of the last failure, which is tried first.
+    previous: Option<String>,
+    /// Selects other schedules.
+    #[serde(default)]
+    seed: u64,
+    /// Whether the tests after a failed one run too.
+    #[serde(default)]
+    keep_going: bool,
+    /// Runs only the tests whose names contain this text.
+    only: Option<String>,
+}
+
+#[derive(Deserialize, PartialEq)]
+#[serde(rename_all = "lowercase")]
+enum Mode {
+    /// Plays the author's requests without faults.
+    Run,
+    Check,
+}
+
+#[derive(Serialize)]
+pub(crate) struct Progress<'a> {
+    phase: &'static str,
+    tried: u64,
+    total: u64,
+    /// The number of simulated steps so far, including those of shrinking.
+    steps: u64,
+    tests: &'a [TestResult],
+}
+
+pub(crate) struct Search {
+    options: Options,
+    tests: Vec<&'static Model>,
+    /// The result of each of `tests`.
+    results: Vec<TestResult>,
+    /// The indexes of the unfinished tests. The first is running.
+    queue: VecDeque<usize>,
+    /// The trial in progress, or `None` once the search is over.
+    trial: Option<Trial>,
+    /// Whether the trial repeats the last failure, and so is not one of its test's schedules.
+    is_retry: bool,
+    corpus: Corpus,
+    shrinker: Option<Shrinker>,
+    steps: u64,
+    /// The outcome of the first failure.
+    failure: Option<Outcome>,
+    /// The outcome of the run without faults, which is shown if nothing fails.
+    fault_free: Option<Outcome>,
+}
+
+impl Search {
+    pub(crate) fn new(options: Options) -> Result<Self, String> {
+        let is_selected = |test: &&Model| match (&options.mode, &options.only) {
+            (Mode::Run, _) => test.index == 0,
+            (Mode::Check, only) => only.as_ref().is_none_or(|text| name(test).contains(text)),
+        };
+        let tests: Vec<_> = model::tests().iter().filter(is_selected).collect();
+        if tests.is_empty() {
+            return Err(format!("no test has “{}” in its name", options.only.unwrap_or_default()));
+        }
+        let total = |test: &Model| {
+            if options.mode == Mode::Run || (test.index == 0 && test.has_named_tests()) { 1 } else { test.schedules }
+        };
+        let results = tests.iter().map(|test| TestResult::new(name(test), test, total(test))).collect();
+        let previous = options.previous.as_deref().and_then(|state| Link::parse(state).ok());
+        let previous = previous.filter(|link| link.is_from_search() && link.seed != 0 && options.mode == Mode::Check);
+        let first = previous.as_ref().and_then(|link| tests.iter().position(|test| test.index == link.test.index));
+        let queue = first.into_iter().chain((0..tests.len()).filter(|index| Some(*index) != first)).collect();
+        let retry = previous.filter(|_| first.is_some()).map(|link| Trial::retry(&link));
+        let mut search = Self {
+            options,
+            tests,
+            results,
+            queue,
+            trial: None,
+            is_retry: retry.is_some(),
+            corpus: Corpus::default(),
+            shrinker: None,
+            steps: 0,
+            failure: None,
+            fault_free: None,
+        };
+        search.trial = retry.or_else(|| search.next_schedule());
+        Ok(search)
+    }
+
+    /// Takes up to `count` steps.
+    pub(crate) fn advance(&mut self, count: u64) {
+        for _ in 0..count {
+            let Some(trial) = &mut self.trial else { return };
+            model::select(trial.run.test);
+            self.steps += 1;
+            match trial.step(&mut self.corpus) {
+                Ok(true) => {}
+                Ok(false) => self.trial = self.trial.take().and_then(|finished| self.after(finished)),
+                Err(error) => self.trial = self.fail(Outcome::error(script_error(&error))),
+            }
+        }
+    }
+
+    pub(crate) fn progress(&self) -> Progress<'_> {
+        let phase = match (&self.trial, &self.shrinker) {
+            (None, _) => "done",
+            (_, Some(_)) => "shrinking",
+            (_, None) => "searching",
+        };
+        let total = self.results.iter().map(|result| result.total).sum();
+        Progress { phase, tried: self.tried(), total, steps: self.steps, tests: &self.results }
+    }
+
+    /// The result, once the search is over.
+    pub(crate) fn outcome(&self) -> Option<Outcome> {
+        let outcome = match (&self.failure, &self.options.mode) {
+            (Some(failure), _) => failure.clone(),
+            (None, Mode::Run) => self.fault_free.clone()?,
+            (None, Mode::Check) => {
+                let run = self.fault_free.as_ref().and_then(|outcome| outcome.run.clone());
+                Outcome { run, ..Outcome::passed(self.tried()) }
+            }
+        };
+        let tests = if self.options.mode == Mode::Check { self.results.clone() } else { Vec::new() };
+        self.trial.is_none().then(|| Outcome { tried: Some(self.tried()), tests, ..outcome })
+    }
+
+    fn tried(&self) -> u64 {
+        self.results.iter().map(|result| result.tried).sum()
+    }
+
+    /// Accounts for a finished trial, and returns the next one.
+    fn after(&mut self, finished: Trial) -> Option<Trial> {
+        if let Some(shrinker) = &mut self.shrinker {
+            shrinker.conclude(finished);
+            return self.next_candidate();
+        }
+        let result = &mut self.results[*self.queue.front()?];
+        if !std::mem::take(&mut self.is_retry) {
+            result.tried += 1;
+            result.scripted = result.scripted.map(|count| count + u64::from(finished.is_scripted));
+        }
+        match (finished.run.failure(), &self.options.mode) {
+            (None, _) => {
+                if finished.run.seed == 0 {
+                    self.fault_free = Some(linked(&finished.run));
+                }
+                self.next_schedule()
+            }
+            // The author's requests are shown as they are.
+            (Some(_), Mode::Run) => self.fail(linked(&finished.run)),
+            (Some(_), Mode::Check) => {
+                self.shrinker = Some(Shrinker::new(finished));
+                self.next_candidate()
+            }
+        }
+    }
+
+    fn next_candidate(&mut self) -> Option<Trial> {
+        self.shrinker.as_mut()?.candidate().or_else(|| {
+            let smallest = self.shrinker.take()?.smallest;
+            self.fail(linked(&smallest))
+        })
+    }
+
+    /// Ends the running test with a failure, and returns the next trial.
+    fn fail(&mut self, outcome: Outcome) -> Option<Trial> {
+        let result = &mut self.results[self.queue.pop_front()?];
+        (result.status, result.message, result.run) =
+            (TestStatus::Failed, Some(outcome.message.clone()), outcome.run.clone());
+        self.failure.get_or_insert(outcome);
+        self.corpus = Corpus::default();
+        if self.options.keep_going { self.next_schedule() } else { None }
+    }
+
+    fn next_schedule(&mut self) -> Option<Trial> {
+        loop {
+            let index = *self.queue.front()?;
+            let (test, result) = (self.tests[index], &mut self.results[index]);
+            if result.tried < result.total {
+                result.status = TestStatus::Running;
+                let number = result.tried;
+                if test.index == 0 && number == 0 {
+                    return Some(Trial::of_plan(test, Plan::fault_free(test)));
+                }
+                let salt = self.options.seed % (1 << NUMBER_BITS);
+                let seed = link::seed(test, salt << NUMBER_BITS | number);
+                return Some(Trial::draw(test, number, seed, &mut self.corpus));
+            }
+            result.status = TestStatus::Passed;
+            self.queue.pop_front();
+            self.corpus = Corpus::default();
+        }
+    }
+}
+
+fn name(test: &Model) -> &str {
+    match (test.index, test.has_named_tests()) {
+        (0, true) => "Works without faults",
+        (0, false) => "Random faults",
+        _ => &test.name,
+    }
+}
+
+fn linked(run: &Simulation) -> Outcome {
+    Outcome { run: Some(link::encode(run)), ..Outcome::of(run) }
+}
+
+fn script_error(error: &CodeError) -> CodeError {
+    let message = format!("The test can’t read the nodes’ state. {}", error.message);
+    CodeError { message, ..error.clone() }
+}

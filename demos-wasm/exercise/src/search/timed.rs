@@ -1,0 +1,129 @@
+//! Plays a timed schedule: the engine's scheduler orders the events, and a plan adds requests and faults.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use demos_engine::sim::{Directive, Intervention, MessageId, NodeId};
+
+use super::adversary::Adversary;
+use super::plan::{Item, MessageFault, MessageKey, Plan};
+use super::settle::{self, Probe};
+use crate::model::model;
+use crate::simulation::Simulation;
+
+/// The time between sending a message and applying its fault, in milliseconds, so that readers see the message leave.
+/// No message arrives sooner than this.
+const TAMPER_AFTER: u64 = 8;
+
+pub(super) struct Timed {
+    /// The plan being played. If there is an adversary, its choices are added as it makes them.
+    pub(super) plan: Plan,
+    adversary: Option<Adversary>,
+    /// The pending interventions, in order, with their times in milliseconds.
+    agenda: VecDeque<(u64, Intervention)>,
+    message_faults: BTreeMap<MessageKey, MessageFault>,
+    /// The number of messages sent on each link, excluding duplicates.
+    sent: BTreeMap<(NodeId, NodeId), usize>,
+    /// The delay, in milliseconds, for the copy of each of these messages.
+    late_copies: BTreeMap<MessageId, u64>,
+    probe: Option<Probe>,
+}
+
+impl Timed {
+    pub(super) fn new(plan: Plan, adversary: Option<Adversary>) -> Self {
+        let model = model();
+        let mut agenda: Vec<_> = plan.items.iter().flat_map(|item| item.interventions()).collect();
+        agenda.sort_by_key(|(at, _)| *at);
+        // All faults are repaired by `duration`, so the time limit for liveness can start right afterward.
+        agenda.extend(settle::beginning().into_iter().map(|what| (model.duration + 1, what)));
+        if !model.liveness.is_empty() {
+            agenda.push((model.deadline() + 1, Directive::Deadline.into()));
+        }
+        let fault = |item: &Item| if let Item::Message(key, fault) = *item { Some((key, fault)) } else { None };
+        let message_faults = plan.items.iter().filter_map(fault).collect();
+        let (sent, late_copies) = (BTreeMap::new(), BTreeMap::new());
+        let probe = model.untimed.then(|| Probe::new(model.duration + 1));
+        Self { plan, adversary, agenda: agenda.into(), message_faults, sent, late_copies, probe }
+    }
+
+    /// Takes one step. Returns false once the schedule is over.
+    pub(super) fn step(&mut self, run: &mut Simulation) -> bool {
+        let next = run.next_at().filter(|at| *at <= model().deadline());
+        let has_stepped = match self.agenda.pop_front_if(|(at, _)| next.is_none_or(|next| *at <= next)) {
+            Some((at, intervention)) => {
+                if at > model().duration {
+                    run.settled_from.get_or_insert(run.log.len());
+                }
+                // An impossible intervention, such as a request to a crashed node, is skipped.
+                run.intervene(at, intervention)
+            }
+            None => {
+                let has_settled = |next| self.probe.as_mut().is_some_and(|probe| probe.succeeds(run, next));
+                if next.is_none_or(has_settled) || !run.advance() {
+                    return false;
+                }
+                true
+            }
+        };
+        if has_stepped {
+            self.examine_messages(run);
+            self.aim(run);
+        }
+        true
+    }
+
+    fn aim(&mut self, run: &Simulation) {
+        for (node, kind) in run.marks() {
+            let Some(item) = self.adversary.as_mut().and_then(|it| it.aim(node, kind, run.now())) else { continue };
+            self.plan.items.push(item);
+            item.interventions().into_iter().for_each(|(at, what)| self.schedule(at, what));
+        }
+    }
+
+    /// Schedules the faults of the messages that the last step sent.
+    fn examine_messages(&mut self, run: &Simulation) {
+        let Some(entry) = run.log.last() else { return };
+        for id in entry.sent.clone().filter_map(|index| u32::try_from(index).ok()).map(MessageId) {
+            let message = &run.messages[id.index()];
+            if let Some(original) = message.copy_of {
+                if let Some(delay) = self.late_copies.remove(&original) {
+                    self.hold(id, run.now(), delay);
+                }
+                continue;
+            }
+            let count = self.sent.entry((message.from, message.to)).or_default();
+            let key = MessageKey { from: message.from, to: message.to, index: *count };
+            *count += 1;
+            let at = run.now() + TAMPER_AFTER;
+            if entry.lost.contains(&id) || at >= model().duration {
+                continue;
+            }
+            let drawn = self.adversary.as_mut().and_then(|adversary| adversary.message_fault(&message.body));
+            self.plan.items.extend(drawn.map(|fault| Item::Message(key, fault)));
+            if let Some(fault) = drawn.or_else(|| self.message_faults.get(&key).copied()) {
+                self.tamper(id, at, fault);
+            }
+        }
+    }
+
+    fn tamper(&mut self, id: MessageId, at: u64, fault: MessageFault) {
+        match fault {
+            MessageFault::Loss => self.schedule(at, Intervention::Drop(id)),
+            MessageFault::Duplication => self.schedule(at, Intervention::Duplicate(id)),
+            MessageFault::Delay(delay) => self.hold(id, at, delay),
+            MessageFault::LateCopy(delay) => {
+                self.late_copies.insert(id, delay);
+                self.schedule(at, Intervention::Duplicate(id));
+            }
+        }
+    }
+
+    fn hold(&mut self, id: MessageId, at: u64, delay: u64) {
+        self.schedule(at, Intervention::Hold(Some(id)));
+        self.schedule((at + delay).min(model().duration), Intervention::Release(Some(id)));
+    }
+
+    fn schedule(&mut self, at: u64, intervention: Intervention) {
+        let index = self.agenda.partition_point(|(other, _)| *other <= at);
+        self.agenda.insert(index, (at, intervention));
+    }
+}

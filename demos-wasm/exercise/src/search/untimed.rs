@@ -1,0 +1,221 @@
+//! Plays an untimed schedule, in which any pending message or timer may come next. This finds orders that real timing makes rare.
+
+use std::collections::BTreeMap;
+
+use demos_engine::sim::{CommandId, Intervention, MessageId, NodeId};
+
+use super::dice::Dice;
+use super::plan::Sides;
+use crate::model::model;
+use crate::simulation::Simulation;
+
+/// The number of waiting messages above which they are delivered or lost before any timer fires.
+const BACKLOG_MAX: usize = 30;
+/// The weight of delivering a message, against which the timers' weights are measured.
+const DELIVERY_WEIGHT: u64 = 1_000;
+/// The limit on the timers' total weight, so that a node with many timers can't starve the deliveries.
+const TIMER_WEIGHT_MAX: u64 = 250;
+
+/// The parameters of one schedule. Rates are per mille of the steps.
+struct Swarm {
+    request_rate: u64,
+    crash_rate: u64,
+    partition_rate: u64,
+    /// The percentages of deliveries that take the oldest message, and one of the two newest. The rest take any.
+    oldest: u8,
+    newest: u8,
+    /// Whether each type of message has its own rates of loss, duplication and delay.
+    is_by_kind: bool,
+    workload: Vec<((NodeId, CommandId), u64)>,
+}
+
+pub(super) struct Walk {
+    dice: Dice,
+    swarm: Swarm,
+    length: u64,
+    taken: u64,
+    /// The number of requests after which no more are made.
+    requests_max: u64,
+    /// Messages between the sides wait.
+    pub(super) sides: Sides,
+    /// The test's own partition.
+    lasting: Sides,
+    /// The delayed messages, each with the step from which it may arrive.
+    delayed: BTreeMap<MessageId, u64>,
+}
+
+impl Walk {
+    /// Prepares about `length` more steps of a run.
+    pub(super) fn new(mut dice: Dice, run: &Simulation, length: u64, sides: Sides) -> Self {
+        let model = model();
+        let requests_max = dice.within(model.min_requests.max(run.requests() + 1).min(model.max_requests), model.max_requests);
+        let requests = requests_max.saturating_sub(run.requests());
+        // Long schedules get fewer faults per step, so that they still make progress.
+        let scale = (length / 300).max(1);
+        let (oldest, newest) = dice.one_of(&[(0, 0), (0, 50), (0, 90), (60, 0), (95, 0)]);
+        let swarm = Swarm {
+            request_rate: (requests * dice.one_of(&[1_300, 2_000, 5_000]) / length.max(1)).clamp(1, 400),
+            crash_rate: dice.one_of(&[0_u64, 0, 10, 40]).div_ceil(scale),
+            partition_rate: dice.one_of(&[0_u64, 20, 50]).div_ceil(scale),
+            oldest,
+            newest,
+            is_by_kind: dice.percent(40),
+            workload: dice.workload(),
+        };
+        let lasting = Sides::named(model.faults.partition.lasting()).unwrap_or_default();
+        Self { dice, swarm, length, taken: 0, requests_max, sides, lasting, delayed: BTreeMap::new() }
+    }
+
+    /// Takes one step. Returns false once the schedule is over.
+    pub(super) fn step(&mut self, run: &mut Simulation) -> bool {
+        let lacks_requests = model().script.is_empty() && run.requests() < model().min_requests.min(self.requests_max);
+        if self.taken >= self.length * if lacks_requests { 3 } else { 1 } {
+            return false;
+        }
+        self.taken += 1;
+        if self.dice.per_mille(self.swarm.partition_rate) {
+            let servers: Vec<NodeId> = model().ids().filter(|id| !model().is_client(*id)).collect();
+            let node = self.dice.pick(&servers).filter(|_| self.dice.percent(75));
+            self.sides = node.map(|node| self.dice.sides(node)).unwrap_or_default();
+        }
+        let has_stepped = (self.dice.per_mille(self.swarm.crash_rate) && self.crash_any(run))
+            || (self.dice.percent(5) && self.restart_any(run))
+            || (self.dice.per_mille(self.swarm.request_rate) && self.request(run))
+            || self.deliver_or_fire(run)
+            || self.request(run)
+            || self.restart_any(run);
+        if has_stepped {
+            self.aim(run);
+            return true;
+        }
+        // Nothing else can happen, so release whatever waits.
+        let has_waiting = !self.delayed.is_empty() || self.sides != Sides::default();
+        (self.sides, self.delayed) = Default::default();
+        has_waiting
+    }
+
+    fn separates(&self, from: NodeId, to: NodeId) -> bool {
+        self.sides.separates(from, to) || self.lasting.separates(from, to)
+    }
+
+    fn request(&mut self, run: &mut Simulation) -> bool {
+        let request = self.dice.weighted(&self.swarm.workload).filter(|_| run.requests() < self.requests_max);
+        request.is_some_and(|(node, request)| run.act(Intervention::Request(node, request)))
+    }
+
+    fn crash_any(&mut self, run: &mut Simulation) -> bool {
+        self.dice.pick(&model().find_all(&model().faults.crash)).is_some_and(|node| self.crash(run, node))
+    }
+
+    /// Crashes a node. Mostly it restarts at once, because delayed messages already imitate a node that is down.
+    fn crash(&mut self, run: &mut Simulation, node: NodeId) -> bool {
+        let has_crashed = run.act(Intervention::Crash(node));
+        if has_crashed && self.dice.percent(80) {
+            run.act(Intervention::Restart(node));
+        }
+        has_crashed
+    }
+
+    fn restart_any(&mut self, run: &mut Simulation) -> bool {
+        let down: Vec<NodeId> = model().ids().filter(|id| !run.world().is_up(*id)).collect();
+        self.dice.pick(&down).is_some_and(|node| run.act(Intervention::Restart(node)))
+    }
+
+    fn aim(&mut self, run: &mut Simulation) {
+        for (node, kind) in run.marks() {
+            if !self.dice.aims_at(kind) {
+                continue;
+            }
+            let crashes = self.dice.for_key(&("crash", kind)).one_of(&[10, 30, 90]);
+            if model().find_all(&model().faults.crash).contains(&node) && self.dice.percent(crashes) {
+                self.crash(run, node);
+            } else {
+                self.sides = self.dice.sides(node);
+            }
+        }
+    }
+
+    fn deliver_or_fire(&mut self, run: &mut Simulation) -> bool {
+        self.delayed.retain(|_, from| *from > self.taken);
+        self.limit_backlog(run);
+        let world = run.world();
+        let open = world.flights().iter().filter(|flight| {
+            world.is_up(flight.to)
+                && !self.separates(flight.from, flight.to)
+                && !self.delayed.contains_key(&flight.id)
+        });
+        let open: Vec<MessageId> = open.map(|flight| flight.id).collect();
+        let mut timers = Vec::new();
+        for id in model().ids().filter(|_| open.len() <= BACKLOG_MAX) {
+            for timer in world.node(id).timers() {
+                let weight = self.dice.for_key(&run.process(id).timer_name(timer)).one_of(&[5, 15, 50]);
+                timers.push((Intervention::fire_timer(id, Some(timer)), weight));
+            }
+        }
+        let timer_weight = timers.iter().map(|(_, weight)| weight).sum::<u64>().min(TIMER_WEIGHT_MAX);
+        if open.is_empty() || self.dice.within(1, DELIVERY_WEIGHT + timer_weight) > DELIVERY_WEIGHT {
+            return self.dice.weighted(&timers).is_some_and(|timer| run.act(timer));
+        }
+        let candidates = if self.dice.percent(self.swarm.oldest) {
+            &open[..1]
+        } else if self.dice.percent(self.swarm.newest) {
+            &open[open.len().saturating_sub(2)..]
+        } else {
+            &open
+        };
+        self.dice.pick(candidates).is_some_and(|message| self.deliver(run, message))
+    }
+
+    /// Keeps the messages that a partition or a crash holds back from counting as a flood.
+    fn limit_backlog(&mut self, run: &mut Simulation) {
+        let flights = run.world().flights();
+        if flights.len() <= self.delayed.len() + BACKLOG_MAX {
+            return;
+        }
+        let is_blocked = |from, to| self.separates(from, to) || !run.world().is_up(to);
+        let blocked = flights.iter().filter(|flight| is_blocked(flight.from, flight.to));
+        let mut blocked: Vec<MessageId> = blocked.map(|flight| flight.id).collect();
+        if blocked.len() <= BACKLOG_MAX {
+            return;
+        }
+        if !model().allows_loss() {
+            (self.sides, self.lasting) = Default::default();
+            self.restart_any(run);
+            return;
+        }
+        while blocked.len() > BACKLOG_MAX {
+            let index = usize::try_from(self.dice.within(0, BACKLOG_MAX as u64 / 2)).unwrap_or(0);
+            run.act(Intervention::Drop(blocked.remove(index)));
+        }
+    }
+
+    /// Delivers a message, or loses, duplicates or delays it.
+    fn deliver(&mut self, run: &mut Simulation, message: MessageId) -> bool {
+        let kind = if self.swarm.is_by_kind { run.messages[message.index()].body.kind() } else { 0 };
+        let mut rates = self.dice.for_key(&("message", kind));
+        let [loss, duplication, delay] = [(); 3].map(|()| rates.one_of(&[0, 0, 0, 5, 10, 30]));
+        let faults = &model().faults;
+        if faults.loss && self.dice.percent(loss) {
+            return run.act(Intervention::Drop(message));
+        }
+        if faults.duplication && self.dice.percent(duplication) {
+            let copy = MessageId(run.world().messages_sent());
+            if run.act(Intervention::Duplicate(message)) && self.dice.percent(70) {
+                self.delay(copy);
+            }
+        } else if self.dice.percent(delay) && self.delay(message) {
+            return true;
+        }
+        run.act(Intervention::Deliver(message))
+    }
+
+    /// Holds a message back for a random part of the remaining schedule. Returns false if too many are held already.
+    fn delay(&mut self, message: MessageId) -> bool {
+        let has_room = (self.delayed.len() as u64) < model().max_in_flight / 8;
+        if has_room {
+            let from = self.dice.within(self.taken + 1, self.length);
+            self.delayed.insert(message, from);
+        }
+        has_room
+    }
+}
