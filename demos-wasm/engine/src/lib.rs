@@ -22,6 +22,8 @@ pub mod scene;
 #[deprecated = "renamed to `player`"]
 pub mod shell;
 pub mod sim;
+#[doc(hidden)]
+pub mod timeline;
 pub mod view;
 mod wording;
 

@@ -57,6 +57,7 @@ pub use item::Item;
 pub use log::{EventLog, Outage, OutageKind, duration};
 pub use network::Network;
 pub use sequence::Sequence;
+pub(crate) use text::text_width;
 pub use text::{Align, Text, Tone};
 pub use timeline::{Timeline, Track};
 

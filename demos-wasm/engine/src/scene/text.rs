@@ -19,7 +19,7 @@ const BOLD: [u8; 95] = [
 pub(super) const LINE: i64 = 16;
 
 /// The width of one line at a font size, in scene units.
-pub(super) fn text_width(words: &str, is_bold: bool, size: i64) -> i64 {
+pub(crate) fn text_width(words: &str, is_bold: bool, size: i64) -> i64 {
     let table = if is_bold { &BOLD } else { &REGULAR };
     let advance = |character: char| match character {
         ' '..='~' => i64::from(table[character as usize - 32]),

@@ -1,0 +1,292 @@
+//! Assigns pixels to a plan.
+//!
+//! Each label takes the best free place near its anchor. If it finds none, the columns there move apart and the layout is repeated.
+
+use std::collections::BTreeSet;
+
+use super::geometry::{Curve, Point, Rect, signed};
+use super::obstacles::Obstacles;
+use super::plan::{Anchor, Label, Period, Plan, Wire};
+use super::text::{Block, LINE_HEIGHT};
+use super::{Arrangement, Fate};
+
+/// Half the size of the area that an event keeps free.
+pub(super) const EVENT_RADIUS: i64 = 10;
+/// The room for the steps' numbers, beside the first lane.
+pub(super) const NUMBERS: i64 = 24;
+const NARROW_WIDTH: i64 = 360;
+/// Short runs are stretched toward this width.
+const WIDE_WIDTH: i64 = 720;
+const STUB_SPACING: i64 = 18;
+const ROUNDS_MAX: usize = 32;
+/// The number of label placements after which a huge run gets no further rounds.
+const PLACEMENTS_MAX: usize = 60_000;
+/// In the first rounds, a label also asks for room if it would cover another wire.
+const STRICT_ROUNDS: usize = 2;
+
+pub(super) struct Layout {
+    pub names: Vec<Block>,
+    /// The room for the lanes' names, before the first column.
+    pub header: i64,
+    pub lane_gap: i64,
+    /// The position of each lane.
+    pub lanes: Vec<i64>,
+    /// The position of each column.
+    pub times: Vec<i64>,
+    /// The corner opposite the origin.
+    pub size: Point,
+    /// The path of each wire.
+    pub curves: Vec<Curve>,
+    /// The area of each label, or `None` if there is no room for it.
+    pub places: Vec<Option<Rect>>,
+}
+
+impl Layout {
+    pub(super) fn new(plan: &Plan) -> Self {
+        let mut layout = Self::with_lanes(plan);
+        let mut gaps = initial_gaps(plan);
+        let rounds = (PLACEMENTS_MAX / plan.labels.len().max(1)).clamp(STRICT_ROUNDS, ROUNDS_MAX);
+        for round in 0..rounds {
+            layout.place_columns(&gaps);
+            layout.curves = plan.wires.iter().map(|wire| layout.route(plan, wire)).collect();
+            let crowded = layout.place_labels(plan, round < STRICT_ROUNDS);
+            if crowded.is_empty() {
+                break;
+            }
+            for gap in crowded {
+                gaps[gap] += 8 + 2 * signed(round);
+            }
+        }
+        layout
+    }
+
+    fn with_lanes(plan: &Plan) -> Self {
+        let lanes = &plan.timeline.lanes;
+        let count = signed(lanes.len()).max(1);
+        let (lane_gap, margin, name_width) = match plan.arrangement {
+            Arrangement::Wide => ((340 / count).clamp(60, 84), 46, 96),
+            Arrangement::Narrow => {
+                let gap = ((NARROW_WIDTH - NUMBERS) / count).max(48);
+                (gap, gap / 2, gap - 2)
+            }
+        };
+        let names: Vec<Block> =
+            lanes.iter().map(|lane| Block::new(&lane.name, true, name_width, 2)).collect();
+        let header = match plan.arrangement {
+            Arrangement::Wide => names.iter().map(|name| name.width).max().unwrap_or(0) + 20,
+            Arrangement::Narrow => {
+                signed(names.iter().map(|name| name.lines.len()).max().unwrap_or(0)) * LINE_HEIGHT + 14
+            }
+        };
+        Self {
+            names,
+            header,
+            lane_gap,
+            lanes: (0..count).map(|lane| NUMBERS + margin + lane * lane_gap).collect(),
+            times: Vec::new(),
+            size: Point { time: 0, across: NUMBERS + 2 * margin + (count - 1) * lane_gap },
+            curves: Vec::new(),
+            places: Vec::new(),
+        }
+    }
+
+    fn place_columns(&mut self, gaps: &[i64]) {
+        self.times.clear();
+        self.size.time = self.header;
+        for gap in gaps {
+            self.size.time += gap;
+            self.times.push(self.size.time);
+        }
+        self.times.pop();
+    }
+
+    pub(super) fn point(&self, column: usize, lane: usize) -> Point {
+        Point { time: self.times[column], across: self.lanes[lane] }
+    }
+
+    /// The position of a step, unless it belongs to the network.
+    pub(super) fn event(&self, plan: &Plan, step: usize) -> Option<Point> {
+        plan.timeline.steps[step].lane.map(|lane| self.point(plan.columns[step], lane))
+    }
+
+    pub(super) fn ends(&self, period: &Period) -> [Point; 2] {
+        let start = self.point(period.start, period.lane);
+        [start, Point { time: period.end.map_or(self.size.time, |column| self.times[column]), ..start }]
+    }
+
+    fn route(&self, plan: &Plan, Wire { message, rank, siblings, .. }: &Wire) -> Curve {
+        let from = self.point(plan.columns[message.sent], message.from);
+        let Fate::Delivered(ended) = message.fate else {
+            let side = if message.to > message.from { 1 } else { -1 };
+            let reach = (self.lane_gap / 2).min(32);
+            let room = self.times.get(plan.columns[message.sent] + 1).unwrap_or(&self.size.time) - from.time;
+            let spacing = (room * 2 / (2 * siblings + 1)).max(STUB_SPACING);
+            return Curve::bent(from, from.offset(spacing * (rank + 1), side * reach), 0);
+        };
+        let to = self.point(plan.columns[ended], message.to);
+        if message.from == message.to {
+            return Curve { from, control: from.offset((to.time - from.time) / 2, -44), to };
+        }
+        // An arrow that touched an event on its way would seem to end there. Very long arrows are checked only near their start.
+        let passed = (message.sent + 1..ended).take(24).filter_map(|step| self.event(plan, step));
+        let passed: Vec<Rect> = passed.map(|event| Rect::around(event, EVENT_RADIUS, EVENT_RADIUS)).collect();
+        let touched = |curve: &Curve| {
+            passed.iter().filter(|event| curve.segments().any(|segment| event.is_crossed_by(segment))).count()
+        };
+        let straight = Curve::bent(from, to, 0);
+        if touched(&straight) == 0 {
+            return straight;
+        }
+        [15, -15, 30, -30, 45, -45]
+            .map(|bend| Curve::bent(from, to, bend))
+            .into_iter()
+            .min_by_key(touched)
+            .unwrap_or(straight)
+    }
+
+    fn obstacles(&self, plan: &Plan) -> Obstacles {
+        let mut obstacles = Obstacles::new(self.size.time);
+        for event in (0..plan.columns.len()).filter_map(|step| self.event(plan, step)) {
+            obstacles.add_solid(Rect::around(event, EVENT_RADIUS, EVENT_RADIUS));
+        }
+        let mut tips = BTreeSet::new();
+        for (index, (wire, curve)) in plan.wires.iter().zip(&self.curves).enumerate() {
+            let is_arrow = matches!(wire.message.fate, Fate::Delivered(_));
+            let tip = if is_arrow { curve.to.toward(curve.control, EVENT_RADIUS + 2) } else { curve.to };
+            if tips.insert((tip.time, tip.across)) {
+                obstacles.add_solid(Rect::around(tip, 5, 5));
+            }
+            curve.segments().for_each(|segment| obstacles.add_segment(index, segment));
+        }
+        obstacles
+    }
+
+    /// Places every label that fits, and returns the gaps that should grow.
+    fn place_labels(&mut self, plan: &Plan, is_strict: bool) -> BTreeSet<usize> {
+        let mut obstacles = self.obstacles(plan);
+        let mut crowded = BTreeSet::new();
+        self.places.clear();
+        for label in &plan.labels {
+            let best = self.best_place(plan, label, &obstacles);
+            let is_clear = best.is_some_and(|(_, crossings)| crossings == 0);
+            if !label.is_optional && (best.is_none() || is_strict && !is_clear) {
+                crowded.extend(gaps_around(plan, label.anchor));
+            }
+            let place = best.filter(|_| is_clear || !label.is_optional).map(|(area, _)| area);
+            if let Some(area) = place {
+                obstacles.add_solid(area);
+            }
+            self.places.push(place);
+        }
+        crowded
+    }
+
+    /// The free place that hides the least, and the number of wires that it covers.
+    fn best_place(&self, plan: &Plan, label: &Label, obstacles: &Obstacles) -> Option<(Rect, usize)> {
+        let (x, y) = (label.block.width / 2 + 3, signed(label.block.lines.len()) * LINE_HEIGHT / 2 + 1);
+        let half = match plan.arrangement {
+            Arrangement::Wide => Point { time: x, across: y },
+            Arrangement::Narrow => Point { time: y, across: x },
+        };
+        let own = if let Anchor::Wire(index) = label.anchor { Some(index) } else { None };
+        let mut best: Option<(usize, Rect, usize)> = None;
+        for (rank, center) in self.candidates(plan, label.anchor, half).into_iter().enumerate() {
+            if best.is_some_and(|(cost, ..)| cost <= rank) {
+                break;
+            }
+            let across = center.across.min(self.size.across - half.across).max(NUMBERS + half.across);
+            let area = Rect::around(Point { across, ..center }, half.time, half.across);
+            if area.min.time < self.header || area.max.time > self.size.time || !obstacles.is_free(area) {
+                continue;
+            }
+            let crossings = obstacles.crossings(area, own);
+            let lanes = self
+                .lanes
+                .iter()
+                .filter(|&&lane| area.min.across - 6 < lane && lane < area.max.across + 6)
+                .count();
+            let cost =
+                rank + 16 * crossings + if plan.arrangement == Arrangement::Wide { 24 } else { 10 } * lanes;
+            if best.is_none_or(|(least, ..)| cost < least) {
+                best = Some((cost, area, crossings));
+            }
+        }
+        best.map(|(_, area, crossings)| (area, crossings))
+    }
+
+    /// The possible centers of a label that extends `half` from its center, best first.
+    fn candidates(&self, plan: &Plan, anchor: Anchor, half: Point) -> Vec<Point> {
+        match anchor {
+            Anchor::Step(step) => self.event(plan, step).map_or_else(
+                || {
+                    let time = self.times[plan.columns[step]];
+                    (NUMBERS..self.size.across).step_by(12).map(|across| Point { time, across }).collect()
+                },
+                |event| beside(event, half, EVENT_RADIUS),
+            ),
+            Anchor::Period(index) => {
+                let [start, end] = self.ends(&plan.periods[index]);
+                let later = (start.time + half.time - EVENT_RADIUS..end.time - half.time).step_by(16).take(6);
+                let sides = |time| {
+                    [-1, 1].map(|side| Point {
+                        time,
+                        across: start.across + side * (EVENT_RADIUS + half.across),
+                    })
+                };
+                later.flat_map(sides).chain(beside(start, half, EVENT_RADIUS)).collect()
+            }
+            Anchor::Wire(index) => {
+                let curve = self.curves[index];
+                if !matches!(plan.wires[index].message.fate, Fate::Delivered(_)) {
+                    let after = curve.to.offset(half.time + 6, 0);
+                    let on = [65, 50, 35].map(|percent| curve.at(percent));
+                    return [after].into_iter().chain(beside(curve.to, half, 6)).chain(on).collect();
+                }
+                let on = [50, 42, 58, 34, 66, 26, 74, 18, 82, 10, 90].map(|percent| curve.at(percent));
+                let shifted = |point: &Point| [1, -1].map(|side| point.offset(side * (half.time - 4), 0));
+                let aside = [1, -1].map(|side| on[0].offset(0, side * half.across));
+                on.into_iter().chain(on[..5].iter().flat_map(shifted)).chain(aside).collect()
+            }
+        }
+    }
+}
+
+/// The centers at which a label is `distance` away from a point.
+fn beside(point: Point, half: Point, distance: i64) -> Vec<Point> {
+    let (inside, outside) = (half.time - 6, half.time + distance);
+    let sides = |time| [-1, 1].map(|side| point.offset(time, side * (distance + half.across)));
+    let in_line = [outside, -outside].map(|time| point.offset(time, 0));
+    let near = [0, inside / 2, -inside / 2, inside, -inside, outside, -outside];
+    let far = [16, 32, 48].into_iter().flat_map(|extra| [outside + extra, -outside - extra]);
+    near.into_iter().flat_map(sides).chain(in_line).chain(far.flat_map(sides)).collect()
+}
+
+/// The space before each column, and after the last.
+fn initial_gaps(plan: &Plan) -> Vec<i64> {
+    let count = plan.column_count();
+    let gap = match plan.arrangement {
+        Arrangement::Wide => (WIDE_WIDTH / (signed(count) + 1)).clamp(30, 72),
+        Arrangement::Narrow => 30,
+    };
+    let mut gaps = vec![gap; count + 1];
+    gaps[0] = 24;
+    for wire in plan.wires.iter().filter(|wire| !matches!(wire.message.fate, Fate::Delivered(_))) {
+        let gap = &mut gaps[plan.columns[wire.message.sent] + 1];
+        *gap = (*gap).max(STUB_SPACING * (wire.rank + 1) + 12);
+    }
+    gaps
+}
+
+/// The gaps whose growth makes room for a label.
+fn gaps_around(plan: &Plan, anchor: Anchor) -> [usize; 2] {
+    let around = |column: usize| [column, column + 1];
+    match anchor {
+        Anchor::Step(step) => around(plan.columns[step]),
+        Anchor::Period(index) => around(plan.periods[index].start),
+        Anchor::Wire(index) => {
+            let message = plan.wires[index].message;
+            let first = plan.columns[message.sent] + 1;
+            [first, if let Fate::Delivered(ended) = message.fate { plan.columns[ended] } else { first }]
+        }
+    }
+}
