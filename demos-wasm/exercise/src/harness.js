@@ -1,208 +1,274 @@
-// Runs inside the interpreter, between the simulator and the reader's and the author's code. `interpreter.js` passes this
-// function to it as text, so the function can use nothing else from this script. Rust validates everything that it returns.
+// Runs between the simulator and the reader's and the author's code. Engines pass this function on as text, so it can use nothing
+// else from this script. Rust validates everything that it returns.
+//
+// A request is a list of lines: the operation, the index of a test, and the operation's arguments. JSON has no raw line breaks or tabs.
 
 /** @typedef {Record<string, any>} Data Anything that the reader's or the author's code provides. */
 
 /**
- * Removes the sources of nondeterminism, and defines the global function `exerciseConnect`.
- * @param {(value: unknown, name: string) => string} toJson A strict `JSON.stringify`.
+ * @typedef {object} HarnessEnvironment
+ * @property {(value: unknown, name: string, bytesMax: number) => string} toJson A strict `JSON.stringify`.
+ * @property {(seed: number) => void} seed
+ * @property {() => boolean} hasDrawn
+ * @property {(...values: unknown[]) => void} log
+ * @property {() => string[]} takeLogs
+ * @property {() => void} startTrace
+ * @property {() => number[]} takeLines
  */
-// eslint-disable-next-line no-unused-vars -- used by interpreter.js
-function exerciseHarness(toJson) {
-  const NODE_KEYS = ["init", "onStart", "onMessage", "onTimer", "onRequest", "requests", "shape", "show", "showMessage"];
-  const SENDS_MAX = 50;
-  const EFFECTS_MAX = 200;
+
+/**
+ * Runs `model.js`, and returns the function that handles the simulator's requests.
+ * @param {HarnessEnvironment} environment
+ * @param {Data} solution The reader's top-level values.
+ * @param {(exercise: any, solution: Data) => void} define The code of `model.js`.
+ * @param {Data} kit More members for `exercise`.
+ * @returns {(request: string) => string}
+ */
+// eslint-disable-next-line no-unused-vars -- used by the engines
+function exerciseHarness(environment, solution, define, kit) {
+  const { toJson } = environment;
   const DELAY_MAX = 60000;
-
-  /** The effects of the current call, as JSON. Each call starts from the same memory, so nothing here needs resetting. */
-  let effects = /** @type {string[]} */ ([]);
-  let sends = 0;
-
-  /** @param {string} effect */
-  const add = (effect) => {
-    if (effects.push(effect) > EFFECTS_MAX) throw new RangeError(`one call used out more than ${EFFECTS_MAX} times`);
-  };
+  const RESULT_BYTES_MAX = 1 << 18;
 
   /** @param {unknown} text */
-  const quoted = (text) => toJson(String(text), "the text");
-
-  /** @param {unknown[]} values */
-  const log = (...values) => {
-    const text = values.map((value) => (typeof value === "object" ? fingerprint(value) : String(value))).join(" ");
-    add(`{"log":${quoted(text.slice(0, 1000))}}`);
-  };
-
-  /** @param {string} name */
-  const unavailable = (name) =>
-    function () {
-      throw new TypeError(`${name} is not available, because runs must be repeatable; use out.setTimer(name, min, max)`);
-    };
+  const quoted = (text) => JSON.stringify(String(text));
 
   /**
-   * Text that changes whenever a value does, including inside sets, maps, and cycles.
-   * @param {unknown} value
+   * Runs `model.js`, and returns a function that gives a test's settings. Test 0 is the model itself.
+   * @param {Data} functions
    */
-  const fingerprint = (value) => {
-    const seen = new Set();
-    return JSON.stringify(value, (_, part) => {
-      if (typeof part === "bigint") return String(part);
-      if (typeof part !== "object" || part === null) return part;
-      if (seen.has(part)) return "…";
-      seen.add(part);
-      return part instanceof Set || part instanceof Map ? [...part] : part;
-    });
-  };
-
-  /**
-   * Returns a function that throws if a top-level variable has changed, since the change would be lost after the call.
-   * @param {() => Data} variables
-   */
-  const watch = (variables) => {
-    const initial = variables();
-    const names = Object.keys(initial).filter((name) => typeof initial[name] !== "function");
-    const prints = names.map((name) => fingerprint(initial[name]));
-    if (names.length === 0) return () => {};
-    return () => {
-      const now = variables();
-      const changed = names.find(
-        (name, index) =>
-          !Object.is(now[name], initial[name]) || (typeof now[name] === "object" && fingerprint(now[name]) !== prints[index]),
-      );
-      if (changed) throw new Error(`the top-level variable ${changed} was changed, but a node can keep data only in state`);
-    };
-  };
-
-  /**
-   * @param {string} self
-   * @param {string[]} peers
-   */
-  const makeOut = (self, peers) => ({
-    self,
-    peers: [...peers],
-    log,
-    /**
-     * @param {string} to
-     * @param {unknown} message
-     */
-    send(to, message) {
-      if (to === self) throw new RangeError(`${self} sends a message to itself; call a function instead`);
-      if (!peers.includes(to)) throw new RangeError(`${String(to)} is not a node; the peers are ${peers.join(", ")}`);
-      if (++sends > SENDS_MAX) throw new RangeError(`one call floods the network with more than ${SENDS_MAX} messages`);
-      add(`{"send":["${to}",${toJson(message, "message")}]}`);
-    },
-    /**
-     * @param {string} name
-     * @param {number} min
-     */
-    setTimer(name, min, max = min) {
-      if (typeof name !== "string") throw new TypeError("the first argument of setTimer must be a name");
-      if (typeof min !== "number" || typeof max !== "number" || !(1 <= min && min <= max && max <= DELAY_MAX)) {
-        throw new RangeError(`a timer needs a delay from 1 to ${DELAY_MAX} ms, with min <= max`);
-      }
-      add(`{"setTimer":[${quoted(name)},${Math.round(min)},${Math.round(max)}]}`);
-    },
-    /** @param {string} name */
-    cancelTimer: (name) => add(`{"cancelTimer":${quoted(name)}}`),
-    /** @param {unknown} value */
-    record: (value) => add(`{"record":${toJson(value, "the recorded value")}}`),
-  });
-
-  /**
-   * Runs `model.js`, and returns what it passed to `exercise`.
-   * @param {(exercise: (model: Data) => void, solution: Data) => void} define
-   * @param {Data} solution
-   */
-  const readModel = (define, solution) => {
+  function readModel(functions) {
     let model = /** @type {Data | undefined} */ (undefined);
-    define((declared) => void (model = declared), solution);
+    const added = /** @type {Data[]} */ ([]);
+    const exercise = (/** @type {Data} */ declared) => void (model = declared);
+    define(Object.assign(exercise, kit, { test: (/** @type {Data} */ test) => void added.push(test) }), functions);
     if (!model?.nodes) throw new Error("model.js must call exercise({ nodes, … })");
-    const missing = (model.requires ?? []).find((/** @type {string} */ name) => typeof solution[name] !== "function");
+    if (!Array.isArray(model.tests ?? [])) throw new TypeError("model.js is invalid: tests must be a list");
+    // Without tests of its own, the model is its only test.
+    const own = model.tests ?? (added.length > 0 ? [{ name: "Random faults" }] : []);
+    const base = { ...model, tests: own.concat(added) };
+    return (/** @type {number} */ index) => /** @type {Data} */ (index === 0 ? base : { ...base, run: [], ...base.tests[index - 1] });
+  }
+
+  const plainTest = readModel(solution);
+
+  /**
+   * Calls a node's `init`.
+   * @param {Data} test
+   * @param {string} name
+   */
+  function initialState(test, name) {
+    const state = test.nodes[name].init ? test.nodes[name].init(name, peersOf(test, name)) : {};
+    if (typeof state !== "object" || state === null || Array.isArray(state)) throw new TypeError("init must return an object");
+    return state;
+  }
+
+  /**
+   * @param {Data} test
+   * @param {string} name
+   */
+  const peersOf = (test, name) => Object.keys(test.nodes).filter((peer) => peer !== name);
+
+  /** @param {Data} test */
+  const bytesMaxOf = (test) => test.maxStateBytes ?? 16384;
+
+  /**
+   * A test's settings without their functions, for `model.rs`.
+   * @param {Data} test
+   */
+  function describe(test) {
+    const members = "init onStart onMessage onTimer onRequest requests shape show showMessage label band entries".split(" ");
+    const { requires = [], tests, abstract, script, ...settings } = test;
+    const missing = requires.find((/** @type {string} */ name) => typeof solution[name] !== "function");
     if (missing) throw new Error(`your code must define the function ${missing}`);
-    for (const [name, node] of Object.entries(model.nodes)) {
-      const unknown = Object.keys(node).find((key) => !NODE_KEYS.includes(key));
-      if (unknown) throw new Error(`model.js gives ${name} the unknown member ${unknown}; use ${NODE_KEYS.join(", ")}`);
-    }
-    return model;
-  };
-
-  /**
-   * The model as JSON, for `model.rs`.
-   * @param {Data} model
-   * @param {Data[]} nodes
-   */
-  const describe = (model, nodes) => {
-    const described = nodes.map(({ name, peers, init, shape = "server", requests = [], show, showMessage }) => {
-      const state = init ? init(name, peers) : {};
-      if (typeof state !== "object" || state === null || Array.isArray(state)) throw new TypeError("init must return an object");
-      toJson(state, "state");
-      return { name, shape, requests, state, has_show: Boolean(show), has_show_message: Boolean(showMessage) };
+    const nodes = Object.entries(test.nodes).map(([name, node]) => {
+      const unknown = Object.keys(node).find((key) => !members.includes(key));
+      if (unknown) throw new Error(`model.js gives ${name} the unknown member ${unknown}; use ${members.join(", ")}`);
+      const state = toJson(initialState(test, name), "state", bytesMaxOf(test));
+      const { shape = "server", requests = [] } = node;
+      return { name, shape, requests, state, functions: Object.keys(node).filter((key) => typeof node[key] === "function") };
     });
-    const faults = { ...model.faults };
-    for (const kind of ["crash", "pause"]) faults[kind] = faults[kind] === true ? Object.keys(model.nodes) : faults[kind] || [];
-    const [safety, liveness] = [model.safety, model.liveness].map((properties) => Object.keys(properties ?? {}));
-    return toJson({ ...model, requires: undefined, nodes: described, faults, safety, liveness }, "the model");
-  };
+    const faults = { ...test.faults };
+    for (const kind of ["crash", "pause"]) faults[kind] = faults[kind] === true ? Object.keys(test.nodes) : faults[kind] || [];
+    const [safety, liveness] = [test.safety, test.liveness].map((properties) => Object.keys(properties ?? {}));
+    const facts = { tests: tests.length, hasAbstract: Boolean(abstract), hasRandomInit: environment.hasDrawn() };
+    const waypoints = (script ?? []).map((/** @type {Data} */ { until, plan, ...data }) => ({ ...data, hasUntil: Boolean(until), hasPlan: Boolean(plan) }));
+    return toJson({ ...settings, ...facts, nodes, faults, safety, liveness, script: waypoints }, "the model", 16 * RESULT_BYTES_MAX);
+  }
 
   /**
-   * @param {Data} node
-   * @param {Data} request
+   * Creates a handler's last argument, which appends a line to `effects` for each use.
+   * @param {Data} test
+   * @param {string} self
+   * @param {string[]} effects
    */
-  const step = (node, { handler, state, values }) => {
-    if (handler === "onTimer" && !node.onTimer) throw new Error(`the timer ${values[0]} fires, but there is no function onTimer`);
-    const result = node[handler]?.(state, ...values, node.out);
-    if (result instanceof Promise) throw new TypeError("a handler can't be async; use messages and timers");
-    const json = toJson(state, "state");
-    return `{"state":${json},"disk":${toJson(state.disk ?? null, "state.disk")},"effects":[${effects.join()}]}`;
-  };
-
-  /**
-   * @param {Data} properties
-   * @param {Data[]} nodes
-   * @param {Data} request
-   */
-  const check = (properties, nodes, { states, history }) => {
-    const world = { nodes: /** @type {Data} */ ({}), history };
-    for (let index = 0; index < nodes.length; index++) world.nodes[nodes[index].name] = states[index];
-    const results = [];
-    for (const name in properties) {
-      const result = properties[name](world) ?? null;
-      if (result !== null && typeof result !== "string") throw new TypeError(`the property ${name} must return a sentence or nothing`);
-      results.push(result);
-    }
-    return toJson(results, "the result");
-  };
-
-  /**
-   * Returns the function that handles the simulator's requests.
-   * @param {() => Data} variables Reads the reader's top-level variables and functions.
-   * @param {(exercise: (model: Data) => void, solution: Data) => void} define The code of `model.js`.
-   */
-  const exerciseConnect = (variables, define) => {
-    const model = readModel(define, variables());
-    const names = Object.keys(model.nodes);
-    const nodes = names.map((name) => {
-      const peers = names.filter((peer) => peer !== name);
-      return { ...model.nodes[name], name, peers, out: makeOut(name, peers) };
-    });
-    const assertUnchanged = watch(variables);
-    Object.preventExtensions(globalThis);
-    effects = [];
-    return (/** @type {Data} */ request) => {
-      if (request.op === "show") return toJson(nodes[request.node].show(request.state), "the result");
-      if (request.op === "showMessage") return toJson(nodes[request.node].showMessage(request.message), "the result");
-      if (request.op === "check") return check(model[request.kind], nodes, request);
-      const result = request.op === "step" ? step(nodes[request.node], request) : describe(model, nodes);
-      assertUnchanged();
-      return result;
+  function makeOut(test, self, effects) {
+    const peers = peersOf(test, self);
+    const effectsMax = test.maxInFlight ?? 200;
+    const sendsMax = effectsMax >> 2;
+    let sends = 0;
+    const add = (/** @type {string} */ effect) => {
+      if (effects.push(effect) > effectsMax) throw new RangeError(`one call used out more than ${effectsMax} times`);
     };
-  };
+    return {
+      self,
+      peers: peers.slice(),
+      log: environment.log,
+      send(/** @type {string} */ to, /** @type {unknown} */ message) {
+        if (to === self) throw new RangeError(`${self} sends a message to itself; call a function instead`);
+        if (!peers.includes(to)) throw new RangeError(`${String(to)} is not a node; the peers are ${peers.join(", ")}`);
+        if (++sends > sendsMax) throw new RangeError(`one call floods the network with more than ${sendsMax} messages`);
+        add(`send\t${to}\t${toJson(message, "message", bytesMaxOf(test))}`);
+      },
+      setTimer(/** @type {string} */ name, /** @type {number} */ min, max = min) {
+        if (typeof name !== "string") throw new TypeError("the first argument of setTimer must be a name");
+        if (typeof min !== "number" || typeof max !== "number" || !(1 <= min && min <= max && max <= DELAY_MAX)) {
+          throw new RangeError(`a timer needs a delay from 1 to ${DELAY_MAX} ms, with min <= max`);
+        }
+        add(`set\t${quoted(name)}\t${Math.round(min)}\t${Math.round(max)}`);
+      },
+      cancelTimer: (/** @type {string} */ name) => add(`cancel\t${quoted(name)}`),
+      record: (/** @type {unknown} */ value) => add(`record\t${toJson(value, "the recorded value", bytesMaxOf(test))}`),
+      note: (/** @type {string} */ text) => add(`note\t${quoted(text)}`),
+      mark(/** @type {string} */ kind, /** @type {string | undefined} */ note) {
+        add(`mark\t${quoted(kind)}`);
+        if (note) add(`note\t${quoted(note)}`);
+      },
+    };
+  }
 
-  Math.random = unavailable("Math.random");
-  Object.assign(globalThis, {
-    exerciseConnect,
-    console: { log, info: log, warn: log, error: log, debug: log },
-    Date: Object.assign(unavailable("Date"), { now: unavailable("Date") }),
-    setTimeout: unavailable("setTimeout"),
-    setInterval: unavailable("setInterval"),
-  });
+  /**
+   * Calls a handler. Returns the new state, whether a random number was drawn, and the effects.
+   * @param {Data} test
+   * @param {string[]} request
+   */
+  function step(test, [name, handler, seed, stateJson, valuesJson]) {
+    environment.seed(Number(seed));
+    const effects = /** @type {string[]} */ ([]);
+    const values = JSON.parse(valuesJson);
+    let state = JSON.parse(stateJson);
+    if (handler === "init") {
+      const [isRestart] = values;
+      state = { ...initialState(test, name), ...(isRestart && "disk" in state ? { disk: state.disk } : {}) };
+    } else {
+      const out = makeOut(test, name, effects);
+      const node = test.nodes[name];
+      if (handler === "onTimer" && !node.onTimer) throw new Error(`the timer ${values[0]} fires, but there is no function onTimer`);
+      const result = node[handler]?.(state, ...values, out);
+      if (result instanceof Promise) throw new TypeError("a handler can't be async; use messages and timers");
+    }
+    const json = toJson(state, "state", bytesMaxOf(test));
+    for (const text of environment.takeLogs()) effects.push(`log\t${quoted(text)}`);
+    return `${json}\n${environment.hasDrawn()}\n${effects.join("\n")}`;
+  }
+
+  /**
+   * Repeats a step, and returns the calls that the model made to the reader's functions, and the lines that ran.
+   * @param {number} index
+   * @param {string[]} request
+   */
+  function trace(index, request) {
+    let calls = /** @type {{ name: string, arguments: string[], result: string | null }[]} */ ([]);
+    const show = (/** @type {any} */ value) => {
+      if (typeof value === "function") return value.name || "a function";
+      if (typeof value?.send === "function") return "out";
+      try {
+        return JSON.stringify(value) ?? String(value);
+      } catch {
+        return "a value that is not JSON";
+      }
+    };
+    const watched = (/** @type {string} */ name) =>
+      new Proxy(solution[name], {
+        apply(target, self, values) {
+          const call = { name, arguments: values.map(show), result: /** @type {string | null} */ (null) };
+          calls.push(call);
+          const result = Reflect.apply(target, self, values);
+          if (result !== undefined) call.result = show(result);
+          return result;
+        },
+      });
+    const functions = Object.entries(solution).map(([name, value]) => [name, typeof value === "function" ? watched(name) : value]);
+    const test = readModel(Object.fromEntries(functions))(index);
+    calls = [];
+    environment.startTrace();
+    try {
+      step(test, request);
+    } catch {
+      // The step has already reported this error. What ran before it is still of use.
+    }
+    return JSON.stringify({ calls: calls.slice(0, 12), lines: environment.takeLines(), logs: environment.takeLogs() });
+  }
+
+  /**
+   * The argument of properties and waypoints. It parses only what is read, and notes whether any state was.
+   * @param {Data} test
+   * @param {string[]} request
+   */
+  function readWorld(test, [down, historyJson, ...states]) {
+    const use = { hasReadNodes: false };
+    let nodes = /** @type {Data | undefined} */ (undefined);
+    let history = /** @type {unknown[] | undefined} */ (undefined);
+    let records = /** @type {unknown[]} */ ([]);
+    const world = {
+      get history() {
+        // A property may sort or shorten its copy.
+        return (history ??= (records = JSON.parse(`[${historyJson}]`)).slice());
+      },
+      get nodes() {
+        use.hasReadNodes = true;
+        return (nodes ??= Object.fromEntries(Object.keys(test.nodes).map((name, index) => [name, JSON.parse(states[index])])));
+      },
+      get down() {
+        use.hasReadNodes = true;
+        return down ? down.split(",") : [];
+      },
+      // `citation.rs` reads these delimiters.
+      cite: (/** @type {unknown} */ record, /** @type {string} */ text) =>
+        records.includes(record) ? `\u0002${records.indexOf(record)}\u001f${text}\u0003` : text,
+    };
+    return { world, use };
+  }
+
+  /**
+   * Evaluates the safety or liveness properties.
+   * @param {Data} test
+   * @param {string[]} request
+   */
+  function check(test, [kind, ...state]) {
+    const { world, use } = readWorld(test, state);
+    const violations = Object.keys(test[kind] ?? {}).map((name) => {
+      const result = test[kind][name](world) ?? null;
+      if (result !== null && typeof result !== "string") throw new TypeError(`the property ${name} must return a sentence or nothing`);
+      return result;
+    });
+    return JSON.stringify({ violations, hasReadNodes: use.hasReadNodes });
+  }
+
+  return (request) => {
+    const [operation, index, ...rest] = request.split("\n");
+    if (operation === "trace") return trace(Number(index), rest);
+    const test = plainTest(Number(index));
+    switch (operation) {
+      case "step":
+        return step(test, rest);
+      case "check":
+        return check(test, rest);
+      case "abstract":
+        return quoted(test.abstract(readWorld(test, rest.slice(1)).world));
+      case "until":
+        return String(Boolean(test.script[rest[0]].until(readWorld(test, rest.slice(1)).world)));
+      case "plan": {
+        const { until, plan, ...data } = test.script[rest[0]];
+        const planned = plan(readWorld(test, rest.slice(1)).world);
+        return toJson({ ...data, ...planned, hasUntil: Boolean(until) }, "the waypoint", RESULT_BYTES_MAX);
+      }
+      case "member": {
+        const [name, member, values] = rest;
+        return toJson(test.nodes[name][member](...JSON.parse(values)) ?? null, "the result", RESULT_BYTES_MAX);
+      }
+      default:
+        return describe(test);
+    }
+  };
 }
