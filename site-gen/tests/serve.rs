@@ -171,6 +171,11 @@ fn a_change_to_an_exercise_rebuilds_its_page() {
     let mut served = Served::start(book.path());
     fs::write(book.join("exercises/replica/starter.js"), "changedStarter").unwrap();
     served.wait_until_shown("changedStarter");
+    fs::write(book.path().join("exercises/shared.js"), "firstImport").unwrap();
+    fs::write(book.path().join("exercises/replica/model.js"), "import \"../shared.js\";").unwrap();
+    served.wait_until_shown("firstImport");
+    fs::write(book.path().join("exercises/shared.js"), "changedImport").unwrap();
+    served.wait_until_shown("changedImport");
 }
 
 #[test]

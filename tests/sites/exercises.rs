@@ -5,6 +5,7 @@ use std::fs;
 use site_gen::{BuildOptions, Generated, Severity, Silent, generate};
 use whole_site_tests::author::Starter;
 use whole_site_tests::exercises::{FENCE, build, options, project};
+use whole_site_tests::widgets::File;
 
 const PAGE: &str = "module-1-one/index.html";
 
@@ -86,6 +87,17 @@ fn a_mistake_in_the_folder_is_reported_once_at_its_line() {
         ("exercise.toml", "title = 'A'\nhints = 'One'\n", Some(2), "must be a list"),
         ("exercise.toml", "title = 'A'\nhints = [\n'One',\n2]\n", Some(4), "a hint must be"),
         ("exercise.toml", "title = 'A'\nhints = [\n'One',\n'# Two']\n", Some(4), "cannot have a heading"),
+        ("exercise.toml", "title = 'A'\nhints =\u{a0}[]\n", Some(2), "a no-break space (U+00A0)"),
+        ("exercise.toml", "title = 'A'\nnames = ['a b']\n", Some(2), "cannot contain spaces"),
+        ("exercise.toml", "title = 'A'\ncontinues = 1\n", Some(2), "must be a non-empty string"),
+        ("exercise.toml", "title = 'A'\ncontinues = 'other'\n", Some(2), "unknown exercise `other`"),
+        ("exercise.toml", "title = 'A'\ncontinues = 'sum'\n", Some(2), "form a cycle"),
+        ("model.js", "\nimport '../gone.js';", Some(2), "cannot import `../gone.js`"),
+        ("model.js", "\nimport '../../../a.js';", Some(2), "outside the project"),
+        ("model.js", "\nimport '.secret/a.js';", Some(2), "is hidden"),
+        ("model.js", "\nimport '../../site.toml';", Some(2), "must name one `.js` file"),
+        ("model.js", "\nimport 'starter.js'; run();", Some(2), "alone on its line"),
+        ("model.js", "import 'starter.js';\nimport './starter.js';", Some(2), "already imported"),
         ("exercise.toml", "hints = []\n", Some(1), "has no `title`"),
         ("task.md", "Text.\n\n## Steps\n", Some(3), "cannot have a heading"),
         ("task.md", "Text.\n\nMore.[^1]\n\n[^1]: Note.\n", Some(3), "cannot have a footnote"),
@@ -162,4 +174,175 @@ fn the_scaffold_passes_a_strict_check() {
     site.site_gen(&["build", "--strict", "--demos", "none"]);
     let page = fs::read_to_string(site.path("dist/late-updates/index.html")).unwrap();
     assert!(page.contains("data-exercise=\"late-updates\""));
+}
+
+const SECOND_PAGE: &str = "module-2-two/index.html";
+const THIRD_PAGE: &str = "module-3-three/index.html";
+const STAGES: &str = "[exercises]\nsum.path = 'exercises/sum'\nproduct.path = 'exercises/product'\npower.path = 'exercises/power'\n";
+
+/// Returns the files of a series with the stages `sum`, `product` and `power`, followed by `changes`.
+fn series<'a>(changes: &[File<'a>]) -> Vec<File<'a>> {
+    let files = [
+        ("site.toml", STAGES),
+        (
+            "content/README.md",
+            "# Home\n\n[1](module-1-one.md), [2](module-2-two.md), [3](module-3-three.md)\n",
+        ),
+        ("content/module-2-two.md", "# Two\n\n## Terms\n\n```exercise\nid: product\n```\n"),
+        ("content/module-3-three.md", "# Three\n\n```exercise\nid: power\n```\n"),
+        ("exercises/shared.js", "const sharedHelper = 1; // no final newline"),
+        ("exercises/sum/exercise.toml", "title = 'Add'\nseries = 'Build \"math\"'\n"),
+        (
+            "exercises/product/exercise.toml",
+            "title = 'Multiply'\ncontinues = 'sum'\nnames = ['left', 'right']\n",
+        ),
+        ("exercises/product/task.md", "Multiply."),
+        ("exercises/product/solution.js", "// commutative and distributive"),
+        ("exercises/product/model.js", "before();\nimport \"../shared.js\";\nafter();\n"),
+        ("exercises/power/exercise.toml", "title = 'Raise'\ncontinues = 'product'\n"),
+        ("exercises/power/task.md", "Raise."),
+        ("exercises/power/starter.js", "// commutative, distributive, and unfinished"),
+        ("exercises/power/solution.js", "// exponential"),
+        ("exercises/power/model.js", "exercise({});"),
+    ];
+    [&files, changes].concat()
+}
+
+/// Returns the `<section>` of the first exercise on a page.
+fn section<'a>(site: &'a Generated, page: &str) -> &'a str {
+    let rest = text(site, page).split_once("<section class=\"exercise\"").unwrap().1;
+    rest.split_once("</section>").unwrap().0
+}
+
+#[test]
+fn a_stage_links_to_its_series_and_starts_from_the_previous_solution() {
+    let site = build(&series(&[]));
+    assert_eq!(site.report.errors(), 0, "{:#?}", site.report.diagnostics);
+    let second = section(&site, SECOND_PAGE);
+    for part in [
+        "data-previous=\"sum\" data-names=\"left right\"",
+        "data-next=\"../module-3-three/index.html\" data-next-title=\"Raise\"",
+        "<nav class=\"exercise-series\" aria-label=\"Build &quot;math&quot;\">",
+        "<a href=\"../module-1-one/index.html\" data-stage=\"sum\">Add</a>",
+        "data-stage=\"product\" aria-current=\"step\">Multiply</a>",
+        "data-stage=\"power\">Raise</a>",
+        "commutative",
+        "before();\nconst sharedHelper = 1; // no final newline\nafter();",
+    ] {
+        assert!(second.contains(part), "no `{part}` in {second}");
+    }
+    assert!(!second.contains("distributive"));
+    assert!(
+        text(&site, SECOND_PAGE)
+            .contains("<div class=\"exercise-task\">\n<p>Multiply.</p>\n</div>\n<section")
+    );
+    let third = section(&site, THIRD_PAGE);
+    assert!(third.contains("unfinished") && !third.contains("data-next"), "{third}");
+}
+
+#[test]
+fn a_draft_stage_is_not_linked() {
+    let draft = "---\ndraft: true\n---\n# Three\n\n```exercise\nid: power\n```\n";
+    let site = build(&series(&[("content/module-3-three.md", draft)]));
+    assert!(!section(&site, SECOND_PAGE).contains("Raise"));
+}
+
+#[test]
+fn the_link_to_the_next_exercise_has_its_anchor_and_follows_the_url_style() {
+    let config = format!("base_url = 'https://example.com/book/'\nurl_style = 'no-trailing-slash'\n{STAGES}");
+    let site = build(&series(&[
+        ("site.toml", &config),
+        ("exercises/power/exercise.toml", "title = 'Raise'"),
+        ("content/module-3-three.md", "# Three\n\n## Exercise power\n\n```exercise\nid: power\n```\n"),
+    ]));
+    let second = section(&site, SECOND_PAGE);
+    assert!(second.contains("/book/module-3-three#exercise-power-2\" data-next-title"), "{second}");
+    assert!(section(&site, THIRD_PAGE).starts_with(" id=\"exercise-power-2\""));
+    assert!(!section(&site, THIRD_PAGE).contains("exercise-series"));
+}
+
+#[test]
+fn a_site_without_solutions_has_their_text_in_no_file() {
+    let leaks = |setting: &str| {
+        let config = format!("one_page = true\nexercise_solutions = {setting}\n{STAGES}");
+        let site = build(&series(&[("site.toml", &config)]));
+        assert_eq!(site.report.errors(), 0, "{:#?}", site.report.diagnostics);
+        assert_eq!(
+            section(&site, THIRD_PAGE).contains("&lt;/pre&gt;"),
+            setting == "false",
+            "the first starter"
+        );
+        let secrets = ["commutative", "distributive", "exponential", "class=\"exercise-solution\""];
+        let files = site.output.files.iter();
+        let files = files
+            .filter(|(_, bytes)| secrets.iter().any(|word| String::from_utf8_lossy(bytes).contains(word)));
+        files.map(|(name, _)| name.clone()).collect::<Vec<_>>()
+    };
+    assert!(leaks("true").iter().any(|name| name == "llms-full.txt"));
+    assert_eq!(leaks("false"), [""; 0]);
+}
+
+#[test]
+fn a_mistake_in_a_series_is_reported_once_at_its_line() {
+    for (file, contents, reported, message) in [
+        ("sum/exercise.toml", "title = 'A'\ncontinues = 'power'", "power/exercise.toml", "form a cycle"),
+        (
+            "power/exercise.toml",
+            "title = 'A'\ncontinues = 'sum'",
+            "product/exercise.toml",
+            "already continues `sum`",
+        ),
+        (
+            "power/exercise.toml",
+            "title = 'A'\nseries = 'B'\ncontinues = 'product'",
+            "power/exercise.toml",
+            "only the first",
+        ),
+        ("shared.js", "\nimport 'other.js';", "shared.js", "cannot have imports"),
+        ("sum/task.md", "\n# Heading", "task.md", "cannot have a heading"),
+    ] {
+        assert_error(
+            &build(&series(&[(&format!("exercises/{file}"), contents)])),
+            reported,
+            Some(2),
+            message,
+        );
+    }
+    let site = build(&series(&[("exercises/product/exercise.toml", "title = 'No longer a stage'")]));
+    assert_error(&site, "starter.js", None, "lacks this file");
+}
+
+#[cfg(unix)]
+#[test]
+fn an_import_cannot_leave_the_project_through_a_symbolic_link() {
+    let elsewhere = tempfile::tempdir().unwrap();
+    fs::write(elsewhere.path().join("private.js"), "private").unwrap();
+    let root = project(&[("exercises/sum/model.js", "import 'link.js';")]);
+    std::os::unix::fs::symlink(
+        elsewhere.path().join("private.js"),
+        root.path().join("exercises/sum/link.js"),
+    )
+    .unwrap();
+    assert_error(&generate(&options(&root), &Silent).unwrap(), "model.js", Some(1), "outside the project");
+}
+
+#[test]
+fn a_cached_build_follows_imports_and_other_stages() {
+    let root = project(&series(&[]));
+    let options = BuildOptions { cache: Some(root.path().join(".cache")), ..options(&root) };
+    site_gen::build(&options, &Silent).unwrap();
+    for (file, contents, word) in [
+        ("exercises/shared.js", "alpha", "alpha"),
+        ("exercises/sum/solution.js", "bravo", "bravo"),
+        ("exercises/sum/exercise.toml", "title = 'Add'\nseries = 'charlie'", "charlie"),
+        ("exercises/power/exercise.toml", "title = 'delta'\ncontinues = 'product'", "delta"),
+        ("content/module-3-three.md", "# Three\n", "Multiply</a></li>\n</ol>"),
+    ] {
+        fs::write(root.path().join(file), contents).unwrap();
+        site_gen::build(&options, &Silent).unwrap();
+        assert!(
+            fs::read_to_string(root.path().join("dist").join(SECOND_PAGE)).unwrap().contains(word),
+            "{file}"
+        );
+    }
 }

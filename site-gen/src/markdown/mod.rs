@@ -35,7 +35,7 @@ pub use demo_fence::DemoFence;
 pub use dialect::{Brackets, Dialect};
 pub use duration::minutes;
 pub(crate) use embeds::ALLOWED_HOSTS;
-pub(crate) use exercise_fence::{EXERCISE, EnabledExercises, Exercise, ExerciseFence};
+pub(crate) use exercise_fence::{EXERCISE, EnabledExercises, Exercise, ExerciseFence, Series};
 pub use fence::Fence;
 pub use front_matter::FrontMatter;
 pub(crate) use front_matter::is_plain;

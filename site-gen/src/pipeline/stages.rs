@@ -107,7 +107,7 @@ pub(super) fn load_cached(
         diagnostics.append(&mut theme.problems);
         diagnostics.extend(branding::load(&mut config, options.root(), &folders.content, &mut theme));
         diagnostics.extend(lints::blocked_resource::check(&theme, &config, &theme_folders));
-        diagnostics.extend(site::exercises::load(&mut config, options));
+        requested.extend(site::exercises::load(&mut config, options, &mut diagnostics));
         dates = last_updated::dates(tree.pages.keys(), &folders.content, &config, &mut diagnostics);
     }
     let demos = packs.load(&config.packs, options, progress, &mut diagnostics)?;
@@ -307,6 +307,7 @@ pub(super) fn check(
         let bundle = demos.bundle(&published, options, folders.statics.as_deref(), progress)?;
         live = Some(LiveDemos { demos: published, bundle });
     }
+    site.place_exercises();
     crate::demos::exercise_assets::add(&mut site, theme, options, progress)?;
     context.add_static_files(&mut site);
     Ok(Checked { context, site, live, times, is_final })

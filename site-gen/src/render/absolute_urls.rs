@@ -50,9 +50,9 @@ impl<'a> AbsoluteUrls<'a> {
             Some(parts.collect::<Vec<_>>().join(separator))
         };
         match (element, attribute) {
-            (_, "href" | "xlink:href" | "src" | "poster" | "cite" | "action") | ("object", "data") => {
-                self.url(folder, value)
-            }
+            (_, "href" | "xlink:href" | "src" | "poster" | "cite" | "action")
+            | ("object", "data")
+            | ("section", "data-next") => self.url(folder, value),
             (_, "srcset" | "imagesrcset") if !value.contains("data:") => each(",", &|image| {
                 let (url, size) = image.trim().split_once(' ').unwrap_or((image.trim(), ""));
                 Some(format!("{} {size}", self.url(folder, url)?).trim_end().to_owned())

@@ -4,7 +4,7 @@ use super::body::Sheet;
 use super::highlight;
 use super::text::{escaped, escaped_text};
 use crate::base::words::say;
-use crate::markdown::{Document, ExerciseFence};
+use crate::markdown::{Document, Exercise, ExerciseFence};
 use crate::site::{Page, relative_url};
 
 /// Returns the tags that load the exercise style sheet and script. They are written before the first exercise on a
@@ -60,20 +60,53 @@ pub(super) fn html(sheet: Sheet<'_>, fence: &ExerciseFence, id: &str) -> String 
             "<div class=\"code\" data-language=\"js\"><pre tabindex=\"0\"><code>{html}</code></pre></div>\n"
         )
     };
+    let solution = exercise.solution.as_deref().map(|solution| {
+        let (summary, solution) = (word("Show the solution"), code(solution));
+        format!("<details class=\"exercise-solution\"><summary>{summary}</summary>\n{solution}</details>\n")
+    });
     format!(
-        "{task}<section class=\"exercise\" id=\"{id}\" data-exercise=\"{name}\" aria-label=\"{title}\">\n\
-         <p class=\"exercise-title\">{title}</p>\n{starter}\
+        "<div class=\"exercise-task\">\n{task}</div>\n\
+         <section class=\"exercise\" id=\"{id}\" data-exercise=\"{name}\" aria-label=\"{title}\"{data}>\n\
+         {stages}<p class=\"exercise-title\">{title}</p>\n{starter}\
          <p class=\"exercise-static\">{notice}</p>\n\
          <div class=\"exercise-model\" hidden>{model}</div>\n</section>\n\
-         <div class=\"exercise-help\">\n{hints}\
-         <details class=\"exercise-solution\"><summary>{summary}</summary>\n{solution}</details>\n</div>\n",
+         <div class=\"exercise-help\">\n{hints}{solution}</div>\n",
         id = escaped(id),
         name = exercise.id,
         title = escaped(&exercise.title),
+        data = data_attributes(sheet, exercise),
+        stages = stages(sheet, exercise).unwrap_or_default(),
         starter = code(&exercise.starter),
         notice = word("Editing and running this code requires JavaScript."),
         model = escaped_text(&exercise.model),
-        summary = word("Show the solution"),
-        solution = code(&exercise.solution),
+        solution = solution.unwrap_or_default(),
     )
+}
+
+/// Returns the optional attributes that the exercise's script reads.
+fn data_attributes(sheet: Sheet<'_>, exercise: &Exercise) -> String {
+    let next = sheet.site.next_exercise(sheet.page, &exercise.id);
+    let attributes = [
+        ("previous", exercise.previous.clone()),
+        ("names", (!exercise.names.is_empty()).then(|| exercise.names.join(" "))),
+        ("next", next.map(|next| next.url_from(sheet.page))),
+        ("next-title", next.map(|next| next.title.clone())),
+    ];
+    attributes
+        .into_iter()
+        .filter_map(|(name, value)| Some(format!(" data-{name}=\"{}\"", escaped(&value?))))
+        .collect()
+}
+
+/// Renders links to the published stages of the exercise's series, if it belongs to one.
+fn stages(sheet: Sheet<'_>, exercise: &Exercise) -> Option<String> {
+    let series = exercise.series.as_ref()?;
+    let mut items = String::new();
+    for stage in series.stages.iter().filter_map(|id| sheet.site.find_exercise(sheet.page, id)) {
+        let current = if stage.id == exercise.id { " aria-current=\"step\"" } else { "" };
+        let (href, title) = (escaped(&stage.url_from(sheet.page)), escaped(&stage.title));
+        items += &format!("<li><a href=\"{href}\" data-stage=\"{}\"{current}>{title}</a></li>\n", stage.id);
+    }
+    let title = escaped(&series.title);
+    Some(format!("<nav class=\"exercise-series\" aria-label=\"{title}\"><ol>\n{items}</ol></nav>\n"))
 }

@@ -74,7 +74,7 @@ impl Move<'_> {
             name if ID_REFERENCE_ATTRIBUTES.contains(&name) => {
                 value.split_whitespace().map(|id| self.id(id)).collect::<Vec<_>>().join(" ")
             }
-            "href" | "src" | "xlink:href" => self.url(value),
+            "href" | "src" | "xlink:href" | "data-next" => self.url(value),
             _ => value.replace("url(#", &format!("url(#{}-", self.prefix)),
         }
     }

@@ -92,6 +92,8 @@ pub struct Config {
     pub(crate) widgets: BTreeMap<String, super::widgets::Widget>,
     /// The enabled exercises, by name.
     pub(crate) exercises: BTreeMap<String, super::exercises::Entry>,
+    /// Whether pages include the exercises' solutions.
+    pub(crate) exercise_solutions: bool,
     /// The severity that the author has configured for diagnostic rules, by rule name.
     pub rules: BTreeMap<String, Level>,
 }
@@ -141,6 +143,7 @@ impl Default for Config {
             dialect: Dialect::default(),
             widgets: BTreeMap::new(),
             exercises: BTreeMap::new(),
+            exercise_solutions: true,
             rules: BTreeMap::new(),
         }
     }
@@ -178,6 +181,7 @@ const KEYS: &[&str] = &[
     "withhold",
     "widgets",
     "exercises",
+    "exercise_solutions",
     "rules",
 ];
 
@@ -285,6 +289,7 @@ impl Reader<'_> {
             "playground" => self.flag_into(&mut config.playground, key, value),
             "emit_demos" => config.emit_demos = self.pack_keys().emit_demos(value),
             "packs" => config.packs = self.pack_keys().packs(value),
+            "exercise_solutions" => self.flag_into(&mut config.exercise_solutions, key, value),
             "trust_raw_html" => self.flag_into(&mut config.trust_raw_html, key, value),
             "typography" => self.flag_into(&mut config.typography, key, value),
             "markdown_copies" => self.flag_into(&mut config.markdown_copies, key, value),

@@ -15,19 +15,33 @@ use crate::{Diagnostic, Severity};
 /// The language label of the fence, which is also the rule name of its diagnostics.
 pub(crate) const EXERCISE: &str = "exercise";
 
-/// The contents of an exercise's folder.
+/// An exercise, as pages show it.
 pub(crate) struct Exercise {
     /// The exercise's name in `site.toml`, which is also the key under which a reader's code is saved.
     pub(crate) id: String,
     pub(crate) title: String,
     pub(crate) task: Document,
     pub(crate) hints: Vec<Document>,
+    /// Names that the editor completes, in addition to those in the code.
+    pub(crate) names: Vec<String>,
     pub(crate) starter: String,
-    pub(crate) solution: String,
-    /// The text of `model.js`, which only the browser interprets.
+    /// `None` if the site withholds solutions.
+    pub(crate) solution: Option<String>,
+    /// The text of `model.js` and its imports, which only the browser interprets.
     pub(crate) model: String,
-    /// A hash of all the files in the exercise's folder.
+    /// The name of the stage that this exercise continues.
+    pub(crate) previous: Option<String>,
+    pub(crate) series: Option<Series>,
+    /// A hash of all the other fields.
     pub(crate) key: Key,
+}
+
+/// A sequence of exercises in which the reader's code carries forward.
+#[derive(Debug, Clone)]
+pub(crate) struct Series {
+    pub(crate) title: String,
+    /// The names of the stages, in order.
+    pub(crate) stages: Vec<String>,
 }
 
 impl Exercise {

@@ -2,83 +2,123 @@
 
 use std::io;
 use std::ops::Range;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use pulldown_cmark::Event;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use crate::base::diagnostic::Place;
+use super::imports;
+use crate::base::diagnostic::{Place, alternatives};
 use crate::base::path::SourcePath;
 use crate::base::text::{self, ReadError};
-use crate::base::{guard, hash};
-use crate::markdown::{self, Document, EXERCISE, Exercise, Mark, ParseOptions, Piece, WIDGET};
+use crate::base::{guard, hash, lookalikes};
+use crate::markdown::{self, Document, EXERCISE, Mark, ParseOptions, Piece, WIDGET};
 use crate::{Diagnostic, Severity};
 
-/// The files that an exercise's folder must contain, each with a description for use in error hints.
-const FILES: [(&str, &str); 5] = [
-    ("exercise.toml", "the exercise's `title` and `hints`"),
-    ("task.md", "the task, in Markdown"),
-    ("starter.js", "the code that the reader starts with"),
-    ("solution.js", "a correct solution"),
-    ("model.js", "the nodes, the faults, and the properties"),
-];
+/// The keys of `exercise.toml`.
+const KEYS: [&str; 5] = ["title", "hints", "names", "series", "continues"];
 
 /// The maximum size of an exercise file, in bytes. Every file becomes part of the page, and the editor has the same
 /// limit.
-const FILE_BYTES_MAX: usize = 100_000;
+pub(super) const FILE_BYTES_MAX: usize = 100_000;
 
 /// The contents of a text file, and the file name to show in diagnostics.
-struct File {
-    name: String,
-    text: String,
+pub(super) struct File {
+    pub(super) name: String,
+    pub(super) text: String,
 }
 
 impl File {
-    fn error(&self, span: Range<usize>, message: impl Into<String>) -> Diagnostic {
+    pub(super) fn error(&self, span: Range<usize>, message: impl Into<String>) -> Diagnostic {
         Diagnostic::error(EXERCISE, &self.name, message).at(&self.text, span)
+    }
+
+    pub(super) fn too_large(&self) -> Diagnostic {
+        Diagnostic::error(EXERCISE, &self.name, "this file is too large for an exercise")
+            .hint(format!("shorten it to at most {FILE_BYTES_MAX} bytes"))
     }
 }
 
-/// Reads the exercise in `folder`, and adds its diagnostics to `problems`. Returns `None` if any of them is an error.
-pub(super) fn read(
-    id: &str,
-    folder: &Path,
-    options: ParseOptions,
-    problems: &mut Vec<Diagnostic>,
-) -> Option<Exercise> {
-    let mut reader = Reader { options, problems: Vec::new() };
-    let exercise = reader.exercise(id, folder);
-    let is_valid = reader.problems.iter().all(|problem| problem.severity != Severity::Error);
-    problems.append(&mut reader.problems);
-    exercise.filter(|_| is_valid)
+/// The contents of an exercise's folder.
+pub(super) struct Folder {
+    pub(super) id: String,
+    pub(super) manifest: Manifest,
+    pub(super) task: Document,
+    /// Only a stage that continues another may lack a starter.
+    pub(super) starter: Option<String>,
+    pub(super) solution: String,
+    /// The text of `model.js`, with its imports expanded.
+    pub(super) model: String,
+    /// A hash of the manifest, the task and the model.
+    pub(super) key: hash::Key,
 }
 
-struct Reader {
-    options: ParseOptions,
-    problems: Vec<Diagnostic>,
+/// The contents of `exercise.toml`.
+#[derive(Default)]
+pub(super) struct Manifest {
+    pub(super) title: String,
+    pub(super) hints: Vec<Document>,
+    pub(super) names: Vec<String>,
+    pub(super) series: Option<Setting>,
+    pub(super) continues: Option<Setting>,
 }
 
-impl Reader {
-    fn exercise(&mut self, id: &str, folder: &Path) -> Option<Exercise> {
-        let [manifest, task, starter, solution, model] =
-            FILES.map(|(name, contents)| self.file(&folder.join(name), contents));
-        let settings = manifest.as_ref().and_then(|file| self.manifest(file));
+/// A string in `exercise.toml`, with its location.
+pub(super) struct Setting {
+    pub(super) value: String,
+    file: String,
+    place: Place,
+}
+
+impl Setting {
+    pub(super) fn error(&self, message: impl Into<String>) -> Diagnostic {
+        Diagnostic::error(EXERCISE, &self.file, message).in_place(self.place.clone())
+    }
+}
+
+/// Reads the folders of exercises.
+pub(super) struct Reader<'a> {
+    /// The folder of `site.toml`.
+    pub(super) root: &'a Path,
+    pub(super) options: ParseOptions,
+    pub(super) problems: Vec<Diagnostic>,
+    /// The files that models import, whether or not they exist.
+    pub(super) imported: Vec<PathBuf>,
+}
+
+impl Reader<'_> {
+    /// Reads the exercise in `folder`. Returns `None` if it has an error.
+    pub(super) fn read(&mut self, id: &str, folder: &Path) -> Option<Folder> {
+        let known = self.problems.len();
+        let contents = self.contents(id, folder);
+        contents.filter(|_| self.problems[known..].iter().all(|problem| problem.severity != Severity::Error))
+    }
+
+    fn contents(&mut self, id: &str, folder: &Path) -> Option<Folder> {
+        let [settings, task, solution, model] = [
+            ("exercise.toml", "the exercise's `title` and `hints`"),
+            ("task.md", "the task, in Markdown"),
+            ("solution.js", "a correct solution"),
+            ("model.js", "the nodes, the faults, and the properties"),
+        ]
+        .map(|(name, contents)| self.file(&folder.join(name), contents));
+        let manifest = settings.as_ref().and_then(|file| self.manifest(file));
+        let starter = folder.join("starter.js");
+        let has_starter = starter.exists() || manifest.as_ref().is_some_and(|it| it.continues.is_none());
+        let starter =
+            has_starter.then(|| self.file(&starter, "the code that the reader starts with")).flatten();
         let parsed = task.as_ref().and_then(|file| self.markdown(&file.text, &file.name, None));
-        let [manifest, task, starter, solution, model] = [manifest?, task?, starter?, solution?, model?];
+        let model = imports::expand(&model?, folder, self.root, &mut self.imported, &mut self.problems);
         let trust = self.options.trust_raw_html.to_string();
-        let key =
-            hash::key(&[&manifest.text, &task.text, &starter.text, &solution.text, &model.text, &trust]);
-        let (title, hints) = settings?;
-        Some(Exercise {
+        Some(Folder {
             id: id.to_owned(),
-            title,
+            key: hash::key(&[&settings?.text, &task?.text, &model, &trust]),
+            manifest: manifest?,
             task: parsed?,
-            hints,
-            starter: starter.text,
-            solution: solution.text,
-            model: model.text,
-            key,
+            starter: starter.map(|file| file.text),
+            solution: solution?.text,
+            model,
         })
     }
 
@@ -89,8 +129,7 @@ impl Reader {
             Ok(text) if text.trim().is_empty() => {
                 error("this file is empty").hint(format!("it must contain {contents}"))
             }
-            Ok(text) if text.len() > FILE_BYTES_MAX => error("this file is too large for an exercise")
-                .hint(format!("shorten it to at most {FILE_BYTES_MAX} bytes")),
+            Ok(text) if text.len() > FILE_BYTES_MAX => File { name: name.clone(), text }.too_large(),
             Ok(text) => return Some(File { name, text }),
             Err(ReadError::Io(cause)) if cause.kind() == io::ErrorKind::NotFound => {
                 error("the exercise lacks this file").hint(format!("create it with {contents}"))
@@ -101,32 +140,32 @@ impl Reader {
         None
     }
 
-    /// Parses the title and the hints from `exercise.toml`.
-    fn manifest(&mut self, file: &File) -> Option<(String, Vec<Document>)> {
+    /// Parses `exercise.toml`. Returns `None` if it is not TOML.
+    fn manifest(&mut self, file: &File) -> Option<Manifest> {
         let table = match DeTable::parse(&file.text) {
             Ok(table) => table.into_inner(),
             Err(error) => {
                 let problem = file
-                    .error(error.span().unwrap_or_default(), format!("invalid TOML: {}", error.message()));
-                self.problems.push(problem.hint("write `title = \"…\"` and `hints = [\"…\", \"…\"]`"));
+                    .error(error.span().unwrap_or_default(), format!("invalid TOML: {}", error.message()))
+                    .hint("write `title = \"…\"` and `hints = [\"…\", \"…\"]`");
+                self.problems.push(lookalikes::explain(problem, &file.text));
                 return None;
             }
         };
-        let (mut title, mut hints) = (None, Vec::new());
+        let mut manifest = Manifest::default();
         for (key, value) in &table {
-            match (&**key.get_ref(), value.get_ref()) {
-                ("title", _) => title = self.string(file, "`title`", value).map(str::to_owned),
-                ("hints", DeValue::Array(items)) => {
-                    hints = items.iter().filter_map(|item| self.hint(file, item)).collect()
+            match &**key.get_ref() {
+                "title" => {
+                    self.string(file, "`title`", value).unwrap_or_default().clone_into(&mut manifest.title)
                 }
-                ("hints", _) => {
-                    let problem = file.error(value.span(), "`hints` must be a list of strings");
-                    self.problems.push(problem.hint("write `hints = [\"First hint.\", \"Second hint.\"]`"));
-                }
-                (unknown, _) => {
+                "hints" => manifest.hints = self.list(file, "hints", value, Self::hint),
+                "names" => manifest.names = self.list(file, "names", value, Self::name),
+                "series" => manifest.series = Some(self.setting(file, "`series`", value)),
+                "continues" => manifest.continues = Some(self.setting(file, "`continues`", value)),
+                unknown => {
                     let problem = file.error(key.span(), format!("unknown key `{unknown}`"));
-                    let problem = problem.did_you_mean(unknown, ["title", "hints"]);
-                    let hint = "the keys are `title` and `hints`; the other settings belong in `model.js`";
+                    let problem = problem.did_you_mean(unknown, KEYS);
+                    let hint = format!("use {}; the other settings belong in `model.js`", alternatives(KEYS));
                     self.problems.push(if problem.hint.is_some() { problem } else { problem.hint(hint) });
                 }
             }
@@ -134,7 +173,44 @@ impl Reader {
         if !table.keys().any(|key| key.get_ref() == "title") {
             self.problems.push(file.error(0..0, "this exercise has no `title`").hint("add `title = \"…\"`"));
         }
-        Some((title?, hints))
+        if let (Some(series), Some(_)) = (&manifest.series, &manifest.continues) {
+            let problem = series.error("only the first stage can name its series");
+            self.problems.push(problem.hint("move `series` to the stage that has no `continues`"));
+        }
+        Some(manifest)
+    }
+
+    fn list<T>(
+        &mut self,
+        file: &File,
+        key: &str,
+        value: &Spanned<DeValue<'_>>,
+        read_item: impl Fn(&mut Self, &File, &Spanned<DeValue<'_>>) -> Option<T>,
+    ) -> Vec<T> {
+        let DeValue::Array(items) = value.get_ref() else {
+            let problem = file.error(value.span(), format!("`{key}` must be a list of strings"));
+            self.problems.push(problem.hint(format!("write `{key} = [\"…\", \"…\"]`")));
+            return Vec::new();
+        };
+        items.iter().filter_map(|item| read_item(self, file, item)).collect()
+    }
+
+    fn setting(&mut self, file: &File, what: &str, value: &Spanned<DeValue<'_>>) -> Setting {
+        let text = self.string(file, what, value).unwrap_or_default();
+        Setting {
+            value: text.to_owned(),
+            file: file.name.clone(),
+            place: Place::of(&file.text, value.span()),
+        }
+    }
+
+    fn name(&mut self, file: &File, value: &Spanned<DeValue<'_>>) -> Option<String> {
+        let name = self.string(file, "a name", value)?;
+        if name.contains(char::is_whitespace) {
+            let problem = file.error(value.span(), "a name cannot contain spaces");
+            self.problems.push(problem.hint("put each name in its own string"));
+        }
+        Some(name.to_owned())
     }
 
     fn string<'a>(&mut self, file: &File, what: &str, value: &'a Spanned<DeValue<'_>>) -> Option<&'a str> {

@@ -1,9 +1,13 @@
 //! The exercises of a site: the `[exercises.NAME]` tables of `site.toml`, and the published files that pages refer to.
 
 mod folder;
+mod imports;
+mod placement;
+mod series;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use toml::Spanned;
@@ -29,7 +33,7 @@ pub(crate) struct Entry {
     loaded: Option<Arc<Exercise>>,
 }
 
-/// The URLs of the style sheet and scripts that all exercises share. They are empty if no page has an exercise.
+/// The URLs of the exercises, and of the style sheet and scripts that they share. They are empty if no page has an exercise.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Published {
     /// The style sheet's URL, from the site's root.
@@ -38,6 +42,8 @@ pub(crate) struct Published {
     pub(crate) script: String,
     /// The URL of the script that runs the reader's code, relative to `script`. `None` in a build without demos.
     pub(crate) runtime: Option<String>,
+    /// The exercises of all pages, in reading order.
+    placements: Vec<placement::Placement>,
 }
 
 impl Site {
@@ -55,22 +61,35 @@ impl Config {
     }
 }
 
-/// Reads the folder of each enabled exercise into `config`, and returns the problems.
-pub(crate) fn load(config: &mut Config, options: &BuildOptions) -> Vec<Diagnostic> {
+/// Reads the folder of each enabled exercise into `config`. Returns the files that their models import.
+pub(crate) fn load(
+    config: &mut Config,
+    options: &BuildOptions,
+    problems: &mut Vec<Diagnostic>,
+) -> Vec<PathBuf> {
     let parse = ParseOptions { trust_raw_html: config.trust_raw_html, ..ParseOptions::default() };
-    let mut problems = Vec::new();
-    for (name, entry) in &mut config.exercises {
+    let mut reader =
+        folder::Reader { root: options.root(), options: parse, problems: Vec::new(), imported: Vec::new() };
+    let mut folders = series::Folders::new();
+    for (name, entry) in &config.exercises {
         let folder = options.beside(&entry.path);
         if folder.is_dir() {
-            entry.loaded = folder::read(name, &folder, parse, &mut problems).map(Arc::new);
+            folders.insert(name.clone(), reader.read(name, &folder));
             continue;
         }
+        folders.insert(name.clone(), None);
         let message = format!("cannot use the exercise `{name}`: `{}` is not a folder", entry.path);
         let error = Diagnostic::error(EXERCISE, options.config.display().to_string(), message);
         let hint = "`path` is relative to this file; `site-gen new exercise NAME` creates a new exercise";
         problems.push(error.in_place(entry.place.clone()).hint(hint));
     }
-    problems
+    problems.append(&mut reader.problems);
+    for exercise in series::link(&folders, config.exercise_solutions, problems) {
+        if let Some(entry) = config.exercises.get_mut(&exercise.id) {
+            entry.loaded = Some(Arc::new(exercise));
+        }
+    }
+    reader.imported
 }
 
 /// Reads the `exercises` table of the configuration `file`, whose contents are `text`. Invalid entries are reported and left out.
