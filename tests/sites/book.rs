@@ -168,6 +168,9 @@ fn reference_pages_come_after_the_modules() {
     let (exercises, order): (Vec<&str>, Vec<&str>) =
         pages().map(|page| page.path.as_str()).partition(|path| path.starts_with("exercises/"));
     assert_eq!(exercises.len(), 7, "an index and six exercises: {exercises:?}");
+    let (course, order): (Vec<&str>, Vec<&str>) =
+        order.into_iter().partition(|path| path.starts_with("build-raft/"));
+    assert_eq!(course.len(), 7, "an index and six stages: {course:?}");
     assert_eq!(order.first(), Some(&"README.md"));
     assert_eq!(
         order[order.len() - 4..],

@@ -1,0 +1,11 @@
+const STAGE = 1;
+
+import "../model/server.js";
+import "../model/safety.js";
+import "../model/liveness.js";
+import "../model/cluster.js";
+import "../model/waypoints.js";
+import "../1-elect/suite.js";
+
+const run = [];
+defineStage(cluster(THREE), run, [electionTests]);

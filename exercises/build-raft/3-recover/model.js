@@ -1,0 +1,13 @@
+const STAGE = 3;
+
+import "../model/server.js";
+import "../model/safety.js";
+import "../model/liveness.js";
+import "../model/cluster.js";
+import "../model/waypoints.js";
+import "../1-elect/suite.js";
+import "../2-replicate/suite.js";
+import "../3-recover/suite.js";
+
+const run = [["Ann", "put"], ["Ben", "put"], ["Ann", "put"]];
+defineStage(cluster(THREE, 2), run, [electionTests, replicationTests, recoveryTests]);

@@ -1,0 +1,78 @@
+// The clusters that the tests run on, and the settings that all stages share.
+
+const THREE = ["S1", "S2", "S3"];
+const FIVE = ["S1", "S2", "S3", "S4", "S5"];
+const CLIENTS = ["Ann", "Ben", "Cem"];
+
+const OPERATIONS = {
+  put: ({ number }) => ({ op: "put", key: "x", value: number }),
+  cas: ({ number, known }) => ({ op: "cas", key: "x", expected: known.x ?? null, value: number }),
+  get: () => ({ op: "get", key: "x" }),
+  "put y": ({ number }) => ({ op: "put", key: "y", value: number }),
+  "cas y": ({ number, known }) => ({ op: "cas", key: "y", expected: known.y ?? null, value: number }),
+  "get y": () => ({ op: "get", key: "y" }),
+};
+
+/** The keys of a test that describe its nodes and faults. Servers crash at random from stage 3 on. */
+function cluster(servers, clientCount = 0, requests = ["put"], node = server) {
+  const nodes = {};
+  if (clientCount > 0) {
+    const operations = {};
+    for (const name of requests) operations[name] = OPERATIONS[name];
+    const client = exercise.client({ servers, operations, broadcast: true, timeout: 400 });
+    for (const name of CLIENTS.slice(0, clientCount)) nodes[name] = client;
+  }
+  for (const name of servers) nodes[name] = node;
+  return { nodes, faults: { loss: true, duplication: true, delay: true, partition: true, crash: STAGE >= 3 ? servers : [] } };
+}
+
+/** Roles, ranks of terms, and shapes of logs, without the servers' names. The search extends runs that reach a new one. */
+function abstractState({ nodes, down }) {
+  const names = Object.keys(nodes).filter(isServer);
+  const terms = new Set();
+  for (const name of names) {
+    terms.add(termOf(nodes[name]));
+    for (const entry of logOf(nodes[name])) terms.add(entry.term);
+  }
+  const ranks = [...terms].sort((one, other) => one - other);
+  const shapes = names.map((name) => {
+    const state = nodes[name];
+    const log = logOf(state).map(({ term }, index) => `${ranks.indexOf(term)}${index < commitIndexOf(state) ? "c" : ""}`);
+    const runs = log.filter((item, index) => item !== log[index - 2]);
+    return `${down.includes(name) ? "-" : state.role[0]}${ranks.indexOf(termOf(state))}:${runs.join("")}`;
+  });
+  return shapes.sort().join();
+}
+
+/**
+ * Defines this stage's exercise. A suite is a function that returns a stage's tests. It receives a function that picks the
+ * number of schedules: the first number in the suite's own stage, and the second in later stages.
+ */
+function defineStage({ nodes, faults }, run, suites) {
+  const tests = [];
+  suites.forEach((suite, index) => {
+    const isOwn = index + 1 === STAGE;
+    for (const test of suite((own, later) => (isOwn ? own : later))) {
+      if (!isOwn) test.group = `Stage ${index + 1} still passes`;
+      tests.push(test);
+    }
+  });
+  exercise({
+    requires: ["init", "onStart", "onTimer", "onMessage", ...(STAGE >= 2 ? ["onRequest"] : [])],
+    nodes,
+    faults,
+    run,
+    safety: SAFETY,
+    liveness: livenessOf(),
+    linearizable: STAGE >= 5,
+    abstract: abstractState,
+    untimed: true,
+    duration: 1500,
+    settle: 5000,
+    maxRequests: 6,
+    maxMessages: 20000,
+    maxInFlight: 2000,
+    maxStateBytes: 65536,
+    tests,
+  });
+}

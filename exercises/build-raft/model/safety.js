@@ -1,0 +1,193 @@
+// The safety properties. Each reads the records of server.js, and holds from the stage that states it.
+
+/**
+ * Calls `visit(record, logs, removed)` for each record until it returns a sentence. `logs` has each server's entries after
+ * that record, and `removed` those that the record took away, as `{ name, index, record }` with the record that stored them.
+ */
+function replayLogs(history, visit) {
+  const logs = {};
+  for (const record of history) {
+    const log = record.server && (logs[record.server] ??= []);
+    let removed = [];
+    if (record.type === "start") removed = log.splice(record.length);
+    if (record.type === "log") {
+      removed = log.splice(record.kept);
+      for (const name of record.added) log.push({ name, index: log.length + 1, record });
+    }
+    const sentence = visit(record, logs, removed);
+    if (sentence) return sentence;
+  }
+}
+
+const holds = (log, entry) => log?.[entry.index - 1]?.name === entry.name;
+const holdersOf = (logs, entry) => Object.keys(logs).filter((name) => holds(logs[name], entry));
+
+/** From stage 3 on, every server has recorded its start, and so has a log. */
+const isMajority = (count, logs) => count * 2 > Object.keys(logs).length;
+
+/**
+ * Returns a function to call with each record. It returns the entries that can no longer be lost, by position: those that a
+ * majority stored during the entry's own term, and all before them. Each has the record that completed the majority.
+ */
+function trackDurable() {
+  const durable = [];
+  const lengthsByTerm = {};
+  return (record, logs) => {
+    if (record.type !== "log" || !record.endsInTerm) return durable;
+    const log = logs[record.server];
+    const lengths = (lengthsByTerm[record.term] ??= {});
+    lengths[record.server] = log.length;
+    const copies = (index) => Object.values(lengths).filter((length) => length >= index).length;
+    const first = log.findIndex((entry) => entry.name.endsWith(`(term ${record.term})`)) + 1;
+    let index = log.length;
+    while (index >= first && !isMajority(copies(index), logs)) index--;
+    if (index >= first) for (const entry of log.slice(durable.length, index)) durable.push({ ...entry, record });
+    return durable;
+  };
+}
+
+/** Like `trackDurable`, for the entries that some server has committed. */
+function trackCommitted() {
+  const committed = [];
+  return (record, logs) => {
+    if (record.type !== "commit") return committed;
+    for (const entry of logs[record.server].slice(committed.length, record.to)) committed.push({ ...entry, record });
+    return committed;
+  };
+}
+
+/** Finds a leader that was elected without one of the entries that `track` returns for an earlier term. */
+function findLoss(history, track, describe) {
+  const leaders = [];
+  return replayLogs(history, (record, logs) => {
+    if (record.type === "elected") leaders.push({ record, log: logs[record.server].slice() });
+    if (record.type !== "elected" && record.type !== "log" && record.type !== "commit") return;
+    const entries = track(record, logs);
+    for (const leader of leaders) {
+      const isLost = (entry) => entry.record.term < leader.record.term && !holds(leader.log, entry);
+      if (!entries.some(isLost)) continue;
+      const lost = entries.filter(isLost);
+      return describe(lost.find(({ name }) => !name.startsWith("no-op")) ?? lost[0], leader.record);
+    }
+  });
+}
+
+function oneLeaderPerTerm({ history, cite }) {
+  const leaders = {};
+  for (const record of history) {
+    if (record.type !== "elected") continue;
+    const first = (leaders[record.term] ??= record);
+    if (first.server !== record.server) {
+      return `${first.server} ${cite(first, `became leader of term ${first.term}`)}, and ${record.server} ${cite(record, "became leader of the same term")}`;
+    }
+  }
+}
+
+function logsMatch({ history, cite }) {
+  const origins = new Map();
+  return replayLogs(history, (record, logs) => {
+    if (record.type !== "log") return;
+    const log = logs[record.server];
+    for (const entry of log.slice(record.kept)) {
+      const previous = log[entry.index - 2]?.name ?? "nothing";
+      const key = `${entry.index}${entry.name.slice(entry.name.lastIndexOf("("))}`;
+      if (!origins.has(key)) origins.set(key, { entry, previous });
+      const origin = origins.get(key);
+      const first = `${origin.entry.record.server} ${cite(origin.entry.record, `stored ${origin.entry.name} at index ${entry.index}`)}`;
+      if (origin.entry.name !== entry.name) return `${first}, but ${record.server} ${cite(record, `stored ${entry.name} there`)}`;
+      if (origin.previous !== previous) {
+        return `${first}, after ${origin.previous}, but ${record.server} ${cite(record, `stored it after ${previous}`)}`;
+      }
+    }
+  });
+}
+
+function followersCopy({ history, cite }) {
+  const leaders = {};
+  for (const record of history) if (record.type === "elected") leaders[record.term] = record.server;
+  const leaderLogs = {};
+  return replayLogs(history, (record, logs, removed) => {
+    const { type, server, term } = record;
+    if (type !== "log" && type !== "elected") return;
+    const leader = leaders[term];
+    const deleted = removed.find((entry) => holds(leaderLogs[term], entry));
+    if (deleted) {
+      const reason = leader === server ? "as the leader" : `although its leader, ${leader}, has that entry`;
+      return `${server} ${cite(deleted.record, `stored ${deleted.name}`)}, but ${cite(record, "deleted it")}, ${reason}`;
+    }
+    if (leader === server) return void (leaderLogs[term] = logs[server].slice());
+    const foreign = logs[server].slice(record.kept).find((entry) => !holds(leaderLogs[term], entry));
+    if (foreign) {
+      const reason = leader ? `its leader, ${leader}, doesn't have that entry there` : `its term, ${term}, has no leader`;
+      return `${server} ${cite(record, `stored ${foreign.name} at index ${foreign.index}`)}, but ${reason}`;
+    }
+  });
+}
+
+function majorityEntriesSurvive({ history, cite }) {
+  return findLoss(history, trackDurable(), (entry, leader) => {
+    const stored = cite(entry.record, "was on a majority");
+    return `${entry.name} ${stored}, but ${leader.server} ${cite(leader, "became leader without it")}`;
+  });
+}
+
+function committedEntriesSurvive({ history, cite }) {
+  return findLoss(history, trackCommitted(), (entry, leader) => {
+    const committed = cite(entry.record, `committed ${entry.name}`);
+    return `${entry.record.server} ${committed}, but ${leader.server} ${cite(leader, "became leader without it")}`;
+  });
+}
+
+function commitsAreFinal({ history, cite }) {
+  const track = trackCommitted();
+  return replayLogs(history, (record, logs) => {
+    if (record.type !== "commit") return;
+    const { server, from, to } = record;
+    const log = logs[server];
+    if (to < from) return `${server} ${cite(record, `lowered its commitIndex from ${from} to ${to}`)}`;
+    if (to > log.length) return `${server} ${cite(record, `set its commitIndex to ${to}`)}, but the length of its log is ${log.length}`;
+    const committed = track(record, logs);
+    for (const entry of log.slice(from, to)) {
+      const first = committed[entry.index - 1];
+      if (first.name !== entry.name) {
+        const earlier = `${first.record.server} ${cite(first.record, `committed ${first.name} at index ${first.index}`)}`;
+        return `${earlier}, but ${server} ${cite(record, `committed ${entry.name} there`)}`;
+      }
+      const holders = holdersOf(logs, entry);
+      if (first.record === record && !isMajority(holders.length, logs)) {
+        return `${server} ${cite(record, `committed ${entry.name}`)}, but that entry is only on ${holders.join(" and ")}`;
+      }
+    }
+  });
+}
+
+/** The rule behind Figure 8. Only random tests check it, after the scripts have had the chance to show a lost entry. */
+function commitRule({ history, cite }) {
+  const [trackSafe, track] = [trackDurable(), trackCommitted()];
+  return replayLogs(history, (record, logs) => {
+    const durable = trackSafe(record, logs);
+    const entry = track(record, logs).at(-1);
+    if (entry?.record !== record || holds(durable, entry) || holdersOf(logs, entry).length === Object.keys(logs).length) return;
+    const reason = "no majority has stored it, or a later entry, during that entry's own term";
+    return `${record.server} ${cite(record, `committed ${entry.name}`)}, but a later leader could overwrite it: ${reason}`;
+  });
+}
+
+function repliesFollowCommits({ history, cite }) {
+  const track = trackCommitted();
+  const calls = {};
+  return replayLogs(history, (record, logs) => {
+    const committed = track(record, logs);
+    if (record.type === "call") calls[record.client] = record;
+    if (record.type !== "return" || calls[record.client].op !== "put") return;
+    const write = commandText(calls[record.client]);
+    if (committed.some(({ name }) => name.startsWith(`${write} `))) return;
+    return `${record.client} ${cite(record, `was told that ${write} is stored`)}, but no server has committed it`;
+  });
+}
+
+const SAFETY = { "One leader per term": oneLeaderPerTerm };
+if (STAGE >= 2) Object.assign(SAFETY, { "Log matching": logsMatch, "Logs follow the leader": followersCopy });
+if (STAGE >= 4) Object.assign(SAFETY, { "Committed entries are never lost": committedEntriesSurvive, "Commits are final": commitsAreFinal });
+if (STAGE >= 3) SAFETY["Entries on a majority survive"] = majorityEntriesSurvive;
+if (STAGE >= 4) SAFETY["Acknowledged writes are committed"] = repliesFollowCommits;
