@@ -46,8 +46,15 @@ function exerciseHarness(environment, solution, define, kit) {
     if (!Array.isArray(model.tests ?? [])) throw new TypeError("model.js is invalid: tests must be a list");
     // Without tests of its own, the model is its only test.
     const own = model.tests ?? (added.length > 0 ? [{ name: "Random faults" }] : []);
-    const base = { ...model, tests: own.concat(added) };
-    return (/** @type {number} */ index) => /** @type {Data} */ (index === 0 ? base : { ...base, run: [], ...base.tests[index - 1] });
+    const base = /** @type {Data} */ ({ ...model, tests: own.concat(added) });
+    return (/** @type {number} */ index) => {
+      const test = base.tests[index - 1] ?? base;
+      const { nodes = base.nodes, safety = base.safety, liveness = base.liveness, abstract = base.abstract } = test;
+      const { maxInFlight = base.maxInFlight, maxStateBytes = base.maxStateBytes } = test;
+      // Most requests need only a few settings, and others may be getters that take time.
+      const all = () => (index === 0 ? base : { ...base, run: [], ...test });
+      return /** @type {Data} */ ({ nodes, safety, liveness, abstract, maxInFlight, maxStateBytes, all });
+    };
   }
 
   const plainTest = readModel(solution);
@@ -77,7 +84,7 @@ function exerciseHarness(environment, solution, define, kit) {
    * @param {Data} test
    */
   function describe(test) {
-    const members = "init onStart onMessage onTimer onRequest requests shape show showMessage label band entries".split(" ");
+    const members = "init onStart onMessage onTimer onRequest requests shape show showMessage label band entries inspect".split(" ");
     const { requires = [], tests, abstract, script, ...settings } = test;
     const missing = requires.find((/** @type {string} */ name) => typeof solution[name] !== "function");
     if (missing) throw new Error(`your code must define the function ${missing}`);
@@ -257,9 +264,9 @@ function exerciseHarness(environment, solution, define, kit) {
       case "abstract":
         return quoted(test.abstract(readWorld(test, rest.slice(1)).world));
       case "until":
-        return String(Boolean(test.script[rest[0]].until(readWorld(test, rest.slice(1)).world)));
+        return String(Boolean(test.all().script[rest[0]].until(readWorld(test, rest.slice(1)).world)));
       case "plan": {
-        const { until, plan, ...data } = test.script[rest[0]];
+        const { until, plan, ...data } = test.all().script[rest[0]];
         const planned = plan(readWorld(test, rest.slice(1)).world);
         return toJson({ ...data, ...planned, hasUntil: Boolean(until) }, "the waypoint", RESULT_BYTES_MAX);
       }
@@ -268,7 +275,7 @@ function exerciseHarness(environment, solution, define, kit) {
         return toJson(test.nodes[name][member](...JSON.parse(values)) ?? null, "the result", RESULT_BYTES_MAX);
       }
       default:
-        return describe(test);
+        return describe(test.all());
     }
   };
 }
