@@ -1,6 +1,6 @@
 // A code editor: a transparent textarea over a highlighted copy of its text. The copy gives the textarea its size, so one
 // container scrolls both, and undo, selection, and assistive technology all work as they do in any text field.
-/* global create, translate */
+/* global CLOSERS, Completion, commentEdit, create, isInText, matchingBrackets, pairEdit, translate */
 /* eslint no-unused-vars: ["error", { "varsIgnorePattern": "^(CodeEditor)$" }] -- used by the other parts */
 
 const INDENT = "  ";
@@ -9,7 +9,7 @@ const INDENT = "  ";
 const CODE_LENGTH_MAX = 100_000;
 
 const KEYWORDS =
-  "async|await|break|case|catch|class|const|continue|default|delete|do|else|extends|finally|for|function|if|in|instanceof|" +
+  "async|await|break|case|catch|class|const|continue|default|delete|do|else|export|extends|finally|for|function|if|in|instanceof|" +
   "let|new|of|return|switch|this|throw|try|typeof|var|void|while|yield";
 
 /** Each group is named after its class in the style sheet. */
@@ -17,6 +17,7 @@ const TOKEN = new RegExp(
   [
     /(?<c>\/\/.*|\/\*[^]*?(?:\*\/|$))/.source,
     /(?<s>"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?|`(?:[^`\\]|\\[^])*`?)/.source,
+    /(?<x>\/(?<=[=(,:!&|?] ?\/)(?:[^/\\\n[]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\/\w*)/.source,
     /(?<n>\d[\w.]*|(?:true|false|null|undefined|NaN|Infinity)\b)/.source,
     `(?<k>(?:${KEYWORDS})\\b)`,
     /[\w$]+(?<f>\()?/.source,
@@ -26,15 +27,17 @@ const TOKEN = new RegExp(
   "gu",
 );
 
+const TOKEN_KINDS = [..."ofkncsx"];
+
 /**
  * Splits code into lines of `[class, text]` tokens.
  * @param {string} code
  */
 function highlightLines(code) {
-  /** @type {[string, string][][]} */
+  /** @type {CodeToken[][]} */
   const lines = [[]];
   for (const { 0: text, groups = {} } of code.matchAll(TOKEN)) {
-    const kind = Object.keys(groups).find((name) => groups[name]) ?? "";
+    const kind = TOKEN_KINDS.find((name) => groups[name]) ?? "";
     if (kind === "f") {
       lines[lines.length - 1].push(["f", text.slice(0, -1)], ["o", "("]);
       continue;
@@ -47,11 +50,33 @@ function highlightLines(code) {
   return lines;
 }
 
+/**
+ * Updates a line's element, which has one child per token. Typing a letter usually changes only a text node, which is the
+ * cheapest update for the browser.
+ * @param {Element} row
+ * @param {CodeToken[]} before
+ * @param {CodeToken[]} after
+ */
+function drawLine(row, before, after) {
+  if (before.length === after.length && after.every(([kind], index) => kind === before[index][0])) {
+    row.childNodes.forEach((node, index) => ((node.firstChild ?? node).nodeValue = after[index][1]));
+    return;
+  }
+  const content = new DocumentFragment();
+  for (const [kind, text] of after) content.append(kind ? create("span", kind, text) : text);
+  row.replaceChildren(content);
+}
+
 class CodeEditor {
   #field = create("textarea", "");
   #lines = create("div", "exercise-lines");
-  /** The tokens that each line shows, as JSON. @type {string[]} */
+  /** The tokens that each line shows. @type {CodeToken[][]} */
   #shown = [];
+  /** The closing characters that were inserted automatically, by distance from the end of the code. @type {number[]} */
+  #closers = [];
+  /** @type {Element[]} */
+  #brackets = [];
+  #completion;
   /** Whether Tab indents. It moves the focus until the reader starts editing, and again after Escape. */
   #capturesTab = false;
   /** Whether `execCommand` is running. WebKit dispatches `beforeinput` for it, which must not be handled as typing. */
@@ -60,10 +85,13 @@ class CodeEditor {
   element = create("div", "exercise-editor", this.#scroller, this.#symbolKeys());
 
   /**
-   * @param {{ label: string, helpId: string, onInput: () => void }} options
+   * @param {{ label: string, helpId: string, taskNames?: string, onInput: () => void }} options `taskNames` is text whose names are completed
    */
-  constructor({ label, helpId, onInput }) {
+  constructor({ label, helpId, taskNames = "", onInput }) {
     const field = this.#field;
+    const onAccept = (/** @type {string} */ name, /** @type {string} */ typed) => this.#replace(name, field.selectionStart - typed.length);
+    this.#completion = new Completion(field, { id: `${helpId}-completions`, taskNames, onAccept });
+    field.after(this.#completion.element);
     Object.assign(field, { ariaLabel: label, spellcheck: false, wrap: "off", autocomplete: "off", autocapitalize: "none" });
     field.setAttribute("autocorrect", "off");
     field.setAttribute("aria-describedby", helpId);
@@ -73,11 +101,18 @@ class CodeEditor {
       this.#capturesTab = true;
       this.#draw();
       if (event instanceof InputEvent && event.inputType === "insertFromPaste" && event.data?.includes("\n")) this.#revealCaret();
+      const { inputType = "" } = /** @type {InputEvent} */ (event);
+      if (/^history|Paste|Drop/.test(inputType)) this.#closers = [];
+      const isCorrection = inputType === "deleteContentBackward" && !this.#completion.element.hidden;
+      if (!this.#isReplacing && (isCorrection || /^insert(Composition)?Text$/.test(inputType))) this.#suggest();
+      else this.#completion.close();
       onInput();
     });
     field.addEventListener("beforeinput", (event) => this.#onBeforeInput(event));
     field.addEventListener("keydown", (event) => this.#onKey(event));
     field.addEventListener("click", () => (this.#capturesTab = true));
+    field.addEventListener("pointerdown", () => (this.#closers = []));
+    document.addEventListener("selectionchange", () => this.#markBrackets());
     field.addEventListener("blur", () => (this.#capturesTab = false));
     // Until the copy has grown, new text makes the textarea itself scroll.
     field.addEventListener("scroll", () => field.scrollTo(0, 0));
@@ -89,6 +124,7 @@ class CodeEditor {
 
   set value(code) {
     if (code !== this.#field.value) this.#field.value = code;
+    this.#closers = [];
     this.#draw();
   }
 
@@ -111,6 +147,41 @@ class CodeEditor {
   }
 
   /**
+   * Underlines the line of a syntax error until the next edit, without scrolling.
+   * @param {number} [line] from 1; without one, the mark is removed
+   */
+  markSyntaxError(line = 0) {
+    this.#lines.querySelector(".is-invalid")?.classList.remove("is-invalid");
+    this.#lines.children[Math.min(line, this.#shown.length) - 1]?.classList.add("is-invalid");
+  }
+
+  /**
+   * Highlights the lines that ran until the next edit, and scrolls the editor to them.
+   * @param {number[]} lines from 1, sorted
+   * @param {Map<number, string>} notes text to show after a line
+   */
+  markTrace(lines = [], notes = new Map()) {
+    for (const row of this.#lines.querySelectorAll(".has-run")) {
+      row.classList.remove("has-run");
+      row.removeAttribute("data-note");
+    }
+    const rows = /** @type {HTMLElement[]} */ (lines.map((line) => this.#lines.children[line - 1]).filter(Boolean));
+    for (const row of rows) row.classList.add("has-run");
+    for (const [line, note] of notes) this.#lines.children[line - 1]?.setAttribute("data-note", note);
+    if (rows.length === 0) return;
+    // The lines may be far apart. Show the part with the most lines, in which a line with a note counts for several.
+    const height = this.#scroller.clientHeight;
+    const places = rows.map((row) => ({ top: row.offsetTop, weight: row.dataset.note ? 5 : 1 }));
+    const margin = 2 * rows[0].offsetHeight;
+    const parts = places.map(({ top }) => places.filter((other) => other.top >= top && other.top <= top + Math.max(0, height - 2 * margin)));
+    const weigh = (/** @type {typeof places} */ part) => part.reduce((sum, { weight }) => sum + weight, 0);
+    const best = parts.reduce((most, part) => (weigh(part) > weigh(most) ? part : most));
+    const [first, last] = [best[0].top, best[best.length - 1].top];
+    const { scrollTop } = this.#scroller;
+    if (first < scrollTop || last + margin > scrollTop + height) this.#scroller.scrollTop = (first + last - height) / 2;
+  }
+
+  /**
    * Puts the caret at a position. Both numbers count from 1.
    * @param {number} line
    * @param {number} column
@@ -127,21 +198,62 @@ class CodeEditor {
   /** Redraws the lines between the unchanged start and the unchanged end. */
   #draw() {
     this.markError();
+    this.markSyntaxError();
+    this.markTrace();
     const code = this.value;
-    const lines = code.length > CODE_LENGTH_MAX ? code.split("\n").map((text) => [["", text]]) : highlightLines(code);
-    const [before, after] = [this.#shown, lines.map((line) => JSON.stringify(line))];
+    const before = this.#shown;
+    /** @type {CodeToken[][]} */
+    const after = code.length > CODE_LENGTH_MAX ? code.split("\n").map((text) => [["", text]]) : highlightLines(code);
+    const isSame = (/** @type {CodeToken[]} */ a, /** @type {CodeToken[]} */ b) =>
+      a.length === b.length && a.every(([kind, text], index) => kind === b[index][0] && text === b[index][1]);
     const shorter = Math.min(before.length, after.length);
     let [start, end] = [0, 0];
-    while (start < shorter && before[start] === after[start]) start++;
-    while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end++;
-    for (const stale of [...this.#lines.children].slice(start, before.length - end)) stale.remove();
-    const fresh = new DocumentFragment();
-    for (const tokens of lines.slice(start, after.length - end)) {
-      const row = fresh.appendChild(create("div", ""));
-      for (const [kind, text] of tokens) row.append(kind ? create("span", kind, text) : text);
-    }
-    this.#lines.insertBefore(fresh, this.#lines.children[start] ?? null);
+    while (start < shorter && isSame(before[start], after[start])) start++;
+    while (start + end < shorter && isSame(before[before.length - 1 - end], after[after.length - 1 - end])) end++;
+    // Rows are reused, because adding or removing one makes the browser restyle all of them.
+    const stale = [...this.#lines.children].slice(start, before.length - end);
+    const added = new DocumentFragment();
+    const unchanged = this.#lines.children[before.length - end] ?? null;
+    after.slice(start, after.length - end).forEach((tokens, index) => {
+      if (stale[index]) drawLine(stale[index], before[start + index], tokens);
+      else drawLine(added.appendChild(create("div", "")), [], tokens);
+    });
+    for (const row of stale.slice(after.length - end - start)) row.remove();
+    this.#lines.insertBefore(added, unchanged);
     this.#shown = after;
+    this.#markBrackets();
+  }
+
+  #markBrackets() {
+    const { selectionStart: start, selectionEnd: end } = this.#field;
+    const isBeside = document.activeElement === this.#field && start === end && /[()[\]{}]/.test(this.value.substring(start - 1, start + 1));
+    const pair = isBeside ? matchingBrackets(this.#shown, start) : [];
+    for (const bracket of this.#brackets) bracket.classList.remove("is-matched");
+    this.#brackets = pair.map(({ line, token }) => /** @type {Element} */ (this.#lines.children[line].childNodes[token]));
+    for (const bracket of this.#brackets) bracket.classList.add("is-matched");
+  }
+
+  /** The index of the line on which the selection starts. */
+  #caretLine() {
+    return this.value.slice(0, this.#field.selectionStart).split("\n").length - 1;
+  }
+
+  #isInText() {
+    return isInText(this.#shown[this.#caretLine()], this.#lineBefore().length);
+  }
+
+  #suggest() {
+    const [code, caret] = [this.value, this.#field.selectionStart];
+    if (code.length > CODE_LENGTH_MAX || /[\w$]/.test(code.charAt(caret)) || this.#isInText()) return this.#completion.close();
+    const row = /** @type {HTMLElement} */ (this.#lines.children[this.#caretLine()]);
+    const codeWithout = (/** @type {string} */ word) => `${code.slice(0, caret - word.length)} ${code.slice(caret)}`.replace(/\/\/.*/g, "");
+    this.#completion.suggest(this.#lineBefore(), row, (word) => `${codeWithout(word)}\n${KEYWORDS}|true|false|null|undefined`);
+  }
+
+  /** @param {TextEdit} edit */
+  #apply({ text, from, to, selection }) {
+    this.#replace(text, from, to);
+    this.#field.setSelectionRange(...selection);
   }
 
   /**
@@ -167,7 +279,7 @@ class CodeEditor {
   }
 
   /**
-   * Indents after Enter and unindents before a closing bracket. On-screen keyboards send no usable key events.
+   * Handles line breaks, brackets, and quotes. On-screen keyboards send no usable key events.
    * @param {InputEvent} event
    */
   #onBeforeInput(event) {
@@ -183,31 +295,58 @@ class CodeEditor {
       this.#replace(closes ? `${inner}\n${indentation}` : inner);
       this.#field.setSelectionRange(start + inner.length, start + inner.length);
       this.#revealCaret();
-    } else if (event.inputType === "insertText" && this.#closesBlock(event.data ?? "")) {
+    } else if (event.inputType === "insertText") {
+      if (this.#typeSymbol(event.data ?? "")) event.preventDefault();
+    } else if (event.inputType === "deleteContentBackward" && start === end) {
+      if (this.#closers.at(-1) !== this.value.length - end || CLOSERS[before.slice(-1)] !== this.value[end]) return;
       event.preventDefault();
-      this.#type(event.data ?? "");
+      this.#closers.pop();
+      this.#replace("", start - 1, end + 1);
     }
   }
 
-  /** @param {string} text */
-  #closesBlock(text) {
+  /**
+   * Types a bracket or a quote that needs more than inserting. Returns whether it did.
+   * @param {string} text
+   */
+  #typeSymbol(text) {
+    if (!/^[()[\]{}"'`]$/.test(text)) return false;
+    const { value: code, selectionStart: start, selectionEnd: end } = this.#field;
     const before = this.#lineBefore();
-    return /^[}\])]$/.test(text) && before.endsWith(INDENT) && !before.trim();
-  }
-
-  /** @param {string} text */
-  #type(text) {
-    this.#replace(text, this.#field.selectionStart - (this.#closesBlock(text) ? INDENT.length : 0));
+    const isIndentation = !before.trim();
+    this.#closers = this.#closers.filter((distance) => distance <= code.length - end);
+    const closer = code.length - (this.#closers.at(-1) ?? 0);
+    const gap = code.slice(start, closer);
+    if (code[closer] === text && (gap === "" || (isIndentation && /^\n *$/.test(gap)))) {
+      // The reader types the character that is already there. If it is on the next line, the blank line is removed.
+      if (gap) this.#replace("", start - before.length - 1, start);
+      const caret = this.value.length - (this.#closers.pop() ?? 0) + 1;
+      this.#field.setSelectionRange(caret, caret);
+      this.#completion.close();
+      return true;
+    }
+    const pair = start === end && this.#isInText() ? undefined : pairEdit(code, start, end, text);
+    if (pair) {
+      this.#apply(pair);
+      this.#closers.push(code.length - end + 1);
+    } else if (/[}\])]/.test(text) && isIndentation && before.endsWith(INDENT)) this.#replace(text, start - INDENT.length);
+    else return false;
+    return true;
   }
 
   #revealCaret() {
-    const line = this.value.slice(0, this.#field.selectionStart).split("\n").length;
-    this.#lines.children[line - 1]?.scrollIntoView({ block: "nearest", behavior: "instant" });
+    this.#lines.children[this.#caretLine()]?.scrollIntoView({ block: "nearest", behavior: "instant" });
     this.#scroller.scrollLeft = 0;
   }
 
   /** @param {KeyboardEvent} event */
   #onKey(event) {
+    if (this.#completion.handleKey(event)) return event.preventDefault();
+    if (event.key === "/" && (event.ctrlKey || event.metaKey)) {
+      event.preventDefault();
+      return this.#apply(commentEdit(this.value, this.#field.selectionStart, this.#field.selectionEnd));
+    }
+    if (/^(Arrow(Up|Down)|Page)/.test(event.key)) this.#closers = [];
     if (event.key === "Escape") this.#capturesTab = false;
     else if (event.key.startsWith("Arrow")) this.#capturesTab = true;
     // WebKit on Linux reports the key of Shift+Tab as "Unidentified".
@@ -244,7 +383,8 @@ class CodeEditor {
       key.addEventListener("click", () => {
         this.focus();
         if (symbol === "⇥") this.#indent(false);
-        else this.#type(symbol);
+        else if (!this.#typeSymbol(symbol)) this.#replace(symbol);
+        if (symbol === ".") this.#suggest();
       });
       return key;
     });

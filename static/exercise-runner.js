@@ -1,6 +1,6 @@
-// Runs code and shows the result beside the editor. The runtime, which includes the interpreter, is loaded on first use.
-/* global create, createButton, translate */
-/* eslint no-unused-vars: ["error", { "varsIgnorePattern": "^(Runner)$" }] -- used by the other parts */
+// Runs code and shows the result beside the editor. The runtime is loaded on first use.
+/* global RunViewer, TestList, create, createButton, translate */
+/* eslint no-unused-vars: ["error", { "varsIgnorePattern": "^(Runner|findSyntaxError)$" }] -- used by the other parts */
 
 /**
  * @typedef {object} RunResult
@@ -8,9 +8,11 @@
  * @property {string} message plain text, which may quote the reader's code
  * @property {number} [line] from 1
  * @property {number} [column] from 1
+ * @property {string} [run] present if there is a run to show
+ * @property {ShownTest[]} [tests]
  */
 
-/** @typedef {{ phase: "searching" | "shrinking", tried: number, total: number }} CheckProgress */
+/** @typedef {{ phase: string, tried: number, total: number, tests?: ShownTest[] }} CheckProgress */
 
 /**
  * @typedef {object} Session
@@ -18,6 +20,10 @@
  * @property {(code: string, options: { onProgress: (progress: CheckProgress) => void, signal: AbortSignal }) => Promise<RunResult>} check
  * @property {(code: string, run: string) => Promise<RunResult>} replay
  * @property {() => string} currentRun
+ * @property {(options: { all: boolean }) => Promise<ShownReport>} report
+ * @property {(report: ShownReport, layout: "wide" | "narrow") => string} timeline
+ * @property {() => unknown} showCluster
+ * @property {() => unknown} hideCluster
  */
 
 const OWN_SCRIPT = /** @type {HTMLScriptElement} */ (document.currentScript);
@@ -51,8 +57,24 @@ function loadFile(name) {
   return loaded;
 }
 
+async function loadRuntime() {
+  if (OWN_SCRIPT.dataset.runtime) await loadFile(OWN_SCRIPT.dataset.runtime);
+  return Reflect.get(globalThis, "exerciseRuntime");
+}
+
+/**
+ * Parses code without running it. If the runtime can't be loaded, Run reports that.
+ * @param {string} code
+ * @returns {Promise<{ message: string, line?: number } | undefined>}
+ */
+async function findSyntaxError(code) {
+  const runtime = await loadRuntime().catch(() => undefined);
+  return runtime?.syntaxError(code);
+}
+
 class Runner {
   #exercise;
+  #viewer;
   #onShare;
   /** @type {Promise<Session> | null} */
   #opening = null;
@@ -62,21 +84,32 @@ class Runner {
   #task = null;
   /** The code of the run on the stage. */
   #stagedCode = "";
-  #stage = create("div", "exercise-stage");
   #message = Object.assign(create("p", "exercise-message"), { role: "status" });
   #bar = Object.assign(create("progress", ""), { ariaLabel: translate("Progress of the check") });
   #count = create("span", "");
   #progress = Object.assign(create("p", "exercise-progress", this.#bar, this.#count), { hidden: true });
   #verdict = create("div", "exercise-verdict", this.#message, this.#progress);
-  element = create("div", "exercise-result", this.#verdict, this.#stage, this.#introduction());
+  /** The list of tests, which belongs under the editor. */
+  tests = new TestList();
+  element = create("div", "exercise-result", this.#verdict);
 
   /**
    * @param {{ id: string, title: string, model: string }} exercise
    * @param {(shared: SharedCode) => void} onShare called when the reader presses the stage's Share button
+   * @param {{ onStep?: (step: ShownStep | null, code: string) => void, onLine?: (line: number) => void }} callbacks
    */
-  constructor(exercise, onShare) {
+  constructor(exercise, onShare, { onStep, onLine } = {}) {
     this.#exercise = exercise;
     this.#onShare = onShare;
+    this.#viewer = new RunViewer({
+      onStep: (step) => onStep?.(step, this.#stagedCode),
+      onLine: (line) => onLine?.(line),
+      onRenumber: (report) => this.#verdict.dataset.status === "failed" && this.#message.lastElementChild?.replaceChildren(...this.#linkedVerdict(report)),
+      onError: (error) => this.#show("error", HEADLINES.error, this.#explain(error)),
+      loadStageStyle: () => OWN_SCRIPT.dataset.stageStyle && loadFile(OWN_SCRIPT.dataset.stageStyle),
+    });
+    this.element.append(this.#viewer.element, this.#introduction());
+    this.element.addEventListener("keydown", (event) => this.#viewer.handleKey(event));
   }
 
   /**
@@ -84,7 +117,7 @@ class Runner {
    * @param {string} code
    */
   runOf(code) {
-    return code === this.#stagedCode ? (this.#session?.currentRun() ?? "") : "";
+    return code === this.#stagedCode && !this.#viewer.element.hidden ? (this.#session?.currentRun() ?? "") : "";
   }
 
   /** @param {string} code */
@@ -111,7 +144,7 @@ class Runner {
 
   /** Indicates that the result is for other code than the editor has now. */
   markOutdated() {
-    this.#verdict.querySelector("button")?.remove();
+    this.#verdict.querySelector('[data-action="line"]')?.remove();
     if (this.#verdict.dataset.status && !this.#task) this.#verdict.dataset.outdated = translate("The code has changed since.");
   }
 
@@ -126,11 +159,20 @@ class Runner {
     this.#verdict.append(button);
   }
 
+  /**
+   * Adds a link to the next exercise.
+   * @param {string} href
+   * @param {string} title
+   */
+  offerNext(href, title) {
+    this.#verdict.append(Object.assign(create("a", "exercise-button exercise-next", translate("Next: {title}", { title })), { href }));
+  }
+
   revealVerdict() {
     this.#verdict.scrollIntoView({ block: "nearest" });
   }
 
-  /** Scrolls to the run that has begun to play, unless the reader has moved on. */
+  /** Scrolls to the run, unless the reader has moved on. */
   revealStage() {
     const { top, bottom } = this.#verdict.getBoundingClientRect();
     if (bottom > 0 && top < innerHeight) this.element.scrollIntoView({ block: "nearest" });
@@ -148,6 +190,9 @@ class Runner {
     const task = (this.#task = new AbortController());
     /** @type {RunResult} */
     let outcome = { status: "stopped", message: "" };
+    let report;
+    this.#viewer.close();
+    this.tests.reset();
     try {
       if (!this.#session) this.#show("busy", "Loading the interpreter…");
       const stopped = new Promise((resolve) => task.signal.addEventListener("abort", resolve));
@@ -155,23 +200,52 @@ class Runner {
       if (this.#session && !task.signal.aborted) {
         this.#show("busy", activity);
         outcome = await act(this.#session, task.signal);
+        if (outcome.run && this.#task === task) report = await this.#session.report({ all: false });
       }
+      if (this.#task !== task) return null;
+      this.#stagedCode = code;
+      this.#present(outcome, report);
     } catch (error) {
-      outcome = { status: "error", message: this.#explain(error) };
+      if (this.#task !== task) return null;
+      this.#viewer.close();
+      this.#present((outcome = { status: "error", message: this.#explain(error) }));
     }
-    if (["ran", "passed", "failed"].includes(outcome.status)) this.#stagedCode = code;
-    if (this.#task !== task) return null;
     this.#task = null;
-    this.#show(outcome.status, HEADLINES[outcome.status], outcome.message);
     return outcome;
+  }
+
+  /**
+   * @param {RunResult} outcome
+   * @param {ShownReport} [report]
+   */
+  #present({ status, message, tests }, report) {
+    const hasFailed = status === "failed";
+    this.#show(status, HEADLINES[status], ...(hasFailed && report?.verdict.length ? this.#linkedVerdict(report) : [message]));
+    this.tests.finish(tests);
+    if (this.#session && report?.steps.length) this.#viewer.open(this.#session, report, hasFailed);
+  }
+
+  /**
+   * The verdict's sentence, with links to the steps that it cites.
+   * @param {ShownReport} report
+   */
+  #linkedVerdict({ verdict }) {
+    return verdict.map(({ text, step }) => {
+      if (typeof step !== "number") return text;
+      // Unlike a button, a link can wrap across lines.
+      const link = Object.assign(create("a", "", text), { href: "#" });
+      link.addEventListener("click", (event) => {
+        event.preventDefault();
+        this.#viewer.select(step);
+      });
+      return link;
+    });
   }
 
   #open() {
     const open = async () => {
-      const { runtime, stageStyle } = OWN_SCRIPT.dataset;
-      await Promise.all([runtime && loadFile(runtime), stageStyle && loadFile(stageStyle)]);
       const onShare = (/** @type {string} */ run) => this.#onShare({ code: this.#stagedCode, run });
-      const session = await Reflect.get(globalThis, "exerciseRuntime").open(this.#stage, this.#exercise, { onShare });
+      const session = await (await loadRuntime()).open(this.#viewer.stage, this.#exercise, { onShare });
       return (this.#session = session);
     };
     return (this.#opening ??= open().finally(() => this.#session ?? (this.#opening = null)));
@@ -189,14 +263,15 @@ class Runner {
   /**
    * @param {string} status
    * @param {string} headline in English
+   * @param {(Node | string)[]} message
    */
-  #show(status, headline, message = "") {
-    this.#verdict.querySelector("button")?.remove();
+  #show(status, headline, ...message) {
+    this.#verdict.querySelector(".exercise-button")?.remove();
     delete this.#verdict.dataset.outdated;
     this.#verdict.dataset.status = status;
     this.#progress.hidden = true;
     // The runtime's messages are in English.
-    const text = Object.assign(create("span", "", message), status === "error" ? {} : { lang: "en" });
+    const text = Object.assign(create("span", "", ...message), status === "error" ? {} : { lang: "en" });
     this.#message.replaceChildren(create("strong", "", translate(headline)), " ", text);
   }
 
@@ -204,13 +279,14 @@ class Runner {
    * The count is outside the live region, so that a screen reader doesn't announce every step.
    * @param {CheckProgress} progress
    */
-  #showProgress({ phase, tried, total }) {
+  #showProgress({ phase, tried, total, tests }) {
+    this.tests.update(tests);
     this.#progress.hidden = false;
     Object.assign(this.#bar, { max: total || 1, value: tried });
     this.#count.textContent = translate(phase === "shrinking" ? "Simplifying the failing run…" : "{tried} of {total} schedules", { tried, total });
   }
 
-  /** What the stage shows before the first run. */
+  /** What is shown in place of a run. */
   #introduction() {
     const item = (/** @type {string} */ term, /** @type {string} */ text) =>
       create("p", "", create("strong", "", translate(term)), " ", translate(text));

@@ -6,13 +6,26 @@
  * @property {string} code
  * @property {boolean} passed whether a check has ever passed
  * @property {string[]} earlier the versions that were replaced rather than edited, newest last
+ * @property {string} [page] the key of the page that is marked as solved in the navigation
+ * @property {string} [carried] in a series, the hash of the previous stage's code when it was last carried over or declined
  */
 
 const STORAGE_KEY = `exercises:${document.documentElement.dataset.book}`;
 
+/**
+ * The FNV-1a hash of some code.
+ * @param {string} code
+ */
+function hashCode(code) {
+  let hash = 0x811c9dc5;
+  for (let index = 0; index < code.length; index++) hash = Math.imul(hash ^ code.charCodeAt(index), 0x01000193);
+  return (hash >>> 0).toString(36);
+}
+
 class CodeStore {
   #name;
   #starter;
+  #previous;
   /** What could not be written, because storage is full or forbidden. @type {SavedCode | null} */
   #unsaved = null;
 
@@ -20,8 +33,10 @@ class CodeStore {
    * @param {string} name
    * @param {string} starter the code to start from
    * @param {() => void} onChangeElsewhere called when another tab may have changed the code
+   * @param {string} [previous] the previous stage of a series, whose code is used until this stage has its own
    */
-  constructor(name, starter, onChangeElsewhere) {
+  constructor(name, starter, onChangeElsewhere, previous) {
+    this.#previous = previous;
     this.#name = name;
     this.#starter = starter;
     addEventListener("storage", ({ key }) => (key === STORAGE_KEY || key === null) && onChangeElsewhere());
@@ -33,13 +48,27 @@ class CodeStore {
     return this.#unsaved !== null;
   }
 
+  /** The reader's code for the previous stage, if there is any. */
+  get previous() {
+    const code = this.#previous && this.#readAll()[this.#previous]?.code;
+    return typeof code === "string" ? { code, carried: hashCode(code) } : undefined;
+  }
+
+  /** @param {string} name of any exercise */
+  hasPassed(name) {
+    return name === this.#name ? this.read().passed : this.#readAll()[name]?.passed === true;
+  }
+
   /** @returns {SavedCode} */
   read() {
-    const { code, passed, earlier } = this.#unsaved ?? this.#readAll()[this.#name] ?? {};
+    const own = this.#unsaved ?? this.#readAll()[this.#name];
+    const { code, passed, earlier, page, carried } = typeof own?.code === "string" ? own : { ...own, ...this.previous };
     return {
       code: typeof code === "string" ? code : this.#starter,
       passed: passed === true,
       earlier: Array.isArray(earlier) ? earlier.filter((version) => typeof version === "string") : [],
+      page,
+      carried,
     };
   }
 

@@ -1,5 +1,23 @@
-// Turns each exercise on the page into an editor with a stage, and connects the editor, the saved code, and links.
-/* global CodeEditor, CodeStore, Runner, create, createButton, decodeLink, encodeLink, linkPrefix, translate */
+// Turns each exercise on the page into a workbench, and connects the editor, the result, the saved code, and links.
+/* global CodeEditor, CodeStore, FullWindow, Runner, SeriesStage, changeNotes, create, createButton, decodeLink, encodeLink, findSyntaxError, linkPrefix, translate */
+
+/** How long the reader must pause before the syntax is checked, in milliseconds. */
+const SYNTAX_CHECK_DELAY = 600;
+
+/**
+ * Copies text that is still being computed. Safari allows a write only while it handles the click, so the write starts at once.
+ * @param {Promise<string | null>} pending
+ * @returns {Promise<boolean>} whether the text was copied
+ */
+async function copyWhenReady(pending) {
+  const text = pending.then((value) => value ?? Promise.reject(new Error("nothing to copy")));
+  try {
+    await navigator.clipboard.write([new ClipboardItem({ "text/plain": text.then((value) => new Blob([value], { type: "text/plain" })) })]);
+    return true;
+  } catch {
+    return text.then((value) => navigator.clipboard.writeText(value)).then(() => true, () => false);
+  }
+}
 
 class ExercisePage {
   #section;
@@ -9,6 +27,12 @@ class ExercisePage {
   #store;
   #editor;
   #runner;
+  #series;
+  #window;
+  /** The selected step, and the code that it ran. @type {{ step: ShownStep | null, code: string }} */
+  #trace = { step: null, code: "" };
+  #syntaxTimer = 0;
+  #syntax = Object.assign(create("p", "exercise-syntax"), { role: "status" });
   /** The contents of the link whose code is in the editor. Nothing is saved meanwhile. @type {SharedCode | null} */
   #shared = null;
   /** Identifies the check in progress. @type {object | null} */
@@ -30,30 +54,47 @@ class ExercisePage {
 
   /** @param {HTMLElement} section */
   constructor(section) {
-    const help = section.nextElementSibling;
+    const help = section.nextElementSibling?.matches(".exercise-help") ? section.nextElementSibling : null;
+    const task = section.previousElementSibling?.matches(".exercise-task") ? section.previousElementSibling : null;
     const textOf = (/** @type {Element | null | undefined} */ element) => element?.textContent ?? "";
     const title = textOf(section.querySelector(".exercise-title"));
     this.#section = section;
     this.#name = section.dataset.exercise ?? "";
     this.#starter = textOf(section.querySelector("pre"));
     this.#solution = textOf(help?.querySelector(".exercise-solution pre"));
-    this.#store = new CodeStore(this.#name, this.#starter, () => this.#shared || this.#showOwnCode());
+    this.#store = new CodeStore(this.#name, this.#starter, () => this.#onChangeElsewhere(), section.dataset.previous);
     const label = translate("Your code for “{title}”", { title });
-    this.#editor = new CodeEditor({ label, helpId: `${section.id}-keys`, onInput: () => this.#onEdit() });
+    const taskNames = [section.dataset.names, ...[...(task?.querySelectorAll("code") ?? [])].map(textOf)].join("\n");
+    this.#editor = new CodeEditor({ label, helpId: `${section.id}-keys`, taskNames, onInput: () => this.#onEdit() });
     const model = textOf(section.querySelector(".exercise-model"));
-    this.#runner = new Runner({ id: this.#name, title, model }, (shared) => this.#share(shared));
+    this.#runner = new Runner({ id: this.#name, title, model }, (shared) => this.#share(shared), {
+      onStep: (step, code) => this.#showTrace({ step, code }),
+      onLine: (line) => this.#goTo(line, 1),
+    });
+    // A later stage starts from our solution to the previous one, unless the site has no solutions.
+    const take = () => this.#replaceCode(this.#starter, "Our solution to the previous stage is in the editor. Your own code can be restored.");
+    const onTake = section.dataset.previous && this.#solution ? take : undefined;
+    this.#series = new SeriesStage(section, this.#store, { onChange: (code, notice = "") => this.#replaceCode(code, notice), onTake });
 
+    if (help) this.#connectHelp(help, onTake);
+    this.#window = new FullWindow(section, { task, code: this.#codePanel(), help }, () => this.#showTrace(this.#trace));
     this.#arrange(title);
-    if (help) this.#connectHelp(help);
     this.#showOwnCode();
+    this.#markSolved();
+    this.#series.revealCurrent();
+    this.#window.resume();
     this.#openLink();
     addEventListener("hashchange", () => this.#openLink());
   }
 
-  /** @param {string} title */
-  #arrange(title) {
+  #codePanel() {
     const keys = create("p", "exercise-shortcuts", translate("Ctrl+Enter runs. Tab indents; press Esc first to leave the editor."));
     keys.id = `${this.#section.id}-keys`;
+    return create("div", "exercise-code", this.#banner, this.#series.banner, this.#editor.element, this.#syntax, keys);
+  }
+
+  /** @param {string} title */
+  #arrange(title) {
     const share = () => this.#share({ code: this.#editor.value, run: this.#runner.runOf(this.#editor.value) });
     const actions = create(
       "div",
@@ -62,11 +103,12 @@ class ExercisePage {
       this.#checkButton,
       create("span", "exercise-secondary", this.#restoreButton, this.#resetButton, createButton("share", "Share", share)),
     );
-    const header = create("div", "exercise-header", create("p", "exercise-title", title), this.#state);
-    const work = create("div", "exercise-work", header, this.#banner, this.#editor.element, keys, actions, this.#notice);
-    this.#section.replaceChildren(create("div", "exercise-bench", work, this.#runner.element));
-    this.#editor.element.addEventListener("keydown", (event) => {
-      if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
+    const header = create("div", "exercise-header", this.#series.bar ?? create("p", "exercise-title", title), this.#state, this.#window.button);
+    const work = create("div", "exercise-work", this.#window.tabList, ...this.#window.panels, this.#runner.tests.element, this.#notice, actions);
+    this.#section.replaceChildren(create("div", "exercise-bench", header, work, this.#runner.element));
+    this.#section.classList.add("is-ready");
+    this.#section.addEventListener("keydown", (event) => {
+      if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey) || /** @type {Element} */ (event.target).closest("a")) return;
       event.preventDefault();
       if (event.shiftKey) this.#check();
       else this.#run();
@@ -76,23 +118,83 @@ class ExercisePage {
   /**
    * Offers each hint only after the one before it was opened, and lets the reader try the solution.
    * @param {Element} help
+   * @param {(() => void) | undefined} onTake loads our solution to the previous stage
    */
-  #connectHelp(help) {
+  #connectHelp(help, onTake) {
     const hints = /** @type {HTMLElement[]} */ ([...help.querySelectorAll(".exercise-hint")]);
     hints.slice(1).forEach((hint, previous) => {
       hint.hidden = true;
       hints[previous].addEventListener("toggle", () => (hint.hidden = false));
     });
-    const load = createButton("solution", "Load into the editor", () => {
-      this.#replaceCode(this.#solution, "The solution is in the editor.");
-      this.#section.scrollIntoView();
-    });
-    help.querySelector(".exercise-solution")?.append(create("p", "", load));
+    const addButton = (/** @type {Element | null} */ parent, /** @type {HTMLElement} */ button) => {
+      button.addEventListener("click", () => this.#section.scrollIntoView());
+      parent?.append(create("p", "", button));
+    };
+    const load = () => this.#replaceCode(this.#solution, "The solution is in the editor.");
+    addButton(help.querySelector(".exercise-solution"), createButton("solution", "Load into the editor", load));
+    if (onTake) addButton(help, createButton("previous", "Take our solution to the previous stage", onTake));
+  }
+
+  #onChangeElsewhere() {
+    if (!this.#shared) this.#showOwnCode();
+    this.#series.markPassed();
+  }
+
+  /** Marks a pass in the stage bar. Once all exercises of the page have passed, progress.js marks the links to the page. */
+  #markSolved() {
+    this.#series.markPassed();
+    const { page } = document.body.dataset;
+    const sections = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("section[data-exercise]")]);
+    // A module has its own mark, and a page that joins chapters is not the exercise's page.
+    if (!page || document.querySelector("#_finish, .chapter") || this.#store.read().page === page) return;
+    if (!sections.every(({ dataset }) => this.#store.hasPassed(dataset.exercise ?? ""))) return;
+    this.#store.write({ page });
+    dispatchEvent(new Event("exercise-solved"));
+  }
+
+  /**
+   * Highlights the lines that a step ran, if the editor still has that code.
+   * @param {{ step: ShownStep | null, code: string }} trace
+   */
+  #showTrace(trace) {
+    const hadStep = this.#trace.step;
+    const { step, code } = (this.#trace = trace);
+    if (hadStep) this.#editor.markError();
+    const isCurrent = code === this.#editor.value;
+    this.#section.classList.toggle("is-edited", !isCurrent);
+    if (!step || !isCurrent) return this.#editor.markTrace();
+    this.#editor.markTrace(step.lines, changeNotes(code, step));
+    if (step.errorLine) this.#editor.markError(step.errorLine);
+  }
+
+  /**
+   * @param {number} line
+   * @param {number} column
+   */
+  #goTo(line, column) {
+    this.#window.showCode();
+    this.#editor.goTo(line, column);
+  }
+
+  /** Marks a syntax error once the reader has paused. */
+  #checkSyntaxSoon() {
+    clearTimeout(this.#syntaxTimer);
+    this.#syntaxTimer = window.setTimeout(async () => {
+      const code = this.#editor.value;
+      const error = await findSyntaxError(code);
+      if (code !== this.#editor.value) return;
+      const { line, message = "" } = error ?? {};
+      this.#editor.markSyntaxError(line);
+      const text = line ? translate("Line {line}: {message}", { line, message }) : message;
+      if (text !== this.#syntax.textContent) this.#syntax.textContent = text;
+    }, SYNTAX_CHECK_DELAY);
   }
 
   /** Updates the controls that depend on the saved code. */
   #showState() {
-    const { code, passed, earlier } = this.#store.read();
+    const saved = this.#store.read();
+    const { code, passed, earlier } = saved;
+    this.#series.showOffer(this.#shared ? null : saved);
     const hasFailed = this.#store.hasFailed;
     const ownState = hasFailed ? "Can’t save in this browser" : passed ? "Solved" : code === this.#starter ? "" : "Saved";
     this.#state.textContent = translate(this.#shared ? "Not saved" : ownState);
@@ -107,7 +209,9 @@ class ExercisePage {
   #showCode(code) {
     if (code !== this.#editor.value) {
       this.#editor.value = code;
+      this.#syntax.textContent = "";
       this.#runner.markOutdated();
+      this.#showTrace(this.#trace);
     }
     this.#showState();
   }
@@ -122,6 +226,8 @@ class ExercisePage {
     if (!this.#store.hasFailed) this.#notify("");
     else if (!hadFailed) this.#notify("Your code can’t be saved in this browser. Use Share to keep a link to it.");
     this.#runner.markOutdated();
+    this.#section.classList.add("is-edited");
+    this.#checkSyntaxSoon();
     this.#showState();
   }
 
@@ -153,6 +259,7 @@ class ExercisePage {
     if (location.hash.startsWith(linkPrefix(this.#name))) history.replaceState(history.state, "", location.href.split("#")[0]);
     const pressed = document.activeElement;
     this.#shared = null;
+    this.#window.showCode();
     this.#showOwnCode();
     // The focus must not stay on a button that has disappeared or is about to scroll away.
     if (!this.#section.contains(pressed) || pressed?.closest("[hidden]")) this.#editor.focus();
@@ -164,6 +271,7 @@ class ExercisePage {
     const shared = await decodeLink(hash.slice(prefix.length));
     if (location.hash !== hash) return;
     this.#shared = shared;
+    this.#window.showCode();
     this.#showCode(shared?.code ?? this.#store.read().code);
     this.#notify(shared ? "" : "This link is damaged or incomplete, so the editor shows your own code.");
     Reflect.get(globalThis, "bookReveal")?.(this.#section);
@@ -173,14 +281,14 @@ class ExercisePage {
 
   /** @param {SharedCode} shared */
   async #share(shared) {
-    const link = await encodeLink(this.#name, shared);
+    const encoding = encodeLink(this.#name, shared);
+    const copying = copyWhenReady(encoding);
+    const link = await encoding;
     if (!link) return this.#notify("This code is too long for a link.");
     const field = Object.assign(create("input", ""), { value: link, readOnly: true, ariaLabel: translate("Link") });
     field.addEventListener("focus", () => field.select());
-    try {
-      await navigator.clipboard.writeText(link);
-      this.#notify(shared.run ? "Copied a link to the code and the run." : "Copied a link to the code.", field);
-    } catch {
+    if (await copying) this.#notify(shared.run ? "Copied a link to the code and the run." : "Copied a link to the code.", field);
+    else {
       this.#notify("Copy this link:", field);
       field.focus({ preventScroll: true });
     }
@@ -195,8 +303,15 @@ class ExercisePage {
     this.#notice.replaceChildren(...(english ? [create("span", "", translate(english)), ...more] : []));
   }
 
-  #run() {
+  /** Returns the code to run, and saves it first, because code from the previous stage is not stored until it is used. */
+  #saveCode() {
     const code = this.#editor.value;
+    if (!this.#shared && code !== this.#starter) this.#store.write({ code });
+    return code;
+  }
+
+  #run() {
+    const code = this.#saveCode();
     return this.#conclude(code, this.#runner.run(code));
   }
 
@@ -207,14 +322,18 @@ class ExercisePage {
   }
 
   async #check() {
-    const code = this.#editor.value;
+    const code = this.#saveCode();
     const isOwn = !this.#shared && code !== this.#solution;
     const check = {};
     this.#setChecking(check);
     const outcome = await this.#conclude(code, this.#runner.check(code));
     if (this.#checking === check) this.#setChecking(null);
-    if (outcome?.status !== "passed" || !isOwn) return;
+    if (outcome?.status !== "passed") return;
+    const { next, nextTitle = "" } = this.#section.dataset;
+    if (next) this.#runner.offerNext(next, nextTitle);
+    if (!isOwn) return;
     this.#store.write({ passed: true });
+    this.#markSolved();
     this.#showState();
   }
 
@@ -234,6 +353,7 @@ class ExercisePage {
    * @param {Promise<RunResult | null>} pending
    */
   async #conclude(code, pending) {
+    this.#window.showCode();
     this.#editor.markError();
     this.#notify("");
     this.#runner.revealVerdict();
@@ -241,8 +361,8 @@ class ExercisePage {
     if (!outcome) return null;
     const { line, column = 1 } = outcome;
     if (code !== this.#editor.value) this.#runner.markOutdated();
-    else if (line && this.#editor.markError(line)) this.#runner.offerLine(line, () => this.#editor.goTo(line, column));
-    else if (outcome.status === "ran" || outcome.status === "failed") this.#runner.revealStage();
+    else if (line && this.#editor.markError(line)) this.#runner.offerLine(line, () => this.#goTo(line, column));
+    if (outcome.status === "ran" || outcome.status === "failed") this.#runner.revealStage();
     return outcome;
   }
 }

@@ -14,15 +14,18 @@ const PAGE: &str = "module-1-one/index.html";
 
 /// A stub runtime that records its calls in `calls`. A check runs until it is stopped or the test calls `finish`.
 const RUNTIME: &str = "window.calls = [];
-    window.exerciseRuntime = { async open(stage, exercise, { onShare }) {
+    window.exerciseRuntime = { syntaxError() {}, async open(stage, exercise, { onShare }) {
       Object.assign(window, { exercise, onShare });
-      const play = async (...call) => (calls.push(call), window.outcome ?? { status: 'ran', message: 'Fine.' });
+      const play = async (...call) => (calls.push(call), window.outcome ?? { status: 'ran', message: 'Fine.', run: 'seed=1' });
+      const step = { lane: null, sentence: 'It starts.', calls: [], changes: [], sent: [], logs: [], lines: [1], rows: [] };
+      const report = async () => ({ verdict: [], hidden: '', lanes: [], steps: [step] });
+      const cluster = { showCluster: () => stage.append('Cluster'), hideCluster: () => stage.replaceChildren() };
       const check = (code, { onProgress, signal }) => new Promise((resolve) => {
         window.finish = resolve;
         signal.onabort = () => resolve({ status: 'stopped', message: '' });
         onProgress({ phase: 'searching', tried: 7, total: 300 });
       });
-      return { run: play, replay: play, check, currentRun: () => 'seed=1' };
+      return { run: play, replay: play, check, currentRun: () => 'seed=1', report, timeline: () => '', ...cluster };
     } }";
 
 fn server() -> Server {
@@ -70,9 +73,11 @@ fn code_is_saved_and_run_under_a_sub_path_from_disk_and_on_a_single_page() {
             write(&browser, "mine()").await;
             open(&browser, &format!("{base}all/index.html")).await;
             let has_stage_style = "return Boolean(document.querySelector('link[href*=demo-]'))";
-            assert_eq!(browser.script(has_stage_style).await, false);
             press_button(&browser, "run").await;
             until_status(&browser, "ran").await;
+            assert_eq!(browser.script(has_stage_style).await, false);
+            press_button(&browser, "cluster").await;
+            browser.until("document.querySelector('.exercise-stage').textContent === 'Cluster'").await;
             assert_eq!(browser.script(has_stage_style).await, true);
             let exercise = json!({ "id": "sum", "title": "Sums & more", "model": MODEL });
             assert_eq!(browser.script("return [exercise, calls]").await, json!([exercise, [["mine()"]]]));
@@ -93,10 +98,10 @@ fn the_editor_indents_and_highlights_and_never_traps_the_keyboard() {
         browser.until("document.activeElement.dataset.action === 'run'").await;
 
         write(&browser, &format!("if (a) {{{enter}b;{enter}{tab}c;{enter}}}")).await;
-        assert_eq!(code(&browser).await, "if (a) {\n  b;\n    c;\n  }");
+        assert_eq!(code(&browser).await, "if (a) {\n  b;\n    c;\n}");
         let lines =
             "return [...document.querySelectorAll('.exercise-lines > div')].map((it) => it.textContent)";
-        assert_eq!(browser.script(lines).await, json!(["if (a) {", "  b;", "    c;", "  }"]));
+        assert_eq!(browser.script(lines).await, json!(["if (a) {", "  b;", "    c;", "}"]));
         assert_eq!(
             browser.script("return document.querySelector('.exercise-lines .k').textContent").await,
             "if"
@@ -247,7 +252,7 @@ fn a_failure_to_save_is_reported() {
 }
 
 #[test]
-fn the_stage_is_beside_the_code_on_a_desktop_and_a_phone_has_symbol_keys() {
+fn the_result_is_beside_the_code_on_a_desktop_and_a_phone_has_symbol_keys() {
     let server = server();
     let url = format!("{}{PAGE}", server.url());
     let layout = "const [code, stage] = ['.exercise-work', '.exercise-result'].map((it) => document.querySelector(it).getBoundingClientRect());
@@ -266,7 +271,7 @@ fn the_stage_is_beside_the_code_on_a_desktop_and_a_phone_has_symbol_keys() {
         assert_eq!(browser.script(layout).await, json!({ "beside": false, "overflows": false }));
         write(&browser, "f").await;
         browser.click(".exercise-keys > :nth-child(4)").await;
-        assert_eq!(code(&browser).await, "f(");
+        assert_eq!(code(&browser).await, "f()");
     });
 }
 
@@ -290,6 +295,7 @@ fn the_scaffold_fails_replays_and_passes_with_the_real_interpreter() {
             until_status(&browser, "failed").await;
             let failure = browser.text(".exercise-message").await;
             assert!(failure.contains("Replica goes back"), "{failure}");
+            browser.until("document.querySelector('.exercise-timeline .is-selected')").await;
 
             press_button(&browser, "share").await;
             browser.until("document.querySelector('.exercise-notice input')").await;

@@ -8,16 +8,25 @@ use crate::site::source::{Theme, is_built_in};
 use crate::{BuildOptions, DemoMode, Error, Progress};
 
 const STYLE: &str = "exercise.css";
+/// The timeline's style sheet, which is appended to [`STYLE`].
+const TIMELINE_STYLE: &str = "timeline.css";
 const SCRIPT: &str = "exercise.js";
 
 /// The theme's scripts that are concatenated into one file, in order. They cannot be ES modules, because browsers don't
 /// load modules from `file:` URLs.
-const SCRIPT_PARTS: [&str; 6] = [
+const SCRIPT_PARTS: [&str; 13] = [
     "exercise-dom.js",
+    "exercise-typing.js",
+    "exercise-completion.js",
     "exercise-editor.js",
     "exercise-link.js",
     "exercise-store.js",
+    "exercise-series.js",
+    "exercise-tests.js",
+    "exercise-step.js",
+    "exercise-viewer.js",
     "exercise-runner.js",
+    "exercise-window.js",
     SCRIPT,
 ];
 
@@ -39,6 +48,10 @@ pub(crate) fn add(
     if is_used || is_built_in(STYLE, &style) {
         theme.statics.remove(STYLE);
     }
+    let timeline_style = theme.statics.get(TIMELINE_STYLE).cloned().unwrap_or_default();
+    if is_built_in(TIMELINE_STYLE, &timeline_style) {
+        theme.statics.remove(TIMELINE_STYLE);
+    }
     if !is_used {
         let own = parts.into_iter().filter(|(name, bytes)| !is_built_in(name, bytes));
         theme.statics.extend(own.map(|(name, bytes)| (name.to_owned(), bytes)));
@@ -50,7 +63,8 @@ pub(crate) fn add(
     });
     site.exercises.script =
         publish(site, SCRIPT, format!("(() => {{\n\"use strict\";\n{}}})();\n", parts.concat()));
-    site.exercises.style = publish(site, STYLE, minify::css(&String::from_utf8_lossy(&style)));
+    let sheets = [style, timeline_style].map(|bytes| minify::css(&String::from_utf8_lossy(&bytes)));
+    site.exercises.style = publish(site, STYLE, sheets.concat());
     if options.demos != DemoMode::None {
         let runtime = exercise_runtime::assets(options, progress)?;
         site.files

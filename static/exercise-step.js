@@ -1,0 +1,216 @@
+// Describes one step of a run: the state of all nodes, and what the step called, changed, sent, and logged.
+/* global create, translate */
+/* eslint no-unused-vars: ["error", { "varsIgnorePattern": "^(StepPanel|changeNotes)$" }] -- used by the other parts */
+
+/** @typedef {{ text: string, color: number | null, isSolid: boolean }} ShownEntry */
+/** @typedef {{ isUp: boolean, fields: { name: string, text: string, isDurable: boolean }[], entries: ShownEntry[] | null }} ShownRow */
+/** @typedef {{ path: string, before: string | null, after: string | null }} ShownChange */
+
+/**
+ * @typedef {object} ShownStep
+ * @property {number | null} lane
+ * @property {string} kind
+ * @property {string} sentence
+ * @property {boolean} isViolation
+ * @property {{ name: string, arguments: string[], result: string | null }[]} calls
+ * @property {ShownChange[]} changes
+ * @property {string[]} sent
+ * @property {string[]} logs
+ * @property {number[]} lines
+ * @property {number | null} errorLine
+ * @property {ShownRow[]} rows one for each lane, after the step
+ */
+
+/**
+ * All of a report's text comes from the reader's code or the model, and must stay text.
+ * @typedef {object} ShownReport
+ * @property {string} title
+ * @property {{ text: string, step?: number | null }[]} verdict
+ * @property {string} hidden
+ * @property {{ name: string, isClient: boolean }[]} lanes
+ * @property {ShownStep[]} steps
+ */
+
+/** Nodes with similar state, which share a table. @typedef {{ lanes: number[], columns: Map<string, boolean>, entryLength: number }} ShownGroup */
+
+/** A changed value is shown with its old value if both together are at most this long. */
+const SHORT_CHANGE_LENGTH = 26;
+/** The log follows this many columns, so that it is visible without scrolling. */
+const COLUMNS_BEFORE_LOG = 2;
+
+/**
+ * Finds the line that made each change, where exactly one line that ran assigns to a field with that name.
+ * @param {string} code
+ * @param {ShownStep} step
+ */
+function changeNotes(code, { lines, changes }) {
+  const source = code.split("\n");
+  /** @type {Map<number, string>} */
+  const notes = new Map();
+  for (const { path, before, after } of changes) {
+    const names = path.match(/\w+/g) ?? [];
+    const writers = names.map((name) => {
+      const assignment = new RegExp(`\\.${name}(\\[[^\\]]*\\])* *((\\?\\?|\\|\\||[-+])?=(?!=)|\\+\\+|--|\\.push\\()`);
+      return lines.filter((line) => assignment.test(source[line - 1] ?? ""));
+    });
+    const depth = writers.findLastIndex((found) => found.length > 0);
+    if (writers[depth]?.length !== 1 || after === null) continue;
+    const [line] = writers[depth];
+    const key = names.slice(depth + 1).join(".");
+    const note = `${key && `${key}: `}${before === null ? "" : `${before} `}→ ${after}`;
+    const text = notes.has(line) ? `${notes.get(line)}, ${note}` : note;
+    notes.set(line, text.length > SHORT_CHANGE_LENGTH ? `${text.slice(0, SHORT_CHANGE_LENGTH)}…` : text);
+  }
+  return notes;
+}
+
+/**
+ * Groups the nodes by the fields that they have at any step, so that the columns don't change from step to step.
+ * @param {ShownReport} report
+ */
+function groupLanes({ lanes, steps }) {
+  /** @type {ShownGroup[]} */
+  const groups = [];
+  for (const lane of [...lanes.keys()].sort((a, b) => Number(lanes[a].isClient) - Number(lanes[b].isClient))) {
+    const rows = steps.flatMap((step) => step.rows[lane] ?? []);
+    const columns = new Map(rows.flatMap(({ fields }) => fields.map(({ name, isDurable }) => [name, isDurable])));
+    const lengths = rows.flatMap(({ entries }) => (entries ? [1, ...entries.map(({ text }) => text.length)] : []));
+    const isSimilar = (/** @type {ShownGroup} */ other) =>
+      lanes[other.lanes[0]].isClient === lanes[lane].isClient &&
+      2 * [...columns.keys()].filter((name) => other.columns.has(name)).length >= Math.min(columns.size, other.columns.size);
+    const group = groups.find(isSimilar) ?? groups[groups.push({ lanes: [], columns: new Map(), entryLength: 0 }) - 1];
+    group.lanes.push(lane);
+    group.columns = new Map([...group.columns, ...columns]);
+    group.entryLength = lengths.reduce((most, length) => Math.max(most, length), group.entryLength);
+  }
+  return groups;
+}
+
+/**
+ * @param {string | undefined} before
+ * @param {string | undefined} after
+ */
+function valueCell(before, after) {
+  if (before === after) return create("td", "", after ?? "");
+  const isShort = before && `${before}${after ?? ""}`.length <= SHORT_CHANGE_LENGTH;
+  const mark = create("mark", "", isShort ? `${before} → ${after || "–"}` : after || "–");
+  return create("td", "", mark, create("span", "visually-hidden", ` (${translate("Changed")})`));
+}
+
+/**
+ * @param {ShownEntry[]} before
+ * @param {ShownEntry[]} after
+ */
+function logCell(before, after) {
+  const entries = after.map(({ text, color, isSolid }, index) => {
+    const old = before[index];
+    const isChanged = old?.text !== text || old.color !== color || old.isSolid !== isSolid;
+    const states = [isSolid && translate("Committed"), isChanged && translate("Changed")].filter(Boolean);
+    const entry = create("span", "exercise-entry", text, create("span", "visually-hidden", states.length ? ` (${states.join(", ")}); ` : "; "));
+    entry.classList.toggle("is-solid", isSolid);
+    entry.classList.toggle("is-changed", isChanged);
+    if (color !== null) entry.style.setProperty("--tone", `var(--term-${((color % 6) + 6) % 6 || 6})`);
+    return entry;
+  });
+  const removed = before.length > after.length ? create("mark", "", `−${before.length - after.length}`) : "";
+  return create("td", "", create("div", "exercise-entries", ...entries, removed));
+}
+
+/**
+ * Joins consecutive line numbers.
+ * @param {number[]} lines sorted
+ */
+function lineRanges(lines) {
+  /** @type {[number, number][]} */
+  const ranges = [];
+  for (const line of lines) {
+    const last = ranges.at(-1);
+    if (last && last[1] === line - 1) last[1] = line;
+    else ranges.push([line, line]);
+  }
+  return ranges;
+}
+
+class StepPanel {
+  #onLine;
+  /** @type {ShownReport | null} */
+  #report = null;
+  /** @type {ShownGroup[]} */
+  #groups = [];
+  /** The first group's table comes before the facts, and the others, such as the clients, come after them. */
+  #tables = ["State after the step", "State of the other nodes"].map((label) =>
+    Object.assign(create("div", "exercise-nodes"), { role: "group", ariaLabel: translate(label), tabIndex: 0 }),
+  );
+  #facts = create("dl", "exercise-facts");
+  sentence = create("p", "exercise-sentence");
+  element = create("div", "exercise-step", this.sentence, this.#tables[0], this.#facts, this.#tables[1]);
+
+  /** @param {(line: number) => void} onLine called when the reader asks for a line of the code */
+  constructor(onLine) {
+    this.#onLine = onLine;
+    Object.assign(this.element, { role: "group", ariaLabel: translate("Selected step"), tabIndex: 0 });
+  }
+
+  /**
+   * @param {ShownReport} report
+   * @param {number} index
+   */
+  show(report, index) {
+    if (report !== this.#report) this.#groups = groupLanes(report);
+    this.#report = report;
+    const step = report.steps[index];
+    const position = translate("Step {number} of {count}.", { number: index + 1, count: report.steps.length });
+    this.sentence.replaceChildren(create("strong", "", position), " ", Object.assign(create("span", "", step.sentence), { lang: "en" }));
+    const tables = this.#groups.map((group) => this.#table(group, report, index));
+    this.#tables[0].replaceChildren(...tables.slice(0, 1));
+    this.#tables[1].replaceChildren(...tables.slice(1));
+    this.#showFacts(step);
+  }
+
+  /**
+   * @param {ShownGroup} group
+   * @param {ShownReport} report
+   * @param {number} index
+   */
+  #table({ lanes, columns, entryLength }, report, index) {
+    const heading = (/** @type {string} */ scope, /** @type {(Node | string)[]} */ ...content) => Object.assign(create("th", "", ...content), { scope });
+    const tag = (/** @type {string} */ english) => create("small", "", ` ${translate(english)}`);
+    const headings = [...columns].map(([name, isDurable]) => heading("col", name, isDurable ? tag("on disk") : ""));
+    if (entryLength) headings.splice(COLUMNS_BEFORE_LOG, 0, heading("col", translate("log")));
+    const step = report.steps[index];
+    const rows = lanes.map((lane) => {
+      const after = step.rows[lane] ?? { isUp: true, fields: [], entries: null };
+      const before = report.steps[index - 1]?.rows[lane] ?? after;
+      const textOf = (/** @type {ShownRow} */ row, /** @type {string} */ name) => row.fields.find((field) => field.name === name)?.text;
+      const cells = [...columns.keys()].map((name) => valueCell(textOf(before, name), textOf(after, name)));
+      if (entryLength) cells.splice(COLUMNS_BEFORE_LOG, 0, logCell(before.entries ?? [], after.entries ?? []));
+      const row = create("tr", after.isUp ? "" : "is-down", heading("row", report.lanes[lane].name, after.isUp ? "" : tag("crashed")), ...cells);
+      row.classList.toggle("is-acting", lane === step.lane);
+      return row;
+    });
+    const head = create("tr", "", heading("col", create("span", "visually-hidden", translate("Node"))), ...headings);
+    const table = create("table", "", create("thead", "", head), create("tbody", "", ...rows));
+    table.style.setProperty("--entry", `${Math.min(entryLength, 14)}ch`);
+    return table;
+  }
+
+  /** @param {ShownStep} step */
+  #showFacts({ calls, changes, sent, logs, lines }) {
+    const code = (/** @type {(Node | string)[]} */ ...content) => create("dd", "exercise-value", ...content);
+    const links = lineRanges(lines).flatMap(([first, last]) => {
+      const link = Object.assign(create("button", "exercise-link", first === last ? `${first}` : `${first}–${last}`), { type: "button" });
+      link.addEventListener("click", () => this.#onLine(first));
+      return [link, " "];
+    });
+    const facts = {
+      Called: calls.map(({ name, arguments: values, result }) =>
+        code(create("strong", "", name), `(${values.join(", ")})`, ...(result === null ? [] : [" → ", create("strong", "", result)])),
+      ),
+      Changed: changes.map(({ path, before, after }) => code(`${path}: ${before ?? translate("absent")} → `, create("mark", "", after ?? translate("absent")))),
+      Sent: sent.map((text) => code(text)),
+      Logged: logs.map((text) => code(text)),
+      "Lines that ran": links.length ? [create("dd", "exercise-ranges", ...links)] : [],
+    };
+    this.#facts.replaceChildren(...Object.entries(facts).flatMap(([term, values]) => (values.length ? [create("dt", "", translate(term)), ...values] : [])));
+  }
+}

@@ -1,0 +1,255 @@
+// Shows a run as a timeline with one selected step, or as the animated cluster.
+/* global StepPanel, create, createButton, translate */
+/* eslint no-unused-vars: ["error", { "varsIgnorePattern": "^(RunViewer)$" }] -- used by the other parts */
+
+/** How long Play stays on a step, in milliseconds. */
+const PLAY_INTERVAL = 1200;
+/** Below this width in pixels, the timeline has its narrow layout. */
+const WIDE_TIMELINE_MIN = 480;
+/** A smaller picture would be hard to read, so it scrolls instead. */
+const TIMELINE_SCALE_MIN = 0.8;
+const LANES_SCALE_MIN = 0.7;
+
+/**
+ * Finds a step in another report of the same run, which has the routine steps added or removed. A step that was removed
+ * is represented by the one before it.
+ * @param {ShownStep[]} from
+ * @param {number} index
+ * @param {ShownStep[]} to
+ */
+function correspondingStep(from, index, to) {
+  const keys = (/** @type {ShownStep[]} */ steps) => steps.map(({ lane, sentence, changes }) => JSON.stringify([lane, sentence, changes]));
+  const isGrowing = from.length <= to.length;
+  const [few, all] = isGrowing ? [keys(from), keys(to)] : [keys(to), keys(from)];
+  let next = 0;
+  const places = few.map((key) => (next = all.indexOf(key, next) + 1 || next) - 1);
+  return Math.max(0, isGrowing ? places[index] : places.findLastIndex((place) => place <= index));
+}
+
+class RunViewer {
+  #callbacks;
+  /** @type {Session | null} */
+  #session = null;
+  /** @type {ShownReport | null} */
+  #report = null;
+  #index = 0;
+  /** @type {"wide" | "narrow"} */
+  #layout = "wide";
+  /** The timer of Play, or 0. */
+  #playing = 0;
+  #panel;
+  #picture = Object.assign(create("div", "exercise-timeline"), { role: "group", ariaLabel: translate("Timeline. The arrow keys select a step."), tabIndex: 0 });
+  #back = createButton("back", "Back", () => this.select(this.#index - 1));
+  #next = createButton("forward", "Next", () => this.select(this.#index + 1));
+  #play = createButton("play", "Play", () => this.#setPlaying(!this.#playing));
+  #switch = Object.assign(create("input", ""), { type: "checkbox", role: "switch" });
+  #hiddenSteps = Object.assign(create("small", ""), { lang: "en" });
+  #routine = create("label", "exercise-routine", this.#switch, create("span", "", translate("Show routine steps"), " ", this.#hiddenSteps));
+  #clusterButton = createButton("cluster", "Show the cluster", () => this.#attempt(() => this.#showCluster(this.stage.hidden !== false)));
+  /** The container of the cluster view. */
+  stage = Object.assign(create("div", "exercise-stage"), { hidden: true });
+  element = Object.assign(create("div", "exercise-run"), { hidden: true });
+
+  /**
+   * @param {object} callbacks
+   * @param {(step: ShownStep | null) => void} callbacks.onStep called with the selected step, if one is visible
+   * @param {(line: number) => void} callbacks.onLine
+   * @param {(report: ShownReport) => void} callbacks.onRenumber called when routine steps were added or removed
+   * @param {(error: unknown) => void} callbacks.onError
+   * @param {() => unknown} callbacks.loadStageStyle
+   */
+  constructor(callbacks) {
+    this.#callbacks = callbacks;
+    this.#panel = new StepPanel(callbacks.onLine);
+    const stepper = create("div", "exercise-stepper", this.#back, this.#next, this.#play);
+    const controls = create("div", "exercise-controls", stepper, create("div", "exercise-views", this.#routine, this.#clusterButton));
+    this.element.append(this.#picture, this.#panel.element, this.stage, controls);
+    this.#switch.addEventListener("change", () => this.#attempt(() => this.#reload()));
+    this.#picture.addEventListener("scroll", () => this.#pinNames());
+    this.#picture.addEventListener("click", ({ target }) => {
+      const step = target instanceof Element && target.closest(".timeline-step");
+      if (step) this.select(Number(step.getAttribute("data-step")));
+    });
+    new ResizeObserver(() => requestAnimationFrame(() => this.#attempt(() => this.#onResize()))).observe(this.#picture);
+  }
+
+  /**
+   * Shows a report, on the step that revealed its failure or else on the first step that ran the reader's code.
+   * @param {Session} session
+   * @param {ShownReport} report
+   * @param {boolean} hasFailed
+   */
+  open(session, report, hasFailed) {
+    this.close();
+    this.#session = session;
+    this.#report = report;
+    this.element.hidden = this.#switch.checked = false;
+    this.#routine.hidden = !report.hidden;
+    this.#draw();
+    const violation = report.steps.findIndex((step) => step.isViolation);
+    const first = hasFailed ? (violation < 0 ? report.steps.length - 1 : violation) : report.steps.findIndex((step) => step.lines.length > 0);
+    // The verdict is announced first.
+    this.#panel.sentence.ariaLive = "off";
+    this.#showStep(first);
+  }
+
+  close() {
+    this.#setPlaying(false);
+    this.#report = null;
+    this.#setCluster(false);
+    this.element.hidden = true;
+    this.#callbacks.onStep(null);
+  }
+
+  /** @param {number} index */
+  select(index) {
+    this.#setPlaying(false);
+    this.#setCluster(false);
+    Object.assign(this.#panel.sentence, { ariaLive: "polite", ariaAtomic: "true" });
+    this.#showStep(index);
+  }
+
+  /**
+   * Steps with the arrow keys, Home, and End.
+   * @param {KeyboardEvent} event
+   */
+  handleKey(event) {
+    const { key, target } = event;
+    if (!this.#report || !this.stage.hidden || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    // A table that is too wide needs the keys for scrolling.
+    if (target instanceof Element && target.matches(".exercise-nodes") && target.scrollWidth > target.clientWidth) return;
+    const down = target === this.#picture && this.#layout === "narrow" ? 1 : 0;
+    const move = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -down, ArrowDown: down, Home: -Infinity, End: Infinity }[key];
+    if (!move) return;
+    event.preventDefault();
+    this.select(this.#index + move);
+  }
+
+  /** @param {() => unknown} act */
+  async #attempt(act) {
+    try {
+      await act();
+    } catch (error) {
+      this.#callbacks.onError(error);
+    }
+  }
+
+  #fittingLayout() {
+    return this.element.offsetWidth < WIDE_TIMELINE_MIN ? "narrow" : "wide";
+  }
+
+  #onResize() {
+    if (!this.#report || !this.stage.hidden) return;
+    if (this.#layout !== this.#fittingLayout()) this.#draw();
+    this.#fit();
+    this.#markStep();
+  }
+
+  #draw() {
+    if (!this.#session || !this.#report) return;
+    this.#picture.dataset.layout = this.#layout = this.#fittingLayout();
+    this.#hiddenSteps.textContent = this.#report.hidden;
+    // The page's own simulator has drawn the picture and escaped all text in it.
+    this.#picture.innerHTML = this.#session.timeline(this.#report, this.#layout);
+    this.#picture.style.setProperty("--height", `${this.#picture.querySelector("svg")?.viewBox.baseVal.height ?? 0}px`);
+    this.#fit();
+  }
+
+  /** Shrinks the picture a little if it then needs no scrolling in a direction. */
+  #fit() {
+    const svg = this.#picture.querySelector("svg");
+    if (!svg) return;
+    const { width, height } = svg.viewBox.baseVal;
+    const across = this.#picture.clientWidth / width;
+    const down = this.#layout === "wide" ? this.#picture.clientHeight / height : 1;
+    // Seeing all lanes matters more than seeing all steps.
+    const scale = Math.min(1, across >= TIMELINE_SCALE_MIN ? across : 1, Math.max(down, LANES_SCALE_MIN));
+    Object.assign(svg.style, { width: `${Math.floor(width * scale)}px`, height: `${Math.floor(height * scale)}px` });
+  }
+
+  /** Keeps the names of the lanes in view while the timeline scrolls. */
+  #pinNames() {
+    const svg = this.#picture.querySelector("svg");
+    if (!svg?.clientWidth) return;
+    const scale = svg.viewBox.baseVal.width / svg.clientWidth;
+    const offset = this.#layout === "wide" ? [this.#picture.scrollLeft * scale, 0] : [0, this.#picture.scrollTop * scale];
+    svg.querySelector(".timeline-names")?.setAttribute("transform", `translate(${offset})`);
+  }
+
+  /** Loads the report again, with or without the routine steps. */
+  async #reload() {
+    const [old, all] = [this.#report, this.#switch.checked];
+    const report = await this.#session?.report({ all });
+    if (!old || !report || this.#report !== old || all !== this.#switch.checked) return;
+    this.#report = report;
+    this.#draw();
+    this.#callbacks.onRenumber(report);
+    this.select(correspondingStep(old.steps, this.#index, report.steps));
+  }
+
+  /** @param {number} index is limited to the run */
+  #showStep(index) {
+    if (!this.#report) return;
+    const last = this.#report.steps.length - 1;
+    this.#index = Math.max(0, Math.min(index, last));
+    // A button that is really disabled would lose the focus.
+    this.#back.ariaDisabled = String(this.#index === 0);
+    this.#next.ariaDisabled = String(this.#index === last);
+    const hadFocus = this.#panel.element.contains(document.activeElement);
+    this.#panel.show(this.#report, this.#index);
+    if (hadFocus && !this.#panel.element.contains(document.activeElement)) this.#panel.element.focus({ preventScroll: true });
+    this.#markStep();
+    this.#callbacks.onStep(this.#report.steps[this.#index]);
+  }
+
+  /** Marks the selected step in the picture, and scrolls the picture but not the page to it. */
+  #markStep() {
+    const picture = this.#picture;
+    picture.querySelector(".is-selected")?.classList.remove("is-selected");
+    const step = picture.querySelector(`.timeline-step[data-step="${this.#index}"]`);
+    step?.classList.add("is-selected");
+    const [box, view] = [step?.getBoundingClientRect(), picture.getBoundingClientRect()];
+    if (!box) return;
+    const offCenter = (/** @type {number} */ distance, /** @type {number} */ size) => (Math.abs(distance) > size / 4 ? distance - (Math.sign(distance) * size) / 4 : 0);
+    if (this.#layout === "wide") picture.scrollLeft += offCenter(box.x + box.width / 2 - view.x - view.width / 2, view.width);
+    const event = step?.querySelector(".timeline-event")?.getBoundingClientRect() ?? box;
+    picture.scrollTop += offCenter(event.y + event.height / 2 - view.y - view.height / 2, view.height);
+    this.#pinNames();
+  }
+
+  /** @param {boolean} isPlaying */
+  #setPlaying(isPlaying) {
+    clearInterval(this.#playing);
+    const isAtEnd = () => this.#index + 1 === this.#report?.steps.length;
+    const advance = () => {
+      this.#showStep(this.#index + 1);
+      if (isAtEnd()) this.#setPlaying(false);
+    };
+    this.#playing = isPlaying ? window.setInterval(advance, PLAY_INTERVAL) : 0;
+    this.#play.dataset.action = isPlaying ? "pause" : "play";
+    this.#play.textContent = translate(isPlaying ? "Pause" : "Play");
+    if (!isPlaying) return;
+    this.#panel.sentence.ariaLive = "off";
+    this.#showStep(isAtEnd() ? 0 : this.#index + 1);
+  }
+
+  /** @param {boolean} isShown */
+  async #showCluster(isShown) {
+    if (!isShown) return this.select(this.#index);
+    const report = this.#report;
+    await this.#callbacks.loadStageStyle();
+    if (report !== this.#report || !this.stage.hidden) return;
+    this.#setPlaying(false);
+    this.#setCluster(true);
+    this.#callbacks.onStep(null);
+    await this.#session?.showCluster();
+  }
+
+  /** @param {boolean} isShown */
+  #setCluster(isShown) {
+    if (!isShown && !this.stage.hidden) this.#session?.hideCluster();
+    this.stage.hidden = !isShown;
+    this.element.classList.toggle("shows-cluster", isShown);
+    this.#clusterButton.textContent = translate(isShown ? "Show the timeline" : "Show the cluster");
+  }
+}
