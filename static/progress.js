@@ -25,7 +25,7 @@
 
   // ---- what is kept: { pages: { address: { done, marks: { question: "right" }, tasks: { id: true } } },
   // missions: { demo: 'one another' }, last: { page, id, text }, answers: { questionId: "right" },
-  // exercises: { name: { code, passed, earlier: [code] } } }
+  // exercises: { name: { code, passed, earlier: [code], page, carried } } }
 
   const entries = (value) => (value && typeof value === 'object' ? Object.entries(value) : []);
   const pick = (values, allowed) =>
@@ -49,6 +49,7 @@
       if (!/^[\w-]{1,80}$/.test(name) || typeof exercise?.code !== 'string') continue;
       const earlier = [exercise.earlier].flat().filter((code) => typeof code === 'string');
       exercises[name] = { code: exercise.code, passed: exercise.passed === true, earlier };
+      for (const key of ['page', 'carried']) if (said(exercise[key])) exercises[name][key] = said(exercise[key]);
     }
     return { pages, missions, last, answers: { __proto__: null, ...pick(data?.answers, ['right', 'wrong']) }, exercises };
   };
@@ -113,13 +114,17 @@
   const links = new Map(all('a[data-page]', nav ?? undefined).map((link) => [link.dataset.page, link]));
   const titles = new Map([...links].map(([address, link]) => [address, link.textContent.trim()]));
   const cards = all('.module-card[data-page]');
+  const listedLinks = all('.prose :is(td, li) > a:not(nav a, [data-page])');
 
   const mark = (host, word, className) => {
     host.querySelector(':scope > .state')?.remove();
     if (word) host.append(make('span', `state ${className}`, word));
   };
   const showTicks = (data) => {
-    for (const [address, link] of links) mark(link, page(data, address).done && ` (${word('done')})`, 'tick');
+    const solved = new Set(Object.values(data.exercises).map((exercise) => exercise.passed && links.get(exercise.page)?.pathname).filter(Boolean));
+    const solvedWord = (link) => solved.size > 0 && solved.has(link.pathname) && ` (${word('Solved')})`;
+    for (const [address, link] of links) mark(link, page(data, address).done ? ` (${word('done')})` : solvedWord(link), 'tick');
+    for (const link of listedLinks) mark(link, link.pathname !== location.pathname && link.host === location.host && solvedWord(link), 'tick');
     for (const card of cards) {
       const { page: address } = card.dataset;
       const { done, tasks } = page(data, address);
@@ -470,7 +475,7 @@
           // The code in this browser stays in the editor, which offers the file's code as another version.
           const own = data.exercises[name] ?? added;
           const earlier = [...new Set([...own.earlier, ...added.earlier, added.code])].filter((code) => code !== own.code);
-          data.exercises[name] = { code: own.code, passed: own.passed || added.passed, earlier };
+          data.exercises[name] = { page: added.page, ...own, passed: own.passed || added.passed, earlier };
         }
         data.last ??= news.last;
         save(data, true);
@@ -507,6 +512,7 @@
     showStill(data);
   };
   show(load());
-  addEventListener('storage', (event) => [KEY, ANSWERS, null].includes(event.key) && show(load()));
+  addEventListener('storage', (event) => [KEY, ANSWERS, EXERCISES, null].includes(event.key) && show(load()));
+  addEventListener('exercise-solved', () => show(load()));
   addEventListener('pageshow', (event) => event.persisted && show(load()));
 })();
