@@ -11,8 +11,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use self::recipe::{
-    BINDGEN_PROFILE, EXERCISE_MODULES, EXERCISE_PROFILE, OPTIMIZED_PROFILE, TARGET, build_exercise_modules,
-    build_family, reproducible,
+    BINDGEN_PROFILE, EXERCISE_PROFILE, INTERPRETER, OPTIMIZED_PROFILE, SIMULATOR, TARGET,
+    build_exercise_module, build_family, reproducible,
 };
 
 /// Returns a Rust expression for a slice of family names, each with its compressed JavaScript bindings and WebAssembly
@@ -81,14 +81,16 @@ fn compiled(workspace: &Path, out: &Path, family: &str) -> Result<[PathBuf; 2], 
 /// Compiles and compresses the exercise simulator and interpreter, and returns their paths.
 fn exercise_modules(workspace: &Path, out: &Path) -> Result<[PathBuf; 2], Box<dyn Error>> {
     let target = target_folder(workspace, out);
-    if !build_exercise_modules(&mut cargo(workspace, &target)?, workspace).status()?.success() {
-        return Err("could not compile the modules of exercises".into());
-    }
-    for name in EXERCISE_MODULES {
+    for module in [SIMULATOR, INTERPRETER] {
+        let name = module.library;
+        if !build_exercise_module(&mut cargo(workspace, &target)?, module, &[], workspace).status()?.success()
+        {
+            return Err(format!("could not compile `{name}`").into());
+        }
         let module = fs::read(target.join(TARGET).join(EXERCISE_PROFILE).join(format!("{name}.wasm")))?;
         fs::write(out.join(name), miniz_oxide::deflate::compress_to_vec(&module, 3))?;
     }
-    Ok(EXERCISE_MODULES.map(|name| out.join(name)))
+    Ok([SIMULATOR, INTERPRETER].map(|module| out.join(module.library)))
 }
 
 fn target_folder(workspace: &Path, out: &Path) -> PathBuf {

@@ -1,12 +1,31 @@
-// Checks solutions to exercises with the modules that a built site gives its readers.
+// Checks solutions to exercises with the runtime that a built site gives its readers.
 
 import { existsSync, readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
-import { runInThisContext } from "node:vm";
+import { availableParallelism } from "node:os";
+import { dirname, join, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { Worker, isMainThread, parentPort, workerData } from "node:worker_threads";
+import { loadRuntime, readModel } from "./runtime.mjs";
 
-const USAGE = `Usage: node check.mjs SITE FOLDER...          test each exercise's starter.js, solution.js, and tests/*.js
-       node check.mjs SITE FOLDER FILE.js...  check these solutions, which must pass unless they start with "// expect: TEXT"
-SITE is the output of \`site-gen build\` for any site that has an exercise.`;
+const USAGE = `Usage: node check.mjs [OPTIONS] SITE FOLDER...          test each exercise's starter.js, solution.js, and tests/*.js
+       node check.mjs [OPTIONS] SITE FOLDER FILE.js...  check these solutions, which must pass unless they start with "// expect: TEXT"
+SITE is the output of \`site-gen build\` for any site that has an exercise.
+
+  --engine boa     run the code in the interpreter, which confines it (the default)
+  --engine native  run it in Node.js, as browsers do; this is many times faster, but only for code that you trust
+  --engine both    run it in both, which must find the same run
+  --seed N         try other schedules than the page does
+  --jobs N         check N solutions at a time (default: one for each processor)`;
+
+/** How many seconds one call may take in the native engine, which can't interrupt a built-in function. */
+const WATCHDOG_SECONDS = 5;
+
+/**
+ * `expected` is `pass`, `fail`, or a part of the message. A part that ends with `$` must end the message.
+ * @typedef {{ folder: string, file: string, mode: "run" | "check", expected?: string }} Case
+ */
+
+/** @typedef {{ status: string, text: string, tried?: number, run?: string, calls?: number, wrongReplay?: string }} Result */
 
 /** @param {string} message */
 function fail(message) {
@@ -14,81 +33,161 @@ function fail(message) {
   return process.exit(2);
 }
 
-/**
- * Returns a function that creates a `Checker`.
- * @param {string} site
- */
-function loadRuntime(site) {
-  const assets = join(site, "assets");
-  const script = existsSync(assets) && readdirSync(assets).find((name) => /^exercise-runtime\b.*\.js$/.test(name));
-  if (!script) return fail(`${site} has no exercise runtime; build a site that embeds an exercise, without --demos none`);
-  const { files, Checker } = runInThisContext(`${readFileSync(join(assets, script), "utf8")};exerciseRuntime`);
-  if (!files) return fail(`the interpreter for ${site} is still being compiled; try again later`);
-  const [simulator, interpreter] = [files.simulator, files.interpreter].map(
-    ({ wasm }) => new WebAssembly.Module(readFileSync(join(assets, wasm))),
-  );
-  return () => new Checker({ simulator, interpreter });
-}
-
 /** @param {string} text */
 const expectationIn = (text) => /^\/\/ expect: (.*\S)/.exec(text)?.[1];
 
+/** Checks the solutions that the main thread sends. */
+function serve() {
+  const { site, seed, pulse } = workerData;
+  const runtimes = /** @type {Record<string, ReturnType<typeof loadRuntime>>} */ ({});
+  parentPort?.on("message", async ({ code, model, mode, engine }) => {
+    const checker = (runtimes[engine] ??= loadRuntime(site, { engine }))(() => pulse[0]++);
+    const { status, message, line, tried, run } = checker.load(code, model) ?? (await checker.search(mode, { seed }));
+    // Readers see the failure only if its link reproduces it.
+    const replayed = status === "failed" ? checker.replay(run).message : message;
+    const text = line ? `${message} (line ${line})` : message;
+    parentPort?.postMessage({ status, text, tried, run, calls: checker.calls, wrongReplay: replayed === message ? undefined : replayed });
+  });
+}
+
+/** A thread that checks one solution at a time, and is replaced if it hangs or crashes. */
+class CheckerThread {
+  /** @param {{ site: string, seed?: number }} settings */
+  constructor(settings) {
+    /** `pulse` counts the thread's calls into its engine. */
+    this.data = { ...settings, pulse: new Int32Array(new SharedArrayBuffer(4)) };
+    this.worker = /** @type {Worker | undefined} */ (undefined);
+  }
+
+  /**
+   * @param {{ code: string, model: string, mode: string, engine: string }} job
+   * @returns {Promise<Result>}
+   */
+  async check(job) {
+    const worker = (this.worker ??= new Worker(new URL(import.meta.url), { workerData: this.data }));
+    let [watchdog, lastPulse, silence] = [/** @type {NodeJS.Timeout | undefined} */ (undefined), 0, 0];
+    try {
+      return await new Promise((done, abandon) => {
+        watchdog = setInterval(() => {
+          [silence, lastPulse] = [this.data.pulse[0] === lastPulse ? silence + 1 : 0, this.data.pulse[0]];
+          if (job.engine === "native" && silence > WATCHDOG_SECONDS) abandon(new Error("the code runs for too long inside a built-in function"));
+        }, 1000);
+        worker.removeAllListeners("error").once("error", abandon).once("message", done).postMessage(job);
+      });
+    } catch (error) {
+      this.close();
+      return { status: "stopped", text: `There is no verdict: ${/** @type {Error} */ (error).message}.` };
+    } finally {
+      clearInterval(watchdog);
+    }
+  }
+
+  close() {
+    this.worker?.terminate();
+    this.worker = undefined;
+  }
+}
+
 /**
- * Checks one solution, prints the result, and returns whether it is the expected one.
- * @param {() => any} newChecker
- * @param {string} model
- * @param {string} file
- * @param {"run" | "check"} mode
- * @param {string} [expectation] `pass`, `fail`, or a part of the message. A part that ends with `$` must end the message.
+ * Checks one solution with each engine.
+ * @param {CheckerThread} thread
+ * @param {Case} testCase
+ * @param {string[]} engines
  */
-async function test(newChecker, model, file, mode, expectation) {
-  const code = readFileSync(file, "utf8");
-  const expected = expectation ?? expectationIn(code) ?? "pass";
-  const [start, checker] = [performance.now(), newChecker()];
-  const { status, message, line, tried = 0, run } = checker.load(code, model) ?? (await checker.search(mode, {}));
-  const text = line ? `${message} (line ${line})` : message;
-  const hasPassed = status === "passed" || status === "ran";
-  const isExpected = expected === "pass" ? hasPassed : expected === "fail" ? status === "failed" : !hasPassed && `${text}$`.includes(expected);
-  // Readers see the failure only if its link reproduces it.
-  const replayed = status === "failed" ? checker.replay(run).message : message;
-  const seconds = ((performance.now() - start) / 1000).toFixed(2);
-  const isGood = isExpected && replayed === message;
-  console.log(`${isGood ? "ok  " : "FAIL"} ${file} (${mode}; schedules: ${tried}, calls: ${checker.calls}, ${seconds} s)\n     ${text}`);
-  if (!isExpected) console.log(`     expected: ${expected}`);
-  if (replayed !== message) console.log(`     its replay says: ${replayed}`);
-  return isGood;
+async function test(thread, { folder, file, mode, expected }, engines) {
+  const [code, model] = [readFileSync(file, "utf8"), readModel(folder)];
+  expected ??= expectationIn(code) ?? "pass";
+  const [lines, verdicts] = [/** @type {string[]} */ ([]), new Set()];
+  for (const engine of engines) {
+    const start = performance.now();
+    const { status, text, tried = 0, run, calls = 0, wrongReplay } = await thread.check({ code, model, mode, engine });
+    const seconds = ((performance.now() - start) / 1000).toFixed(2);
+    const hasPassed = status === "passed" || status === "ran";
+    const isExpected = expected === "pass" ? hasPassed : expected === "fail" ? status === "failed" : !hasPassed && `${text}$`.includes(expected);
+    if (status !== "stopped") verdicts.add(`${status} ${tried} ${run}`);
+    const isGood = isExpected && !wrongReplay && verdicts.size < 2;
+    const details = `${engines.length > 1 ? `${engine}, ` : ""}${mode}; schedules: ${tried}, calls: ${calls}, ${seconds} s`;
+    lines.push(`${isGood ? "ok  " : "FAIL"} ${file} (${details})`, `     ${text}`);
+    if (!isExpected) lines.push(`     expected: ${expected}`);
+    if (wrongReplay) lines.push(`     its replay says: ${wrongReplay}`);
+    if (verdicts.size > 1) lines.push(`     the engines disagree: ${[...verdicts].join(" and ")}`);
+    if (!isGood) process.exitCode = 1;
+  }
+  return lines.join("\n");
+}
+
+/**
+ * Finds the folder of an exercise in the nearest `site.toml` that lists it.
+ * @param {string} id
+ * @param {string} folder
+ * @returns {string}
+ */
+function folderOf(id, folder) {
+  const config = join(folder, "site.toml");
+  const entry = new RegExp(String.raw`^(?:\[exercises\."?${id}"?\][^[]*?|(?:exercises\.)?"?${id}"?\b.*?)\bpath\s*=\s*["']([^"']+)`, "m");
+  const path = existsSync(config) && entry.exec(readFileSync(config, "utf8"))?.[1];
+  if (path) return join(folder, path);
+  if (resolve(folder) === dirname(resolve(folder))) fail(`no site.toml lists the exercise ${id}, which another one continues`);
+  return folderOf(id, join(folder, ".."));
 }
 
 /**
  * @param {string} folder
- * @returns {[file: string, mode: "run" | "check", expectation?: string][]}
+ * @returns {Case[]}
  */
 function casesOf(folder) {
-  const [starter, tests] = [join(folder, "starter.js"), join(folder, "tests")];
+  const [settingsFile, ownStarter, tests] = ["exercise.toml", "starter.js", "tests"].map((name) => join(folder, name));
+  const settings = existsSync(settingsFile) ? readFileSync(settingsFile, "utf8") : "";
+  const previous = /^continues\s*=\s*["']([\w-]+)/m.exec(settings)?.[1];
+  const starter = previous && !existsSync(ownStarter) ? join(folderOf(previous, folder), "solution.js") : ownStarter;
   const names = existsSync(tests) ? readdirSync(tests).filter((name) => name.endsWith(".js")).sort() : [];
   // Readers see the starter, so its expectation is in a file of its own.
   const reasonFile = join(tests, "starter.txt");
   const reason = existsSync(reasonFile) ? expectationIn(readFileSync(reasonFile, "utf8")) : "fail";
   if (!reason || reason === "pass") fail(`${reasonFile} must start with "// expect: " and a part of the starter's failure message`);
-  return [
-    [starter, "run", "pass"],
-    [starter, "check", reason],
-    [join(folder, "solution.js"), "check", "pass"],
-    ...names.map((name) => /** @type {[string, "check"]} */ ([join(tests, name), "check"])),
+  /** @type {Case[]} */
+  const cases = [
+    { folder, file: starter, mode: "run", expected: "pass" },
+    { folder, file: starter, mode: "check", expected: reason },
+    { folder, file: join(folder, "solution.js"), mode: "check", expected: "pass" },
+    ...names.map((name) => /** @type {Case} */ ({ folder, file: join(tests, name), mode: "check" })),
   ];
+  // A stage of a series starts without the feature that it adds, so its starter may fail without faults too.
+  return previous || /^series\s*=/m.test(settings) ? cases.slice(1) : cases;
 }
 
-const [site, ...paths] = process.argv.slice(2);
-const [files, folders] = [true, false].map((isFile) => paths.filter((path) => path.endsWith(".js") === isFile));
-if (folders.length === 0 || (files.length > 0 && folders.length > 1)) fail(USAGE);
-const missing = [...files, ...folders.map((folder) => join(folder, "model.js"))].find((path) => !existsSync(path));
-if (missing) fail(`${missing} does not exist`);
+async function main() {
+  const { values, positionals } = parseArgs({
+    options: { engine: { type: "string", default: "boa" }, seed: { type: "string" }, jobs: { type: "string" } },
+    allowPositionals: true,
+  });
+  const [site, ...paths] = positionals;
+  const [files, folders] = [true, false].map((isFile) => paths.filter((path) => path.endsWith(".js") === isFile));
+  if (folders.length === 0 || (files.length > 0 && folders.length > 1)) fail(USAGE);
+  if (!["native", "boa", "both"].includes(values.engine)) fail("--engine must be native, boa, or both");
+  if (!/^\d{1,9}$/.test(values.seed ?? "0")) fail("--seed must be a whole number below 1000000000");
+  if (!/^[1-9]\d*$/.test(values.jobs ?? "1")) fail("--jobs must be a whole number, at least 1");
+  const requireFile = (/** @type {string} */ path) => existsSync(path) || fail(`${path} does not exist`);
+  for (const folder of folders) requireFile(join(folder, "model.js"));
+  const cases = files.length > 0 ? files.map((file) => /** @type {Case} */ ({ folder: folders[0], file, mode: "check" })) : folders.flatMap(casesOf);
+  for (const { file } of cases) requireFile(file);
+  // Report a site without a runtime once, instead of for each solution.
+  loadRuntime(site, { engine: "native" });
 
-const newChecker = loadRuntime(site);
-for (const folder of folders) {
-  const model = readFileSync(join(folder, "model.js"), "utf8");
-  const cases = files.length > 0 ? files.map((file) => /** @type {[string, "check"]} */ ([file, "check"])) : casesOf(folder);
-  for (const [file, mode, expectation] of cases) {
-    if (!(await test(newChecker, model, file, mode, expectation))) process.exitCode = 1;
-  }
+  const engines = values.engine === "both" ? ["native", "boa"] : [values.engine];
+  const reports = /** @type {string[]} */ ([]);
+  let [started, printed] = [0, 0];
+  const work = async () => {
+    const thread = new CheckerThread({ site, seed: values.seed ? Number(values.seed) : undefined });
+    while (started < cases.length) {
+      const index = started++;
+      reports[index] = await test(thread, cases[index], engines);
+      while (reports[printed]) console.log(reports[printed++]);
+    }
+    thread.close();
+  };
+  await Promise.all(Array.from({ length: Math.min(cases.length, Number(values.jobs ?? availableParallelism())) }, work));
 }
+
+if (isMainThread) await main().catch((error) => fail(error.message));
+else serve();

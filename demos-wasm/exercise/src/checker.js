@@ -1,8 +1,18 @@
-// Connects the simulator to an interpreter, and drives its search. It needs no page, so `tests/exercises/check.mjs` uses it too.
+// Connects the simulator to an engine, and drives its search. It needs no page, so it runs in a Worker and in Node.js.
 
-/* global Interpreter, packBytes, packCall, packDecoder, packWrite */
+/* global packBytes, packCall, packDecoder, packWrite */
+/* exported Checker */
 
-/** @typedef {{ simulator: WebAssembly.Module, interpreter: WebAssembly.Module }} ExerciseModules */
+/**
+ * @typedef {object} TestResult
+ * @property {string} name
+ * @property {string} [group]
+ * @property {"waiting" | "running" | "passed" | "failed"} status
+ * @property {number} tried
+ * @property {number} total
+ * @property {string} [message]
+ * @property {string} [run]
+ */
 
 /**
  * @typedef {object} Outcome
@@ -12,53 +22,75 @@
  * @property {number} [column]
  * @property {number} [tried] The number of schedules.
  * @property {string} [run] The run to play, as a link's state.
+ * @property {TestResult[]} [tests]
  */
+
+/** @typedef {{ phase: string, tried: number, total: number, steps: number, tests: TestResult[] }} SearchProgress */
 
 /**
  * @typedef {object} SearchOptions
- * @property {(progress: { phase: string, tried: number, total: number }) => void} [onProgress]
+ * @property {(progress: SearchProgress) => void} [onProgress]
  * @property {() => boolean} [isStopped]
+ * @property {string} [previous] A run that failed before, to be tried first.
+ * @property {number} [seed]
+ * @property {boolean} [keepGoing] Whether to run the remaining tests after a failure.
+ * @property {string} [only] A part of the names of the tests to run.
  */
 
-/** How long a search runs before it lets the page handle input, in milliseconds. */
-const SLICE_TIME = 12;
-/** The player replays many steps at once. Slow code is stopped after this many milliseconds without a break. */
-const BUSY_TIME_MAX = 3000;
+/** How long a search runs before it reports its progress and lets other tasks run, in milliseconds. */
+const SLICE_TIME = 40;
+const STEPS_PER_OPERATION = { native: "200", boa: "10" };
+
+/** The lockdown removes these globals from a Worker. */
+const hostGlobals = { Instance: WebAssembly.Instance, MessageChannel, performance };
 
 /** Resolves in a later task. Unlike a timeout, a message is neither delayed nor throttled in a background tab. */
-function nextTask() {
-  return new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => resolve(port1.close());
+async function nextTask() {
+  const { port1, port2 } = new hostGlobals.MessageChannel();
+  await new HostPromise((resolve) => {
+    port1.onmessage = resolve;
     port2.postMessage(null);
   });
+  port1.close();
+}
+const HostPromise = Promise;
+
+/**
+ * Creates an instance of the simulator.
+ * @param {WebAssembly.Module} module
+ * @param {(request: string) => string} evaluate
+ */
+function instantiateSimulator(module, evaluate) {
+  const host = { evaluate: (/** @type {number} */ address) => packWrite(pack, [evaluate(packDecoder.decode(packBytes(pack, address >>> 0)))]) };
+  const pack = /** @type {PackExports} */ (/** @type {unknown} */ (new hostGlobals.Instance(module, { host }).exports));
+  return pack;
 }
 
-/** One version of the reader's code, with an instance of each module. */
-// eslint-disable-next-line no-unused-vars -- used by session.js
-class Checker {
-  /** @param {ExerciseModules} modules */
-  constructor(modules) {
-    this.interpreter = new Interpreter(modules.interpreter);
-    const host = { evaluate: (/** @type {number} */ address) => this.evaluate(address) };
-    const { exports } = new WebAssembly.Instance(modules.simulator, { host });
-    this.pack = /** @type {PackExports} */ ({
-      ...exports,
-      pack_call: () => {
-        this.busySince = performance.now();
-        return /** @type {() => number} */ (exports.pack_call)();
-      },
-    });
-    this.busySince = 0;
-    /** The number of calls into the interpreter. */
-    this.calls = 0;
-  }
+/**
+ * @param {SearchProgress} progress
+ * @returns {Outcome}
+ */
+function stoppedOutcome({ phase, tried, total, tests }) {
+  const result = phase === "searching" ? "with no failure so far" : "before it could show a result";
+  return { status: "stopped", message: `Stopped after ${tried} of ${total} schedules, ${result}.`, tried, tests };
+}
 
-  /** @param {number} address */
-  evaluate(address) {
-    if (performance.now() - this.busySince > BUSY_TIME_MAX) throw new Error("the code is too slow to play");
-    this.calls += 1;
-    packWrite(this.pack, [this.interpreter.call(packDecoder.decode(packBytes(this.pack, address)))]);
+/** One version of the reader's code, with an engine and a simulator. */
+class Checker {
+  /**
+   * @param {WebAssembly.Module} simulator
+   * @param {Engine} engine
+   * @param {() => void} [onCall] Called before each call into the engine.
+   */
+  constructor(simulator, engine, onCall) {
+    this.engine = engine;
+    /** The number of calls into the engine. */
+    this.calls = 0;
+    this.pack = instantiateSimulator(simulator, (request) => {
+      this.calls += 1;
+      onCall?.();
+      return engine.call(request);
+    });
   }
 
   /**
@@ -67,33 +99,32 @@ class Checker {
    * @returns {Outcome | undefined} The reason why the code can't run, if any.
    */
   load(code, model) {
-    const error = this.interpreter.load(code, model);
+    const error = this.engine.load(code, model);
     const [invalid] = error ? [] : packCall(this.pack, ["exercise.load"]);
     const place = error?.function ? ` (in the function ${error.function})` : "";
-    const outcome = error ? { ...error, status: "error", message: `${error.message}${place}.` } : invalid && JSON.parse(invalid);
+    const { line, column } = error ?? {};
+    const outcome = error ? { status: "error", message: `${error.message}${place}.`, line, column, tests: [] } : invalid && JSON.parse(invalid);
     if (!outcome) return undefined;
     return { ...outcome, message: outcome.message.replace(/^(?!model\.js)./, (/** @type {string} */ first) => first.toUpperCase()) };
   }
 
   /**
    * @param {"run" | "check"} mode
-   * @param {SearchOptions} options
+   * @param {SearchOptions} [options]
    * @returns {Promise<Outcome>}
    */
-  async search(mode, { onProgress, isStopped }) {
-    packCall(this.pack, ["exercise.start", mode]);
+  async search(mode, { onProgress, isStopped, ...options } = {}) {
+    packCall(this.pack, ["exercise.start", JSON.stringify({ mode, ...options })]);
     for (;;) {
-      const end = performance.now() + SLICE_TIME;
-      let phase, tried, total;
-      do [phase, tried, total] = packCall(this.pack, ["exercise.step"]);
-      while (phase !== "done" && performance.now() < end);
-      if (phase !== "done") onProgress?.({ phase, tried: Number(tried), total: Number(total) });
+      const end = hostGlobals.performance.now() + SLICE_TIME;
+      /** @type {SearchProgress} */
+      let progress;
+      do progress = this.ask("exercise.step", STEPS_PER_OPERATION[this.engine.name]);
+      while (progress.phase !== "done" && hostGlobals.performance.now() < end);
+      if (progress.phase === "done") return this.ask("exercise.outcome");
+      onProgress?.(progress);
       await nextTask();
-      if (isStopped?.()) {
-        const result = phase === "searching" ? "with no failure so far" : "before it could show a result";
-        return { status: "stopped", message: `Stopped after ${tried} of ${total} schedules, ${result}.`, tried: Number(tried) };
-      }
-      if (phase === "done") return JSON.parse(packCall(this.pack, ["exercise.outcome"])[0]);
+      if (isStopped?.()) return stoppedOutcome(progress);
     }
   }
 
@@ -102,6 +133,19 @@ class Checker {
    * @returns {Outcome}
    */
   replay(run) {
-    return JSON.parse(packCall(this.pack, ["exercise.replay", run])[0]);
+    return this.ask("exercise.replay", run);
+  }
+
+  /**
+   * @param {string} run
+   * @param {{ all?: boolean }} [options] With `all`, routine steps are included.
+   */
+  report(run, { all } = {}) {
+    return this.ask("exercise.report", run, all ? "all" : "folded");
+  }
+
+  /** @param {string[]} request */
+  ask(...request) {
+    return JSON.parse(packCall(this.pack, request)[0]);
   }
 }

@@ -1,14 +1,11 @@
-// What the editor calls: runs and checks a reader's code, and plays the result. `site-gen` puts this file into one scope with
+// What the workbench calls: runs and checks a reader's code, and shows the result. `site-gen` puts this file into one scope with
 // pack.js and the other scripts in this folder.
 
-/* global Checker, PackFigure, animateTokens, packCall, packCompile */
+/* global BoaEngine, Checker, ClusterView, NativeEngine, OUTCOME_SHAPE, PROGRESS_SHAPE, REPORT_SHAPE, SandboxFactory, SandboxStopped */
+/* global conform, instantiateSimulator, packCall, serveSandbox, stoppedOutcome, syntaxError */
+/* exported exerciseBindings */
 
 /** @typedef {{ id: string, title: string, model: string }} Exercise `model` is the text of `model.js`. */
-/** @typedef {{ wasm: string, base64: string, variable: string }} ModuleFiles A module, and a script that sets `variable` to it. */
-
-/** A failure with more steps than this plays at double speed, which is `DOUBLE_SPEED` in the player's list of speeds. */
-const SHORT_FAILURE_STEPS = 20;
-const DOUBLE_SPEED = 3;
 
 /**
  * Identifies a model in links, with the FNV-1a hash.
@@ -20,202 +17,186 @@ function modelVersion(model) {
   return (hash >>> 0).toString(36);
 }
 
-/**
- * @param {ModuleFiles} files
- * @param {string} base The URL that the file names are relative to.
- */
-async function loadModule({ wasm, base64, variable }, base) {
-  if (location.protocol !== "file:") return packCompile(await fetch(new URL(wasm, base)));
-  // From disk, browsers refuse `fetch`.
-  await new Promise((resolve, reject) => {
-    const script = document.createElement("script");
-    script.src = new URL(base64, base).href;
-    script.onload = resolve;
-    script.onerror = () => reject(new Error(`cannot load ${script.src}`));
-    document.head.append(script);
-  });
-  const text = atob(Reflect.get(globalThis, variable));
-  const bytes = new Uint8Array(text.length);
-  for (let index = 0; index < text.length; index++) bytes[index] = text.charCodeAt(index);
-  return packCompile(bytes);
-}
-
-/** The player, without a question and without control of the page's URL. */
-class ExerciseFigure extends PackFigure {
-  /** @param {HTMLElement} figure */
-  facts(figure) {
-    return ["exercise", figure.dataset.settings, figure.id, "", "", "", ""].join("\n");
-  }
-
-  /**
-   * @param {string} operation
-   * @param {string[]} values
-   * @param {Event} [event]
-   */
-  perform(operation, values, event) {
-    // An exercise has no guided run to return to, so the button shows the last result again.
-    if (operation === "page.input" && values[0].trim() === "guided-run") this.figure.dispatchEvent(new Event("again"));
-    else super.perform(operation, values, event);
-  }
-
-  /**
-   * @param {string} effect
-   * @param {string} first
-   * @param {string} second
-   * @param {Event} [event]
-   */
-  apply(effect, first, second, event) {
-    if (effect === "fragment" || effect === "copy-link") {
-      this.figure.dataset.run = first.slice(`demo:${this.figure.id}:`.length);
-      if (effect === "copy-link") this.figure.dispatchEvent(new Event("share"));
-      return;
-    }
-    const isShow = effect === "show";
-    super.apply(effect, first, isShow && first === "ask" ? "" : second, event);
-    if (!isShow || first === "picture") return;
-    // The Lab's search ignores the exercise's fault model, and an embedded or imported run would lack the code.
-    for (const element of this.root.querySelectorAll('[data-do="find:"], .share label')) {
-      /** @type {HTMLElement} */ (element).style.display = "none";
-    }
-    const mode = this.root.querySelector('[data-do="guided-run"]');
-    if (mode && mode.textContent !== "Result") mode.textContent = "Result";
-  }
-}
-
 /** One exercise on a page. */
 class ExerciseSession {
   /**
-   * @param {ExerciseModules} modules
+   * @param {{ factory: SandboxFactory, simulator: WebAssembly.Module }} runtime
    * @param {HTMLElement} container
    * @param {Exercise} exercise
    * @param {{ onShare?: (run: string) => void }} callbacks
    */
-  constructor(modules, container, exercise, { onShare }) {
-    this.modules = modules;
+  constructor({ factory, simulator }, container, exercise, { onShare }) {
+    this.factory = factory;
+    this.engine = factory.engine;
+    this.simulator = simulator;
     this.container = container;
     this.exercise = exercise;
     this.onShare = onShare;
-    this.version = modelVersion(exercise.model);
-    /** Counts the reader's commands, so that a search can tell when a later one has replaced it. */
-    this.commands = 0;
-    /** @type {ExerciseFigure | undefined} */
-    this.player = undefined;
+    this.prefix = `${modelVersion(exercise.model)}:`;
+    /** Stops the command that is running. */
+    this.command = new AbortController();
+    /** The last outcome that had a run, and the sandbox that still holds its code. */
+    this.current = /** @type {{ sandbox: Sandbox, outcome: Outcome, run: string } | undefined} */ (undefined);
+    /** The run of the last failure, which the next check tries first. */
+    this.previous = /** @type {string | undefined} */ (undefined);
+    this.cluster = /** @type {ClusterView | undefined} */ (undefined);
   }
 
   /**
-   * Plays the code without faults.
+   * Runs the code without faults.
    * @param {string} code
    */
   run(code) {
-    return this.attempt(code, (checker, isStopped) => checker.search("run", { isStopped }));
+    return this.attempt(code, ["search", "run", {}]);
   }
 
   /**
-   * Searches for a schedule in which the code fails, and plays it.
+   * Searches for a schedule in which the code fails.
    * @param {string} code
    * @param {{ onProgress?: SearchOptions["onProgress"], signal?: AbortSignal }} [options]
    */
-  check(code, { onProgress, signal } = {}) {
-    return this.attempt(code, (checker, isReplaced) =>
-      checker.search("check", { onProgress, isStopped: () => isReplaced() || Boolean(signal?.aborted) }),
-    );
+  check(code, options) {
+    return this.attempt(code, ["search", "check", { previous: this.previous }], options);
   }
 
   /**
-   * Plays the result of `currentRun`.
+   * Repeats the result of `currentRun`.
    * @param {string} code
    * @param {string} run
+   * @returns {Promise<Outcome>}
    */
-  replay(code, run) {
-    const prefix = `${this.version}:`;
+  async replay(code, run) {
+    if (run.startsWith(this.prefix)) return this.attempt(code, ["replay", run.slice(this.prefix.length)]);
+    this.command.abort();
     const message = "This exercise has changed since the link was made, so its run can’t be shown. Use Check to find a new one.";
-    return this.attempt(code, (checker) => (run.startsWith(prefix) ? checker.replay(run.slice(prefix.length)) : { status: "error", message }));
+    return { status: "error", message, tests: [] };
   }
 
-  /** The run on the stage, as text for a link; empty if there is none. */
+  /** The current run as text for a link, with what the reader has done in the cluster view; empty if there is none. */
   currentRun() {
-    const run = this.player?.figure.dataset.run;
-    return run ? `${this.version}:${run}` : "";
+    const run = this.cluster?.figure.dataset.run || this.current?.run;
+    return run ? this.prefix + run : "";
   }
 
   /**
+   * Describes each step of the current run.
+   * @param {{ all?: boolean }} [options] With `all`, routine steps are included.
+   * @returns {Promise<Data>}
+   */
+  async report({ all = false } = {}) {
+    if (!this.current) throw new Error("there is no run to report");
+    return conform(await this.current.sandbox.request(["report", this.current.run, all]), REPORT_SHAPE);
+  }
+
+  /**
+   * Draws a report as SVG. The page's own simulator does that, and escapes all text.
+   * @param {Data} report
+   * @param {"wide" | "narrow"} arrangement
+   */
+  timeline(report, arrangement) {
+    const pack = instantiateSimulator(this.simulator, () => "");
+    return packCall(pack, ["exercise.timeline", JSON.stringify(report), arrangement])[0];
+  }
+
+  /** Plays the current run in the container. */
+  async showCluster() {
+    const old = this.cluster;
+    if (!this.current) return;
+    if (old) old.lockstep.isClosed = true;
+    const cluster = (this.cluster = new ClusterView(this.simulator, this.current.sandbox, this.exercise, this.current.run));
+    cluster.figure.addEventListener("share", () => this.onShare?.(this.currentRun()));
+    cluster.figure.addEventListener("again", async () => {
+      await this.showCluster();
+      /** @type {HTMLElement | null} */ (this.container.querySelector("button.main"))?.focus();
+    });
+    await cluster.show(this.container, this.current.outcome).catch((error) => {
+      if (cluster === this.cluster) throw error;
+    });
+  }
+
+  hideCluster() {
+    this.cluster?.close();
+    this.cluster = undefined;
+    this.container.replaceChildren();
+  }
+
+  /**
+   * Loads the code into a new sandbox, and makes a request there.
    * @param {string} code
-   * @param {(checker: Checker, isReplaced: () => boolean) => Outcome | Promise<Outcome>} task
+   * @param {[string, ...unknown[]]} request
+   * @param {{ onProgress?: SearchOptions["onProgress"], signal?: AbortSignal }} [options]
    * @returns {Promise<Outcome>}
    */
-  async attempt(code, task) {
-    const command = ++this.commands;
+  async attempt(code, request, { onProgress, signal } = {}) {
+    this.command.abort();
+    const command = (this.command = new AbortController());
+    signal?.addEventListener("abort", () => command.abort());
+    let progress = /** @type {SearchProgress | undefined} */ (undefined);
+    let sandbox = /** @type {Sandbox | undefined} */ (undefined);
+    const discard = () => sandbox !== this.current?.sandbox && sandbox?.close();
     try {
-      const checker = new Checker(this.modules);
-      const { run, ...outcome } = checker.load(code, this.exercise.model) ?? (await task(checker, () => command !== this.commands));
-      const isLong = outcome.status === "failed" && Number(/\bat=(\d+)/.exec(run ?? "")?.[1]) > SHORT_FAILURE_STEPS;
-      if (run) this.show(checker.pack, run, isLong);
-      // A link that was made in the middle of a run opens there.
-      const isLinked = outcome.tried === undefined && this.player?.figure.dataset.position !== "0";
-      if (run && !isLinked) this.play();
-      return outcome;
+      sandbox = await this.factory.create();
+      if (command.signal.aborted || signal?.aborted) throw new SandboxStopped();
+      command.signal.addEventListener("abort", discard);
+      const report = (/** @type {unknown} */ value) => {
+        progress = conform(value, PROGRESS_SHAPE);
+        if (progress) onProgress?.(progress);
+      };
+      const result = (await sandbox.request(["load", code, this.exercise.model])) ?? (await sandbox.request(request, report));
+      return this.accept(sandbox, conform(result, OUTCOME_SHAPE));
     } catch (error) {
-      console.error(error);
-      return { status: "error", message: `The simulation stopped: ${error instanceof Error ? error.message : error}.` };
+      if (error instanceof SandboxStopped) return progress ? stoppedOutcome(progress) : { status: "stopped", message: "", tests: [] };
+      return { status: "error", message: `The simulation stopped: ${error instanceof Error ? error.message : error}.`, tests: [] };
+    } finally {
+      discard();
     }
   }
 
   /**
-   * Replaces the stage.
-   * @param {PackExports} pack
-   * @param {string} run
-   * @param {boolean} isFast
+   * Makes an outcome's run the current one, and returns the outcome with its runs as text for links.
+   * @param {Sandbox} sandbox
+   * @param {Outcome} outcome
+   * @returns {Outcome}
    */
-  show(pack, run, isFast) {
-    const figure = document.createElement("figure");
-    Object.assign(figure, { className: "demo", id: `exercise-stage-${this.exercise.id}` });
-    Object.assign(figure.dataset, { settings: run, run });
-    figure.setAttribute("aria-label", `A run of your code for “${this.exercise.title}”`);
-    // The engine has escaped all text in it.
-    figure.innerHTML = `<div class="demo-stage">${packCall(pack, ["exercise.stage"])[0]}</div>`;
-    figure.addEventListener("share", () => this.onShare?.(this.currentRun()));
-    figure.addEventListener("again", () => {
-      this.show(pack, run, isFast);
-      this.play();
-      /** @type {HTMLElement | null} */ (this.container.querySelector("button.main"))?.focus();
-    });
-    if (this.player) this.player.isListening = false;
-    // After a click, patch.js keeps a figure in view until the reader scrolls, and the old one is about to go.
-    dispatchEvent(new Event("wheel"));
-    this.container.replaceChildren(figure);
-    this.player = new ExerciseFigure(pack, figure);
-    if (isFast) this.player.send("page.input", [`speed ${DOUBLE_SPEED}`]);
-    animateTokens(figure);
-  }
-
-  /** Plays the run on the stage from its start. */
-  play() {
-    for (const input of ["seek 0", "play"]) this.player?.send("page.input", [input]);
+  accept(sandbox, outcome) {
+    const { run, status, tests } = outcome;
+    if (run) {
+      this.hideCluster();
+      this.current?.sandbox.close();
+      this.current = { sandbox, outcome, run };
+      if (status === "failed") this.previous = run;
+    }
+    const linked = (/** @type {any} */ result) => (result.run ? { ...result, run: this.prefix + result.run } : result);
+    return { ...linked(outcome), tests: (tests ?? []).map(linked) };
   }
 }
 
 /**
- * Returns the value of the global `exerciseRuntime`.
- * @param {Record<keyof ExerciseModules, ModuleFiles>} files
+ * Returns the value of the global `exerciseRuntime`. In a Worker, it also waits for the port of a `Sandbox`.
+ * @param {RuntimeFiles} files
+ * @param {() => unknown} script The function that holds the whole runtime, so that a Worker can be started from its text.
  */
-// eslint-disable-next-line no-unused-vars -- called by the wrapper that `site-gen` writes around this file
-function exerciseBindings(files) {
-  const base = /** @type {HTMLScriptElement | undefined} */ (globalThis.document?.currentScript)?.src ?? "";
-  /** @type {Promise<WebAssembly.Module[]> | undefined} */
+function exerciseBindings(files, script) {
+  if ("WorkerGlobalScope" in globalThis) globalThis.addEventListener("message", ({ ports }) => serveSandbox(ports[0]), { once: true });
+  const url = /** @type {HTMLScriptElement | undefined} */ (globalThis.document?.currentScript)?.src ?? "";
+  /** @type {Promise<{ factory: SandboxFactory, simulator: WebAssembly.Module }> | undefined} */
   let loading;
+  const load = async () => {
+    const factory = await SandboxFactory.open(files, url, `(${script})()`);
+    return { factory, simulator: await WebAssembly.compile(factory.simulator) };
+  };
   /**
-   * @param {HTMLElement} container An empty element for the stage.
+   * @param {HTMLElement} container An empty element for the cluster view.
    * @param {Exercise} exercise
    * @param {{ onShare?: (run: string) => void }} [callbacks]
    */
   const open = async (container, exercise, callbacks = {}) => {
-    loading ??= Promise.all([loadModule(files.simulator, base), loadModule(files.interpreter, base)]);
-    const [simulator, interpreter] = await loading.catch((error) => {
+    const runtime = await (loading ??= load()).catch((error) => {
       // The next click tries again.
       loading = undefined;
       throw error;
     });
-    return new ExerciseSession({ simulator, interpreter }, container, exercise, callbacks);
+    return new ExerciseSession(runtime, container, exercise, callbacks);
   };
-  return { open, files, Checker };
+  return { open, syntaxError, files, Checker, BoaEngine, NativeEngine };
 }

@@ -1,123 +1,84 @@
-//! A strict `JSON.stringify`, which rejects values that would not survive a round trip instead of silently changing
-//! them.
+//! A fast path for `toJson` in `environment.js`, whose checks would take most of a call's time in the interpreter.
 
 use boa_engine::property::PropertyKey;
-use boa_engine::{Context, JsArgs, JsError, JsNativeError, JsObject, JsResult, JsString, JsValue, js_string};
+use boa_engine::{Context, JsArgs, JsObject, JsResult, JsString, JsValue, js_string};
 
+/// The maximum nesting of objects, as in `environment.js`.
 const DEPTH_MAX: usize = 32;
-/// The maximum length of the result, in bytes.
-const LENGTH_MAX: usize = 16 << 10;
 
-/// Implements the JavaScript function `toJson(value, name)`. Errors refer to the value as `name`, followed by the path
-/// to the invalid part.
-pub(crate) fn to_json(_: &JsValue, arguments: &[JsValue], context: &mut Context) -> JsResult<JsValue> {
-    let mut writer = Writer { name: arguments.get_or_undefined(1), path: Vec::new(), json: String::new() };
-    writer.value(arguments.get_or_undefined(0), context)?;
-    Ok(JsString::from(writer.json.as_str()).into())
+/// Implements the JavaScript function `fastJson(value, bytesMax)`. It returns `undefined` unless the value is plain JSON
+/// that fits, and the caller then explains what is wrong.
+pub(crate) fn fast_json(_: &JsValue, arguments: &[JsValue], context: &mut Context) -> JsResult<JsValue> {
+    let bytes_max = arguments.get_or_undefined(1).to_u32(context)? as usize;
+    let mut writer = Writer { context, bytes_max, json: String::new() };
+    Ok(match writer.value(arguments.get_or_undefined(0), 0) {
+        Some(()) => JsString::from(writer.json.as_str()).into(),
+        None => JsValue::undefined(),
+    })
 }
 
 struct Writer<'a> {
-    name: &'a JsValue,
-    path: Vec<PropertyKey>,
+    context: &'a mut Context,
+    bytes_max: usize,
     json: String,
 }
 
 impl Writer<'_> {
-    fn value(&mut self, value: &JsValue, context: &mut Context) -> JsResult<()> {
-        if let Some(object) = value.as_object() {
-            self.object(&object, context)?;
+    fn value(&mut self, value: &JsValue, depth: usize) -> Option<()> {
+        if let Some(object) = value.as_object().filter(|object| depth < DEPTH_MAX && !object.is_callable()) {
+            if object.is_array() { self.array(&object, depth + 1) } else { self.object(&object, depth + 1) }?;
         } else if let Some(text) = value.as_string() {
-            self.string(&text.to_std_string_lossy());
+            self.string(&text.to_std_string().ok()?);
         } else if value.is_null() || value.is_boolean() || value.as_number().is_some_and(f64::is_finite) {
-            self.json.push_str(&value.to_string(context)?.to_std_string_lossy());
+            self.json.push_str(&value.to_string(self.context).ok()?.to_std_string_lossy());
         } else {
-            return Err(self.not_json(&value.display().to_string()));
+            return None;
         }
-        if self.json.len() > LENGTH_MAX {
-            self.path.clear();
-            return Err(self.error(&format!("is larger than {} KB", LENGTH_MAX >> 10)));
-        }
-        Ok(())
+        (self.json.len() <= self.bytes_max).then_some(())
     }
 
     fn string(&mut self, text: &str) {
         self.json.push_str(&serde_json::Value::from(text).to_string());
     }
 
-    fn object(&mut self, object: &JsObject, context: &mut Context) -> JsResult<()> {
-        if self.path.len() == DEPTH_MAX {
-            self.path.truncate(1);
-            return Err(self.error("contains itself, or is nested too deeply"));
-        }
-        if object.is_array() {
-            return self.array(object, context);
-        }
-        let plain = context.intrinsics().constructors().object().prototype();
+    fn object(&mut self, object: &JsObject, depth: usize) -> Option<()> {
+        let plain = self.context.intrinsics().constructors().object().prototype();
         if object.prototype().is_some_and(|prototype| prototype != plain) {
-            let constructor = object.get(js_string!("constructor"), context)?.to_object(context)?;
-            let class = constructor.get(js_string!("name"), context)?.to_string(context)?;
-            return Err(self.not_json(&format!("a {}", class.to_std_string_lossy())));
+            return None;
         }
         self.json.push('{');
         let start = self.json.len();
-        for key in object.own_property_keys(context)? {
-            let value = object.get(key.clone(), context)?;
-            // Omitting an `undefined` property is safe, because a missing property also reads as `undefined`.
-            if value.is_undefined() || matches!(key, PropertyKey::Symbol(_)) {
+        for key in object.own_property_keys(self.context).ok()? {
+            let is_enumerable = object.borrow().properties().get(&key)?.enumerable()?;
+            let value = object.get(key.clone(), self.context).ok()?;
+            if !is_enumerable || value.is_undefined() {
                 continue;
             }
             if self.json.len() > start {
                 self.json.push(',');
             }
-            self.string(&key_text(&key));
+            self.string(&match key {
+                PropertyKey::String(text) => text.to_std_string().ok()?,
+                PropertyKey::Index(index) => index.get().to_string(),
+                PropertyKey::Symbol(_) => return None,
+            });
             self.json.push(':');
-            self.member(key, &value, context)?;
+            self.value(&value, depth)?;
         }
         self.json.push('}');
-        Ok(())
+        Some(())
     }
 
-    fn array(&mut self, array: &JsObject, context: &mut Context) -> JsResult<()> {
+    fn array(&mut self, array: &JsObject, depth: usize) -> Option<()> {
         self.json.push('[');
-        for index in 0..array.get(js_string!("length"), context)?.to_u32(context)? {
+        for index in 0..array.get(js_string!("length"), self.context).ok()?.to_u32(self.context).ok()? {
             if index > 0 {
                 self.json.push(',');
             }
-            let value = array.get(index, context)?;
-            self.member(index.into(), &value, context)?;
+            let value = array.get(index, self.context).ok()?;
+            self.value(&if value.is_undefined() { JsValue::null() } else { value }, depth)?;
         }
         self.json.push(']');
-        Ok(())
-    }
-
-    fn member(&mut self, key: PropertyKey, value: &JsValue, context: &mut Context) -> JsResult<()> {
-        self.path.push(key);
-        self.value(value, context)?;
-        self.path.pop();
-        Ok(())
-    }
-
-    fn not_json(&self, what: &str) -> JsError {
-        self.error(&format!(
-            "is {what}, but only objects, arrays, strings, finite numbers, Booleans, and null are allowed"
-        ))
-    }
-
-    fn error(&self, problem: &str) -> JsError {
-        let mut path = self.name.as_string().map(|name| name.to_std_string_lossy()).unwrap_or_default();
-        for key in &self.path {
-            path += &match key {
-                PropertyKey::Index(index) => format!("[{}]", index.get()),
-                key => format!(".{}", key_text(key)),
-            };
-        }
-        JsNativeError::typ().with_message(format!("{path} {problem}")).into()
-    }
-}
-
-fn key_text(key: &PropertyKey) -> String {
-    match key {
-        PropertyKey::String(text) => text.to_std_string_lossy(),
-        key => key.to_string(),
+        Some(())
     }
 }

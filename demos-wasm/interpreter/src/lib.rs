@@ -3,11 +3,11 @@
 //! | Export | Meaning |
 //! |---|---|
 //! | `interpreter_buffer(length) -> address` | Reserves space, into which the host writes the input as UTF-8 |
-//! | `interpreter_run() -> address` | Runs a script. The input is a file name, a line break, and the source. The result lists the script's top-level names, separated by spaces |
-//! | `interpreter_call() -> address` | Calls the function that the last script evaluated to. The input is its argument, as JSON |
+//! | `interpreter_run() -> address` | Runs the input as a script. The result is empty |
+//! | `interpreter_call() -> address` | Calls the function that the last script evaluated to, with the input as a string |
 //!
-//! An address points to a length, as a little-endian `u32`, followed by `+` and the result, or by `-` and an error with its
-//! backtrace. Scripts run in strict mode, and can call the global function `toJson(value, name)`.
+//! An address points to a length, as a little-endian `u32`, followed by `+` and the result, or by `-` and an error.
+//! Scripts run in strict mode, and can call the global function `fastJson(value, bytesMax)`.
 
 #![cfg(target_arch = "wasm32")]
 #![expect(unsafe_code, reason = "exporting a function takes `unsafe(no_mangle)`")]
@@ -16,20 +16,16 @@ mod json;
 
 use std::cell::RefCell;
 use std::hint::black_box;
-use std::path::Path;
 use std::rc::Rc;
 
-use boa_engine::ast::operations::{lexically_declared_names, var_declared_names};
-use boa_engine::ast::scope::Scope;
 use boa_engine::context::time::FixedClock;
 use boa_engine::module::IdleModuleLoader;
-use boa_engine::parser::Parser;
-use boa_engine::{Context, JsNativeError, JsResult, JsValue, NativeFunction, Source, js_string};
+use boa_engine::{Context, JsNativeError, JsResult, JsString, JsValue, NativeFunction, Source, js_string};
 
-/// The maximum number of loop iterations. Boa's limits are set to trigger before the host's fuel limit, because they
-/// report the offending line. The fuel limit catches any other runaway code.
-const LOOP_ITERATIONS_MAX: u64 = 20_000;
-const RECURSION_MAX: usize = 200;
+/// Boa's limits on nested calls, and on the values that they hold. Both leave room for the limit in `monitor.js`, which is
+/// the same in every engine.
+const RECURSION_MAX: usize = 4000;
+const STACK_VALUES_MAX: usize = 1 << 20;
 /// The free memory to reserve for a typical call, in bytes, because the host must replace any instance whose memory has
 /// grown.
 const HEADROOM: usize = 384 << 10;
@@ -52,39 +48,26 @@ impl Interpreter {
             .module_loader(Rc::new(IdleModuleLoader))
             .build()?;
         context.strict(true);
-        context.runtime_limits_mut().set_loop_iteration_limit(LOOP_ITERATIONS_MAX);
+        context.runtime_limits_mut().set_stack_size_limit(STACK_VALUES_MAX);
         context.runtime_limits_mut().set_recursion_limit(RECURSION_MAX);
         context.register_global_callable(
-            js_string!("toJson"),
+            js_string!("fastJson"),
             2,
-            NativeFunction::from_fn_ptr(json::to_json),
+            NativeFunction::from_fn_ptr(json::fast_json),
         )?;
         Ok(Self { context, entry: JsValue::undefined() })
     }
 
     fn run(&mut self, input: &str) -> JsResult<String> {
-        let (file, source) = input.split_once('\n').unwrap_or((input, ""));
-        let names = self.top_level_names(source)?;
-        self.entry = self.context.eval(Source::from_bytes(source).with_path(Path::new(file)))?;
+        self.entry = self.context.eval(Source::from_bytes(input))?;
         // Every call starts from a copy of this memory, so collect garbage once now instead of again in each call.
         boa_engine::gc::force_collect();
         drop(black_box(Vec::<u8>::with_capacity(HEADROOM)));
-        Ok(names.join(" "))
-    }
-
-    fn top_level_names(&mut self, source: &str) -> JsResult<Vec<String>> {
-        let interner = self.context.interner_mut();
-        let mut parser = Parser::new(Source::from_bytes(source));
-        parser.set_strict();
-        let script = parser.parse_script(&Scope::new_global(), interner)?;
-        let symbols = lexically_declared_names(&script).into_iter().chain(var_declared_names(&script));
-        Ok(symbols.map(|symbol| interner.resolve_expect(symbol).to_string()).collect())
+        Ok(String::new())
     }
 
     fn call(&mut self, input: &str) -> JsResult<String> {
-        let argument = serde_json::from_str(input)
-            .map_err(|error| JsNativeError::typ().with_message(format!("the input is not JSON: {error}")))?;
-        let argument = JsValue::from_json(&argument, &mut self.context)?;
+        let argument = JsString::from(input).into();
         let entry = self.entry.as_callable();
         let entry =
             entry.ok_or_else(|| JsNativeError::typ().with_message("the last script is not a function"))?;

@@ -1,4 +1,5 @@
-//! The exercise runtime, which consists of a script, the simulator, and the JavaScript interpreter.
+//! The exercise runtime, which consists of a script, a sandboxed frame, the simulator, and the JavaScript interpreter
+//! that is used where the frame can't run.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -16,7 +17,7 @@ use super::installed::{self, EDITOR_SCRIPT, PAGE_SCRIPT};
 use super::module_cache::ModuleCache;
 use super::pack_assets::{RUNTIME, TAKE_OVER};
 use super::profile::Profile;
-use super::recipe::{EXERCISE_MODULES, build_exercise_modules};
+use super::recipe::{ExerciseModule, INTERPRETER, SIMULATOR, build_exercise_module};
 use super::toolchain::{ensure_target, run};
 use super::workspace::{fingerprint, workspace};
 use super::{fuel, has_no_demo_sources};
@@ -24,16 +25,25 @@ use crate::base::hash::hashed_name;
 use crate::base::minify;
 use crate::{BuildOptions, Error, Progress, Silent};
 
-const SCRIPTS: &str = concat!(
-    include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/exercise/src/harness.js")),
-    include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/exercise/src/interpreter.js")),
-    include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/exercise/src/checker.js")),
-    include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/exercise/src/session.js")),
-);
+/// Concatenates files of the exercise crate.
+macro_rules! sources {
+    ($($name:literal),+) => {
+        concat!($(include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/exercise/src/", $name))),+)
+    };
+}
 
-/// The script that the development server publishes until the modules are compiled.
-const PLACEHOLDER: &str = "var exerciseRuntime={open:async()=>{throw new Error(\"the interpreter is still being \
-                           compiled, and this page will reload when it is ready\")}};\n";
+const SCRIPTS: [&str; 3] = [
+    sources!("instrument.js", "monitor.js", "environment.js", "lockdown.js", "seal.js", "harness.js"),
+    sources!("kit.js", "errors.js", "engine.js", "interpreter.js", "checker.js", "worker.js"),
+    sources!("sandbox.js", "shapes.js", "cluster.js", "session.js"),
+];
+const FRAME: &str = sources!("frame.html");
+const PARSER: &str = sources!("vendor/acorn.js");
+const PARSER_LICENSE: &str = sources!("vendor/acorn-LICENSE");
+
+/// The script that the development server publishes until the simulator is compiled.
+const PLACEHOLDER: &str = "var exerciseRuntime={syntaxError(){},open:async()=>{throw new Error(\"the simulator is still \
+                           being compiled, and this page will reload when it is ready\")}};\n";
 
 /// The files that run a reader's code.
 #[derive(Clone, Default)]
@@ -44,10 +54,6 @@ pub(crate) struct ExerciseRuntime {
     pub(crate) files: BTreeMap<String, Vec<u8>>,
 }
 
-/// The WebAssembly modules of the simulator and the interpreter, in that order. The published interpreter is
-/// instrumented with a fuel counter.
-type Modules = [Vec<u8>; 2];
-
 /// A workspace, and the fingerprint of its sources.
 type Sources = (PathBuf, blake3::Hash);
 
@@ -55,7 +61,7 @@ struct State {
     /// The most recent result and the sources that it was compiled from. The sources are `None` if the modules were
     /// embedded in the program.
     last: Option<(Option<Sources>, Result<ExerciseRuntime, String>)>,
-    postpones: bool,
+    is_serving: bool,
     /// The sources whose compilation the last build postponed.
     postponed: Option<Sources>,
     is_compiling: bool,
@@ -63,12 +69,13 @@ struct State {
 
 fn state() -> MutexGuard<'static, State> {
     static STATE: Mutex<State> =
-        Mutex::new(State { last: None, postpones: false, postponed: None, is_compiling: false });
+        Mutex::new(State { last: None, is_serving: false, postponed: None, is_compiling: false });
     STATE.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Returns the exercise runtime from memory, from the modules embedded in this program, or from the disk cache.
-/// Otherwise, compiles the runtime, or returns a placeholder if compilation is postponed.
+/// Otherwise, compiles the runtime, or returns a placeholder if compilation is postponed. The development server never
+/// compiles the interpreter, because its pages can always use the frame.
 ///
 /// # Errors
 /// Returns an error if a tool is missing or the modules do not compile.
@@ -87,95 +94,100 @@ pub(crate) fn assets(options: &BuildOptions, progress: &dyn Progress) -> Result<
     if let Some((_, Ok(runtime))) = state.last.as_ref().filter(|(known, _)| *known == sources) {
         return Ok(runtime.clone());
     }
-    let modules = match &sources {
-        None => with_fuel(installed::exercise_modules().unwrap_or_default())?,
-        Some(sources) => match cached(sources) {
-            Some(modules) => modules,
-            None if state.postpones => {
+    let runtime = match &sources {
+        None => {
+            let [simulator, interpreter] = installed::exercise_modules().unwrap_or_default();
+            name_files(simulator, Some(with_fuel(&interpreter)?))
+        }
+        Some(sources) if state.is_serving => {
+            let Some(simulator) = cached(sources, SIMULATOR) else {
                 state.postponed = Some(sources.clone());
                 return Ok(ExerciseRuntime::default().with_script(PLACEHOLDER));
-            }
-            None => compile(sources, progress)?,
-        },
+            };
+            name_files(simulator, None)
+        }
+        Some(sources) => {
+            let obtain =
+                |module| cached(sources, module).map_or_else(|| compile(sources, module, progress), Ok);
+            name_files(obtain(SIMULATOR)?, Some(with_fuel(&obtain(INTERPRETER)?)?))
+        }
     };
-    let runtime = name_files(modules);
     state.last = Some((sources, Ok(runtime.clone())));
     Ok(runtime)
 }
 
 /// Makes later calls to [`assets`] return a placeholder instead of compiling. See [`compile_postponed`].
 pub(crate) fn postpone_compiling() {
-    state().postpones = true;
+    state().is_serving = true;
 }
 
-/// If a build received the placeholder script, compiles the exercise modules on another thread and then calls `rebuild`
-/// with `interpreter.wasm` as the changed path.
+/// If a build received the placeholder script, compiles the simulator on another thread and then calls `rebuild`
+/// with `simulator.wasm` as the changed path.
 pub(crate) fn compile_postponed(progress: &dyn Progress, rebuild: impl FnOnce(PathBuf) + Send + 'static) {
     let mut shared = state();
     let Some(sources) = shared.postponed.take().filter(|_| !shared.is_compiling) else { return };
     shared.is_compiling = true;
-    progress.note(
-        "compiling the interpreter for exercises in the background, which takes minutes the first time",
-    );
+    progress.note("compiling the simulator for exercises in the background");
     thread::spawn(move || {
-        let result = compile(&sources, &Silent).map(name_files).map_err(|error| error.to_string());
+        let result = compile(&sources, SIMULATOR, &Silent);
+        let result = result.map(|simulator| name_files(simulator, None)).map_err(|error| error.to_string());
         let mut shared = state();
         (shared.last, shared.postponed, shared.is_compiling) = (Some((Some(sources), result)), None, false);
-        rebuild(PathBuf::from("interpreter.wasm"));
+        rebuild(PathBuf::from("simulator.wasm"));
     });
 }
 
-fn cache((workspace, fingerprint): &Sources) -> Option<ModuleCache> {
-    // The fuel instrumentation affects the result, so its source takes the place of the tool version in the cache key.
-    ModuleCache::place(workspace, fingerprint, include_str!("fuel.rs"), Profile::Optimized)
+fn cache((workspace, fingerprint): &Sources, module: ExerciseModule) -> Option<ModuleCache> {
+    ModuleCache::place(workspace, fingerprint, module.library, Profile::Optimized)
 }
 
-fn cached(sources: &Sources) -> Option<Modules> {
-    cache(sources)?.read()?.pop().map(Modules::from)
+fn cached(sources: &Sources, module: ExerciseModule) -> Option<Vec<u8>> {
+    cache(sources, module)?.read()?.pop().map(|(_, wasm)| wasm)
 }
 
-fn compile(sources: &Sources, progress: &dyn Progress) -> Result<Modules, Error> {
-    let workspace = &sources.0;
+fn compile(sources: &Sources, module: ExerciseModule, progress: &dyn Progress) -> Result<Vec<u8>, Error> {
+    let (workspace, library) = (&sources.0, module.library);
+    let name = if library == SIMULATOR.library { "simulator" } else { "interpreter" };
     ensure_target(workspace, progress)?;
-    progress.stage("compiling the interpreter for exercises, which takes minutes the first time");
+    progress.stage(&format!("compiling the {name} for exercises, which takes minutes the first time"));
     let mut cargo = Command::new("cargo");
-    build_exercise_modules(&mut cargo, workspace).arg(JSON_MESSAGES).current_dir(workspace);
-    let output = run(&mut cargo, "could not compile the interpreter for exercises")?;
-    let [simulator, interpreter] = EXERCISE_MODULES.map(|library| read_module(&output.stdout, library));
-    let modules = with_fuel([simulator?, interpreter?])?;
-    if let Some(cache) = cache(sources) {
-        cache.write(&vec![modules.clone().into()]);
-    }
-    Ok(modules)
-}
-
-fn read_module(messages: &[u8], library: &str) -> Result<Vec<u8>, Error> {
-    let path = compiled_module(messages, library).ok_or_else(|| {
+    build_exercise_module(&mut cargo, module, &[JSON_MESSAGES], workspace).current_dir(workspace);
+    let output = run(&mut cargo, &format!("could not compile the {name} for exercises"))?;
+    let path = compiled_module(&output.stdout, library).ok_or_else(|| {
         Error::Environment(format!("cargo did not produce `{library}.wasm`; run `cargo clean` and try again"))
     })?;
-    fs::read(&path).map_err(Error::io("read", &path))
+    let wasm = fs::read(&path).map_err(Error::io("read", &path))?;
+    if let Some(cache) = cache(sources, module) {
+        cache.write(&vec![(Vec::new(), wasm.clone())]);
+    }
+    Ok(wasm)
 }
 
-fn with_fuel([simulator, interpreter]: Modules) -> Result<Modules, Error> {
-    let interpreter = fuel::instrument(&interpreter).map_err(|error| {
-        Error::Environment(format!("cannot add a fuel limit to the interpreter: {error}"))
-    })?;
-    Ok([simulator, interpreter])
+fn with_fuel(interpreter: &[u8]) -> Result<Vec<u8>, Error> {
+    fuel::instrument(interpreter)
+        .map_err(|error| Error::Environment(format!("cannot add a fuel limit to the interpreter: {error}")))
 }
 
-fn name_files(modules: Modules) -> ExerciseRuntime {
-    let (mut runtime, mut files) = (ExerciseRuntime::default(), json!({}));
-    for (name, wasm) in ["simulator", "interpreter"].into_iter().zip(modules) {
+fn name_files(simulator: Vec<u8>, interpreter: Option<Vec<u8>>) -> ExerciseRuntime {
+    let mut runtime = ExerciseRuntime::default();
+    let mut files = json!({ "frame": runtime.add("exercise-frame.html", FRAME.into()) });
+    for (name, wasm) in [("simulator", Some(simulator)), ("interpreter", interpreter)] {
+        let Some(wasm) = wasm else { continue };
         let variable = format!("exercise_{name}WasmBase64");
         let base64 = format!("globalThis.{variable}=\"{}\";\n", STANDARD.encode(&wasm));
         let base64 = runtime.add(&format!("exercise-{name}.wasm.js"), base64.into_bytes());
         let wasm = runtime.add(&format!("exercise-{name}.wasm"), wasm);
         files[name] = json!({ "base64": base64, "variable": variable, "wasm": wasm });
     }
-    runtime.with_script(&minify::script(&format!(
-        "var exerciseRuntime=(()=>{{\n{PAGE_SCRIPT}\n{EDITOR_SCRIPT}\n{TAKE_OVER}\n{RUNTIME}\n{SCRIPTS}\n\
-         return exerciseBindings({files})}})();\n"
-    )))
+    // The function has a name because its text is also the script of the Worker in the frame.
+    let script = minify::script(&format!(
+        "var exerciseRuntime=(function exerciseScript(){{\n\
+         const acorn={{}};((exports,module)=>{{\n{PARSER}}})(acorn,{{}});\n\
+         {PAGE_SCRIPT}\n{EDITOR_SCRIPT}\n{TAKE_OVER}\n{RUNTIME}\n{}\n\
+         return exerciseBindings({files},exerciseScript)}})();\n",
+        SCRIPTS.concat()
+    ));
+    runtime.with_script(&format!("/*! Includes Acorn.\n{PARSER_LICENSE}*/\n{script}"))
 }
 
 impl ExerciseRuntime {
@@ -190,5 +202,22 @@ impl ExerciseRuntime {
     fn with_script(mut self, script: &str) -> Self {
         self.script = self.add("exercise-runtime.js", script.into());
         self
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_script_names_exactly_the_files_that_are_published() {
+        for interpreter in [None, Some(b"boa".to_vec())] {
+            let has_interpreter = interpreter.is_some();
+            let runtime = name_files(b"simulator".to_vec(), interpreter);
+            let script = String::from_utf8_lossy(&runtime.files[&runtime.script]);
+            assert!(runtime.files.keys().all(|name| *name == runtime.script || script.contains(name)));
+            assert_eq!(script.contains("exercise-interpreter"), has_interpreter);
+            assert_eq!(runtime.files.len(), if has_interpreter { 6 } else { 4 });
+        }
     }
 }

@@ -25,28 +25,35 @@ pub(super) fn build_family<'a>(cargo: &'a mut Command, family: &str, profile: &s
 /// The Cargo profile for the exercise simulator and interpreter.
 pub(super) const EXERCISE_PROFILE: &str = "interpreter";
 
-/// The library names of the simulator and the interpreter.
-pub(super) const EXERCISE_MODULES: [&str; 2] = ["demos_exercise", "demos_interpreter"];
+/// One of the WebAssembly modules that run exercises.
+#[derive(Clone, Copy)]
+pub(super) struct ExerciseModule {
+    package: &'static str,
+    pub(super) library: &'static str,
+    memory_max: u32,
+}
 
-/// Adds the Cargo arguments and flags for compiling the exercise simulator and interpreter.
-pub(super) fn build_exercise_modules<'a>(cargo: &'a mut Command, workspace: &Path) -> &'a mut Command {
+pub(super) const SIMULATOR: ExerciseModule =
+    ExerciseModule { package: "demos-exercise", library: "demos_exercise", memory_max: 1 << 30 };
+
+/// Its memory limit is the limit on the reader's code.
+pub(super) const INTERPRETER: ExerciseModule =
+    ExerciseModule { package: "demos-interpreter", library: "demos_interpreter", memory_max: 64 << 20 };
+
+/// Adds the Cargo arguments and flags for compiling one of the exercise modules. Each is compiled on its own, so that the
+/// simulator is the same with and without the interpreter.
+pub(super) fn build_exercise_module<'a>(
+    cargo: &'a mut Command,
+    module: ExerciseModule,
+    options: &[&str],
+    workspace: &Path,
+) -> &'a mut Command {
     // The stack size must match the size that `interpreter.js` assumes. Boa needs `getrandom` only for `Math.random`,
-    // which exercises can't use.
-    const FLAGS: [&str; 3] = [
-        "-Clink-arg=-zstack-size=1048576",
-        "-Clink-arg=--max-memory=67108864",
-        "--cfg=getrandom_backend=\"unsupported\"",
-    ];
-    cargo.args([
-        "build",
-        "--package",
-        "demos-exercise",
-        "--package",
-        "demos-interpreter",
-        "--lib",
-        "--locked",
-    ]);
-    with_flags(cargo.args(["--profile", EXERCISE_PROFILE, "--target", TARGET]), &FLAGS, workspace)
+    // which `environment.js` replaces.
+    const FLAGS: [&str; 2] = ["-Clink-arg=-zstack-size=1048576", "--cfg=getrandom_backend=\"unsupported\""];
+    cargo.args(["rustc", "--package", module.package, "--lib", "--locked"]).args(options);
+    cargo.args(["--profile", EXERCISE_PROFILE, "--target", TARGET, "--"]);
+    with_flags(cargo.arg(format!("-Clink-arg=--max-memory={}", module.memory_max)), &FLAGS, workspace)
 }
 
 /// Makes the build reproducible across machines by ignoring the user's compiler flags and remapping absolute paths.

@@ -116,8 +116,7 @@ pub fn run_with_date(
         session.build_first(found, options)?;
     }
     loop {
-        // Compiling the JavaScript interpreter for exercises takes minutes, so it runs in the background to avoid
-        // delaying demos and rebuilds.
+        // The simulator for exercises is compiled in the background, to avoid delaying demos and rebuilds.
         let sender = sender.clone();
         demos::exercise_runtime::compile_postponed(progress, move |module| {
             // The channel is closed once the server has stopped.

@@ -1,0 +1,35 @@
+// Loads the exercise runtime of a built site into Node.js, for command-line scripts.
+
+import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { createContext, runInContext, runInThisContext } from "node:vm";
+
+/**
+ * Returns a function that creates a `Checker`, which can load one solution. Throws if the site has no runtime.
+ *
+ * Boa confines the code and ends every call. The native engine is many times faster, but it is not a security boundary, and it can't
+ * interrupt a built-in function such as a regular expression, so use it only for code that you trust.
+ * @param {string} site The output of `site-gen build`.
+ * @param {{ engine?: "native" | "boa" }} [options]
+ * @returns {(onCall?: () => void) => any}
+ */
+export function loadRuntime(site, { engine = "boa" } = {}) {
+  const assets = join(site, "assets");
+  const script = existsSync(assets) && readdirSync(assets).find((name) => /^exercise-runtime\b.*\.js$/.test(name));
+  if (!script) throw new Error(`${site} has no exercise runtime; build a site that embeds an exercise, without --demos none`);
+  const { files, Checker, BoaEngine, NativeEngine } = runInThisContext(`${readFileSync(join(assets, script), "utf8")};exerciseRuntime`);
+  if (!NativeEngine) throw new Error(`${site} was built by another version of site-gen; build it again`);
+  const compile = (/** @type {string} */ name) => new WebAssembly.Module(readFileSync(join(assets, files[name].wasm)));
+  const [simulator, interpreter] = [compile("simulator"), engine === "boa" && compile("interpreter")];
+  const inNewRealm = (/** @type {string} */ source) => runInContext(source, createContext(Object.create(null)));
+  return (onCall) => new Checker(simulator, interpreter ? new BoaEngine(interpreter) : new NativeEngine(inNewRealm), onCall);
+}
+
+/**
+ * Returns the text of an exercise's `model.js`, in which each line `import "FILE";` is replaced by that file.
+ * @param {string} folder
+ */
+export function readModel(folder) {
+  const read = (/** @type {string} */ name) => readFileSync(join(folder, name), "utf8");
+  return read("model.js").replace(/^import "([^"]+)";[ \t\r]*$/gm, (_, name) => read(name).trimEnd());
+}
