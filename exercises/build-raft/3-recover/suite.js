@@ -1,8 +1,5 @@
 // The tests that stage 3 adds.
 
-/** Gives `candidate` every chance to win an election that it should lose. */
-const tryToElect = (candidate, ...voters) => elect(candidate, ...voters).map((waypoint) => ({ ...waypoint, optional: true }));
-
 const recoveryTests = (budget) => [
   scripted("A voter restarts during an election", budget(20, 6), cluster(THREE), () => [
     campaign("S1", "S3"), elect("S1", "S2"), restart("S2"), elect("S3", "S2"),

@@ -16,13 +16,13 @@ const OPERATIONS = {
 /** The keys of a test that describe its nodes and faults. Servers crash at random from stage 3 on. */
 function cluster(servers, clientCount = 0, requests = ["put"], node = server) {
   const nodes = {};
+  for (const name of servers) nodes[name] = node;
   if (clientCount > 0) {
     const operations = {};
     for (const name of requests) operations[name] = OPERATIONS[name];
     const client = exercise.client({ servers, operations, broadcast: true, timeout: 400 });
     for (const name of CLIENTS.slice(0, clientCount)) nodes[name] = client;
   }
-  for (const name of servers) nodes[name] = node;
   return { nodes, faults: { loss: true, duplication: true, delay: true, partition: true, crash: STAGE >= 3 ? servers : [] } };
 }
 

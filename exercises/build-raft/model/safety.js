@@ -59,17 +59,15 @@ function trackCommitted() {
 /** Finds a leader that was elected without one of the entries that `track` returns for an earlier term. */
 function findLoss(history, track, describe) {
   const leaders = [];
-  return replayLogs(history, (record, logs) => {
+  let entries = [];
+  replayLogs(history, (record, logs) => {
     if (record.type === "elected") leaders.push({ record, log: logs[record.server].slice() });
-    if (record.type !== "elected" && record.type !== "log" && record.type !== "commit") return;
-    const entries = track(record, logs);
-    for (const leader of leaders) {
-      const isLost = (entry) => entry.record.term < leader.record.term && !holds(leader.log, entry);
-      if (!entries.some(isLost)) continue;
-      const lost = entries.filter(isLost);
-      return describe(lost.find(({ name }) => !name.startsWith("no-op")) ?? lost[0], leader.record);
-    }
+    entries = track(record, logs);
   });
+  for (const { record, log } of leaders) {
+    const lost = entries.filter((entry) => entry.record.term < record.term && !holds(log, entry));
+    if (lost.length > 0) return describe(lost.find(({ name }) => !name.startsWith("no-op")) ?? lost[0], record);
+  }
 }
 
 function oneLeaderPerTerm({ history, cite }) {
@@ -93,11 +91,10 @@ function logsMatch({ history, cite }) {
       const key = `${entry.index}${entry.name.slice(entry.name.lastIndexOf("("))}`;
       if (!origins.has(key)) origins.set(key, { entry, previous });
       const origin = origins.get(key);
+      if (origin.entry.name === entry.name && origin.previous === previous) continue;
       const first = `${origin.entry.record.server} ${cite(origin.entry.record, `stored ${origin.entry.name} at index ${entry.index}`)}`;
       if (origin.entry.name !== entry.name) return `${first}, but ${record.server} ${cite(record, `stored ${entry.name} there`)}`;
-      if (origin.previous !== previous) {
-        return `${first}, after ${origin.previous}, but ${record.server} ${cite(record, `stored it after ${previous}`)}`;
-      }
+      return `${first}, after ${origin.previous}, but ${record.server} ${cite(record, `stored it after ${previous}`)}`;
     }
   });
 }

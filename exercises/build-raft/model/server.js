@@ -49,9 +49,9 @@ function snapshot(state) {
 }
 
 function recordElection(before, after, out) {
-  const { term, log } = after;
+  const { term } = after;
   if (after.isLeader && !(before.isLeader && before.term === term)) {
-    out.record({ type: "elected", server: out.self, term, length: log.length });
+    out.record({ type: "elected", server: out.self, term });
     out.mark("elected");
   } else if (term > before.term) {
     out.mark("term");

@@ -14,14 +14,17 @@ function elect(candidate, ...voters) {
   // In some designs, a voter stays loyal to the old leader until its own timer fires.
   return [
     { groups, timers: [candidate], until, steps: 25 * voters.length, optional: true },
-    { groups: voters.map((name) => [name]), until, steps: voters.length, optional: true },
+    { groups: voters.map((name) => [name]), until, steps: 18 * voters.length, optional: true },
     { groups, timers: [candidate], until, steps: 25 * voters.length },
   ];
 }
 
+/** Gives `candidate` every chance to win an election that it should lose. */
+const tryToElect = (candidate, ...voters) => elect(candidate, ...voters).map((waypoint) => ({ ...waypoint, optional: true }));
+
 /** Lets each of `servers` start an election, whose messages wait. */
 const campaign = (...servers) =>
-  servers.map((name) => ({ groups: [[name]], until: ({ nodes }) => nodes[name].role !== "follower", steps: 3, optional: true }));
+  servers.map((name) => ({ groups: [[name]], until: ({ nodes }) => nodes[name].role !== "follower", steps: 10, optional: true }));
 
 const isIdle = ({ nodes }, client) => nodes[client].disk.current === null;
 
@@ -73,7 +76,7 @@ const finish = (client, leader, followers) => [
 
 const perform = (client, operation, leader, followers) => [...request(client, operation), ...finish(client, leader, followers)];
 
-/** A test that follows a script. The script is built on demand, because the model is loaded for every call. */
+/** A test that follows a script. The script is built on demand, because the model may be loaded again for every call. */
 function scripted(name, schedules, { nodes, faults }, build, rest) {
   return {
     name,

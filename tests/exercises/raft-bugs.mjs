@@ -1,0 +1,114 @@
+// Tests the checker of the Build Raft course: correct solutions must pass, and each planted bug must be caught.
+
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+import { bugs, designs } from "../../exercises/build-raft/tests/bugs.mjs";
+import { loadRuntime, readModel } from "./runtime.mjs";
+
+const USAGE = `Usage: node raft-bugs.mjs SITE [--sample] [--only TEXT] [--seed NUMBER]
+SITE is the output of \`site-gen build\` for any site that has an exercise.`;
+
+const COURSE = fileURLToPath(new URL("../../exercises/build-raft", import.meta.url));
+const STAGES = readdirSync(COURSE).filter((name) => /^\d-/.test(name)).sort();
+const MEDIAN_STEPS_MAX = 20;
+
+/**
+ * @typedef {[from: string | RegExp, to: string][]} Edits
+ * @typedef {{ name: string, stage: number, code: string, expect?: RegExp, stepsMax?: number, isSample?: boolean }} Case
+ */
+
+/**
+ * Applies replacements, and throws unless each text occurs exactly once and each pattern at least once.
+ * @param {string} code
+ * @param {Edits} edits
+ * @param {string} name
+ */
+function edit(code, edits, name) {
+  for (const [from, to] of edits) {
+    const count = code.split(from).length - 1;
+    if (count === 0 || (count > 1 && typeof from === "string")) throw new Error(`${name}: ${JSON.stringify(String(from))} occurs ${count} times`);
+    code = code.replace(from, () => to);
+  }
+  return code;
+}
+
+/**
+ * The cases of one stage: its solution in each design, with and without each bug, and the solutions that must also pass it.
+ * @param {number} stage
+ * @returns {Case[]}
+ */
+function casesOf(stage) {
+  const read = (/** @type {string[]} */ ...path) => readFileSync(join(COURSE, ...path), "utf8");
+  const isLast = stage === STAGES.length;
+  const reference = read(STAGES[stage - 1], "solution.js");
+  const variants = designs.filter((design) => design.stage === stage);
+  const planted = [{ name: "", edits: [] }, ...variants].flatMap((design) => {
+    const suffix = design.name && `, ${design.name}`;
+    const code = edit(reference, design.edits, design.name);
+    const own = bugs.filter((bug) => bug.stage === stage);
+    return [
+      { name: `The solution${suffix}`, stage, code, isSample: isLast && !suffix },
+      ...own.map((bug) => ({ ...bug, name: bug.name + suffix, code: edit(code, bug.edits, bug.name), isSample: bug.isSample && !suffix })),
+    ];
+  });
+  const others = readdirSync(join(COURSE, "tests")).filter((name) => name.endsWith(".js")).sort();
+  const complete = others.map((name) => ({ name, stage, code: read("tests", name) }));
+  if (!isLast) complete.push({ name: "The last stage's solution", stage, code: read(STAGES[STAGES.length - 1], "solution.js") });
+  return [...planted, ...complete];
+}
+
+/**
+ * Checks one case and prints the result.
+ * @param {() => any} newChecker
+ * @param {Case} testCase
+ * @param {number | undefined} seed
+ */
+async function check(newChecker, { name, stage, code, expect, stepsMax = Infinity }, seed) {
+  const [start, checker] = [performance.now(), newChecker()];
+  const model = readModel(join(COURSE, STAGES[stage - 1]));
+  const { status, message, run, tests = [] } = checker.load(code, model) ?? (await checker.search("check", { seed }));
+  const seconds = (performance.now() - start) / 1000;
+  const report = expect && run ? checker.report(run, "folded") : undefined;
+  const steps = report?.steps.filter((/** @type {{ kind: string }} */ step) => step.kind !== "start").length ?? 0;
+  const isGood = expect ? status !== "passed" && expect.test(message) && steps <= stepsMax : status === "passed";
+  const test = tests.find((/** @type {{ status: string }} */ result) => result.status === "failed")?.name;
+  const details = report ? `, ${steps} steps in "${test}"` : "";
+  console.log(`${isGood ? "ok  " : "FAIL"} ${stage}: ${name} (${seconds.toFixed(1)} s${details})`);
+  if (!isGood) console.log(`     ${message}\n     expected: ${expect ?? "a pass"}${stepsMax < Infinity ? ` in at most ${stepsMax} steps` : ""}`);
+  return { isGood, seconds, steps };
+}
+
+/** @param {number[]} values */
+const median = (values) => values.toSorted((one, other) => one - other)[values.length >> 1];
+
+const { values: options, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { sample: { type: "boolean" }, only: { type: "string", default: "" }, seed: { type: "string" } },
+});
+// Every case is built, so that the sample also fails if a replacement no longer applies.
+const cases = STAGES.flatMap((_, index) => casesOf(index + 1)).filter(
+  ({ stage, name, isSample }) => (isSample || !options.sample) && `${stage}: ${name}`.includes(options.only),
+);
+const seed = options.seed === undefined ? undefined : Number(options.seed);
+if (positionals.length !== 1 || cases.length === 0 || Number.isNaN(seed)) {
+  console.error(cases.length === 0 ? `No case contains "${options.only}".` : USAGE);
+  process.exit(2);
+}
+
+const newChecker = loadRuntime(positionals[0], { engine: "native" });
+const failures = [];
+for (const testCase of cases) {
+  const result = await check(newChecker, testCase, seed);
+  if (!result.isGood) process.exitCode = 1;
+  if (testCase.expect) failures.push(result);
+}
+if (failures.length > 0) {
+  const [seconds, steps] = [median(failures.map((result) => result.seconds)), median(failures.map((result) => result.steps))];
+  console.log(`${failures.length} bugs; the median is found in ${seconds.toFixed(1)} s and has ${steps} steps`);
+  if (steps > MEDIAN_STEPS_MAX && !options.sample && !options.only) {
+    console.log(`FAIL the median failure should have at most ${MEDIAN_STEPS_MAX} steps`);
+    process.exitCode = 1;
+  }
+}
