@@ -1,100 +1,172 @@
-const DEVICES = ["phone", "laptop", "tablet"];
-// Longer than a message takes, so that only faults make edits concurrent.
-const TURN_MS = 40;
+const SHAPES = { phone: "phone", laptop: "laptop", tablet: "phone", tv: "laptop", pc: "laptop" };
+// Some names begin or end with others.
+const FOODS = ["egg", "eggs", "eggplant", "milk", "buttermilk", "butter", "pea", "pear", "apple", "pineapple"];
+const KINDS = ["", "red", "green", "white", "fresh", "dried", "frozen", "baby", "wild", "sweet", "smoked", "canned"];
+const BATCH = 10;
 
-function refresh(state) {
-  const items = solution.items(state.cart);
-  if (!Array.isArray(items)) throw new TypeError("items must return an array");
-  state.shows = [...items].sort();
+const itemAt = (index) => KINDS[Math.floor(index / BATCH) % KINDS.length] + FOODS[index % BATCH];
+const listOf = (items) => (items.length > 3 ? `${items.length} items` : items.map(String).join(", ") || "empty");
+const repeated = (edits) => Array(BATCH).fill(edits).flat();
+
+// Returns the edits of a request, each as an action and an item.
+function editsOf(name, state) {
+  if (name === "sync") return [];
+  if (name === "add 10 items") return Array.from({ length: BATCH }, () => ["add", itemAt(state.added++)]);
+  if (name === "remove 10 items") return state.shows.slice(0, BATCH).map((item) => ["remove", item]);
+  if (name === "add 10 milk") return repeated([["add", "milk"]]);
+  if (name === "swap 10 milk") return repeated([["remove", "milk"], ["add", "milk"]]).slice(state.shows.includes("milk") ? 0 : 1);
+  const [action, item] = name.split(" ");
+  return action === "add" || state.shows.includes(item) ? [[action, item]] : [];
 }
 
-// `seen` lists the edits that have reached a device. The properties use it; the reader's code never sees it.
-const device = (shape) => ({
+// Asks the reader's code what the device shows, and records it if anything has changed.
+function refresh(state, seen, details, out) {
+  const items = solution.items(JSON.parse(JSON.stringify(state.cart)));
+  if (!Array.isArray(items)) throw new TypeError("items must return an array");
+  const shows = [...items].sort();
+  if (JSON.stringify([shows, seen]) === JSON.stringify([state.shows, state.seen])) return;
+  Object.assign(state, { shows, seen });
+  out.record({ device: out.self, shows, seen, edits: [], ...details });
+}
+
+// `seen` counts the edits of each device that have reached this one. The reader's code gets only `cart`.
+const device = (shape, requests) => ({
   shape,
-  requests: ["add milk", "remove milk", "add eggs"],
-  init: () => ({ shows: [], cart: solution.init(), queued: [], seen: [] }),
-  show: ({ shows, cart }) => (Array.isArray(cart) ? { shows, cart } : { shows, ...cart }),
+  requests,
+  init: () => ({ cart: null, shows: [], seen: {}, added: 0 }),
+  show: ({ shows, cart }) => ({ shows, cart }),
   showMessage: ({ type, shows }) => ({ type, shows }),
-  onStart: (state, out) => out.setTimer("turn", TURN_MS * (DEVICES.indexOf(out.self) + 1)),
-  onRequest: (state, { name, number }) => state.queued.push([name, number]),
-  onTimer(state, name, out) {
-    for (const [edit, id] of state.queued.splice(0)) {
-      const [action, item] = edit.split(" ");
-      if (action === "remove" && !state.shows.includes(item)) continue;
-      out.log(edit);
-      solution[action](state.cart, item, out.self);
-      out.record({ id, action, item, device: out.self, seen: state.seen });
-      state.seen = [...state.seen, id].sort();
-      refresh(state);
-    }
-    const { shows, cart, seen } = state;
-    const next = DEVICES[(DEVICES.indexOf(out.self) + 1) % DEVICES.length];
-    if (seen.length > 0) out.send(next, { type: "cart", shows, cart, seen });
-    out.setTimer(name, TURN_MS * DEVICES.length);
+  label: ({ shows }) => listOf(shows),
+  onStart(state, out) {
+    state.cart = solution.init();
+    if (typeof state.cart !== "object" || state.cart === null) throw new TypeError("init must return an object");
+    refresh(state, {}, {}, out);
   },
-  onMessage(state, from, { cart, seen }) {
-    solution.merge(state.cart, cart);
-    state.seen = [...new Set([...state.seen, ...seen])].sort();
-    refresh(state);
+  onRequest(state, { name }, out) {
+    let number = state.seen[out.self] ?? 0;
+    const edits = editsOf(name, state).map(([action, item]) => ({ action, item, number: ++number }));
+    if (edits.length === 0 && name !== "sync") return;
+    for (const { action, item } of edits) solution[action](state.cart, item, out.self);
+    if (edits.length > 0) refresh(state, { ...state.seen, [out.self]: number }, { edits }, out);
+    for (const peer of out.peers) out.send(peer, { type: "cart", cart: state.cart, shows: state.shows, seen: state.seen });
+  },
+  onMessage(state, from, message, out) {
+    solution.merge(state.cart, message.cart);
+    const seen = { ...state.seen };
+    for (const name in message.seen) seen[name] = Math.max(seen[name] ?? 0, message.seen[name]);
+    refresh(state, seen, { from }, out);
   },
 });
 
-// The edits that a device has seen: its removals, and the additions that none of those removals had seen.
-function editsAt({ seen }, history) {
-  const edits = history.filter(({ id }) => seen.includes(id));
-  const removals = edits.filter(({ action }) => action === "remove");
-  const isRemoved = ({ id, item }) => removals.some((removal) => removal.item === item && removal.seen.includes(id));
-  return { removals, additions: edits.filter((edit) => edit.action === "add" && !isRemoved(edit)) };
+const devices = (count, requests) =>
+  Object.fromEntries(Object.entries(SHAPES).slice(0, count).map(([name, shape]) => [name, device(shape, requests)]));
+
+const hasSeen = (a, b) => (a.record.device === b.record.device ? a.number > b.number : a.record.seen[b.record.device] >= b.number);
+
+// Groups the edits that have reached the device of the latest record by their item, newest first.
+function knownEdits(history) {
+  const [{ seen }, byItem] = [history.at(-1), new Map()];
+  for (const record of history) {
+    for (const edit of record.edits) {
+      if (!(edit.number <= seen[record.device])) continue;
+      if (!byItem.has(edit.item)) byItem.set(edit.item, { add: [], remove: [] });
+      byItem.get(edit.item)[edit.action].unshift({ ...edit, record });
+    }
+  }
+  return byItem;
 }
+
+const liveAddition = ({ add, remove }) => add.find((addition) => !remove.some((removal) => hasSeen(removal, addition)));
+const citeEdit = (cite, { record, action, item }) => `the ${record.device} ${cite(record, `${action}s ${item}`)}`;
+
+function citeResult(cite, record, text) {
+  const cause = record.from ? ` after merging the ${record.from}’s cart` : "";
+  return `the ${record.device} ${cite(record, text + cause)}`;
+}
+
+const BASIC = ["add milk", "remove milk", "add eggs", "remove eggs", "sync"];
+const BULK = [...BASIC, "add 10 items", "remove 10 items", "add 10 milk", "swap 10 milk"];
+const online = (...requests) => ({ requests });
+// The tablet is offline, so the carts that are sent to it wait.
+const withoutTablet = (...requests) => ({ requests, groups: [["phone", "laptop"]] });
+const onPhone = (count, ...names) => Array(count).fill(names.map((name) => withoutTablet(["phone", name]))).flat();
+// The tablet returns with its old cart, and then receives everything that it missed, in any order.
+const tabletReturns = [
+  { requests: [["tablet", "sync"]], block: [["phone", "tablet"], ["laptop", "tablet"]] },
+  { steps: 400 },
+  online(["tablet", "sync"], ["laptop", "sync"], ["phone", "sync"]),
+];
+const longAbsence = (name, script) => ({ name, nodes: devices(3, BULK), script: [...script, ...tabletReturns], steps: 0, schedules: 2 });
 
 exercise({
   requires: ["init", "add", "remove", "merge", "items"],
-  nodes: { phone: device("phone"), laptop: device("laptop"), tablet: device("phone") },
+  nodes: devices(3, BASIC),
   run: [
     ["phone", "add milk"],
     ["laptop", "add eggs"],
     ["tablet", "remove milk"],
-    ["phone", "add milk"],
+    ["phone", "remove eggs"],
+    ["laptop", "add milk"],
   ],
   faults: { loss: true, duplication: true, delay: true, partition: true },
-  maxRequests: 7,
-  duration: 500,
-  settle: 300,
+  untimed: true,
+  settle: 100,
+  maxMessages: 5000,
+  maxInFlight: 2000,
+  maxStateBytes: 262144,
+  // A step changes one device and makes at most one record, so the properties examine only the latest.
   safety: {
-    "Removed items stay removed"({ nodes, history }) {
-      for (const name of DEVICES) {
-        const { additions, removals } = editsAt(nodes[name], history);
-        const extra = nodes[name].shows.find((shown) => !additions.some(({ item }) => item === shown));
-        if (extra === undefined) continue;
-        const removal = removals.findLast(({ item }) => item === extra);
-        if (!removal) return `the ${name} shows ${JSON.stringify(extra)}, an item that was never added`;
-        return `the ${name} shows ${extra} after the ${removal.device} removed it, although every addition that it knows of has been canceled`;
+    "Each item is listed once"({ history, cite }) {
+      const latest = history.at(-1);
+      const twice = latest?.shows.find((item, index, items) => item === items[index - 1]);
+      if (twice !== undefined) return citeResult(cite, latest, `lists ${twice} twice`);
+    },
+    "No addition is lost"({ history, cite }) {
+      const latest = history.at(-1);
+      for (const [item, edits] of latest ? knownEdits(history) : []) {
+        const addition = !latest.shows.includes(item) && liveAddition(edits);
+        if (!addition) continue;
+        const loss = `${citeEdit(cite, addition)}, but ${citeResult(cite, latest, `shows no ${item}`)}`;
+        const concurrent = edits.remove.find((removal) => !hasSeen(addition, removal));
+        if (concurrent) return `${loss}, although ${citeEdit(cite, concurrent)} without having seen that addition`;
+        return edits.remove.length > 0 ? `${citeEdit(cite, edits.remove[0])} and then ${loss}` : loss;
       }
     },
-    "Replicas converge"({ nodes }) {
-      for (const a of DEVICES) {
-        const { seen, shows } = nodes[a];
-        const b = DEVICES.find((b) => `${nodes[b].seen}` === `${seen}` && `${nodes[b].shows}` !== `${shows}`);
-        if (b) return `the ${a} and the ${b} have received the same edits, but show [${shows.join(", ")}] and [${nodes[b].shows.join(", ")}]`;
-      }
-    },
-    "No addition is lost"({ nodes, history }) {
-      for (const name of DEVICES) {
-        const { additions, removals } = editsAt(nodes[name], history);
-        const lost = additions.find(({ item }) => !nodes[name].shows.includes(item));
-        if (!lost) continue;
-        const removal = removals.findLast(({ item }) => item === lost.item);
-        const lacks = `the ${name} shows no ${lost.item}`;
-        if (!removal) return `${lacks}, although it has seen the ${lost.device}’s addition and no removal`;
-        if (lost.seen.includes(removal.id)) return `${lacks}, although the ${lost.device} added it again after the removal`;
-        return `${lacks}, because the ${removal.device}’s removal also canceled an addition on the ${lost.device} that it had not seen`;
-      }
-    },
-    "Each item is listed once"({ nodes }) {
-      for (const name of DEVICES) {
-        const repeated = nodes[name].shows.find((item, index, items) => items.indexOf(item) < index);
-        if (repeated) return `the ${name} lists ${repeated} twice`;
+    "Removed items stay removed"({ history, cite }) {
+      const latest = history.at(-1);
+      const byItem = latest && knownEdits(history);
+      for (const item of latest?.shows ?? []) {
+        const edits = byItem.get(item);
+        if (!edits) return `${citeResult(cite, latest, `shows ${JSON.stringify(item)}`)}, although it knows of no such addition`;
+        if (liveAddition(edits)) continue;
+        const shows = citeResult(cite, latest, `shows ${item}`);
+        return `${citeEdit(cite, edits.remove[0])}, but ${shows}, although every addition that it knows of has been canceled`;
       }
     },
   },
+  tests: [
+    { name: "Two devices add at the same time", script: [online(["phone", "add milk"], ["laptop", "add eggs"])], steps: 0, schedules: 2 },
+    {
+      name: "An addition races with a removal",
+      script: [online(["phone", "add milk"]), online(["phone", "remove milk"], ["laptop", "add milk"])],
+      steps: 0,
+      schedules: 2,
+    },
+    { name: "Random faults with one item", nodes: devices(3, ["add milk", "remove milk"]), minRequests: 4, maxRequests: 12, steps: 45, schedules: 140 },
+    { name: "Random faults with two items", minRequests: 6, maxRequests: 16, steps: 60, schedules: 60 },
+    {
+      name: "Five devices and similar names",
+      nodes: devices(5, ["pea", "pear", "chickpea"].flatMap((item) => [`add ${item}`, `remove ${item}`])),
+      minRequests: 20,
+      maxRequests: 30,
+      steps: 130,
+      schedules: 16,
+    },
+    { name: "Counters pass 9", nodes: devices(3, BULK), minRequests: 8, maxRequests: 12, steps: 45, schedules: 30 },
+    longAbsence("An old cart arrives after 120 removals", [online(["phone", "add 10 items"]), ...onPhone(11, "remove 10 items", "add 10 items"), ...onPhone(1, "remove 10 items")]),
+    longAbsence("An old cart arrives after 120 merges", [online(["phone", "add milk"]), ...onPhone(1, "remove milk"), ...Array(120).fill(withoutTablet(["phone", "sync"], ["laptop", "sync"]))]),
+    longAbsence("One item is added and removed 120 times", [online(["phone", "add milk"]), ...onPhone(12, "swap 10 milk"), ...onPhone(1, "remove milk")]),
+    longAbsence("One removal cancels 120 additions", [...Array(12).fill(online(["phone", "add 10 milk"])), ...onPhone(1, "remove milk")]),
+    longAbsence("A cart holds 120 items", [...Array(12).fill(online(["laptop", "add 10 items"])), ...onPhone(12, "remove 10 items")]),
+  ],
 });

@@ -2,126 +2,184 @@
 const LEASE_MS = 170;
 const WORK_MS = 40;
 const RETRY_MS = 70;
+const ACQUIRE_MS = 400;
+// Where a token gains a digit or overflows an integer type.
+const BOUNDARIES = [10, 100, 128, 256, 1000, 2 ** 16, 2 ** 31, 2 ** 32, 1e15];
+const GAPS = [2, 3, 5, 8, 10, 16, 100, 256, 1000, 2 ** 16, 2 ** 31, 2 ** 32, 1e12];
+const ORDER = "add an order";
+
+const pick = (choices) => choices[Math.floor(Math.random() * choices.length)];
+const abridged = (file) => (file.length > 6 ? [`${file.length - 5} more`, ...file.slice(-5)] : file);
+const label = ({ type, token }) => (token === undefined ? type : `${type}, token ${token}`);
 
 function grantNext(state, out) {
   state.holder = state.queue.shift() ?? null;
   if (!state.holder) return out.cancelTimer("lease");
-  state.token += 1;
+  state.token += state.gap;
   out.send(state.holder, { type: "grant", token: state.token });
   out.setTimer("lease", LEASE_MS);
 }
 
-const lock = {
-  init: () => ({ holder: null, token: 0, queue: [] }),
-  onTimer: (state, name, out) => grantNext(state, out),
+// `numbering` returns the token before the first one, or the gap between tokens.
+const lockService = (numbering) => ({
+  label,
+  init: () => ({ holder: null, token: 0, gap: 1, queue: [] }),
+  show: ({ holder, token }) => ({ holder, token }),
+  band: ({ holder, token, gap }) => (holder ? { label: `${holder}’s lease`, color: (token / gap) % 6 } : undefined),
+  onStart: (state) => void Object.assign(state, numbering()),
+  onTimer(state, name, out) {
+    out.note("the lease expires");
+    grantNext(state, out);
+  },
   onMessage(state, from, { type, token }, out) {
-    if (type === "acquire") state.queue.push(from);
+    if (type === "acquire" && !state.queue.includes(from)) state.queue.push(from);
     if (type === "acquire" ? !state.holder : token === state.token) grantNext(state, out);
   },
-};
+});
 
-function acquire(state, out) {
-  Object.assign(state, { step: "acquire", token: null, copy: [] });
-  out.send("lock", { type: "acquire" });
+// Sends the request of the client's current step, and sets the timer that repeats it.
+function sendRequest({ step, token, copy }, out) {
+  if (step === "acquire") out.send("lock", { type: step });
+  else out.send("storage", step === "read" ? { type: step, token } : { type: step, token, file: copy });
+  out.setTimer("send", step === "acquire" ? ACQUIRE_MS : RETRY_MS);
 }
 
-function sendToStorage({ step, token, copy }, out) {
-  out.send("storage", step === "read" ? { type: step, token } : { type: step, token, file: copy });
-  out.setTimer("send", RETRY_MS);
+function startOver(state, out) {
+  Object.assign(state, { step: state.saved < state.orders ? "acquire" : "idle", copy: [] });
+  if (state.step === "idle") out.cancelTimer("send");
+  else sendRequest(state, out);
 }
 
-// A client acquires the lock, reads the file, adds its order, and writes the file. After a rejection, it starts over.
+const hasToken = ({ step }) => step === "read" || step === "write";
+
+// A client acquires the lock, reads the file, adds its order, and writes the file. It uses each token only once.
 const client = {
+  label,
   shape: "person",
-  requests: ["add an order"],
-  init: () => ({ step: "idle", token: null, copy: [], saved: 0, orders: 0 }),
-  show: ({ step, token, copy }) => ({ step, token, copy }),
-  onStart(state, out) {
-    this.onRequest(state, null, out);
-  },
+  requests: [ORDER],
+  init: () => ({ step: "idle", token: 0, copy: [], saved: 0, orders: 0 }),
+  show: (state) => ({ step: state.step, token: hasToken(state) ? state.token : null, file: abridged(state.copy) }),
+  band: (state) => (hasToken(state) ? { label: `has token ${state.token}`, color: state.token % 6 } : undefined),
   onRequest(state, request, out) {
     state.orders += 1;
-    if (state.step === "idle") acquire(state, out);
+    if (state.step === "idle") startOver(state, out);
   },
-  onTimer: (state, name, out) => sendToStorage(state, out),
+  onTimer: (state, name, out) => sendRequest(state, out),
   onMessage(state, from, { type, token, file }, out) {
     if (type === "grant") {
+      if (token <= state.token) return;
+      if (state.step !== "acquire") return out.send("lock", { type: "release", token });
       Object.assign(state, { step: "read", token });
-      return sendToStorage(state, out);
+      return sendRequest(state, out);
     }
-    if (token !== state.token) return;
+    if (token !== state.token || !hasToken(state)) return;
     if (type === "file") {
       if (state.step !== "read") return;
       const order = out.self[0] + (state.saved + 1);
       Object.assign(state, { step: "write", copy: file.includes(order) ? file : [...file, order] });
       return out.setTimer("send", WORK_MS);
     }
-    out.cancelTimer("send");
     out.send("lock", { type: "release", token });
     if (type === "saved") state.saved += 1;
-    if (state.saved < state.orders) acquire(state, out);
-    else Object.assign(state, { step: "idle", token: null, copy: [] });
+    startOver(state, out);
   },
 };
 
+// The reader's state is stored in two parts, `memory` and `disk.own`, so that it doesn't contain the file.
+function split(own, file) {
+  const { disk = {}, ...memory } = own ?? {};
+  return { memory, disk: { own: disk, file } };
+}
+
 const storage = {
+  label,
   shape: "store",
-  init() {
-    const state = solution.init();
-    return { ...state, disk: { ...state?.disk, file: [] } };
+  init: () => split(solution.init(), []),
+  show({ memory, disk: { own, file } }) {
+    const stored = own?.constructor === Object ? own : { disk: own };
+    return { ...memory, disk: { file: abridged(file), ...stored } };
   },
   onStart: (state, out) => out.record({ type: "start" }),
   onMessage(state, from, { type, token, file }, out) {
-    const stored = state.disk.file;
-    const isAllowed = solution[type === "read" ? "allowRead" : "allowWrite"](state, token);
-    state.disk = { ...state.disk, file: isAllowed && file ? file : stored };
+    const [own, stored] = [{ ...state.memory, disk: state.disk.own }, state.disk.file];
+    const isAllowed = Boolean(solution[type === "read" ? "allowRead" : "allowWrite"](own, token));
+    const isWritten = isAllowed && type === "write";
+    Object.assign(state, split(own, isWritten ? file : stored));
+    const erased = isWritten ? stored.find((order) => !file.includes(order)) : undefined;
+    out.record({ type, from, token, isAllowed, erased });
     if (!isAllowed) return out.send(from, { type: "rejected", token });
-    out.record({ type, from, token, file });
-    out.send(from, file ? { type: "saved", token } : { type: "file", token, file: stored });
+    out.mark(type, isWritten ? (erased ? `erases ${erased}` : `saves ${file.at(-1)}`) : undefined);
+    out.send(from, isWritten ? { type: "saved", token } : { type: "file", token, file: stored });
   },
 };
 
-// Finds the request that should have been rejected before the write at `end` erased an order.
-function explainLoss(history, end, order) {
-  const stale = history.findLastIndex(
-    ({ type, token }, index) => index <= end && type === "write" && history.slice(0, index).some((other) => other.token > token),
-  );
-  const write = history[stale];
-  const newer = history.findLastIndex(({ token }, index) => index < stale && token > write.token);
-  const { from, type, token } = history[newer];
-  const between = history.slice(newer, stale);
-  const accepts = `accepts ${write.from}’s write with token ${write.token}`;
-  const loss = `so the order ${order} is overwritten`;
-  if (between.some((event) => event.type === "start")) return `storage forgets token ${token} in the restart and ${accepts}, ${loss}`;
-  return `storage ${accepts} although ${from} has already ${type === "read" ? "read" : "written"} with token ${token}, ${loss}`;
+// A write erases an order only if another write came between it and its read. The one with the lower token was stale.
+function explainLoss(history, cite) {
+  const accepted = history.filter(({ isAllowed }) => isAllowed);
+  const [previous, latest] = accepted.filter(({ type }) => type === "write").slice(-2);
+  const stale = latest.token < previous.token ? latest : previous;
+  const newer = stale === latest ? previous : accepted.find(({ token }) => token === latest.token);
+  const restart = history.slice(history.indexOf(newer), history.indexOf(stale)).find(({ type }) => type === "start");
+  const accepts = (record) => cite(record, `accepts ${record.from}’s ${record.type} with token ${record.token}`);
+  const erases = `erases the order ${latest.erased}`;
+  const harm = stale === latest ? `which ${erases}` : `so ${latest.from}’s write ${cite(latest, erases)}`;
+  return `storage ${accepts(newer)}, ${restart ? `${cite(restart, "restarts")}, ` : ""}and then ${accepts(stale)}, ${harm}`;
 }
+
+const cluster = (numbering = () => ({})) => ({ lock: lockService(numbering), Ann: client, Ben: client, storage });
+const alone = (name) => ({ groups: [[name, "lock", "storage"]], timers: [name] });
+const reads = (name) => ({ ...alone(name), requests: [[name, ORDER]], until: ({ nodes }) => nodes[name].step === "write" });
+const writes = (name) => ({ groups: [[name, "storage"]], timers: [name], until: ({ nodes }) => nodes[name].step !== "write" });
+const saves = (name) => ({ ...alone(name), requests: [[name, ORDER]], until: ({ nodes }) => nodes[name].step === "idle" });
+const leaseExpires = { groups: [["lock"]], until: ({ nodes }) => nodes.lock.holder !== "Ann" };
+const restart = { crash: ["storage"], restart: ["storage"], groups: [["storage"]] };
+// Afterward, Ann and Ben have both read the file and are about to write it.
+const overlap = [reads("Ann"), leaseExpires, reads("Ben")];
+const scripted = (name, script, options) => ({ name, script, steps: 0, ending: {}, schedules: 2, ...options });
+// Ann keeps repeating her write, because she gets no response.
+const annRetries = { groups: [["Ann", "storage"]], block: [["storage", "Ann"]], steps: 300, until: ({ history }) => history.length > 120 };
 
 exercise({
   requires: ["init", "allowRead", "allowWrite"],
-  nodes: { lock, Ann: client, Ben: client, storage },
-  faults: { delay: true, pause: ["Ann", "Ben"], crash: ["storage"] },
-  maxRequests: 2,
-  settle: 1500,
+  nodes: cluster(),
+  run: [
+    ["Ann", ORDER],
+    ["Ben", ORDER],
+  ],
+  faults: { loss: true, duplication: true, delay: true, pause: ["Ann", "Ben"], crash: ["storage"] },
+  untimed: true,
+  maxRequests: 4,
+  settle: 5000,
+  maxMessages: 20000,
+  maxInFlight: 2000,
+  maxStateBytes: 65536,
   safety: {
-    "No update is lost"({ history }) {
-      let stored = [];
-      for (let index = 0; index < history.length; index++) {
-        const { file } = history[index];
-        if (!file) continue;
-        const lost = stored.find((order) => !file.includes(order));
-        if (lost) return explainLoss(history, index, lost);
-        stored = file;
-      }
-    },
+    "No update is lost": ({ history, cite }) => (history.at(-1)?.erased ? explainLoss(history, cite) : undefined),
   },
   liveness: {
-    "Every order is saved"({ nodes, history }) {
-      const name = ["Ann", "Ben"].find((name) => nodes[name].saved < nodes[name].orders);
+    "Every order is saved"({ nodes, history, cite }) {
+      const name = Object.keys(nodes).find((name) => nodes[name].saved < nodes[name].orders);
       if (!name) return;
-      const hasRead = history.findLast(({ from }) => from === name)?.type === "read";
-      return hasRead
-        ? `storage keeps rejecting ${name}’s writes, although each has the same token as the read before it`
-        : `storage keeps rejecting ${name}’s reads, even with the newest token`;
+      const rejections = history.filter(({ from, isAllowed }) => from === name && !isAllowed);
+      // The example is the first rejection of the newest token after the client's last saved order.
+      const saved = history.findLastIndex(({ from, type, isAllowed }) => from === name && type === "write" && isAllowed);
+      const isNewest = (record) => !history.slice(0, history.indexOf(record)).some(({ token }) => token > record.token);
+      const first = rejections.find((record) => history.indexOf(record) > saved && isNewest(record));
+      if (!first) return `${name}’s order is never saved`;
+      const rejects = cite(first, `rejects ${name}’s ${first.type} with token ${first.token}`);
+      return `storage ${rejects}, although it has seen no higher token, and ${name}’s order is never saved`;
     },
   },
+  tests: [
+    scripted("Ann pauses until Ben has written", [...overlap, writes("Ben"), writes("Ann")]),
+    scripted("Ann writes between Ben’s read and write", [...overlap, writes("Ann"), writes("Ben")]),
+    scripted("Storage restarts after Ben’s write", [...overlap, writes("Ben"), restart, writes("Ann")]),
+    scripted("Storage restarts after Ben’s read", [...overlap, restart, writes("Ann"), writes("Ben")]),
+    { name: "Random faults", nodes: { ...cluster(), Cara: client }, minRequests: 2, steps: 90, schedules: 80 },
+    { name: "Random faults after a lease expires", script: overlap, maxRequests: 2, steps: 40, schedules: 100 },
+    { name: "Tokens pass 9, 99, and beyond", nodes: cluster(() => ({ token: pick(BOUNDARIES) - 2 })), script: overlap, maxRequests: 1, steps: 20, schedules: 100 },
+    { name: "Tokens skip ahead", nodes: cluster(() => ({ gap: pick(GAPS) })), script: overlap, maxRequests: 1, steps: 20, schedules: 100 },
+    scripted("Ann repeats a stale write 120 times", [...overlap, writes("Ben"), annRetries], { schedules: 1 }),
+    scripted("Ann pauses while Ben saves 120 orders", [reads("Ann"), leaseExpires, ...Array(120).fill(saves("Ben")), writes("Ann")], { schedules: 1 }),
+  ],
 });

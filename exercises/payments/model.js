@@ -1,90 +1,178 @@
 const RETRY_MS = 80;
-// The service's record of charges. The name can't collide with a field that the reader would choose.
-const LEDGER = "paid €";
+const AMOUNTS = [30, 30, 12.5, 20, 999];
+const BATCH = 50;
+// Keys that a careless comparison confuses: by prefix, case, numeric value, hash, or with a receipt.
+const SIMILAR_KEYS = {
+  Ann: ["A1", "A10", "a1", "A12", "Aa1", "7", "10", "9007199254740992", "3f2b8c1e-5d47-4a09-b6e3-91c0d7f2a845", "4f2b8c1e-5d47-4a09-b6e3-91c0d7f2a845"],
+  Ben: ["A01", "A-1", "A21", "BB1", "R107", "07", "1e1", "9007199254740993", "3f2b8c1e-5d47-4a09-b6e3-91c0d7f2a846", "3f2b8c1e-5d47-4b09-b6e3-91c0d7f2a845"],
+};
 
-// A customer repeats each request, with the same key, until a response arrives.
-const customer = (amount) => ({
+// `order` is unique in a run. It determines the receipt, so the service needs no state besides the reader's.
+const receiptFor = (order) => `R${100 + 7 * order}`;
+const summarize = (keys) => (new Set(keys).size > 1 ? `${keys[0]} to ${keys.at(-1)}` : keys.length > 1 ? `${keys[0]} × ${keys.length}` : keys[0]);
+const keysOf = (list) => list.map(({ key }) => key);
+
+function newPayment(state, self) {
+  const count = ++state.count;
+  return { key: self[0] + count, amount: AMOUNTS[count % AMOUNTS.length], order: 3 * count - "ABC".indexOf(self[0]) };
+}
+
+// A customer repeats a message until each of its payments has a response. `orders` maps each request to its payments.
+const customer = (orders) => ({
   shape: "person",
-  requests: ["pay"],
-  init: () => ({ waiting: [], receipts: {} }),
-  onRequest(state, request, out) {
-    const key = out.self[0] + (state.waiting.length + Object.keys(state.receipts).length + 1);
-    state.waiting.push(key);
-    this.onTimer(state, key, out);
+  requests: Object.keys(orders),
+  init: () => ({ count: 0, waiting: {} }),
+  show: ({ waiting }) => ({ "waiting for": Object.values(waiting).map((payments) => summarize(keysOf(payments))) }),
+  label: ({ payments }) => `pay ${summarize(keysOf(payments))}`,
+  showMessage: ({ type, payments }) => ({ type, key: summarize(keysOf(payments)) }),
+  onRequest(state, { name }, out) {
+    const payments = orders[name](state, out.self);
+    const timer = `retry ${payments[0].key}`;
+    state.waiting[timer] = payments;
+    this.onTimer(state, timer, out);
   },
-  onTimer(state, key, out) {
-    out.send("service", { type: "pay", key, amount });
-    out.setTimer(key, RETRY_MS);
+  onTimer(state, timer, out) {
+    out.send("service", { type: "pay", payments: state.waiting[timer] });
+    out.setTimer(timer, RETRY_MS);
   },
-  onMessage(state, from, { key, receipt }, out) {
-    state.waiting = state.waiting.filter((other) => other !== key);
-    state.receipts[key] = receipt;
-    out.cancelTimer(key);
+  onMessage(state, from, { receipts }, out) {
+    const answered = new Set(keysOf(receipts));
+    for (const [timer, payments] of Object.entries(state.waiting)) {
+      state.waiting[timer] = payments.filter(({ key }) => !answered.has(key));
+      if (state.waiting[timer].length > 0) continue;
+      delete state.waiting[timer];
+      out.cancelTimer(timer);
+    }
   },
 });
 
+const shopper = customer({ pay: (state, self) => [newPayment(state, self)] });
+const business = customer({
+  "pay 50 bills": (state, self) => Array.from({ length: BATCH }, () => newPayment(state, self)),
+  "repeat 50 times": () => Array(BATCH).fill({ key: "B1", amount: 20, order: 2 }),
+});
+
+function withSimilarKeys(name, parity) {
+  const order = (key, index) => [`pay bill ${index + 1}`, () => [{ key, amount: 30, order: 2 * index + parity }]];
+  return customer(Object.fromEntries(SIMILAR_KEYS[name].map(order)));
+}
+
+const describeReceipts = (receipts) =>
+  receipts.length > 1 ? `${receipts.length} receipts` : `${receipts[0].key}: ${JSON.stringify(receipts[0].receipt).replaceAll('"', "")}`;
+
 const service = {
   init() {
-    const state = solution.init();
-    return { ...state, disk: { [LEDGER]: [], ...state?.disk } };
+    const state = solution.init() ?? {};
+    return state.disk === undefined && state.constructor === Object ? { ...state, disk: {} } : state;
   },
-  onStart: (state, out) => out.record({ start: true }),
-  onMessage(state, from, { key, amount }, out) {
-    const ledger = state.disk[LEDGER];
-    const charge = (charged) => {
-      if (charged !== amount) throw new RangeError(`the request is for ${amount} euros, but charge was called with ${charged}`);
-      const receipt = `R${ledger.push(amount)}`;
-      out.record({ key, receipt });
-      return receipt;
-    };
-    const receipt = solution.onPay(state, { key, customer: from, amount }, charge);
-    state.disk = { ...state.disk, [LEDGER]: ledger };
-    if (receipt !== undefined) out.send(from, { type: "receipt", key, receipt });
+  label: ({ receipts }) => describeReceipts(receipts),
+  showMessage: ({ type, receipts }) => ({ type, receipt: describeReceipts(receipts) }),
+  onStart: (state, out) => out.record({ isStart: true, charged: [], receipts: [] }),
+  onMessage(state, from, { payments }, out) {
+    const [charged, receipts] = [[], []];
+    for (const { key, amount, order } of payments) {
+      const charge = (actual) => {
+        if (actual !== amount) throw new RangeError(`the request is for ${amount} euros, but charge was called with ${actual}`);
+        charged.push(key);
+        return receiptFor(order);
+      };
+      const receipt = solution.onPay(state, { key, customer: from, amount }, charge);
+      if (receipt !== undefined && receipt !== null) receipts.push({ key, receipt, order });
+    }
+    if (receipts.length > 0) out.send(from, { type: "receipt", receipts: receipts.map(({ key, receipt }) => ({ key, receipt })) });
+    if (charged.length > 0) out.mark("charged", `charges ${summarize(charged)}`);
+    const wrong = receipts.find(({ receipt, order }) => receipt !== receiptFor(order));
+    out.record({ customer: from, charged, receipts: [...new Set(keysOf(receipts))], wrong });
   },
 };
 
+const chargeOf = (history, key) => history.find(({ charged }) => charged.includes(key));
+
+function explainSecondCharge(history, key, cite) {
+  const [first, second] = [chargeOf(history, key), history.at(-1)];
+  const between = history.slice(history.indexOf(first) + 1, -1);
+  const start = `the service ${cite(first, `charges ${key}`)}`;
+  const end = cite(second, `charges ${key} again`);
+  const restart = between.find(({ isStart }) => isStart);
+  if (restart) return `${start}, ${cite(restart, "restarts")}, and ${end}`;
+  const others = [first, ...between].flatMap(({ charged }) => charged);
+  const later = others.slice(others.indexOf(key) + 1).filter((other) => other !== key);
+  if (later.length === 0) return `${start}, treats a repeat as a new payment, and ${end}`;
+  return `${start}, handles ${later.length > 1 ? `${later.length} other payments` : `the payment ${later[0]}`}, and then ${end}`;
+}
+
+// The service handles the request, but its response is held back and later lost.
+const unanswered = (name, request) => ({ requests: [[name, request]], block: [["service", name]], timers: [] });
+const restart = { crash: ["service"], restart: ["service"], lose: true, timers: [] };
+const loseResponses = { lose: true, timers: [] };
+const scripted = (name, nodes, script, schedules = 1) => ({ name, nodes: { service, ...nodes }, script, steps: 0, ending: {}, schedules });
+
 exercise({
   requires: ["init", "onPay"],
-  nodes: { service, Ann: customer(30), Ben: customer(20) },
+  nodes: { service, Ann: shopper, Ben: shopper },
   run: [
     ["Ann", "pay"],
     ["Ben", "pay"],
     ["Ann", "pay"],
   ],
   faults: { loss: true, duplication: true, delay: true, crash: ["service"] },
-  maxRequests: 5,
-  settle: 300,
+  untimed: true,
+  maxMessages: 20000,
+  maxInFlight: 2000,
+  maxStateBytes: 262144,
+  // Each step of the service makes one record, so the properties examine only the latest.
   safety: {
-    "One charge per key"({ history }) {
-      const keys = history.map(({ key }) => key);
-      const second = keys.findIndex((key, index) => key && keys.indexOf(key) < index);
-      if (second < 0) return;
-      const key = keys[second];
-      const between = history.slice(keys.indexOf(key) + 1, second);
-      if (between.some(({ start }) => start)) return `the restarted service no longer knows the key ${key} and charges it again`;
-      if (between.length > 0) return `the service charges ${key}, then ${between.at(-1).key}, and then a repeat of the older key ${key}`;
-      return `the service treats a repeat of the key ${key} as a new payment and charges it again`;
-    },
-    "Each key gets its own receipt"({ nodes, history }) {
-      for (const name of ["Ann", "Ben"]) {
-        for (const [key, receipt] of Object.entries(nodes[name].receipts)) {
-          const issued = history.find((charge) => charge.key === key)?.receipt;
-          if (receipt === issued) continue;
-          const response = `${name} gets the response ${JSON.stringify(receipt)} for the key ${key}`;
-          return issued ? `${response} instead of its original receipt ${issued}` : `${response} although that payment was never charged`;
-        }
+    "One charge per key"({ history, cite }) {
+      if (!history.at(-1)?.charged.length) return;
+      const charged = new Set();
+      for (const key of history.flatMap((record) => record.charged)) {
+        if (charged.has(key)) return explainSecondCharge(history, key, cite);
+        charged.add(key);
       }
+    },
+    "Each key gets its own receipt"({ history, cite }) {
+      const latest = history.at(-1);
+      const key = latest?.wrong?.key ?? latest?.receipts.find((key) => !chargeOf(history, key));
+      if (key === undefined) return;
+      const response = latest.wrong ? JSON.stringify(latest.wrong.receipt) : "a receipt";
+      const responds = `the service ${cite(latest, `responds to ${key} with ${response}`)}`;
+      const charge = chargeOf(history, key);
+      if (!charge) return `${responds}, although that payment was never charged`;
+      return `${responds}, although ${cite(charge, `its charge returned "${receiptFor(latest.wrong.order)}"`)}`;
     },
   },
   liveness: {
-    "Every payment gets a receipt"({ nodes, history }) {
-      for (const name of ["Ann", "Ben"]) {
-        const [key] = nodes[name].waiting;
-        if (!key) continue;
-        return history.some((charge) => charge.key === key)
-          ? `${name} is charged for the key ${key}, but the retries never get the receipt`
-          : `${name} keeps retrying the key ${key}, but is neither charged nor answered`;
+    "Every payment gets a receipt"({ nodes, history, cite }) {
+      for (const name of Object.keys(nodes).filter((name) => name !== "service")) {
+        const key = Object.values(nodes[name].waiting)[0]?.[0].key;
+        if (key === undefined) continue;
+        const charge = chargeOf(history, key);
+        return charge
+          ? `the service ${cite(charge, `charges ${key}`)}, but ${name}’s retries never get the receipt`
+          : `${name} keeps retrying ${key}, but is neither charged nor answered`;
       }
     },
   },
+  tests: [
+    scripted("A response is lost", { Ann: shopper }, [unanswered("Ann", "pay"), loseResponses]),
+    scripted("A retry arrives after another payment", { Ann: shopper, Ben: shopper }, [unanswered("Ann", "pay"), unanswered("Ben", "pay"), loseResponses], 4),
+    scripted("The service crashes after a charge", { Ann: shopper }, [unanswered("Ann", "pay"), restart]),
+    { name: "Random faults", maxRequests: 6, steps: 60, schedules: 120 },
+    {
+      name: "Keys that look alike",
+      nodes: { service, Ann: withSimilarKeys("Ann", 1), Ben: withSimilarKeys("Ben", 2) },
+      minRequests: 30,
+      maxRequests: 40,
+      steps: 200,
+      schedules: 16,
+    },
+    { name: "Three busy customers", nodes: { service, Ann: shopper, Ben: shopper, Cara: shopper }, minRequests: 30, maxRequests: 40, schedules: 8 },
+    scripted("A retry arrives after 2,400 requests", { Ann: shopper, Ben: business }, [
+      unanswered("Ann", "pay"),
+      ...Array(48).fill({ ...unanswered("Ben", "repeat 50 times"), lose: true }),
+      loseResponses,
+    ]),
+    scripted("Retries arrive after 1,200 payments", { Ann: business }, [...Array(24).fill(unanswered("Ann", "pay 50 bills")), loseResponses]),
+    scripted("Retries arrive after 24 crashes", { Ann: business }, Array(24).fill([unanswered("Ann", "pay 50 bills"), restart]).flat()),
+  ],
 });

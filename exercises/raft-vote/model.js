@@ -1,156 +1,255 @@
-// Raft for three servers (Ongaro and Ousterhout, 2014, Figure 2). An entry is just its term, and AppendEntries always
-// starts at the beginning of the log. One other server makes a majority. A leader that hears from no follower for an
-// election timeout steps down and campaigns again.
+// Raft (Ongaro and Ousterhout, 2014, Figure 2). An entry is just its term, and AppendEntries always starts at the
+// beginning of the log. A new leader appends an entry at once.
 const HEARTBEAT_MS = 60;
-// A leader appends an entry per heartbeat until its log has this many and ends in its own term.
-const ENTRIES = 3;
+// Starting points for the last term and the length of a log, on both sides of each new digit.
+const TERMS = [1, 2, 3, 9, 10, 11, 99, 100, 120];
+const LENGTHS = [0, 1, 2, 3, 4, 9, 10, 11, 99, 100, 120];
+const CELLS_MAX = 8;
 
-const resetElectionTimer = (out) => out.setTimer("election", 120, 200);
+const resetElectionTimer = (out) => out.setTimer("election", 150, 300);
 const lastTerm = (log) => log.at(-1) ?? 0;
 const startsWith = (log, prefix) => prefix.every((term, index) => log[index] === term);
+const isMajority = (count, out) => 2 * count > out.peers.length + 1;
+const below = (limit) => Math.floor(Math.random() * limit);
+const pick = (choices) => choices[below(choices.length)];
 
-function requestVotes({ disk: { term, log } }, out) {
+function requestVotes({ term, log }, out) {
   for (const peer of out.peers) out.send(peer, { type: "vote?", term, lastLogTerm: lastTerm(log), logLength: log.length });
   out.setTimer("resend", HEARTBEAT_MS);
 }
 
-function replicate({ disk: { term, log } }, out) {
+function replicate({ term, log }, out) {
   for (const peer of out.peers) out.send(peer, { type: "append", term, log });
   out.setTimer("resend", HEARTBEAT_MS);
 }
 
+function campaign(state, out) {
+  const { raft } = state.disk;
+  Object.assign(state, { role: "candidate", votes: [out.self] });
+  Object.assign(raft, { term: raft.term + 1, votedFor: out.self });
+  state.disk.vote = out.self;
+  out.record({ type: "vote", server: out.self, candidate: out.self, term: raft.term, isGranted: true });
+  out.mark("voted");
+  resetElectionTimer(out);
+  requestVotes(raft, out);
+}
+
 function becomeFollower(state, out) {
   if (state.role !== "follower") out.cancelTimer("resend");
+  if (state.role === "leader") resetElectionTimer(out);
   state.role = "follower";
+}
+
+// Calls the reader's function. Its state consists of `role`, `memory`, and `disk.raft`; the rest is the model's.
+function decide(state, request) {
+  const protectedPart = ({ role, disk }) => JSON.stringify([role, disk?.term, disk?.log]);
+  const own = { role: state.role, ...state.memory, disk: state.disk.raft };
+  const before = protectedPart(own);
+  const isGranted = Boolean(solution.onRequestVote(own, request));
+  if (protectedPart(own) !== before) throw new Error("onRequestVote must leave role, term, and log unchanged");
+  const { role, disk, ...memory } = own;
+  Object.assign(state, { role, memory, disk: { ...state.disk, raft: disk } });
+  return isGranted;
 }
 
 const handlers = {
   "vote?"(state, from, { term, lastLogTerm, logLength }, out) {
-    const { role, committed, disk } = state;
-    const [ownTerm, log] = [disk.term, disk.log.join()];
-    const isGranted = solution.onRequestVote(state, { candidate: from, term, lastLogTerm, logLength });
-    if (state.role !== role || state.committed !== committed || state.disk.term !== ownTerm || state.disk.log.join() !== log) {
-      throw new Error("the function onRequestVote must leave role, committed, term, and log unchanged");
-    }
+    const { raft: { term: ownTerm, log }, vote: earlier } = state.disk;
+    const isGranted = decide(state, { candidate: from, term, lastLogTerm, logLength });
+    const logs = { theirs: [lastLogTerm, logLength], ours: [lastTerm(log), log.length] };
+    out.record({ type: "vote", server: out.self, candidate: from, term, ownTerm, earlier, isGranted, ...logs });
     out.send(from, { type: isGranted ? "yes" : "no", term: ownTerm });
     if (!isGranted) return;
-    out.record({ type: "vote", server: out.self, candidate: from, term, ownTerm });
+    state.disk.vote = from;
+    out.mark("voted", `votes for ${from}`);
     resetElectionTimer(out);
   },
   yes(state, from, { term }, out) {
-    if (state.role !== "candidate") return;
-    state.role = "leader";
-    out.record({ type: "elected", server: out.self, voter: from, term, log: state.disk.log });
-    resetElectionTimer(out);
-    replicate(state, out);
+    if (state.role !== "candidate" || state.votes.includes(from)) return;
+    if (!isMajority(state.votes.push(from), out)) return;
+    const { raft } = state.disk;
+    Object.assign(state, { role: "leader", acknowledged: {} });
+    out.record({ type: "elected", server: out.self, voters: state.votes, term, log: raft.log });
+    out.mark("elected");
+    out.cancelTimer("election");
+    raft.log.push(term);
+    replicate(raft, out);
   },
   append(state, from, { term, log }, out) {
     becomeFollower(state, out);
     resetElectionTimer(out);
     // A delayed message must not truncate the log.
-    if (!startsWith(state.disk.log, log)) state.disk.log = log;
+    if (!startsWith(state.disk.raft.log, log)) state.disk.raft.log = log;
     out.send(from, { type: "ok", term, length: log.length });
   },
   ok(state, from, { term, length }, out) {
-    const { log } = state.disk;
-    if (state.role !== "leader") return;
-    resetElectionTimer(out);
-    if (length <= state.committed || log[length - 1] !== term) return;
+    if (state.role !== "leader" || length <= state.committed) return;
+    state.acknowledged[from] = Math.max(state.acknowledged[from] ?? 0, length);
+    if (!isMajority(1 + Object.values(state.acknowledged).filter((other) => other >= length).length, out)) return;
     state.committed = length;
-    out.record({ type: "committed", term, log: log.slice(0, length) });
+    out.record({ type: "committed", server: out.self, term, log: state.disk.raft.log.slice(0, length) });
+    out.mark("committed", `commits entry ${length}`);
   },
 };
 
 const server = {
-  init: () => ({ role: "follower", committed: 0, disk: { term: 0, log: [], votedFor: null } }),
-  // The role and the term share a row, which leaves one for a field of the reader's.
-  show({ role, committed, disk, ...own }) {
-    const { term, ...stored } = disk;
-    return { role: `${role}, term ${term}`, disk: stored, ...own };
+  requests: ["time out", "write"],
+  // `disk.vote` is the vote that the server really cast in its term, whatever the reader's code stores.
+  init: () => ({ role: "follower", committed: 0, votes: [], acknowledged: {}, memory: {}, disk: { vote: null, raft: { term: 0, votedFor: null, log: [] } } }),
+  show: ({ role, memory, disk: { raft } }) => ({ role, disk: { ...raft, log: raft.log.length > CELLS_MAX ? `${raft.log.length} entries` : raft.log }, ...memory }),
+  band({ role, disk: { raft: { term } } }) {
+    if (role !== "follower") return { label: role === "leader" ? `leads term ${term}` : `candidate in term ${term}`, color: term };
   },
-  showMessage({ type, term, log, length }) {
-    if (type === "append") return { type, log: `log [${log}]` };
-    return type === "ok" ? { type, length } : { type, term };
+  entries: ({ committed, disk: { raft } }) => raft.log.map((term, index) => ({ text: `${term}`, color: term, isSolid: index < committed })).slice(-CELLS_MAX),
+  label: ({ type, log }) => (type === "append" && log.length <= 4 ? `append [${log}]` : type),
+  showMessage: ({ type, term }) => ({ type, term }),
+  onStart(state, out) {
+    if (state.disk.raft.term > 0) out.record({ type: "restart", server: out.self });
+    resetElectionTimer(out);
   },
-  onStart({ disk: { term } }, out) {
-    if (term > 0) out.record({ type: "restart", server: out.self, term });
-    // S1 and S2 compete in the first election, so that S3's vote decides it.
-    if (term === 0 && out.self !== "S3") out.setTimer("election", 60);
-    else resetElectionTimer(out);
+  onRequest(state, { name }, out) {
+    if (name === "time out") return campaign(state, out);
+    if (state.role !== "leader") return;
+    state.disk.raft.log.push(state.disk.raft.term);
+    replicate(state.disk.raft, out);
   },
   onTimer(state, name, out) {
-    const { disk } = state;
-    if (name === "election") {
-      state.role = "candidate";
-      Object.assign(disk, { term: disk.term + 1, votedFor: out.self });
-      out.record({ type: "vote", server: out.self, candidate: out.self, term: disk.term });
-      resetElectionTimer(out);
-    }
-    if (state.role === "candidate") return requestVotes(state, out);
-    if (disk.log.length < ENTRIES || lastTerm(disk.log) < disk.term) disk.log.push(disk.term);
-    replicate(state, out);
+    if (name === "election") campaign(state, out);
+    else (state.role === "candidate" ? requestVotes : replicate)(state.disk.raft, out);
   },
   onMessage(state, from, message, out) {
     const { type, term } = message;
-    if (term > state.disk.term) {
-      Object.assign(state.disk, { term, votedFor: null });
+    if (term > state.disk.raft.term) {
+      Object.assign(state.disk.raft, { term, votedFor: null });
+      state.disk.vote = null;
       becomeFollower(state, out);
     }
-    if (term === state.disk.term || type === "vote?") handlers[type]?.(state, from, message, out);
-    else if (type === "append") out.send(from, { type: "no", term: state.disk.term });
+    if (term === state.disk.raft.term || type === "vote?") handlers[type]?.(state, from, message, out);
+    else if (type === "append") out.send(from, { type: "no", term: state.disk.raft.term });
   },
 };
 
-const ofType = (history, type) => history.filter((event) => event.type === type);
+// A server that starts with a random term and log, as if the cluster had been running for a while. It stays a follower
+// or candidate, so that the logs remain different.
+const veteran = {
+  ...server,
+  requests: ["time out"],
+  onStart(state, out) {
+    server.onStart(state, out);
+    if (state.disk.raft.term > 0) return;
+    const [last, length] = [pick(TERMS), pick(LENGTHS)];
+    const log = Array.from({ length }, (_, index) => (index === length - 1 ? last : 1 + below(last))).sort((a, b) => a - b);
+    Object.assign(state.disk.raft, { log, term: Math.max(last, pick([1, 8, 9, 98, 99, 120, 120, 120])) });
+  },
+  onMessage(state, from, message, out) {
+    if (message.type !== "yes") server.onMessage(state, from, message, out);
+  },
+};
+
+const isBehind = ({ theirs, ours }) => theirs !== undefined && (theirs[0] - ours[0] || theirs[1] - ours[1]) < 0;
+const isGrant = (record) => record?.type === "vote" && record.isGranted;
+const describeLog = ([term, length]) => (length === 0 ? "is empty" : `has ${length} ${length === 1 ? "entry" : "entries"} and ends in term ${term}`);
+const describeLogs = ({ server, candidate, theirs, ours }) => `${candidate}’s log ${describeLog(theirs)}, and ${server}’s ${describeLog(ours)}`;
+const citeVote = (cite, vote) => cite(vote, `votes for ${vote.candidate === vote.server ? "itself" : vote.candidate}`);
+
+function explainSecondVote(history, second, cite) {
+  const { server, term, earlier } = second;
+  const first = history.find((vote) => isGrant(vote) && vote.server === server && vote.term === term && vote.candidate === earlier) ?? second;
+  const between = history.slice(history.indexOf(first), history.indexOf(second));
+  const restart = between.find((record) => record.type === "restart" && record.server === server);
+  return `in term ${term}, ${server} ${citeVote(cite, first)}, ${restart ? `${cite(restart, "restarts")}, ` : ""}and also ${citeVote(cite, second)}`;
+}
+
+const isSecondVote = (vote) => isGrant(vote) && Boolean(vote.earlier) && vote.earlier !== vote.candidate;
+
+// A step makes at most one record, so most properties examine only the latest.
+const NO_NEEDLESS_REFUSAL = {
+  "An eligible candidate gets the vote"({ history, cite }) {
+    const vote = history.at(-1);
+    if (vote?.type !== "vote" || vote.isGranted || vote.term < vote.ownTerm || vote.earlier || isBehind(vote)) return;
+    return `${vote.server} ${cite(vote, `refuses ${vote.candidate}`)}, although it hasn’t voted in term ${vote.term}; ${describeLogs(vote)}`;
+  },
+};
+
+// The scripted tests play on after a wrong vote, to show the damage that it does.
+const HARM = {
+  "At most one leader per term"({ history, cite }) {
+    const second = history.at(-1);
+    const first = second?.type === "elected" && history.find(({ type, term }) => type === "elected" && term === second.term);
+    if (!first || first === second) return;
+    const vote = history.findLast(isSecondVote);
+    const harm = `${first.server} ${cite(first, "becomes leader")} and ${second.server} ${cite(second, "does too")}`;
+    return vote ? `${explainSecondVote(history, vote, cite)}, so ${harm}` : `in term ${first.term}, ${harm}`;
+  },
+  "A leader has every committed entry"({ history, cite }) {
+    const commits = history.filter(({ type }) => type === "committed");
+    for (const leader of history.filter(({ type }) => type === "elected")) {
+      const commit = commits.find(({ term, log }) => term < leader.term && !startsWith(leader.log, log));
+      if (!commit) continue;
+      const vote = history.findLast((vote) => isGrant(vote) && isBehind(vote) && vote.candidate === leader.server);
+      const cause = vote ? `${vote.server} ${citeVote(cite, vote)}, which` : leader.server;
+      return `${commit.server} ${cite(commit, `commits the log [${commit.log}]`)}, but ${cause} ${cite(leader, `becomes leader with the log [${leader.log}]`)}`;
+    }
+  },
+  ...NO_NEEDLESS_REFUSAL,
+};
+
+// The other tests stop at the wrong vote, which finds mistakes much sooner.
+const RULES = {
+  "No vote in an old term"({ history, cite }) {
+    const vote = history.at(-1);
+    if (!isGrant(vote) || !(vote.term < vote.ownTerm)) return;
+    return `${vote.server} is already in term ${vote.ownTerm}, but ${cite(vote, `grants ${vote.candidate}’s request from term ${vote.term}`)}`;
+  },
+  "One vote per term"({ history, cite }) {
+    if (isSecondVote(history.at(-1))) return `${explainSecondVote(history, history.at(-1), cite)}, so both could become leader`;
+  },
+  "No vote for an outdated log"({ history, cite }) {
+    const vote = history.at(-1);
+    if (isGrant(vote) && !vote.earlier && isBehind(vote)) return `${vote.server} ${citeVote(cite, vote)}, although ${describeLogs(vote)}`;
+  },
+  ...NO_NEEDLESS_REFUSAL,
+};
+
+const cluster = (size, node) => Object.fromEntries(Array.from({ length: size }, (_, index) => [`S${index + 1}`, node]));
+// Drops the messages in flight, makes the requests of one server, and lets only `group` communicate.
+const among = (group, name, ...requests) => ({ lose: true, requests: requests.map((request) => [name, request]), groups: [group], timers: [] });
+const ALL = ["S1", "S2", "S3"];
+const restart = (name) => ({ crash: [name], restart: [name], lose: true, timers: [] });
+const scripted = (name, script, safety = HARM) => ({ name, script, safety, steps: 0, schedules: 4 });
 
 exercise({
   requires: ["onRequestVote"],
-  nodes: { S1: server, S2: server, S3: server },
-  faults: { loss: true, delay: true, partition: true, crash: true },
-  duration: 600,
-  settle: 1000,
-  safety: {
-    "At most one leader per term"({ history }) {
-      const leaders = ofType(history, "elected");
-      for (const second of leaders) {
-        const first = leaders.find(({ term }) => term === second.term);
-        if (first === second) continue;
-        const voter = [second.voter, second.server].find((name) => name === first.voter || name === first.server);
-        const choices = [first, second].map(({ server }) => (server === voter ? "itself" : server));
-        return `${voter} votes for both ${choices.join(" and ")} in term ${first.term}, so ${first.server} and ${second.server} both become leader`;
-      }
-    },
-    // Without this, a forgotten vote is noticed only in the rare schedules where both candidates go on to win.
-    "A vote survives a restart"({ history }) {
-      for (const restart of ofType(history, "restart")) {
-        const { server, term } = restart;
-        const isVote = (event) => event.type === "vote" && event.server === server && event.term === term;
-        const index = history.indexOf(restart);
-        const first = history.slice(0, index).find(isVote);
-        const second = first && history.slice(index).find((event) => isVote(event) && event.candidate !== first.candidate);
-        if (!second) continue;
-        const choice = first.candidate === server ? "itself" : first.candidate;
-        return `${server} forgets that it voted for ${choice} in term ${term} and also votes for ${second.candidate}, so both could become leader`;
-      }
-    },
-    "A leader has every committed entry"({ history }) {
-      const commits = ofType(history, "committed");
-      for (const { server, voter, term, log } of ofType(history, "elected")) {
-        const missed = commits.find((commit) => commit.term < term && !startsWith(log, commit.log));
-        if (!missed) continue;
-        const reason = log.length > 0 && lastTerm(log) < missed.term ? "ends in an older term than" : "is shorter than";
-        return `${voter} elects ${server}, whose log [${log.join(", ")}] ${reason} the committed log [${missed.log.join(", ")}]`;
-      }
-    },
-    "No vote in an old term"({ history }) {
-      const vote = history.find(({ term, ownTerm }) => term < ownTerm);
-      if (vote) return `${vote.server} is already in term ${vote.ownTerm}, but grants ${vote.candidate}’s request from term ${vote.term}`;
-    },
-  },
-  liveness: {
-    "A leader is elected"({ nodes }) {
-      if (Object.values(nodes).some(({ role }) => role === "leader")) return;
-      return "no candidate gets a vote, even with a log that is as up to date as the voter’s";
-    },
-  },
+  nodes: cluster(3, server),
+  run: [
+    ["S1", "time out"],
+    ["S1", "write"],
+  ],
+  faults: { loss: true, duplication: true, delay: true, partition: true, crash: true },
+  untimed: true,
+  settle: 100,
+  maxMessages: 20000,
+  maxInFlight: 2000,
+  maxStateBytes: 65536,
+  safety: RULES,
+  tests: [
+    scripted("Two candidates ask the same voter", [{ requests: [["S1", "time out"], ["S2", "time out"]], block: [["S1", "S2"], ["S2", "S1"]], timers: [] }]),
+    scripted("A voter restarts", [
+      { ...among(["S1", "S3"], "S1", "time out"), until: ({ nodes }) => nodes.S1.role === "leader" },
+      restart("S3"),
+      among(["S2", "S3"], "S2", "time out"),
+    ]),
+    scripted("A candidate restarts", [among(["S1"], "S1", "time out"), restart("S1"), among(ALL, "S2", "time out")], RULES),
+    scripted("A candidate has missed an entry", [among(ALL, "S1", "time out"), among(["S1", "S2"], "S1", "write"), among(["S2", "S3"], "S3", "time out")]),
+    scripted("A longer log ends in an older term", [
+      among(ALL, "S1", "time out"),
+      among(["S1"], "S1", "write", "write"),
+      among(["S2", "S3"], "S2", "time out"),
+      among(["S1", "S3"], "S1", "time out", "time out"),
+    ]),
+    { name: "Random faults", maxRequests: 8, steps: 80, schedules: 80 },
+    { name: "Random faults on five servers", nodes: cluster(5, server), maxRequests: 8, steps: 120, schedules: 30 },
+    { name: "Terms and logs pass 9 and 99", nodes: cluster(5, veteran), faults: { delay: true }, minRequests: 4, maxRequests: 6, duration: 200, steps: 40, schedules: 200 },
+    { name: "A long run of elections", minRequests: 100, maxRequests: 100, duration: 6000, steps: 1000, schedules: 3 },
+  ],
 });

@@ -1,6 +1,9 @@
-const NAMES = ["A", "B", "C"];
-// Longer than a round without faults, so that only faults make events concurrent.
-const TIMEOUT_MS = 100;
+const NAMES = "ABCDEFGHI";
+// Until a run has this many events, each new event is compared with all the others.
+const ALL_PAIRS_MAX = 40;
+
+// Every call gets its own copy of each clock, so the reader's functions may change their arguments.
+const copy = (clock) => JSON.parse(JSON.stringify(clock));
 
 function clockFrom(name, ...values) {
   const clock = solution[name](...values);
@@ -8,110 +11,126 @@ function clockFrom(name, ...values) {
   return clock;
 }
 
-// Timestamps an event. `cause` names the event that sent the message, if this event receives one.
-function stamp(state, cause, out) {
-  const previous = state.event;
-  state.event = out.self + (Number(previous?.slice(1) ?? 0) + 1);
-  state.clock = clockFrom("tick", state.clock, NAMES.indexOf(out.self));
-  out.record({ name: state.event, clock: state.clock, parents: [previous, cause].filter(Boolean) });
+// Timestamps `count` events and records the last one. `past` is the true vector clock, which the reader never sees.
+function stamp(state, count, out) {
+  const index = NAMES.indexOf(out.self);
+  for (let event = 0; event < count; event++) state.clock = clockFrom("tick", state.clock, index);
+  state.past[index] += count;
+  state.event = out.self + state.past[index];
+  out.record({ name: state.event, index, clock: state.clock, past: state.past });
+  out.note(`${state.event}: ${JSON.stringify(state.clock).slice(0, 24)}`);
 }
 
-const roundOf = ({ type }) => Number(type.split(" ")[1]);
-
-function forward({ clock, event }, round, out) {
-  const step = round % 2 === 1 ? 1 : NAMES.length - 1;
-  out.send(NAMES[(NAMES.indexOf(out.self) + step) % NAMES.length], { type: `note ${round}`, clock, event });
+function processes(count, bursts = []) {
+  const names = [...NAMES.slice(0, count)];
+  const process = (self) => ({
+    requests: ["local event", ...bursts, ...names.filter((name) => name !== self).map((name) => `send to ${name}`)],
+    init: () => ({ event: null, clock: null, past: names.map(() => 0) }),
+    show: ({ event, clock }) => ({ event, clock }),
+    showMessage: ({ type, clock }) => ({ type, clock }),
+    label: ({ event }) => event,
+    onStart: (state) => void (state.clock = clockFrom("init", count)),
+    onRequest(state, { name }, out) {
+      stamp(state, parseInt(name) || 1, out);
+      if (name.startsWith("send")) out.send(name.at(-1), { type: "note", ...state });
+    },
+    onMessage(state, from, { clock, past }, out) {
+      state.clock = clockFrom("merge", state.clock, clock);
+      state.past = state.past.map((own, index) => Math.max(own, past[index]));
+      stamp(state, 1, out);
+    },
+  });
+  return Object.fromEntries(names.map((name) => [name, process(name)]));
 }
 
-function receive(state, { clock, event }, out) {
-  state.clock = clockFrom("merge", state.clock, clock);
-  stamp(state, event, out);
+const precedes = (a, b) => a.past[a.index] <= b.past[a.index];
+
+// In a long run, an event is compared with each process's oldest and newest events, and with those at the edge of its past.
+function rivalsOf(latest, history) {
+  const total = latest.past.reduce((sum, count) => sum + count);
+  if (Math.max(history.length, total) <= ALL_PAIRS_MAX) return history.slice(0, -1).reverse();
+  const rivals = latest.past.flatMap((_, index) => {
+    const events = history.filter((event) => event.index === index && event !== latest);
+    const known = events.filter((event) => precedes(event, latest)).length;
+    return [events.at(-1), events[known], events[known - 1], events[0]];
+  });
+  return [...new Set(rivals)].filter(Boolean);
 }
 
-const relay = {
-  init: () => ({ event: null, clock: clockFrom("init", NAMES.length) }),
-  show: ({ event, clock }) => ({ event, clock }),
-  onMessage(state, from, message, out) {
-    receive(state, message, out);
-    forward(state, roundOf(message), out);
-  },
-};
-
-// A starts one round per request, in alternating directions, once the previous round has ended or timed out.
-const initiator = {
-  ...relay,
-  requests: ["send a note"],
-  init: () => ({ ...relay.init(), round: 0, queued: 0, isBusy: false }),
-  onRequest(state, request, out) {
-    state.queued += 1;
-    if (!state.isBusy) this.onTimer(state, "next note", out);
-  },
-  onTimer(state, name, out) {
-    state.isBusy = state.queued > 0;
-    if (!state.isBusy) return;
-    state.queued -= 1;
-    state.round += 1;
-    stamp(state, null, out);
-    forward(state, state.round, out);
-    out.setTimer(name, TIMEOUT_MS);
-  },
-  onMessage(state, from, message, out) {
-    receive(state, message, out);
-    if (roundOf(message) === state.round) out.setTimer("next note", 10);
-  },
-};
-
-// If an event's clock looks like a vector but miscounts its past, the mistake is in `tick` or `merge`, not in `compare`.
-// This only words the explanation: any clock that compares correctly passes.
-function miscount({ name, clock }, history) {
-  if (!Array.isArray(clock) || clock.length !== NAMES.length || !clock.every(Number.isInteger)) return;
-  const past = new Set([name]);
-  for (const event of [...history].reverse()) if (past.has(event.name)) for (const parent of event.parents) past.add(parent);
-  const counts = NAMES.map((process) => [...past].filter((event) => event.startsWith(process)).length);
-  if (`${counts}` !== `${clock}`) return `${name}’s clock should count the events that it knows of, [${counts}]`;
+// If a clock looks like a vector but miscounts its past, the mistake is in `tick` or `merge`, not in `compare`. This only
+// words the explanation: any clock that compares correctly passes.
+function miscount(events, history, cite) {
+  const isMiscounted = ({ clock, past }) =>
+    Array.isArray(clock) && clock.length === past.length && clock.every(Number.isInteger) && `${clock}` !== `${past}`;
+  const first = events.some(isMiscounted) && history.find(isMiscounted);
+  return first ? `; ${cite(first, `${first.name} gets the clock [${first.clock}]`)}, but the events that it knows of number [${first.past}]` : "";
 }
 
-function disagreement(a, b, expected, history) {
-  const actual = solution.compare(a.clock, b.clock);
+function disagreement(a, b, history, cite) {
+  const expected = a === b ? "equal" : precedes(a, b) ? "before" : precedes(b, a) ? "after" : "concurrent";
+  const actual = solution.compare(copy(a.clock), copy(b.clock));
   if (actual === expected) return;
-  const [first, second, result] = [a.clock, b.clock, actual].map((value) => JSON.stringify(value));
-  const truth = {
-    equal: `event ${a.name} is compared with itself`,
-    concurrent: `no chain of messages connects the events ${a.name} and ${b.name}`,
-  }[expected];
-  const fact = truth ?? `event ${a.name} happened ${expected} ${b.name}`;
-  if (a !== b && first === second) return `${fact}, but both have the clock ${first}`;
-  const cause = miscount(a, history) ?? miscount(b, history);
-  return `${fact}, but compare(${first}, ${second}) returns ${result} ${cause ? `(${cause})` : `instead of "${expected}"`}`;
+  const [first, second] = [a, b].map((event) => cite(event, event.name));
+  const fact = {
+    equal: `${first} is compared with itself`,
+    concurrent: `no chain of messages connects ${first} and ${second}`,
+  }[expected] ?? `${first} happened ${expected} ${second}`;
+  const [left, right, result] = [a.clock, b.clock, actual].map((value) => `${JSON.stringify(value)}`.replace(/(?<=^.{60}).+/, "…"));
+  if (a !== b && JSON.stringify(a.clock) === JSON.stringify(b.clock)) return `${fact}, but both have the clock ${left}`;
+  return `${fact}, but compare(${left}, ${right}) returns ${result} instead of "${expected}"${miscount([a, b], history, cite)}`;
 }
+
+const act = (...requests) => ({ requests });
+const times = (count, name, request) => Array(count).fill([name, request]);
 
 exercise({
   requires: ["init", "tick", "merge", "compare"],
-  nodes: { A: initiator, B: relay, C: relay },
+  nodes: processes(3),
   run: [
-    ["A", "send a note"],
-    ["A", "send a note"],
+    ["A", "send to B"],
+    ["B", "send to C"],
+    ["C", "send to A"],
+    ["A", "local event"],
   ],
   faults: { loss: true, duplication: true, delay: true },
-  maxRequests: 3,
-  duration: 400,
-  settle: 400,
+  untimed: true,
+  settle: 100,
+  maxStateBytes: 65536,
   safety: {
-    // A step adds at most one event, so checking the latest against the others covers every pair.
-    "Clocks match the happened-before order"({ history }) {
+    // A step records at most one event, so only the latest needs checking.
+    "Clocks match the happened-before order"({ history, cite }) {
       const latest = history.at(-1);
       if (!latest) return;
-      const past = new Set(latest.parents);
-      for (let index = history.length - 2; index >= 0; index--) {
-        const event = history[index];
-        const isCause = past.has(event.name);
-        if (isCause) for (const parent of event.parents) past.add(parent);
-        const problem =
-          disagreement(event, latest, isCause ? "before" : "concurrent", history) ??
-          disagreement(latest, event, isCause ? "after" : "concurrent", history);
+      for (const rival of rivalsOf(latest, history)) {
+        const problem = disagreement(rival, latest, history, cite) ?? disagreement(latest, rival, history, cite);
         if (problem) return problem;
       }
-      return disagreement(latest, latest, "equal", history);
+      return disagreement(latest, latest, history, cite);
     },
   },
+  tests: [
+    { name: "C acts while A and B communicate", script: [act(["A", "send to B"]), act(["C", "local event"])], steps: 0, schedules: 1 },
+    { name: "Random faults", minRequests: 3, maxRequests: 12, steps: 40, schedules: 120 },
+    { name: "Two processes", nodes: processes(2), maxRequests: 16, steps: 40, schedules: 30 },
+    { name: "Nine processes", nodes: processes(9), minRequests: 25, maxRequests: 30, steps: 70, schedules: 16 },
+    {
+      name: "Counters pass 9",
+      script: [act(["A", "send to B"], ["B", "send to A"]), act(...times(10, "A", "local event"), ...times(10, "B", "local event"))],
+      steps: 12,
+      schedules: 4,
+    },
+    { name: "Bursts of events", nodes: processes(4, ["9 events", "16 events"]), minRequests: 10, maxRequests: 16, steps: 40, schedules: 30 },
+    ...["A", "B", "C"].map((name, index, names) => ({
+      name: `The counter of ${name} passes 99 and 255`,
+      group: "Counters pass 99 and 255",
+      nodes: processes(3, ["16 events"]),
+      script: [
+        act(...names.map((other) => [other, "local event"]), [name, `send to ${names[(index + 1) % 3]}`]),
+        ...Array(6).fill(act(...times(3, name, "16 events"), [name, `send to ${names[(index + 2) % 3]}`])),
+      ],
+      steps: 0,
+      schedules: 1,
+    })),
+    { name: "A run of 300 events", minRequests: 170, maxRequests: 170, steps: 320, duration: 3000, maxMessages: 2000, schedules: 4 },
+  ],
 });

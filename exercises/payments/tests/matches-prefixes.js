@@ -1,0 +1,8 @@
+// expect: that payment was never charged
+// Takes A10 for A1.
+const init = () => ({ disk: { receipts: {} } });
+
+function onPay({ disk: { receipts } }, { key, amount }, charge) {
+  const match = Object.keys(receipts).find((other) => other.startsWith(key)) ?? key;
+  return (receipts[match] ??= charge(amount));
+}
