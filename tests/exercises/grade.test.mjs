@@ -1,0 +1,110 @@
+// Tests the grader. Usage: SITE=FOLDER node --test grade.test.mjs, where FOLDER is a built site that has an exercise.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join, resolve } from "node:path";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+
+assert.ok(process.env.SITE, "set SITE to the output of `site-gen build`");
+const SITE = resolve(process.env.SITE);
+const GRADER = fileURLToPath(new URL("grade.mjs", import.meta.url));
+
+const CORRECT = "function double(number) { return 2 * number; }";
+const EXERCISE = {
+  "exercise/solution.js": CORRECT,
+  "shared.js": `const doubling = (input) => ({
+    A: {
+      requests: ["go"],
+      init: () => ({}),
+      onRequest(state) {
+        state.input = input();
+        state.output = solution.double(state.input);
+      },
+    },
+    B: { init: () => ({}) },
+  });`,
+  "exercise/model.js": `import "../shared.js";
+  exercise({
+    requires: ["double"],
+    nodes: doubling(() => 2),
+    run: [["A", "go"]],
+    safety: { Doubles: ({ nodes: { A } }) => (A.input && A.output !== 2 * A.input ? "got " + A.output + " for " + A.input : undefined) },
+    tests: [{ name: "Three", nodes: doubling(() => 3), schedules: 2 }, { name: "Two", schedules: 2 }],
+  }); // This comment has no final newline.`,
+};
+
+/**
+ * Runs the grader on the exercise above and the folder `class`.
+ * @param {Record<string, string>} files
+ * @param {string[]} options
+ */
+function grade(files, ...options) {
+  const cwd = mkdtempSync(join(tmpdir(), "grade-"));
+  try {
+    for (const [name, text] of Object.entries({ ...EXERCISE, ...files })) {
+      mkdirSync(dirname(join(cwd, name)), { recursive: true });
+      writeFileSync(join(cwd, name), text);
+    }
+    const { status, stdout, stderr } = spawnSync(process.execPath, [GRADER, SITE, "exercise", "class", ...options], { cwd, encoding: "utf8" });
+    return { status, stdout, stderr, solutions: status === 0 ? JSON.parse(stdout).solutions : assert.equal(status, 2, stderr) };
+  } finally {
+    rmSync(cwd, { recursive: true });
+  }
+}
+
+/** @param {any} solution */
+const statuses = (solution) => Object.fromEntries(solution.tests.map((/** @type {any} */ { name, status }) => [name, status]));
+
+test("every student gets a result per test, whatever the others do", () => {
+  const { solutions, stderr } = grade({
+    "class/a-loop.js": "function double() { for (;;); }",
+    "class/b-syntax.js": "\nfunction double( {{",
+    "class/c-exit.js": "process.exit(0); function double() {}",
+    "class/d-memory.js": "function double() { const all = []; for (;;) all.push(new Array(1e6).fill(0)); }",
+    "class/e-square.js": "function double(number) { return number * number; }",
+    "class/f/answer.js": `\ufeff${CORRECT}`,
+    "class/notes.txt": "Hello",
+  });
+  const [loop, syntax, exit, memory, square, correct] = solutions;
+  for (const solution of [loop, syntax, exit, memory]) assert.ok(solution.status !== "passed" && solution.passed === 0, solution.file);
+  assert.deepEqual([syntax.status, syntax.line], ["error", 2]);
+  assert.match(exit.message, /process is not defined/);
+  assert.deepEqual(statuses(square), { "Works without faults": "passed", Three: "failed", Two: "passed" });
+  assert.match(square.tests[1].message, /got 9 for 3/i);
+  assert.deepEqual([correct.file, correct.status, correct.passed], ["f/answer.js", "passed", 3]);
+  assert.match(stderr, /skipped notes\.txt[^]*\[6\/6\]/);
+});
+
+test("private tests run after the model's, with schedules that the seed selects", () => {
+  const files = {
+    "class/table.js": "function double(number) { return { 2: 4, 3: 6 }[number] ?? 0; }",
+    "private.js": 'exercise.test({ name: "Any", nodes: doubling(() => 4 + Math.floor(Math.random() * 1e9)), schedules: 2 });',
+  };
+  const [first, again, other] = ["1", "1", "2"].map((seed) => grade(files, "--tests", "private.js", "--seed", seed).solutions[0]);
+  assert.deepEqual(statuses(first), { "Works without faults": "passed", Three: "passed", Two: "passed", Any: "failed" });
+  assert.deepEqual(again, first);
+  assert.notEqual(other.message, first.message);
+});
+
+test("a solution that exceeds the time limit is stopped", () => {
+  const files = { "class/slow.js": CORRECT, "private.js": 'exercise.test({ name: "Endless", schedules: 5000, minRequests: 1000, maxRequests: 1000 });' };
+  const [slow] = grade(files, "--tests", "private.js", "--timeout", "1").solutions;
+  assert.equal(slow.status, "timeout");
+});
+
+test("the teacher's mistakes stop the grader before it grades anyone", () => {
+  const files = { "class/a.js": CORRECT, "private.js": "exercise.tset({});" };
+  for (const [options, message] of /** @type {[string[], RegExp][]} */ ([
+    [["--tests", "private.js"], /private tests do not load/],
+    [["--tests", "gone.js"], /gone\.js does not exist/],
+    [["--seed", "x"], /--seed must be a whole number/],
+  ])) {
+    const { status, stdout, stderr } = grade(files, ...options);
+    assert.deepEqual([status, stdout], [2, ""]);
+    assert.match(stderr, message);
+  }
+  assert.match(grade({ "class/a.txt": "" }).stderr, /has no \.js files/);
+});
