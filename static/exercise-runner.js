@@ -109,7 +109,17 @@ class Runner {
       loadStageStyle: () => OWN_SCRIPT.dataset.stageStyle && loadFile(OWN_SCRIPT.dataset.stageStyle),
     });
     this.element.append(this.#viewer.element, this.#introduction());
-    this.element.addEventListener("keydown", (event) => this.#viewer.handleKey(event));
+    // Safari doesn't focus a button that is clicked, but its nearest focusable ancestor.
+    this.element.tabIndex = -1;
+    this.stepWithKeysIn(this.element);
+  }
+
+  /**
+   * Lets the arrow keys select a step while the focus is in an element.
+   * @param {HTMLElement} element
+   */
+  stepWithKeysIn(element) {
+    element.addEventListener("keydown", (event) => this.#viewer.handleKey(event));
   }
 
   /**

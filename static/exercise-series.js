@@ -27,6 +27,7 @@ class SeriesStage {
     });
     this.#takeButton = onTake && createButton("take", "Take our solution instead", onTake);
     this.banner = create("div", "exercise-carry", this.#text, this.#carryButton, this.#declineButton, this.#takeButton ?? "");
+    this.banner.hidden = true;
     this.bar = section.querySelector(".exercise-series");
     if (this.bar?.firstElementChild?.matches("ol")) this.bar.prepend(create("strong", "", this.bar.ariaLabel ?? ""));
   }

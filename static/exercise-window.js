@@ -62,6 +62,7 @@ class FullWindow {
     }
     this.#setFull(true);
     this.#select(this.#tabs[0]);
+    this.#tabs[0].tab.focus();
   }
 
   /**

@@ -103,6 +103,7 @@ class ExercisePage {
       this.#checkButton,
       create("span", "exercise-secondary", this.#restoreButton, this.#resetButton, createButton("share", "Share", share)),
     );
+    this.#runner.stepWithKeysIn(actions);
     const header = create("div", "exercise-header", this.#series.bar ?? create("p", "exercise-title", title), this.#state, this.#window.button);
     const work = create("div", "exercise-work", this.#window.tabList, ...this.#window.panels, this.#runner.tests.element, this.#notice, actions);
     this.#section.replaceChildren(create("div", "exercise-bench", header, work, this.#runner.element));

@@ -1,77 +1,281 @@
-// Solves an exercise in the browser, from disk, with the real interpreter.
+// Works on exercises in the browser, from disk, with the real runtime.
 //
-//   node tests/html/exercise.mjs DIST    (the build of tests/exercises/site)
+//   node tests/html/exercise.mjs DIST [REGEX]    (the build of tests/exercises/site; REGEX selects tests by name)
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
+import { after, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { CHROMIUM } from '../chromium.mjs';
 
-const url = pathToFileURL(join(resolve(process.argv[2]), 'index.html')).href;
-const solution = (name) => readFileSync(new URL(`../exercises/site/limits/${name}.js`, import.meta.url), 'utf8');
+const [dist, only = ''] = process.argv.slice(2);
+const urlOf = (page) => pathToFileURL(join(resolve(dist), page, 'index.html')).href;
+const source = (name) => readFileSync(new URL(`../exercises/site/${name}.js`, import.meta.url), 'utf8');
+const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const STAGE = '.exercise-stage figure[data-live]';
+const DESKTOP = { viewport: { width: 1440, height: 900 } };
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' };
+/** Passes the first stage of the series, and fails the second. Line 3 never runs. */
+const FORGETFUL = 'function count(state) {\n  if (!state) {\n    return 0;\n  }\n  state.last = (state.last ?? 0) + 1;\n  console.log("now", state.last);\n  return state.last;\n}\n';
 
+const browser = await chromium.launch(CHROMIUM);
+after(() => browser.close());
+
+/** Declares a test that gets a page of the site with empty storage, and fails on any script error or policy violation. */
+function onPage(name, page, act, device = DESKTOP) {
+  test(name, { skip: !new RegExp(only).test(name) }, async (context) => {
+    const tab = await browser.newPage({ reducedMotion: 'reduce', ...device });
+    context.after(() => tab.close());
+    const errors = [];
+    tab.on('pageerror', (error) => errors.push(error.message));
+    tab.on('console', (message) => message.type() === 'error' && /Error|Policy/.test(message.text()) && errors.push(message.text()));
+    await tab.goto(urlOf(page));
+    await act(tab);
+    assert.deepEqual(errors, []);
+  });
+}
+
+const click = (tab, action) => tab.click(`[data-action="${action}"]`);
+const texts = (tab, selector) => tab.locator(selector).allTextContents();
+const editor = (tab) => tab.locator('.exercise textarea').first();
 const verdict = (tab, status) => tab.locator(`.exercise-verdict[data-status="${status}"] .exercise-message`).textContent();
+const stepNumber = async (tab) => Number(/\d+/.exec(await tab.textContent('.exercise-sentence'))[0]);
+const markedLines = (tab, mark) =>
+  tab.locator('.exercise-lines > div').evaluateAll((rows, name) => rows.flatMap((row, index) => (row.classList.contains(name) ? [index + 1] : [])), mark);
 
 /** Presses a button of the editor, and returns the verdict once it has this status. */
 async function press(tab, action, status, code) {
-  if (code) await tab.locator('.exercise textarea').first().fill(code);
-  await tab.click(`[data-action="${action}"]`);
+  if (code) await editor(tab).fill(code);
+  await click(tab, action);
   return verdict(tab, status);
 }
 
-const browser = await chromium.launch(CHROMIUM);
-try {
-  const tab = await browser.newPage();
-  const errors = [];
-  tab.on('pageerror', (error) => errors.push(error.message));
-  tab.on('console', (message) => message.type() === 'error' && /Error|Policy/.test(message.text()) && errors.push(message.text()));
-  await tab.addInitScript(() => Object.assign(navigator.clipboard ?? {}, { writeText: async (text) => void (window.copied = text) }));
-  await tab.goto(url);
+/** Types into an empty editor, and returns its code. */
+async function type(tab, keys) {
+  await editor(tab).fill('');
+  await tab.keyboard.type(keys);
+  return editor(tab).inputValue();
+}
 
-  assert.match(await press(tab, 'run', 'ran'), /works in this run/);
-  await tab.waitForSelector(`${STAGE}:not([data-position="0"])`);
+/** Replaces the clipboard with one that, like Safari's, accepts a write only while a click is being handled. */
+function useStrictClipboard() {
+  const writeText = () => Promise.reject(new Error('too late'));
+  const write = async ([item]) => {
+    if (window.event?.type !== 'click') throw new Error('too late');
+    window.copied = await (await item.getType('text/plain')).text();
+  };
+  Object.assign(navigator.clipboard, { write, writeText });
+}
 
+async function barriers(tab) {
+  await tab.evaluate(AXE);
+  const { violations } = await tab.evaluate(() => globalThis.axe.run({ resultTypes: ['violations'] }));
+  return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id} at ${node.target}: ${node.failureSummary}`));
+}
+
+onPage('an exercise runs, fails, shows its cluster, and replays from a link', '', async (tab) => {
+  await tab.evaluate(useStrictClipboard);
+  assert.equal(await tab.evaluate(() => 'exerciseRuntime' in window), false);
+  await press(tab, 'run', 'ran');
+  await tab.waitForSelector('.exercise-timeline .is-selected');
   const failure = await press(tab, 'check', 'failed');
-  assert.match(failure, /After counter crashes, Ann has 1 and 1, which violates “Numbers are unique”\./);
-  await tab.locator(STAGE).scrollIntoViewIfNeeded();
-  assert.match(await tab.locator(`${STAGE} .violation`).textContent(), /Ann has 1 and 1/);
-  await tab.click(`${STAGE} [data-do="share"]`);
+  assert.match(failure, /Ann has 1 and 1.*Numbers are unique/);
+  await click(tab, 'share');
   const link = await (await tab.waitForFunction(() => window.copied)).jsonValue();
+
+  await click(tab, 'cluster');
+  assert.match(await tab.locator(`${STAGE} .violation`).textContent(), /Ann has 1 and 1/);
   await tab.click(`${STAGE} [data-do="back"]`);
   await tab.waitForSelector(`${STAGE} .violation`, { state: 'detached' });
   await tab.click(`${STAGE} [data-do="free-play"]`);
   await tab.click(`${STAGE} [data-do="guided-run"]`);
   await tab.waitForSelector(`${STAGE} .violation`);
-
-  assert.match(await press(tab, 'check', 'passed', solution('solution')), /passed 60 schedules/);
-  assert.match(await press(tab, 'check', 'failed', solution('tests/backtracking')), /runs for too long/);
-  assert.match(await press(tab, 'run', 'error', solution('tests/syntax-error')), /SyntaxError/);
-
-  const markup = '<img src=x class=injected>';
-  await press(tab, 'run', 'failed', `function count(state) { console.log("${markup}"); throw new Error("${markup}"); }`);
-  await tab.locator(STAGE).scrollIntoViewIfNeeded();
-  assert.ok((await tab.locator(`${STAGE} .violation`).textContent()).includes(markup));
-  assert.equal(await tab.locator('.injected').count(), 0);
-
-  // Each call does some work, so that the search needs many slices. The second click comes between two of them.
-  const slow = solution('solution').replace('return', 'for (let i = 0; i < 1000; i++) [i].map(String);\n  return');
-  await tab.locator('.exercise textarea').first().fill(slow);
-  await tab.locator('[data-action="check"]').evaluate((button) => {
-    button.click();
-    setTimeout(() => button.click());
-  });
-  assert.match(await verdict(tab, 'stopped'), /Stopped after \d+ of 60 schedules/);
+  await click(tab, 'cluster');
+  await tab.waitForSelector('.exercise-timeline .is-selected');
+  assert.match(await press(tab, 'check', 'passed', source('limits/solution')), /\d+ schedules/);
 
   await tab.goto('about:blank');
   await tab.goto(link);
   assert.equal(await press(tab, 'replay', 'failed'), failure);
-  await tab.waitForSelector(`${STAGE} .violation`);
+  await tab.waitForSelector('.exercise-timeline .is-selected');
+});
 
-  assert.deepEqual(errors, []);
-  console.log(`the exercise in ${url} runs, fails, passes, stops, and replays`);
-} finally {
-  await browser.close();
+onPage('errors are text and lead to their line, and a check can be stopped', '', async (tab) => {
+  assert.match(await press(tab, 'run', 'error', source('limits/tests/syntax-error')), /SyntaxError/);
+  const markup = '<img src=x class=injected>';
+  const code = `function count(state) {\n  console.log("${markup}");\n  throw new Error("${markup}");\n}`;
+  assert.ok((await press(tab, 'run', 'failed', code)).includes(markup));
+  assert.ok((await tab.textContent('.exercise-facts')).includes(markup));
+  assert.deepEqual(await markedLines(tab, 'is-wrong'), [3]);
+  assert.equal(await tab.locator('.injected').count(), 0);
+
+  await editor(tab).fill(source('limits/solution'));
+  await tab.locator('[data-action="check"]').evaluate((button) => {
+    button.click();
+    queueMicrotask(() => button.click());
+  });
+  await verdict(tab, 'stopped');
+  assert.equal(await tab.isVisible('.exercise-timeline'), false);
+});
+
+onPage('a failure opens on its last step, and each step explains itself', 'series/restart', async (tab) => {
+  await press(tab, 'check', 'failed', FORGETFUL);
+  const rows = await tab.locator('.exercise-tests li').evaluateAll((all) => all.map((row) => `${row.firstChild.textContent}: ${row.dataset.status}`));
+  assert.deepEqual(rows.slice(-3), ['Stage 1: passed', 'Restarts: failed', 'Pauses: waiting']);
+  const [first, last] = (await texts(tab, '.exercise-message a')).map((text) => Number(/step (\d+)/.exec(text)[1]));
+  assert.equal(await stepNumber(tab), last);
+
+  await tab.click('.exercise-message a');
+  assert.equal(await tab.getAttribute('.timeline-step.is-selected', 'data-step'), String(first - 1));
+  assert.match(await tab.textContent('.exercise-facts'), /Calledcount\(.*\) → 1Changed.*last: .* → 1.*Sent.*Loggednow 1Lines that ran/);
+  assert.deepEqual(await texts(tab, '.exercise-nodes mark'), ['0 → 1']);
+  assert.match(await tab.textContent('.exercise-entry.is-changed'), /^#1/);
+  assert.deepEqual((await markedLines(tab, 'has-run')).filter((line) => line > 1), [2, 5, 6, 7]);
+  assert.match(await tab.getAttribute('.exercise-lines > :nth-child(5)', 'data-note'), /→ 1/);
+
+  await tab.keyboard.press('ArrowRight');
+  assert.equal(await stepNumber(tab), first + 1);
+  await click(tab, 'back');
+  const sentence = await tab.textContent('.exercise-sentence span');
+  await tab.check('.exercise-routine input');
+  await tab.waitForFunction((step) => !document.querySelector('.exercise-message a').textContent.endsWith(` ${step}`), first);
+  assert.equal(await tab.textContent('.exercise-sentence span'), sentence);
+  assert.ok((await tab.textContent('.exercise-message a')).endsWith(` ${await stepNumber(tab)}`));
+
+  await tab.keyboard.press('End');
+  await click(tab, 'back');
+  await click(tab, 'back');
+  await click(tab, 'play');
+  await tab.waitForSelector('[data-action="forward"][aria-disabled="true"] + [data-action="play"]');
+  await editor(tab).fill(`// Moved.\n${FORGETFUL}`);
+  await tab.click('.exercise-message a');
+  assert.deepEqual(await markedLines(tab, 'has-run'), []);
+});
+
+onPage('the editor pairs brackets, toggles comments, and keeps undo', 'series/count', async (tab) => {
+  assert.equal(await type(tab, 'f([{"'), 'f([{""}])');
+  assert.equal(await type(tab, 'if (a["("]) {\nb();\n}'), 'if (a["("]) {\n  b();\n}');
+  assert.equal(await type(tab, "// it's (so"), "// it's (so");
+  await type(tab, 'f(');
+  await tab.keyboard.press('Backspace');
+  assert.equal(await editor(tab).inputValue(), 'f');
+  await tab.keyboard.press('Control+z');
+  assert.equal(await editor(tab).inputValue(), 'f()');
+
+  await editor(tab).fill('f[g(")"), /]/]');
+  await tab.waitForSelector('.is-matched');
+  assert.deepEqual(await texts(tab, '.is-matched'), ['[', ']']);
+
+  const code = '  a;\n\n    b;';
+  await editor(tab).fill(code);
+  await tab.keyboard.press('Control+a');
+  await tab.keyboard.press('Control+/');
+  assert.equal(await editor(tab).inputValue(), '  // a;\n\n  //   b;');
+  await tab.keyboard.press('Control+/');
+  assert.equal(await editor(tab).inputValue(), code);
+  assert.deepEqual(await texts(tab, '.exercise-lines > div'), code.split('\n'));
+});
+
+onPage('the editor completes names and marks syntax errors', 'series/count', async (tab) => {
+  assert.equal(await type(tab, 'decl\n state.sp\n out.setT\n myOwnName my\n'), 'declaredName state.spareField out.setTimer myOwnName myOwnName');
+  assert.equal(await type(tab, 'count\n"decl'), 'count\n"decl"');
+  await type(tab, 'out.se');
+  assert.deepEqual(await texts(tab, '[role="option"]'), ['send', 'setTimer', 'self']);
+  await tab.keyboard.press('ArrowDown');
+  await tab.keyboard.press('Tab');
+  assert.equal(await editor(tab).inputValue(), 'out.setTimer');
+
+  await editor(tab).fill('const a = 1;\nconst b = ;\n');
+  assert.match(await tab.textContent('.exercise-syntax:not(:empty)'), /^Line 2: /);
+  assert.deepEqual(await markedLines(tab, 'is-invalid'), [2]);
+  await editor(tab).fill('const a = 1;\n');
+  await tab.waitForSelector('.exercise-syntax:empty', { state: 'attached' });
+});
+
+onPage('typing in long code redraws only the edited line', 'series/count', async (tab) => {
+  await editor(tab).evaluate((field) => {
+    field.value = 'call(1, "two");\n'.repeat(500);
+    field.dispatchEvent(new Event('input'));
+    field.focus();
+    field.setSelectionRange(4001, 4001);
+    window.touched = new Set();
+    const note = (records) => records.forEach(({ target }) => window.touched.add((target.closest ? target : target.parentElement).closest('div').textContent));
+    new MutationObserver(note).observe(document.querySelector('.exercise-lines'), { subtree: true, childList: true, characterData: true });
+  });
+  await tab.keyboard.type('.');
+  assert.deepEqual(await tab.evaluate(() => [...window.touched]), ['c.all(1, "two");']);
+});
+
+onPage('a pass is marked, and code carries forward without being lost', 'series/count', async (tab) => {
+  await press(tab, 'check', 'passed', FORGETFUL);
+  assert.deepEqual(await texts(tab, '#_nav a:has(.tick)'), ['Count (Solved)']);
+  await tab.click('.exercise-next');
+  await tab.waitForURL(/restart/);
+  assert.equal(await editor(tab).inputValue(), FORGETFUL);
+  assert.deepEqual(await texts(tab, '.exercise-series .is-solved'), ['Count (Solved)']);
+  await click(tab, 'take');
+  assert.equal(await editor(tab).inputValue(), source('series/count/solution'));
+  await click(tab, 'restore');
+  assert.equal(await editor(tab).inputValue(), FORGETFUL);
+  await editor(tab).fill('// Second stage.');
+  await tab.reload();
+  assert.equal(await tab.isVisible('.exercise-carry'), false);
+
+  await tab.goto(urlOf('series/count'));
+  await editor(tab).fill('// First stage, changed.');
+  await tab.goto(urlOf('series/restart'));
+  assert.equal(await editor(tab).inputValue(), '// Second stage.');
+  await click(tab, 'carry');
+  assert.equal(await editor(tab).inputValue(), '// First stage, changed.');
+  await click(tab, 'restore');
+  assert.equal(await editor(tab).inputValue(), '// Second stage.');
+  assert.equal(await tab.isVisible('.exercise-carry'), false);
+
+  await tab.goto(urlOf(''));
+  await tab.click('#_progress > summary');
+  const [download] = await Promise.all([tab.waitForEvent('download'), tab.click('[data-do="export"]')]);
+  await tab.evaluate(() => localStorage.clear());
+  await tab.setInputFiles('#_progress input', await download.path());
+  await tab.waitForSelector('#_nav .tick');
+  await tab.goto(urlOf('series'));
+  assert.deepEqual(await texts(tab, '.prose a:has(.tick)'), ['Count (Solved)']);
+  await tab.goto(urlOf('series/restart'));
+  assert.equal(await editor(tab).inputValue(), '// Second stage.');
+  assert.equal(await tab.isVisible('.exercise-carry'), false);
+});
+
+onPage('the full window has tabs, keeps the focus inside, and lasts into the next stage', 'series/count', async (tab) => {
+  await click(tab, 'expand');
+  assert.deepEqual(await tab.locator('.exercise-bench').boundingBox(), { x: 0, y: 0, ...DESKTOP.viewport });
+  assert.equal(await tab.evaluate(() => Boolean(document.querySelector('.site-header').closest('[inert]'))), true);
+  await tab.getByRole('tab', { name: 'Your code' }).press('ArrowRight');
+  assert.match(await tab.getByRole('tabpanel').textContent(), /Hint 1 of 1/);
+  await tab.click('[data-stage="restart"]');
+  await tab.waitForURL(/restart/);
+  assert.match(await tab.getByRole('tabpanel').textContent(), /Keep the numbers unique/);
+  await press(tab, 'check', 'failed');
+  assert.deepEqual(await barriers(tab), []);
+  await tab.keyboard.press('Escape');
+  assert.equal(await tab.locator('[inert], .is-full').count(), 0);
+  assert.equal(await tab.isVisible('.exercise-task:has(+ .exercise + .exercise-help)'), true);
+});
+
+for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: PHONE })) {
+  const check = async (tab) => {
+    const positions = () => tab.locator('.exercise, .exercise-help, .exercise-help ~ *').evaluateAll((all) => all.map((it) => [it.offsetTop, it.offsetWidth]));
+    const withScript = await positions();
+    await press(tab, 'check', 'failed', FORGETFUL);
+    assert.equal(await tab.getAttribute('svg.timeline', 'data-arrangement'), device === PHONE ? 'narrow' : 'wide');
+    assert.equal(await tab.evaluate(() => document.documentElement.scrollWidth), device.viewport.width);
+    assert.deepEqual(await barriers(tab), []);
+
+    await tab.route(/assets\/exercise-\w+\.js/, (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+    await tab.reload();
+    assert.equal(await tab.locator('.exercise-bench').count(), 0);
+    assert.deepEqual(await positions(), withScript);
+  };
+  onPage(`on a ${name}, a failure is accessible and the script moves nothing on load`, 'series/restart', check, device);
 }

@@ -92,12 +92,13 @@ fn a_mistake_in_the_folder_is_reported_once_at_its_line() {
         ("exercise.toml", "title = 'A'\ncontinues = 1\n", Some(2), "must be a non-empty string"),
         ("exercise.toml", "title = 'A'\ncontinues = 'other'\n", Some(2), "unknown exercise `other`"),
         ("exercise.toml", "title = 'A'\ncontinues = 'sum'\n", Some(2), "form a cycle"),
-        ("model.js", "\nimport '../gone.js';", Some(2), "cannot import `../gone.js`"),
-        ("model.js", "\nimport '../../../a.js';", Some(2), "outside the project"),
-        ("model.js", "\nimport '.secret/a.js';", Some(2), "is hidden"),
-        ("model.js", "\nimport '../../site.toml';", Some(2), "must name one `.js` file"),
-        ("model.js", "\nimport 'starter.js'; run();", Some(2), "alone on its line"),
-        ("model.js", "import 'starter.js';\nimport './starter.js';", Some(2), "already imported"),
+        ("model.js", "\nimport \"../gone.js\";", Some(2), "cannot import `../gone.js`"),
+        ("model.js", "\nimport \"../../../a.js\";", Some(2), "outside the project"),
+        ("model.js", "\nimport \".secret/a.js\";", Some(2), "is hidden"),
+        ("model.js", "\nimport \"../../site.toml\";", Some(2), "must name one `.js` file"),
+        ("model.js", "\n import 'starter.js'", Some(2), "alone on its line"),
+        ("model.js", "\nimport \"starter.js\"; run();", Some(2), "alone on its line"),
+        ("model.js", "import \"starter.js\";\nimport \"./starter.js\";", Some(2), "already imported"),
         ("exercise.toml", "hints = []\n", Some(1), "has no `title`"),
         ("task.md", "Text.\n\n## Steps\n", Some(3), "cannot have a heading"),
         ("task.md", "Text.\n\nMore.[^1]\n\n[^1]: Note.\n", Some(3), "cannot have a footnote"),
@@ -298,7 +299,7 @@ fn a_mistake_in_a_series_is_reported_once_at_its_line() {
             "power/exercise.toml",
             "only the first",
         ),
-        ("shared.js", "\nimport 'other.js';", "shared.js", "cannot have imports"),
+        ("shared.js", "\nimport \"other.js\";", "shared.js", "cannot have imports"),
         ("sum/task.md", "\n# Heading", "task.md", "cannot have a heading"),
     ] {
         assert_error(
@@ -317,7 +318,7 @@ fn a_mistake_in_a_series_is_reported_once_at_its_line() {
 fn an_import_cannot_leave_the_project_through_a_symbolic_link() {
     let elsewhere = tempfile::tempdir().unwrap();
     fs::write(elsewhere.path().join("private.js"), "private").unwrap();
-    let root = project(&[("exercises/sum/model.js", "import 'link.js';")]);
+    let root = project(&[("exercises/sum/model.js", "import \"link.js\";")]);
     std::os::unix::fs::symlink(
         elsewhere.path().join("private.js"),
         root.path().join("exercises/sum/link.js"),

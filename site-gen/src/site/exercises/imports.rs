@@ -25,7 +25,7 @@ pub(super) fn expand(
     for span in import_lines(&model.text) {
         let error = |message: String, hint: &str| model.error(span.clone(), message).hint(hint);
         let Some(name) = imported_name(&model.text[span.clone()]) else {
-            let hint = "write it like `import \"../shared.js\";`";
+            let hint = "write it like `import \"../shared.js\";`, without indentation";
             problems.push(error("an import must name one `.js` file, and be alone on its line".into(), hint));
             continue;
         };
@@ -71,20 +71,19 @@ fn check_imported(file: &File) -> Option<Diagnostic> {
     Some(file.error(nested, "an imported file cannot have imports").hint("move this line to `model.js`"))
 }
 
-/// Returns the spans of the lines that start with `import` and a quotation mark, without surrounding whitespace.
+/// Returns the spans of the lines that start with `import` and a quotation mark, without trailing whitespace.
 fn import_lines(text: &str) -> impl Iterator<Item = Range<usize>> {
     let mut end = 0;
     text.split_inclusive('\n').filter_map(move |line| {
+        let start = end;
         end += line.len();
-        let start = end - line.trim_start().len();
         let rest = line.trim().strip_prefix("import")?.strip_prefix([' ', '\t'])?;
-        rest.trim_start().starts_with(['"', '\'']).then(|| start..start + line.trim().len())
+        rest.trim_start().starts_with(['"', '\'']).then(|| start..start + line.trim_end().len())
     })
 }
 
+/// Accepts only one spelling, which the command-line scripts recognize too.
 fn imported_name(line: &str) -> Option<&str> {
-    let quoted = line.strip_prefix("import")?.trim_start();
-    let quoted = quoted.strip_suffix(';').unwrap_or(quoted);
-    let name = ['"', '\''].into_iter().find_map(|quote| quoted.strip_prefix(quote)?.strip_suffix(quote))?;
-    (name.ends_with(".js") && !name.contains(['"', '\''])).then_some(name)
+    let name = line.strip_prefix("import \"")?.strip_suffix("\";")?;
+    (name.ends_with(".js") && !name.contains('"')).then_some(name)
 }

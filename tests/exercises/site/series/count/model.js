@@ -1,0 +1,3 @@
+import "../counter.js";
+
+counterExercise([{ name: "Many requests" }]);

@@ -1,0 +1,3 @@
+function count(state) {
+  return 1;
+}
