@@ -4,8 +4,9 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 lint=tests/lint
-# Solutions and models run in the interpreter, not in a page, and many are wrong on purpose.
-interpreted=(':!exercises' ':!tests/exercises/site')
+vendor=demos-wasm/exercise/src/vendor
+# Solutions and models run in a sandbox, not in a page, and many are wrong on purpose.
+interpreted=(':!exercises' ':!tests/exercises/site' ":!$vendor")
 
 files() {
   git ls-files --cached --others --exclude-standard "$@" "${interpreted[@]}" ':!tests/compat/fixtures' | { grep -vxFf "$lint/exempt.txt" || true; }
@@ -16,6 +17,8 @@ python3 -m venv "$1/venv"
 "$1/venv/bin/pip" install --quiet --disable-pip-version-check --requirement "$lint/requirements.txt"
 
 status=0
+cmp "$vendor/acorn.js" "$lint/node_modules/acorn/dist/acorn.js" || status=1
+cmp "$vendor/acorn-LICENSE" "$lint/node_modules/acorn/LICENSE" || status=1
 files '*.js' '*.mjs' | xargs -r "$lint/node_modules/.bin/eslint" --config "$lint/eslint.config.mjs" --max-warnings 0 || status=1
 files '*.js' '*.mjs' ':!tests' ':!*/tests/*' | xargs -r "$lint/node_modules/.bin/tsc" --allowJs --checkJs --noEmit --strict --target es2023 --module es2022 || status=1
 files '*.py' | xargs -r "$1/venv/bin/ruff" check --no-cache || status=1

@@ -1,6 +1,7 @@
 // Rewrites the reader's code and the model so that they report to `monitor.js`. The result counts loop iterations and calls, and
 // knows where it is, so limits and error positions are the same in every engine.
 
+/// <reference path="vendor/global.d.ts" />
 /* global acorn */
 /* exported instrument, syntaxError */
 

@@ -170,7 +170,8 @@ fn with_fuel(interpreter: &[u8]) -> Result<Vec<u8>, Error> {
 
 fn name_files(simulator: Vec<u8>, interpreter: Option<Vec<u8>>) -> ExerciseRuntime {
     let mut runtime = ExerciseRuntime::default();
-    let mut files = json!({ "frame": runtime.add("exercise-frame.html", FRAME.into()) });
+    // The extension tells the frame from the pages, for the development server and for tools that visit every page.
+    let mut files = json!({ "frame": runtime.add("exercise-frame.htm", FRAME.into()) });
     for (name, wasm) in [("simulator", Some(simulator)), ("interpreter", interpreter)] {
         let Some(wasm) = wasm else { continue };
         let variable = format!("exercise_{name}WasmBase64");

@@ -1,0 +1,77 @@
+// Starts a browser of each engine through its WebDriver server.
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { CHROMIUM } from "../chromium.mjs";
+
+const miniBrowser = () => readdirSync("/usr/lib").map((name) => `/usr/lib/${name}/webkit2gtk-4.1/MiniBrowser`).find(existsSync);
+
+/** @type {Record<string, (profile: string) => { command: string[], capabilities: object }>} */
+const BROWSERS = {
+  chromium: (profile) => ({
+    command: ["chromedriver"],
+    capabilities: { "goog:chromeOptions": { binary: CHROMIUM.executablePath, args: ["--headless", `--user-data-dir=${profile}`, ...CHROMIUM.args] } },
+  }),
+  firefox: () => ({
+    command: ["geckodriver", "--websocket-port=0"],
+    capabilities: { "moz:firefoxOptions": { binary: "/usr/bin/firefox-esr", args: ["-headless"] } },
+  }),
+  webkit: () => ({
+    command: ["WebKitWebDriver"],
+    capabilities: { "webkitgtk:browserOptions": { binary: miniBrowser(), args: ["--automation"] } },
+  }),
+};
+
+async function freePort() {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
+  await once(server.close(), "close");
+  return port;
+}
+
+/**
+ * @typedef {object} Browser
+ * @property {(url: string) => Promise<unknown>} open
+ * @property {(script: (...values: any[]) => unknown, ...values: unknown[]) => Promise<any>} evaluate Calls a function in the page.
+ */
+
+/**
+ * Runs a task with a new browser, and then closes the browser.
+ * @template T
+ * @param {string} name `chromium`, `firefox`, or `webkit`.
+ * @param {(browser: Browser) => Promise<T>} task
+ */
+export async function withBrowser(name, task) {
+  const [profile, port] = [mkdtempSync(join(tmpdir(), "webdriver-")), await freePort()];
+  const { command, capabilities } = BROWSERS[name](profile);
+  const env = { ...process.env, HOME: profile, TMPDIR: profile, XDG_RUNTIME_DIR: profile, WEBKIT_DISABLE_COMPOSITING_MODE: "1", WEBKIT_DISABLE_DMABUF_RENDERER: "1" };
+  const display = name === "webkit" ? spawn("Xvfb", ["-displayfd", "1", "-nolisten", "tcp"], { stdio: ["ignore", "pipe", "ignore"] }) : undefined;
+  if (display) Object.assign(env, { DISPLAY: `:${String(await once(display.stdout, "data")).trim()}` });
+  // In a process group of their own, the driver and its browser can be stopped together.
+  const driver = spawn(command[0], [...command.slice(1), `--port=${port}`], { env, detached: true, stdio: "ignore" });
+  const post = async (/** @type {string} */ path, /** @type {object} */ body) => {
+    const response = await fetch(`http://127.0.0.1:${port}/session${path}`, { method: "POST", body: JSON.stringify(body) });
+    const { value } = await response.json();
+    if (!response.ok) throw new Error(`${name}: ${value.error}: ${value.message}`);
+    return value;
+  };
+  try {
+    await once(driver, "spawn");
+    while (driver.exitCode === null && !(await fetch(`http://127.0.0.1:${port}/status`).catch(() => false))) await sleep(50);
+    const { sessionId } = await post("", { capabilities: { alwaysMatch: { ...capabilities, timeouts: { script: 120000 } } } });
+    return await task({
+      open: (url) => post(`/${sessionId}/url`, { url }),
+      evaluate: (script, ...args) => post(`/${sessionId}/execute/sync`, { script: `return (${script})(...arguments)`, args }),
+    });
+  } finally {
+    if (driver.pid && driver.exitCode === null) process.kill(-driver.pid, "SIGKILL");
+    display?.kill();
+    rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
+  }
+}
