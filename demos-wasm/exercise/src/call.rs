@@ -35,7 +35,11 @@ pub(crate) struct Response {
 pub(crate) enum Effect {
     Send(NodeId, Json),
     /// The delays are in milliseconds.
-    SetTimer { name: Rc<str>, min: u32, max: u32 },
+    SetTimer {
+        name: Rc<str>,
+        min: u32,
+        max: u32,
+    },
     CancelTimer(String),
     Record(Json),
     /// The hash of the kind of moment that the model marks.
@@ -54,14 +58,21 @@ pub(crate) struct Trace {
 }
 
 impl Call {
-    pub(crate) fn new(node: NodeId, handler: &'static str, seed: u32, state: &Json, values: &str) -> Rc<Self> {
+    pub(crate) fn new(
+        node: NodeId,
+        handler: &'static str,
+        seed: u32,
+        state: &Json,
+        values: &str,
+    ) -> Rc<Self> {
         let perform = || {
             let (state, values) = (state.clone(), values.to_owned());
             let mut call = Self { node, handler, seed, state, values, result: Err(CodeError::default()) };
             let response = call.evaluate("step");
             let size = call.values.len() + response.as_ref().map_or(0, String::len);
             call.result = response.and_then(|text| {
-                Response::parse(&text, &call).ok_or_else(|| CodeError::new("its result is invalid".to_owned()))
+                Response::parse(&text, &call)
+                    .ok_or_else(|| CodeError::new("its result is invalid".to_owned()))
             });
             (call, size)
         };
@@ -74,7 +85,11 @@ impl Call {
 
     fn evaluate(&self, operation: &str) -> Result<String, CodeError> {
         let (name, seed) = (model().name(self.node), self.seed.to_string());
-        program::evaluate(operation, model().index, &[name, self.handler, &seed, self.state.as_str(), &self.values])
+        program::evaluate(
+            operation,
+            model().index,
+            &[name, self.handler, &seed, self.state.as_str(), &self.values],
+        )
     }
 
     /// Repeats the call with tracing.
@@ -95,7 +110,10 @@ impl Response {
             // Sharing an unchanged state saves memory.
             state: if state == call.state { call.state.clone() } else { state },
             has_drawn: lines.next()? == "true",
-            effects: lines.filter(|line| !line.is_empty()).map(|line| Effect::parse(line, call.node)).collect::<Option<_>>()?,
+            effects: lines
+                .filter(|line| !line.is_empty())
+                .map(|line| Effect::parse(line, call.node))
+                .collect::<Option<_>>()?,
         })
     }
 }

@@ -90,7 +90,8 @@ impl Demo for Exercise {
     }
 
     fn message(message: &Json) -> MessageView {
-        MessageView::data(summary::message(message.value()).0).with_description(summary::plain(&message.value()))
+        MessageView::data(summary::message(message.value()).0)
+            .with_description(summary::plain(&message.value()))
     }
 
     fn narrate(&self, _: &World<ScriptNode>, action: Action, change: &Change<ScriptNode>) -> String {

@@ -31,7 +31,8 @@ impl Json {
 
     /// Hashes a message's `type`, or its first key if it has none. Searches treat messages of one kind alike.
     pub(crate) fn kind(&self) -> u64 {
-        let rest = self.text.strip_prefix("{\"type\":").or_else(|| Some(self.text.split_once("\"type\":")?.1));
+        let rest =
+            self.text.strip_prefix("{\"type\":").or_else(|| Some(self.text.split_once("\"type\":")?.1));
         Fingerprint::of(&rest.unwrap_or(&self.text).split([',', ':', '}']).next())
     }
 }

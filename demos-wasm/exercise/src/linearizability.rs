@@ -31,7 +31,9 @@ impl Operations {
                 let kind = match data["op"].as_str()? {
                     "get" => Kind::Read,
                     "put" => Kind::Write(value(&data["value"])),
-                    "cas" => Kind::CompareAndSwap { from: value(&data["expected"]), to: value(&data["value"]) },
+                    "cas" => {
+                        Kind::CompareAndSwap { from: value(&data["expected"]), to: value(&data["value"]) }
+                    }
                     _ => return None,
                 };
                 self.history.invoke(value(&data["client"]).0, Key(value(&data["key"]).0), kind);
@@ -86,12 +88,15 @@ impl Operations {
     fn describe(&self, number: usize) -> String {
         let (call, Some((index, returned))) = &self.records[number] else { return String::new() };
         let (call, result) = (call.value(), returned.value()["value"].take());
-        let [client, key, written, expected] = ["client", "key", "value", "expected"].map(|name| plain(&call[name]));
+        let [client, key, written, expected] =
+            ["client", "key", "value", "expected"].map(|name| plain(&call[name]));
         let action = match self.history.operations()[number].kind {
             Kind::Read if result.is_null() => format!("finds {key} unset"),
             Kind::Read => format!("reads {key}={}", plain(&result)),
             Kind::Write(_) => format!("finishes writing {key}={written}"),
-            Kind::CompareAndSwap { .. } if result == true => format!("swaps {key} from {expected} to {written}"),
+            Kind::CompareAndSwap { .. } if result == true => {
+                format!("swaps {key} from {expected} to {written}")
+            }
             Kind::CompareAndSwap { .. } => format!("fails to swap {key} from {expected} to {written}"),
         };
         format!("{client} {}", cite(*index, &action))

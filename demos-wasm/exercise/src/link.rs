@@ -26,9 +26,11 @@ pub(crate) fn seed(test: &Model, number: u64) -> u64 {
 
 /// Encodes a run. The link opens at the end of the run, so that the player's slider covers all of it.
 pub(crate) fn encode(run: &Simulation) -> String {
-    let actions = run.log.iter().enumerate().filter_map(|(step, entry)| {
-        entry.by.map(|(Tick(at), what)| format!("{step}.{at}.{what}"))
-    });
+    let actions = run
+        .log
+        .iter()
+        .enumerate()
+        .filter_map(|(step, entry)| entry.by.map(|(Tick(at), what)| format!("{step}.{at}.{what}")));
     let actions = actions.collect::<Vec<_>>().join(",");
     let (seed, version, length) = (run.seed, Exercise::VERSION, run.log.len());
     format!("seed={seed};v={version};{CHECKSUM}{};at={length};do={actions}", checksum(run))
@@ -82,7 +84,8 @@ impl<'a> Link<'a> {
         let error = if self.is_from_search() { DIVERGED } else { DAMAGED };
         while run.failure().is_none() && run.log.len() < STEPS_MAX {
             // The player's link may be from the middle of a run, and a violation can occur after its last action.
-            let continues = !self.is_from_search() && run.next_at().is_some_and(|at| at <= self.test.deadline());
+            let continues =
+                !self.is_from_search() && run.next_at().is_some_and(|at| at <= self.test.deadline());
             let has_stepped = match actions.next_if(|action| action.step == run.log.len()) {
                 Some(action) => run.intervene(action.at.0, action.what),
                 None if run.log.len() < self.length || continues => run.advance(),

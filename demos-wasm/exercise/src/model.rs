@@ -266,7 +266,8 @@ impl Model {
 
     /// All requests that any node accepts.
     pub(crate) fn requests(&self) -> Vec<(NodeId, CommandId)> {
-        let of_node = |id| self.node(id).requests.iter().filter_map(move |name| Some((id, command_id(name)?)));
+        let of_node =
+            |id| self.node(id).requests.iter().filter_map(move |name| Some((id, command_id(name)?)));
         self.ids().flat_map(of_node).collect()
     }
 }

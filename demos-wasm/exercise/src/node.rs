@@ -70,8 +70,14 @@ impl ScriptNode {
         std::mem::replace(&mut self.timers[slot], name)
     }
 
-    fn call(&mut self, handler: &'static str, values: &str, out: &mut Effects<Self>) -> Result<(), CodeError> {
-        let seed = *self.seed.get_or_insert_with(|| u32::try_from(out.random(0..=u32::MAX.into())).unwrap_or(0));
+    fn call(
+        &mut self,
+        handler: &'static str,
+        values: &str,
+        out: &mut Effects<Self>,
+    ) -> Result<(), CodeError> {
+        let seed =
+            *self.seed.get_or_insert_with(|| u32::try_from(out.random(0..=u32::MAX.into())).unwrap_or(0));
         let call = Call::new(self.id, handler, seed, &self.state, values);
         self.last_call = Some(Rc::clone(&call));
         let response = call.result.as_ref().map_err(Clone::clone)?;

@@ -51,7 +51,9 @@ pub(crate) fn respond(request: &[u8]) -> Vec<u8> {
 
 fn dispatch(search: &mut Option<Search>, request: &[&str]) -> Result<Vec<String>, String> {
     Ok(match (request, search) {
-        (["exercise.load"], _) => model::load().map_or_else(|error| json(&Outcome::error(error)), |()| Vec::new()),
+        (["exercise.load"], _) => {
+            model::load().map_or_else(|error| json(&Outcome::error(error)), |()| Vec::new())
+        }
         (["exercise.start", options], search) => {
             *search = Some(Search::new(serde_json::from_str(options).map_err(|error| error.to_string())?)?);
             Vec::new()
@@ -60,11 +62,15 @@ fn dispatch(search: &mut Option<Search>, request: &[&str]) -> Result<Vec<String>
             search.advance(count.parse().map_err(|_| format!("invalid number of steps {count:?}"))?);
             json(&search.progress())
         }
-        (["exercise.outcome"], Some(search)) => json(&search.outcome().ok_or("the search has no result yet")?),
-        (["exercise.replay", state], _) => json(&match Link::parse(state).and_then(|link| link.replay(|_| {})) {
-            Ok(run) => Outcome { run: Some((*state).to_owned()), ..Outcome::of(&run) },
-            Err(problem) => Outcome::error(CodeError::new(problem.to_owned())),
-        }),
+        (["exercise.outcome"], Some(search)) => {
+            json(&search.outcome().ok_or("the search has no result yet")?)
+        }
+        (["exercise.replay", state], _) => {
+            json(&match Link::parse(state).and_then(|link| link.replay(|_| {})) {
+                Ok(run) => Outcome { run: Some((*state).to_owned()), ..Outcome::of(&run) },
+                Err(problem) => Outcome::error(CodeError::new(problem.to_owned())),
+            })
+        }
         (["exercise.report", state, extent], _) => json(&Report::of(&Link::parse(state)?, *extent == "all")?),
         (["exercise.timeline", report, arrangement], _) => vec![timeline::draw(report, arrangement)?],
         (["exercise.stage", state], _) => {

@@ -107,7 +107,8 @@ pub(crate) fn member(id: NodeId, name: &str, arguments: &str) -> Option<Value> {
     let model: &Model = model();
     model.node(id).functions.iter().find(|known| *known == name)?;
     let result = cached(&("member", model.index, id, name, arguments), || {
-        let response = evaluate("member", model.index, &[model.name(id), name, &format!("[{arguments}]")]).ok();
+        let response =
+            evaluate("member", model.index, &[model.name(id), name, &format!("[{arguments}]")]).ok();
         let size = response.as_ref().map_or(0, String::len);
         (response, size)
     });

@@ -61,9 +61,16 @@ pub(crate) enum Failure {
     Error(CodeError),
     Flood(String),
     /// `evidence` may contain [citations](citation).
-    Safety { name: &'static str, evidence: String },
+    Safety {
+        name: &'static str,
+        evidence: String,
+    },
     /// `is_idle` is true if nothing more will happen, so that waiting longer can't help.
-    Liveness { name: &'static str, evidence: String, is_idle: bool },
+    Liveness {
+        name: &'static str,
+        evidence: String,
+        is_idle: bool,
+    },
 }
 
 impl Observer {
@@ -113,7 +120,8 @@ impl Observer {
         let states: Vec<_> = world.nodes().iter().map(|node| (&node.process.state, node.up)).collect();
         let key = (operation, argument, model().index, self.history_fingerprint, &states);
         let result = program::cached(&key, || {
-            let down: Vec<_> = world.ids().filter(|id| !world.is_up(*id)).map(|id| model().name(id)).collect();
+            let down: Vec<_> =
+                world.ids().filter(|id| !world.is_up(*id)).map(|id| model().name(id)).collect();
             let down = down.join(",");
             let mut arguments = vec![argument, &down, &self.history];
             arguments.extend(states.iter().map(|(state, _)| state.as_str()));
@@ -201,16 +209,21 @@ fn checks(model: &'static Model) -> &'static Checks {
             [$(|world, observer: &Observer, _| observer.failure($index, world).map(Failure::evidence)),*]
         };
     }
-    const JUDGES: [Judge<ScriptNode, Observer>; BUILT_IN + SAFETY_MAX + 1] =
-        judges!(0 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20 21 22 23 24 25 26 27 28 29 30 31 32 33 34);
+    const JUDGES: [Judge<ScriptNode, Observer>; BUILT_IN + SAFETY_MAX + 1] = judges!(0 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20 21 22 23 24 25 26 27 28 29 30 31 32 33 34);
     model.checks.get_or_init(|| {
-        let built_in =
-            [("No errors", "every handler returns normally"), ("No flood", "the number of messages stays small")];
-        let own = model.safety.iter().map(String::as_str).chain(model.linearizable.then_some("Linearizability"));
+        let built_in = [
+            ("No errors", "every handler returns normally"),
+            ("No flood", "the number of messages stays small"),
+        ];
+        let own =
+            model.safety.iter().map(String::as_str).chain(model.linearizable.then_some("Linearizability"));
         let all = built_in.into_iter().chain(own.map(|name| (name, "checked after every step")));
         let clauses: Vec<String> = model.liveness.iter().map(|name| summary::uncapitalized(name)).collect();
         Checks {
-            invariants: all.zip(JUDGES).map(|((name, meaning), judge)| Invariant::new(name, meaning, "", judge)).collect(),
+            invariants: all
+                .zip(JUDGES)
+                .map(|((name, meaning), judge)| Invariant::new(name, meaning, "", judge))
+                .collect(),
             claim: clauses.join(", and "),
         }
     })

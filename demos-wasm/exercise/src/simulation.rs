@@ -77,7 +77,9 @@ impl Simulation {
     /// Like [`Self::new`], and starts every node.
     pub(crate) fn started(test: &'static Model, seed: u64) -> Self {
         let mut simulation = Self::new(test, seed);
-        while simulation.log.len() < test.nodes.len() && simulation.failure.is_none() && simulation.advance() {}
+        while simulation.log.len() < test.nodes.len() && simulation.failure.is_none() && simulation.advance()
+        {
+        }
         simulation
     }
 
@@ -126,7 +128,8 @@ impl Simulation {
     /// The kinds of moment that the last step marked, each with the node that took the step.
     pub(crate) fn marks(&self) -> Vec<(NodeId, u64)> {
         let node = self.log.last().and_then(|entry| entry.node);
-        let mark = |effect: &Effect| if let Effect::Mark(kind) = effect { Some((node?, *kind)) } else { None };
+        let mark =
+            |effect: &Effect| if let Effect::Mark(kind) = effect { Some((node?, *kind)) } else { None };
         self.effects().iter().filter_map(mark).collect()
     }
 
@@ -184,14 +187,21 @@ impl Simulation {
         let (action, node, records) = (step.action, step.report.node, self.observer().records);
         let sent = first..first + step.report.sent.len();
         self.log.push(Entry { by, action, node, timer, sent, lost: step.lost, records });
-        let body = |effect: &Effect| if let Effect::Send(_, body) = effect { Some(body.clone()) } else { None };
+        let body =
+            |effect: &Effect| if let Effect::Send(_, body) = effect { Some(body.clone()) } else { None };
         let mut bodies = self.effects().iter().filter_map(body).collect::<Vec<_>>().into_iter();
         for sent in step.report.sent {
             let body = match sent.copy_of {
                 Some(original) => self.messages[original.index()].body.clone(),
                 None => bodies.next().expect("the handler has sent each message"),
             };
-            self.messages.push(Message { from: sent.from, to: sent.to, body, sent_by, copy_of: sent.copy_of });
+            self.messages.push(Message {
+                from: sent.from,
+                to: sent.to,
+                body,
+                sent_by,
+                copy_of: sent.copy_of,
+            });
         }
         if self.failure.is_none()
             && let Some(violation) = self.cluster.violations().first()

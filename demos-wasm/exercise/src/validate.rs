@@ -65,7 +65,11 @@ pub(crate) fn waypoint(model: &Model, waypoint: &Waypoint) -> Result<(), String>
     requests_exist(model, "script", &waypoint.requests)
 }
 
-fn nodes_exist<'a>(model: &Model, key: &str, mut names: impl Iterator<Item = &'a String>) -> Result<(), String> {
+fn nodes_exist<'a>(
+    model: &Model,
+    key: &str,
+    mut names: impl Iterator<Item = &'a String>,
+) -> Result<(), String> {
     match names.find(|name| model.find(name).is_none()) {
         Some(name) => Err(format!("`{key}` names the unknown node “{name}”")),
         None => Ok(()),

@@ -64,16 +64,22 @@ pub(super) fn shown(run: &Simulation, moments: &[Moment], verdict: &[Part], is_w
             is_shown[sender(run, id)] = true;
         }
     }
-    let shown: Vec<usize> = (0..run.log.len()).filter(|index| is_shown[*index] && kind(&run.log[*index]).is_some()).collect();
+    let shown: Vec<usize> =
+        (0..run.log.len()).filter(|index| is_shown[*index] && kind(&run.log[*index]).is_some()).collect();
     let limit = if is_whole { WHOLE_MAX } else { FOLDED_MAX };
     let omitted = limit / 2..shown.len().saturating_sub(limit / 2);
-    let kept = shown.iter().enumerate().filter(|(place, entry)| !omitted.contains(place) || is_cited[**entry]);
+    let kept =
+        shown.iter().enumerate().filter(|(place, entry)| !omitted.contains(place) || is_cited[**entry]);
     kept.map(|(_, entry)| *entry).collect()
 }
 
 fn is_notable(entry: &Entry, moment: &Moment) -> bool {
     // The search has chosen this step, and shrinking has found it necessary.
     let is_chosen = entry.by.is_some();
-    let is_reported = |effect: &Effect| matches!(effect, Effect::Record(_) | Effect::Mark(_) | Effect::Note(_) | Effect::Log(_));
-    is_chosen || moment.call.as_ref().is_some_and(|call| call.effects().iter().any(is_reported)) || moment.changes_view()
+    let is_reported = |effect: &Effect| {
+        matches!(effect, Effect::Record(_) | Effect::Mark(_) | Effect::Note(_) | Effect::Log(_))
+    };
+    is_chosen
+        || moment.call.as_ref().is_some_and(|call| call.effects().iter().any(is_reported))
+        || moment.changes_view()
 }

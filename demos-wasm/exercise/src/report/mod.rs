@@ -110,7 +110,10 @@ impl Report {
             },
             verdict: linked(&run, verdict, &shown),
             hidden: hidden(hidden_steps, run.messages.len() - messages.len()),
-            lanes: model().ids().map(|id| Lane { name: model().name(id), is_client: model().is_client(id) }).collect(),
+            lanes: model()
+                .ids()
+                .map(|id| Lane { name: model().name(id), is_client: model().is_client(id) })
+                .collect(),
             steps: shown.iter().map(|index| step(&run, *index, &moments[*index])).collect(),
             messages,
         })
@@ -118,8 +121,10 @@ impl Report {
 }
 
 fn hidden(steps: usize, messages: usize) -> String {
-    let counted = |count, noun| (count > 0).then(|| format!("{count} {noun}{}", if count == 1 { "" } else { "s" }));
-    let parts: Vec<String> = [counted(steps, "other step"), counted(messages, "message")].into_iter().flatten().collect();
+    let counted =
+        |count, noun| (count > 0).then(|| format!("{count} {noun}{}", if count == 1 { "" } else { "s" }));
+    let parts: Vec<String> =
+        [counted(steps, "other step"), counted(messages, "message")].into_iter().flatten().collect();
     match steps + messages {
         0 => String::new(),
         1 => format!("{} is hidden", parts.concat()),
@@ -134,7 +139,9 @@ fn linked(run: &Simulation, parts: Vec<Part>, shown: &[usize]) -> Vec<VerdictPar
     let mut linked = Vec::new();
     for Part { text, reference } in parts {
         let step = match reference {
-            Reference::Fault(entry) | Reference::Evidence(entry) => shown.binary_search(&fold::target(run, entry)).ok(),
+            Reference::Fault(entry) | Reference::Evidence(entry) => {
+                shown.binary_search(&fold::target(run, entry)).ok()
+            }
             Reference::End if !is_end_cited => shown.binary_search(&last).ok(),
             Reference::End | Reference::None => None,
         };
@@ -162,8 +169,11 @@ fn step(run: &Simulation, index: usize, moment: &Moment) -> Step {
         *text = shortened(text, TEXT_MAX);
     }
     let effects = moment.call.as_deref().map_or(&[][..], Call::effects);
-    let notes = effects.iter().filter_map(|effect| if let Effect::Note(text) = effect { Some(&**text) } else { None });
-    let logs = effects.iter().filter_map(|effect| if let Effect::Log(text) = effect { Some(text) } else { None });
+    let notes = effects
+        .iter()
+        .filter_map(|effect| if let Effect::Note(text) = effect { Some(&**text) } else { None });
+    let logs =
+        effects.iter().filter_map(|effect| if let Effect::Log(text) = effect { Some(text) } else { None });
     let sent = run.messages[entry.sent.clone()].iter().take(LIST_MAX).map(|message| {
         format!("to {}: {}", model().name(message.to), shortened(&plain(&message.body.value()), TEXT_MAX))
     });
@@ -249,7 +259,8 @@ fn sides(run: &Simulation, index: usize, groups: Groups) -> Vec<String> {
         restored.iter().filter(|from| **from == id).count() == across
     };
     let members = |group| model().ids().filter(move |id| groups.of(id.index()) == group && !is_bridge(*id));
-    let sides = (0..Groups::COUNT).map(|group| Vec::from_iter(members(group).map(|id| model().name(id))).join(", "));
+    let sides =
+        (0..Groups::COUNT).map(|group| Vec::from_iter(members(group).map(|id| model().name(id))).join(", "));
     sides.filter(|side| !side.is_empty()).collect()
 }
 

@@ -49,17 +49,24 @@ pub(super) fn of(run: &Simulation) -> Vec<Part> {
     let (name, evidence) = match failure {
         Failure::Error(error) => (None, &error.message),
         Failure::Flood(evidence) => (None, evidence),
-        Failure::Safety { name, evidence } | Failure::Liveness { name, evidence, .. } => (Some(name), evidence),
+        Failure::Safety { name, evidence } | Failure::Liveness { name, evidence, .. } => {
+            (Some(name), evidence)
+        }
     };
     parts.extend(citation::parts(evidence).map(|(text, record)| {
         let entry = record.and_then(|record| run.log.iter().position(|entry| entry.records > record));
         Part { text: text.to_owned(), reference: entry.map_or(Reference::None, Reference::Evidence) }
     }));
     if let Some(name) = name {
-        parts.extend([Part::text(format!(", which violates “{name}”")), Part { reference: Reference::End, ..Part::text("") }]);
+        parts.extend([
+            Part::text(format!(", which violates “{name}”")),
+            Part { reference: Reference::End, ..Part::text("") },
+        ]);
     }
     if matches!(failure, Failure::Liveness { is_idle: true, .. }) {
-        parts.push(Part::text(". At the end, no message is in flight and no timer is set, so nothing more will happen"));
+        parts.push(Part::text(
+            ". At the end, no message is in flight and no timer is set, so nothing more will happen",
+        ));
     }
     parts.push(Part::text("."));
     parts
@@ -75,18 +82,26 @@ struct Fault {
 
 /// Returns the opening phrase of a failure's explanation, which lists the faults, such as “after S1 crashes”.
 fn cause(run: &Simulation, faults: Vec<Fault>) -> Vec<Part> {
-    let is_repeat = |(index, fault): (usize, &Fault)| faults[..index].iter().any(|it| it.clause == fault.clause);
+    let is_repeat =
+        |(index, fault): (usize, &Fault)| faults[..index].iter().any(|it| it.clause == fault.clause);
     let mut items = Vec::new();
     if faults.len() > FAULTS_NAMED_MAX || faults.iter().enumerate().any(is_repeat) {
         for (index, fault) in faults.iter().enumerate() {
             let is_same = |other: &&Fault| other.singular == fault.singular;
             if !faults[..index].iter().any(|other| is_same(&other)) {
                 let count = faults.iter().filter(is_same).count();
-                items.push(Part::text(format!("{count} {}", if count == 1 { fault.singular } else { fault.plural })));
+                items.push(Part::text(format!(
+                    "{count} {}",
+                    if count == 1 { fault.singular } else { fault.plural }
+                )));
             }
         }
     } else {
-        items.extend(faults.into_iter().map(|fault| Part { text: fault.clause, reference: Reference::Fault(fault.entry) }));
+        items.extend(
+            faults
+                .into_iter()
+                .map(|fault| Part { text: fault.clause, reference: Reference::Fault(fault.entry) }),
+        );
     }
     let count = items.len();
     let mut parts = vec![Part::text(if count == 0 { timing(run) } else { "after " })];
@@ -139,19 +154,25 @@ fn fault(run: &Simulation, entry: usize) -> Option<Fault> {
     };
     let (singular, plural, clause) = match run.log[entry].intervention()? {
         Intervention::Drop(id) => ("lost message", "lost messages", message(id, "lost")),
-        Intervention::Duplicate(id) => ("duplicated message", "duplicated messages", message(id, "duplicated")),
+        Intervention::Duplicate(id) => {
+            ("duplicated message", "duplicated messages", message(id, "duplicated"))
+        }
         Intervention::Hold(Some(id)) => ("delayed message", "delayed messages", message(id, "delayed")),
         Intervention::Deliver(id) if is_overtaken(run, id, entry) => {
             ("delayed message", "delayed messages", message(id, "delayed"))
         }
-        Intervention::Crash(id) | Intervention::PowerFailure(id) => ("crash", "crashes", format!("{} crashes", name(id))),
+        Intervention::Crash(id) | Intervention::PowerFailure(id) => {
+            ("crash", "crashes", format!("{} crashes", name(id)))
+        }
         Intervention::Pause(id) => ("pause", "pauses", format!("{} pauses", name(id))),
         Intervention::Partition(groups) => {
             let isolated: Vec<_> = model().ids().filter(|id| groups.of(id.index()) != 0).collect();
             let next = run.log.get(entry + 1).and_then(|next| next.intervention());
             let has_bridge = matches!(next, Some(Intervention::Mend(..)));
             let clause = match isolated[..] {
-                [id] if !has_bridge && model().ending.is_none() => format!("{} is cut off for a while", name(id)),
+                [id] if !has_bridge && model().ending.is_none() => {
+                    format!("{} is cut off for a while", name(id))
+                }
                 _ => "the network is partitioned".to_owned(),
             };
             ("partition", "partitions", clause)
@@ -171,6 +192,7 @@ fn is_overtaken(run: &Simulation, id: MessageId, entry: usize) -> bool {
     run.log[message.sent_by..entry].iter().any(|between| {
         let Some(Action::Deliver(other)) = between.action else { return false };
         let overtaker = &run.messages[other.index()];
-        overtaker.copy_of.unwrap_or(other) > sent && (overtaker.from, overtaker.to) == (message.from, message.to)
+        overtaker.copy_of.unwrap_or(other) > sent
+            && (overtaker.from, overtaker.to) == (message.from, message.to)
     })
 }

@@ -8,9 +8,9 @@ use serde_json::Value;
 
 use crate::call::Call;
 use crate::json::Json;
+use crate::program;
 use crate::simulation::Simulation;
 use crate::summary::{self, plain, shortened};
-use crate::program;
 
 const CHANGES_MAX: usize = 24;
 /// The depth to which changes are located within a state.
@@ -71,7 +71,8 @@ impl Moment {
     pub(super) fn new(run: &Simulation, previous: Option<&Self>) -> Self {
         let entry = run.log.last();
         let node = entry.and_then(|entry| entry.node);
-        let earlier = |id: NodeId| previous.map_or(&run.test.node(id).state, |moment| &moment.nodes[id.index()].0);
+        let earlier =
+            |id: NodeId| previous.map_or(&run.test.node(id).state, |moment| &moment.nodes[id.index()].0);
         let caller = node.filter(|_| entry.is_some_and(|entry| entry.has_call()));
         Self {
             nodes: run.world().nodes().iter().map(|node| (node.process.state.clone(), node.up)).collect(),
@@ -109,7 +110,9 @@ impl Moment {
     pub(super) fn changes(&self) -> Vec<Change> {
         let mut changes = Vec::new();
         if let Some((id, before)) = &self.before {
-            let own = |state: &Json| program::member(*id, "inspect", state.as_str()).unwrap_or_else(|| state.value());
+            let own = |state: &Json| {
+                program::member(*id, "inspect", state.as_str()).unwrap_or_else(|| state.value())
+            };
             compare("", 0, Some(&own(before)), Some(&own(&self.nodes[id.index()].0)), &mut changes);
         }
         changes
@@ -121,12 +124,19 @@ fn band(id: NodeId, state: &Json) -> Option<Band> {
 }
 
 fn entries(id: NodeId, state: &Json) -> Option<Vec<LogEntry>> {
-    let mut entries: Vec<LogEntry> = serde_json::from_value(program::member(id, "entries", state.as_str())?).ok()?;
+    let mut entries: Vec<LogEntry> =
+        serde_json::from_value(program::member(id, "entries", state.as_str())?).ok()?;
     entries.truncate(ENTRIES_MAX);
     Some(entries)
 }
 
-fn compare(path: &str, depth: usize, before: Option<&Value>, after: Option<&Value>, changes: &mut Vec<Change>) {
+fn compare(
+    path: &str,
+    depth: usize,
+    before: Option<&Value>,
+    after: Option<&Value>,
+    changes: &mut Vec<Change>,
+) {
     if before == after || changes.len() >= CHANGES_MAX {
         return;
     }
@@ -138,7 +148,9 @@ fn compare(path: &str, depth: usize, before: Option<&Value>, after: Option<&Valu
             }
         }
         // A short list is easier to read as a whole.
-        (Some(Value::Array(before)), Some(Value::Array(after))) if depth < DEPTH_MAX && !(is_short(before) && is_short(after)) => {
+        (Some(Value::Array(before)), Some(Value::Array(after)))
+            if depth < DEPTH_MAX && !(is_short(before) && is_short(after)) =>
+        {
             for index in 0..before.len().max(after.len()) {
                 compare(&format!("{path}[{index}]"), DEPTH_MAX, before.get(index), after.get(index), changes);
             }

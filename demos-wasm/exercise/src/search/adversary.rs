@@ -52,7 +52,11 @@ impl Adversary {
             items.extend(adversary.basic_outages(&items));
         }
         let lasting = Sides::named(model().faults.partition.lasting());
-        items.extend(lasting.map(|sides| Item::Outage { from: 1, until: duration, kind: Outage::Partition(sides) }));
+        items.extend(lasting.map(|sides| Item::Outage {
+            from: 1,
+            until: duration,
+            kind: Outage::Partition(sides),
+        }));
         (Plan { seed, items }, adversary)
     }
 
@@ -98,7 +102,11 @@ impl Adversary {
         let mut items = Vec::new();
         for _ in 0..self.dice.within(model().min_requests.min(model().max_requests), model().max_requests) {
             let at = self.time(&items);
-            items.extend(self.dice.weighted(&workload).map(|(node, request)| Item::Request { at, node, request }));
+            items.extend(self.dice.weighted(&workload).map(|(node, request)| Item::Request {
+                at,
+                node,
+                request,
+            }));
         }
         items
     }

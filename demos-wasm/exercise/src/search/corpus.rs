@@ -34,7 +34,8 @@ pub(super) struct Corpus {
 impl Corpus {
     /// Keeps the run if its last step has reached a new abstract state, or has reached a known one sooner.
     pub(super) fn visit(&mut self, run: &Simulation, sides: Sides) -> Result<(), CodeError> {
-        let is_notable = run.effects().iter().any(|effect| matches!(effect, Effect::Record(_) | Effect::Mark(_)));
+        let is_notable =
+            run.effects().iter().any(|effect| matches!(effect, Effect::Record(_) | Effect::Mark(_)));
         if !model().has_abstract || !is_notable || run.failure().is_some() {
             return Ok(());
         }

@@ -41,7 +41,8 @@ impl Dice {
 
     pub(super) fn weighted<T: Copy>(&mut self, choices: &[(T, u64)]) -> Option<T> {
         let mut point = self.within(0, choices.iter().map(|(_, weight)| weight).sum::<u64>().checked_sub(1)?);
-        let hit = choices.iter().find(|(_, weight)| point.checked_sub(*weight).map(|rest| point = rest).is_none());
+        let hit =
+            choices.iter().find(|(_, weight)| point.checked_sub(*weight).map(|rest| point = rest).is_none());
         hit.map(|(choice, _)| *choice)
     }
 

@@ -96,12 +96,18 @@ impl Search {
             return Err(format!("no test has “{}” in its name", options.only.unwrap_or_default()));
         }
         let total = |test: &Model| {
-            if options.mode == Mode::Run || (test.index == 0 && test.has_named_tests()) { 1 } else { test.schedules }
+            if options.mode == Mode::Run || (test.index == 0 && test.has_named_tests()) {
+                1
+            } else {
+                test.schedules
+            }
         };
         let results = tests.iter().map(|test| TestResult::new(name(test), test, total(test))).collect();
         let previous = options.previous.as_deref().and_then(|state| Link::parse(state).ok());
-        let previous = previous.filter(|link| link.is_from_search() && link.seed != 0 && options.mode == Mode::Check);
-        let first = previous.as_ref().and_then(|link| tests.iter().position(|test| test.index == link.test.index));
+        let previous =
+            previous.filter(|link| link.is_from_search() && link.seed != 0 && options.mode == Mode::Check);
+        let first =
+            previous.as_ref().and_then(|link| tests.iter().position(|test| test.index == link.test.index));
         let queue = first.into_iter().chain((0..tests.len()).filter(|index| Some(*index) != first)).collect();
         let retry = previous.filter(|_| first.is_some()).map(|link| Trial::retry(&link));
         let mut search = Self {

@@ -52,7 +52,8 @@ impl Sides {
     /// Partitions the network, and then restores the links of the bridges.
     pub(super) fn interventions(self) -> Vec<Intervention> {
         let links = model().ids().flat_map(|from| model().ids().map(move |to| (from, to)));
-        let is_cut = |(from, to): &(NodeId, NodeId)| self.groups.of(from.index()) != self.groups.of(to.index());
+        let is_cut =
+            |(from, to): &(NodeId, NodeId)| self.groups.of(from.index()) != self.groups.of(to.index());
         let restored = links.filter(is_cut).filter(|(from, to)| !self.separates(*from, *to));
         let restored = restored.map(|(from, to)| Intervention::restore_link(from, to));
         [Intervention::Partition(self.groups)].into_iter().chain(restored).collect()

@@ -49,23 +49,31 @@ impl Script {
         let Some(waypoint) = model().script.get(self.index) else { return Ok(Progress::Completed) };
         let index = self.index.to_string();
         let Some(stage) = &mut self.stage else {
-            let waypoint: Waypoint =
-                if waypoint.has_plan { run.observer().ask("plan", &index, run.world())? } else { waypoint.clone() };
+            let waypoint: Waypoint = if waypoint.has_plan {
+                run.observer().ask("plan", &index, run.world())?
+            } else {
+                waypoint.clone()
+            };
             validate::waypoint(model(), &waypoint).map_err(|problem| CodeError::invalid_model(&problem))?;
             self.stage = Some(Stage::begin(&waypoint, run));
             return Ok(Progress::Continues);
         };
         let world = run.world();
-        let open = world.flights().iter().filter(|it| world.is_up(it.to) && stage.links.contains(&(it.from, it.to)));
+        let open =
+            world.flights().iter().filter(|it| world.is_up(it.to) && stage.links.contains(&(it.from, it.to)));
         let open: Vec<_> = open.map(|flight| Intervention::Deliver(flight.id)).collect();
-        let is_reached = if stage.has_until { run.observer().ask("until", &index, world)? } else { open.is_empty() };
+        let is_reached =
+            if stage.has_until { run.observer().ask("until", &index, world)? } else { open.is_empty() };
         if is_reached {
             (self.index, self.stage) = (self.index + 1, None);
             return Ok(Progress::Continues);
         }
-        let of_node = |id: &NodeId| Vec::from_iter(world.node(*id).timers().map(|it| Intervention::fire_timer(*id, Some(it))));
+        let of_node = |id: &NodeId| {
+            Vec::from_iter(world.node(*id).timers().map(|it| Intervention::fire_timer(*id, Some(it))))
+        };
         let timers: Vec<_> = stage.timers.iter().flat_map(of_node).collect();
-        let fires = open.is_empty() || (stage.has_until && !timers.is_empty() && self.dice.percent(EARLY_TIMERS));
+        let fires =
+            open.is_empty() || (stage.has_until && !timers.is_empty() && self.dice.percent(EARLY_TIMERS));
         // What the waypoint holds back must not count as a flood.
         let has_room = (world.flights().len() as u64) < model().max_in_flight * 3 / 4;
         match self.dice.pick(if fires { &timers } else { &open }).filter(|_| stage.steps > 0 && has_room) {
@@ -93,17 +101,25 @@ impl Stage {
         let crashes = model.find_all(&waypoint.crash).into_iter().map(Intervention::Crash);
         let restarts = model.find_all(&waypoint.restart).into_iter().map(Intervention::Restart);
         crashes.chain(restarts).for_each(|what| _ = run.act(what));
-        let lost = run.world().flights().iter().filter(|_| waypoint.lose).map(|flight| Intervention::Drop(flight.id));
+        let lost = run
+            .world()
+            .flights()
+            .iter()
+            .filter(|_| waypoint.lose)
+            .map(|flight| Intervention::Drop(flight.id));
         let requests = waypoint.requests.iter().filter_map(|(node, name)| model.request(node, name));
-        let actions: Vec<_> = lost.chain(requests.map(|(node, request)| Intervention::Request(node, request))).collect();
+        let actions: Vec<_> =
+            lost.chain(requests.map(|(node, request)| Intervention::Request(node, request))).collect();
         actions.into_iter().for_each(|what| _ = run.act(what));
 
         let groups: Vec<Vec<NodeId>> = match &waypoint.groups {
             Some(groups) => groups.iter().map(|names| model.find_all(names)).collect(),
             None => vec![model.ids().collect()],
         };
-        let is_blocked = |from, to| waypoint.block.iter().any(|(a, b)| a == model.name(from) && b == model.name(to));
-        let links = groups.iter().flat_map(|group| group.iter().flat_map(|from| group.iter().map(|to| (*from, *to))));
+        let is_blocked =
+            |from, to| waypoint.block.iter().any(|(a, b)| a == model.name(from) && b == model.name(to));
+        let links =
+            groups.iter().flat_map(|group| group.iter().flat_map(|from| group.iter().map(|to| (*from, *to))));
         Self {
             links: links.filter(|(from, to)| !is_blocked(*from, *to)).collect(),
             timers: waypoint.timers.as_ref().map_or_else(|| groups.concat(), |names| model.find_all(names)),

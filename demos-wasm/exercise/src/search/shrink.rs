@@ -58,7 +58,8 @@ impl Shrinker {
 
     /// Whether the failure needs a settling period, which is played again in full for every candidate.
     fn settles(&self) -> bool {
-        let is_at_deadline = self.smallest.log.last().and_then(|entry| entry.intervention()?.directive()).is_some();
+        let is_at_deadline =
+            self.smallest.log.last().and_then(|entry| entry.intervention()?.directive()).is_some();
         is_at_deadline && self.smallest.settled_from.is_some()
     }
 
@@ -78,7 +79,8 @@ impl Shrinker {
             }
             Stage::Groups(steps, groups) if self.spent <= STEP_BUDGET => {
                 let group = *groups.last()?;
-                let keeps = |step: &&Step| group != Group::Class(step.class()) && group != Group::Node(step.node());
+                let keeps =
+                    |step: &&Step| group != Group::Class(step.class()) && group != Group::Node(step.node());
                 steps.iter().filter(keeps).cloned().collect()
             }
             Stage::Steps(steps, reducer) if self.spent <= STEP_BUDGET => {

@@ -111,7 +111,8 @@ impl Replay {
         let starts: Vec<_> = (0..model().nodes.len()).map(Some).collect();
         let mut entries = starts.clone();
         entries.resize(steps.last().map_or(0, |step| step.entry + 1).max(starts.len()), None);
-        let claimed = steps.iter().filter_map(Step::message).map(|message| (message.to, message.origin)).collect();
+        let claimed =
+            steps.iter().filter_map(Step::message).map(|message| (message.to, message.origin)).collect();
         Self { steps, position: 0, entries, originals: (0..starts.len()).collect(), claimed }
     }
 
@@ -125,9 +126,10 @@ impl Replay {
             Kind::Duplicate(message) => similar(message).map(Intervention::Duplicate),
             Kind::Lose(message) => self.original(message, run).map(Intervention::Drop),
             // A timer's name can contain a counter, which changes when requests are removed.
-            Kind::Fire(node, slot, name) => {
-                Some(Intervention::fire_timer(*node, run.process(*node).slot_of(name.as_deref()).or(Some(*slot))))
-            }
+            Kind::Fire(node, slot, name) => Some(Intervention::fire_timer(
+                *node,
+                run.process(*node).slot_of(name.as_deref()).or(Some(*slot)),
+            )),
             Kind::Node(_, intervention) => Some(*intervention),
         };
         if intervention.is_some_and(|intervention| run.act(intervention)) {
@@ -140,7 +142,10 @@ impl Replay {
     /// Finds the message that the same step has sent in this run, if it is in flight.
     fn original(&self, message: &MessageRef, run: &Simulation) -> Option<MessageId> {
         let (entry, nth) = message.origin;
-        let mut sent = run.log[(*self.entries.get(entry)?)?].sent.clone().filter(|id| run.messages[*id].to == message.to);
+        let mut sent = run.log[(*self.entries.get(entry)?)?]
+            .sent
+            .clone()
+            .filter(|id| run.messages[*id].to == message.to);
         let id = MessageId(u32::try_from(sent.nth(nth)?).ok()?);
         run.world().flight(id).filter(|flight| flight.message.kind() == message.body.kind()).map(|_| id)
     }
@@ -155,7 +160,8 @@ impl Replay {
             self.claimed.contains(&(message.to, (self.originals[sent_by], nth)))
         };
         let kind = message.body.kind();
-        let flights = run.world().flights().iter().filter(|it| (it.from, it.to) == (message.from, message.to));
+        let flights =
+            run.world().flights().iter().filter(|it| (it.from, it.to) == (message.from, message.to));
         let similar = flights.filter(|flight| flight.message.kind() == kind && !is_claimed(flight.id));
         similar.max_by_key(|flight| (flight.message == message.body, flight.id)).map(|flight| flight.id)
     }

@@ -38,7 +38,8 @@ impl Timed {
         if !model.liveness.is_empty() {
             agenda.push((model.deadline() + 1, Directive::Deadline.into()));
         }
-        let fault = |item: &Item| if let Item::Message(key, fault) = *item { Some((key, fault)) } else { None };
+        let fault =
+            |item: &Item| if let Item::Message(key, fault) = *item { Some((key, fault)) } else { None };
         let message_faults = plan.items.iter().filter_map(fault).collect();
         let (sent, late_copies) = (BTreeMap::new(), BTreeMap::new());
         let probe = model.untimed.then(|| Probe::new(model.duration + 1));
@@ -73,7 +74,9 @@ impl Timed {
 
     fn aim(&mut self, run: &Simulation) {
         for (node, kind) in run.marks() {
-            let Some(item) = self.adversary.as_mut().and_then(|it| it.aim(node, kind, run.now())) else { continue };
+            let Some(item) = self.adversary.as_mut().and_then(|it| it.aim(node, kind, run.now())) else {
+                continue;
+            };
             self.plan.items.push(item);
             item.interventions().into_iter().for_each(|(at, what)| self.schedule(at, what));
         }

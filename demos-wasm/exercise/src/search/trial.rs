@@ -119,7 +119,8 @@ impl Trial {
                 let progress = script.step(run)?;
                 if !matches!(progress, script::Progress::Continues) {
                     self.is_scripted = matches!(progress, script::Progress::Completed);
-                    let walk = Walk::new(script.dice.clone(), run, run.test.untimed_steps(), Sides::default());
+                    let walk =
+                        Walk::new(script.dice.clone(), run, run.test.untimed_steps(), Sides::default());
                     self.driver = Driver::Walk(walk);
                 }
                 true

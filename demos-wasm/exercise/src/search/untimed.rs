@@ -48,7 +48,8 @@ impl Walk {
     /// Prepares about `length` more steps of a run.
     pub(super) fn new(mut dice: Dice, run: &Simulation, length: u64, sides: Sides) -> Self {
         let model = model();
-        let requests_max = dice.within(model.min_requests.max(run.requests() + 1).min(model.max_requests), model.max_requests);
+        let requests_max = dice
+            .within(model.min_requests.max(run.requests() + 1).min(model.max_requests), model.max_requests);
         let requests = requests_max.saturating_sub(run.requests());
         // Long schedules get fewer faults per step, so that they still make progress.
         let scale = (length / 300).max(1);
@@ -68,7 +69,8 @@ impl Walk {
 
     /// Takes one step. Returns false once the schedule is over.
     pub(super) fn step(&mut self, run: &mut Simulation) -> bool {
-        let lacks_requests = model().script.is_empty() && run.requests() < model().min_requests.min(self.requests_max);
+        let lacks_requests =
+            model().script.is_empty() && run.requests() < model().min_requests.min(self.requests_max);
         if self.taken >= self.length * if lacks_requests { 3 } else { 1 } {
             return false;
         }
