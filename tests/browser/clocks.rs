@@ -364,13 +364,18 @@ fn the_quiz_takes_an_answer_before_revealing_the_solution() {
     in_blink_and_webkit(|browser| async move {
         let server = serve();
         let clocks = Clocks::open(&browser, &alone(&server)).await;
+        let mut score = 0;
         for round in 1..=5 {
             clocks.click("ask").await;
             assert_eq!(clocks.count("[data-region=quiz] .answer").await, 0);
             browser.click(&format!("{FIGURE} [data-region=quiz] button")).await;
             clocks.until_region_contains("quiz", &format!("of {round} correct.")).await;
             let feedback = clocks.text("quiz").await;
-            assert!(feedback.contains("Correct. ") || feedback.contains("Not quite. "), "{feedback}");
+            // The unit tests of the sheet check the verdict itself. Here it must agree with the score.
+            let is_correct = feedback.contains("Correct. ");
+            score += usize::from(is_correct);
+            assert_ne!(is_correct, feedback.contains("Not quite. "), "{feedback}");
+            assert!(feedback.contains(&format!("{score} of {round} correct.")), "{feedback}");
         }
         browser.expect_no_complaint("the quiz").await;
     });
