@@ -104,8 +104,8 @@ impl<'a> Link<'a> {
     }
 
     fn is_same_for_player(&self) -> bool {
-        !self.state.contains(";fp=")
-            || share::saved_run(&NamedExercise, self.state).is_some_and(|saved| saved.replay == Replay::Same)
+        let saved = || share::saved_run(&NamedExercise, &format!("demo:exercise:{}", self.state));
+        !self.state.contains(";fp=") || saved().is_some_and(|saved| saved.replay == Replay::Same)
     }
 }
 
