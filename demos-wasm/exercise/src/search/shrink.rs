@@ -50,8 +50,10 @@ enum Group {
 impl Shrinker {
     pub(super) fn new(failed: Trial) -> Self {
         let plan = failed.plan().cloned();
-        // A flood is a matter of time: without it, any retries add up to one.
-        let is_untimed = failed.run.test.untimed && !matches!(failed.run.failure(), Some(Failure::Flood(_)));
+        // A flood is a matter of time: without it, any retries add up to one. The run without faults keeps its timing too,
+        // so that its failure isn't blamed on slow messages.
+        let is_flood = matches!(failed.run.failure(), Some(Failure::Flood(_)));
+        let is_untimed = failed.run.test.untimed && !is_flood && failed.run.test.index > 0;
         let stage = if is_untimed { Stage::Conversion(plan) } else { Stage::of_plan(plan) };
         Self { smallest: failed.run, stage, spent: 0, prefix: 0 }
     }

@@ -1,0 +1,201 @@
+// Tests the simulator's search with small models, one for each strategy.
+// Usage: SITE=dist node --test tests/exercises/search.test.mjs
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { loadRuntime } from "./runtime.mjs";
+
+const newChecker = loadRuntime(process.env.SITE ?? "dist", { engine: "native" });
+
+function load(code, model) {
+  const checker = newChecker();
+  assert.equal(checker.load(code, model), undefined);
+  return checker;
+}
+
+const check = (code, model, options) => load(code, model).search("check", options);
+const statuses = (outcome) => outcome.tests.map(({ status }) => status);
+
+/** A client asks a store for numbers, which must be unique. */
+const counter = (settings) => `
+  exercise({
+    nodes: {
+      Ann: {
+        shape: "person", requests: ["count"], init: () => ({ disk: { asked: 0, seen: [] } }),
+        onRequest: (state, request, out) => out.send("store", { id: ++state.disk.asked }),
+        onMessage(state, from, { id, number }, out) {
+          if (!state.disk.seen.includes(id)) out.record({ number });
+          state.disk.seen.push(id);
+        },
+      },
+      store: {
+        shape: "store", init: () => ({ disk: {} }),
+        onMessage: (state, from, { id }, out) => out.send(from, { id, number: solution.count(state) }),
+      },
+    },
+    run: [["Ann", "count"], ["Ann", "count"]],
+    schedules: 40,
+    safety: {
+      Unique({ history, cite }) {
+        const first = history.find((a, i) => history.some((b, j) => i < j && a.number === b.number));
+        if (first) return "Ann " + cite(first, "got " + first.number) + " and gets it again";
+      },
+    },
+    ${settings}
+  });`;
+const DURABLE = "function count(state) { return (state.disk.last = (state.disk.last ?? 0) + 1); }";
+const VOLATILE = "function count(state) {\n  return (state.last = (state.last ?? 0) + 1);\n}";
+const WRAPS = "function count(state) { return (state.disk.last = ((state.disk.last ?? 0) + 1) % 50); }";
+const CONSTANT = "function count() { return 7; }";
+const THREE_TESTS = counter(`tests: [
+  { name: "Crashes", untimed: true, faults: { crash: ["store"], loss: true, duplication: true } },
+  { name: "Long day", minRequests: 60, maxRequests: 80, duration: 4000, schedules: 2 },
+]`);
+
+test("each test has its own result, and Check stops at the first failure", async () => {
+  assert.deepEqual(statuses(await check(DURABLE, THREE_TESTS)), ["passed", "passed", "passed"]);
+  assert.deepEqual(statuses(await check(WRAPS, THREE_TESTS)), ["passed", "passed", "failed"]);
+  assert.deepEqual(statuses(await check(VOLATILE, THREE_TESTS)), ["passed", "failed", "waiting"]);
+  assert.deepEqual(statuses(await check(VOLATILE, THREE_TESTS, { keepGoing: true })), ["passed", "failed", "passed"]);
+});
+
+test("the verdict depends only on the code and the seed", async () => {
+  const runs = [];
+  for (const seed of [0, 0, 1]) runs.push((await check(VOLATILE, THREE_TESTS, { seed })).run);
+  assert.equal(runs[0], runs[1]);
+  assert.notEqual(runs[0], runs[2]);
+});
+
+test("a failure is shrunk to the steps that it needs, and its report links to them", async () => {
+  const checker = load(VOLATILE, THREE_TESTS);
+  const { run, message } = await checker.search("check");
+  assert.equal(message, "After store crashes, Ann got 1 and gets it again, which violates “Unique”.");
+  const { steps, verdict } = checker.report(run);
+  const count = (kind) => steps.filter((step) => step.kind === kind).length;
+  assert.deepEqual(["request", "deliver", "crash", "restart"].map(count), [2, 4, 1, 1]);
+  const linked = verdict.filter((part) => part.step !== undefined && part.step !== null).map((part) => steps[part.step].kind);
+  assert.deepEqual(linked, ["crash", "deliver", "deliver"]);
+  const call = steps.find((step) => step.calls.length > 0);
+  assert.deepEqual([call.calls[0].name, call.calls[0].result, call.changes[0].after], ["count", "1", "1"]);
+  assert.ok(call.lines.includes(2));
+});
+
+test("the last failure is tried first", async () => {
+  const { run: previous } = await check(WRAPS, THREE_TESTS);
+  assert.deepEqual(statuses(await check(WRAPS, THREE_TESTS, { previous })), ["waiting", "waiting", "failed"]);
+  assert.equal((await check(DURABLE, THREE_TESTS, { previous })).status, "passed");
+});
+
+test("a failure without faults keeps its ordinary timing", async () => {
+  const model = `exercise({
+    untimed: true, tests: [{ name: "Any order" }],
+    nodes: {
+      A: {
+        init: () => ({ ticks: 0 }),
+        onStart(state, out) { out.send("B", {}); out.setTimer("tick", 100); },
+        onTimer(state) { state.ticks += 1; },
+      },
+      B: {},
+    },
+    safety: { Quiet: ({ nodes }) => (nodes.A.ticks > 0 ? "A ticks" : undefined) },
+  });`;
+  assert.match((await check("", model)).message, /^Even without faults, A ticks/);
+});
+
+test("a link replays its run, or says that the code has changed or that it is damaged", async () => {
+  const { run, message } = await check(VOLATILE, THREE_TESTS);
+  assert.equal(load(VOLATILE, THREE_TESTS).replay(run).message, message);
+  for (const code of [DURABLE, CONSTANT]) assert.match(load(code, THREE_TESTS).replay(run).message, /no longer behaves/);
+  assert.match(load(VOLATILE, THREE_TESTS).replay(`${run},9.x`).message, /damaged/);
+});
+
+test("random numbers come from the run's seed", async () => {
+  const code = "function count() { return Math.floor(Math.random() * 8); }";
+  const { run, message, status } = await check(code, THREE_TESTS);
+  assert.equal(status, "failed");
+  assert.equal(load(code, THREE_TESTS).replay(run).message, message);
+});
+
+test("a script reaches a state that random steps don't", async () => {
+  const code = `function count(state) {
+    if (state.disk.last === 12 && !state.isWarm) return 1;
+    state.isWarm = true;
+    return (state.disk.last = (state.disk.last ?? 0) + 1);
+  }`;
+  const script = (restart) => `tests: [{ name: "Script", untimed: true, steps: 0, schedules: 3, script: [
+    { requests: Array(12).fill(["Ann", "count"]), until: ({ history }) => history.length === 12 },
+    ${restart},
+    { requests: [["Ann", "count"]] },
+  ] }]`;
+  const restart = `{ plan: () => ({ crash: ["store"], restart: ["store"] }) }`;
+  assert.equal((await check(code, counter(`tests: [{ name: "Random", untimed: true, faults: { crash: ["store"] } }]`))).status, "passed");
+  assert.equal((await check(code, counter(script(restart)))).status, "failed");
+  assert.equal((await check(DURABLE, counter(script(restart)))).tests[1].scripted, 3);
+  assert.equal((await check(DURABLE, counter(script("{ steps: 5, until: () => false }")))).tests[1].scripted, 0);
+  assert.equal((await check(DURABLE, counter(script("{ steps: 5, until: () => false, optional: true }")))).tests[1].scripted, 3);
+});
+
+/** Servers that hold a register, and two ready-made clients. */
+const register = (servers, settings) => `
+  const servers = ${JSON.stringify(servers)};
+  const server = { init: () => ({ value: null, done: {} }), onMessage: solution.onMessage };
+  const client = (list) => exercise.client({
+    servers: list,
+    operations: { put: ({ number }) => ({ op: "put", key: "x", value: number }), get: () => ({ op: "get", key: "x" }) },
+  });
+  exercise({
+    nodes: { ...Object.fromEntries(servers.map((name) => [name, server])), Ann: client(servers), Bob: client(servers.toReversed()) },
+    untimed: true, linearizable: true, minRequests: 8, maxRequests: 12, schedules: 200,
+    liveness: { Answered: ({ history }) => (history.length > 2 * history.filter((it) => it.type === "return").length ? "a request has no reply" : undefined) },
+    ${settings}
+  });`;
+const SERVES = `function onMessage(state, from, { seq, op, value }, out) {
+  if (op === "put" && seq > (state.done[from] ?? 0)) [state.value, state.done[from]] = [value, seq];
+  out.send(from, { type: "reply", seq, value: state.value });
+}`;
+
+test("linearizability is checked on what the ready-made clients see", async () => {
+  const tests = `tests: [{ name: "Faults", faults: { loss: true, duplication: true } }]`;
+  assert.equal((await check(SERVES, register(["S1"], tests))).status, "passed");
+  assert.match((await check(SERVES, register(["S1", "S2"], tests))).message, /violates “Linearizability”/);
+  assert.match((await check(SERVES.replace(/ && seq > [^)]*\)/, ""), register(["S1"], tests))).message, /violates “Linearizability”/);
+});
+
+test("an ending's faults last while liveness is judged", async () => {
+  const ending = (faults) => register(["S1"], `tests: [{ name: "End", schedules: 5, ending: { ${faults} requests: [["Ann", "get"]] } }]`);
+  assert.equal((await check(SERVES, ending(""))).status, "passed");
+  for (const faults of [`crash: ["S1"],`, `groups: [["S1", "Bob"], ["Ann"]],`]) {
+    assert.match((await check(SERVES, ending(faults))).message, /a request has no reply, which violates “Answered”/, faults);
+  }
+});
+
+test("partitions split nine nodes into any two groups", async () => {
+  const model = `
+    const node = {
+      init: () => ({ heard: [] }),
+      onStart: (state, out) => out.setTimer("greet", 300),
+      onTimer(state, name, out) {
+        if (name === "count") return out.record({ heard: state.heard.length });
+        for (const peer of out.peers) out.send(peer, {});
+        out.setTimer("count", 50);
+      },
+      onMessage: (state, from) => void state.heard.push(from),
+    };
+    exercise({
+      nodes: Object.fromEntries([..."ABCDEFGHI"].map((name) => [name, node])),
+      tests: [{ name: "Partitions", faults: { partition: true }, schedules: 100 }],
+      safety: { "No group of four": ({ history }) => (history.filter(({ heard }) => heard === 3).length === 4 ? "four nodes are alone" : undefined) },
+    });`;
+  assert.match((await check("", model)).message, /^After the network is partitioned, four nodes are alone/);
+});
+
+test("an invalid test is refused by name, with its limit", () => {
+  for (const [settings, problem] of [
+    ["maxRequests: 5000", "`maxRequests` must be from 0 to 1000"],
+    ["script: [{}]", "a `script` needs `untimed: true`"],
+    [`ending: { crash: ["Zoe"] }`, "`ending` names the unknown node “Zoe”"],
+  ]) {
+    const { message } = newChecker().load(DURABLE, counter(`tests: [{ name: "Bad", ${settings} }]`));
+    assert.ok(message.includes(`in test 1, “Bad”, ${problem}`), message);
+  }
+});
