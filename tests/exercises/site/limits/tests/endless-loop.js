@@ -1,4 +1,4 @@
-// expect: counter fails in count. A loop runs for too long; it may be endless. (line 2)
+// expect: counter fails in count. A loop runs for too long; it may be endless. (line 3)
 function count(state, out) {
   for (;;);
 }

@@ -1,4 +1,4 @@
-// expect: got '{' in if statement. (line 3)
+// expect: unexpected '{'. (line 3)
 function count(state, out) {
   if (state.last {
     return 1;

@@ -1,4 +1,4 @@
-// expect: TypeError: a value is undefined or null
+// expect: state.numbers is undefined or null
 function count(state, out) {
   state.disk.last = state.numbers.pop();
 }

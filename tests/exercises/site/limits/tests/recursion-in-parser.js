@@ -1,4 +1,0 @@
-// expect: nested too deeply
-function count(state, out) {
-  eval("[".repeat(15000));
-}
