@@ -166,9 +166,9 @@ impl Observer {
     fn flood(&self, world: &World<ScriptNode>) -> Option<String> {
         let model = model();
         let Model { max_in_flight, max_messages, .. } = *model;
-        // With named tests, there is room for every node to poll every 5 ms.
-        let polls = if model.has_named_tests() { model.deadline() / 5 * model.nodes.len() as u64 } else { 0 };
-        let timeouts_max = TIMEOUTS_MAX.max(polls + polls.min(max_messages));
+        // With named tests, there is room for every node to poll every 5 ms, and for a timeout before every message.
+        let polls = model.deadline() / 5 * model.nodes.len() as u64;
+        let timeouts_max = TIMEOUTS_MAX.max(if model.has_named_tests() { polls + max_messages } else { 0 });
         if world.flights().len() as u64 > max_in_flight {
             Some(format!("the nodes flood the network with more than {max_in_flight} messages at a time"))
         } else if self.messages > max_messages {
