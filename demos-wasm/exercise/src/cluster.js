@@ -45,11 +45,13 @@ class Lockstep {
    * @returns {Promise<T | undefined>}
    */
   perform(request, repeat, isObsolete) {
-    return (this.queue = this.queue.then(async () => {
+    const result = this.queue.then(async () => {
       if (this.isClosed || isObsolete?.()) return undefined;
       this.results = conform(await this.sandbox.request(["mirror", request]), ["string"]).reverse();
       return this.isClosed ? undefined : repeat();
-    }));
+    });
+    this.queue = result;
+    return result;
   }
 
   /** @param {string[]} request */

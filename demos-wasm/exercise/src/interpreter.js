@@ -42,7 +42,7 @@ class BoaEngine extends Engine {
   /** @param {string} script */
   start(script) {
     const started = this.invoke(this.instance.interpreter_run, `const exerciseEntry=${script};exerciseEntry`);
-    this.send = (request) => {
+    this.send = (/** @type {string} */ request) => {
       if (request === "") return started === "+" ? this.loadProgram() : started;
       this.restore();
       return this.handle(request);
