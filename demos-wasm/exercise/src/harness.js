@@ -53,7 +53,8 @@ function exerciseHarness(environment, solution, define, kit) {
       const { maxInFlight = base.maxInFlight, maxStateBytes = base.maxStateBytes } = test;
       // Most requests need only a few settings, and others may be getters that take time.
       const all = () => (index === 0 ? base : { ...base, run: [], ...test });
-      return /** @type {Data} */ ({ nodes, safety, liveness, abstract, maxInFlight, maxStateBytes, all });
+      const waypoint = (/** @type {string} */ position) => (test.script ?? base.script)[position];
+      return /** @type {Data} */ ({ nodes, safety, liveness, abstract, maxInFlight, maxStateBytes, all, waypoint });
     };
   }
 
@@ -264,9 +265,9 @@ function exerciseHarness(environment, solution, define, kit) {
       case "abstract":
         return quoted(test.abstract(readWorld(test, rest.slice(1)).world));
       case "until":
-        return String(Boolean(test.all().script[rest[0]].until(readWorld(test, rest.slice(1)).world)));
+        return String(Boolean(test.waypoint(rest[0]).until(readWorld(test, rest.slice(1)).world)));
       case "plan": {
-        const { until, plan, ...data } = test.all().script[rest[0]];
+        const { until, plan, ...data } = test.waypoint(rest[0]);
         const planned = plan(readWorld(test, rest.slice(1)).world);
         return toJson({ ...data, ...planned, hasUntil: Boolean(until) }, "the waypoint", RESULT_BYTES_MAX);
       }
