@@ -6,28 +6,17 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { runInThisContext } from "node:vm";
+import { loadRuntime } from "../exercises/runtime.mjs";
 
 const [site, fixtures] = process.argv.slice(2);
 const read = (/** @type {string[]} */ ...path) => readFileSync(join(...path), "utf8");
-
-/** Returns a function that creates a `Checker` from the modules that the site gives its readers. */
-function loadRuntime() {
-  const assets = join(site, "assets");
-  const script = readdirSync(assets).find((name) => /^exercise-runtime\b.*\.js$/.test(name));
-  assert.ok(script, `${site} has no exercise runtime`);
-  const { files, Checker } = runInThisContext(`${read(assets, script)};exerciseRuntime`);
-  const [simulator, interpreter] = [files.simulator, files.interpreter].map(
-    ({ wasm }) => new WebAssembly.Module(readFileSync(join(assets, wasm))),
-  );
-  return () => new Checker({ simulator, interpreter });
-}
 
 // The editor's script defines the limit on the length of code.
 const { linkPrefix, decodeLink } = runInThisContext(
   `(CODE_LENGTH_MAX) => { ${read(import.meta.dirname, "../../static/exercise-link.js")}; return { linkPrefix, decodeLink }; }`,
 )(100_000);
 
-const newChecker = loadRuntime();
+const newChecker = loadRuntime(site, { engine: "native" });
 const links = JSON.parse(read(fixtures, "exercise-links.json"));
 assert.deepEqual([...new Set(links.map(({ exercise }) => exercise))], readdirSync(join(fixtures, "exercises")).sort());
 for (const { exercise, solution, fragment, code, run, message } of links) {
@@ -41,5 +30,7 @@ for (const { exercise, solution, fragment, code, run, message } of links) {
   // A link's run starts with the version of its model, which the checker doesn't take.
   const outcome = await checker.replay(run.slice(run.indexOf(":") + 1));
   assert.equal(outcome.message, message, `the link to ${name} had the verdict: ${message}\nNow it has: ${outcome.message}`);
+  const edited = checker.replay(run.slice(run.indexOf(":") + 1).replace(/;fp=\w{8}/, ";fp=00000000"));
+  assert.equal(edited.status, "error", `the link to ${name} replays with another run's fingerprint`);
   console.log(`ok   the link to ${name}`);
 }
