@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { loadRuntime } from "./runtime.mjs";
-import { ERRORS, HIDING_PLACES, MODEL, PROGRAMS, request } from "./programs.mjs";
+import { ERRORS, HIDING_PLACES, MODEL, PROGRAMS, REFUSED_CHANGE, request } from "./programs.mjs";
 
 for (const engine of /** @type {const} */ (["native", "boa"])) {
   const newChecker = loadRuntime(process.env.SITE ?? "dist", { engine });
@@ -45,7 +45,7 @@ for (const engine of /** @type {const} */ (["native", "boa"])) {
       const call = load(code);
       const first = call();
       assert.deepEqual([call(), call()], [first, first], code);
-      assert.ok(first.value === 1 || /can't be changed|was changed|not defined|constant/.test(first.error?.message), `${code}: ${JSON.stringify(first)}`);
+      assert.ok(first.value === 1 || REFUSED_CHANGE.test(first.error?.message), `${code}: ${JSON.stringify(first)}`);
     }
   });
 

@@ -1,7 +1,7 @@
 // Small programs for testing the engines, in Node.js and in browsers. Each defines `main`.
 
 /** A model whose only node stores the result of `main` when it starts. */
-export const MODEL = "exercise({ nodes: { A: { onStart(state) { state.value = solution.main(); } } } });";
+export const MODEL = "exercise({ nodes: { A: { onStart(state) { state.value = solution.main(); } }, B: {} }, safety: { None() {} } });";
 
 /**
  * The harness's request to start that node.
@@ -68,6 +68,9 @@ export const ERRORS = [
 
 /** @param {string} place An expression for an object that might outlive a call. */
 const countIn = (place) => main(`const place = ${place}; return (place.count = (place.count ?? 0) + 1);`);
+
+/** The errors with which a program may be stopped from counting. */
+export const REFUSED_CHANGE = /can't be changed|was changed|not defined|constant/;
 
 /** Each would count its calls if it could. */
 export const HIDING_PLACES = [

@@ -1,5 +1,6 @@
 // Tests the isolation of the reader's code in each browser engine: from disk, under a subpath, and with the documented headers.
 // Usage: SITE=FOLDER node --test sandbox.test.mjs, where FOLDER is the build of tests/exercises/site.
+// The landing tier uses only Chromium. To choose, set BROWSERS to a list such as `firefox,webkit`.
 
 /* global session */
 
@@ -8,15 +9,15 @@ import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { ERRORS, HIDING_PLACES, MODEL } from "./programs.mjs";
-import { openSession, serveSite } from "./server.mjs";
+import { ERRORS, HIDING_PLACES, MODEL, REFUSED_CHANGE } from "./programs.mjs";
+import { loadScript, openSession, policyOf, serveSite } from "./server.mjs";
 import { withBrowser } from "./webdriver.mjs";
 
 const SITE = resolve(process.env.SITE ?? "dist");
 const IS_FULL = process.env.SITE_GEN_TEST_DEPTH === "full";
 const limits = (/** @type {string} */ name) => readFileSync(new URL(`site/limits/${name}.js`, import.meta.url), "utf8");
 
-const POLICY = /Content-Security-Policy" content="([^"]*)"/.exec(readFileSync(join(SITE, "index.html"), "utf8"))?.[1].replaceAll("&#39;", "'") ?? "";
+const POLICY = policyOf(SITE);
 const { origin, requests } = await serveSite(SITE, {
   plain: "",
   policy: POLICY,
@@ -95,7 +96,9 @@ function onTimer() {}`;
 async function checkWorks(browser, url, engine) {
   requests.length = 0;
   await browser.open(url);
+  await browser.evaluate(loadScript);
   assert.equal(await browser.evaluate(openSession, limits("model")), engine);
+  if (engine === "boa") assert.equal(await browser.evaluate(() => session.factory.launch.name), url.includes("workerless") ? "inPage" : "inWorker");
   assert.equal(requests.some((path) => path.includes("interpreter")), engine === "boa");
   const { status, message, views, position, replayed } = await browser.evaluate(showFailure, MARKUP);
   assert.equal(status, "failed", message);
@@ -116,6 +119,10 @@ async function checkFrame(browser) {
   assert.match((await browser.evaluate((code) => session.run(code), code)).message, /\bnone\b/i);
 }
 
+/** Calls `main` twice, and fails unless both calls return 1. */
+const COUNTING_MODEL = `const node = { onStart() { if (solution.main() !== 1) throw new Error("it counts"); } };
+exercise({ nodes: { A: node, B: node }, safety: { None() {} } });`;
+
 /** @param {import("./webdriver.mjs").Browser} browser */
 async function checkEngine(browser) {
   const run = (/** @type {string} */ code) => browser.evaluate((code) => session.run(code), code);
@@ -124,11 +131,15 @@ async function checkEngine(browser) {
     assert.ok(outcome.message.toLowerCase().includes(expected.replace(/^\w+Error: /, "").toLowerCase()), `${code}: ${outcome.message}`);
     assert.equal(outcome.line ?? undefined, line, code);
   }
-  await browser.evaluate(openSession, "const node = { onStart() { if (solution.main() !== 1) throw new Error('it counts') } }; exercise({ nodes: { A: node, B: node } })");
-  for (const code of IS_FULL ? HIDING_PLACES : HIDING_PLACES.slice(-2)) assert.doesNotMatch((await run(code)).message, /it counts/i, code);
+  await browser.evaluate(openSession, COUNTING_MODEL);
+  assert.match((await run("const main = () => 2")).message, /it counts/i);
+  for (const code of HIDING_PLACES.filter((_, index) => IS_FULL || index % 8 === 0)) {
+    const { status, message } = await run(code);
+    assert.ok(status === "ran" || REFUSED_CHANGE.test(message), `${code}: ${message}`);
+  }
 }
 
-for (const name of process.env.BROWSERS?.split(",") ?? ["chromium", "firefox", "webkit"]) {
+for (const name of process.env.BROWSERS?.split(",") ?? (IS_FULL ? ["chromium", "firefox", "webkit"] : ["chromium"])) {
   test(name, (context) =>
     withBrowser(name, async (browser) => {
       for (const [place, url] of [["from disk", pathToFileURL(join(SITE, "index.html")).href], ["under a subpath", `${origin}/plain/index.html`]]) {
@@ -155,9 +166,10 @@ for (const name of process.env.BROWSERS?.split(",") ?? ["chromium", "firefox", "
 
       await context.test("the watchdog ends a built-in function without a verdict", { skip: name !== "chromium" }, async () => {
         await browser.open(`${origin}/plain/index.html`);
+        await browser.evaluate(loadScript);
         await browser.evaluate(openSession, limits("model"));
         const check = (/** @type {string} */ file) => browser.evaluate((code) => session.check(code), limits(file));
-        assert.match((await check("tests/backtracking")).message, /no verdict/);
+        assert.match((await check("tests/interpreter/backtracking")).message, /no verdict/);
         assert.equal((await check("solution")).status, "passed");
       });
     }),

@@ -36,15 +36,27 @@ export async function serveSite(site, policies) {
 }
 
 /**
- * Runs in a page that has an exercise. Sets the global `session` to a new session for a model, and returns its engine.
+ * The Content Security Policy of a site's pages.
+ * @param {string} site
+ */
+export function policyOf(site) {
+  const [, policy] = /Content-Security-Policy" content="([^"]*)"/.exec(readFileSync(join(site, "index.html"), "utf8")) ?? [];
+  if (!policy) throw new Error(`${site} has no Content Security Policy`);
+  return policy.replaceAll("&#39;", "'");
+}
+
+/** Runs in a page that has an exercise, and loads the runtime's script. */
+export async function loadScript() {
+  const { src, dataset } = /** @type {HTMLScriptElement} */ (document.querySelector("script[data-runtime]"));
+  const script = Object.assign(document.createElement("script"), { src: new URL(dataset.runtime ?? "", src).href });
+  await new Promise((onload, onerror) => document.head.append(Object.assign(script, { onload, onerror })));
+}
+
+/**
+ * Runs in a page after `loadScript`. Sets the global `session` to a new session for a model, and returns its engine.
  * @param {string} model
  */
 export async function openSession(model) {
-  const { src, dataset } = /** @type {HTMLScriptElement} */ (document.querySelector("script[data-runtime]"));
-  if (!("exerciseRuntime" in window)) {
-    const script = Object.assign(document.createElement("script"), { src: new URL(dataset.runtime ?? "", src).href });
-    await new Promise((onload, onerror) => document.head.append(Object.assign(script, { onload, onerror })));
-  }
   const container = document.body.appendChild(document.createElement("div"));
   const session = await Reflect.get(window, "exerciseRuntime").open(container, { id: "test", title: "Test", model });
   return Object.assign(window, { session }).session.engine;

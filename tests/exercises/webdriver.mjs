@@ -3,9 +3,11 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { request } from "node:http";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { CHROMIUM } from "../chromium.mjs";
 
@@ -39,6 +41,7 @@ async function freePort() {
  * @typedef {object} Browser
  * @property {(url: string) => Promise<unknown>} open
  * @property {(script: (...values: any[]) => unknown, ...values: unknown[]) => Promise<any>} evaluate Calls a function in the page.
+ * @property {(seconds: number) => Promise<unknown>} setTimeLimit Changes how long `evaluate` may take.
  */
 
 /**
@@ -56,9 +59,11 @@ export async function withBrowser(name, task) {
   // In a process group of their own, the driver and its browser can be stopped together.
   const driver = spawn(command[0], [...command.slice(1), `--port=${port}`], { env, detached: true, stdio: "ignore" });
   const post = async (/** @type {string} */ path, /** @type {object} */ body) => {
-    const response = await fetch(`http://127.0.0.1:${port}/session${path}`, { method: "POST", body: JSON.stringify(body) });
-    const { value } = await response.json();
-    if (!response.ok) throw new Error(`${name}: ${value.error}: ${value.message}`);
+    // `fetch` would give up on a script after five minutes.
+    const sent = request(`http://127.0.0.1:${port}/session${path}`, { method: "POST", agent: false }).end(JSON.stringify(body));
+    const [response] = await once(sent, "response");
+    const { value } = /** @type {any} */ (await json(response));
+    if (response.statusCode !== 200) throw new Error(`${name}: ${value.error}: ${value.message}`);
     return value;
   };
   try {
@@ -68,6 +73,7 @@ export async function withBrowser(name, task) {
     return await task({
       open: (url) => post(`/${sessionId}/url`, { url }),
       evaluate: (script, ...args) => post(`/${sessionId}/execute/sync`, { script: `return (${script})(...arguments)`, args }),
+      setTimeLimit: (seconds) => post(`/${sessionId}/timeouts`, { script: seconds * 1000 }),
     });
   } finally {
     if (driver.pid && driver.exitCode === null) process.kill(-driver.pid, "SIGKILL");
