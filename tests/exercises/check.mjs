@@ -5,7 +5,7 @@ import { availableParallelism } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { Worker, isMainThread, parentPort, workerData } from "node:worker_threads";
-import { loadRuntime, readModel } from "./runtime.mjs";
+import { SEED_MAX, loadRuntime, readModel } from "./runtime.mjs";
 
 const USAGE = `Usage: node check.mjs [OPTIONS] SITE FOLDER...          test each exercise's starter.js, solution.js, and tests/*.js
        node check.mjs [OPTIONS] SITE FOLDER FILE.js...  check these solutions, which must pass unless they start with "// expect: TEXT"
@@ -14,11 +14,12 @@ SITE is the output of \`site-gen build\` for any site that has an exercise.
   --engine boa     run the code in the interpreter, which confines it (the default)
   --engine native  run it in Node.js, as browsers do; this is many times faster, but only for code that you trust
   --engine both    run it in both, which must find the same run
+  --sample         skip the files in tests/ that must pass, which take the longest
   --seed N         try other schedules than the page does
   --jobs N         check N solutions at a time (default: one for each processor)`;
 
 /** How many seconds one call may take in the native engine, which can't interrupt a built-in function. */
-const WATCHDOG_SECONDS = 5;
+const WATCHDOG_SECONDS = 20;
 
 /**
  * `expected` is `pass`, `fail`, or a part of the message. A part that ends with `$` must end the message.
@@ -133,14 +134,16 @@ function folderOf(id, folder) {
 
 /**
  * @param {string} folder
+ * @param {boolean} [isSample]
  * @returns {Case[]}
  */
-function casesOf(folder) {
+function casesOf(folder, isSample) {
   const [settingsFile, ownStarter, tests] = ["exercise.toml", "starter.js", "tests"].map((name) => join(folder, name));
   const settings = existsSync(settingsFile) ? readFileSync(settingsFile, "utf8") : "";
   const previous = /^continues\s*=\s*["']([\w-]+)/m.exec(settings)?.[1];
   const starter = previous && !existsSync(ownStarter) ? join(folderOf(previous, folder), "solution.js") : ownStarter;
-  const names = existsSync(tests) ? readdirSync(tests).filter((name) => name.endsWith(".js")).sort() : [];
+  const isIncluded = (/** @type {string} */ name) => !isSample || (expectationIn(readFileSync(join(tests, name), "utf8")) ?? "pass") !== "pass";
+  const names = existsSync(tests) ? readdirSync(tests).filter((name) => name.endsWith(".js") && isIncluded(name)).sort() : [];
   // Readers see the starter, so its expectation is in a file of its own.
   const reasonFile = join(tests, "starter.txt");
   const reason = existsSync(reasonFile) ? expectationIn(readFileSync(reasonFile, "utf8")) : "fail";
@@ -157,19 +160,22 @@ function casesOf(folder) {
 }
 
 async function main() {
+  const [text, flag] = /** @type {const} */ ([{ type: "string" }, { type: "boolean" }]);
   const { values, positionals } = parseArgs({
-    options: { engine: { type: "string", default: "boa" }, seed: { type: "string" }, jobs: { type: "string" } },
+    options: { engine: { ...text, default: "boa" }, seed: text, jobs: text, sample: flag, help: flag },
     allowPositionals: true,
   });
+  if (values.help) return console.log(USAGE);
   const [site, ...paths] = positionals;
   const [files, folders] = [true, false].map((isFile) => paths.filter((path) => path.endsWith(".js") === isFile));
   if (folders.length === 0 || (files.length > 0 && folders.length > 1)) fail(USAGE);
   if (!["native", "boa", "both"].includes(values.engine)) fail("--engine must be native, boa, or both");
-  if (!/^\d{1,9}$/.test(values.seed ?? "0")) fail("--seed must be a whole number below 1000000000");
+  if (!/^\d+$/.test(values.seed ?? "0") || Number(values.seed) > SEED_MAX) fail(`--seed must be a whole number from 0 to ${SEED_MAX}`);
   if (!/^[1-9]\d*$/.test(values.jobs ?? "1")) fail("--jobs must be a whole number, at least 1");
   const requireFile = (/** @type {string} */ path) => existsSync(path) || fail(`${path} does not exist`);
   for (const folder of folders) requireFile(join(folder, "model.js"));
-  const cases = files.length > 0 ? files.map((file) => /** @type {Case} */ ({ folder: folders[0], file, mode: "check" })) : folders.flatMap(casesOf);
+  const given = files.map((file) => /** @type {Case} */ ({ folder: folders[0], file, mode: "check" }));
+  const cases = given.length > 0 ? given : folders.flatMap((folder) => casesOf(folder, values.sample));
   for (const { file } of cases) requireFile(file);
   // Report a site without a runtime once, instead of for each solution.
   loadRuntime(site, { engine: "native" });

@@ -6,7 +6,7 @@ import { join, sep } from "node:path";
 import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
 
-import { loadRuntime, readModel } from "./runtime.mjs";
+import { SEED_MAX, loadRuntime, readModel } from "./runtime.mjs";
 
 const USAGE = `Usage: node grade.mjs SITE EXERCISE SOLUTIONS [OPTIONS]
   SITE               the output of \`site-gen build\` for any site that has an exercise
@@ -160,7 +160,7 @@ async function main() {
   if (values.help) return console.log(USAGE);
   if (positionals.length !== 3) throw new Error(USAGE);
   const [site, exercise, folder] = positionals;
-  const seed = integer("seed", values.seed ?? "0", 0, 2 ** 32 - 1);
+  const seed = integer("seed", values.seed ?? "0", 0, SEED_MAX);
   const timeout = integer("timeout", values.timeout ?? "1800", 1, 86_400);
   const threads = values.jobs === undefined ? availableParallelism() : integer("jobs", values.jobs, 1, 256);
   const inputs = [folder, join(exercise, "model.js"), join(exercise, "solution.js"), values.tests];

@@ -101,6 +101,7 @@ test("the teacher's mistakes stop the grader before it grades anyone", () => {
     [["--tests", "private.js"], /private tests do not load/],
     [["--tests", "gone.js"], /gone\.js does not exist/],
     [["--seed", "x"], /--seed must be a whole number/],
+    [["--seed", "1048576"], /from 0 to 1048575/],
   ])) {
     const { status, stdout, stderr } = grade(files, ...options);
     assert.deepEqual([status, stdout], [2, ""]);

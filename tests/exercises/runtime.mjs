@@ -4,6 +4,9 @@ import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { createContext, runInContext, runInThisContext } from "node:vm";
 
+/** The simulator uses 20 bits of a search's seed. */
+export const SEED_MAX = 2 ** 20 - 1;
+
 /**
  * Returns a function that creates a `Checker`, which can load one solution. Throws if the site has no runtime.
  *
