@@ -65,7 +65,7 @@ impl Timed {
                 true
             }
         };
-        if has_stepped {
+        if has_stepped && run.failure().is_none() {
             self.examine_messages(run);
             self.aim(run);
         }
