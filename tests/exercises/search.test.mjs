@@ -199,3 +199,33 @@ test("an invalid test is refused by name, with its limit", () => {
     assert.ok(message.includes(`in test 1, “Bad”, ${problem}`), message);
   }
 });
+
+test("a folded report keeps rare changes of state, and the last messages before a deadline", async () => {
+  const model = `exercise({
+    tests: [{ name: "Unused" }], settle: 3000,
+    nodes: {
+      A: {
+        init: () => ({ ticks: 0, next: 0 }), show: () => ({}),
+        onStart: (state, out) => out.setTimer("tick", 100),
+        onTimer(state, name, out) {
+          if (++state.ticks === 10) state.next = 1;
+          out.send("B", { tick: state.ticks });
+          out.setTimer("tick", 100);
+        },
+      },
+      B: {},
+    },
+    liveness: { Done: () => "nothing finishes" },
+  });`;
+  const checker = load("", model);
+  const { steps } = checker.report((await checker.search("check")).run);
+  assert.deepEqual(steps.map(({ kind }) => kind), ["timer", "timer", "deliver", "deadline"]);
+  assert.ok(steps[0].changes.some(({ path }) => path === "next"));
+  assert.match(steps[2].sentence, /35/);
+});
+
+test("a report names the nodes that reach both sides of a partition", async () => {
+  const checker = load(SERVES, register(["S1"], `tests: [{ name: "End", ending: { groups: [["S1"], ["Ann"]], requests: [["Ann", "get"]] } }]`));
+  const { steps } = checker.report((await checker.search("check")).run);
+  assert.equal(steps.findLast(({ kind }) => kind === "partition").sentence, "The network separates S1 from Ann. Bob can still reach every node.");
+});

@@ -1,15 +1,20 @@
 //! Chooses the steps of a run that a report shows. Routine traffic is folded away.
 
+use std::collections::BTreeMap;
+
 use demos_engine::sim::{Action, Directive, Intervention, MessageId};
 
 use super::verdict::{Part, Reference};
 use super::view::Moment;
 use crate::call::Effect;
+use crate::properties::Failure;
 use crate::simulation::{Entry, Simulation};
 
 /// The most steps that a folded and a whole report show. A longer one omits its middle.
 const FOLDED_MAX: usize = 160;
 const WHOLE_MAX: usize = 500;
+/// A part of a node's state that changes more often than this, such as a counter of heartbeats, makes no step notable.
+const RARE_CHANGES_MAX: usize = 6;
 
 /// Names the kind of step that an entry is, or returns `None` if it only affects a message or a link.
 pub(super) fn kind(entry: &Entry) -> Option<&'static str> {
@@ -59,6 +64,9 @@ pub(super) fn shown(run: &Simulation, moments: &[Moment], verdict: &[Part], is_w
             is_whole || is_cited[index] || is_failure || is_notable(&run.log[index], &moments[index])
         })
         .collect();
+    if !is_whole {
+        rare_changes(run, moments).chain(last_deliveries(run)).for_each(|index| is_shown[index] = true);
+    }
     for index in (0..run.log.len()).rev() {
         if let (true, Some(Action::Deliver(id))) = (is_shown[index], run.log[index].action) {
             is_shown[sender(run, id)] = true;
@@ -71,6 +79,32 @@ pub(super) fn shown(run: &Simulation, moments: &[Moment], verdict: &[Part], is_w
     let kept =
         shown.iter().enumerate().filter(|(place, entry)| !omitted.contains(place) || is_cited[**entry]);
     kept.map(|(_, entry)| *entry).collect()
+}
+
+/// The entries that change a part of a node's state which seldom changes. The model's table may not show the reader's own fields.
+fn rare_changes(run: &Simulation, moments: &[Moment]) -> impl Iterator<Item = usize> {
+    let mut entries = BTreeMap::<_, Vec<usize>>::new();
+    for (index, moment) in moments.iter().enumerate() {
+        for change in moment.changes() {
+            entries.entry((run.log[index].node, change.path)).or_default().push(index);
+        }
+    }
+    entries.into_values().filter(|entries| entries.len() <= RARE_CHANGES_MAX).flatten()
+}
+
+/// For a run that misses its deadline, the last delivery on each link while it settles. These show what the nodes keep repeating.
+fn last_deliveries(run: &Simulation) -> impl Iterator<Item = usize> {
+    let recovered = Some(Directive::Recovered.into());
+    let start = run.log.iter().rposition(|entry| entry.intervention() == recovered);
+    let start = start.filter(|_| matches!(run.failure(), Some(Failure::Liveness { .. })));
+    let mut last = BTreeMap::new();
+    for (index, entry) in run.log.iter().enumerate().skip(start.unwrap_or(usize::MAX)) {
+        if let Some(Action::Deliver(id)) = entry.action {
+            let message = &run.messages[id.index()];
+            last.insert((message.from, message.to), index);
+        }
+    }
+    last.into_values()
 }
 
 fn is_notable(entry: &Entry, moment: &Moment) -> bool {

@@ -235,8 +235,12 @@ fn describe(run: &Simulation, index: usize, name: &str) -> (String, String) {
         (_, Some(Intervention::Pause(_))) => unlabeled("pauses"),
         (_, Some(Intervention::Resume(_))) => unlabeled("resumes"),
         (_, Some(Intervention::Partition(groups))) => {
-            let sides = sides(run, index, groups);
-            (format!("the network splits into these groups: {}", sides.join("; ")), sides.join(" | "))
+            let (sides, bridges) = sides(run, index, groups);
+            let mut sentence = format!("the network separates {}", sides.join(" from "));
+            if !bridges.is_empty() {
+                sentence += &format!(". {bridges} can still reach every node");
+            }
+            (sentence, sides.join(" | "))
         }
         (_, Some(Intervention::Cut(from, to))) => {
             let (from, to) = (model().name(from), model().name(to));
@@ -247,8 +251,8 @@ fn describe(run: &Simulation, index: usize, name: &str) -> (String, String) {
     }
 }
 
-/// Lists the members of each group of a partition, except for the nodes whose links are restored at once.
-fn sides(run: &Simulation, index: usize, groups: Groups) -> Vec<String> {
+/// Lists the members of each group of a partition, and separately the nodes whose links are restored at once.
+fn sides(run: &Simulation, index: usize, groups: Groups) -> (Vec<String>, String) {
     let restored = run.log[index + 1..].iter().map_while(|entry| match entry.intervention() {
         Some(Intervention::Mend(from, _)) => Some(from),
         _ => None,
@@ -261,7 +265,8 @@ fn sides(run: &Simulation, index: usize, groups: Groups) -> Vec<String> {
     let members = |group| model().ids().filter(move |id| groups.of(id.index()) == group && !is_bridge(*id));
     let sides =
         (0..Groups::COUNT).map(|group| Vec::from_iter(members(group).map(|id| model().name(id))).join(", "));
-    sides.filter(|side| !side.is_empty()).collect()
+    let bridges = Vec::from_iter(model().ids().filter(|id| is_bridge(*id)).map(|id| model().name(id)));
+    (sides.filter(|side| !side.is_empty()).collect(), bridges.join(", "))
 }
 
 /// The messages between shown steps, and those that are lost. A whole report also has those that are still in flight.

@@ -61,7 +61,7 @@ pub(super) struct Band {
 
 #[derive(Serialize)]
 pub(super) struct Change {
-    path: String,
+    pub(super) path: String,
     before: Option<String>,
     after: Option<String>,
 }
@@ -109,7 +109,7 @@ impl Moment {
     /// The parts of the node's state that the step changed.
     pub(super) fn changes(&self) -> Vec<Change> {
         let mut changes = Vec::new();
-        if let Some((id, before)) = &self.before {
+        if let Some((id, before)) = self.before.as_ref().filter(|(id, it)| *it != self.nodes[id.index()].0) {
             let own = |state: &Json| {
                 program::member(*id, "inspect", state.as_str()).unwrap_or_else(|| state.value())
             };
