@@ -115,14 +115,18 @@
   const titles = new Map([...links].map(([address, link]) => [address, link.textContent.trim()]));
   const cards = all('.module-card[data-page]');
   const listedLinks = all('.prose :is(td, li) > a:not(nav a, [data-page])');
+  // Paths are compared without the suffix that depends on the site's URL style.
+  const barePath = ({ pathname }) => pathname.replace(/(\/index)?\.html$|\/$/, '');
+  const pathOf = (address) => barePath(new URL(`file:///${address}`));
+  const rootPath = barePath(location).slice(0, -pathOf(here).length || undefined);
 
   const mark = (host, word, className) => {
     host.querySelector(':scope > .state')?.remove();
     if (word) host.append(make('span', `state ${className}`, word));
   };
   const showTicks = (data) => {
-    const solved = new Set(Object.values(data.exercises).map((exercise) => exercise.passed && links.get(exercise.page)?.pathname).filter(Boolean));
-    const solvedWord = (link) => solved.size > 0 && solved.has(link.pathname) && ` (${word('Solved')})`;
+    const solved = new Set(Object.values(data.exercises).map((exercise) => exercise.passed && exercise.page && rootPath + pathOf(exercise.page)));
+    const solvedWord = (link) => solved.has(barePath(link)) && ` (${word('Solved')})`;
     for (const [address, link] of links) mark(link, page(data, address).done ? ` (${word('done')})` : solvedWord(link), 'tick');
     for (const link of listedLinks) mark(link, link.pathname !== location.pathname && link.host === location.host && solvedWord(link), 'tick');
     for (const card of cards) {
