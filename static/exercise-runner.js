@@ -76,6 +76,8 @@ class Runner {
   #exercise;
   #viewer;
   #onShare;
+  /** Completes the share that a click on the stage has started. @type {((shared: SharedCode) => void) | null} */
+  #finishShare = null;
   /** @type {Promise<Session> | null} */
   #opening = null;
   /** @type {Session | null} */
@@ -95,7 +97,7 @@ class Runner {
 
   /**
    * @param {{ id: string, title: string, model: string }} exercise
-   * @param {(shared: SharedCode) => void} onShare called when the reader presses the stage's Share button
+   * @param {(shared: SharedCode | Promise<SharedCode>) => void} onShare called when the reader presses the stage's Share button
    * @param {{ onStep?: (step: ShownStep | null, code: string) => void, onLine?: (line: number) => void }} callbacks
    */
   constructor(exercise, onShare, { onStep, onLine } = {}) {
@@ -109,6 +111,11 @@ class Runner {
       loadStageStyle: () => OWN_SCRIPT.dataset.stageStyle && loadFile(OWN_SCRIPT.dataset.stageStyle),
     });
     this.element.append(this.#viewer.element, this.#introduction());
+    // The stage reports its run only after the click, which is too late for Safari's clipboard.
+    const startShare = (/** @type {Event} */ { target }) => {
+      if (target instanceof Element && target.closest('[data-do="share"]')) onShare(new Promise((resolve) => (this.#finishShare = resolve)));
+    };
+    this.#viewer.stage.addEventListener("click", startShare, { capture: true });
     // Safari doesn't focus a button that is clicked, but its nearest focusable ancestor.
     this.element.tabIndex = -1;
     this.stepWithKeysIn(this.element);
@@ -142,6 +149,7 @@ class Runner {
 
   /** @param {string} code */
   check(code) {
+    this.tests.reset();
     return this.#perform(code, "Checking…", (session, signal) => {
       const onProgress = (/** @type {CheckProgress} */ progress) => signal.aborted || this.#showProgress(progress);
       return session.check(code, { onProgress, signal });
@@ -178,6 +186,11 @@ class Runner {
     this.#verdict.append(Object.assign(create("a", "exercise-button exercise-next", translate("Next: {title}", { title })), { href }));
   }
 
+  /** Adds a button that opens the cluster view in free play, where the reader causes the faults. */
+  offerFreePlay() {
+    if (!this.#viewer.element.hidden) this.#verdict.append(createButton("explore", "Play with your cluster", () => this.#viewer.playFreely()));
+  }
+
   revealVerdict() {
     this.#verdict.scrollIntoView({ block: "nearest" });
   }
@@ -202,7 +215,8 @@ class Runner {
     let outcome = { status: "stopped", message: "" };
     let report;
     this.#viewer.close();
-    this.tests.reset();
+    // The results of a check still hold after a run of the same code.
+    if (code !== this.#stagedCode) this.tests.reset();
     try {
       if (!this.#session) this.#show("busy", "Loading the interpreter…");
       const stopped = new Promise((resolve) => task.signal.addEventListener("abort", resolve));
@@ -254,7 +268,10 @@ class Runner {
 
   #open() {
     const open = async () => {
-      const onShare = (/** @type {string} */ run) => this.#onShare({ code: this.#stagedCode, run });
+      const onShare = (/** @type {string} */ run) => {
+        (this.#finishShare ?? this.#onShare)({ code: this.#stagedCode, run });
+        this.#finishShare = null;
+      };
       const session = await (await loadRuntime()).open(this.#viewer.stage, this.#exercise, { onShare });
       return (this.#session = session);
     };
@@ -276,7 +293,8 @@ class Runner {
    * @param {(Node | string)[]} message
    */
   #show(status, headline, ...message) {
-    this.#verdict.querySelector(".exercise-button")?.remove();
+    if (this.#verdict.contains(document.activeElement)) this.element.focus({ preventScroll: true });
+    for (const button of this.#verdict.querySelectorAll(".exercise-button")) button.remove();
     delete this.#verdict.dataset.outdated;
     this.#verdict.dataset.status = status;
     this.#progress.hidden = true;

@@ -35,6 +35,11 @@
 
 /** A changed value is shown with its old value if both together are at most this long. */
 const SHORT_CHANGE_LENGTH = 26;
+/** A longer value wraps in its cell. */
+const CELL_LINE_LENGTH = 40;
+/** A longer argument is shortened until the reader expands it. */
+const ARGUMENT_LENGTH = 100;
+const ARGUMENT_PREVIEW_LENGTH = 16;
 /** The log follows this many columns, so that it is visible without scrolling. */
 const COLUMNS_BEFORE_LOG = 2;
 
@@ -57,7 +62,7 @@ function changeNotes(code, { lines, changes }) {
     if (writers[depth]?.length !== 1 || after === null) continue;
     const [line] = writers[depth];
     const key = names.slice(depth + 1).join(".");
-    const note = `${key && `${key}: `}${before === null ? "" : `${before} `}→ ${after}`;
+    const note = `${key && `${key}: `}${before === null ? "" : `${asLiteral(before)} `}→ ${asLiteral(after)}`;
     const text = notes.has(line) ? `${notes.get(line)}, ${note}` : note;
     notes.set(line, text.length > SHORT_CHANGE_LENGTH ? `${text.slice(0, SHORT_CHANGE_LENGTH)}…` : text);
   }
@@ -87,14 +92,88 @@ function groupLanes({ lanes, steps }) {
 }
 
 /**
- * @param {string | undefined} before
- * @param {string | undefined} after
+ * Reconstructs a node's row before the first step, from the changes that have the name of a column.
+ * @param {ShownRow} after
+ * @param {ShownChange[]} changes
+ * @returns {ShownRow}
  */
-function valueCell(before, after) {
-  if (before === after) return create("td", "", after ?? "");
-  const isShort = before && `${before}${after ?? ""}`.length <= SHORT_CHANGE_LENGTH;
-  const mark = create("mark", "", isShort ? `${before} → ${after || "–"}` : after || "–");
-  return create("td", "", mark, create("span", "visually-hidden", ` (${translate("Changed")})`));
+function rowBefore(after, changes) {
+  const fields = after.fields.map((field) => {
+    const change = changes.find(({ path }) => path === field.name || path === `disk.${field.name}`);
+    return change ? { ...field, text: asLiteral(change.before ?? "").replaceAll('"', "") } : field;
+  });
+  return { ...after, fields };
+}
+
+/**
+ * Splits the text of an object into its members. Returns nothing for any other value.
+ * @param {string} text
+ */
+function membersOf(text) {
+  if (!/^\{.*\}$/.test(text)) return undefined;
+  const members = [""];
+  let depth = 0;
+  for (const [part] of text.slice(1, -1).matchAll(/, |[^]/g)) {
+    depth += Number("[{".includes(part)) - Number("]}".includes(part));
+    if (part === ", " && depth === 0) members.push("");
+    else members[members.length - 1] += part;
+  }
+  return members;
+}
+
+/**
+ * Marks a new value, and shows the old one too if both are short.
+ * @param {string | undefined} before
+ * @param {string} after
+ */
+function markChange(before, after) {
+  const isShort = before && before.length + after.length <= SHORT_CHANGE_LENGTH;
+  return create("mark", "", isShort ? `${before} → ${after}` : after);
+}
+
+/**
+ * Marks what has changed in a value. In an object that has lost no member, that is only the members that differ.
+ * @param {string} before
+ * @param {string} after
+ */
+function markDifference(before, after) {
+  const [old, members] = [membersOf(before), membersOf(after)];
+  const keyOf = (/** @type {string} */ member) => member.slice(0, member.indexOf(": ") + 2);
+  if (!old || !members || !old.every((member) => members.map(keyOf).includes(keyOf(member))) || members.every((member) => old.includes(member))) {
+    return [markChange(before, after || "–")];
+  }
+  const parts = members.map((member) => {
+    if (old.includes(member)) return member;
+    const key = keyOf(member);
+    const mark = markChange(old.find((other) => keyOf(other) === key)?.slice(key.length), member.slice(key.length));
+    mark.prepend(key);
+    return mark;
+  });
+  return ["{", ...parts.flatMap((part) => [", ", part]).slice(1), "}"];
+}
+
+/** A cell of the state table. */
+function valueCell(before = "", after = "") {
+  const content = before === after ? [after] : [...markDifference(before, after), create("span", "visually-hidden", ` (${translate("Changed")})`)];
+  return create("td", after.length > CELL_LINE_LENGTH ? "is-long" : "", ...content);
+}
+
+/**
+ * Writes JSON as a JavaScript literal, without quotes around simple keys.
+ * @param {string} json
+ */
+function asLiteral(json) {
+  if (!/^[[{]/.test(json)) return json;
+  return json.replace(/"(\w+)":|"(?:[^"\\]|\\.)*"|[,:]/g, (token, key) => (key ? `${key}: ` : token.length === 1 ? `${token} ` : token));
+}
+
+/**
+ * Emphasizes the type of the message in a text, so that `{type: vote, term: 1}` reads `vote {term: 1}`.
+ * @param {string} text
+ */
+function withMessageType(text) {
+  const [, start, type, more, rest] = /^([^{]*)\{type: ([^,{}[\]]+)(?:(, )|\})([^]*)$/.exec(text) ?? [];
+  return type ? [start, create("strong", "", type), more ? ` {${rest}` : rest] : [text];
 }
 
 /**
@@ -112,7 +191,7 @@ function logCell(before, after) {
     if (color !== null) entry.style.setProperty("--tone", `var(--term-${((color % 6) + 6) % 6 || 6})`);
     return entry;
   });
-  const removed = before.length > after.length ? create("mark", "", `−${before.length - after.length}`) : "";
+  const removed = before.length > after.length ? create("mark", "", translate("{count} removed", { count: before.length - after.length })) : "";
   return create("td", "", create("div", "exercise-entries", ...entries, removed));
 }
 
@@ -141,6 +220,7 @@ class StepPanel {
   #tables = ["State after the step", "State of the other nodes"].map((label) =>
     Object.assign(create("div", "exercise-nodes"), { role: "group", ariaLabel: translate(label), tabIndex: 0 }),
   );
+  #expandsArguments = false;
   #facts = create("dl", "exercise-facts");
   sentence = create("p", "exercise-sentence");
   element = create("div", "exercise-step", this.sentence, this.#tables[0], this.#facts, this.#tables[1]);
@@ -160,7 +240,7 @@ class StepPanel {
     this.#report = report;
     const step = report.steps[index];
     const position = translate("Step {number} of {count}.", { number: index + 1, count: report.steps.length });
-    this.sentence.replaceChildren(create("strong", "", position), " ", Object.assign(create("span", "", step.sentence), { lang: "en" }));
+    this.sentence.replaceChildren(create("strong", "", position), " ", Object.assign(create("span", "", ...withMessageType(step.sentence)), { lang: "en" }));
     const tables = this.#groups.map((group) => this.#table(group, report, index));
     this.#tables[0].replaceChildren(...tables.slice(0, 1));
     this.#tables[1].replaceChildren(...tables.slice(1));
@@ -175,14 +255,17 @@ class StepPanel {
   #table({ lanes, columns, entryLength }, report, index) {
     const heading = (/** @type {string} */ scope, /** @type {(Node | string)[]} */ ...content) => Object.assign(create("th", "", ...content), { scope });
     const tag = (/** @type {string} */ english) => create("small", "", ` ${translate(english)}`);
-    const headings = [...columns].map(([name, isDurable]) => heading("col", name, isDurable ? tag("on disk") : ""));
-    if (entryLength) headings.splice(COLUMNS_BEFORE_LOG, 0, heading("col", translate("log")));
+    // The entries take the place of a field that is named `log`.
+    const names = [...columns.keys()].filter((name) => !entryLength || name !== "log");
+    const title = (/** @type {string} */ name, text = name) => heading("col", text, columns.get(name) ? tag("on disk") : "");
+    const headings = names.map((name) => title(name));
+    if (entryLength) headings.splice(COLUMNS_BEFORE_LOG, 0, title("log", translate("log")));
     const step = report.steps[index];
     const rows = lanes.map((lane) => {
       const after = step.rows[lane] ?? { isUp: true, fields: [], entries: null };
-      const before = report.steps[index - 1]?.rows[lane] ?? after;
+      const before = report.steps[index - 1]?.rows[lane] ?? (lane === step.lane ? rowBefore(after, step.changes) : after);
       const textOf = (/** @type {ShownRow} */ row, /** @type {string} */ name) => row.fields.find((field) => field.name === name)?.text;
-      const cells = [...columns.keys()].map((name) => valueCell(textOf(before, name), textOf(after, name)));
+      const cells = names.map((name) => valueCell(textOf(before, name), textOf(after, name)));
       if (entryLength) cells.splice(COLUMNS_BEFORE_LOG, 0, logCell(before.entries ?? [], after.entries ?? []));
       const row = create("tr", after.isUp ? "" : "is-down", heading("row", report.lanes[lane].name, after.isUp ? "" : tag("crashed")), ...cells);
       row.classList.toggle("is-acting", lane === step.lane);
@@ -194,6 +277,24 @@ class StepPanel {
     return table;
   }
 
+  /**
+   * A call's argument. A long one, which is usually the whole state, is a button that expands it in this and later steps.
+   * @param {string} json
+   */
+  #argument(json) {
+    const text = asLiteral(json);
+    if (text.length <= ARGUMENT_LENGTH) return text;
+    const button = Object.assign(create("button", "exercise-link"), { type: "button" });
+    const rest = create("span", "", text.slice(ARGUMENT_PREVIEW_LENGTH));
+    const update = (/** @type {boolean} */ isExpanded) => {
+      Object.assign(button, { ariaExpanded: String(isExpanded), textContent: text.slice(0, ARGUMENT_PREVIEW_LENGTH) + (isExpanded ? "" : "…") });
+      rest.hidden = !isExpanded;
+    };
+    button.addEventListener("click", () => update((this.#expandsArguments = button.ariaExpanded === "false")));
+    update(this.#expandsArguments);
+    return create("span", "", button, rest);
+  }
+
   /** @param {ShownStep} step */
   #showFacts({ calls, changes, sent, logs, lines }) {
     const code = (/** @type {(Node | string)[]} */ ...content) => create("dd", "exercise-value", ...content);
@@ -202,12 +303,15 @@ class StepPanel {
       link.addEventListener("click", () => this.#onLine(first));
       return [link, " "];
     });
+    const value = (/** @type {string | null} */ json) => (json === null ? translate("absent") : asLiteral(json));
+    const changed = changes.flatMap(({ path, before, after }) => [create("span", "", `${path}: ${value(before)} → `, create("mark", "", value(after))), " "]);
     const facts = {
-      Called: calls.map(({ name, arguments: values, result }) =>
-        code(create("strong", "", name), `(${values.join(", ")})`, ...(result === null ? [] : [" → ", create("strong", "", result)])),
-      ),
-      Changed: changes.map(({ path, before, after }) => code(`${path}: ${before ?? translate("absent")} → `, create("mark", "", after ?? translate("absent")))),
-      Sent: sent.map((text) => code(text)),
+      Called: calls.map(({ name, arguments: values, result }) => {
+        const list = values.flatMap((value) => [", ", this.#argument(value)]).slice(1);
+        return code(create("strong", "", name), "(", ...list, ")", ...(result === null ? [] : [" → ", create("strong", "", asLiteral(result))]));
+      }),
+      Changed: changed.length ? [create("dd", "exercise-value exercise-changes", ...changed)] : [],
+      Sent: sent.map((text) => code(...withMessageType(text))),
       Logged: logs.map((text) => code(text)),
       "Lines that ran": links.length ? [create("dd", "exercise-ranges", ...links)] : [],
     };

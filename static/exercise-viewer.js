@@ -61,6 +61,7 @@ class RunViewer {
   constructor(callbacks) {
     this.#callbacks = callbacks;
     this.#panel = new StepPanel(callbacks.onLine);
+    this.stage.dataset.loading = translate("Running…");
     const stepper = create("div", "exercise-stepper", this.#back, this.#next, this.#play);
     const controls = create("div", "exercise-controls", stepper, create("div", "exercise-views", this.#routine, this.#clusterButton));
     this.element.append(this.#picture, this.#panel.element, this.stage, controls);
@@ -107,6 +108,14 @@ class RunViewer {
     this.#setCluster(false);
     Object.assign(this.#panel.sentence, { ariaLive: "polite", ariaAtomic: "true" });
     this.#showStep(index);
+  }
+
+  /** Shows the cluster view in free play. */
+  playFreely() {
+    return this.#attempt(async () => {
+      await this.#showCluster(true);
+      /** @type {HTMLElement | null} */ (this.stage.querySelector('[data-do="free-play"]'))?.click();
+    });
   }
 
   /**

@@ -5,7 +5,7 @@
 /** In `sessionStorage`, the path of the page that the reader is opening from a full window. */
 const FULL_WINDOW_KEY = "exercise-full-window";
 
-/** @typedef {{ tab: HTMLElement, panel: HTMLElement, content: Element | null, placeholder: HTMLElement }} ShownTab */
+/** @typedef {{ tab: HTMLElement, panel: HTMLElement, content: Element[], placeholders: Comment[] }} ShownTab */
 
 class FullWindow {
   #section;
@@ -20,15 +20,15 @@ class FullWindow {
 
   /**
    * @param {HTMLElement} section
-   * @param {{ task: Element | null, code: HTMLElement, help: Element | null }} parts
+   * @param {{ task: Element[], code: HTMLElement, help: Element | null }} parts
    * @param {() => void} onChange called when the code has become visible or has changed its size
    */
   constructor(section, { task, code, help }, onChange) {
     this.#section = section;
     this.#onChange = onChange;
-    if (task) this.#addTab("Task", create("div", "exercise-panel"), task);
-    this.#code = this.#addTab("Your code", code, null);
-    if (help?.childElementCount) this.#addTab("Hints", create("div", "exercise-panel"), help);
+    if (task.length) this.#addTab("Task", create("div", "exercise-panel"), task);
+    this.#code = this.#addTab("Your code", code, []);
+    if (help?.childElementCount) this.#addTab("Hints", create("div", "exercise-panel"), [help]);
     this.#select(this.#code);
     this.tabList.addEventListener("keydown", (event) => this.#onTabKey(event));
     section.addEventListener("click", (event) => this.#onClick(event));
@@ -68,14 +68,14 @@ class FullWindow {
   /**
    * @param {string} label in English
    * @param {HTMLElement} panel
-   * @param {Element | null} content the part of the page that moves into the panel
+   * @param {Element[]} content the elements of the page that move into the panel
    */
   #addTab(label, panel, content) {
     panel.id = `${this.#section.id}-panel-${this.#tabs.length}`;
-    if (content) panel.tabIndex = 0;
+    if (content.length) panel.tabIndex = 0;
     const tab = Object.assign(create("button", "", translate(label)), { type: "button", role: "tab" });
     tab.setAttribute("aria-controls", panel.id);
-    const entry = { tab, panel, content, placeholder: create("div", "") };
+    const entry = { tab, panel, content, placeholders: content.map(() => new Comment()) };
     tab.addEventListener("click", () => this.#select(entry));
     this.tabList.append(tab);
     this.#tabs.push(entry);
@@ -118,15 +118,9 @@ class FullWindow {
   /** @param {boolean} isFull */
   #setFull(isFull) {
     if (isFull === this.#isFull) return;
-    // The page behind keeps its layout, so that the reader returns to the same place.
-    this.#section.style.height = isFull ? `${this.#section.offsetHeight}px` : "";
-    for (const { panel, content, placeholder } of this.#tabs) {
-      if (!content) continue;
-      if (isFull) {
-        placeholder.style.height = `${content.clientHeight}px`;
-        content.replaceWith(placeholder);
-        panel.append(content);
-      } else placeholder.replaceWith(content);
+    for (const { panel, content, placeholders } of this.#tabs) {
+      content.forEach((part, index) => (isFull ? part.replaceWith(placeholders[index]) : placeholders[index].replaceWith(part)));
+      if (isFull) panel.append(...content);
     }
     this.#section.classList.toggle("is-full", isFull);
     document.documentElement.classList.toggle("has-full-exercise", isFull);
@@ -134,7 +128,9 @@ class FullWindow {
     for (const element of this.#covered) element.inert = isFull;
     this.button.textContent = translate(isFull ? "Back to the page" : "Fill the window");
     this.#select(this.#code);
-    if (!isFull) this.button.focus({ preventScroll: true });
+    if (isFull) return;
+    this.#section.scrollIntoView({ behavior: "instant" });
+    this.button.focus({ preventScroll: true });
   }
 
   /** The rest of the page, except dialogs and live regions. */

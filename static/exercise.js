@@ -19,6 +19,21 @@ async function copyWhenReady(pending) {
   }
 }
 
+/**
+ * The elements that state an exercise's task. A stage of a series also has the text before them, which gives its rules.
+ * @param {Element} section
+ */
+function taskOf(section) {
+  const isStage = section.querySelector(".exercise-series");
+  const belongs = isStage ? ":not(.opening, h1, .demo, .exercise, .exercise-help)" : ".exercise-task";
+  const task = [];
+  for (let part = section.previousElementSibling; part?.matches(belongs); part = part.previousElementSibling) {
+    // Moving a style sheet would load it again.
+    if (!part.matches("link, script")) task.unshift(part);
+  }
+  return task;
+}
+
 class ExercisePage {
   #section;
   #name;
@@ -55,7 +70,7 @@ class ExercisePage {
   /** @param {HTMLElement} section */
   constructor(section) {
     const help = section.nextElementSibling?.matches(".exercise-help") ? section.nextElementSibling : null;
-    const task = section.previousElementSibling?.matches(".exercise-task") ? section.previousElementSibling : null;
+    const task = taskOf(section);
     const textOf = (/** @type {Element | null | undefined} */ element) => element?.textContent ?? "";
     const title = textOf(section.querySelector(".exercise-title"));
     this.#section = section;
@@ -64,7 +79,7 @@ class ExercisePage {
     this.#solution = textOf(help?.querySelector(".exercise-solution pre"));
     this.#store = new CodeStore(this.#name, this.#starter, () => this.#onChangeElsewhere(), section.dataset.previous);
     const label = translate("Your code for “{title}”", { title });
-    const taskNames = [section.dataset.names, ...[...(task?.querySelectorAll("code") ?? [])].map(textOf)].join("\n");
+    const taskNames = [section.dataset.names, ...task.flatMap((part) => [...part.querySelectorAll("code")]).map(textOf)].join("\n");
     this.#editor = new CodeEditor({ label, helpId: `${section.id}-keys`, taskNames, onInput: () => this.#onEdit() });
     const model = textOf(section.querySelector(".exercise-model"));
     this.#runner = new Runner({ id: this.#name, title, model }, (shared) => this.#share(shared), {
@@ -280,11 +295,11 @@ class ExercisePage {
     if (shared) this.#banner.querySelector("p")?.focus({ preventScroll: true });
   }
 
-  /** @param {SharedCode} shared */
-  async #share(shared) {
-    const encoding = encodeLink(this.#name, shared);
+  /** @param {SharedCode | Promise<SharedCode>} pending */
+  async #share(pending) {
+    const encoding = Promise.resolve(pending).then((shared) => encodeLink(this.#name, shared));
     const copying = copyWhenReady(encoding);
-    const link = await encoding;
+    const [shared, link] = [await pending, await encoding];
     if (!link) return this.#notify("This code is too long for a link.");
     const field = Object.assign(create("input", ""), { value: link, readOnly: true, ariaLabel: translate("Link") });
     field.addEventListener("focus", () => field.select());
@@ -332,6 +347,7 @@ class ExercisePage {
     if (outcome?.status !== "passed") return;
     const { next, nextTitle = "" } = this.#section.dataset;
     if (next) this.#runner.offerNext(next, nextTitle);
+    this.#runner.offerFreePlay();
     if (!isOwn) return;
     this.#store.write({ passed: true });
     this.#markSolved();

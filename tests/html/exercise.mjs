@@ -125,13 +125,15 @@ onPage('a failure opens on its last step, and each step explains itself', 'serie
   await press(tab, 'check', 'failed', FORGETFUL);
   const rows = await tab.locator('.exercise-tests li').evaluateAll((all) => all.map((row) => `${row.firstChild.textContent}: ${row.dataset.status}`));
   assert.deepEqual(rows.slice(-3), ['Stage 1: passed', 'Restarts: failed', 'Pauses: waiting']);
-  const [first, last] = (await texts(tab, '.exercise-message a')).map((text) => Number(/step (\d+)/.exec(text)[1]));
+  const cited = tab.locator('.exercise-message a', { hasText: 'in step' });
+  const [first, last] = (await cited.allTextContents()).map((text) => Number(/step (\d+)/.exec(text)[1]));
   assert.equal(await stepNumber(tab), last);
 
-  await tab.click('.exercise-message a');
+  await cited.first().click();
+  assert.deepEqual(await texts(tab, '.exercise-sentence span strong'), ['count']);
   assert.equal(await tab.getAttribute('.timeline-step.is-selected', 'data-step'), String(first - 1));
   assert.match(await tab.textContent('.exercise-facts'), /Calledcount\(.*\) → 1Changed.*last: .* → 1.*Sent.*Loggednow 1Lines that ran/);
-  assert.deepEqual(await texts(tab, '.exercise-nodes mark'), ['0 → 1']);
+  assert.deepEqual(await texts(tab, '.exercise-nodes mark'), ['0 → 1', 'issued: 0 → 1']);
   assert.match(await tab.textContent('.exercise-entry.is-changed'), /^#1/);
   assert.deepEqual((await markedLines(tab, 'has-run')).filter((line) => line > 1), [2, 5, 6, 7]);
   assert.match(await tab.getAttribute('.exercise-lines > :nth-child(5)', 'data-note'), /→ 1/);
@@ -141,9 +143,9 @@ onPage('a failure opens on its last step, and each step explains itself', 'serie
   await click(tab, 'back');
   const sentence = await tab.textContent('.exercise-sentence span');
   await tab.check('.exercise-routine input');
-  await tab.waitForFunction((step) => !document.querySelector('.exercise-message a').textContent.endsWith(` ${step}`), first);
+  await tab.getByRole('link', { name: `issued 1 in step ${first}`, exact: true }).waitFor({ state: 'detached' });
   assert.equal(await tab.textContent('.exercise-sentence span'), sentence);
-  assert.ok((await tab.textContent('.exercise-message a')).endsWith(` ${await stepNumber(tab)}`));
+  assert.ok((await cited.first().textContent()).endsWith(` ${await stepNumber(tab)}`));
 
   await tab.keyboard.press('End');
   await click(tab, 'back');
@@ -151,8 +153,47 @@ onPage('a failure opens on its last step, and each step explains itself', 'serie
   await click(tab, 'play');
   await tab.waitForSelector('[data-action="forward"][aria-disabled="true"] + [data-action="play"]');
   await editor(tab).fill(`// Moved.\n${FORGETFUL}`);
-  await tab.click('.exercise-message a');
+  await cited.first().click();
   assert.deepEqual(await markedLines(tab, 'has-run'), []);
+});
+
+onPage('a long argument is shortened until it is expanded', 'series/count', async (tab) => {
+  await press(tab, 'run', 'ran', `function count(state) {\n  state.padding = '${'a,b:'.repeat(30)}';\n  return state.disk.issued.length;\n}`);
+  const call = tab.locator('.exercise-facts dd').first();
+  while (!(await tab.isVisible('.exercise-facts [aria-expanded]'))) await click(tab, 'forward');
+  assert.match(await call.innerText(), /^count\(\{disk: \{issued: ?…, out\) → 1$/);
+  await tab.click('.exercise-facts [aria-expanded="false"]');
+  assert.ok((await call.innerText()).includes(`[0]}, padding: "${'a,b:'.repeat(30)}"}, out)`));
+});
+
+onPage('after a pass, the reader can crash their cluster and share that run', 'series/restart', async (tab) => {
+  await tab.evaluate(useStrictClipboard);
+  await press(tab, 'check', 'passed', source('series/restart/solution'));
+  await click(tab, 'explore');
+  await tab.click(`${STAGE} [data-do="tool:crash"]`);
+  assert.equal(await tab.locator('.exercise-stage').evaluate((stage) => stage.scrollHeight - stage.clientHeight), 0, 'the tools need scrolling');
+  await tab.click(`${STAGE} .demo-drawing:visible [data-do$=":2"]:not(.link)`);
+  await tab.waitForSelector(`${STAGE} [data-do="undo"]:enabled`);
+  await tab.click(`${STAGE} [data-do="share"]`);
+  const link = await (await tab.waitForFunction(() => window.copied)).jsonValue();
+
+  await tab.goto('about:blank');
+  await tab.goto(link);
+  await press(tab, 'replay', 'ran');
+  await tab.press('.exercise-timeline', 'End');
+  assert.deepEqual(await texts(tab, '.exercise-nodes .is-down th'), ['counter crashed']);
+});
+
+onPage('code that the last release saved opens with its earlier versions', 'series/restart', async (tab) => {
+  await tab.evaluate(() => {
+    const saved = { restart: { code: 'mine()', passed: true, earlier: ['older()'] } };
+    localStorage.setItem(`exercises:${document.documentElement.dataset.book}`, JSON.stringify(saved));
+  });
+  await tab.reload();
+  assert.equal(await editor(tab).inputValue(), 'mine()');
+  assert.deepEqual(await texts(tab, '#_nav a:has(.tick)'), ['Restart (Solved)']);
+  await click(tab, 'restore');
+  assert.equal(await editor(tab).inputValue(), 'older()');
 });
 
 onPage('the editor pairs brackets, toggles comments, and keeps undo', 'series/count', async (tab) => {
@@ -239,9 +280,9 @@ onPage('a pass is marked, and code carries forward without being lost', 'series/
   const [download] = await Promise.all([tab.waitForEvent('download'), tab.click('[data-do="export"]')]);
   await tab.evaluate(() => localStorage.clear());
   await tab.setInputFiles('#_progress input', await download.path());
-  await tab.waitForSelector('#_nav .tick');
-  await tab.goto(urlOf('series'));
-  assert.deepEqual(await texts(tab, '.prose a:has(.tick)'), ['Count (Solved)']);
+  await tab.getByText('Added to your progress').waitFor();
+  // The home page lists a page that its sidebar doesn't.
+  assert.deepEqual(await texts(tab, 'a:has(.tick)'), ['Count (Solved)']);
   await tab.goto(urlOf('series/restart'));
   assert.equal(await editor(tab).inputValue(), '// Second stage.');
   assert.equal(await tab.isVisible('.exercise-carry'), false);
@@ -255,12 +296,12 @@ onPage('the full window has tabs, keeps the focus inside, and lasts into the nex
   assert.match(await tab.getByRole('tabpanel').textContent(), /Hint 1 of 1/);
   await tab.click('[data-stage="restart"]');
   await tab.waitForURL(/restart/);
-  assert.match(await tab.getByRole('tabpanel').textContent(), /Keep the numbers unique/);
+  assert.match(await tab.getByRole('tabpanel').textContent(), /A crash erases.*Keep the numbers unique/s);
   await press(tab, 'check', 'failed');
   assert.deepEqual(await barriers(tab), []);
   await tab.keyboard.press('Escape');
   assert.equal(await tab.locator('[inert], .is-full').count(), 0);
-  assert.equal(await tab.isVisible('.exercise-task:has(+ .exercise + .exercise-help)'), true);
+  assert.equal(await tab.isVisible('.prose > p ~ .exercise-task + .exercise + .exercise-help'), true);
 });
 
 for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: PHONE })) {

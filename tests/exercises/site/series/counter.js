@@ -20,7 +20,7 @@ function counterExercise(tests) {
           out.record({ number });
           out.send(from, { number });
         },
-        show: (state) => ({ last: state.last ?? state.disk.last ?? 0 }),
+        show: (state) => ({ last: state.last ?? state.disk.last ?? 0, sizes: { issued: state.disk.issued.length, limit: 99 } }),
         entries: (state) => state.disk.issued.map((number) => ({ text: `#${number}`, color: number, isSolid: true })),
       },
     },
