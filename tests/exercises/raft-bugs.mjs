@@ -4,7 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { bugs, designs } from "../../exercises/build-raft/tests/bugs.mjs";
+import { bugs, designs, otherBugs } from "../../exercises/build-raft/tests/bugs.mjs";
 import { loadRuntime, readModel } from "./runtime.mjs";
 
 const USAGE = `Usage: node raft-bugs.mjs SITE [--sample] [--only TEXT] [--seed NUMBER]
@@ -35,6 +35,16 @@ function edit(code, edits, name) {
 }
 
 /**
+ * @param {Omit<Case, "code"> & { edits: Edits }} bug
+ * @param {string} code
+ * @param {string} suffix Names the solution, unless it is the reference.
+ * @returns {Case}
+ */
+function plant(bug, code, suffix) {
+  return { ...bug, name: bug.name + suffix, code: edit(code, bug.edits, bug.name + suffix), isSample: bug.isSample && !suffix };
+}
+
+/**
  * The cases of one stage: its solution in each design, with and without each bug, and the solutions that must also pass it.
  * @param {number} stage
  * @returns {Case[]}
@@ -47,16 +57,19 @@ function casesOf(stage) {
   const planted = [{ name: "", edits: [] }, ...variants].flatMap((design) => {
     const suffix = design.name && `, ${design.name}`;
     const code = edit(reference, design.edits, design.name);
-    const own = bugs.filter((bug) => bug.stage === stage);
+    const own = bugs.filter((bug) => bug.stage === stage && !(suffix && bug.isHarmlessWithNoOp));
     return [
       { name: `The solution${suffix}`, stage, code, isSample: isLast && !suffix },
-      ...own.map((bug) => ({ ...bug, name: bug.name + suffix, code: edit(code, bug.edits, bug.name), isSample: bug.isSample && !suffix })),
+      ...own.map((bug) => plant(bug, code, suffix)),
     ];
   });
   const others = readdirSync(join(COURSE, "tests")).filter((name) => name.endsWith(".js")).sort();
   const complete = others.map((name) => ({ name, stage, code: read("tests", name) }));
   if (!isLast) complete.push({ name: "The last stage's solution", stage, code: read(STAGES[STAGES.length - 1], "solution.js") });
-  return [...planted, ...complete];
+  const kept = bugs.filter((bug) => isLast && bug.isKept).map((bug) => ({ ...plant(bug, reference, ", still in the last stage"), stage }));
+  const foreign = Object.entries(otherBugs).flatMap(([file, list]) =>
+    list.filter((bug) => bug.stage === stage).map((bug) => plant(bug, read("tests", file), `, in ${file}`)));
+  return [...planted, ...kept, ...foreign, ...complete];
 }
 
 /**
@@ -66,10 +79,11 @@ function casesOf(stage) {
  * @param {number | undefined} seed
  */
 async function check(newChecker, { name, stage, code, expect, stepsMax = Infinity }, seed) {
-  const [start, checker] = [performance.now(), newChecker()];
+  const [start, checker] = [process.cpuUsage(), newChecker()];
   const model = readModel(join(COURSE, STAGES[stage - 1]));
   const { status, message, run, tests = [] } = checker.load(code, model) ?? (await checker.search("check", { seed }));
-  const seconds = (performance.now() - start) / 1000;
+  const { user, system } = process.cpuUsage(start);
+  const seconds = (user + system) / 1e6;
   const report = expect && run ? checker.report(run, "folded") : undefined;
   const steps = report?.steps.filter((/** @type {{ kind: string }} */ step) => step.kind !== "start").length ?? 0;
   const isGood = expect ? status !== "passed" && expect.test(message) && steps <= stepsMax : status === "passed";
@@ -106,7 +120,7 @@ for (const testCase of cases) {
 }
 if (failures.length > 0) {
   const [seconds, steps] = [median(failures.map((result) => result.seconds)), median(failures.map((result) => result.steps))];
-  console.log(`${failures.length} bugs; the median is found in ${seconds.toFixed(1)} s and has ${steps} steps`);
+  console.log(`${failures.length} bugs; the median is found in ${seconds.toFixed(1)} s of CPU time and has ${steps} steps`);
   if (steps > MEDIAN_STEPS_MAX && !options.sample && !options.only) {
     console.log(`FAIL the median failure should have at most ${MEDIAN_STEPS_MAX} steps`);
     process.exitCode = 1;

@@ -42,10 +42,13 @@ function lingeringLeader({ nodes, history, cite }) {
   return `${elected}, but ${first.server} still leads term ${first.term}, although it can reach a server that knows better`;
 }
 
+/** Lets a replaced leader send heartbeats to `other` until it steps down. */
+const hearOfNewTerm = (leader, other) => talk(leader, [other], 20, ({ nodes }) => !isLeader(nodes[leader]));
+
 const electionTests = (budget) => [
   {
     name: "A healthy cluster keeps its leader",
-    schedules: budget(30, 6),
+    schedules: budget(30, 14),
     nodes: cluster(THREE, 0, [], timedServer()).nodes,
     faults: {},
     untimed: false,
@@ -53,37 +56,50 @@ const electionTests = (budget) => [
     settle: 2500,
     safety: { ...SAFETY, "A working leader stays in office": needlessElection },
   },
-  scripted("A leader that is cut off is replaced", budget(10, 3), cluster(THREE), () => [elect("S1", "S2", "S3"), talk("S1", ["S2", "S3"], 6)], {
+  scripted("A leader that is cut off is replaced", budget(10, 2), cluster(THREE), () => [elect("S1", "S2", "S3"), talk("S1", ["S2", "S3"], 6)], {
     ending: { groups: [["S1"], ["S2", "S3"]] },
     liveness: livenessOf(["S2", "S3"]),
   }),
-  scripted("A replaced leader steps down", budget(10, 3), cluster(THREE), () => [elect("S1", "S2"), lose(), elect("S3", "S2"), lose()], {
+  scripted("A replaced leader steps down", budget(10, 2), cluster(THREE), () => [elect("S1", "S2"), lose(), elect("S3", "S2"), lose()], {
     ending: { groups: [["S1"], ["S3"]] },
     liveness: { "A replaced leader steps down": lingeringLeader },
   }),
-  scripted("A former leader can be elected again", budget(10, 3), cluster(THREE), () => [
-    elect("S1", "S2"), elect("S2", "S1"), elect("S3", "S1", "S2"), lose(),
+  scripted("A former leader can be elected again", budget(10, 2), cluster(THREE), () => [
+    elect("S1", "S3"), lose(), elect("S2", "S3"), lose(), overtake("S3", "S2"), lose(), hearOfNewTerm("S1", "S3"), hearOfNewTerm("S2", "S3"), lose(),
   ], {
     ending: { crash: ["S3"] },
     liveness: livenessOf(["S1", "S2"]),
   }),
-  scripted("Three of five servers recover from a split vote", budget(10, 3), cluster(FIVE), () => [campaign("S1", "S2", "S3"), lose()], {
+  scripted("Three of five servers recover from a split vote", budget(10, 2), cluster(FIVE), () => [
+    ...THREE.map((name) => campaign(name, "S4", "S5")), lose(),
+  ], {
     ending: { crash: ["S4", "S5"] },
     liveness: livenessOf(THREE),
   }),
-  scripted("Two candidates compete for one vote", budget(30, 8), cluster(THREE), () => [
-    campaign("S1", "S3"), elect("S1", "S2"), talk("S1", ["S2"], 2), elect("S3", "S2"),
+  scripted("Two candidates compete for one vote", budget(30, 10), cluster(THREE), () => [
+    campaign("S1", "S2"), campaign("S3", "S2"), elect("S1", "S2"), deliver(["S1"], "S2"), exchange("S3", "S2"), exchange("S3", "S1"),
+  ]),
+  scripted("Two candidates ask each other", budget(20, 6), cluster(THREE), () => [
+    campaign("S1", "S2"), campaign("S3", "S2"), deliver(["S3"], "S1"), elect("S1", "S2"), deliver(["S1"], "S3"),
+  ]),
+  scripted("A candidate is late for an election", budget(4, 2), cluster(THREE), () => [
+    elect("S1", "S2"), exchange("S1", "S2"), lose(), campaign("S3"), exchange("S3", "S2"), exchange("S3", "S1"),
+  ]),
+  scripted("A candidate is a term behind", budget(4, 2), cluster(THREE), () => [
+    elect("S1", "S2"), overtake("S2", "S1"), lose(), hearOfNewTerm("S1", "S2"), lose(), campaign("S3"), exchange("S3", "S1"),
   ]),
   scripted("Votes arrive late", budget(30, 8), cluster(THREE), () => [
-    campaign("S1"), deliver(["S1"], "S2"), talk("S1", [], 1), elect("S3", "S2"), deliver(["S2"], "S1"),
+    campaign("S1", "S2"), deliver(["S1"], "S2"), overtake("S1", "S2"), elect("S3", "S2"), deliver(["S2"], "S1"), deliverAll(),
   ]),
-  scripted("Two of five servers elect no leader", budget(40, 12), cluster(FIVE), () => [
-    campaign("S1"), elect("S3", "S4", "S5"), talk("S1", ["S2"], 12),
+  scripted("Requests for votes arrive late", budget(20, 8), cluster(THREE), () => [
+    elect("S1", "S2"), elect("S3", "S2"), exchange("S1", "S3"), deliverAll(),
   ]),
-  scripted("Votes don't carry over to the next term", budget(20, 6), cluster(FIVE), () => [
-    campaign("S1"), [{ groups: [["S1", "S2"]], timers: [] }], talk("S1", [], 1), [{ groups: [["S1", "S3"]], timers: [] }],
-    lose(), elect("S4", "S2", "S5"),
+  scripted("Two of five servers elect no leader", budget(50, 30), cluster(FIVE), () => [
+    campaign("S1", "S2", "S4"), elect("S3", "S4", "S5"), talk("S1", ["S2"], 12),
   ]),
-  { name: "Random faults in elections, three servers", schedules: budget(150, 15), steps: 60, ...cluster(THREE) },
-  { name: "Random faults in elections, five servers", schedules: budget(150, 15), steps: 100, ...cluster(FIVE) },
+  scripted("Votes don't carry over to the next term", budget(20, 4), cluster(FIVE), () => [
+    campaign("S1", "S2", "S3"), exchange("S1", "S2"), lose(), campaign("S1", "S2", "S3"), exchange("S1", "S3"), lose(), elect("S4", "S2", "S5"),
+  ]),
+  { name: "Random faults in elections, three servers", schedules: budget(150, 12), steps: 60, ...cluster(THREE) },
+  { name: "Random faults in elections, five servers", schedules: budget(150, 10), steps: 100, ...cluster(FIVE) },
 ];

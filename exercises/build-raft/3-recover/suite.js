@@ -1,34 +1,44 @@
 // The tests that stage 3 adds.
 
+/** S1 leads, and all three logs have one command. */
+const shareEntry = (client) => [...elect("S1", "S2"), ...perform(client, "put", "S1", ["S2"]), ...copy("S1", ["S2", "S3"])];
+
 const recoveryTests = (budget) => [
-  scripted("A voter restarts during an election", budget(20, 6), cluster(THREE), () => [
-    campaign("S1", "S3"), elect("S1", "S2"), restart("S2"), elect("S3", "S2"),
+  scripted("A voter restarts during an election", budget(10, 3), cluster(THREE), () => [
+    campaign("S1", "S2"), campaign("S3", "S2"), elect("S1", "S2"), restart("S2"), exchange("S3", "S2"), tryToElect("S3", "S2"),
   ]),
   scripted("A leader restarts during an election", budget(20, 6), cluster(THREE), () => [
-    campaign("S1", "S3"), elect("S1", "S2"), restart("S1"), elect("S3", "S1"),
+    campaign("S1", "S2"), campaign("S3", "S2"), elect("S1", "S2"), restart("S1"), exchange("S3", "S1"),
   ]),
-  scripted("Every server restarts", budget(20, 4), cluster(THREE, 2), () => [
+  scripted("A follower restarts and hears from a replaced leader", budget(10, 2), cluster(THREE, 2), () => [
+    elect("S1", "S2"), lose(), elect("S3", "S2"), append("S3", "Ben"), copy("S3", ["S2"]), restart("S2"), append("S1", "Ann"), talk("S1", ["S2"], 10),
+  ]),
+  scripted("Every server restarts", budget(10, 3), cluster(THREE, 2), () => [
     elect("S1", "S2"), append("S1", "Ann"), copy("S1", ["S2"]), lose(), restart("S1", "S2", "S3"), request("Ben"),
   ], { ending: {} }),
-  scripted("A candidate has missed entries", budget(20, 5), cluster(THREE, 2), () => [
-    elect("S1", "S2"), append("S1", "Ann"), copy("S1", ["S2", "S3"]), append("S1", "Ben"), copy("S1", ["S2"]), lose(), tryToElect("S3", "S2"),
+  scripted("A candidate has missed an entry", budget(10, 3), cluster(THREE, 2), () => [
+    shareEntry("Ann"), append("S1", "Ben"), copy("S1", ["S2"]), lose(), tryToElect("S3", "S2"), restart("S1"), tryToElect("S3", "S1"),
   ]),
-  scripted("A candidate has a long but outdated log", budget(20, 5), cluster(THREE, 3), () => [
-    elect("S1", "S2"), append("S1", "Ann"), append("S1", "Ben"), lose(),
-    elect("S2", "S3"), appendOwn("S2", "Cem"), copy("S2", ["S3"]), lose(), tryToElect("S1", "S3"),
+  scripted("A candidate has a long but outdated log", budget(10, 3), cluster(THREE, 3), () => [
+    shareEntry("Cem"), append("S1", "Ann"), append("S1", "Ben"), lose(),
+    elect("S2", "S3"), appendOwn("S2", "Cem"), copy("S2", ["S3"]), lose(), tryToElect("S1", "S3"), tryToElect("S1", "S2"),
   ]),
-  scripted("A candidate has a short but newer log", budget(10, 3), cluster(THREE, 3), () => [
-    elect("S1", "S2"), append("S1", "Ann"), append("S1", "Ben"), lose(), elect("S2", "S3"), appendOwn("S2", "Cem"), lose(),
+  scripted("A candidate has a short but newer log", budget(10, 2), cluster(THREE, 3), () => [
+    elect("S1", "S2"), append("S1", "Ann"), append("S1", "Ben"), lose(), elect("S2", "S3"), appendOwn("S2", "Cem"), lose(), restart("S2"),
   ], {
     ending: { crash: ["S3"] },
     liveness: livenessOf(["S1", "S2"]),
   }),
-  scripted("Only one of three remaining servers can win", budget(10, 2), cluster(FIVE, 1), () => [
+  scripted("Two candidates compete for a voter that is behind", budget(15, 5), cluster(THREE, 1), () => [
+    elect("S1", "S3"), append("S1", "Ann"), copy("S1", ["S3"]), lose(), restart("S1", "S3"),
+    campaign("S1", "S2"), campaign("S3", "S2"), elect("S1", "S2"), deliver(["S1"], "S2"), exchange("S3", "S2"),
+  ]),
+  scripted("Only one of three remaining servers can win", budget(6, 2), cluster(FIVE, 1), () => [
     elect("S5", "S3", "S4"), append("S5", "Ann"), copy("S5", ["S3", "S4"]), lose(), restart("S3"),
   ], {
     ending: { crash: ["S4", "S5"] },
     liveness: livenessOf(THREE),
   }),
-  { name: "Random crashes, three servers", schedules: budget(200, 12), ...cluster(THREE, 2) },
-  { name: "Random crashes, five servers", schedules: budget(60, 4), steps: 200, ...cluster(FIVE, 2) },
+  { name: "Random crashes, three servers", schedules: budget(200, 8), ...cluster(THREE, 2) },
+  { name: "Random crashes, five servers", schedules: budget(60, 3), steps: 200, ...cluster(FIVE, 2) },
 ];

@@ -12,5 +12,5 @@ import "../4-commit/suite.js";
 import "../5-apply/suite.js";
 import "../6-read/suite.js";
 
-const run = [["Ann", "get"], ["Ann", "put"], ["Ben", "get"], ["Ann", "cas"], ["Ann", "get"]];
+const run = [["Ann", "get"], ["Ann", "put"], ["Ben", "get"], ["Ann", "get"], ["Ann", "cas"], ["Ann", "get"]];
 defineStage(cluster(THREE, 2, [...READS, "cas"]), run, [electionTests, replicationTests, recoveryTests, commitTests, applyTests, readTests]);

@@ -11,6 +11,10 @@ const OPERATIONS = {
   "put y": ({ number }) => ({ op: "put", key: "y", value: number }),
   "cas y": ({ number, known }) => ({ op: "cas", key: "y", expected: known.y ?? null, value: number }),
   "get y": () => ({ op: "get", key: "y" }),
+  // With a fixed value, one client can see whether another's write has happened. A script writes it only once.
+  "put 0": () => ({ op: "put", key: "x", value: 0 }),
+  "cas to 0": ({ known }) => ({ op: "cas", key: "x", expected: known.x ?? null, value: 0 }),
+  "cas from 0": ({ number }) => ({ op: "cas", key: "x", expected: 0, value: number }),
 };
 
 /** The keys of a test that describe its nodes and faults. Servers crash at random from stage 3 on. */
@@ -47,16 +51,14 @@ function abstractState({ nodes, down }) {
 /**
  * Defines this stage's exercise. A suite is a function that returns a stage's tests. It receives a function that picks the
  * number of schedules: the first number in the suite's own stage, and the second in later stages.
+ *
+ * The stage's own scripts run first, since they find most mistakes in the new code, and its slower random tests run last.
  */
 function defineStage({ nodes, faults }, run, suites) {
-  const tests = [];
-  suites.forEach((suite, index) => {
-    const isOwn = index + 1 === STAGE;
-    for (const test of suite((own, later) => (isOwn ? own : later))) {
-      if (!isOwn) test.group = `Stage ${index + 1} still passes`;
-      tests.push(test);
-    }
-  });
+  const own = suites.at(-1)((first) => first);
+  const earlier = suites.slice(0, -1).flatMap((suite, index) =>
+    suite((_, second) => second).map((test) => Object.assign(test, { group: `Stage ${index + 1} still passes` })));
+  const tests = [...own.filter((test) => "script" in test), ...earlier, ...own.filter((test) => !("script" in test))];
   exercise({
     requires: ["init", "onStart", "onTimer", "onMessage", ...(STAGE >= 2 ? ["onRequest"] : [])],
     nodes,

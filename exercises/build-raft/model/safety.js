@@ -9,7 +9,10 @@ function replayLogs(history, visit) {
   for (const record of history) {
     const log = record.server && (logs[record.server] ??= []);
     let removed = [];
-    if (record.type === "start") removed = log.splice(record.length);
+    if (record.type === "start") {
+      log.length = commonLength(log.map(({ name }) => name), record.log);
+      for (const name of record.log.slice(log.length)) log.push({ name, index: log.length + 1, record });
+    }
     if (record.type === "log") {
       removed = log.splice(record.kept);
       for (const name of record.added) log.push({ name, index: log.length + 1, record });
@@ -19,10 +22,22 @@ function replayLogs(history, visit) {
   }
 }
 
+/**
+ * Whether the last step may have made a record that passes `test`. Properties are checked after every step, so they use this to
+ * skip the steps that can't violate them. A step makes at most three records.
+ */
+function hasJust(history, test) {
+  const last = history.at(-1);
+  return history.slice(-3).some((record) => record.server === last.server && test(record));
+}
+
+/** Limits a property to the steps that make a record of one type. */
+const onRecord = (type, property) => (world) => (hasJust(world.history, (record) => record.type === type) ? property(world) : undefined);
+
 const holds = (log, entry) => log?.[entry.index - 1]?.name === entry.name;
 const holdersOf = (logs, entry) => Object.keys(logs).filter((name) => holds(logs[name], entry));
 
-/** From stage 3 on, every server has recorded its start, and so has a log. */
+/** Every server has recorded its start, and so has a log. */
 const isMajority = (count, logs) => count * 2 > Object.keys(logs).length;
 
 /**
@@ -58,6 +73,8 @@ function trackCommitted() {
 
 /** Finds a leader that was elected without one of the entries that `track` returns for an earlier term. */
 function findLoss(history, track, describe) {
+  const newest = history.reduce((term, record) => (record.type === "elected" ? Math.max(term, record.term) : term), 0);
+  if (!hasJust(history, (record) => record.type === "elected" || record.term < newest)) return;
   const leaders = [];
   let entries = [];
   replayLogs(history, (record, logs) => {
@@ -79,6 +96,11 @@ function oneLeaderPerTerm({ history, cite }) {
       return `${first.server} ${cite(first, `became leader of term ${first.term}`)}, and ${record.server} ${cite(record, "became leader of the same term")}`;
     }
   }
+}
+
+function termsGrow({ history, cite }) {
+  const record = history.findLast(({ type }) => type === "rewound");
+  return `${record.server} ${cite(record, `went back from term ${record.from} to term ${record.term}`)}`;
 }
 
 function logsMatch({ history, cite }) {
@@ -158,7 +180,7 @@ function commitsAreFinal({ history, cite }) {
   });
 }
 
-/** The rule behind Figure 8. Only random tests check it, after the scripts have had the chance to show a lost entry. */
+/** The rule behind Figure 8. It is checked only after a script has had the chance to show a lost entry. */
 function commitRule({ history, cite }) {
   const [trackSafe, track] = [trackDurable(), trackCommitted()];
   return replayLogs(history, (record, logs) => {
@@ -183,8 +205,17 @@ function repliesFollowCommits({ history, cite }) {
   });
 }
 
-const SAFETY = { "One leader per term": oneLeaderPerTerm };
-if (STAGE >= 2) Object.assign(SAFETY, { "Log matching": logsMatch, "Logs follow the leader": followersCopy });
-if (STAGE >= 4) Object.assign(SAFETY, { "Committed entries are never lost": committedEntriesSurvive, "Commits are final": commitsAreFinal });
+const SAFETY = { "One leader per term": onRecord("elected", oneLeaderPerTerm), "Terms never decrease": onRecord("rewound", termsGrow) };
+if (STAGE >= 2) {
+  SAFETY["Log matching"] = onRecord("log", logsMatch);
+  SAFETY["Logs follow the leader"] = onRecord("log", followersCopy);
+}
+if (STAGE >= 4) {
+  SAFETY["Committed entries are never lost"] = committedEntriesSurvive;
+  SAFETY["Commits are final"] = onRecord("commit", commitsAreFinal);
+  SAFETY["Acknowledged writes are committed"] = onRecord("return", repliesFollowCommits);
+}
 if (STAGE >= 3) SAFETY["Entries on a majority survive"] = majorityEntriesSurvive;
-if (STAGE >= 4) SAFETY["Acknowledged writes are committed"] = repliesFollowCommits;
+
+/** The keys of a test that also checks the commit rule itself. */
+const withCommitRule = () => ({ safety: { ...SAFETY, "The commit rule": onRecord("commit", commitRule) } });

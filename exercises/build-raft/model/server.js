@@ -21,6 +21,8 @@ function commandText(command) {
 /** Names an entry in sentences. Each write has its own value, so the name also identifies the entry. */
 const entryName = (entry) => `${commandText(entry.command)} (term ${entry.term})`;
 
+const entriesIn = (message) => Object.values(message ?? {}).find((value) => Array.isArray(value) && value[0]?.term);
+
 /** The number of items at the start of two lists that are equal. */
 function commonLength(one, other) {
   let length = 0;
@@ -56,6 +58,7 @@ function recordElection(before, after, out) {
   } else if (term > before.term) {
     out.mark("term");
   }
+  if (term < before.term) out.record({ type: "rewound", server: out.self, term, from: before.term });
 }
 
 /** Records that the log now has `added` after its first `kept` entries. */
@@ -78,13 +81,15 @@ function recordCommit(before, after, out) {
 }
 
 /** Calls one of the reader's handlers with an `out` whose peers are the other servers, and records its effects. */
-function watch(state, out, call) {
+function watch(state, out, call, isStart = false) {
   const before = snapshot(state);
   const { self, send, setTimer, cancelTimer, log } = out;
   const result = call({ self, peers: out.peers.filter(isServer), send, setTimer, cancelTimer, log });
   validate(state);
   const after = snapshot(state);
-  recordLog(before, after, state, out);
+  // A restart loses whatever isn't on disk, and `onStart` may restore it.
+  if (!isStart) recordLog(before, after, state, out);
+  else if (STAGE >= 2) out.record({ type: "start", server: out.self, log: after.log });
   recordElection(before, after, out);
   recordCommit(before, after, out);
   return { result, before, after };
@@ -105,11 +110,7 @@ const server = {
     validate(state);
     return state;
   },
-  onStart(state, out) {
-    // A restart loses whatever isn't on disk, which the properties must know.
-    if (STAGE >= 3) out.record({ type: "start", server: out.self, length: logOf(state).length });
-    return watch(state, out, (own) => solution.onStart(state, own)).result;
-  },
+  onStart: (state, out) => watch(state, out, (own) => solution.onStart(state, own), true).result,
   onTimer: (state, name, out) => watch(state, out, (own) => solution.onTimer(state, name, own)).result,
   onMessage(state, from, message, out) {
     if (!isServer(from)) {
@@ -118,7 +119,8 @@ const server = {
     }
     const { result, before, after } = watch(state, out, (own) => solution.onMessage(state, from, message, own));
     const count = after.log.length - commonLength(before.log, after.log);
-    if (count > ENTRIES_PER_MESSAGE && !after.isLeader) {
+    // A follower may also store entries that it has buffered, so entries that can be recognized are counted.
+    if (count > ENTRIES_PER_MESSAGE && !after.isLeader && (entriesIn(message)?.length ?? count) > ENTRIES_PER_MESSAGE) {
       throw new RangeError(`${out.self} takes ${count} entries from one message, but a message may carry at most ${ENTRIES_PER_MESSAGE}`);
     }
     return result;
@@ -130,7 +132,7 @@ const server = {
   },
   label(message) {
     if (typeof message?.type !== "string") return "message";
-    const entries = Object.values(message).find((value) => Array.isArray(value) && value[0]?.term);
+    const entries = entriesIn(message);
     if (entries) return entries.map((entry) => commandText(entry?.command)).join(", ");
     if (message.type === "reply") return message.value === undefined ? "ok" : JSON.stringify(message.value);
     const flags = Object.values(message).filter((value) => typeof value === "boolean");

@@ -1,36 +1,73 @@
 // The building blocks of scripts. Each returns waypoints that name a goal and not the messages that reach it, so that they
 // work for any design. Messages outside a waypoint's group wait, and may arrive in a later one.
 
-const lose = () => [{ lose: true, groups: [], until: () => true }];
-const restart = (...servers) => [{ crash: servers, restart: servers, groups: [], until: () => true }];
+const lose = () => [{ lose: true, groups: [] }];
+const restart = (...servers) => [{ crash: servers, restart: servers, groups: [] }];
+const repeat = (count, build) => Array.from({ length: count }, (_, index) => build(index)).flat();
+
+/** Delivers the messages from `senders` to `receiver`, and no others. */
+const deliver = (senders, receiver) => [
+  { groups: senders.map((name) => [name, receiver]), block: senders.map((name) => [receiver, name]), timers: [], optional: true },
+];
+
+/** Delivers the messages from `sender` to `receiver`, and then those in the other direction. */
+const exchange = (sender, receiver) => [...deliver([sender], receiver), ...deliver([receiver], sender)];
+
+/** Delivers every message that still waits, and the replies. */
+const deliverAll = () => [{ timers: [], steps: 40, optional: true }];
+
+/** Lets `name` fire its timers and talk to `others` for some steps, or until a goal is reached. */
+const talk = (name, others, steps, until = () => false) => [{ groups: [[name, ...others]], timers: [name], until, steps, optional: true }];
+
+// Elections
 
 /** Lets `candidate` win an election among `voters`. */
 function elect(candidate, ...voters) {
   const groups = [[candidate, ...voters]];
-  const until = ({ nodes }) =>
-    isLeader(nodes[candidate]) &&
-    Object.keys(nodes).every((name) => name === candidate || !isServer(name) || !outranks(nodes[name], nodes[candidate]));
   const outranks = (other, state) => isLeader(other) && termOf(other) > termOf(state);
-  // In some designs, a voter stays loyal to the old leader until its own timer fires.
+  const until = ({ nodes }) => isLeader(nodes[candidate]) && !Object.values(nodes).some((other) => outranks(other, nodes[candidate]));
+  // In some designs, a voter stays loyal to the old leader until its own timer fires. The candidate must then get ahead of it.
+  const breakLoyalty = [
+    { groups: voters.map((name) => [name]), steps: 16 * voters.length },
+    { groups: [[candidate]], steps: 16 },
+    { groups: voters.map((name) => [candidate, name]), block: voters.map((name) => [name, candidate]), timers: [] },
+    ...deliver(voters, candidate),
+  ];
   return [
-    { groups, timers: [candidate], until, steps: 25 * voters.length, optional: true },
-    { groups: voters.map((name) => [name]), until, steps: 18 * voters.length, optional: true },
-    { groups, timers: [candidate], until, steps: 25 * voters.length },
+    { groups, timers: [candidate], until, steps: 30 * voters.length, optional: true },
+    ...breakLoyalty.map((waypoint) => ({ ...waypoint, until, optional: true })),
+    { groups, timers: [candidate], until, steps: 100 * voters.length },
   ];
 }
 
 /** Gives `candidate` every chance to win an election that it should lose. */
-const tryToElect = (candidate, ...voters) => elect(candidate, ...voters).map((waypoint) => ({ ...waypoint, optional: true }));
+const tryToElect = (candidate, ...voters) =>
+  elect(candidate, ...voters).map((waypoint) => ({ ...waypoint, steps: Math.min(waypoint.steps ?? 20, 20), optional: true }));
 
-/** Lets each of `servers` start an election, whose messages wait. */
-const campaign = (...servers) =>
-  servers.map((name) => ({ groups: [[name]], until: ({ nodes }) => nodes[name].role !== "follower", steps: 10, optional: true }));
+/** Lets `name` start an election, whose requests wait. With PreVote, it needs the consent of `voters` first. */
+function campaign(name, ...voters) {
+  const until = ({ nodes }) => nodes[name].role === "candidate" && voters.every((voter) => termOf(nodes[voter]) < termOf(nodes[name]));
+  return talk(name, voters, 40, until);
+}
+
+/** Lets `name` fire its timers, alone, until its term is higher than that of `other`. */
+const overtake = (name, other) => talk(name, [], 30, ({ nodes }) => termOf(nodes[name]) > termOf(nodes[other]));
+
+/**
+ * Ends a script with fresh heartbeats, whose replies are lost. Otherwise an overdue election timer would replace the leader at
+ * once, and hide that it is stuck.
+ */
+const stayInOffice = (leader, ...followers) => [
+  ...lose(), ...talk(leader, [], 2), ...followers.flatMap((name) => deliver([leader], name)), ...lose(),
+];
+
+// Logs
 
 const isIdle = ({ nodes }, client) => nodes[client].disk.current === null;
 
 /** Makes `client` start an operation, unless it still waits for one. */
 const request = (client, operation = "put") => [
-  { groups: [], until: () => true, plan: (world) => ({ requests: isIdle(world, client) ? [[client, operation]] : [] }) },
+  { groups: [], plan: (world) => ({ requests: isIdle(world, client) ? [[client, operation]] : [] }) },
 ];
 
 const hasCommand = ({ nodes }, name, client) =>
@@ -39,16 +76,14 @@ const hasCommand = ({ nodes }, name, client) =>
 /** Lets `leader` append a command of `client`, without telling the other servers. */
 const append = (leader, client, operation) => [
   ...request(client, operation),
-  { groups: [[leader, client]], timers: [client], until: (world) => hasCommand(world, leader, client), steps: 20 },
+  { groups: [[leader, client]], until: (world) => hasCommand(world, leader, client), steps: 30 },
 ];
 
 /** Like `append`, but only if `leader` has no entry of its own term, such as a no-op. */
 function appendOwn(leader, client) {
   const hasOwn = ({ nodes }) => logOf(nodes[leader]).at(-1)?.term === termOf(nodes[leader]);
-  return [
-    { groups: [], until: () => true, plan: (world) => ({ requests: !hasOwn(world) && isIdle(world, client) ? [[client, "put"]] : [] }) },
-    { groups: [[leader, client]], timers: [client], until: hasOwn, steps: 20 },
-  ];
+  const plan = (world) => ({ requests: !hasOwn(world) && isIdle(world, client) ? [[client, "put"]] : [] });
+  return [{ groups: [[leader, client]], plan, until: hasOwn, steps: 30, optional: true }];
 }
 
 /** Lets `leader` copy its log, or its first `length` entries, to `followers`. */
@@ -58,23 +93,24 @@ function copy(leader, followers, length = Infinity) {
     const log = names(nodes[leader]);
     return followers.every((name) => commonLength(log, names(nodes[name])) === log.length);
   };
-  return [{ groups: [[leader, ...followers]], timers: [leader], until, steps: 60 * followers.length }];
+  return [{ groups: [[leader, ...followers]], timers: [leader], until, steps: 100 * followers.length }];
 }
 
-/** Delivers the messages from `senders` to `receiver`, and no others. */
-const deliver = (senders, receiver) => [
-  { groups: senders.map((name) => [name, receiver]), block: senders.map((name) => [receiver, name]), timers: [] },
-];
-
-/** Lets `leader` fire its timers and talk to `others` for some steps. */
-const talk = (leader, others, steps) => [{ groups: [[leader, ...others]], timers: [leader], until: () => false, steps, optional: true }];
+/** Lets `leader` commit its whole log with `followers`, who don't learn of that yet. */
+const commit = (leader, followers) =>
+  talk(leader, followers, 100, ({ nodes }) => commitIndexOf(nodes[leader]) === logOf(nodes[leader]).length);
 
 /** Lets `client` finish its operation, with `leader` and `followers`. */
 const finish = (client, leader, followers) => [
-  { groups: [[leader, ...followers], [leader, client]], timers: [leader, client], until: (world) => isIdle(world, client), steps: 120 },
+  { groups: [[leader, ...followers], [leader, client]], timers: [leader, client], until: (world) => isIdle(world, client), steps: 200 },
 ];
 
 const perform = (client, operation, leader, followers) => [...request(client, operation), ...finish(client, leader, followers)];
+
+/** Lets `client` put a value, and loses the messages that would tell `followers` of the commit. */
+const putQuietly = (client, leader, followers) => [
+  ...append(leader, client), ...commit(leader, followers), ...finish(client, leader, []), ...lose(),
+];
 
 /** A test that follows a script. The script is built on demand, because the model may be loaded again for every call. */
 function scripted(name, schedules, { nodes, faults }, build, rest) {

@@ -2,14 +2,17 @@
 //
 // `stage` is the first stage in which a bug can do harm. `edits` are pairs of a text that occurs once in that stage's
 // solution, and its replacement. `expect` matches the failure's message. `source` is a report of the same mistake in a real
-// implementation or specification. The landing tier runs the bugs that have `isSample`.
+// implementation. The landing tier runs the bugs that have `isSample`. Those with `isKept` are also planted in the last stage's
+// solution, whose check repeats the earlier tests with fewer schedules.
 
 const TWO_LEADERS = /One leader per term/;
 const NO_LEADER = /A leader is elected/;
 const BAD_LOG = /Log matching|Logs follow the leader/;
 const STUCK = /Followers catch up|Every request is answered/;
+const BAD_LOG_OR_STUCK = new RegExp(`${BAD_LOG.source}|${STUCK.source}`);
+const EARLY_REPLY = /Acknowledged writes are committed/;
 const LOST_ENTRY = /Entries on a majority survive/;
-const BAD_COMMIT = /Commits are final|Committed entries are never lost/;
+const BAD_COMMIT = /Commits are final|Committed entries are never lost|The commit rule/;
 const NOT_LINEARIZABLE = /Linearizability/;
 
 const inMemory = (name, value) => [
@@ -23,13 +26,17 @@ const STORE = "if (termAt(log, index) !== entry.term) log.splice(index - 1, Infi
 const BACK_OFF = "Math.min(previous, message.index + 1)";
 const FOLLOW_COMMIT = "commitUpTo(state, Math.min(message.commitIndex, index), out);";
 const DUPLICATE = "if (session && seq <= session.seq) return session.result;";
+const MATCH = "Math.max(state.matchIndex[from], message.index)";
+const REQUEST_GUARD = '  if (state.role !== "leader") return;\n';
+const SAVE = "state.sessions[client] = { seq, result };";
+const READ_AT_ONCE = ["round: state.round });", "round: state.round });\n    answerReads(state, out);"];
 const FIRST_COMMIT = "  if (termAt(state.disk.log, state.commitIndex) !== state.disk.term) return;\n";
 const NO_OP = "  state.disk.log.push({ term: state.disk.term, command: null });\n";
 
 const ADD_NO_OP = ["  sendHeartbeats(state, out);\n}\n\n// Replication", `${NO_OP}  sendHeartbeats(state, out);\n}\n\n// Replication`];
 const SKIP_NO_OP = ["state.disk.log[state.commitIndex - 1];", "state.disk.log[state.commitIndex - 1];\n    if (!command) continue;"];
 
-/** Changes that keep a stage's solution correct. That stage's bugs are also planted on top of each. */
+/** Changes that keep a stage's solution correct. That stage's bugs are also planted on top of each, unless it makes them harmless. */
 export const designs = [
   { stage: 2, name: "with a no-op", edits: [ADD_NO_OP] },
   { stage: 3, name: "with a no-op", edits: [ADD_NO_OP] },
@@ -40,16 +47,16 @@ export const designs = [
 export const bugs = [
   // Stage 1
   {
-    stage: 1, name: "The vote is cleared on stepping down in the same term", expect: TWO_LEADERS, isSample: true,
+    stage: 1, name: "The vote is cleared on stepping down in the same term", expect: TWO_LEADERS, isSample: true, isKept: true,
     edits: [['  state.role = "follower";\n', '  state.role = "follower";\n  ("votedFor" in state ? state : state.disk).votedFor = null;\n']],
     source: "https://github.com/camunda/camunda/pull/5368",
   },
   {
-    stage: 1, name: "A duplicate vote is counted", expect: TWO_LEADERS,
+    stage: 1, name: "A duplicate vote is counted", expect: TWO_LEADERS, isKept: true,
     edits: [[" && !state.votes.includes(from)", ""]],
   },
   {
-    stage: 1, name: "A vote from an old term is counted", expect: TWO_LEADERS,
+    stage: 1, name: "A vote from an old term is counted", expect: TWO_LEADERS, isKept: true,
     edits: [[VOTE_GUARD, 'if (state.role !== "candidate") return;']],
   },
   {
@@ -95,6 +102,34 @@ export const bugs = [
     stage: 1, name: "A leader keeps its election timer", expect: /A working leader stays in office/,
     edits: [['  out.cancelTimer("election");\n', ""], ['if (name === "heartbeat")', 'if (name === "heartbeat" && state.role === "leader")']],
   },
+  {
+    stage: 1, name: "A leader that steps down doesn't set its election timer", expect: NO_LEADER,
+    edits: [['out.cancelTimer("heartbeat");\n    resetElectionTimer(out);', 'out.cancelTimer("heartbeat");']],
+  },
+  {
+    stage: 1, name: "A new leader clears its vote", expect: TWO_LEADERS,
+    edits: [['state.role = "leader";', 'state.role = "leader";\n  ("votedFor" in state ? state : state.disk).votedFor = null;']],
+  },
+  {
+    stage: 1, name: "A former leader counts its old votes", expect: TWO_LEADERS,
+    edits: [[VOTE_GUARD, "if (message.term !== state.disk.term) return;"]],
+  },
+  {
+    stage: 1, name: "A refusal counts as a vote", expect: TWO_LEADERS,
+    edits: [["message.granted && ", ""]],
+  },
+  {
+    stage: 1, name: "A candidate votes for a rival", expect: TWO_LEADERS,
+    edits: [["const isFree = ", 'const isFree = state.role === "candidate" || ']],
+  },
+  {
+    stage: 1, name: "An outdated heartbeat sets the term", expect: /Terms never decrease/,
+    edits: [["if (message.term > state.disk.term) {", 'if (message.term > state.disk.term || (message.type === "append" && message.term < state.disk.term)) {']],
+  },
+  {
+    stage: 1, name: "A candidate repeats its election in the same term", expect: NO_LEADER,
+    edits: [['  state.role = "candidate";\n  state.disk.term += 1;', '  if (state.role !== "candidate") state.disk.term += 1;\n  state.role = "candidate";']],
+  },
 
   // Stage 2
   {
@@ -126,6 +161,7 @@ export const bugs = [
   {
     stage: 2, name: "A conflicting entry is replaced, but those after it stay", expect: /Log matching|Logs follow the leader/,
     edits: [["log.splice(index - 1, Infinity, entry)", "log.splice(index - 1, 1, entry)"]],
+    source: "https://github.com/mofa-org/mofa/pull/1151",
   },
   {
     stage: 2, name: "The consistency check compares only lengths", expect: /Log matching|Followers catch up/,
@@ -136,12 +172,46 @@ export const bugs = [
     edits: [[STORE, "if (index <= log.length && termAt(log, index) !== entry.term) log.length = index - 1;\n    log.push(entry);"]],
   },
   {
-    stage: 2, name: "A heartbeat skips the consistency check", expect: /Followers catch up|Commits are final/,
+    stage: 2, name: "A heartbeat skips the consistency check", isHarmlessWithNoOp: true, expect: /Followers catch up|Commits are final/,
     edits: [[CHECK, "if (entries.length > 0 && termAt(log, prevIndex) !== prevTerm) return"]],
+    source: "https://github.com/cloud-software-foundation/c5/issues/43",
   },
   {
     stage: 2, name: "A message carries every missing entry", expect: /at most 2/,
     edits: [["prevIndex + ENTRIES_PER_MESSAGE", "log.length"]],
+  },
+  {
+    stage: 2, name: "A late heartbeat truncates the log", expect: BAD_LOG, isKept: true,
+    edits: [["let index = prevIndex;", "let index = prevIndex;\n  if (entries.length === 0) log.length = prevIndex;"]],
+    source: "https://github.com/willemt/raft/issues/37",
+  },
+  {
+    stage: 2, name: "The log is cut after the last entry of a message", expect: BAD_LOG,
+    edits: [["reply(true, index);", "if (entries.length > 0) log.length = index;\n  reply(true, index);"]],
+  },
+  {
+    stage: 2, name: "A conflicting entry is kept", expect: BAD_LOG_OR_STUCK,
+    edits: [[STORE, "if (index > log.length) log.push(entry);"]],
+  },
+  {
+    stage: 2, name: "A follower gives entries its current term", expect: BAD_LOG,
+    edits: [["Infinity, entry);", "Infinity, { ...entry, term: message.term });"]],
+  },
+  {
+    stage: 2, name: "A candidate appends commands", expect: BAD_LOG,
+    edits: [[REQUEST_GUARD, '  if (state.role === "follower") return;\n  if (state.role === "candidate") return void state.disk.log.push({ term: state.disk.term, command });\n']],
+  },
+  {
+    stage: 2, name: "A former leader keeps sending heartbeats", expect: BAD_LOG_OR_STUCK,
+    edits: [['    out.cancelTimer("heartbeat");\n', ""]],
+  },
+  {
+    stage: 2, name: "A repeated reply advances nextIndex again", expect: BAD_LOG_OR_STUCK,
+    edits: [["reply(true, index);", "reply(true, entries.length);"], ["Math.max(previous, message.index + 1)", "previous + message.index"]],
+  },
+  {
+    stage: 2, name: "A refusal lowers nextIndex only to the follower's length", expect: STUCK,
+    edits: [["retryAfter(log, prevIndex));", "log.length);"]],
   },
 
   // Stage 3
@@ -160,7 +230,7 @@ export const bugs = [
     source: "https://github.com/sile/noraft/pull/22",
   },
   {
-    stage: 3, name: "A candidate needs both the later term and the longer log", expect: NO_LEADER,
+    stage: 3, name: "A candidate needs both the later term and the longer log", expect: NO_LEADER, isKept: true,
     edits: [[UP_TO_DATE, "lastTerm >= ownTerm && lastIndex >= log.length"]],
     source: "https://github.com/hashicorp/raft/issues/94",
   },
@@ -170,8 +240,29 @@ export const bugs = [
     source: "https://github.com/markwylde/liferaft/pull/6",
   },
   {
-    stage: 3, name: "A leader that steps down doesn't set its election timer", expect: NO_LEADER,
-    edits: [['out.cancelTimer("heartbeat");\n    resetElectionTimer(out);', 'out.cancelTimer("heartbeat");']],
+    stage: 3, name: "Logs are compared by their last terms alone", expect: LOST_ENTRY,
+    edits: [[UP_TO_DATE, "lastTerm >= ownTerm"]],
+  },
+  {
+    stage: 3, name: "A longer log wins despite an earlier term", expect: LOST_ENTRY,
+    edits: [[UP_TO_DATE, "lastTerm > ownTerm || lastIndex >= log.length"]],
+  },
+  {
+    stage: 3, name: "The last term is read from the entry before the last", expect: LOST_ENTRY,
+    edits: [[/termAt\(log, log\.length\)/g, "termAt(log, log.length - 1)"]],
+  },
+  {
+    stage: 3, name: "A candidate may be one entry behind", expect: LOST_ENTRY,
+    edits: [["lastIndex >= log.length", "lastIndex >= log.length - 1"]],
+  },
+  {
+    stage: 3, name: "A candidate's own vote isn't persisted", isHarmlessWithNoOp: true, expect: TWO_LEADERS,
+    edits: [["state.disk.votedFor = out.self;", "state.disk.votedFor = null;\n  state.ownVoteIn = state.disk.term;"], ["&& isFree &&", "&& isFree && state.ownVoteIn !== state.disk.term &&"]],
+  },
+  {
+    stage: 3, name: "A voter forgets its last term in a crash", expect: LOST_ENTRY,
+    edits: [["isUpToDate(message, state.disk.log)", "isUpToDate(message, state.hasStored ? state.disk.log : [])"],
+      ["let index = prevIndex;", "let index = prevIndex;\n  state.hasStored = true;"], ['state.role = "leader";', 'state.role = "leader";\n  state.hasStored = true;']],
   },
   {
     stage: 3, name: "A candidate reports its current term as its last entry's", expect: LOST_ENTRY,
@@ -192,7 +283,7 @@ export const bugs = [
   {
     stage: 4, name: "A follower's commitIndex decreases", expect: /lowered its commitIndex/,
     edits: [[FOLLOW_COMMIT, `${FOLLOW_COMMIT}\n  state.commitIndex = Math.min(message.commitIndex, index);`]],
-    source: "https://github.com/ongardie/raft.tla/issues/19",
+    source: "https://github.com/wenweihu86/raft-java/issues/54",
   },
   {
     stage: 4, name: "A follower commits only when it gets entries", expect: /Followers catch up/,
@@ -206,18 +297,18 @@ export const bugs = [
   },
   {
     stage: 4, name: "matchIndex is set from the leader's log", expect: BAD_COMMIT,
-    edits: [["Math.max(state.matchIndex[from], message.index)", "state.disk.log.length"]],
+    edits: [[MATCH, "state.disk.log.length"]],
   },
   {
-    stage: 4, name: "matchIndex isn't reset after an election", expect: BAD_COMMIT,
+    stage: 4, name: "matchIndex isn't reset after an election", expect: BAD_COMMIT, isKept: true,
     edits: [["state.matchIndex[peer] = 0;", "state.matchIndex[peer] ??= 0;"]],
   },
   {
-    stage: 4, name: "An append reply from an old term is used", expect: BAD_COMMIT, isSample: true,
+    stage: 4, name: "An append reply from an old term is used", expect: BAD_COMMIT, isSample: true, isKept: true,
     edits: [[REPLY_GUARD, 'if (state.role !== "leader") return;'], ["Math.max(previous, message.index + 1)", "Math.min(Math.max(previous, message.index + 1), state.disk.log.length + 1)"]],
   },
   {
-    stage: 4, name: "An earlier term's entry is committed by counting (Figure 8)", expect: /Committed entries are never lost/, isSample: true, stepsMax: 40,
+    stage: 4, name: "An earlier term's entry is committed by counting (Figure 8)", expect: /Committed entries are never lost/, isSample: true, stepsMax: 40, isKept: true,
     edits: [[" && termAt(log, index) === term", ""]],
   },
   {
@@ -225,10 +316,46 @@ export const bugs = [
     edits: [["isMajority(copies, out)", "copies >= 2"]],
   },
   {
-    stage: 4, name: "A client is answered by log index alone", expect: /Acknowledged writes are committed/,
+    stage: 4, name: "A client is answered by log index alone", expect: EARLY_REPLY,
     edits: [["commitIndex: 0,", "commitIndex: 0,\n    waiting: {},"],
       ["state.disk.log.push({ term: state.disk.term, command });", "state.waiting[state.disk.log.push({ term: state.disk.term, command })] = command;"],
       ["state.commitIndex += 1;", 'state.commitIndex += 1;\n    const waiting = state.waiting[state.commitIndex];\n    if (waiting && state.role !== "leader") out.send(waiting.client, { type: "reply", seq: waiting.seq });']],
+  },
+  {
+    stage: 4, name: "The commit rule looks at the last entry's term", expect: /Committed entries are never lost/,
+    edits: [["termAt(log, index) === term", "termAt(log, log.length) === term"]],
+  },
+  {
+    stage: 4, name: "matchIndex assumes a full message from the current nextIndex", expect: BAD_COMMIT,
+    edits: [[MATCH, "Math.min(previous - 1 + ENTRIES_PER_MESSAGE, state.disk.log.length)"]],
+  },
+  {
+    stage: 4, name: "Indexes are sorted as text to find the majority's", expect: BAD_COMMIT,
+    edits: [["isMajority(copies, out)", "[log.length, ...Object.values(state.matchIndex)].sort()[out.peers.length / 2] >= index"]],
+  },
+  {
+    stage: 4, name: "A repeated reply counts as another copy", expect: BAD_COMMIT,
+    edits: [["    advanceCommitIndex(state, out);", "    (state.acks ??= []).push([state.disk.term, message.index]);\n    state.acks = state.acks.slice(-20);\n    advanceCommitIndex(state, out);"],
+      ["out.peers.filter((peer) => state.matchIndex[peer] >= index)", "state.acks.filter((ack) => ack[0] === term && ack[1] >= index)"]],
+  },
+  {
+    stage: 4, name: "A new leader commits its whole log", expect: BAD_COMMIT,
+    edits: [['  out.cancelTimer("election");', '  out.cancelTimer("election");\n  commitUpTo(state, state.disk.log.length, out);']],
+  },
+  {
+    stage: 4, name: "A voter compares the candidate's log only with its committed entries", expect: /Entries on a majority survive|Committed entries are never lost/,
+    edits: [["isUpToDate(message, state.disk.log)", "isUpToDate(message, state.disk.log.slice(0, state.commitIndex))"]],
+  },
+  {
+    stage: 4, name: "A retry is acknowledged because the log has it", expect: EARLY_REPLY,
+    edits: [[REQUEST_GUARD, `${REQUEST_GUARD}  if (state.disk.log.some((entry) => entry.command?.client === command.client && entry.command.seq === command.seq && command.op === "put")) {
+    return out.send(command.client, { type: "reply", seq: command.seq });\n  }\n`]],
+  },
+  {
+    stage: 4, name: "A leader answers a client that waited in an earlier term", expect: EARLY_REPLY,
+    edits: [["commitIndex: 0,", "commitIndex: 0,\n    waiting: {},"],
+      ["state.disk.log.push({ term: state.disk.term, command });", "state.waiting[state.disk.log.push({ term: state.disk.term, command })] = command;"],
+      ["state.commitIndex += 1;", 'state.commitIndex += 1;\n    const waiting = state.waiting[state.commitIndex];\n    if (waiting?.op === "put" && state.role === "leader") out.send(waiting.client, { type: "reply", seq: waiting.seq });']],
   },
 
   // Stage 5
@@ -243,12 +370,11 @@ export const bugs = [
   },
   {
     stage: 5, name: "Only the leader keeps sessions", expect: NOT_LINEARIZABLE,
-    edits: [["state.sessions[client] = { seq, result };", 'if (state.role === "leader") state.sessions[client] = { seq, result };']],
+    edits: [[SAVE, 'if (state.role === "leader") state.sessions[client] = { seq, result };']],
   },
   {
-    stage: 5, name: "Duplicates are detected only when a request arrives", expect: NOT_LINEARIZABLE,
-    edits: [[DUPLICATE, ""], ['  if (state.role !== "leader") return;\n', `  if (state.role !== "leader") return;
-  const known = state.sessions[command.client];
+    stage: 5, name: "Duplicates are detected only when a request arrives", expect: NOT_LINEARIZABLE, isKept: true,
+    edits: [[DUPLICATE, ""], [REQUEST_GUARD, `${REQUEST_GUARD}  const known = state.sessions[command.client];
   if (known && command.seq <= known.seq) return out.send(command.client, { type: "reply", seq: command.seq, value: known.result });\n`]],
   },
   {
@@ -261,17 +387,48 @@ export const bugs = [
   },
   {
     stage: 5, name: "A retry of an uncommitted command is never answered by a new leader", expect: /Every request is answered/,
-    edits: [['  if (state.role !== "leader") return;\n', `  if (state.role !== "leader") return;
-  const isQueued = ({ command: other }) => other?.client === command.client && other.seq === command.seq;
+    edits: [[REQUEST_GUARD, `${REQUEST_GUARD}  const isQueued = ({ command: other }) => other?.client === command.client && other.seq === command.seq;
   if (state.disk.log.slice(state.commitIndex).some(isQueued)) state.queued = { ...state.queued, [command.client]: command.seq };
   if (state.queued?.[command.client] === command.seq) return;\n`]],
-    source: "https://github.com/atomix/atomix/pull/466",
+  },
+  {
+    stage: 5, name: "A repeated put is applied again", expect: NOT_LINEARIZABLE,
+    edits: [["if (session && seq", 'if (op !== "put" && session && seq']],
+  },
+  {
+    stage: 5, name: "A failed cas isn't saved in the session", expect: NOT_LINEARIZABLE,
+    edits: [[SAVE, `if (result) ${SAVE}`]],
+  },
+  {
+    stage: 5, name: "A repeated command always succeeds", expect: NOT_LINEARIZABLE,
+    edits: [["return session.result;", "return true;"]],
+  },
+  {
+    stage: 5, name: "A repeated command isn't answered", expect: /Every request is answered/,
+    edits: [["const value = apply(", "if (command.seq <= state.sessions[command.client]?.seq) continue;\n    const value = apply("]],
+  },
+  {
+    stage: 5, name: "A new leader clears the sessions", expect: NOT_LINEARIZABLE,
+    edits: [['state.role = "leader";', 'state.role = "leader";\n  state.sessions = {};']],
+  },
+  {
+    stage: 5, name: "The store is on disk, but the log is applied to it again", expect: NOT_LINEARIZABLE,
+    edits: [["log: [] },", "log: [], data: {} },"], [/state\.data/g, "state.disk.data"]],
+  },
+  {
+    stage: 5, name: "The leader applies a put when it appends it", expect: NOT_LINEARIZABLE,
+    edits: [["state.disk.log.push({ term: state.disk.term, command });",
+      'if (command.op === "put" && state.commitIndex >= state.disk.log.findLastIndex((entry) => entry.command) + 1) apply(state, command);\n  state.disk.log.push({ term: state.disk.term, command });']],
+  },
+  {
+    stage: 5, name: "The value 0 counts as unset", expect: NOT_LINEARIZABLE,
+    edits: [["(state.data[key] ?? null) ===", "(state.data[key] || null) ==="]],
   },
 
   // Stage 6
   {
     stage: 6, name: "The leader reads locally", expect: NOT_LINEARIZABLE,
-    edits: [["if (!isMajority(confirmations, out)) return;", ""], ["round: state.round });", "round: state.round });\n    answerReads(state, out);"]],
+    edits: [["if (!isMajority(confirmations, out)) return;", ""], READ_AT_ONCE],
     source: "https://github.com/deventlab/d-engine/issues/381",
   },
   {
@@ -286,7 +443,7 @@ export const bugs = [
   },
   {
     stage: 6, name: "A read reuses the previous read's confirmation", expect: NOT_LINEARIZABLE,
-    edits: [["state.round += 1;", "state.round = 1;"], ["round: state.round });", "round: state.round });\n    answerReads(state, out);"]],
+    edits: [["state.round += 1;", "state.round = 1;"], READ_AT_ONCE],
   },
   {
     stage: 6, name: "One follower always confirms a read", expect: NOT_LINEARIZABLE,
@@ -300,4 +457,82 @@ export const bugs = [
     stage: 6, name: "A rejection of an outdated heartbeat confirms a read", expect: NOT_LINEARIZABLE,
     edits: [['{ type: "outdated" }', '{ type: "appended", success: false, index: message.prevIndex, round: message.round }']],
   },
+  {
+    stage: 6, name: "One confirmed read releases all that wait", expect: NOT_LINEARIZABLE,
+    edits: [["const { command, round } = state.reads[0];", "const { command } = state.reads[0];\n    const round = (first ??= state.reads[0].round);"], ["  while (state.reads.length > 0) {", "  let first;\n  while (state.reads.length > 0) {"]],
+  },
+  {
+    stage: 6, name: "A reply from an earlier term confirms a read", expect: NOT_LINEARIZABLE,
+    edits: [[REPLY_GUARD, `state.echoed[from] = Math.max(state.echoed[from] ?? 0, message.round);\n  ${REPLY_GUARD}`], READ_AT_ONCE],
+  },
+  {
+    stage: 6, name: "A new leader resets the round, but not the echoes", expect: NOT_LINEARIZABLE,
+    edits: [['state.role = "leader";', 'state.role = "leader";\n  state.round = 0;'], READ_AT_ONCE],
+  },
+  {
+    stage: 6, name: "A commit in an earlier term allows reads", expect: NOT_LINEARIZABLE,
+    edits: [[FIRST_COMMIT, "  if (!state.hasCommitted) return;\n"], ["=== term) commitUpTo(state, index, out);", "=== term) commitUpTo(state, (state.hasCommitted = index), out);"]],
+  },
+  {
+    stage: 6, name: "A read takes its value when it arrives", expect: NOT_LINEARIZABLE,
+    edits: [["state.reads.push({ command,", "state.reads.push({ command, value: state.data[command.key],"], ["value: state.data[command.key] ?? null", "value: state.reads[0].value"]],
+  },
+  {
+    stage: 6, name: "A follower with nothing to commit answers reads", expect: NOT_LINEARIZABLE,
+    edits: [[REQUEST_GUARD, `  if (command.op === "get" && state.role === "follower" && state.commitIndex > 2 && state.commitIndex === state.disk.log.length) {
+    out.send(command.client, { type: "reply", seq: command.seq, value: state.data[command.key] });\n  }\n${REQUEST_GUARD}`]],
+  },
+  {
+    stage: 6, name: "A write after a read is skipped, because of the gap in seq", expect: NOT_LINEARIZABLE,
+    edits: [["seq <= session.seq", "seq !== session.seq + 1"]],
+  },
 ];
+
+/** Bugs in the complete solutions in this folder, by file. They show that the tests don't depend on the reference design. */
+export const otherBugs = {
+  "etcd-style.js": [
+    {
+      stage: 1, name: "A duplicate vote is counted", expect: TWO_LEADERS,
+      edits: [["state.ballots[from] = true;", "state.ballots[Object.keys(state.ballots).length] = true;"]],
+    },
+    {
+      stage: 2, name: "A reordered append truncates the log", expect: BAD_LOG,
+      edits: [["if (fresh >= 0) log.splice(after + fresh, log.length, ...batch.slice(fresh));", "if (batch.length > 0) log.splice(after, log.length, ...batch);"]],
+    },
+    {
+      stage: 2, name: "Lost entries are never sent again", expect: STUCK,
+      edits: [["refused > progress.sent) return;", "refused !== progress.sent) return;"]],
+    },
+    { stage: 3, name: "The vote isn't persisted", expect: TWO_LEADERS, edits: inMemory("vote", "null") },
+    {
+      stage: 3, name: "Logs are compared by length", expect: LOST_ENTRY,
+      edits: [["term < ownTerm || (term === ownTerm && length < ownLength)", "length < ownLength"]],
+    },
+    {
+      stage: 4, name: "An earlier term's entry is committed by counting (Figure 8)", expect: BAD_COMMIT,
+      edits: [["if (log[index - 1]?.term === term) commit(", "commit("]],
+    },
+    {
+      stage: 4, name: "An append reply from an old term is used", expect: BAD_COMMIT,
+      edits: [["if (message.t < disk.term) {", 'if (message.t < disk.term && !(message.match <= disk.log.length)) {']],
+    },
+    {
+      stage: 4, name: "matchIndex isn't reset after an election", expect: BAD_COMMIT,
+      edits: [["match: 0,", "match: state.progress[peer]?.match ?? 0,"]],
+    },
+    {
+      stage: 4, name: "matchIndex is set from what was sent", expect: BAD_COMMIT,
+      edits: [["progress.match = match;", "progress.match = Math.max(match, progress.sent);"]],
+    },
+    {
+      stage: 5, name: "Only a repeat of the last command is skipped", expect: NOT_LINEARIZABLE,
+      edits: [["if (seq > (", "if (seq !== ("]],
+    },
+    { stage: 5, name: "The store is on disk, but the sessions aren't", expect: NOT_LINEARIZABLE, edits: inMemory("results", "{}") },
+    {
+      stage: 6, name: "The leader reads locally once its log is committed", expect: NOT_LINEARIZABLE,
+      edits: [["  const isSame =", `  if (command?.op === "get" && commitIndex === log.length) {
+    return out.send(command.client, { type: "reply", seq: command.seq, value: state.disk.store[command.key] });\n  }\n  const isSame =`]],
+    },
+  ],
+};
