@@ -19,11 +19,28 @@ function editsOf(name, state) {
   return action === "add" || state.shows.includes(item) ? [[action, item]] : [];
 }
 
-// Asks the reader's code what the device shows, and records it if anything has changed.
-function refresh(state, seen, details, out) {
-  const items = solution.items(JSON.parse(JSON.stringify(state.cart)));
+function itemsOf(cart) {
+  const items = solution.items(JSON.parse(JSON.stringify(cart)));
   if (!Array.isArray(items)) throw new TypeError("items must return an array");
-  const shows = [...items].sort();
+  return [...items].sort();
+}
+
+// Makes the edits, and returns what the device shows. It stops at the first wrong result, which the properties then report.
+function applyEdits(state, edits, self) {
+  let { shows } = state;
+  for (const [index, { action, item }] of edits.entries()) {
+    const others = shows.filter((other) => other !== item);
+    // Between edits, a cart passes through JSON, as it does between steps.
+    if (index > 0) state.cart = JSON.parse(JSON.stringify(state.cart));
+    solution[action](state.cart, item, self);
+    shows = itemsOf(state.cart);
+    if (`${shows}` !== `${action === "add" ? [...others, item].sort() : others}`) edits.length = index + 1;
+  }
+  return shows;
+}
+
+// Records what the device shows, if anything has changed.
+function refresh(state, shows, seen, details, out) {
   if (JSON.stringify([shows, seen]) === JSON.stringify([state.shows, state.seen])) return;
   Object.assign(state, { shows, seen });
   out.record({ device: out.self, shows, seen, edits: [], ...details });
@@ -40,21 +57,21 @@ const device = (shape, requests) => ({
   onStart(state, out) {
     state.cart = solution.init();
     if (typeof state.cart !== "object" || state.cart === null) throw new TypeError("init must return an object");
-    refresh(state, {}, {}, out);
+    refresh(state, itemsOf(state.cart), {}, {}, out);
   },
   onRequest(state, { name }, out) {
     let number = state.seen[out.self] ?? 0;
     const edits = editsOf(name, state).map(([action, item]) => ({ action, item, number: ++number }));
     if (edits.length === 0 && name !== "sync") return;
-    for (const { action, item } of edits) solution[action](state.cart, item, out.self);
-    if (edits.length > 0) refresh(state, { ...state.seen, [out.self]: number }, { edits }, out);
+    const shows = applyEdits(state, edits, out.self);
+    if (edits.length > 0) refresh(state, shows, { ...state.seen, [out.self]: edits.at(-1).number }, { edits }, out);
     for (const peer of out.peers) out.send(peer, { type: "cart", cart: state.cart, shows: state.shows, seen: state.seen });
   },
   onMessage(state, from, message, out) {
     solution.merge(state.cart, message.cart);
     const seen = { ...state.seen };
     for (const name in message.seen) seen[name] = Math.max(seen[name] ?? 0, message.seen[name]);
-    refresh(state, seen, { from }, out);
+    refresh(state, itemsOf(state.cart), seen, { from }, out);
   },
 });
 
@@ -86,17 +103,39 @@ function citeResult(cite, record, text) {
 
 const BASIC = ["add milk", "remove milk", "add eggs", "remove eggs", "sync"];
 const BULK = [...BASIC, "add 10 items", "remove 10 items", "add 10 milk", "swap 10 milk"];
+const FIVE_DEVICES = devices(5, BASIC);
+const BULK_DEVICES = devices(3, BULK);
 const online = (...requests) => ({ requests });
 // The tablet is offline, so the carts that are sent to it wait.
 const withoutTablet = (...requests) => ({ requests, groups: [["phone", "laptop"]] });
 const onPhone = (count, ...names) => Array(count).fill(names.map((name) => withoutTablet(["phone", name]))).flat();
+// The tablet gets the phone's newest cart, and none of those before it.
+const tabletCatchesUp = { lose: true, requests: [["phone", "sync"]] };
 // The tablet returns with its old cart, and then receives everything that it missed, in any order.
 const tabletReturns = [
   { requests: [["tablet", "sync"]], block: [["phone", "tablet"], ["laptop", "tablet"]] },
   { steps: 400 },
   online(["tablet", "sync"], ["laptop", "sync"], ["phone", "sync"]),
 ];
-const longAbsence = (name, script) => ({ name, nodes: devices(3, BULK), script: [...script, ...tabletReturns], steps: 0, schedules: 2 });
+// The model is evaluated for every call, so long scripts are built only when they are read.
+const longAbsence = (name, script) => ({
+  name,
+  group: "Long runs",
+  nodes: BULK_DEVICES,
+  get script() {
+    return [...script(), ...tabletReturns];
+  },
+  steps: 0,
+  schedules: 2,
+});
+
+// Every device edits and hears from all the others twice, except that the phone's carts for the pc wait until the end.
+function everyoneSeesTheRemoval() {
+  const allButOneLink = (...requests) => ({ requests, block: [["phone", "pc"]], steps: 200 });
+  const round = (request) => allButOneLink(...Object.keys(SHAPES).map((name) => [name, request]));
+  const edits = [allButOneLink(["phone", "add milk"]), allButOneLink(["laptop", "remove milk"])];
+  return [round("add eggs"), ...edits, round("add eggs"), round("sync"), round("sync"), online()];
+}
 
 exercise({
   requires: ["init", "add", "remove", "merge", "items"],
@@ -162,11 +201,28 @@ exercise({
       steps: 130,
       schedules: 16,
     },
-    { name: "Counters pass 9", nodes: devices(3, BULK), minRequests: 8, maxRequests: 12, steps: 45, schedules: 30 },
-    longAbsence("An old cart arrives after 120 removals", [online(["phone", "add 10 items"]), ...onPhone(11, "remove 10 items", "add 10 items"), ...onPhone(1, "remove 10 items")]),
-    longAbsence("An old cart arrives after 120 merges", [online(["phone", "add milk"]), ...onPhone(1, "remove milk"), ...Array(120).fill(withoutTablet(["phone", "sync"], ["laptop", "sync"]))]),
-    longAbsence("One item is added and removed 120 times", [online(["phone", "add milk"]), ...onPhone(12, "swap 10 milk"), ...onPhone(1, "remove milk")]),
-    longAbsence("One removal cancels 120 additions", [...Array(12).fill(online(["phone", "add 10 milk"])), ...onPhone(1, "remove milk")]),
-    longAbsence("A cart holds 120 items", [...Array(12).fill(online(["laptop", "add 10 items"])), ...onPhone(12, "remove 10 items")]),
+    {
+      name: "Five devices add the same item",
+      nodes: FIVE_DEVICES,
+      script: [online(...Object.keys(SHAPES).map((name) => [name, "add milk"])), online(["tv", "remove milk"])],
+      steps: 0,
+      schedules: 2,
+    },
+    { name: "Five devices and one item", nodes: devices(5, ["add milk", "remove milk"]), minRequests: 10, maxRequests: 16, steps: 70, schedules: 24 },
+    {
+      name: "An old cart arrives after everyone has synced",
+      nodes: FIVE_DEVICES,
+      get script() {
+        return everyoneSeesTheRemoval();
+      },
+      steps: 0,
+      schedules: 4,
+    },
+    { name: "Counters pass 9", nodes: BULK_DEVICES, minRequests: 8, maxRequests: 12, steps: 45, schedules: 30 },
+    longAbsence("An old cart arrives after 120 removals", () => [online(["phone", "add 10 items"]), ...onPhone(11, "remove 10 items", "add 10 items"), ...onPhone(1, "remove 10 items")]),
+    longAbsence("An old cart arrives after 120 merges", () => [online(["phone", "add milk"]), ...onPhone(1, "remove milk"), ...Array(120).fill(withoutTablet(["phone", "sync"], ["laptop", "sync"]))]),
+    longAbsence("One item is added and removed 120 times", () => [online(["phone", "add milk"]), ...onPhone(12, "swap 10 milk"), ...onPhone(1, "remove milk")]),
+    longAbsence("One removal cancels 120 additions", () => [...Array(12).fill(online(["phone", "add 10 milk"])), ...onPhone(1, "remove milk")]),
+    longAbsence("A cart holds 120 items", () => [...onPhone(12, "add 10 items"), tabletCatchesUp, ...onPhone(12, "remove 10 items"), tabletCatchesUp]),
   ],
 });

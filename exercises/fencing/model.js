@@ -5,7 +5,7 @@ const RETRY_MS = 70;
 const ACQUIRE_MS = 400;
 // Where a token gains a digit or overflows an integer type.
 const BOUNDARIES = [10, 100, 128, 256, 1000, 2 ** 16, 2 ** 31, 2 ** 32, 1e15];
-const GAPS = [2, 3, 5, 8, 10, 16, 100, 256, 1000, 2 ** 16, 2 ** 31, 2 ** 32, 1e12];
+const GAPS = [2, 3, 5, 8, 10, 16, 100, 256, 1000, 2 ** 16, 2 ** 31, 2 ** 32, 1e12, 1e14];
 const ORDER = "add an order";
 
 const pick = (choices) => choices[Math.floor(Math.random() * choices.length)];
@@ -127,17 +127,23 @@ function explainLoss(history, cite) {
 }
 
 const cluster = (numbering = () => ({})) => ({ lock: lockService(numbering), Ann: client, Ben: client, storage });
+const THREE_CLIENTS = { ...cluster(), Cara: client };
 const alone = (name) => ({ groups: [[name, "lock", "storage"]], timers: [name] });
 const reads = (name) => ({ ...alone(name), requests: [[name, ORDER]], until: ({ nodes }) => nodes[name].step === "write" });
-const writes = (name) => ({ groups: [[name, "storage"]], timers: [name], until: ({ nodes }) => nodes[name].step !== "write" });
+// Old messages are lost first, because the rejection of a repeated read would make the client give up its write.
+const writes = (name) => ({ lose: true, groups: [[name, "storage"]], timers: [name], until: ({ nodes }) => nodes[name].step !== "write" });
 const saves = (name) => ({ ...alone(name), requests: [[name, ORDER]], until: ({ nodes }) => nodes[name].step === "idle" });
-const leaseExpires = { groups: [["lock"]], until: ({ nodes }) => nodes.lock.holder !== "Ann" };
+const leaseExpires = (name) => ({ groups: [["lock"]], until: ({ nodes }) => nodes.lock.holder !== name });
 const restart = { crash: ["storage"], restart: ["storage"], groups: [["storage"]] };
 // Afterward, Ann and Ben have both read the file and are about to write it.
-const overlap = [reads("Ann"), leaseExpires, reads("Ben")];
+const overlap = [reads("Ann"), leaseExpires("Ann"), reads("Ben")];
 const scripted = (name, script, options) => ({ name, script, steps: 0, ending: {}, schedules: 2, ...options });
-// Ann keeps repeating her write, because she gets no response.
-const annRetries = { groups: [["Ann", "storage"]], block: [["storage", "Ann"]], steps: 300, until: ({ history }) => history.length > 120 };
+// Storage has already seen several tokens when Ann, Cara, and Ben all read the file.
+const laterOverlap = [saves("Ben"), saves("Cara"), reads("Ann"), leaseExpires("Ann"), reads("Cara"), leaseExpires("Cara"), reads("Ben")];
+const acquires = (name) => ({ groups: [[name, "lock"]], timers: [], requests: [[name, ORDER]], until: ({ nodes }) => hasToken(nodes[name]) });
+const finishes = (name) => ({ ...writes(name), until: ({ nodes }) => !hasToken(nodes[name]) });
+// Ann keeps repeating her request, because she gets no response.
+const annRetries = { lose: true, groups: [["Ann", "storage"]], block: [["storage", "Ann"]], steps: 300, until: ({ history }) => history.length > 120 };
 
 exercise({
   requires: ["init", "allowRead", "allowWrite"],
@@ -175,11 +181,15 @@ exercise({
     scripted("Ann writes between Ben’s read and write", [...overlap, writes("Ann"), writes("Ben")]),
     scripted("Storage restarts after Ben’s write", [...overlap, writes("Ben"), restart, writes("Ann")]),
     scripted("Storage restarts after Ben’s read", [...overlap, restart, writes("Ann"), writes("Ben")]),
-    { name: "Random faults", nodes: { ...cluster(), Cara: client }, minRequests: 2, steps: 90, schedules: 80 },
-    { name: "Random faults after a lease expires", script: overlap, maxRequests: 2, steps: 40, schedules: 100 },
-    { name: "Tokens pass 9, 99, and beyond", nodes: cluster(() => ({ token: pick(BOUNDARIES) - 2 })), script: overlap, maxRequests: 1, steps: 20, schedules: 100 },
-    { name: "Tokens skip ahead", nodes: cluster(() => ({ gap: pick(GAPS) })), script: overlap, maxRequests: 1, steps: 20, schedules: 100 },
+    scripted("Storage restarts twice", [saves("Ben"), ...overlap, restart, writes("Ben"), restart, restart, writes("Ann")]),
+    { name: "Random faults", nodes: THREE_CLIENTS, minRequests: 2, steps: 90, schedules: 80 },
+    { name: "Random faults after a lease expires", script: overlap, maxRequests: 2, steps: 40, schedules: 200 },
+    { name: "Random faults after two leases expire", nodes: THREE_CLIENTS, script: laterOverlap, maxRequests: 5, steps: 40, schedules: 100 },
+    { name: "Tokens pass 9, 99, and beyond", nodes: cluster(() => ({ token: pick(BOUNDARIES) - 2 })), script: overlap, maxRequests: 1, steps: 20, ending: {}, schedules: 150 },
+    { name: "Tokens skip ahead", nodes: cluster(() => ({ gap: pick(GAPS) })), script: overlap, maxRequests: 1, steps: 20, ending: {}, schedules: 150 },
     scripted("Ann repeats a stale write 120 times", [...overlap, writes("Ben"), annRetries], { schedules: 1 }),
-    scripted("Ann pauses while Ben saves 120 orders", [reads("Ann"), leaseExpires, ...Array(120).fill(saves("Ben")), writes("Ann")], { schedules: 1 }),
+    scripted("Ann repeats a stale read 120 times", [acquires("Ann"), leaseExpires("Ann"), reads("Ben"), annRetries, finishes("Ann"), writes("Ben")], { schedules: 1 }),
+    scripted("Ann pauses while Ben saves 120 orders", [reads("Ann"), leaseExpires("Ann"), ...Array(120).fill(saves("Ben")), writes("Ann")], { schedules: 1 }),
+    scripted("Ann pauses while storage restarts 24 times", [...overlap, writes("Ben"), ...Array(24).fill(restart), writes("Ann")], { schedules: 1 }),
   ],
 });

@@ -1,5 +1,6 @@
-// The first values are out of order, include 0, and contain one another as text.
-const valueOf = (number) => [12, 1, 0, 21, 2, 120][number - 1] ?? 200 + ((number * 37) % 800);
+// The first values are out of order, contain one another as text, and differ by round numbers.
+const VALUES = [12, 1, 0, 21, 2, 120, 999, 256, 100, 512, 10, 128];
+const valueOf = (number) => VALUES[number - 1] ?? 200 + ((number * 37) % 800);
 const listOf = (values) => (values.length > 4 ? `${values.length} values` : values.map((value) => JSON.stringify(value)).join(", "));
 
 // Calls the reader's handler, and records how it changed `state.values`.
@@ -31,21 +32,30 @@ function broadcast(state, value, out) {
 
 const peer = { ...listener, requests: ["broadcast"], onRequest: (state, { number }, out) => broadcast(state, valueOf(number), out) };
 
-// Broadcasts a value at the very start, so that it has to outlast the whole outage.
-const earlyPeer = (value) => ({
-  ...peer,
+// Broadcasts values at the very start, so that they have to outlast the whole outage.
+const early = (values, node = listener) => ({
+  ...node,
   onStart(state, out) {
     listener.onStart(state, out);
-    broadcast(state, value, out);
+    for (const value of values) broadcast(state, value, out);
   },
 });
 
-const cluster = (size) => Object.fromEntries(Array.from({ length: size }, (_, index) => [`S${index + 1}`, peer]));
-const FAULTS = { loss: true, duplication: true, delay: true, partition: true };
+const named = (nodes) => Object.fromEntries(nodes.map((node, index) => [`S${index + 1}`, node]));
+const cluster = (size) => named(Array(size).fill(peer));
 // The rows of the table in the task, after the first.
 const LARGE = { maxRequests: 6, maxMessages: 10000, maxInFlight: 2000 };
-const LONG = { nodes: { ...cluster(4), S1: earlyPeer(150), S4: earlyPeer(15) }, maxRequests: 2, duration: 6000, settle: 8000, maxMessages: 20000, maxInFlight: 5000 };
+const LONG = { maxRequests: 2, duration: 6000, settle: 8000, maxMessages: 20000, maxInFlight: 5000 };
 const BUSY = { minRequests: 60, maxRequests: 60, duration: 2000, settle: 8000, maxMessages: 100000, maxInFlight: 5000 };
+
+// A partition between the nodes of `left` and of `right`, which list the values of each node. No later broadcast gives the
+// nodes a new reason to send.
+function split(name, group, limits, left, right) {
+  const nodes = named([...left, ...right].map((values) => early(values)));
+  const names = Object.keys(nodes);
+  const partition = [names.slice(0, left.length), names.slice(left.length)];
+  return { ...limits, name, group, nodes, faults: { partition }, minRequests: 0, maxRequests: 0, schedules: 1 };
+}
 
 exercise({
   requires: ["init", "onBroadcast", "onMessage"],
@@ -54,7 +64,7 @@ exercise({
     ["S1", "broadcast"],
     ["S4", "broadcast"],
   ],
-  faults: FAULTS,
+  faults: { loss: true, duplication: true, delay: true, partition: true },
   maxRequests: 3,
   settle: 3000,
   maxMessages: 3000,
@@ -90,14 +100,18 @@ exercise({
     },
   },
   tests: [
-    { name: "A node is cut off", faults: { partition: [["S1", "S2", "S3"], ["S4"]] }, maxRequests: 1, schedules: 6 },
-    { name: "Random faults", schedules: 80 },
-    { ...LARGE, name: "Random faults on three nodes", nodes: cluster(3), minRequests: 4, schedules: 30 },
-    { ...LARGE, name: "Random faults on six nodes", nodes: cluster(6), schedules: 12 },
-    { ...LONG, name: "A node is cut off for six seconds", faults: { partition: [["S1"], ["S2", "S3", "S4"]] }, schedules: 2 },
-    { ...LONG, name: "The network splits in half for six seconds", faults: { partition: [["S1", "S2"], ["S3", "S4"]] }, schedules: 1 },
-    { ...LONG, name: "Six seconds of random faults", schedules: 3 },
+    { name: "A node is cut off", faults: { partition: [["S1", "S2", "S3"], ["S4"]] }, maxRequests: 1, schedules: 4 },
+    { name: "Random faults", schedules: 60 },
+    { ...LARGE, name: "Random faults on three nodes", nodes: cluster(3), minRequests: 4, schedules: 24 },
+    { ...LARGE, name: "Random faults on six nodes", nodes: cluster(6), schedules: 8 },
+    split("One of six nodes is cut off", "Partitions", LARGE, [[7], [], [], [], []], [[]]),
+    split("Both sides have the same count and sum", "Partitions", LARGE, [[0], [3]], [[1, 2]]),
+    split("Both sides have the same digits", "Partitions", LARGE, [[1, 23], []], [[12, 3]]),
+    split("The sender is cut off", "Six seconds of faults", LONG, [[999]], [[], [], []]),
+    split("A receiver is cut off", "Six seconds of faults", LONG, [[0], [], []], [[]]),
+    split("The network splits in half", "Six seconds of faults", LONG, [[150], []], [[], [15]]),
+    { ...LONG, name: "Long random faults", group: "Six seconds of faults", nodes: named([early([150], peer), peer, peer, peer]), schedules: 3 },
     { ...BUSY, name: "A node misses 60 values", nodes: { S1: peer, S2: listener, S3: listener }, faults: { partition: [["S1", "S2"], ["S3"]] }, schedules: 1 },
-    { ...BUSY, name: "Random faults with 60 values", nodes: cluster(3), schedules: 4 },
+    { ...BUSY, name: "Random faults with 60 values", nodes: cluster(3), schedules: 3 },
   ],
 });

@@ -1,14 +1,15 @@
 const RETRY_MS = 80;
-const AMOUNTS = [30, 30, 12.5, 20, 999];
+const AMOUNTS = [30, 30, 12.5, 20, 0.01, 25000];
 const BATCH = 50;
 // Keys that a careless comparison confuses: by prefix, case, numeric value, hash, or with a receipt.
 const SIMILAR_KEYS = {
   Ann: ["A1", "A10", "a1", "A12", "Aa1", "7", "10", "9007199254740992", "3f2b8c1e-5d47-4a09-b6e3-91c0d7f2a845", "4f2b8c1e-5d47-4a09-b6e3-91c0d7f2a845"],
   Ben: ["A01", "A-1", "A21", "BB1", "R107", "07", "1e1", "9007199254740993", "3f2b8c1e-5d47-4a09-b6e3-91c0d7f2a846", "3f2b8c1e-5d47-4b09-b6e3-91c0d7f2a845"],
 };
+const ALL_SIMILAR_KEYS = [...SIMILAR_KEYS.Ann, ...SIMILAR_KEYS.Ben];
 
 // `order` is unique in a run. It determines the receipt, so the service needs no state besides the reader's.
-const receiptFor = (order) => `R${100 + 7 * order}`;
+const receiptFor = (order) => (order % 20 === 12 ? `${order}c0ffee-0b5e-4d1a-97F3-charge` : `R${100 + 7 * order}`);
 const summarize = (keys) => (new Set(keys).size > 1 ? `${keys[0]} to ${keys.at(-1)}` : keys.length > 1 ? `${keys[0]} × ${keys.length}` : keys[0]);
 const keysOf = (list) => list.map(({ key }) => key);
 
@@ -52,9 +53,9 @@ const business = customer({
   "repeat 50 times": () => Array(BATCH).fill({ key: "B1", amount: 20, order: 2 }),
 });
 
-function withSimilarKeys(name, parity) {
-  const order = (key, index) => [`pay bill ${index + 1}`, () => [{ key, amount: 30, order: 2 * index + parity }]];
-  return customer(Object.fromEntries(SIMILAR_KEYS[name].map(order)));
+function withKeys(keys) {
+  const order = (key, index) => [`pay bill ${index + 1}`, () => [{ key, amount: 30, order: ALL_SIMILAR_KEYS.indexOf(key) + 1 }]];
+  return customer(Object.fromEntries(keys.map(order)));
 }
 
 const describeReceipts = (receipts) =>
@@ -107,6 +108,12 @@ const restart = { crash: ["service"], restart: ["service"], lose: true, timers: 
 const loseResponses = { lose: true, timers: [] };
 const scripted = (name, nodes, script, schedules = 1) => ({ name, nodes: { service, ...nodes }, script, steps: 0, ending: {}, schedules });
 
+// Makes every payment twice, and again after a crash.
+function payAll(name, customers) {
+  const pay = { requests: Object.entries(customers).flatMap(([name, { requests }]) => requests.map((request) => [name, request])), timers: [] };
+  return { ...scripted(name, customers, [pay, pay, restart, pay], 8), group: "Keys that look alike" };
+}
+
 exercise({
   requires: ["init", "onPay"],
   nodes: { service, Ann: shopper, Ben: shopper },
@@ -155,24 +162,20 @@ exercise({
   },
   tests: [
     scripted("A response is lost", { Ann: shopper }, [unanswered("Ann", "pay"), loseResponses]),
-    scripted("A retry arrives after another payment", { Ann: shopper, Ben: shopper }, [unanswered("Ann", "pay"), unanswered("Ben", "pay"), loseResponses], 4),
+    scripted("A retry arrives after another payment", { Ann: shopper, Ben: shopper }, [unanswered("Ann", "pay"), loseResponses, { requests: [["Ben", "pay"]], timers: [] }], 2),
     scripted("The service crashes after a charge", { Ann: shopper }, [unanswered("Ann", "pay"), restart]),
-    { name: "Random faults", maxRequests: 6, steps: 60, schedules: 120 },
-    {
-      name: "Keys that look alike",
-      nodes: { service, Ann: withSimilarKeys("Ann", 1), Ben: withSimilarKeys("Ben", 2) },
-      minRequests: 30,
-      maxRequests: 40,
-      steps: 200,
-      schedules: 16,
-    },
+    { name: "Random faults", maxRequests: 6, steps: 60, schedules: 160 },
+    payAll("One customer’s keys look alike", { Ann: withKeys(ALL_SIMILAR_KEYS) }),
+    payAll("Two customers’ keys look alike", { Ann: withKeys(SIMILAR_KEYS.Ann), Ben: withKeys(SIMILAR_KEYS.Ben) }),
     { name: "Three busy customers", nodes: { service, Ann: shopper, Ben: shopper, Cara: shopper }, minRequests: 30, maxRequests: 40, schedules: 8 },
+    scripted("Retries arrive after 150 payments", { Ann: business }, [...Array(3).fill(unanswered("Ann", "pay 50 bills")), loseResponses]),
     scripted("A retry arrives after 2,400 requests", { Ann: shopper, Ben: business }, [
       unanswered("Ann", "pay"),
       ...Array(48).fill({ ...unanswered("Ben", "repeat 50 times"), lose: true }),
       loseResponses,
     ]),
     scripted("Retries arrive after 1,200 payments", { Ann: business }, [...Array(24).fill(unanswered("Ann", "pay 50 bills")), loseResponses]),
+    scripted("A crash follows 1,200 payments", { Ann: business }, [...Array(24).fill(unanswered("Ann", "pay 50 bills")), restart]),
     scripted("Retries arrive after 24 crashes", { Ann: business }, Array(24).fill([unanswered("Ann", "pay 50 bills"), restart]).flat()),
   ],
 });

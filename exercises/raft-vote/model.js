@@ -2,8 +2,8 @@
 // beginning of the log. A new leader appends an entry at once.
 const HEARTBEAT_MS = 60;
 // Starting points for the last term and the length of a log, on both sides of each new digit.
-const TERMS = [1, 2, 3, 9, 10, 11, 99, 100, 120];
-const LENGTHS = [0, 1, 2, 3, 4, 9, 10, 11, 99, 100, 120];
+const TERMS = [1, 2, 3, 9, 10, 11, 99, 100, 119, 120];
+const LENGTHS = [0, 1, 2, 3, 4, 9, 10, 11, 99, 100, 119, 120];
 const CELLS_MAX = 8;
 
 const resetElectionTimer = (out) => out.setTimer("election", 150, 300);
@@ -46,7 +46,7 @@ function decide(state, request) {
   const own = { role: state.role, ...state.memory, disk: state.disk.raft };
   const before = protectedPart(own);
   const isGranted = Boolean(solution.onRequestVote(own, request));
-  if (protectedPart(own) !== before) throw new Error("onRequestVote must leave role, term, and log unchanged");
+  if (protectedPart(own) !== before) throw new Error("the function onRequestVote must leave role, term, and log unchanged");
   const { role, disk, ...memory } = own;
   Object.assign(state, { role, memory, disk: { ...state.disk, raft: disk } });
   return isGranted;
@@ -215,8 +215,9 @@ const cluster = (size, node) => Object.fromEntries(Array.from({ length: size }, 
 // Drops the messages in flight, makes the requests of one server, and lets only `group` communicate.
 const among = (group, name, ...requests) => ({ lose: true, requests: requests.map((request) => [name, request]), groups: [group], timers: [] });
 const ALL = ["S1", "S2", "S3"];
+const FIVE = [...ALL, "S4", "S5"];
 const restart = (name) => ({ crash: [name], restart: [name], lose: true, timers: [] });
-const scripted = (name, script, safety = HARM) => ({ name, script, safety, steps: 0, schedules: 4 });
+const scripted = (name, script, safety = HARM, size = 3) => ({ name, nodes: cluster(size, server), script, safety, steps: 0, schedules: 4 });
 
 exercise({
   requires: ["onRequestVote"],
@@ -247,9 +248,29 @@ exercise({
       among(["S2", "S3"], "S2", "time out"),
       among(["S1", "S3"], "S1", "time out", "time out"),
     ]),
+    {
+      ...scripted("An outdated candidate runs against two others", [
+        among(FIVE.slice(0, 4), "S1", "time out"),
+        { lose: true, requests: ["S1", "S2", "S2", "S1", "S5", "S5", "S5"].map((name) => [name, "time out"]), timers: [] },
+      ], RULES, 5),
+      schedules: 24,
+    },
+    scripted("A leader overwrites the voter’s log", [
+      among(FIVE, "S1", "time out"),
+      among(["S1", "S4"], "S1", "write"),
+      among(["S1", "S2", "S3", "S5"], "S2", "time out"),
+      among(["S1", "S4"], "S4", "time out", "time out"),
+    ], RULES, 5),
     { name: "Random faults", maxRequests: 8, steps: 80, schedules: 80 },
-    { name: "Random faults on five servers", nodes: cluster(5, server), maxRequests: 8, steps: 120, schedules: 30 },
-    { name: "Terms and logs pass 9 and 99", nodes: cluster(5, veteran), faults: { delay: true }, minRequests: 4, maxRequests: 6, duration: 200, steps: 40, schedules: 200 },
-    { name: "A long run of elections", minRequests: 100, maxRequests: 100, duration: 6000, steps: 1000, schedules: 3 },
+    { name: "Random faults on five servers", nodes: cluster(5, server), maxRequests: 8, steps: 120, schedules: 24 },
+    { name: "Terms and logs pass 9 and 99", nodes: cluster(5, veteran), faults: { delay: true, crash: true }, minRequests: 4, maxRequests: 6, duration: 200, steps: 40, schedules: 160 },
+    { name: "A long run with random faults", minRequests: 40, maxRequests: 40, duration: 2000, steps: 400, schedules: 3 },
+    {
+      name: "A voter takes part in 120 elections",
+      // Only the requests arrive, so nobody wins.
+      script: Array(120).fill({ ...among(["S1", "S2"], "S1", "time out"), block: [["S2", "S1"]] }),
+      steps: 40,
+      schedules: 1,
+    },
   ],
 });

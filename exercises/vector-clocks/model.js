@@ -14,7 +14,7 @@ function clockFrom(name, ...values) {
 // Timestamps `count` events and records the last one. `past` is the true vector clock, which the reader never sees.
 function stamp(state, count, out) {
   const index = NAMES.indexOf(out.self);
-  for (let event = 0; event < count; event++) state.clock = clockFrom("tick", state.clock, index);
+  for (let event = 0; event < count; event++) state.clock = clockFrom("tick", copy(state.clock), index);
   state.past[index] += count;
   state.event = out.self + state.past[index];
   out.record({ name: state.event, index, clock: state.clock, past: state.past });
@@ -63,7 +63,7 @@ function miscount(events, history, cite) {
   const isMiscounted = ({ clock, past }) =>
     Array.isArray(clock) && clock.length === past.length && clock.every(Number.isInteger) && `${clock}` !== `${past}`;
   const first = events.some(isMiscounted) && history.find(isMiscounted);
-  return first ? `; ${cite(first, `${first.name} gets the clock [${first.clock}]`)}, but the events that it knows of number [${first.past}]` : "";
+  return first ? `; ${cite(first, `${first.name} gets the clock [${first.clock}]`)}, but counting the events that it knows of gives [${first.past}]` : "";
 }
 
 function disagreement(a, b, history, cite) {
@@ -82,6 +82,28 @@ function disagreement(a, b, history, cite) {
 
 const act = (...requests) => ({ requests });
 const times = (count, name, request) => Array(count).fill([name, request]);
+
+// The model is evaluated for every call, so a test's processes are built only when they are read.
+const onProcesses = (count, bursts, test) => ({
+  ...test,
+  get nodes() {
+    return processes(count, bursts);
+  },
+});
+
+// `name` has about 300 events. `behind` hears only of its first few, and `informed` of more and more.
+const longCounter = (count, name, behind, informed) =>
+  onProcesses(count, ["16 events"], {
+    name: `${name} has 300 events among ${count} processes`,
+    group: "Counters pass 99 and 255",
+    script: [
+      act([name, "local event"], [behind, "local event"], [informed, "local event"], [name, `send to ${behind}`]),
+      ...Array(6).fill(act(...times(3, name, "16 events"), [name, `send to ${informed}`])),
+      act([behind, `send to ${informed}`], [informed, `send to ${behind}`]),
+    ],
+    steps: 0,
+    schedules: 1,
+  });
 
 exercise({
   requires: ["init", "tick", "merge", "compare"],
@@ -110,27 +132,22 @@ exercise({
   },
   tests: [
     { name: "C acts while A and B communicate", script: [act(["A", "send to B"]), act(["C", "local event"])], steps: 0, schedules: 1 },
-    { name: "Random faults", minRequests: 3, maxRequests: 12, steps: 40, schedules: 120 },
-    { name: "Two processes", nodes: processes(2), maxRequests: 16, steps: 40, schedules: 30 },
-    { name: "Nine processes", nodes: processes(9), minRequests: 25, maxRequests: 30, steps: 70, schedules: 16 },
+    { name: "Random faults", minRequests: 3, maxRequests: 12, steps: 40, schedules: 100 },
+    ...[2, 4, 5, 6, 7, 8, 9].map((count) =>
+      onProcesses(count, [], { name: `${count} processes`, group: "Two to nine processes", minRequests: 3 * count, maxRequests: 12 + 2 * count, steps: 8 * count + 20, schedules: [2, 9].includes(count) ? 16 : 4 }),
+    ),
     {
       name: "Counters pass 9",
       script: [act(["A", "send to B"], ["B", "send to A"]), act(...times(10, "A", "local event"), ...times(10, "B", "local event"))],
       steps: 12,
       schedules: 4,
     },
-    { name: "Bursts of events", nodes: processes(4, ["9 events", "16 events"]), minRequests: 10, maxRequests: 16, steps: 40, schedules: 30 },
-    ...["A", "B", "C"].map((name, index, names) => ({
-      name: `The counter of ${name} passes 99 and 255`,
-      group: "Counters pass 99 and 255",
-      nodes: processes(3, ["16 events"]),
-      script: [
-        act(...names.map((other) => [other, "local event"]), [name, `send to ${names[(index + 1) % 3]}`]),
-        ...Array(6).fill(act(...times(3, name, "16 events"), [name, `send to ${names[(index + 2) % 3]}`])),
-      ],
-      steps: 0,
-      schedules: 1,
-    })),
-    { name: "A run of 300 events", minRequests: 170, maxRequests: 170, steps: 320, duration: 3000, maxMessages: 2000, schedules: 4 },
+    onProcesses(4, ["9 events", "16 events"], { name: "Bursts of events", minRequests: 10, maxRequests: 16, steps: 40, schedules: 30 }),
+    longCounter(3, "A", "B", "C"),
+    longCounter(3, "B", "C", "A"),
+    longCounter(3, "C", "A", "B"),
+    longCounter(9, "A", "I", "B"),
+    longCounter(9, "I", "A", "H"),
+    { name: "A long run with random faults", minRequests: 170, maxRequests: 170, steps: 320, duration: 3000, maxMessages: 2000, schedules: 2 },
   ],
 });

@@ -6,7 +6,7 @@ function add({ added }, item, self) {
 }
 
 function remove({ added, removed }, item) {
-  for (const key in added) if (key.startsWith(item)) removed[key] = added[key];
+  for (const key in added) if (key.startsWith(`${item} `)) removed[key] = added[key];
 }
 
 function merge(cart, other) {

@@ -1,4 +1,4 @@
-// expect: addition and no removal
+// expect: the phone adds milk, but the phone shows no milk
 const init = () => ({});
 function add() {}
 function remove() {}

@@ -1,4 +1,4 @@
-// expect: have received the same edits
+// expect: shows no milk after merging the phone’s cart
 const init = () => ({});
 const add = (cart, item) => (cart[item] = true);
 const remove = (cart, item) => delete cart[item];

@@ -1,4 +1,4 @@
-// expect: added it again after the removal
+// expect: removes milk and then the laptop adds milk
 const init = () => ({ added: {}, removed: {} });
 const add = (cart, item) => (cart.added[item] = true);
 const remove = (cart, item) => (cart.removed[item] = true);

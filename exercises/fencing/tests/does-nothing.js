@@ -1,4 +1,4 @@
-// expect: reads, even with the newest token
+// expect: storage rejects Ann’s read with token 1, although it has seen no higher token
 const init = () => ({});
 function allowRead() {}
 function allowWrite() {}

@@ -1,4 +1,4 @@
-// expect: is overwritten
+// expect: No update is lost
 const init = () => ({ disk: { latest: 0 } });
 
 function allowRead({ disk }, token) {

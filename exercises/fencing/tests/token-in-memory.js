@@ -1,4 +1,4 @@
-// expect: in the restart
+// expect: restarts, and then accepts Ann’s write with token 1
 const init = () => ({ highest: 0 });
 
 function allowRead(state, token) {

@@ -1,4 +1,4 @@
-// expect: Even without faults, S1 never learns the value 1
+// expect: Even without faults, S4 broadcasts the value 12, but S1 hasn’t learned it
 function init() {
   return { values: [] };
 }

@@ -1,4 +1,4 @@
-// expect: never learns the value 1, which violates “Every value reaches every node”. At the end, no message is in flight and no timer is set
+// expect: At the end, no message is in flight and no timer is set
 function init() {
   return { values: [] };
 }

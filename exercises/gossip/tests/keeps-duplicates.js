@@ -1,4 +1,4 @@
-// expect: twice
+// expect: adds it a second time
 function init(self, peers) {
   return { values: [], pending: [] };
 }

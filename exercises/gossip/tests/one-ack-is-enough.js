@@ -1,4 +1,4 @@
-// expect: never learns
+// expect: S4 hasn’t learned it by the deadline
 function init(self, peers) {
   return { values: [], pending: [] };
 }

@@ -1,4 +1,4 @@
-// expect: the restarted service no longer knows the key
+// expect: the service charges A1, restarts, and charges A1 again
 function init() {
   return { receipts: {} };
 }

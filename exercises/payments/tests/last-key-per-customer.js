@@ -1,4 +1,4 @@
-// expect: a repeat of the older key
+// expect: handles the payment
 function init() {
   return { disk: {} };
 }

@@ -1,4 +1,4 @@
-// expect: instead of its original receipt
+// expect: responds to A1 with "duplicate", although its charge returned
 function init() {
   return { disk: { keys: [] } };
 }

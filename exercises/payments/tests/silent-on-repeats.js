@@ -1,4 +1,4 @@
-// expect: the retries never get the receipt
+// expect: retries never get the receipt
 function init() {
   return { disk: { keys: [] } };
 }

@@ -1,4 +1,4 @@
-// expect: ends in an older term
+// expect: A leader has every committed entry
 function onRequestVote(state, request) {
   const { term, votedFor, log } = state.disk;
   if (request.term < term) return false;

@@ -1,4 +1,4 @@
-// expect: is shorter than
+// expect: commits the log [1,1], but S2 votes for S3, which becomes leader with the log [1]
 function onRequestVote(state, request) {
   const { term, votedFor, log } = state.disk;
   if (request.term < term) return false;

@@ -1,2 +1,2 @@
-// expect: no candidate gets a vote
+// expect: although it hasn’t voted in term 1
 function onRequestVote() {}

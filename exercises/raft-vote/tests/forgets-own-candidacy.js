@@ -1,4 +1,4 @@
-// expect: forgets that it voted for itself
+// expect: S1 votes for itself, restarts, and also votes for S2
 function onRequestVote(state, request) {
   const { term, log } = state.disk;
   if (request.term < term) return false;

@@ -1,4 +1,4 @@
-// expect: both become leader
+// expect: At most one leader per term
 function onRequestVote(state, request) {
   const { term, votedFor, log } = state.disk;
   if (request.term < term) return false;

@@ -1,4 +1,4 @@
-// expect: must leave role, committed, term, and log unchanged
+// expect: must leave role, term, and log unchanged
 function onRequestVote(state) {
   state.disk.term += 1;
   return true;

@@ -1,4 +1,4 @@
-// expect: no candidate gets a vote
+// expect: although it hasn’t voted in term 1
 function onRequestVote(state, request) {
   const { term, votedFor, log } = state.disk;
   if (request.term < term) return false;

@@ -1,4 +1,4 @@
-// expect: forgets that it voted
+// expect: S3 votes for S1, restarts, and also votes for S2
 function onRequestVote(state, request) {
   const { term, votedFor, log } = state.disk;
   if (request.term < term) return false;

@@ -1,4 +1,4 @@
-// expect: clock should count the events that it knows of
+// expect: counting the events that it knows of gives
 function init(count) {
   return Array(count).fill(0);
 }

@@ -1,4 +1,4 @@
-// expect: clock should count the events that it knows of
+// expect: Clocks match the happened-before order
 function init(count) {
   return Array(count).fill(0);
 }
