@@ -45,7 +45,7 @@ function exerciseKit() {
   const describe = ({ op, key, value, expected }) => {
     const text = (/** @type {unknown} */ part) => (typeof part === "string" ? part : JSON.stringify(part));
     if (op === "put") return `${key}=${text(value)}`;
-    if (op === "cas") return `${key}: ${text(expected)}→${text(value)}`;
+    if (op === "cas") return `${key}=${text(value)} if ${text(expected)}`;
     return [op, key, value].filter((part) => part !== undefined).map(text).join(" ");
   };
 
@@ -115,6 +115,7 @@ function exerciseKit() {
     validate(options);
     const { servers, broadcast, shape = "laptop" } = options;
     const actions = clientActions(options);
+    const show = (/** @type {KitClientState} */ { disk }) => ({ waiting: disk.current ? describe(disk.current) : "no" });
     return {
       shape,
       requests: Object.keys(options.operations),
@@ -147,7 +148,8 @@ function exerciseKit() {
         state.server = servers.indexOf(message.leader);
         actions.attempt(state, out);
       },
-      show: (/** @type {KitClientState} */ { disk }) => ({ waiting: disk.current ? describe(disk.current) : "no" }),
+      show,
+      inspect: show,
       label: describe,
     };
   };

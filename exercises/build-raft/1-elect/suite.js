@@ -64,8 +64,9 @@ const electionTests = (budget) => [
     ending: { groups: [["S1"], ["S3"]] },
     liveness: { "A replaced leader steps down": lingeringLeader },
   }),
-  scripted("A former leader can be elected again", budget(10, 2), cluster(THREE), () => [
-    elect("S1", "S3"), lose(), elect("S2", "S3"), lose(), overtake("S3", "S2"), lose(), hearOfNewTerm("S1", "S3"), hearOfNewTerm("S2", "S3"), lose(),
+  scripted("A former leader can be elected again", budget(10, 3), cluster(THREE), () => [
+    elect("S1", "S3"), talk("S1", [], 8), lose(), elect("S2", "S3"), talk("S2", [], 8), overtake("S3", "S2"), lose(),
+    hearOfNewTerm("S1", "S3"), hearOfNewTerm("S2", "S3"), lose(),
   ], {
     ending: { crash: ["S3"] },
     liveness: livenessOf(["S1", "S2"]),
@@ -81,6 +82,12 @@ const electionTests = (budget) => [
   ]),
   scripted("Two candidates ask each other", budget(20, 6), cluster(THREE), () => [
     campaign("S1", "S2"), campaign("S3", "S2"), deliver(["S3"], "S1"), elect("S1", "S2"), deliver(["S1"], "S3"),
+  ]),
+  scripted("A candidate hears from the winner", budget(4, 2), cluster(THREE), () => [
+    campaign("S1", "S2"), campaign("S3", "S2"), elect("S1", "S2"), stayInOffice("S1", "S2", "S3"),
+  ], { ending: {} }),
+  scripted("A leader that is cut off hears from its rival", budget(40, 16), cluster(THREE), () => [
+    campaign("S1", "S2"), campaign("S3", "S2"), elect("S1", "S2"), talk("S1", [], 10, ({ nodes }) => !isLeader(nodes.S1)), exchange("S3", "S1"),
   ]),
   scripted("A candidate is late for an election", budget(4, 2), cluster(THREE), () => [
     elect("S1", "S2"), exchange("S1", "S2"), lose(), campaign("S3"), exchange("S3", "S2"), exchange("S3", "S1"),

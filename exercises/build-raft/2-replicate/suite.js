@@ -3,6 +3,14 @@
 /** The keys of a test in which one more write must reach every log at the end. */
 const thenPut = () => ({ ending: { requests: [["Ann", "put"]] } });
 
+/** S1 copies entries to S2, loses them to S3, and is elected again. Unless `isLate`, it got S2's replies in time. */
+const leadTwice = (isLate) => [
+  ...elect("S1", "S2", "S3", "S4", "S5"), ...lose(), ...append("S1", "Ann"), ...append("S1", "Ben"), ...copy("S1", ["S2"]),
+  ...(isLate ? [] : [...deliver(["S2"], "S1"), ...lose()]),
+  ...elect("S3", "S4", "S5"), ...appendOwn("S3", "Cem"), ...copy("S3", ["S1"]),
+  ...elect("S1", "S4", "S5"), ...appendOwn("S1", "Ann"), ...deliver(["S2"], "S1"),
+];
+
 const replicationTests = (budget) => [
   scripted("A follower that missed entries catches up", budget(10, 2), cluster(THREE, 1), () => [
     elect("S1", "S2"), repeat(4, () => perform("Ann", "put", "S1", ["S2"])), stayInOffice("S1", "S2", "S3"),
@@ -36,6 +44,8 @@ const replicationTests = (budget) => [
     elect("S1", "S2"), elect("S3", "S2"), append("S3", "Ben"), copy("S3", ["S2"]), append("S1", "Ann"), talk("S1", [], 2),
     exchange("S1", "S2"), talk("S1", ["S2"], 10),
   ]),
+  scripted("A leader returns with a shorter log", budget(8, 3), cluster(FIVE, 3), () => [leadTwice(false), stayInOffice("S1", ...FIVE.slice(1))], thenPut()),
+  scripted("A leader returns and gets old replies", budget(8, 2), cluster(FIVE, 3), () => [leadTwice(true), stayInOffice("S1", ...FIVE.slice(1))], thenPut()),
   scripted("Three of five servers keep copying", budget(10, 2), cluster(FIVE, 2), () => [elect("S5", "S3", "S4"), append("S5", "Ann"), copy("S5", ["S1"])], {
     ending: { crash: ["S4", "S5"], requests: [["Ben", "put"]] },
     liveness: livenessOf(THREE),

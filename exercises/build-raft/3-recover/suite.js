@@ -19,6 +19,9 @@ const recoveryTests = (budget) => [
   scripted("A candidate has missed an entry", budget(10, 3), cluster(THREE, 2), () => [
     shareEntry("Ann"), append("S1", "Ben"), copy("S1", ["S2"]), lose(), tryToElect("S3", "S2"), restart("S1"), tryToElect("S3", "S1"),
   ]),
+  scripted("A candidate falls behind during its election", budget(6, 2), cluster(THREE, 2), () => [
+    shareEntry("Ann"), lose(), campaign("S3", "S2"), append("S1", "Ben"), copy("S1", ["S2"]), exchange("S3", "S2"),
+  ]),
   scripted("A candidate has a long but outdated log", budget(10, 3), cluster(THREE, 3), () => [
     shareEntry("Cem"), append("S1", "Ann"), append("S1", "Ben"), lose(),
     elect("S2", "S3"), appendOwn("S2", "Cem"), copy("S2", ["S3"]), lose(), tryToElect("S1", "S3"), tryToElect("S1", "S2"),

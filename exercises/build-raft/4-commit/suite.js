@@ -1,10 +1,11 @@
 // The tests that stage 4 adds.
 
-/** S1 loses entries that it had copied to S2, is elected again, and copies a new entry at one of their indexes to S4. */
-const leadTwice = (afterCopying, afterElection) => [
-  elect("S1", "S2", "S3", "S4", "S5"), lose(), append("S1", "Ann"), append("S1", "Ben"), afterCopying,
-  elect("S3", "S4", "S5"), appendOwn("S3", "Cem"), copy("S3", ["S1"]),
-  elect("S1", "S4", "S5"), appendOwn("S1", "Ann"), afterElection, copy("S1", ["S4"]), deliver(["S4"], "S1"),
+/** S1 copies its log to S4. That makes two of five servers, whatever S1 remembers of S2. */
+const copyToS4 = () => [...copy("S1", ["S4"]), ...deliver(["S4"], "S1")];
+
+/** `follower` refuses several heartbeats in a row, which in some designs moves `nextIndex` far back. Then it catches up. */
+const refuseAndCatchUp = (leader, follower) => [
+  ...lose(), ...talk(leader, [], 5), ...exchange(leader, follower), ...lose(), ...talk(leader, [follower], 20),
 ];
 
 /** The three clients' commands reach S1, which copies them to S2 in more than one message. */
@@ -35,7 +36,12 @@ const commitTests = (budget) => [
   scripted("A follower with a stale entry learns of commits", budget(15, 4), cluster(THREE, 2), () => [
     elect("S1", "S2"), repeat(2, () => perform("Ann", "put", "S1", ["S2"])), copy("S1", ["S2"]), append("S1", "Ann"), lose(),
     elect("S2", "S3"), perform("Ben", "put", "S2", ["S3"]), copy("S2", ["S3"]), lose(),
-    elect("S3", "S2"), perform("Ben", "put", "S3", ["S2"]), lose(), talk("S3", ["S1"], 20),
+    elect("S3", "S2"), perform("Ben", "put", "S3", ["S2"]), refuseAndCatchUp("S3", "S1"),
+  ]),
+  scripted("A follower with a stale entry knows of no commits", budget(12, 6), cluster(FIVE, 3), () => [
+    elect("S1", "S2", "S3"), append("S1", "Ann"), append("S1", "Ben"), copy("S1", ["S2"]), append("S1", "Cem"), lose(),
+    elect("S2", "S3", "S4"), finish("Ann", "S2", ["S3", "S4"]), copy("S2", ["S3"]), lose(),
+    elect("S3", "S2", "S4"), perform("Ann", "put", "S3", ["S2", "S4"]), lose(), talk("S3", ["S1"], 20),
   ]),
   scripted("A follower with stale entries answers a heartbeat", budget(15, 4), cluster(THREE, 3), () => [
     elect("S1", "S2"), append("S1", "Ann"), append("S1", "Ben"), lose(),
@@ -53,10 +59,8 @@ const commitTests = (budget) => [
     elect("S1", "S2", "S3"), append("S1", "Ann"), append("S1", "Ben"), copy("S1", ["S2"]), lose(),
     elect("S2", "S3", "S4"), talk("S2", ["S1"], 4), copy("S2", ["S3"], 2), deliver(["S3"], "S2"), appendOwn("S2", "Cem"), talk("S2", ["S1"], 6),
   ], withCommitRule()),
-  scripted("A leader is elected a second time", budget(20, 5), cluster(FIVE, 3), () =>
-    leadTwice([...copy("S1", ["S2"]), ...deliver(["S2"], "S1"), ...lose()], []), withCommitRule()),
-  scripted("Replies from an earlier term arrive", budget(20, 5), cluster(FIVE, 3), () =>
-    leadTwice(copy("S1", ["S2"]), deliver(["S2"], "S1")), withCommitRule()),
+  scripted("A leader is elected a second time", budget(20, 5), cluster(FIVE, 3), () => [leadTwice(false), copyToS4()], withCommitRule()),
+  scripted("Replies from an earlier term arrive", budget(20, 8), cluster(FIVE, 3), () => [leadTwice(true), copyToS4()], withCommitRule()),
   scripted("The log grows past nine entries", budget(4, 1), cluster(THREE, 3), () => [
     elect("S1", "S2"), repeat(2, () => perform("Ann", "put", "S1", ["S2", "S3"])), copy("S1", ["S3"]), deliver(["S3"], "S1"),
     repeat(8, () => perform("Ann", "put", "S1", ["S2"])), lose(), copyInParts(),

@@ -36,7 +36,7 @@ const applyTests = (budget) => [
     elect("S1", "S2"), append("S1", "Ann", "put 0"), append("S1", "Ben", "cas from 0"), talk("Ann", ["S1"], 2),
     commit("S1", ["S2"]), lose(), finish("Ben", "S1", ["S2"]), perform("Ben", "cas", "S1", ["S2"]), stayInOffice("S1", "S2", "S3"),
   ], { ending: {} }),
-  scripted("A new leader gets a retry before it commits the first attempt", budget(10, 3), cluster(THREE, 2, WRITES_OF_0), () => [
+  scripted("A new leader gets a retry before it commits the first attempt", budget(10, 5), cluster(THREE, 2, WRITES_OF_0), () => [
     elect("S1", "S2"), append("S1", "Ann", "put 0"), append("S1", "Ben", "cas from 0"), copy("S1", ["S2"]), lose(),
     elect("S2", "S3"), talk("Ann", ["S2"], 2), appendOwn("S2", "Ann"), commit("S2", ["S3"]), stayInOffice("S2", "S1", "S3"),
   ], { ending: { requests: [["Ben", "cas"]] } }),

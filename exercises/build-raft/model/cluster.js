@@ -57,7 +57,7 @@ function abstractState({ nodes, down }) {
 function defineStage({ nodes, faults }, run, suites) {
   const own = suites.at(-1)((first) => first);
   const earlier = suites.slice(0, -1).flatMap((suite, index) =>
-    suite((_, second) => second).map((test) => Object.assign(test, { group: `Stage ${index + 1} still passes` })));
+    suite((_, second) => second).map((test) => Object.assign(test, { group: `The tests of stage ${index + 1}` })));
   const tests = [...own.filter((test) => "script" in test), ...earlier, ...own.filter((test) => !("script" in test))];
   exercise({
     requires: ["init", "onStart", "onTimer", "onMessage", ...(STAGE >= 2 ? ["onRequest"] : [])],

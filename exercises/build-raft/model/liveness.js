@@ -2,11 +2,13 @@
 
 function agreedLeader(nodes, servers) {
   const leaders = servers.filter((name) => isLeader(nodes[name]));
-  if (leaders.length === 0) return `none of ${servers.join(", ")} is the leader at the deadline`;
+  const candidate = servers.find((name) => nodes[name].role === "candidate");
+  if (leaders.length === 0) return `none of ${servers.join(", ")} is the leader${candidate ? "" : " or a candidate"} at the deadline`;
   if (leaders.length > 1) return `${leaders.join(" and ")} both still act as leaders at the deadline`;
   const term = termOf(nodes[leaders[0]]);
   const other = servers.find((name) => termOf(nodes[name]) !== term);
   if (other) return `${leaders[0]} leads term ${term}, but ${other} is in term ${termOf(nodes[other])} at the deadline`;
+  if (candidate) return `${leaders[0]} leads term ${term}, but ${candidate} is still a candidate at the deadline`;
 }
 
 function unansweredRequest({ history, cite }) {

@@ -105,7 +105,7 @@ function termsGrow({ history, cite }) {
 
 function logsMatch({ history, cite }) {
   const origins = new Map();
-  return replayLogs(history, (record, logs) => {
+  return replayLogs(history, (record, logs, removed) => {
     if (record.type !== "log") return;
     const log = logs[record.server];
     for (const entry of log.slice(record.kept)) {
@@ -116,7 +116,9 @@ function logsMatch({ history, cite }) {
       if (origin.entry.name === entry.name && origin.previous === previous) continue;
       const first = `${origin.entry.record.server} ${cite(origin.entry.record, `stored ${origin.entry.name} at index ${entry.index}`)}`;
       if (origin.entry.name !== entry.name) return `${first}, but ${record.server} ${cite(record, `stored ${entry.name} there`)}`;
-      return `${first}, after ${origin.previous}, but ${record.server} ${cite(record, `stored it after ${previous}`)}`;
+      const isKept = removed.some(({ index, name }) => index === entry.index && name === entry.name);
+      const change = isKept ? `replaced the entry before it with ${previous} and kept this one` : `stored it after ${previous}`;
+      return `${first}, after ${origin.previous}, but ${record.server} ${cite(record, change)}`;
     }
   });
 }
@@ -153,7 +155,8 @@ function majorityEntriesSurvive({ history, cite }) {
 function committedEntriesSurvive({ history, cite }) {
   return findLoss(history, trackCommitted(), (entry, leader) => {
     const committed = cite(entry.record, `committed ${entry.name}`);
-    return `${entry.record.server} ${committed}, but ${leader.server} ${cite(leader, "became leader without it")}`;
+    const when = entry.name.endsWith(`(term ${entry.record.term})`) ? "" : `, during term ${entry.record.term}`;
+    return `${entry.record.server} ${committed}${when}, but ${leader.server} ${cite(leader, "became leader without it")}`;
   });
 }
 

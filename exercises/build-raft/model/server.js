@@ -14,14 +14,19 @@ const isLeader = (state) => state.role === "leader";
 
 function commandText(command) {
   if (command?.op === "put") return `${command.key}=${command.value}`;
-  if (command?.op === "cas") return `${command.key}: ${command.expected}→${command.value}`;
+  if (command?.op === "cas") return `${command.key}=${command.value} if ${command.expected}`;
   return command?.op === "get" ? `get ${command.key}` : "no-op";
 }
 
 /** Names an entry in sentences. Each write has its own value, so the name also identifies the entry. */
 const entryName = (entry) => `${commandText(entry.command)} (term ${entry.term})`;
 
-const entriesIn = (message) => Object.values(message ?? {}).find((value) => Array.isArray(value) && value[0]?.term);
+/** The first list of entries at any depth of a message, if there is one. */
+function entriesIn(value) {
+  if (typeof value !== "object" || value === null) return;
+  if (Array.isArray(value) && value[0]?.term && "command" in value[0]) return value;
+  return Object.values(value).map(entriesIn).find(Boolean);
+}
 
 /** The number of items at the start of two lists that are equal. */
 function commonLength(one, other) {
@@ -76,7 +81,7 @@ function recordCommit(before, after, out) {
   if (from === to) return;
   out.record({ type: "commit", server: out.self, term: after.term, from, to });
   if (after.isLeader && to > from && to <= after.log.length) {
-    out.mark("committed", `commits ${after.log[to - 1].replace(/ \(term \d+\)$/, "")}`);
+    out.mark("committed", `commits ${to > from + 1 ? "up to " : ""}${after.log[to - 1].replace(/ \(term \d+\)$/, "")}`);
   }
 }
 
@@ -97,7 +102,9 @@ function watch(state, out, call, isStart = false) {
 
 function showServer(state) {
   const shown = { role: state.role };
-  for (const name of ["term", "commitIndex", "votedFor", "nextIndex", "matchIndex", "data"]) {
+  // The table is narrow, so the vote gives way to the later stages' fields.
+  const names = STAGE < 4 ? ["term", "votedFor"] : ["term", "commitIndex", "data"];
+  for (const name of isLeader(state) ? [...names, "nextIndex", "matchIndex"] : names) {
     if (state.disk?.[name] !== undefined) (shown.disk ??= {})[name] = state.disk[name];
     else if (state[name] !== undefined) shown[name] = state[name];
   }
@@ -118,8 +125,8 @@ const server = {
       return watch(state, out, (own) => solution.onRequest(state, command, own)).result;
     }
     const { result, before, after } = watch(state, out, (own) => solution.onMessage(state, from, message, own));
-    const count = after.log.length - commonLength(before.log, after.log);
-    // A follower may also store entries that it has buffered, so entries that can be recognized are counted.
+    const count = after.log.filter((name, index) => name !== before.log[index]).length;
+    // The follower may also have stored entries that it had buffered, so the message itself decides where it can.
     if (count > ENTRIES_PER_MESSAGE && !after.isLeader && (entriesIn(message)?.length ?? count) > ENTRIES_PER_MESSAGE) {
       throw new RangeError(`${out.self} takes ${count} entries from one message, but a message may carry at most ${ENTRIES_PER_MESSAGE}`);
     }
