@@ -4,7 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { bugs, designs, otherBugs } from "../../exercises/build-raft/tests/bugs.mjs";
+import { bugs, designs, oddities, otherBugs } from "../../exercises/build-raft/tests/bugs.mjs";
 import { loadRuntime, readModel } from "./runtime.mjs";
 
 const USAGE = `Usage: node raft-bugs.mjs SITE [--sample] [--only TEXT] [--seed NUMBER]
@@ -12,6 +12,7 @@ SITE is the output of \`site-gen build\` for any site that has an exercise.`;
 
 const COURSE = fileURLToPath(new URL("../../exercises/build-raft", import.meta.url));
 const STAGES = readdirSync(COURSE).filter((name) => /^\d-/.test(name)).sort();
+const OTHER_SOLUTIONS = readdirSync(join(COURSE, "tests")).filter((name) => name.endsWith(".js")).sort();
 const MEDIAN_STEPS_MAX = 20;
 
 /**
@@ -63,13 +64,14 @@ function casesOf(stage) {
       ...own.map((bug) => plant(bug, code, suffix)),
     ];
   });
-  const others = readdirSync(join(COURSE, "tests")).filter((name) => name.endsWith(".js")).sort();
-  const complete = others.map((name) => ({ name, stage, code: read("tests", name) }));
-  if (!isLast) complete.push({ name: "The last stage's solution", stage, code: read(STAGES[STAGES.length - 1], "solution.js") });
+  // The last stage repeats every test, so each earlier stage tries only one of the complete solutions.
+  const files = isLast ? OTHER_SOLUTIONS : [OTHER_SOLUTIONS[stage % OTHER_SOLUTIONS.length]];
+  const complete = files.map((name) => ({ name, stage, code: read("tests", name) }));
   const kept = bugs.filter((bug) => isLast && bug.isKept).map((bug) => ({ ...plant(bug, reference, ", still in the last stage"), stage }));
   const foreign = Object.entries(otherBugs).flatMap(([file, list]) =>
     list.filter((bug) => bug.stage === stage).map((bug) => plant(bug, read("tests", file), `, in ${file}`)));
-  return [...planted, ...kept, ...foreign, ...complete];
+  const odd = oddities.filter((change) => change.stage === stage).map((change) => plant(change, reference, ""));
+  return [...planted, ...odd, ...kept, ...foreign, ...complete];
 }
 
 /**

@@ -44,9 +44,9 @@ const applyTests = (budget) => [
     elect("S1", "S2"), append("S1", "Ann", "put 0"), lose(), elect("S2", "S3"), perform("Ben", "cas from 0", "S2", ["S3"]), copy("S2", ["S1"]), lose(),
     elect("S1", "S3"), finish("Ann", "S1", ["S3"]), perform("Ben", "cas from 0", "S1", ["S3"]),
   ]),
-  scripted("An old request arrives after a newer one", budget(15, 6), cluster(THREE, 1, WRITES), () => [
-    elect("S1", "S2"), perform("Ann", "put", "S1", ["S2"]), perform("Ann", "cas", "S1", ["S2"]), copy("S1", ["S2"]),
-    elect("S2", "S1"), deliver(["Ann"], "S2"), perform("Ann", "cas", "S2", ["S1"]),
+  scripted("An old request arrives after a newer one", budget(15, 6), cluster(THREE, 2, WRITES), () => [
+    elect("S1", "S2"), repeat(2, () => perform("Ann", "put", "S1", ["S2"])), perform("Ben", "put", "S1", ["S2"]), copy("S1", ["S2"]),
+    elect("S2", "S1"), deliver(["Ann"], "S2"), append("S2", "Ann", "cas"), finish("Ann", "S2", ["S1"]), perform("Ben", "cas", "S2", ["S1"]),
   ]),
   scripted("A server restarts and rebuilds its store", budget(8, 2), cluster(FIVE, 2, WRITES), () => [
     elect("S1", "S2", "S3"), repeat(2, () => perform("Ann", "cas", "S1", ["S2", "S3"])), lose(), restart("S1"),

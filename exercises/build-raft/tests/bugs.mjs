@@ -13,6 +13,7 @@ const BAD_LOG_OR_STUCK = new RegExp(`${BAD_LOG.source}|${STUCK.source}`);
 const EARLY_REPLY = /Acknowledged writes are committed/;
 const LOST_ENTRY = /Entries on a majority survive/;
 const BAD_COMMIT = /Commits are final|Committed entries are never lost|The commit rule/;
+const LOST_COMMIT = /Committed entries are never lost/;
 const NOT_LINEARIZABLE = /Linearizability/;
 
 const inMemory = (name, value) => [
@@ -42,6 +43,23 @@ export const designs = [
   { stage: 3, name: "with a no-op", edits: [ADD_NO_OP] },
   { stage: 4, name: "with a no-op", edits: [ADD_NO_OP, SKIP_NO_OP] },
   { stage: 5, name: "with a no-op", edits: [ADD_NO_OP, SKIP_NO_OP] },
+];
+
+/** Correct changes that the model could mistake for bugs. */
+export const oddities = [
+  {
+    stage: 2, name: "A follower buffers entries that arrive early",
+    edits: [[CHECK, `if (prevIndex > log.length && entries.length > 0) state.early = message;\n  ${CHECK}`],
+      ["reply(true, index);", `reply(true, index);\n  const { early } = state;\n  state.early = null;
+  if (early?.term === message.term) onAppend(state, from, early, out);`],
+      ["prevIndex, prevTerm, entries }, out);", "prevIndex, prevTerm, entries }, out);\n  state.nextIndex[peer] += entries.length;"]],
+  },
+  {
+    stage: 3, name: "onStart restores the state from a copy on disk",
+    edits: [[/= state\.disk;/g, "= state;"], [/state\.disk\./g, "state."], ["disk: { term: 0, votedFor: null, log: [] },", "term: 0, votedFor: null, log: [], disk: {},"],
+      ["function onStart(state, out) {", "function onStart(state, out) {\n  Object.assign(state, state.disk.copy);"],
+      ["  out.send(to, {", "  state.disk.copy = { term: state.term, votedFor: state.votedFor, log: state.log };\n  out.send(to, {"]],
+  },
 ];
 
 export const bugs = [
@@ -308,7 +326,7 @@ export const bugs = [
     edits: [[REPLY_GUARD, 'if (state.role !== "leader") return;'], ["Math.max(previous, message.index + 1)", "Math.min(Math.max(previous, message.index + 1), state.disk.log.length + 1)"]],
   },
   {
-    stage: 4, name: "An earlier term's entry is committed by counting (Figure 8)", expect: /Committed entries are never lost/, isSample: true, stepsMax: 40, isKept: true,
+    stage: 4, name: "An earlier term's entry is committed by counting (Figure 8)", expect: LOST_COMMIT, isSample: true, stepsMax: 40, isKept: true,
     edits: [[" && termAt(log, index) === term", ""]],
   },
   {
@@ -322,7 +340,7 @@ export const bugs = [
       ["state.commitIndex += 1;", 'state.commitIndex += 1;\n    const waiting = state.waiting[state.commitIndex];\n    if (waiting && state.role !== "leader") out.send(waiting.client, { type: "reply", seq: waiting.seq });']],
   },
   {
-    stage: 4, name: "The commit rule looks at the last entry's term", expect: /Committed entries are never lost/,
+    stage: 4, name: "The commit rule looks at the last entry's term", expect: LOST_COMMIT,
     edits: [["termAt(log, index) === term", "termAt(log, log.length) === term"]],
   },
   {
@@ -421,6 +439,15 @@ export const bugs = [
       'if (command.op === "put" && state.commitIndex >= state.disk.log.findLastIndex((entry) => entry.command) + 1) apply(state, command);\n  state.disk.log.push({ term: state.disk.term, command });']],
   },
   {
+    stage: 5, name: "An old request moves the session back", expect: NOT_LINEARIZABLE,
+    edits: [["return session.result;", "return (session.seq = seq), session.result;"]],
+  },
+  {
+    stage: 5, name: "A client's latest request gets the result of its older one", expect: /Linearizability|Acknowledged writes are committed/,
+    edits: [[REQUEST_GUARD, `${REQUEST_GUARD}  state.latest = { ...state.latest, [command.client]: Math.max(command.seq, state.latest?.[command.client] ?? 0) };\n`],
+      ["seq: command.seq, value });", "seq: state.latest[command.client], value });"]],
+  },
+  {
     stage: 5, name: "The value 0 counts as unset", expect: NOT_LINEARIZABLE,
     edits: [["(state.data[key] ?? null) ===", "(state.data[key] || null) ==="]],
   },
@@ -509,7 +536,7 @@ export const otherBugs = {
       edits: [["term < ownTerm || (term === ownTerm && length < ownLength)", "length < ownLength"]],
     },
     {
-      stage: 4, name: "An earlier term's entry is committed by counting (Figure 8)", expect: BAD_COMMIT,
+      stage: 4, name: "An earlier term's entry is committed by counting (Figure 8)", expect: LOST_COMMIT,
       edits: [["if (log[index - 1]?.term === term) commit(", "commit("]],
     },
     {
@@ -533,6 +560,69 @@ export const otherBugs = {
       stage: 6, name: "The leader reads locally once its log is committed", expect: NOT_LINEARIZABLE,
       edits: [["  const isSame =", `  if (command?.op === "get" && commitIndex === log.length) {
     return out.send(command.client, { type: "reply", seq: command.seq, value: state.disk.store[command.key] });\n  }\n  const isSame =`]],
+    },
+  ],
+  "pipelined.js": [
+    {
+      stage: 1, name: "A leader that loses its majority clears its vote", expect: TWO_LEADERS,
+      edits: [["{ follow(s, out); return; }", "{ s.disk.vote = null; follow(s, out); return; }"]],
+      source: "https://github.com/hazelcast/hazelcast/pull/16643",
+    },
+    {
+      stage: 2, name: "matchIndex outlives the log that it describes", expect: STUCK,
+      edits: [["{ match: 0, sent: n,", "{ match: Math.min(s.prog[p]?.match ?? 0, n), sent: n,"]],
+    },
+    {
+      stage: 3, name: "A vote for another server isn't persisted", expect: TWO_LEADERS,
+      edits: [["function onStart(s, out) {", "function onStart(s, out) { if (s.disk.vote !== out.self) s.disk.vote = null;"]],
+    },
+    {
+      stage: 3, name: "Only the pre-vote compares logs", expect: LOST_ENTRY,
+      edits: [["s.disk.vote === from) && upToDate(s, m)", "s.disk.vote === from)"]],
+    },
+    {
+      stage: 4, name: "A follower commits past the last new entry", expect: BAD_COMMIT,
+      edits: [["Math.min(m.commit, end)", "Math.min(m.commit, d.log.length)"]],
+    },
+    {
+      stage: 4, name: "An earlier term's entry is committed by counting (Figure 8)", expect: LOST_COMMIT,
+      edits: [["if (termAt(s, n) === s.disk.term) commitTo", "commitTo"]],
+    },
+    {
+      stage: 5, name: "Duplicates are detected only when a request arrives", expect: NOT_LINEARIZABLE,
+      edits: [["if (c.seq > session(s, c.client).seq) {", "{"]],
+    },
+    {
+      stage: 6, name: "A read joins the round of one that waits", expect: NOT_LINEARIZABLE,
+      edits: [["round: ++s.round }", "round: s.reads.length ? s.round : ++s.round }"]],
+    },
+  ],
+  "skip-terms.js": [
+    {
+      stage: 1, name: "A leader that steps down doesn't set its election timer", expect: NO_LEADER,
+      edits: [["if (s.role === \"leader\") snooze(out);", ""]],
+    },
+    {
+      stage: 1, name: "A candidate stays a candidate after a heartbeat", expect: /is still a candidate/,
+      edits: [["    s.role = \"follower\";\n    snooze(out);", "    snooze(out);"]],
+    },
+    {
+      stage: 2, name: "A conflicting entry is replaced, but those after it stay", expect: BAD_LOG,
+      edits: [["log.splice(after + k, Infinity, e)", "log[after + k] = e"]],
+    },
+    {
+      stage: 2, name: "An append reply from an old term is used", expect: STUCK,
+      edits: [["if (m.stale || s.role !== \"leader\") return;", "if (s.role !== \"leader\" || m.upTo > s.disk.log.length) return;"]],
+    },
+  ],
+  "step-back.js": [
+    {
+      stage: 3, name: "A candidate needs both the later term and the longer log", expect: NO_LEADER,
+      edits: [["m.lastTerm > myTerm || (m.lastTerm === myTerm && m.lastIndex >= d.log.length)", "m.lastTerm >= myTerm && m.lastIndex >= d.log.length"]],
+    },
+    {
+      stage: 4, name: "A follower commits past the last new entry", expect: BAD_COMMIT,
+      edits: [["Math.min(m.commit, m.prevIndex + m.entries.length)", "Math.min(m.commit, d.log.length)"]],
     },
   ],
 };
