@@ -31,7 +31,13 @@
  * @property {ShownStep[]} steps
  */
 
-/** Nodes with similar state, which share a table. @typedef {{ lanes: number[], columns: Map<string, boolean>, entryLength: number }} ShownGroup */
+/**
+ * Nodes with similar state, which share a table.
+ * @typedef {object} ShownGroup
+ * @property {number[]} lanes
+ * @property {Map<string, boolean>} columns whether each field is on disk
+ * @property {number[]} [entryLengths] the longest text at each index of the log, if the nodes have one
+ */
 
 /** A changed value is shown with its old value if both together are at most this long. */
 const SHORT_CHANGE_LENGTH = 26;
@@ -70,7 +76,16 @@ function changeNotes(code, { lines, changes }) {
 }
 
 /**
+ * The number of an entry's color, such as its term, so that color is not the only cue.
+ * @param {ShownEntry} entry
+ */
+function colorLabel({ text, color }) {
+  return color === null || text === String(color) ? "" : String(color);
+}
+
+/**
  * Groups the nodes by the fields that they have at any step, so that the columns don't change from step to step.
+ * The groups that run the reader's code come first.
  * @param {ShownReport} report
  */
 function groupLanes({ lanes, steps }) {
@@ -79,16 +94,20 @@ function groupLanes({ lanes, steps }) {
   for (const lane of [...lanes.keys()].sort((a, b) => Number(lanes[a].isClient) - Number(lanes[b].isClient))) {
     const rows = steps.flatMap((step) => step.rows[lane] ?? []);
     const columns = new Map(rows.flatMap(({ fields }) => fields.map(({ name, isDurable }) => [name, isDurable])));
-    const lengths = rows.flatMap(({ entries }) => (entries ? [1, ...entries.map(({ text }) => text.length)] : []));
     const isSimilar = (/** @type {ShownGroup} */ other) =>
       lanes[other.lanes[0]].isClient === lanes[lane].isClient &&
       2 * [...columns.keys()].filter((name) => other.columns.has(name)).length >= Math.min(columns.size, other.columns.size);
-    const group = groups.find(isSimilar) ?? groups[groups.push({ lanes: [], columns: new Map(), entryLength: 0 }) - 1];
+    const group = groups.find(isSimilar) ?? groups[groups.push({ lanes: [], columns: new Map() }) - 1];
     group.lanes.push(lane);
     group.columns = new Map([...group.columns, ...columns]);
-    group.entryLength = lengths.reduce((most, length) => Math.max(most, length), group.entryLength);
+    for (const { entries } of rows) {
+      if (!entries) continue;
+      const lengths = (group.entryLengths ??= []);
+      entries.forEach((entry, index) => (lengths[index] = Math.max(lengths[index] ?? 1, entry.text.length + colorLabel(entry).length)));
+    }
   }
-  return groups;
+  const runsCode = (/** @type {ShownGroup} */ group) => steps.some(({ lane, calls }) => calls.length > 0 && group.lanes.includes(lane ?? -1));
+  return groups.sort((a, b) => Number(runsCode(b)) - Number(runsCode(a)));
 }
 
 /**
@@ -179,13 +198,16 @@ function withMessageType(text) {
 /**
  * @param {ShownEntry[]} before
  * @param {ShownEntry[]} after
+ * @param {number[]} lengths the room for each entry, in characters
  */
-function logCell(before, after) {
+function logCell(before, after, lengths) {
   const entries = after.map(({ text, color, isSolid }, index) => {
     const old = before[index];
     const isChanged = old?.text !== text || old.color !== color || old.isSolid !== isSolid;
     const states = [isSolid && translate("Committed"), isChanged && translate("Changed")].filter(Boolean);
-    const entry = create("span", "exercise-entry", text, create("span", "visually-hidden", states.length ? ` (${states.join(", ")}); ` : "; "));
+    const description = create("span", "visually-hidden", states.length ? ` (${states.join(", ")}); ` : "; ");
+    const entry = create("span", "exercise-entry", text, " ", create("sub", "", colorLabel(after[index])), description);
+    entry.style.setProperty("--length", String(lengths[index]));
     entry.classList.toggle("is-solid", isSolid);
     entry.classList.toggle("is-changed", isChanged);
     if (color !== null) entry.style.setProperty("--tone", `var(--term-${((color % 6) + 6) % 6 || 6})`);
@@ -252,29 +274,27 @@ class StepPanel {
    * @param {ShownReport} report
    * @param {number} index
    */
-  #table({ lanes, columns, entryLength }, report, index) {
+  #table({ lanes, columns, entryLengths }, report, index) {
     const heading = (/** @type {string} */ scope, /** @type {(Node | string)[]} */ ...content) => Object.assign(create("th", "", ...content), { scope });
     const tag = (/** @type {string} */ english) => create("small", "", ` ${translate(english)}`);
     // The entries take the place of a field that is named `log`.
-    const names = [...columns.keys()].filter((name) => !entryLength || name !== "log");
+    const names = [...columns.keys()].filter((name) => !entryLengths || name !== "log");
     const title = (/** @type {string} */ name, text = name) => heading("col", text, columns.get(name) ? tag("on disk") : "");
     const headings = names.map((name) => title(name));
-    if (entryLength) headings.splice(COLUMNS_BEFORE_LOG, 0, title("log", translate("log")));
+    if (entryLengths) headings.splice(COLUMNS_BEFORE_LOG, 0, title("log", translate("log")));
     const step = report.steps[index];
     const rows = lanes.map((lane) => {
       const after = step.rows[lane] ?? { isUp: true, fields: [], entries: null };
       const before = report.steps[index - 1]?.rows[lane] ?? (lane === step.lane ? rowBefore(after, step.changes) : after);
       const textOf = (/** @type {ShownRow} */ row, /** @type {string} */ name) => row.fields.find((field) => field.name === name)?.text;
       const cells = names.map((name) => valueCell(textOf(before, name), textOf(after, name)));
-      if (entryLength) cells.splice(COLUMNS_BEFORE_LOG, 0, logCell(before.entries ?? [], after.entries ?? []));
+      if (entryLengths) cells.splice(COLUMNS_BEFORE_LOG, 0, logCell(before.entries ?? [], after.entries ?? [], entryLengths));
       const row = create("tr", after.isUp ? "" : "is-down", heading("row", report.lanes[lane].name, after.isUp ? "" : tag("crashed")), ...cells);
       row.classList.toggle("is-acting", lane === step.lane);
       return row;
     });
     const head = create("tr", "", heading("col", create("span", "visually-hidden", translate("Node"))), ...headings);
-    const table = create("table", "", create("thead", "", head), create("tbody", "", ...rows));
-    table.style.setProperty("--entry", `${Math.min(entryLength, 14)}ch`);
-    return table;
+    return create("table", "", create("thead", "", head), create("tbody", "", ...rows));
   }
 
   /**

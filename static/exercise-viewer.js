@@ -75,7 +75,7 @@ class RunViewer {
   }
 
   /**
-   * Shows a report, on the step that revealed its failure or else on the first step that ran the reader's code.
+   * Shows a report, on a step that ran the reader's code: the last one up to its failure, or else the first.
    * @param {Session} session
    * @param {ShownReport} report
    * @param {boolean} hasFailed
@@ -88,7 +88,9 @@ class RunViewer {
     this.#routine.hidden = !report.hidden;
     this.#draw();
     const violation = report.steps.findIndex((step) => step.isViolation);
-    const first = hasFailed ? (violation < 0 ? report.steps.length - 1 : violation) : report.steps.findIndex((step) => step.lines.length > 0);
+    const end = violation < 0 ? report.steps.length - 1 : violation;
+    const ranCode = report.steps.slice(0, end + 1).flatMap(({ lines, errorLine }, index) => (lines.length > 0 || errorLine ? [index] : []));
+    const first = hasFailed ? (ranCode.at(-1) ?? end) : (ranCode[0] ?? 0);
     // The verdict is announced first.
     this.#panel.sentence.ariaLive = "off";
     this.#showStep(first);

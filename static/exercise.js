@@ -373,6 +373,7 @@ class ExercisePage {
     this.#window.showCode();
     this.#editor.markError();
     this.#notify("");
+    this.#showState();
     this.#runner.revealVerdict();
     const outcome = await pending;
     if (!outcome) return null;

@@ -83,6 +83,8 @@ onPage('an exercise runs, fails, shows its cluster, and replays from a link', ''
   await tab.waitForSelector('.exercise-timeline .is-selected');
   const failure = await press(tab, 'check', 'failed');
   assert.match(failure, /Ann has 1 and 1.*Numbers are unique/);
+  // Ann's step reveals the failure, but runs none of the reader's code.
+  assert.notDeepEqual(await markedLines(tab, 'has-run'), []);
   await click(tab, 'share');
   const link = await (await tab.waitForFunction(() => window.copied)).jsonValue();
 
@@ -121,7 +123,7 @@ onPage('errors are text and lead to their line, and a check can be stopped', '',
   assert.equal(await tab.isVisible('.exercise-timeline'), false);
 });
 
-onPage('a failure opens on its last step, and each step explains itself', 'series/restart', async (tab) => {
+onPage('a failure links to its steps, and each step explains itself', 'series/restart', async (tab) => {
   await press(tab, 'check', 'failed', FORGETFUL);
   const rows = await tab.locator('.exercise-tests li').evaluateAll((all) => all.map((row) => `${row.firstChild.textContent}: ${row.dataset.status}`));
   assert.deepEqual(rows.slice(-3), ['Stage 1: passed', 'Restarts: failed', 'Pauses: waiting']);
@@ -134,7 +136,7 @@ onPage('a failure opens on its last step, and each step explains itself', 'serie
   assert.equal(await tab.getAttribute('.timeline-step.is-selected', 'data-step'), String(first - 1));
   assert.match(await tab.textContent('.exercise-facts'), /Calledcount\(.*\) → 1Changed.*last: .* → 1.*Sent.*Loggednow 1Lines that ran/);
   assert.deepEqual(await texts(tab, '.exercise-nodes mark'), ['0 → 1', 'issued: 0 → 1']);
-  assert.match(await tab.textContent('.exercise-entry.is-changed'), /^#1/);
+  assert.match(await tab.textContent('.exercise-entry.is-changed'), /^#1 1 /);
   assert.deepEqual((await markedLines(tab, 'has-run')).filter((line) => line > 1), [2, 5, 6, 7]);
   assert.match(await tab.getAttribute('.exercise-lines > :nth-child(5)', 'data-note'), /→ 1/);
 
@@ -303,6 +305,13 @@ onPage('the full window has tabs, keeps the focus inside, and lasts into the nex
   assert.equal(await tab.locator('[inert], .is-full').count(), 0);
   assert.equal(await tab.isVisible('.prose > p ~ .exercise-task + .exercise + .exercise-help'), true);
 });
+
+onPage('in a phone’s full window, a failure scrolls to its timeline', 'series/restart', async (tab) => {
+  await click(tab, 'expand');
+  await press(tab, 'check', 'failed', FORGETFUL);
+  const { y, height } = await tab.locator('.exercise-timeline').boundingBox();
+  assert.ok(y >= 0 && y + height <= PHONE.viewport.height, `the timeline is at ${y}`);
+}, PHONE);
 
 for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: PHONE })) {
   const check = async (tab) => {
