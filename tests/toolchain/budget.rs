@@ -24,8 +24,8 @@ const DEMO_SHEET_GZIP_BYTES_MAX: usize = 17_000;
 const ELEMENTS_MAX: usize = 11_000;
 /// The maximum total size of the WebAssembly modules and scripts of a chapter or an optional page, including packs.
 const CHAPTER_BYTES_MAX: usize = 650_000;
-/// The budget for the exercise editor and its style sheet, which only a page with an exercise loads.
-const EXERCISE_BYTES_MAX: usize = 11_000;
+/// The budget for the workbench and its style sheet, which only a page with an exercise loads.
+const EXERCISE_BYTES_MAX: usize = 25_500;
 
 /// The markup that precedes the URL in a style sheet's `<link>` tag.
 const LINK: &str = "<link rel=\"stylesheet\" href=\"";
