@@ -63,7 +63,7 @@ test("every student gets a result per test, whatever the others do", () => {
     "class/a-loop.js": "function double() { for (;;); }",
     "class/b-syntax.js": "\nfunction double( {{",
     "class/c-exit.js": "process.exit(0); function double() {}",
-    "class/d-memory.js": "function double() { const all = []; for (;;) all.push(new Array(1e6).fill(0)); }",
+    "class/d-memory.js": "function double() { for (let text = 'x'; ; ) text += text; }",
     "class/e-square.js": "function double(number) { return number * number; }",
     "class/f/answer.js": `\ufeff${CORRECT}`,
     "class/notes.txt": "Hello",

@@ -9,7 +9,7 @@ import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { ERRORS, HIDING_PLACES, MODEL, REFUSED_CHANGE } from "./programs.mjs";
+import { ERRORS, HIDING_PLACES, MODEL, PROGRAMS, REFUSED_CHANGE } from "./programs.mjs";
 import { loadScript, openSession, policyOf, serveSite } from "./server.mjs";
 import { withBrowser } from "./webdriver.mjs";
 
@@ -125,11 +125,21 @@ exercise({ nodes: { A: node, B: node }, safety: { None() {} } });`;
 
 /** @param {import("./webdriver.mjs").Browser} browser */
 async function checkEngine(browser) {
+  await browser.open(`${origin}/plain/index.html`);
+  await browser.evaluate(loadScript);
+  await browser.evaluate(openSession, MODEL);
   const run = (/** @type {string} */ code) => browser.evaluate((code) => session.run(code), code);
   for (const [code, expected, line] of ERRORS.filter((_, index) => IS_FULL || index % 8 === 3)) {
     const outcome = await run(code);
-    assert.ok(outcome.message.toLowerCase().includes(expected.replace(/^\w+Error: /, "").toLowerCase()), `${code}: ${outcome.message}`);
+    // WebKit doesn't name a variable that is read before its declaration.
+    const message = outcome.message.replace("a variable is not defined", "value is not defined");
+    assert.ok(message.toLowerCase().includes(expected.replace(/^\w+Error: /, "").toLowerCase()), `${code}: ${outcome.message}`);
     assert.equal(outcome.line ?? undefined, line, code);
+  }
+  await browser.evaluate(openSession, MODEL.replace("state.value = solution.main();", "throw `<${JSON.stringify(solution.main())}>`;"));
+  for (const code of PROGRAMS.filter((_, index) => IS_FULL || index % 8 === 3)) {
+    const expected = JSON.stringify(new Function(`"use strict";${code}\nreturn main()`)());
+    assert.equal(/<(.*)>/.exec((await run(code)).message)?.[1], expected, code);
   }
   await browser.evaluate(openSession, COUNTING_MODEL);
   assert.match((await run("const main = () => 2")).message, /it counts/i);
@@ -148,7 +158,7 @@ for (const name of process.env.BROWSERS?.split(",") ?? (IS_FULL ? ["chromium", "
           await checkFrame(browser);
         });
       }
-      await context.test("errors are worded as in other engines, and nothing survives a call", () => checkEngine(browser));
+      await context.test("results and errors are those of other engines, and nothing survives a call", () => checkEngine(browser));
 
       await context.test("outside the frame, the same probes do reach the server", async () => {
         const { allowed } = await browser.evaluate((url) => {

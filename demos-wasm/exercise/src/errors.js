@@ -21,7 +21,12 @@ const REWORDINGS = [
   [/^ReferenceError: .*'(.+)' before initialization.*/, "ReferenceError: $1 is not defined yet; its declaration has not run"],
   [/^ReferenceError: .*uninitialized.*/, "ReferenceError: a variable is not defined yet; its declaration has not run"],
   [/^TypeError: (Assignment to constant|invalid assignment to const|cannot (assign to|mutate an) .*immutable).*/, "TypeError: a constant can't be assigned"],
-  [/^TypeError: .*(is not iterable|Symbol\.iterator).*/s, "TypeError: a value is not iterable, but is used like an array"],
+  [
+    /^TypeError: .*(is not iterable|Symbol\.iterator|undefined is not a function \(near).*/s,
+    "TypeError: a value is not iterable, but is used like an array",
+  ],
+  // JavaScriptCore has one message for both mistakes.
+  [/^TypeError: Attempted to assign to readonly.*/, "TypeError: a constant can't be assigned, and a built-in or frozen object can't be changed"],
   [
     /^TypeError: .*(not extensible|non-extensible|read[- ]?only|non-writable|Cannot redefine property).*/s,
     "TypeError: a built-in or frozen object can't be changed",
@@ -30,6 +35,9 @@ const REWORDINGS = [
     /^TypeError: (.*(convert|destructure|read properties of).*(undefined|null)|(undefined|null) (is not an object|has no properties)).*/s,
     "TypeError: a value is undefined or null where an object is needed",
   ],
+  [/^TypeError: .*(cannot be destructured|not be null or undefined).*/s, "TypeError: a value is undefined or null where an object is needed"],
+  // SpiderMonkey names the variable through which the instrumented code passes a call's last argument.
+  [/\b__value\b/g, "an argument"],
   [/^Error: |\.$/g, ""],
 ];
 

@@ -83,18 +83,30 @@ function exerciseLockdown(additions, shared, charge) {
       replace(String.prototype, key, method);
     }
     Reflect.deleteProperty(Array, "fromAsync");
-    // Properties such as `RegExp.$1` remember the last match.
-    for (const key of Object.getOwnPropertyNames(RegExp)) if (getOwnPropertyDescriptor(RegExp, key)?.get) Reflect.deleteProperty(RegExp, key);
     if ("stackTraceLimit" in Error) Error.stackTraceLimit = 0;
+  }
+
+  /** Properties such as `RegExp.$1` remember the last match. Firefox doesn't let them be deleted, so it gets another constructor. */
+  function hideLastMatch() {
+    const original = RegExp;
+    for (const key of Object.getOwnPropertyNames(original)) if (getOwnPropertyDescriptor(original, key)?.get) Reflect.deleteProperty(original, key);
+    if (!("input" in original)) return;
+    host.RegExp = function RegExp(/** @type {unknown[]} */ ...values) {
+      return Reflect.construct(original, values, new.target ?? original);
+    };
+    Object.assign(host.RegExp, { prototype: original.prototype, escape: Reflect.get(original, "escape") });
+    replace(original.prototype, "constructor", host.RegExp);
   }
 
   /** Makes the usual ways of allocating a large array count against the budget, so that a loop of them ends before memory does. */
   function chargeAllocations() {
-    for (const [owner, key] of /** @type {[Data, string][]} */ ([[Array.prototype, "fill"], [Array.prototype, "concat"], [Array, "from"]])) {
+    // Each cost is for one element. Boa takes as long to fill an element as to repeat a loop.
+    const methods = /** @type {[Data, string, number][]} */ ([[Array.prototype, "fill", 1], [Array.prototype, "concat", 1 / 8], [Array, "from", 1]]);
+    for (const [owner, key, cost] of methods) {
       const original = owner[key];
       replace(owner, key, /** @this {unknown} */ function (/** @type {unknown[]} */ ...values) {
         const result = original.apply(this, values);
-        if (result.length > 4096) charge(result.length >>> 3);
+        if (result.length > 4096) charge(Math.floor(result.length * cost));
         return result;
       });
     }
@@ -143,7 +155,8 @@ function exerciseLockdown(additions, shared, charge) {
       defineProperty(prototype, key, {
         get: () => value,
         set(/** @type {unknown} */ own) {
-          if (this === host) throw new ReferenceError(`${key} is not defined`);
+          // This is an assignment to an undeclared variable, for which JavaScriptCore passes no object.
+          if (this === host || this === undefined) throw new ReferenceError(`${key} is not defined`);
           defineProperty(this, key, { value: own, writable: true, enumerable: true, configurable: true });
         },
       });
@@ -152,6 +165,7 @@ function exerciseLockdown(additions, shared, charge) {
   }
 
   removeDifferences();
+  hideLastMatch();
   chargeAllocations();
   removeCompilers();
   removeHost();
