@@ -140,13 +140,27 @@ step_packs() {
   cargo_test --test generator -- --ignored
 }
 
-# Check right and wrong solutions to every exercise, and the limits of the interpreter.
+# Test the exercise runtime, the workbench and the grader, and check right and wrong solutions to every exercise.
 step_exercises() {
-  site_gen build --strict --config tests/exercises/site/site.toml --out "$scratch/exercises"
-  node tests/exercises/check.mjs "$scratch/exercises" exercises/*/ tests/exercises/site/limits
-  node tests/html/exercise.mjs "$scratch/exercises"
-  node tests/exercises/check.mjs "$scratch/exercises" tests/compat/fixtures/*/exercises/*/
-  node tests/compat/exercise-links.mjs "$scratch/exercises" tests/compat/fixtures/0a2a2671
+  local site=$scratch/exercises limits=tests/exercises/site/limits released=tests/compat/fixtures/0a2a2671 models name
+  models=(exercises/*/model.js)
+  site_gen build --strict --config tests/exercises/site/site.toml --out "$site"
+  for name in engines search sandbox grade; do
+    check env SITE="$site" node --test "tests/exercises/$name.test.mjs"
+  done
+  check node tests/html/exercise.mjs "$site"
+  check node tests/compat/exercise-links.mjs "$site" "$released"
+  if $is_full; then
+    check node tests/exercises/check.mjs --engine both "$site" "${models[@]%/*}" "$limits" "$released"/exercises/*/
+    # Only Boa gives these a verdict, or has this limit.
+    check node tests/exercises/check.mjs "$site" "$limits" "$limits"/tests/interpreter/*.js
+    check node tests/exercises/raft-bugs.mjs "$site"
+  else
+    check node tests/exercises/check.mjs --engine native --sample "$site" "${models[@]%/*}"
+    check node tests/exercises/check.mjs --engine native "$site" "$limits" "$released"/exercises/*/
+    check node tests/exercises/check.mjs --engine both --sample "$site" "$released/exercises/payments"
+    check node tests/exercises/raft-bugs.mjs "$site" --sample
+  fi
 }
 
 # Run the browser tests: every other `test = false` target in tests/Cargo.toml.
