@@ -52,6 +52,7 @@ const device = (shape, requests) => ({
   requests,
   init: () => ({ cart: null, shows: [], seen: {}, added: 0 }),
   show: ({ shows, cart }) => ({ shows, cart }),
+  inspect: ({ shows, cart }) => ({ shows, cart }),
   showMessage: ({ type, shows }) => ({ type, shows }),
   label: ({ shows }) => listOf(shows),
   onStart(state, out) {

@@ -99,6 +99,7 @@ const storage = {
     const stored = own?.constructor === Object ? own : { disk: own };
     return { ...memory, disk: { file: abridged(file), ...stored } };
   },
+  inspect: ({ memory, disk: { own, file } }) => ({ file, ...memory, disk: own }),
   onStart: (state, out) => out.record({ type: "start" }),
   onMessage(state, from, { type, token, file }, out) {
     const [own, stored] = [{ ...state.memory, disk: state.disk.own }, state.disk.file];
@@ -120,10 +121,10 @@ function explainLoss(history, cite) {
   const stale = latest.token < previous.token ? latest : previous;
   const newer = stale === latest ? previous : accepted.find(({ token }) => token === latest.token);
   const restart = history.slice(history.indexOf(newer), history.indexOf(stale)).find(({ type }) => type === "start");
-  const accepts = (record) => cite(record, `accepts ${record.from}’s ${record.type} with token ${record.token}`);
-  const erases = `erases the order ${latest.erased}`;
-  const harm = stale === latest ? `which ${erases}` : `so ${latest.from}’s write ${cite(latest, erases)}`;
-  return `storage ${accepts(newer)}, ${restart ? `${cite(restart, "restarts")}, ` : ""}and then ${accepts(stale)}, ${harm}`;
+  const request = (verb, record) => cite(record, `${verb} ${record.from}’s ${record.type} with token ${record.token}`);
+  const before = restart ? ` before it ${cite(restart, "restarted")}` : "";
+  const harm = `${latest.from}’s write ${cite(latest, `erases the order ${latest.erased}`)}`;
+  return `storage ${request("accepts", stale)}, although it ${request("accepted", newer)}${before}. So ${harm}`;
 }
 
 const cluster = (numbering = () => ({})) => ({ lock: lockService(numbering), Ann: client, Ben: client, storage });

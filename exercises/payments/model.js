@@ -92,14 +92,13 @@ const chargeOf = (history, key) => history.find(({ charged }) => charged.include
 function explainSecondCharge(history, key, cite) {
   const [first, second] = [chargeOf(history, key), history.at(-1)];
   const between = history.slice(history.indexOf(first) + 1, -1);
-  const start = `the service ${cite(first, `charges ${key}`)}`;
-  const end = cite(second, `charges ${key} again`);
+  const again = `the service ${cite(second, `charges ${key} again`)}, although it ${cite(first, "charged that key")}`;
   const restart = between.find(({ isStart }) => isStart);
-  if (restart) return `${start}, ${cite(restart, "restarts")}, and ${end}`;
+  if (restart) return `${again} before it ${cite(restart, "restarted")}`;
   const others = [first, ...between].flatMap(({ charged }) => charged);
   const later = others.slice(others.indexOf(key) + 1).filter((other) => other !== key);
-  if (later.length === 0) return `${start}, treats a repeat as a new payment, and ${end}`;
-  return `${start}, handles ${later.length > 1 ? `${later.length} other payments` : `the payment ${later[0]}`}, and then ${end}`;
+  if (later.length === 0) return again;
+  return `${again} before ${later.length > 1 ? `${later.length} other payments` : `the payment ${later[0]}`}`;
 }
 
 // The service handles the request, but its response is held back and later lost.

@@ -97,6 +97,7 @@ const server = {
   // `disk.vote` is the vote that the server really cast in its term, whatever the reader's code stores.
   init: () => ({ role: "follower", committed: 0, votes: [], acknowledged: {}, memory: {}, disk: { vote: null, raft: { term: 0, votedFor: null, log: [] } } }),
   show: ({ role, memory, disk: { raft } }) => ({ role, disk: { ...raft, log: raft.log.length > CELLS_MAX ? `${raft.log.length} entries` : raft.log }, ...memory }),
+  inspect: ({ role, memory, disk }) => ({ role, disk: disk.raft, ...memory }),
   band({ role, disk: { raft: { term } } }) {
     if (role !== "follower") return { label: role === "leader" ? `leads term ${term}` : `candidate in term ${term}`, color: term };
   },
@@ -150,14 +151,15 @@ const isBehind = ({ theirs, ours }) => theirs !== undefined && (theirs[0] - ours
 const isGrant = (record) => record?.type === "vote" && record.isGranted;
 const describeLog = ([term, length]) => (length === 0 ? "is empty" : `has ${length} ${length === 1 ? "entry" : "entries"} and ends in term ${term}`);
 const describeLogs = ({ server, candidate, theirs, ours }) => `${candidate}’s log ${describeLog(theirs)}, and ${server}’s ${describeLog(ours)}`;
-const citeVote = (cite, vote) => cite(vote, `votes for ${vote.candidate === vote.server ? "itself" : vote.candidate}`);
+const citeVote = (cite, vote, verb = "votes") => cite(vote, `${verb} for ${vote.candidate === vote.server ? "itself" : vote.candidate}`);
 
 function explainSecondVote(history, second, cite) {
   const { server, term, earlier } = second;
   const first = history.find((vote) => isGrant(vote) && vote.server === server && vote.term === term && vote.candidate === earlier) ?? second;
   const between = history.slice(history.indexOf(first), history.indexOf(second));
   const restart = between.find((record) => record.type === "restart" && record.server === server);
-  return `in term ${term}, ${server} ${citeVote(cite, first)}, ${restart ? `${cite(restart, "restarts")}, ` : ""}and also ${citeVote(cite, second)}`;
+  const before = restart ? ` before it ${cite(restart, "restarted")}` : "";
+  return `${server} ${citeVote(cite, second)}, its second vote in term ${term}: it ${citeVote(cite, first, "voted")}${before}`;
 }
 
 const isSecondVote = (vote) => isGrant(vote) && Boolean(vote.earlier) && vote.earlier !== vote.candidate;
@@ -178,8 +180,8 @@ const HARM = {
     const first = second?.type === "elected" && history.find(({ type, term }) => type === "elected" && term === second.term);
     if (!first || first === second) return;
     const vote = history.findLast(isSecondVote);
-    const harm = `${first.server} ${cite(first, "becomes leader")} and ${second.server} ${cite(second, "does too")}`;
-    return vote ? `${explainSecondVote(history, vote, cite)}, so ${harm}` : `in term ${first.term}, ${harm}`;
+    const harm = `${second.server} ${cite(second, "becomes leader")} in the term that ${first.server} ${cite(first, "won")}`;
+    return vote ? `${explainSecondVote(history, vote, cite)}. So ${harm}` : harm;
   },
   "A leader has every committed entry"({ history, cite }) {
     const commits = history.filter(({ type }) => type === "committed");
@@ -202,7 +204,7 @@ const RULES = {
     return `${vote.server} is already in term ${vote.ownTerm}, but ${cite(vote, `grants ${vote.candidate}’s request from term ${vote.term}`)}`;
   },
   "One vote per term"({ history, cite }) {
-    if (isSecondVote(history.at(-1))) return `${explainSecondVote(history, history.at(-1), cite)}, so both could become leader`;
+    if (isSecondVote(history.at(-1))) return `${explainSecondVote(history, history.at(-1), cite)}. So both could become leader`;
   },
   "No vote for an outdated log"({ history, cite }) {
     const vote = history.at(-1);

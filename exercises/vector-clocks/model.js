@@ -27,6 +27,7 @@ function processes(count, bursts = []) {
     requests: ["local event", ...bursts, ...names.filter((name) => name !== self).map((name) => `send to ${name}`)],
     init: () => ({ event: null, clock: null, past: names.map(() => 0) }),
     show: ({ event, clock }) => ({ event, clock }),
+    inspect: ({ clock }) => ({ clock }),
     showMessage: ({ type, clock }) => ({ type, clock }),
     label: ({ event }) => event,
     onStart: (state) => void (state.clock = clockFrom("init", count)),

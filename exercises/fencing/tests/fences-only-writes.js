@@ -1,4 +1,4 @@
-// expect: storage accepts Ben’s read with token 2, and then accepts Ann’s write with token 1
+// expect: although it accepted Ben’s read with token 2. So Ben’s write erases
 const init = () => ({ disk: { highest: 0 } });
 const allowRead = ({ disk }, token) => token >= disk.highest;
 

@@ -1,4 +1,4 @@
-// expect: restarts, and then accepts Ann’s write with token 1
+// expect: with token 2 before it restarted
 const init = () => ({ highest: 0 });
 
 function allowRead(state, token) {

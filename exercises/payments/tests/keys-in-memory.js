@@ -1,4 +1,4 @@
-// expect: the service charges A1, restarts, and charges A1 again
+// expect: although it charged that key before it restarted
 function init() {
   return { receipts: {} };
 }

@@ -1,4 +1,4 @@
-// expect: handles the payment
+// expect: although it charged that key before the payment
 function init() {
   return { disk: {} };
 }

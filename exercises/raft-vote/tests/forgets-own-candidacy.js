@@ -1,4 +1,4 @@
-// expect: S1 votes for itself, restarts, and also votes for S2
+// expect: it voted for itself before it restarted
 function onRequestVote(state, request) {
   const { term, log } = state.disk;
   if (request.term < term) return false;

@@ -1,4 +1,4 @@
-// expect: S3 votes for S1, restarts, and also votes for S2
+// expect: it voted for S1 before it restarted
 function onRequestVote(state, request) {
   const { term, votedFor, log } = state.disk;
   if (request.term < term) return false;
