@@ -148,6 +148,10 @@ export const bugs = [
     stage: 1, name: "A candidate repeats its election in the same term", expect: NO_LEADER,
     edits: [['  state.role = "candidate";\n  state.disk.term += 1;', '  if (state.role !== "candidate") state.disk.term += 1;\n  state.role = "candidate";']],
   },
+  {
+    stage: 1, name: "A former leader keeps sending heartbeats", expect: NO_LEADER,
+    edits: [['    out.cancelTimer("heartbeat");\n', ""]],
+  },
 
   // Stage 2
   {
@@ -218,10 +222,6 @@ export const bugs = [
   {
     stage: 2, name: "A candidate appends commands", expect: BAD_LOG,
     edits: [[REQUEST_GUARD, '  if (state.role === "follower") return;\n  if (state.role === "candidate") return void state.disk.log.push({ term: state.disk.term, command });\n']],
-  },
-  {
-    stage: 2, name: "A former leader keeps sending heartbeats", expect: BAD_LOG_OR_STUCK,
-    edits: [['    out.cancelTimer("heartbeat");\n', ""]],
   },
   {
     stage: 2, name: "A repeated reply advances nextIndex again", expect: BAD_LOG_OR_STUCK,
