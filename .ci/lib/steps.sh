@@ -155,6 +155,7 @@ step_exercises() {
     # Only Boa gives these a verdict, or has this limit.
     check node tests/exercises/check.mjs "$site" "$limits" "$limits"/tests/interpreter/*.js
     check node tests/exercises/raft-bugs.mjs "$site"
+    check node tests/exercises/mutate.mjs "$site" "${models[@]%/*}"
   else
     check node tests/exercises/check.mjs --engine native --sample "$site" "${models[@]%/*}"
     check node tests/exercises/check.mjs --engine native "$site" "$limits" "$released"/exercises/*/
