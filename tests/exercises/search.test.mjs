@@ -229,3 +229,20 @@ test("a report names the nodes that reach both sides of a partition", async () =
   const { steps } = checker.report((await checker.search("check")).run);
   assert.equal(steps.findLast(({ kind }) => kind === "partition").sentence, "The network separates S1 from Ann. Bob can still reach every node.");
 });
+
+test("a folded report shows a loop only twice", async () => {
+  const model = `exercise({
+    tests: [{ name: "Unused" }], settle: 3000,
+    nodes: {
+      A: {
+        init: () => ({ isOn: false }),
+        onStart: (state, out) => out.setTimer("toggle", 100),
+        onTimer(state, name, out) { state.isOn = !state.isOn; out.setTimer("toggle", 100); },
+      },
+    },
+    liveness: { Done: () => "nothing finishes" },
+  });`;
+  const checker = load("", model);
+  const { steps } = checker.report((await checker.search("check")).run);
+  assert.equal(steps.filter(({ kind }) => kind === "timer").length, 4);
+});

@@ -15,6 +15,8 @@ const FOLDED_MAX: usize = 160;
 const WHOLE_MAX: usize = 500;
 /// A part of a node's state that changes more often than this, such as a counter of heartbeats, makes no step notable.
 const RARE_CHANGES_MAX: usize = 6;
+/// The most times that a loop is shown.
+const REPEATS_MAX: usize = 2;
 
 /// Names the kind of step that an entry is, or returns `None` if it only affects a message or a link.
 pub(super) fn kind(entry: &Entry) -> Option<&'static str> {
@@ -58,10 +60,16 @@ pub(super) fn shown(run: &Simulation, moments: &[Moment], verdict: &[Part], is_w
         }
     }
     let last = run.log.len().saturating_sub(1);
+    let mut transitions = BTreeMap::new();
     let mut is_shown: Vec<bool> = (0..run.log.len())
         .map(|index| {
             let is_failure = index == last && run.failure().is_some();
-            is_whole || is_cited[index] || is_failure || is_notable(&run.log[index], &moments[index])
+            let (entry, moment) = (&run.log[index], &moments[index]);
+            let repeats = transitions.entry(moment.transition()).or_insert(0);
+            *repeats += 1;
+            // A step that the search has chosen is one that shrinking has found necessary.
+            let is_needed = is_cited[index] || is_failure || entry.by.is_some();
+            is_whole || is_needed || is_notable(moment, *repeats <= REPEATS_MAX)
         })
         .collect();
     if !is_whole {
@@ -107,13 +115,11 @@ fn last_deliveries(run: &Simulation) -> impl Iterator<Item = usize> {
     last.into_values()
 }
 
-fn is_notable(entry: &Entry, moment: &Moment) -> bool {
-    // The search has chosen this step, and shrinking has found it necessary.
-    let is_chosen = entry.by.is_some();
+/// `is_new` is false if the node has already made the same change to the same state several times.
+fn is_notable(moment: &Moment, is_new: bool) -> bool {
     let is_reported = |effect: &Effect| {
         matches!(effect, Effect::Record(_) | Effect::Mark(_) | Effect::Note(_) | Effect::Log(_))
     };
-    is_chosen
-        || moment.call.as_ref().is_some_and(|call| call.effects().iter().any(is_reported))
-        || moment.changes_view()
+    moment.call.as_ref().is_some_and(|call| call.effects().iter().any(is_reported))
+        || (is_new && moment.changes_view())
 }

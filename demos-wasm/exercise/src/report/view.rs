@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use demos_engine::sim::NodeId;
+use demos_engine::sim::{Fingerprint, NodeId};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -79,6 +79,11 @@ impl Moment {
             before: node.map(|id| (id, earlier(id).clone())),
             call: caller.and_then(|id| run.process(id).last_call.clone()),
         }
+    }
+
+    /// A hash of the node that took the step, and of its state before and after.
+    pub(super) fn transition(&self) -> u64 {
+        Fingerprint::of(&self.before.as_ref().map(|(id, before)| (id, before, &self.nodes[id.index()].0)))
     }
 
     /// Whether the step changed anything that the table or the timeline shows.
