@@ -246,3 +246,13 @@ test("a folded report shows a loop only twice", async () => {
   const { steps } = checker.report((await checker.search("check")).run);
   assert.equal(steps.filter(({ kind }) => kind === "timer").length, 4);
 });
+
+test("a failure with a large state is shrunk in fewer calls", async () => {
+  const model = counter(`maxStateBytes: 1 << 16, tests: [{ name: "Long", untimed: true, minRequests: 60, maxRequests: 60, duration: 4000 }]`);
+  const calls = async (bytes) => {
+    const checker = load(`function count(state) { state.padding = "x".repeat(${bytes}); return (state.disk.last = ((state.disk.last ?? 0) + 1) % 50); }`, model);
+    assert.equal((await checker.search("check")).status, "failed");
+    return checker.calls;
+  };
+  assert.ok((await calls(40000)) < (await calls(0)) / 2);
+});

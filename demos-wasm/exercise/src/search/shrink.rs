@@ -17,6 +17,8 @@ const PLAN_BUDGET: usize = 30_000;
 const STEP_BUDGET: usize = 60_000;
 /// Replaying the steps before a removal is this much cheaper than replaying those after it, because their calls are cached.
 const PREFIX_DISCOUNT: usize = 8;
+/// A step counts once more for each this many bytes of a node's state, which every call parses and serializes.
+const BYTES_PER_STEP: usize = 2 << 10;
 /// The longest list of steps from which pairs are removed.
 const PAIRS_UP_TO: usize = 48;
 /// The most types of step that are each removed as a whole.
@@ -103,7 +105,7 @@ impl Shrinker {
     pub(super) fn conclude(&mut self, candidate: Trial) {
         let length = candidate.run.log.len();
         let prefix = self.prefix.min(length);
-        self.spent += length - prefix + prefix / PREFIX_DISCOUNT + 1;
+        self.spent += (length - prefix + prefix / PREFIX_DISCOUNT + 1) * step_cost(&candidate.run);
         let fails = candidate.run.violated() == self.smallest.violated();
         let plan = candidate.plan().cloned();
         if fails {
@@ -150,6 +152,12 @@ impl Stage {
         let reducer = Reducer::new(steps.len(), PAIRS_UP_TO);
         Self::Steps(steps, reducer)
     }
+}
+
+/// The number of steps that each step of a run counts as. Without named tests, budgets are those of version 0.2.
+fn step_cost(run: &Simulation) -> usize {
+    let sizes = run.world().nodes().iter().map(|node| node.process.state.as_str().len());
+    1 + sizes.max().filter(|_| run.test.has_named_tests()).unwrap_or(0) / BYTES_PER_STEP
 }
 
 /// The types of step and the nodes in a list.
