@@ -29,6 +29,7 @@
  * @property {string} hidden
  * @property {{ name: string, isClient: boolean }[]} lanes
  * @property {ShownStep[]} steps
+ * @property {{ from: number, to: number }[]} [messages]
  */
 
 /**
@@ -68,7 +69,7 @@ function changeNotes(code, { lines, changes }) {
     if (writers[depth]?.length !== 1 || after === null) continue;
     const [line] = writers[depth];
     const key = names.slice(depth + 1).join(".");
-    const note = `${key && `${key}: `}${before === null ? "" : `${asLiteral(before)} `}→ ${asLiteral(after)}`;
+    const note = `${key && `${key}: `}${before === null ? (key ? "" : "→ ") : `${asLiteral(before)} → `}${asLiteral(after)}`;
     const text = notes.has(line) ? `${notes.get(line)}, ${note}` : note;
     notes.set(line, text.length > SHORT_CHANGE_LENGTH ? `${text.slice(0, SHORT_CHANGE_LENGTH)}…` : text);
   }
@@ -103,7 +104,7 @@ function groupLanes({ lanes, steps }) {
     for (const { entries } of rows) {
       if (!entries) continue;
       const lengths = (group.entryLengths ??= []);
-      entries.forEach((entry, index) => (lengths[index] = Math.max(lengths[index] ?? 1, entry.text.length + colorLabel(entry).length)));
+      entries.forEach((entry, index) => (lengths[index] = Math.max(lengths[index] ?? 1, `${entry.text} ${colorLabel(entry)}`.trim().length)));
     }
   }
   const runsCode = (/** @type {ShownGroup} */ group) => steps.some(({ lane, calls }) => calls.length > 0 && group.lanes.includes(lane ?? -1));
@@ -206,7 +207,7 @@ function logCell(before, after, lengths) {
     const isChanged = old?.text !== text || old.color !== color || old.isSolid !== isSolid;
     const states = [isSolid && translate("Committed"), isChanged && translate("Changed")].filter(Boolean);
     const description = create("span", "visually-hidden", states.length ? ` (${states.join(", ")}); ` : "; ");
-    const entry = create("span", "exercise-entry", text, " ", create("sub", "", colorLabel(after[index])), description);
+    const entry = create("span", "exercise-entry", text, " ", create("small", "", colorLabel(after[index])), description);
     entry.style.setProperty("--length", String(lengths[index]));
     entry.classList.toggle("is-solid", isSolid);
     entry.classList.toggle("is-changed", isChanged);

@@ -18,12 +18,29 @@ const LANES_SCALE_MIN = 0.7;
  * @param {ShownStep[]} to
  */
 function correspondingStep(from, index, to) {
-  const keys = (/** @type {ShownStep[]} */ steps) => steps.map(({ lane, sentence, changes }) => JSON.stringify([lane, sentence, changes]));
+  const keys = (/** @type {ShownStep[]} */ steps) => steps.map(({ sentence, changes }) => JSON.stringify([sentence, changes]));
   const isGrowing = from.length <= to.length;
   const [few, all] = isGrowing ? [keys(from), keys(to)] : [keys(to), keys(from)];
   let next = 0;
   const places = few.map((key) => (next = all.indexOf(key, next) + 1 || next) - 1);
   return Math.max(0, isGrowing ? places[index] : places.findLastIndex((place) => place <= index));
+}
+
+/**
+ * Removes the clients that take no part in a run, whose empty lanes would make the timeline smaller.
+ * @param {ShownReport} report
+ * @returns {ShownReport}
+ */
+function withoutIdleClients(report) {
+  const { lanes, steps, messages = [] } = report;
+  const used = new Set([...steps.map(({ lane }) => lane), ...messages.flatMap(({ from, to }) => [from, to])]);
+  const kept = [...lanes.keys()].filter((lane) => !lanes[lane].isClient || used.has(lane));
+  return {
+    ...report,
+    lanes: kept.map((lane) => lanes[lane]),
+    steps: steps.map((step) => ({ ...step, lane: step.lane === null ? null : kept.indexOf(step.lane), rows: kept.map((lane) => step.rows[lane]) })),
+    messages: messages.map((message) => ({ ...message, from: kept.indexOf(message.from), to: kept.indexOf(message.to) })),
+  };
 }
 
 class RunViewer {
@@ -71,6 +88,7 @@ class RunViewer {
       const step = target instanceof Element && target.closest(".timeline-step");
       if (step) this.select(Number(step.getAttribute("data-step")));
     });
+    new MutationObserver(() => this.#revealLab()).observe(this.stage, { subtree: true, attributeFilter: ["data-lab"] });
     new ResizeObserver(() => requestAnimationFrame(() => this.#attempt(() => this.#onResize()))).observe(this.#picture);
   }
 
@@ -83,7 +101,7 @@ class RunViewer {
   open(session, report, hasFailed) {
     this.close();
     this.#session = session;
-    this.#report = report;
+    this.#report = withoutIdleClients(report);
     this.element.hidden = this.#switch.checked = false;
     this.#routine.hidden = !report.hidden;
     this.#draw();
@@ -116,6 +134,8 @@ class RunViewer {
   playFreely() {
     return this.#attempt(async () => {
       await this.#showCluster(true);
+      // Free play hides the button that has led here.
+      this.#clusterButton.focus({ preventScroll: true });
       /** @type {HTMLElement | null} */ (this.stage.querySelector('[data-do="free-play"]'))?.click();
     });
   }
@@ -145,6 +165,12 @@ class RunViewer {
     }
   }
 
+  /** Scrolls the stage to the Lab, which opens below its edge. */
+  #revealLab() {
+    const lab = this.stage.querySelector('[data-lab="open"] > .lab');
+    if (lab) this.stage.scrollTop += lab.getBoundingClientRect().top - this.stage.getBoundingClientRect().top - this.stage.clientHeight / 2;
+  }
+
   #fittingLayout() {
     return this.element.offsetWidth < WIDE_TIMELINE_MIN ? "narrow" : "wide";
   }
@@ -159,7 +185,7 @@ class RunViewer {
   #draw() {
     if (!this.#session || !this.#report) return;
     this.#picture.dataset.layout = this.#layout = this.#fittingLayout();
-    this.#hiddenSteps.textContent = this.#report.hidden;
+    this.#hiddenSteps.textContent = this.#routine.title = this.#report.hidden;
     // The page's own simulator has drawn the picture and escaped all text in it.
     this.#picture.innerHTML = this.#session.timeline(this.#report, this.#layout);
     this.#picture.style.setProperty("--height", `${this.#picture.querySelector("svg")?.viewBox.baseVal.height ?? 0}px`);
@@ -192,7 +218,7 @@ class RunViewer {
     const [old, all] = [this.#report, this.#switch.checked];
     const report = await this.#session?.report({ all });
     if (!old || !report || this.#report !== old || all !== this.#switch.checked) return;
-    this.#report = report;
+    this.#report = withoutIdleClients(report);
     this.#draw();
     this.#callbacks.onRenumber(report);
     this.select(correspondingStep(old.steps, this.#index, report.steps));

@@ -130,6 +130,7 @@ onPage('a failure links to its steps, and each step explains itself', 'series/re
   const cited = tab.locator('.exercise-message a', { hasText: 'in step' });
   const [first, last] = (await cited.allTextContents()).map((text) => Number(/step (\d+)/.exec(text)[1]));
   assert.equal(await stepNumber(tab), last);
+  assert.deepEqual(await texts(tab, '.timeline-name'), ['Ann', 'counter']);
 
   await cited.first().click();
   assert.deepEqual(await texts(tab, '.exercise-sentence span strong'), ['count']);
@@ -174,8 +175,13 @@ onPage('after a pass, the reader can crash their cluster and share that run', 's
   await click(tab, 'explore');
   await tab.click(`${STAGE} [data-do="tool:crash"]`);
   assert.equal(await tab.locator('.exercise-stage').evaluate((stage) => stage.scrollHeight - stage.clientHeight), 0, 'the tools need scrolling');
-  await tab.click(`${STAGE} .demo-drawing:visible [data-do$=":2"]:not(.link)`);
+  await tab.click(`${STAGE} .demo-drawing:visible [data-do$=":3"]:not(.link)`);
   await tab.waitForSelector(`${STAGE} [data-do="undo"]:enabled`);
+  assert.equal(await tab.isVisible('.exercise-verdict'), false);
+  await tab.click(`${STAGE} [data-do="lab"]`);
+  await tab.waitForSelector(`${STAGE} [data-lab="open"]`);
+  const [stage, lab] = [await tab.locator('.exercise-stage').boundingBox(), await tab.locator(`${STAGE} .lab`).boundingBox()];
+  assert.ok(lab.y + 100 < stage.y + stage.height, 'the Lab is out of view');
   await tab.click(`${STAGE} [data-do="share"]`);
   const link = await (await tab.waitForFunction(() => window.copied)).jsonValue();
 

@@ -10,6 +10,7 @@ function counterExercise(tests) {
         onRequest: (state, request, out) => out.send("counter", { type: "count" }),
         onMessage: (state, from, message) => state.numbers.push(message.number),
       },
+      Idle: { shape: "person", init: () => ({}), onMessage() {} },
       counter: {
         init: () => ({ disk: { issued: [] } }),
         onStart: (state, out) => out.setTimer("idle", 5),
