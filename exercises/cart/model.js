@@ -97,8 +97,11 @@ function knownEdits(history) {
 const liveAddition = ({ add, remove }) => add.find((addition) => !remove.some((removal) => hasSeen(removal, addition)));
 const citeEdit = (cite, { record, action, item }) => `the ${record.device} ${cite(record, `${action}s ${item}`)}`;
 
-function citeResult(cite, record, text) {
-  const cause = record.from ? ` after merging the ${record.from}’s cart` : "";
+// Cites what a device shows, and the merge or the edit of another item that led to it.
+function citeResult(cite, record, item, text) {
+  const edit = record.edits.at(-1);
+  const editing = edit && edit.item !== item ? ` after ${edit.action === "add" ? "adding" : "removing"} ${edit.item}` : "";
+  const cause = record.from ? ` after merging the ${record.from}’s cart` : editing;
   return `the ${record.device} ${cite(record, text + cause)}`;
 }
 
@@ -159,16 +162,16 @@ exercise({
     "Each item is listed once"({ history, cite }) {
       const latest = history.at(-1);
       const twice = latest?.shows.find((item, index, items) => item === items[index - 1]);
-      if (twice !== undefined) return citeResult(cite, latest, `lists ${twice} twice`);
+      if (twice !== undefined) return citeResult(cite, latest, twice, `lists ${twice} twice`);
     },
     "No addition is lost"({ history, cite }) {
       const latest = history.at(-1);
       for (const [item, edits] of latest ? knownEdits(history) : []) {
         const addition = !latest.shows.includes(item) && liveAddition(edits);
         if (!addition) continue;
-        const loss = `${citeEdit(cite, addition)}, but ${citeResult(cite, latest, `shows no ${item}`)}`;
+        const loss = `${citeEdit(cite, addition)}, but ${citeResult(cite, latest, item, `shows no ${item}`)}`;
         const concurrent = edits.remove.find((removal) => !hasSeen(addition, removal));
-        if (concurrent) return `${loss}, although ${citeEdit(cite, concurrent)} without having seen that addition`;
+        if (concurrent) return `${loss}, although ${cite(concurrent.record, `the ${concurrent.record.device}’s removal`)} had not seen that addition`;
         return edits.remove.length > 0 ? `${citeEdit(cite, edits.remove[0])} and then ${loss}` : loss;
       }
     },
@@ -177,9 +180,9 @@ exercise({
       const byItem = latest && knownEdits(history);
       for (const item of latest?.shows ?? []) {
         const edits = byItem.get(item);
-        if (!edits) return `${citeResult(cite, latest, `shows ${JSON.stringify(item)}`)}, although it knows of no such addition`;
+        if (!edits) return `${citeResult(cite, latest, item, `shows ${JSON.stringify(item)}`)}, although it knows of no such addition`;
         if (liveAddition(edits)) continue;
-        const shows = citeResult(cite, latest, `shows ${item}`);
+        const shows = citeResult(cite, latest, item, `shows ${item}`);
         return `${citeEdit(cite, edits.remove[0])}, but ${shows}, although every addition that it knows of has been canceled`;
       }
     },

@@ -120,9 +120,11 @@ function explainLoss(history, cite) {
   const [previous, latest] = accepted.filter(({ type }) => type === "write").slice(-2);
   const stale = latest.token < previous.token ? latest : previous;
   const newer = stale === latest ? previous : accepted.find(({ token }) => token === latest.token);
-  const restart = history.slice(history.indexOf(newer), history.indexOf(stale)).find(({ type }) => type === "start");
+  const between = history.slice(history.indexOf(newer), history.indexOf(stale));
+  const restart = between.find(({ type }) => type === "start");
   const request = (verb, record) => cite(record, `${verb} ${record.from}’s ${record.type} with token ${record.token}`);
-  const before = restart ? ` before it ${cite(restart, "restarted")}` : "";
+  const rejections = between.filter(({ isAllowed }) => isAllowed === false).length;
+  const before = restart ? ` before it ${cite(restart, "restarted")}` : rejections > 2 ? ` and has rejected ${rejections} requests since` : "";
   const harm = `${latest.from}’s write ${cite(latest, `erases the order ${latest.erased}`)}`;
   return `storage ${request("accepts", stale)}, although it ${request("accepted", newer)}${before}. So ${harm}`;
 }
@@ -145,6 +147,12 @@ const acquires = (name) => ({ groups: [[name, "lock"]], timers: [], requests: [[
 const finishes = (name) => ({ ...writes(name), until: ({ nodes }) => !hasToken(nodes[name]) });
 // Ann keeps repeating her request, because she gets no response.
 const annRetries = { lose: true, groups: [["Ann", "storage"]], block: [["storage", "Ann"]], steps: 300, until: ({ history }) => history.length > 120 };
+// Ann's timer fires once, so she sends her current request.
+const annSends = { groups: [["Ann"]], steps: 1, optional: true, until: () => false };
+const toStorage = { groups: [["Ann", "storage"]], block: [["storage", "Ann"]] };
+// Ann repeats her read before the file arrives, and that repeat stays in flight.
+const readsTwice = [acquires("Ann"), toStorage, annSends, { groups: [["Ann", "storage"]], block: [["Ann", "storage"]] }];
+const benSavesMany = [leaseExpires("Ann"), ...Array(120).fill(saves("Ben"))];
 
 exercise({
   requires: ["init", "allowRead", "allowWrite"],
@@ -190,7 +198,8 @@ exercise({
     { name: "Tokens skip ahead", nodes: cluster(() => ({ gap: pick(GAPS) })), script: overlap, maxRequests: 1, steps: 20, ending: {}, schedules: 150 },
     scripted("Ann repeats a stale write 120 times", [...overlap, writes("Ben"), annRetries], { schedules: 1 }),
     scripted("Ann repeats a stale read 120 times", [acquires("Ann"), leaseExpires("Ann"), reads("Ben"), annRetries, finishes("Ann"), writes("Ben")], { schedules: 1 }),
-    scripted("Ann pauses while Ben saves 120 orders", [reads("Ann"), leaseExpires("Ann"), ...Array(120).fill(saves("Ben")), writes("Ann")], { schedules: 1 }),
+    scripted("Ann pauses while Ben saves 120 orders", [reads("Ann"), ...benSavesMany, writes("Ann")], { schedules: 1 }),
+    scripted("A repeated read arrives 120 orders late", [...readsTwice, ...benSavesMany, toStorage, annSends, toStorage], { schedules: 1 }),
     scripted("Ann pauses while storage restarts 24 times", [...overlap, writes("Ben"), ...Array(24).fill(restart), writes("Ann")], { schedules: 1 }),
   ],
 });

@@ -1,6 +1,6 @@
 const RETRY_MS = 80;
-const AMOUNTS = [30, 30, 12.5, 20, 0.01, 25000];
-const BATCH = 50;
+// Some amounts have no exact binary form, so truncating them to cents loses one.
+const AMOUNTS = [30, 30, 12.5, 19.99, 0.01, 4.35, 999999.99, 1000000];
 // Keys that a careless comparison confuses: by prefix, case, numeric value, hash, or with a receipt.
 const SIMILAR_KEYS = {
   Ann: ["A1", "A10", "a1", "A12", "Aa1", "7", "10", "9007199254740992", "3f2b8c1e-5d47-4a09-b6e3-91c0d7f2a845", "4f2b8c1e-5d47-4a09-b6e3-91c0d7f2a845"],
@@ -48,9 +48,11 @@ const customer = (orders) => ({
 });
 
 const shopper = customer({ pay: (state, self) => [newPayment(state, self)] });
+const bills = (length) => (state, self) => Array.from({ length }, () => newPayment(state, self));
 const business = customer({
-  "pay 50 bills": (state, self) => Array.from({ length: BATCH }, () => newPayment(state, self)),
-  "repeat 50 times": () => Array(BATCH).fill({ key: "B1", amount: 20, order: 2 }),
+  "pay 50 bills": bills(50),
+  "pay 100 bills": bills(100),
+  "repeat 50 times": () => Array(50).fill({ key: "B1", amount: 20, order: 2 }),
 });
 
 function withKeys(keys) {
@@ -68,13 +70,14 @@ const service = {
   },
   label: ({ receipts }) => describeReceipts(receipts),
   showMessage: ({ type, receipts }) => ({ type, receipt: describeReceipts(receipts) }),
-  onStart: (state, out) => out.record({ isStart: true, charged: [], receipts: [] }),
+  onStart: (state, out) => out.record({ isStart: true, charged: [], orders: [], receipts: [] }),
   onMessage(state, from, { payments }, out) {
-    const [charged, receipts] = [[], []];
+    const [charged, orders, receipts] = [[], [], []];
     for (const { key, amount, order } of payments) {
       const charge = (actual) => {
-        if (actual !== amount) throw new RangeError(`the request is for ${amount} euros, but charge was called with ${actual}`);
+        if (typeof actual !== "number" || !(Math.abs(actual - amount) < 1e-6)) throw new RangeError(`the request is for ${amount} euros, but charge was called with ${JSON.stringify(actual)}`);
         charged.push(key);
+        orders.push(order);
         return receiptFor(order);
       };
       const receipt = solution.onPay(state, { key, customer: from, amount }, charge);
@@ -83,7 +86,7 @@ const service = {
     if (receipts.length > 0) out.send(from, { type: "receipt", receipts: receipts.map(({ key, receipt }) => ({ key, receipt })) });
     if (charged.length > 0) out.mark("charged", `charges ${summarize(charged)}`);
     const wrong = receipts.find(({ receipt, order }) => receipt !== receiptFor(order));
-    out.record({ customer: from, charged, receipts: [...new Set(keysOf(receipts))], wrong });
+    out.record({ charged, orders, receipts: [...new Set(keysOf(receipts))], wrong });
   },
 };
 
@@ -97,7 +100,7 @@ function explainSecondCharge(history, key, cite) {
   if (restart) return `${again} before it ${cite(restart, "restarted")}`;
   const others = [first, ...between].flatMap(({ charged }) => charged);
   const later = others.slice(others.indexOf(key) + 1).filter((other) => other !== key);
-  if (later.length === 0) return again;
+  if (later.length === 0) return `${again} already`;
   return `${again} before ${later.length > 1 ? `${later.length} other payments` : `the payment ${later[0]}`}`;
 }
 
@@ -142,6 +145,9 @@ exercise({
       if (key === undefined) return;
       const response = latest.wrong ? JSON.stringify(latest.wrong.receipt) : "a receipt";
       const responds = `the service ${cite(latest, `responds to ${key} with ${response}`)}`;
+      const isResponse = (order) => receiptFor(order) === latest.wrong?.receipt;
+      const source = history.find(({ orders }) => orders.some(isResponse));
+      if (source) return `${responds}, the receipt that it got ${cite(source, `for ${source.charged[source.orders.findIndex(isResponse)]}`)}`;
       const charge = chargeOf(history, key);
       if (!charge) return `${responds}, although that payment was never charged`;
       return `${responds}, although ${cite(charge, `its charge returned "${receiptFor(latest.wrong.order)}"`)}`;
@@ -173,8 +179,8 @@ exercise({
       ...Array(48).fill({ ...unanswered("Ben", "repeat 50 times"), lose: true }),
       loseResponses,
     ]),
-    scripted("Retries arrive after 1,200 payments", { Ann: business }, [...Array(24).fill(unanswered("Ann", "pay 50 bills")), loseResponses]),
-    scripted("A crash follows 1,200 payments", { Ann: business }, [...Array(24).fill(unanswered("Ann", "pay 50 bills")), restart]),
+    scripted("Retries arrive after 1,200 payments", { Ann: business }, [...Array(12).fill(unanswered("Ann", "pay 100 bills")), loseResponses]),
+    scripted("A crash follows 1,200 payments", { Ann: business }, [...Array(12).fill(unanswered("Ann", "pay 100 bills")), restart]),
     scripted("Retries arrive after 24 crashes", { Ann: business }, Array(24).fill([unanswered("Ann", "pay 50 bills"), restart]).flat()),
   ],
 });

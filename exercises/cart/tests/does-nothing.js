@@ -1,4 +1,4 @@
-// expect: the phone adds milk, but the phone shows no milk
+// expect: shows no milk, which violates “No addition is lost”
 const init = () => ({});
 function add() {}
 function remove() {}

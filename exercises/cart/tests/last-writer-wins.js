@@ -1,4 +1,4 @@
-// expect: without having seen that addition
+// expect: had not seen that addition
 const init = () => ({});
 const add = (cart, item) => (cart[item] = { version: (cart[item]?.version ?? 0) + 1, isPresent: true });
 const remove = (cart, item) => (cart[item] = { version: cart[item].version + 1, isPresent: false });

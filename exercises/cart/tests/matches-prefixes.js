@@ -1,4 +1,4 @@
-// expect: shows no pear
+// expect: shows no pear after removing pea
 // Removing "pea" also removes "pear".
 const init = () => ({ added: {}, removed: {} });
 

@@ -1,4 +1,4 @@
-// expect: shows no milk after merging the phone’s cart
+// expect: shows no milk after merging
 const init = () => ({});
 const add = (cart, item) => (cart[item] = true);
 const remove = (cart, item) => delete cart[item];

@@ -1,4 +1,4 @@
-// expect: storage rejects Ann’s read with token 1, although it has seen no higher token
+// expect: read with token 1, although it has seen no higher token
 const init = () => ({});
 function allowRead() {}
 function allowWrite() {}

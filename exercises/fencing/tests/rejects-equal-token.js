@@ -1,4 +1,4 @@
-// expect: storage rejects Ann’s write with token 1, although it has seen no higher token
+// expect: write with token 1, although it has seen no higher token
 const init = () => ({ disk: { highest: 0 } });
 
 function allowRead({ disk }, token) {

@@ -1,4 +1,4 @@
-// expect: that payment was never charged
+// expect: the receipt that it got for
 function init() {
   return { disk: { receipts: {} } };
 }

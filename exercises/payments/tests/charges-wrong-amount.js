@@ -1,4 +1,4 @@
-// expect: but charge was called with A1
+// expect: but charge was called with "A1"
 function init() {
   return { disk: { receipts: {} } };
 }

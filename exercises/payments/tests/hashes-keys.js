@@ -1,4 +1,4 @@
-// expect: although that payment was never charged
+// expect: the receipt that it got for
 // Two keys of one customer can have the same hash.
 const init = () => ({ disk: {} });
 const hashOf = (text) => [...text].reduce((hash, letter) => (31 * hash + letter.charCodeAt(0)) | 0, 0);

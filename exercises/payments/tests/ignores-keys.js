@@ -1,4 +1,4 @@
-// expect: as a new payment
+// expect: charges A1 again, although it charged that key already
 function init() {
   return {};
 }

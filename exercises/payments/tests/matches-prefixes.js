@@ -1,4 +1,4 @@
-// expect: that payment was never charged
+// expect: the receipt that it got for
 // Takes A10 for A1.
 const init = () => ({ disk: { receipts: {} } });
 
