@@ -6,10 +6,12 @@ use demos_engine::scene::drawing::{
     Actor, Align, Arrangement, Color, Drawing, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
 };
 use demos_engine::sim::NodeId;
+use serde_json::Value;
 
 use crate::demo::Exercise;
 use crate::json::Json;
 use crate::model::{Shape, model};
+use crate::program;
 use crate::summary::{self, Field, shown};
 
 const ROWS_MAX: usize = 4;
@@ -113,10 +115,20 @@ fn actor(drawing: &Drawing, id: NodeId, place: &Place) -> Actor {
     if silhouette == Silhouette::Disc { actor } else { actor.name_outside() }
 }
 
+/// The fields of a node's panel. Its `entries` come third, as they do in the workbench's table.
+fn fields(id: NodeId, state: &Json) -> Vec<Field> {
+    let mut fields = shown(id, state);
+    if let Some(Value::Array(entries)) = program::member(id, "entries", state.as_str()) {
+        let value = entries.into_iter().map(|entry| entry["text"].clone()).collect();
+        fields.insert(fields.len().min(2), Field { name: "log".to_owned(), value, is_durable: false });
+    }
+    fields
+}
+
 fn panel(drawing: &mut Drawing, moment: &Moment<'_, Exercise>, id: NodeId, place: &Place) {
-    let fields = shown(id, &moment.world.node(id).process.state);
     let change = moment.ghost.last_change.as_ref().filter(|(changed, _)| *changed == id);
-    let before = change.map(|(_, state)| shown(id, state));
+    let before = change.map(|(_, state)| fields(id, state));
+    let fields = fields(id, &moment.world.node(id).process.state);
     let (pitch, padding) = drawing.pick((31, 8), (24, 5));
     let rows = fields.iter().take(ROWS_MAX).map(|_| 1).sum::<i64>();
     if rows == 0 {
@@ -181,8 +193,11 @@ fn fitted(drawing: &Drawing, text: &str, width: i64, token: fn(String) -> Token)
 }
 
 fn payload(transit: &Transit<'_, Json>, colors: &[Color]) -> Token {
-    let (kind, values) = summary::message(summary::shown_message(transit.from, transit.message));
     let color = colors[transit.from.index()];
+    if let Some(label) = summary::label(transit.from, transit.to, transit.message) {
+        return Token::chip(summary::shortened(&label, 16)).color(color);
+    }
+    let (kind, values) = summary::message(summary::shown_message(transit.from, transit.message));
     if values.is_empty() {
         return Token::chip(if kind.is_empty() { "empty".to_owned() } else { kind }).color(color);
     }

@@ -91,6 +91,12 @@ pub(crate) fn shown_message(from: NodeId, message: &Json) -> Value {
     program::member(from, "showMessage", message.as_str()).unwrap_or_else(|| message.value())
 }
 
+/// The label that the sender's `label` function gives a message, if there is one.
+pub(crate) fn label(from: NodeId, to: NodeId, message: &Json) -> Option<String> {
+    let label = program::member(from, "label", &format!("{message},\"{}\"", model().name(to)))?;
+    label.as_str().map(str::to_owned)
+}
+
 /// Describes a change of state, as the predicate of a sentence: “sets term to 2”. It names only fields that `show` returns.
 pub(crate) fn changes(id: NodeId, before: &Json, after: &Json) -> String {
     let before = shown(id, before);

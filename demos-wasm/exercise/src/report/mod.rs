@@ -10,7 +10,6 @@ use std::collections::BTreeMap;
 use demos_engine::names::capital;
 use demos_engine::sim::{Action, Groups, Intervention, MessageId, NodeId};
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
 pub(crate) use self::outcome::{Outcome, TestResult, TestStatus};
 use self::verdict::{Part, Reference};
@@ -18,7 +17,6 @@ use self::view::{Band, Change, Moment, Row, TEXT_MAX};
 use crate::call::{Call, Effect};
 use crate::link::Link;
 use crate::model::model;
-use crate::program;
 use crate::properties::Failure;
 use crate::simulation::{Entry, Simulation};
 use crate::summary::{self, plain, shortened};
@@ -289,14 +287,10 @@ fn messages(run: &Simulation, moments: &[Moment], shown: &[usize], is_whole: boo
             Some(None) => ("lost", None),
             None => is_whole.then_some(("pending", None))?,
         };
-        let arguments = format!("{},\"{}\"", message.body, model().name(message.to));
-        let label = match program::member(message.from, "label", &arguments) {
-            Some(Value::String(label)) => label,
-            _ => {
-                let (kind, values) = summary::message(summary::shown_message(message.from, &message.body));
-                [vec![kind], values].concat().join(" ").trim().to_owned()
-            }
-        };
+        let label = summary::label(message.from, message.to, &message.body).unwrap_or_else(|| {
+            let (kind, values) = summary::message(summary::shown_message(message.from, &message.body));
+            [vec![kind], values].concat().join(" ").trim().to_owned()
+        });
         Some(Message {
             from: message.from.index(),
             to: message.to.index(),
