@@ -6,6 +6,7 @@ use serde_json::Value as Data;
 
 use crate::citation::cite;
 use crate::json::Json;
+use crate::program::CodeError;
 use crate::summary::plain;
 
 /// The effort after which the checker gives up on a key, without reporting a violation.
@@ -23,30 +24,32 @@ pub(crate) struct Operations {
 
 impl Operations {
     /// Adds the record at this index of the run's history. Returns a description if it makes the history non-linearizable.
-    pub(crate) fn observe(&mut self, index: usize, record: &Json) -> Option<String> {
+    pub(crate) fn observe(&mut self, index: usize, record: &Json) -> Result<Option<String>, CodeError> {
         let data = record.value();
         let id = Fingerprint::of(&(data["client"].to_string(), data["seq"].to_string()));
-        match data["type"].as_str()? {
+        let invalid = |problem| CodeError::invalid_model(&format!("the record {record} {problem}"));
+        match data["type"].as_str().unwrap_or_default() {
             "call" => {
-                let kind = match data["op"].as_str()? {
+                let kind = match data["op"].as_str().unwrap_or_default() {
                     "get" => Kind::Read,
                     "put" => Kind::Write(value(&data["value"])),
                     "cas" => {
                         Kind::CompareAndSwap { from: value(&data["expected"]), to: value(&data["value"]) }
                     }
-                    _ => return None,
+                    _ => return Err(invalid(r#"needs the op "get", "put" or "cas""#)),
                 };
                 self.history.invoke(value(&data["client"]).0, Key(value(&data["key"]).0), kind);
                 self.records.push((record.clone(), None));
                 self.ids.push(id);
-                None
+                Ok(None)
             }
             "return" => {
-                let number = self.ids.iter().rposition(|known| *known == id)?;
+                let number = self.ids.iter().rposition(|known| *known == id);
+                let number = number.ok_or_else(|| invalid("has no call with the same client and seq"))?;
                 self.records[number].1.get_or_insert((index, record.clone()));
-                self.complete(number, &data["value"]).then(|| self.explain(number))
+                Ok(self.complete(number, &data["value"]).then(|| self.explain(number)))
             }
-            _ => None,
+            _ => Ok(None),
         }
     }
 
@@ -108,5 +111,7 @@ fn value(data: &Data) -> Value {
     if data.is_null() {
         return Value::INITIAL;
     }
+    let mut data = data.clone();
+    data.sort_all_objects();
     Value(u32::try_from(Fingerprint::of(&data.to_string()) >> 32).unwrap_or(0) | 1)
 }

@@ -105,7 +105,10 @@ impl Observer {
         history.extend([if self.records == 0 { "" } else { "," }, value.as_str()]);
         self.history_fingerprint = Fingerprint::of(&(self.history_fingerprint, value));
         if model().linearizable && self.anomaly.is_none() {
-            self.anomaly = Rc::make_mut(&mut self.operations).observe(self.records, value);
+            match Rc::make_mut(&mut self.operations).observe(self.records, value) {
+                Ok(anomaly) => self.anomaly = anomaly,
+                Err(error) => _ = self.error.get_or_insert(error),
+            }
         }
         self.records += 1;
     }
