@@ -256,3 +256,62 @@ test("a failure with a large state is shrunk in fewer calls", async () => {
   };
   assert.ok((await calls(40000)) < (await calls(0)) / 2);
 });
+
+/** Node A sends heartbeats to the others, as often as the code says. */
+const heartbeats = (others, settings) => `exercise({
+  nodes: {
+    A: {
+      onStart: (state, out) => out.setTimer("beat", solution.interval),
+      onTimer(state, name, out) {
+        for (const peer of out.peers) out.send(peer, {});
+        out.setTimer("beat", solution.interval);
+      },
+    },
+    ...Object.fromEntries([..."${others}"].map((name) => [name, { onMessage: (state) => void (state.hasHeard = true) }])),
+  },
+  safety: { Anything() {} },
+  ${settings}
+});`;
+
+test("the search's own choices don't count as a flood", async () => {
+  const forcedTimers = heartbeats("BCDEFGHI", `tests: [{ name: "Any order", untimed: true, faults: { loss: true }, schedules: 100 }]`);
+  assert.equal((await check("const interval = 200;", forcedTimers)).status, "passed");
+  assert.match((await check("const interval = 5;", forcedTimers)).message, /flood/);
+
+  const pauses = heartbeats("B", `maxMessages: 5000, tests: [{ name: "Pauses", untimed: true, faults: { pause: ["B"] }, schedules: 60 }]`);
+  const { run: previous, message } = await check("const interval = 2;", pauses);
+  assert.match(message, /flood/);
+  assert.equal((await check("const interval = 100;", pauses, { previous })).status, "passed");
+});
+
+test("a lasting partition holds in an untimed test", async () => {
+  const model = heartbeats("B", `tests: [{
+    name: "Apart", untimed: true, faults: { partition: [["A"], ["B"]] }, settle: 1, schedules: 8,
+    safety: { Apart: ({ nodes }) => (nodes.B.hasHeard ? "B hears A" : undefined) },
+  }]`);
+  assert.equal((await check("const interval = 70;", model)).status, "passed");
+});
+
+test("shrinking keeps the violated liveness property", async () => {
+  const model = `exercise({
+    nodes: { A: { init: () => ({ count: 0 }), requests: ["go"], onRequest: (state) => void state.count++ } },
+    run: Array(3).fill(["A", "go"]),
+    liveness: {
+      Few: ({ nodes }) => (nodes.A.count > 3 ? "A overflows" : undefined),
+      Some: ({ nodes }) => (nodes.A.count >= 3 ? undefined : "A does too little"),
+    },
+    tests: [{ name: "Four", minRequests: 4, maxRequests: 4 }],
+  });`;
+  assert.match((await check("", model)).message, /violates “Few”/);
+});
+
+test("linearizability ignores the order of keys, and refuses records that it can't check", async () => {
+  const history = (...records) => check("", `exercise({
+    linearizable: true, tests: [{ name: "Once", schedules: 1 }],
+    nodes: { A: { onStart: (state, out) => ${JSON.stringify(records)}.forEach((record) => out.record({ client: "A", key: "x", ...record })) } },
+  });`);
+  const put = [{ type: "call", seq: 1, op: "put", value: { a: 1, b: 2 } }, { type: "return", seq: 1 }];
+  assert.equal((await history(...put, { type: "call", seq: 2, op: "get" }, { type: "return", seq: 2, value: { b: 2, a: 1 } })).status, "passed");
+  assert.match((await history({ type: "call", seq: 1, op: "read" })).message, /needs the op "get", "put" or "cas"/);
+  assert.match((await history({ type: "return", seq: 1 })).message, /has no call/);
+});

@@ -114,6 +114,10 @@ impl Simulation {
         self.failure.as_ref().map(|(_, failure)| failure)
     }
 
+    pub(crate) fn has_flooded(&self) -> bool {
+        matches!(self.failure(), Some(Failure::Flood(_)))
+    }
+
     /// The index of the violated invariant.
     pub(crate) fn violated(&self) -> Option<usize> {
         self.failure.as_ref().map(|(invariant, _)| *invariant)

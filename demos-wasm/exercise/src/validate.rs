@@ -25,6 +25,9 @@ pub(crate) fn model(model: &Model) -> Result<(), String> {
     if !model.script.is_empty() && !model.untimed {
         return Err("a `script` needs `untimed: true`".to_owned());
     }
+    if !model.script.is_empty() && !model.faults.partition.lasting().is_empty() {
+        return Err("a `script` can't have a lasting `partition`; give its waypoints `groups`".to_owned());
+    }
     model.ids().try_for_each(|id| node(model.node(id), id))?;
     nodes_exist(model, "faults", model.faults.crash.iter().chain(&model.faults.pause))?;
     let groups = model.faults.partition.lasting();

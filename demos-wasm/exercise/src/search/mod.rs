@@ -176,9 +176,14 @@ impl Search {
             return self.next_candidate();
         }
         let result = &mut self.results[*self.queue.front()?];
-        if !std::mem::take(&mut self.is_retry) {
+        let was_retry = std::mem::take(&mut self.is_retry);
+        if !was_retry {
             result.tried += 1;
             result.scripted = result.scripted.map(|count| count + u64::from(finished.is_scripted));
+        }
+        // Changed code can stretch the faults of a retry over any length of time.
+        if finished.has_forced_flood() || (was_retry && finished.run.has_flooded()) {
+            return self.next_schedule();
         }
         match (finished.run.failure(), &self.options.mode) {
             (None, _) => {

@@ -54,8 +54,7 @@ impl Shrinker {
         let plan = failed.plan().cloned();
         // A flood is a matter of time: without it, any retries add up to one. The run without faults keeps its timing too,
         // so that its failure isn't blamed on slow messages.
-        let is_flood = matches!(failed.run.failure(), Some(Failure::Flood(_)));
-        let is_untimed = failed.run.test.untimed && !is_flood && failed.run.test.index > 0;
+        let is_untimed = failed.run.test.untimed && !failed.run.has_flooded() && failed.run.test.index > 0;
         let stage = if is_untimed { Stage::Conversion(plan) } else { Stage::of_plan(plan) };
         Self { smallest: failed.run, stage, spent: 0, prefix: 0 }
     }
@@ -106,7 +105,8 @@ impl Shrinker {
         let length = candidate.run.log.len();
         let prefix = self.prefix.min(length);
         self.spent += (length - prefix + prefix / PREFIX_DISCOUNT + 1) * step_cost(&candidate.run);
-        let fails = candidate.run.violated() == self.smallest.violated();
+        let fails = candidate.run.violated() == self.smallest.violated()
+            && unmet(&candidate.run) == unmet(&self.smallest);
         let plan = candidate.plan().cloned();
         if fails {
             self.smallest = candidate.run;
@@ -151,6 +151,14 @@ impl Stage {
         }
         let reducer = Reducer::new(steps.len(), PAIRS_UP_TO);
         Self::Steps(steps, reducer)
+    }
+}
+
+/// The violated liveness property, which the index of the invariant doesn't tell. Version 0.2 treats them all as one.
+fn unmet(run: &Simulation) -> Option<&'static str> {
+    match run.failure() {
+        Some(Failure::Liveness { name, .. }) if run.test.has_named_tests() => Some(name),
+        _ => None,
     }
 }
 

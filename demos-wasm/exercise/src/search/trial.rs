@@ -55,7 +55,7 @@ impl Trial {
         if !test.script.is_empty() {
             return Self::new(Simulation::started(test, seed), Driver::Script(Script::new(dice)), settles);
         }
-        if !test.untimed || number.is_multiple_of(SAMPLE) {
+        if !test.untimed || !test.faults.partition.lasting().is_empty() || number.is_multiple_of(SAMPLE) {
             return Self::timed(test, seed);
         }
         let saved = if dice.percent(EXTENSIONS) { corpus.choose(&mut dice) } else { None };
@@ -95,6 +95,16 @@ impl Trial {
     /// The plan of a timed trial.
     pub(super) fn plan(&self) -> Option<&Plan> {
         if let Driver::Timed(timed) = &self.driver { Some(&timed.plan) } else { None }
+    }
+
+    /// Whether the run failed only by exceeding a total of messages or timeouts that the search itself has driven up, by firing
+    /// timers early. A script is the author's, who has set the limits for it.
+    pub(super) fn has_forced_flood(&self) -> bool {
+        let Simulation { test, .. } = self.run;
+        self.run.has_flooded()
+            && self.plan().is_none()
+            && test.script.is_empty()
+            && self.run.world().flights().len() as u64 <= test.max_in_flight
     }
 
     /// Takes one step. Returns false once the trial is over, and an error if the model's own code fails.

@@ -38,8 +38,6 @@ pub(super) struct Walk {
     requests_max: u64,
     /// Messages between the sides wait.
     pub(super) sides: Sides,
-    /// The test's own partition.
-    lasting: Sides,
     /// The delayed messages, each with the step from which it may arrive.
     delayed: BTreeMap<MessageId, u64>,
 }
@@ -63,8 +61,7 @@ impl Walk {
             is_by_kind: dice.percent(40),
             workload: dice.workload(),
         };
-        let lasting = Sides::named(model.faults.partition.lasting()).unwrap_or_default();
-        Self { dice, swarm, length, taken: 0, requests_max, sides, lasting, delayed: BTreeMap::new() }
+        Self { dice, swarm, length, taken: 0, requests_max, sides, delayed: BTreeMap::new() }
     }
 
     /// Takes one step. Returns false once the schedule is over.
@@ -94,10 +91,6 @@ impl Walk {
         let has_waiting = !self.delayed.is_empty() || self.sides != Sides::default();
         (self.sides, self.delayed) = Default::default();
         has_waiting
-    }
-
-    fn separates(&self, from: NodeId, to: NodeId) -> bool {
-        self.sides.separates(from, to) || self.lasting.separates(from, to)
     }
 
     fn request(&mut self, run: &mut Simulation) -> bool {
@@ -143,7 +136,7 @@ impl Walk {
         let world = run.world();
         let open = world.flights().iter().filter(|flight| {
             world.is_up(flight.to)
-                && !self.separates(flight.from, flight.to)
+                && !self.sides.separates(flight.from, flight.to)
                 && !self.delayed.contains_key(&flight.id)
         });
         let open: Vec<MessageId> = open.map(|flight| flight.id).collect();
@@ -174,14 +167,14 @@ impl Walk {
         if flights.len() <= self.delayed.len() + BACKLOG_MAX {
             return;
         }
-        let is_blocked = |from, to| self.separates(from, to) || !run.world().is_up(to);
+        let is_blocked = |from, to| self.sides.separates(from, to) || !run.world().is_up(to);
         let blocked = flights.iter().filter(|flight| is_blocked(flight.from, flight.to));
         let mut blocked: Vec<MessageId> = blocked.map(|flight| flight.id).collect();
         if blocked.len() <= BACKLOG_MAX {
             return;
         }
         if !model().allows_loss() {
-            (self.sides, self.lasting) = Default::default();
+            self.sides = Sides::default();
             self.restart_any(run);
             return;
         }
