@@ -113,6 +113,7 @@ class CodeEditor {
     field.addEventListener("click", () => (this.#capturesTab = true));
     field.addEventListener("pointerdown", () => (this.#closers = []));
     document.addEventListener("selectionchange", () => this.#markBrackets());
+    field.addEventListener("focus", () => this.cover());
     field.addEventListener("blur", () => (this.#capturesTab = false));
     // Until the copy has grown, new text makes the textarea itself scroll.
     field.addEventListener("scroll", () => field.scrollTo(0, 0));
@@ -126,6 +127,15 @@ class CodeEditor {
     if (code !== this.#field.value) this.#field.value = code;
     this.#closers = [];
     this.#draw();
+  }
+
+  /**
+   * Blurs the code until the editor gets the focus or other code.
+   * @param {string} [reason] without one, the code is shown
+   */
+  cover(reason) {
+    if (reason) this.element.dataset.cover = reason;
+    else delete this.element.dataset.cover;
   }
 
   focus() {
@@ -197,6 +207,7 @@ class CodeEditor {
 
   /** Redraws the lines between the unchanged start and the unchanged end. */
   #draw() {
+    this.cover();
     this.markError();
     this.markSyntaxError();
     this.markTrace();

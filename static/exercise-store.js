@@ -48,6 +48,11 @@ class CodeStore {
     return this.#unsaved !== null;
   }
 
+  /** Whether the reader has code neither for this exercise nor for the previous stage. */
+  get isEmpty() {
+    return !this.#readAll()[this.#name] && !this.previous;
+  }
+
   /** The reader's code for the previous stage, if there is any. */
   get previous() {
     const code = this.#previous && this.#readAll()[this.#previous]?.code;

@@ -95,6 +95,8 @@ class ExercisePage {
     this.#window = new FullWindow(section, { task, code: this.#codePanel(), help }, () => this.#showTrace(this.#trace));
     this.#arrange(title);
     this.#showOwnCode();
+    // A reader who only looks ahead must not see a solution by accident.
+    if (onTake && this.#store.isEmpty) this.#editor.cover(translate("This stage starts from our solution to the previous one. Select the editor to see it."));
     this.#markSolved();
     this.#series.revealCurrent();
     this.#window.resume();
@@ -372,6 +374,7 @@ class ExercisePage {
   async #conclude(code, pending) {
     this.#window.showCode();
     this.#editor.markError();
+    this.#editor.cover();
     this.#notify("");
     this.#showState();
     this.#runner.revealVerdict();

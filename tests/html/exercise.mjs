@@ -192,12 +192,18 @@ onPage('after a pass, the reader can crash their cluster and share that run', 's
   assert.deepEqual(await texts(tab, '.exercise-nodes .is-down th'), ['counter crashed']);
 });
 
-onPage('code that the last release saved opens with its earlier versions', 'series/restart', async (tab) => {
+onPage('a stage hides our solution until it is selected, and opens code that the last release saved', 'series/restart', async (tab) => {
+  const isBlurred = () => tab.locator('.exercise-scroller').evaluate((code) => getComputedStyle(code).filter.includes('blur'));
+  assert.equal(await isBlurred(), true);
+  await editor(tab).click();
+  assert.equal(await isBlurred(), false);
+
   await tab.evaluate(() => {
     const saved = { restart: { code: 'mine()', passed: true, earlier: ['older()'] } };
     localStorage.setItem(`exercises:${document.documentElement.dataset.book}`, JSON.stringify(saved));
   });
   await tab.reload();
+  assert.equal(await isBlurred(), false);
   assert.equal(await editor(tab).inputValue(), 'mine()');
   assert.deepEqual(await texts(tab, '#_nav a:has(.tick)'), ['Restart (Solved)']);
   await click(tab, 'restore');
