@@ -35,7 +35,7 @@ const NUMBER_BITS: u32 = 20;
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Options {
     mode: Mode,
-    /// The link of the last failure, which is tried first.
+    /// The link of the last failure, which is tried early.
     previous: Option<String>,
     /// Selects other schedules.
     #[serde(default)]
@@ -74,6 +74,8 @@ pub(crate) struct Search {
     queue: VecDeque<usize>,
     /// The trial in progress, or `None` once the search is over.
     trial: Option<Trial>,
+    /// The repetition of the last failure, until its test begins.
+    retry: Option<Trial>,
     /// Whether the trial repeats the last failure, and so is not one of its test's schedules.
     is_retry: bool,
     corpus: Corpus,
@@ -108,22 +110,25 @@ impl Search {
             previous.filter(|link| link.is_from_search() && link.seed != 0 && options.mode == Mode::Check);
         let first =
             previous.as_ref().and_then(|link| tests.iter().position(|test| test.index == link.test.index));
-        let queue = first.into_iter().chain((0..tests.len()).filter(|index| Some(*index) != first)).collect();
+        // A basic mistake would fail any test, so the run without faults stays ahead and gives the failure its name.
+        let mut queue = Vec::from_iter(0..tests.len());
+        queue.sort_by_key(|index| (tests[*index].index > 0, Some(*index) != first));
         let retry = previous.filter(|_| first.is_some()).map(|link| Trial::retry(&link));
         let mut search = Self {
             options,
             tests,
             results,
-            queue,
+            queue: queue.into(),
             trial: None,
-            is_retry: retry.is_some(),
+            retry,
+            is_retry: false,
             corpus: Corpus::default(),
             shrinker: None,
             steps: 0,
             failure: None,
             fault_free: None,
         };
-        search.trial = retry.or_else(|| search.next_schedule());
+        search.trial = search.next_schedule();
         Ok(search)
     }
 
@@ -224,6 +229,10 @@ impl Search {
             let (test, result) = (self.tests[index], &mut self.results[index]);
             if result.tried < result.total {
                 result.status = TestStatus::Running;
+                if let Some(retry) = self.retry.take_if(|retry| retry.run.test.index == test.index) {
+                    self.is_retry = true;
+                    return Some(retry);
+                }
                 let number = result.tried;
                 if test.index == 0 && number == 0 {
                     return Some(Trial::of_plan(test, Plan::fault_free(test)));
