@@ -80,9 +80,10 @@ test("a failure is shrunk to the steps that it needs, and its report links to th
   assert.ok(call.lines.includes(2));
 });
 
-test("the last failure is tried first", async () => {
+test("the last failure is tried right after the run without faults", async () => {
   const { run: previous } = await check(WRAPS, THREE_TESTS);
-  assert.deepEqual(statuses(await check(WRAPS, THREE_TESTS, { previous })), ["waiting", "waiting", "failed"]);
+  assert.deepEqual(statuses(await check(WRAPS, THREE_TESTS, { previous })), ["passed", "waiting", "failed"]);
+  assert.deepEqual(statuses(await check(CONSTANT, THREE_TESTS, { previous })), ["failed", "waiting", "waiting"]);
   assert.equal((await check(DURABLE, THREE_TESTS, { previous })).status, "passed");
 });
 
@@ -219,7 +220,7 @@ test("a folded report keeps rare changes of state, and the last messages before 
   });`;
   const checker = load("", model);
   const { steps } = checker.report((await checker.search("check")).run);
-  assert.deepEqual(steps.map(({ kind }) => kind), ["timer", "timer", "deliver", "deadline"]);
+  assert.deepEqual(steps.map(({ kind }) => kind), ["timer", "timer", "deliver", "timer", "deadline"]);
   assert.ok(steps[0].changes.some(({ path }) => path === "next"));
   assert.match(steps[2].sentence, /35/);
 });
@@ -244,7 +245,24 @@ test("a folded report shows a loop only twice", async () => {
   });`;
   const checker = load("", model);
   const { steps } = checker.report((await checker.search("check")).run);
-  assert.equal(steps.filter(({ kind }) => kind === "timer").length, 4);
+  // The last timeout before the deadline is shown too.
+  assert.equal(steps.filter(({ kind }) => kind === "timer").length, 4 + 1);
+});
+
+test("a stalled run shows the last timeout, and which timers are set", async () => {
+  const checker = load("", `exercise({
+    tests: [{ name: "Unused" }],
+    nodes: { A: { onStart: (state, out) => out.setTimer("once", 100), onTimer() {} } },
+    liveness: { Done: () => "nothing finishes" },
+  });`);
+  const { run } = await checker.search("check");
+  assert.deepEqual(checker.report(run).steps.map(({ kind }) => kind), ["timer", "deadline"]);
+  const timers = ({ rows }) => rows[0].fields.find(({ name }) => name === "timers").text;
+  assert.deepEqual(checker.report(run, { all: true }).steps.map(timers), ["once", "none", "none"]);
+});
+
+test("only the run without faults fails “even without faults”", async () => {
+  assert.match((await check(WRAPS, THREE_TESTS)).message, /^With this order of requests, /);
 });
 
 test("a failure with a large state is shrunk in fewer calls", async () => {

@@ -23,7 +23,7 @@ function exerciseLockdown(additions, shared, charge) {
    * @param {string} name
    * @param {string} [reason]
    */
-  const unavailable = (name, reason = "runs must be repeatable; use out.setTimer(name, min, max)") =>
+  const unavailable = (name, reason = "runs must be repeatable; use a counter, or out.setTimer if the task has timers") =>
     function () {
       throw new TypeError(`${name} is not available, because ${reason}`);
     };

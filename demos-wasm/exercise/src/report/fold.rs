@@ -73,7 +73,7 @@ pub(super) fn shown(run: &Simulation, moments: &[Moment], verdict: &[Part], is_w
         })
         .collect();
     if !is_whole {
-        rare_changes(run, moments).chain(last_deliveries(run)).for_each(|index| is_shown[index] = true);
+        rare_changes(run, moments).chain(last_activity(run)).for_each(|index| is_shown[index] = true);
     }
     for index in (0..run.log.len()).rev() {
         if let (true, Some(Action::Deliver(id))) = (is_shown[index], run.log[index].action) {
@@ -100,17 +100,22 @@ fn rare_changes(run: &Simulation, moments: &[Moment]) -> impl Iterator<Item = us
     entries.into_values().filter(|entries| entries.len() <= RARE_CHANGES_MAX).flatten()
 }
 
-/// For a run that misses its deadline, the last delivery on each link while it settles. These show what the nodes keep repeating.
-fn last_deliveries(run: &Simulation) -> impl Iterator<Item = usize> {
+/// For a run that misses its deadline, each node's last timeout, and the last delivery on each link while the run settles. These
+/// show what the nodes keep repeating, or where they stopped.
+fn last_activity(run: &Simulation) -> impl Iterator<Item = usize> {
+    let is_stalled = matches!(run.failure(), Some(Failure::Liveness { .. }));
     let recovered = Some(Directive::Recovered.into());
-    let start = run.log.iter().rposition(|entry| entry.intervention() == recovered);
-    let start = start.filter(|_| matches!(run.failure(), Some(Failure::Liveness { .. })));
+    let settled_from = run.log.iter().rposition(|entry| entry.intervention() == recovered).unwrap_or(0);
     let mut last = BTreeMap::new();
-    for (index, entry) in run.log.iter().enumerate().skip(start.unwrap_or(usize::MAX)) {
-        if let Some(Action::Deliver(id)) = entry.action {
-            let message = &run.messages[id.index()];
-            last.insert((message.from, message.to), index);
-        }
+    for (index, entry) in run.log.iter().enumerate().filter(|_| is_stalled) {
+        let link = match entry.action {
+            Some(Action::Fire(id, _)) => (id, id),
+            Some(Action::Deliver(id)) if index > settled_from => {
+                (run.messages[id.index()].from, run.messages[id.index()].to)
+            }
+            _ => continue,
+        };
+        last.insert(link, index);
     }
     last.into_values()
 }

@@ -136,7 +136,12 @@ fn timing(run: &Simulation) -> &'static str {
         }
         pending.extend(entry.sent.clone());
     }
-    if has_timeouts { "with this order of timeouts" } else { "even without faults" }
+    match (has_timeouts, run.test.index) {
+        (true, _) => "with this order of timeouts",
+        (false, 0) => "even without faults",
+        // “Works without faults” has passed, with other requests.
+        (false, _) => "with this order of requests",
+    }
 }
 
 fn faults(run: &Simulation) -> Vec<Fault> {

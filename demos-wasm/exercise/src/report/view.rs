@@ -23,6 +23,8 @@ pub(super) const TEXT_MAX: usize = 400;
 pub(super) struct Moment {
     /// Each node's state, and whether the node is up.
     nodes: Vec<(Json, bool)>,
+    /// The names of the timers that each node has set, or `None` for a client or a node that handles no timers.
+    timers: Vec<Option<String>>,
     /// The node that took the step, and its state before.
     before: Option<(NodeId, Json)>,
     pub(super) call: Option<Rc<Call>>,
@@ -76,6 +78,7 @@ impl Moment {
         let caller = node.filter(|_| entry.is_some_and(|entry| entry.has_call()));
         Self {
             nodes: run.world().nodes().iter().map(|node| (node.process.state.clone(), node.up)).collect(),
+            timers: run.test.ids().map(|id| timers(run, id)).collect(),
             before: node.map(|id| (id, earlier(id).clone())),
             call: caller.and_then(|id| run.process(id).last_call.clone()),
         }
@@ -106,7 +109,13 @@ impl Moment {
                 name: shortened(&field.name, 40),
                 is_durable: field.is_durable,
             });
-            Row { is_up: *is_up, fields: fields.take(CHANGES_MAX).collect(), entries: entries(id, state) }
+            let timers = self.timers[id.index()].clone();
+            let timers = timers.map(|text| Field { name: "timers".to_owned(), text, is_durable: false });
+            Row {
+                is_up: *is_up,
+                fields: fields.take(CHANGES_MAX - 1).chain(timers).collect(),
+                entries: entries(id, state),
+            }
         };
         (0..).map(NodeId).zip(&self.nodes).map(row).collect()
     }
@@ -122,6 +131,14 @@ impl Moment {
         }
         changes
     }
+}
+
+fn timers(run: &Simulation, id: NodeId) -> Option<String> {
+    let has_timers =
+        run.test.node(id).functions.iter().any(|name| name == "onTimer") && !run.test.is_client(id);
+    let names = run.process(id).timer_names();
+    let is_set = run.world().is_up(id) && !names.is_empty();
+    has_timers.then(|| if is_set { shortened(&names.join(", "), 40) } else { "none".to_owned() })
 }
 
 fn band(id: NodeId, state: &Json) -> Option<Band> {
