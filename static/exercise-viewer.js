@@ -43,6 +43,19 @@ function withoutIdleClients(report) {
   };
 }
 
+/**
+ * The step that a failure opens on. Of those that ran the reader's code, it is the violation, or else the last handler call that the
+ * verdict cites, or else the last one.
+ * @param {ShownReport} report
+ */
+function stepToBlame({ steps, verdict }) {
+  const violation = steps.findIndex((step) => step.isViolation);
+  const end = violation < 0 ? steps.length - 1 : violation;
+  const ranCode = [...steps.keys()].filter((index) => index <= end && (steps[index].lines.length > 0 || steps[index].errorLine));
+  const isCited = (/** @type {number} */ index) => steps[index].kind !== "restart" && verdict.some(({ step }) => step === index);
+  return ranCode.findLast((index) => index === violation || isCited(index)) ?? ranCode.at(-1) ?? end;
+}
+
 class RunViewer {
   #callbacks;
   /** @type {Session | null} */
@@ -93,7 +106,7 @@ class RunViewer {
   }
 
   /**
-   * Shows a report, on a step that ran the reader's code: the last one up to its failure, or else the first.
+   * Shows a report, on the step that best explains its failure or else on the first step that ran the reader's code.
    * @param {Session} session
    * @param {ShownReport} report
    * @param {boolean} hasFailed
@@ -105,13 +118,9 @@ class RunViewer {
     this.element.hidden = this.#switch.checked = false;
     this.#routine.hidden = !report.hidden;
     this.#draw();
-    const violation = report.steps.findIndex((step) => step.isViolation);
-    const end = violation < 0 ? report.steps.length - 1 : violation;
-    const ranCode = report.steps.slice(0, end + 1).flatMap(({ lines, errorLine }, index) => (lines.length > 0 || errorLine ? [index] : []));
-    const first = hasFailed ? (ranCode.at(-1) ?? end) : (ranCode[0] ?? 0);
     // The verdict is announced first.
     this.#panel.sentence.ariaLive = "off";
-    this.#showStep(first);
+    this.#showStep(hasFailed ? stepToBlame(report) : report.steps.findIndex((step) => step.lines.length > 0));
   }
 
   close() {

@@ -116,8 +116,8 @@ class ExercisePage {
     const actions = create(
       "div",
       "exercise-actions",
-      createButton("run", "Run", () => this.#run()),
-      this.#checkButton,
+      Object.assign(createButton("run", "Run", () => this.#run()), { title: "Ctrl+Enter" }),
+      Object.assign(this.#checkButton, { title: "Ctrl+Shift+Enter" }),
       create("span", "exercise-secondary", this.#restoreButton, this.#resetButton, createButton("share", "Share", share)),
     );
     this.#runner.stepWithKeysIn(actions);
