@@ -14,7 +14,8 @@ function watch(state, before, out, handler) {
   const twice = now.size < values.length ? values.filter((value, index) => values.indexOf(value) < index) : [];
   if (learned.length + forgot.length + twice.length === 0) return;
   out.record({ node: out.self, learned, forgot, twice });
-  if (learned.length > 0) out.note(`learns ${listOf(learned)}`);
+  if (forgot.length > 0) out.note(`forgets ${listOf(forgot)}`);
+  else if (learned.length > 0) out.note(`learns ${listOf(learned)}`);
 }
 
 const listener = {
@@ -93,9 +94,9 @@ exercise({
         const value = origin.broadcast;
         const name = Object.keys(nodes).find((name) => !nodes[name].values.includes(value));
         if (!name) continue;
-        const loss = history.findLast(({ node, forgot }) => node === name && forgot?.includes(value));
+        const loss = history.findLast(({ node, forgot }) => forgot?.includes(value) && !nodes[node].values.includes(value));
         const start = `${origin.node} ${cite(origin, `broadcasts the value ${value}`)}`;
-        return `${start}, but ${name} ${loss ? cite(loss, "forgets it") : "hasn’t learned it by the deadline"}`;
+        return `${start}, but ${loss ? `${loss.node} ${cite(loss, "forgets it")}` : `${name} hasn’t learned it by the deadline`}`;
       }
     },
   },

@@ -8,6 +8,8 @@ const copy = (clock) => JSON.parse(JSON.stringify(clock));
 function clockFrom(name, ...values) {
   const clock = solution[name](...values);
   if (clock === undefined) throw new TypeError(`${name} must return a clock`);
+  const isInvalid = Number.isNaN(clock) || (typeof clock === "object" && Object.values(clock ?? {}).some(Number.isNaN));
+  if (isInvalid) throw new TypeError(`${name} returns a clock with NaN, the result of arithmetic on a missing entry`);
   return clock;
 }
 
