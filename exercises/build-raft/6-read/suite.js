@@ -63,6 +63,6 @@ const readTests = (budget) => [
     elect("S1", "S2"), perform("Ann", "put", "S1", ["S2", "S3"]), deliverAll(), readAtS1(), stayInOffice("S1", "S2", "S3"),
   ], thenPut()),
   longRun("Many reads and writes of two keys", budget(2), [...READS, "cas"]),
-  { name: "Random faults, three servers", schedules: budget(80), steps: 200, maxRequests: 10, ...cluster(THREE, 3, [...READS, "cas"]), ...withCommitRule() },
+  { name: "Random faults, three servers", schedules: budget(120), steps: 200, maxRequests: 10, ...cluster(THREE, 3, [...READS, "cas"]), ...withCommitRule() },
   { name: "Random faults, five servers", schedules: budget(20), steps: 250, maxRequests: 8, ...cluster(FIVE, 2, [...READS, "cas"]), ...withCommitRule() },
 ];

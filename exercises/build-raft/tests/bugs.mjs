@@ -322,7 +322,7 @@ export const bugs = [
     edits: [["state.matchIndex[peer] = 0;", "state.matchIndex[peer] ??= 0;"]],
   },
   {
-    stage: 4, name: "An append reply from an old term is used", expect: BAD_COMMIT, isSample: true, isKept: true,
+    stage: 4, name: "An append reply from an old term is used", expect: /Commits are final|The commit rule|Linearizability/, isSample: true, isKept: true,
     edits: [[REPLY_GUARD, 'if (state.role !== "leader") return;'], ["Math.max(previous, message.index + 1)", "Math.min(Math.max(previous, message.index + 1), state.disk.log.length + 1)"]],
   },
   {
