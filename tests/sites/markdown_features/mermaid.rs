@@ -32,6 +32,18 @@ fn a_gantt_chart_skips_excluded_days() {
 }
 
 #[test]
+fn a_transition_counts_once_toward_the_size_limit() {
+    let transitions = (0..170).map(|number| format!("s{number} --> s{}\n", number + 1));
+    page(&format!("stateDiagram-v2\n{}", String::from_iter(transitions))).reports(&[]).has(&["<svg role"]);
+}
+
+#[test]
+fn a_gantt_chart_without_years_shows_none() {
+    drawn("gantt\ndateFormat MM-DD\nA :04-06, 12d", "Gantt chart: A, Apr 06 to Apr 18")
+        .has(&[">Apr 09</text>"]);
+}
+
+#[test]
 fn a_gantt_chart_follows_the_calendar_and_its_formats() {
     drawn(
         "gantt\ndateFormat DD.MM.YYYY\naxisFormat %d/%m\nA :31.01.2024, 1M\nB :1.5d\nC :01.12.2023, until d\nD :d, 31.12.2023, 1w",

@@ -68,6 +68,8 @@ fn gantt_task(task: &Value, date_format: &str) -> String {
             "X" => return (ms / 1000).to_string(),
             "x" => return ms.to_string(),
             format if !format.is_empty() && !format.contains(['Y', 'M', 'D']) => "%H:%M",
+            format if super::model::lacks_year(format) && ms % DAY_MS == 0 => "%b %d",
+            format if super::model::lacks_year(format) => "%b %d %H:%M",
             _ if ms % DAY_MS == 0 => "%Y-%m-%d",
             _ => "%Y-%m-%d %H:%M",
         };

@@ -103,7 +103,7 @@ fn axis_format(model: &Value) -> Option<&'static str> {
         _ if last - first < 15 * 60_000 => Some("%H:%M:%S"),
         _ if last - first <= DAY_MS => Some("%H:%M"),
         _ if last - first < 6 * DAY_MS => Some("%b %d %H:%M"),
-        _ => None,
+        format => model::lacks_year(format).then_some("%b %d"),
     }
 }
 

@@ -40,6 +40,11 @@ pub(super) fn time_span(model: &Value) -> (i64, i64) {
     spans.reduce(|(first, last), (start, end)| (first.min(start), last.max(end))).unwrap_or_default()
 }
 
+/// Whether a Gantt chart's `dateFormat` has a month or a day but no year.
+pub(super) fn lacks_year(date_format: &str) -> bool {
+    date_format.contains(['M', 'D']) && !date_format.contains('Y')
+}
+
 /// Rejects a Gantt chart whose excluded days would take too long to count. To measure its time span, the chart is
 /// parsed without its `excludes` lines.
 pub(super) fn check_calendar(source: &Source<'_>) -> Result<(), Fault> {
@@ -67,7 +72,11 @@ pub(super) fn check_calendar(source: &Source<'_>) -> Result<(), Fault> {
 /// Rejects a diagram that is too large, or that Mermaid would accept and draw misleadingly.
 pub(super) fn validate(source: &Source<'_>, model: &Value) -> Result<(), Fault> {
     let count = |keys: &[&str]| keys.iter().map(|key| items(&model[key]).len()).sum::<usize>();
-    let parts = count(&["nodes", "edges", "classes", "relations", "entities", "relationships"]);
+    let parts = match source.kind {
+        // The model of a state diagram lists each transition as both an edge and a relation.
+        Kind::State => count(&["nodes", "edges"]),
+        _ => count(&["nodes", "edges", "classes", "relations", "entities", "relationships"]),
+    };
     match source.kind {
         Kind::Mindmap if count(&["nodes"]) > MINDMAP_NODES_MAX => {
             Err(Fault::too_large(0..0, MINDMAP_NODES_MAX, "nodes"))
