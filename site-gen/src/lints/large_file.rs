@@ -4,6 +4,7 @@ use crate::Diagnostic;
 use crate::site::Site;
 use crate::site::config::Config;
 use crate::site::source::Theme;
+use crate::site::static_files::StaticFile;
 
 const MIB: usize = 1 << 20;
 
@@ -18,6 +19,15 @@ const PAGE_OVERHEAD: usize = 64;
 pub(crate) fn in_content(site: &Site) -> impl Iterator<Item = Diagnostic> {
     site.files.iter().filter(|(_, bytes)| bytes.len() > LIMIT).map(|(file, bytes)| {
         note(file, "this file is", bytes.len()).hint("compress it, or host it elsewhere and link to it")
+    })
+}
+
+/// Returns a note for each file in another generator's static folders that is too large.
+pub(crate) fn in_static_folders(files: &[StaticFile]) -> impl Iterator<Item = Diagnostic> {
+    files.iter().filter_map(|file| {
+        let size = Some(file.bytes.as_ref().ok()?.len()).filter(|size| *size > LIMIT)?;
+        let note = note(&file.source.display().to_string(), "this file is", size);
+        Some(note.hint("compress it, or host it elsewhere and link to it"))
     })
 }
 

@@ -232,6 +232,7 @@ impl Context {
     /// URL takes precedence.
     fn add_static_files(&mut self, site: &mut Site) {
         let files = std::mem::take(&mut self.static_files);
+        self.problems.elsewhere.extend(lints::large_file::in_static_folders(&files));
         self.inventory.extend(site.add_static_files(files, &self.config, &mut self.problems.elsewhere));
     }
 }

@@ -133,6 +133,22 @@ fn a_file_over_25_mib_gets_a_note() {
     assert!(matches!(site.of_rule("large-file")[..], [note] if note.file.ends_with("large.zip")));
 }
 
+#[test]
+fn a_large_file_in_another_generators_static_folder_gets_a_note() {
+    let project = Project::of(&[("docusaurus.config.js", "export default {}"), ("docs/index.md", "# Home")]);
+    project.write("static/film.mp4", vec![0; (25 << 20) + 1]);
+    let site = project.generate().passing_strict();
+    assert!(matches!(site.of_rule("large-file")[..], [note] if note.file.ends_with("film.mp4")));
+}
+
+#[test]
+fn a_plus_sign_in_a_link_is_encoded_for_amazon_s3() {
+    let site =
+        super::built(&[("content/README.md", "# Home\n\n[Notes](a+b.md)"), ("content/a+b.md", "# Notes")]);
+    assert_contains(site.text("index.html"), &["<a href=\"a%2Bb/index.html\">Notes</a>"]);
+    assert_contains(site.text("a+b/index.html"), &["Notes"]);
+}
+
 fn repository_file(name: &str) -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(name)).unwrap()
 }

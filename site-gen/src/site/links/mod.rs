@@ -104,6 +104,8 @@ fn encoded(path: &str) -> String {
             '\0'..=' ' | '"' | '<' | '>' | '#' | '?' | '%' | '\\' | '^' | '`' | '{' | '|' | '}' | '\x7f' => {
                 url.push_str(&format!("%{:02X}", u32::from(character)));
             }
+            // Amazon S3 reads a plus sign in a path as a space.
+            '+' => url.push_str("%2B"),
             // A colon in the first segment would be parsed as a scheme.
             ':' if !url.contains('/') => url.push_str("%3A"),
             other => url.push(other),
