@@ -209,7 +209,7 @@ fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> (Project, Vec<
     let routes = project.links.routes.iter().map(|route| route.trim_matches('/').to_owned());
     project.links.routes = routes.filter(|route| !route.is_empty()).collect();
 
-    project.redirects.extend(hosts::redirects(&site.folder, diagnostics));
+    hosts::read_redirects(&site.folder, &mut project, diagnostics);
     let is_literal = |url: &str| !url.contains(['*', ':', '[', '(', '?']);
     project.redirects.retain(|redirect| {
         let (from, to) = (&redirect.from, &redirect.to);

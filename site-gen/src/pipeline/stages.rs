@@ -311,6 +311,7 @@ pub(super) fn check(
     site.place_exercises();
     crate::demos::exercise_assets::add(&mut site, theme, options, progress)?;
     context.add_static_files(&mut site);
+    context.problems.elsewhere.extend(site.break_redirect_loops(&context.config));
     Ok(Checked { context, site, live, times, is_final })
 }
 

@@ -36,6 +36,8 @@ impl<'a> AbsoluteUrls<'a> {
         let Some(html) = is_generated.then(|| std::str::from_utf8(&bytes).ok()).flatten() else {
             return bytes;
         };
+        // The URLs in a copy of a page are relative to the original.
+        let name = self.site.other_spellings.get(name).map_or(name, |page| &self.site.pages[*page].url);
         let folder = escaped(&relative_url("", name.rsplit_once('/').map_or("", |(folder, _)| folder)));
         rewrite_attributes(html, |element, attribute, value| {
             self.attribute(&folder, element, attribute, value)
@@ -52,7 +54,8 @@ impl<'a> AbsoluteUrls<'a> {
         match (element, attribute) {
             (_, "href" | "xlink:href" | "src" | "poster" | "cite" | "action")
             | ("object", "data")
-            | ("section", "data-next") => self.url(folder, value),
+            | ("section", "data-next")
+            | ("script", "data-page") => self.url(folder, value),
             (_, "srcset" | "imagesrcset") if !value.contains("data:") => each(",", &|image| {
                 let (url, size) = image.trim().split_once(' ').unwrap_or((image.trim(), ""));
                 Some(format!("{} {size}", self.url(folder, url)?).trim_end().to_owned())

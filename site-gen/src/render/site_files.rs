@@ -49,8 +49,8 @@ fn script_url(from: &str) -> String {
     escaped(&relative_url(from, &hashed_name("redirect.js", SCRIPT.as_bytes())))
 }
 
-/// Writes the redirect pages, and copies the HTML of each page in `respelled` to the page's old URLs that differ from
-/// its current URL only in case.
+/// Writes the redirect pages, and copies the HTML of each page in `respelled` to the page's old URLs that cannot
+/// be redirects.
 ///
 /// This runs after the pages are written, because a case-insensitive file system keeps the first spelling of a folder's
 /// name.
@@ -73,7 +73,7 @@ pub(super) fn add_old_urls(
     }
 }
 
-/// Adds the redirect script to a page's HTML, so that the same HTML also works at an old URL that differs only in case.
+/// Adds the redirect script to a page's HTML, so that the same HTML also works as a copy at an old URL.
 pub(super) fn for_any_spelling(html: &str, page: &Page) -> String {
     let own = escaped(&(page.root() + &relative_url("", &page.url)));
     let script = format!("<script src=\"{}\" data-page=\"{own}\"></script>\n</head>", script_url(&page.url));

@@ -78,6 +78,9 @@ impl Site {
             path.starts_with(OUTSIDE) || selection.verdict(path) == Some(&Verdict::IfLinked)
         });
         problems.extend(site.resolve_url_conflicts(project, moved));
+        if config.url_prefix().is_some() {
+            site.copy_shadowed_pages();
+        }
         (site, problems)
     }
 

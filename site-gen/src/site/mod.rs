@@ -26,6 +26,7 @@ mod page;
 pub(crate) mod project;
 mod public_folder;
 pub(crate) mod publication;
+mod redirect_loops;
 mod redirects;
 pub(crate) mod source;
 pub(crate) mod static_files;
@@ -75,8 +76,8 @@ pub struct Site {
     pub files: BTreeMap<String, bytes::Bytes>,
     /// A map from the URL of each redirect file to its target page.
     pub redirects: BTreeMap<String, PageIndex>,
-    /// Original URLs that differ from their page's URL only in case. A redirect would overwrite the page on some file
-    /// systems, so the page itself is written to both URLs.
+    /// Old URLs that get a copy of their page, because a file system or a host may confuse them with the page's own
+    /// URL. They differ from it only in case, or in the ending `.html`.
     pub(crate) other_spellings: BTreeMap<String, PageIndex>,
     /// The forwarding rules of the pages that content has moved from.
     moves: moved_content::Moves,

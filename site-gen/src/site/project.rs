@@ -28,6 +28,8 @@ pub(crate) struct Project {
     pub(crate) links: LinkPolicy,
     /// The configured redirects. If an old URL is listed twice, the first entry takes precedence.
     pub(crate) redirects: Vec<Redirect>,
+    /// The redirects that the host reads from the repository, each with the name of its file. They may have patterns.
+    pub(crate) host_redirects: Vec<(String, Redirect)>,
 }
 
 impl Project {
@@ -303,5 +305,15 @@ pub(crate) struct Redirect {
 impl Redirect {
     pub(crate) fn new(from: impl Into<String>, to: impl Into<String>) -> Self {
         Self { from: from.into(), to: to.into() }
+    }
+
+    /// Parses a line of a `_redirects` file, such as `/old /new 301`.
+    pub(crate) fn parse(line: &str) -> Option<Self> {
+        let words: Vec<_> = line.split_whitespace().take_while(|word| !word.starts_with('#')).collect();
+        match words[..] {
+            [from, to] => Some(Self::new(from, to)),
+            [from, to, status] if status.starts_with(['2', '3']) => Some(Self::new(from, to)),
+            _ => None,
+        }
     }
 }

@@ -101,6 +101,19 @@ impl Site {
         problems
     }
 
+    /// Replaces each redirect such as `guide.html` with a copy of its target, if `guide/index.html` is a page. Many
+    /// hosts serve that file at `/guide`, and some at `/guide/`, so a redirect there could lead to itself.
+    ///
+    /// A copy works only if the URLs in it are absolute. A relative redirect ends in `index.html`, and needs no copy.
+    pub(super) fn copy_shadowed_pages(&mut self) {
+        let pages: HashSet<&str> = self.pages.iter().map(|page| page.url.as_str()).collect();
+        let is_shadowing = |url: &str| {
+            url.strip_suffix(".html")
+                .is_some_and(|stem| pages.contains(format!("{stem}/index.html").as_str()))
+        };
+        self.other_spellings.extend(self.redirects.extract_if(.., |url, _| is_shadowing(url)));
+    }
+
     /// Returns the URLs that the original generator gave to pages, each with its page. The URLs of untranslated
     /// fallback pages come last.
     fn original_urls(&self, project: &Project) -> Vec<(String, PageIndex)> {

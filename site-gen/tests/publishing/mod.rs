@@ -1,8 +1,11 @@
 //! Tests which files of another generator's project are published, and at which URLs.
 
+mod discovery;
 mod hidden_text;
+mod jekyll;
 mod listing;
 mod lost;
+mod redirect_loops;
 mod urls;
 mod withheld;
 

@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::files::Folder;
 use super::settings::Settings;
 use crate::Diagnostic;
-use crate::site::project::Redirect;
+use crate::site::project::{Project, Redirect};
 
 /// Files that contain a `redirects` list, each with the keys for an entry's old and new URL.
 const TABLES: [(&str, [&str; 2]); 2] =
@@ -17,21 +17,23 @@ const LISTS: [&str; 5] =
     ["_redirects", "static/_redirects", "public/_redirects", "docs/_redirects", "docs/public/_redirects"];
 
 /// Reads the redirects from the configuration files of all supported hosting services.
-pub(in crate::adapters) fn redirects(
+pub(in crate::adapters) fn read_redirects(
     folder: &Folder<'_>,
+    project: &mut Project,
     diagnostics: &mut Vec<Diagnostic>,
-) -> Vec<Redirect> {
-    let mut all = Vec::new();
+) {
     for (name, keys) in TABLES {
         let host = Settings::read(folder, &[name]);
         diagnostics.extend(host.errors());
-        all.extend(host.items("redirects").filter_map(|entry| from_table(entry, keys)));
+        for redirect in host.items("redirects").filter_map(|entry| from_table(entry, keys)) {
+            project.host_redirects.push((folder.join(name).display().to_string(), redirect.clone()));
+            project.redirects.push(redirect);
+        }
     }
     for file in LISTS.iter().filter_map(|name| folder.file_at(&folder.join(name))) {
         diagnostics.extend(file.unreadable.clone());
-        all.extend(file.text.lines().filter_map(from_line));
+        project.redirects.extend(file.text.lines().filter_map(Redirect::parse));
     }
-    all
 }
 
 /// Converts a table entry to a redirect, unless the entry is conditional or defines an error page.
@@ -40,14 +42,4 @@ fn from_table(entry: &Value, [from, to]: [&str; 2]) -> Option<Redirect> {
         ["conditions", "query", "has", "missing"].iter().all(|key| entry.get(key).is_none());
     let is_error_page = entry["status"].as_u64().is_some_and(|status| status >= 400);
     (is_unconditional && !is_error_page).then_some(Redirect::new(entry[from].as_str()?, entry[to].as_str()?))
-}
-
-/// Parses a line such as `/old /new 301`.
-fn from_line(line: &str) -> Option<Redirect> {
-    let words: Vec<_> = line.split_whitespace().take_while(|word| !word.starts_with('#')).collect();
-    match words[..] {
-        [from, to] => Some(Redirect::new(from, to)),
-        [from, to, status] if status.starts_with(['2', '3']) => Some(Redirect::new(from, to)),
-        _ => None,
-    }
 }
