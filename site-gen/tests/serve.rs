@@ -557,6 +557,55 @@ fn a_cached_page_follows_the_target_of_its_symbolic_link() {
 }
 
 #[test]
+#[cfg(unix)]
+fn the_target_of_a_link_is_watched_outside_the_content_folder() {
+    let book = book();
+    book.write("notes/NEWS.md", "# News\n\nAAAA\n");
+    book.symlink("NEWS.md", "notes/NEWS.md");
+    book.symlink("content/news.md", "../NEWS.md");
+    let mut served = Served::start(book.path());
+    book.write("notes/NEWS.md", "# News\n\nBBBB\n");
+    served.wait_for_page("/news/", Some("BBBB"));
+    book.write("notes/NEWS.md", "---\ndraft: true\n---\n# News\n");
+    served.wait_for_page("/news/", None);
+    fs::remove_file(book.join("notes/NEWS.md")).unwrap();
+    served.wait_for("rebuilt");
+    book.write("notes/NEWS.md", "# News\n\nCCCC\n");
+    served.wait_for_page("/news/", Some("CCCC"));
+}
+
+#[test]
+#[cfg(unix)]
+fn a_folder_is_still_watched_after_a_link_to_it_is_removed() {
+    let book = book();
+    book.write("content/v1/a.md", "# A\n");
+    book.symlink("content/latest", "v1");
+    let mut served = Served::start(book.path());
+    fs::remove_file(book.join("content/latest")).unwrap();
+    book.write("content/README.md", "# The start\n\nAAAA\n");
+    served.wait_until_shown("AAAA");
+    for text in ["BBBB", "CCCC"] {
+        book.write("content/v1/a.md", format!("# A\n\n{text}\n"));
+        served.wait_for_page("/v1/a/", Some(text));
+    }
+}
+
+#[test]
+fn a_post_is_withdrawn_when_a_meta_file_makes_it_a_draft() {
+    let site = Project::of(&[
+        ("mkdocs.yml", "plugins: [meta, blog]\n"),
+        ("docs/index.md", "# Home\n"),
+        ("docs/blog/posts/a.md", "---\ndate: 2020-01-01\n---\n# Frost\n"),
+    ]);
+    let mut served = Served::start(site.path());
+    served.wait_for_page("/blog/posts/a/", Some("Frost"));
+    site.write("docs/blog/posts/.meta.yml", "draft: true\n");
+    served.wait_for_page("/blog/posts/a/", None);
+    site.write("docs/blog/posts/.meta.yml", "draft: false\n");
+    served.wait_for_page("/blog/posts/a/", Some("Frost"));
+}
+
+#[test]
 #[cfg(target_os = "linux")]
 fn changes_are_served_after_the_event_queue_overflows() {
     let book = book();

@@ -15,7 +15,7 @@ use crate::site::source::SourceTree;
 use crate::{Diagnostic, Severity};
 
 /// The names, without extension, of the files that may configure a generator.
-const CONFIGS: [&str; 8] =
+pub(super) const CONFIGS: [&str; 8] =
     ["_config", "astro.config", "book", "config", "docusaurus.config", "hugo", "mkdocs", "zensical"];
 
 /// A repository that may contain nested projects of other generators.
@@ -39,6 +39,7 @@ impl Nested {
             let path = self.content.join(folder);
             let path = path.strip_prefix(".").unwrap_or(&path);
             let Some(found) = discover_nested(&self.root, path, config) else { continue };
+            context.requested.extend(found.files.iter().cloned());
             let name = found.rules.generators.first().map_or("", |generator| generator.name);
             let (content, own) = (Location::of(&found.content), self.verdicts(&found, context));
             for source in sources {
@@ -81,15 +82,16 @@ impl Nested {
 
     /// Returns the verdicts for the files that a nested project withholds or restricts, keyed by canonical path.
     /// Returns `None` if the project cannot be evaluated.
-    fn verdicts(&self, found: &Discovery, outer: &Context<'_>) -> Option<BTreeMap<PathBuf, Verdict>> {
+    fn verdicts(&self, found: &Discovery, outer: &mut Context<'_>) -> Option<BTreeMap<PathBuf, Verdict>> {
         let has_errors =
             |problems: &[Diagnostic]| problems.iter().any(|problem| problem.severity == Severity::Error);
         let mut tree =
             SourceTree::read(&found.content, &[]).ok().filter(|_| !has_errors(&found.diagnostics))?;
         tree.apply_layout(&found.content, &self.root, &found.project).ok()?;
         let sources = found.rules.sources(&tree, &found.content, &found.project.layout);
-        let mut context = Context { diagnostics: Vec::new(), folder_urls: Vec::new(), ..*outer };
+        let mut context = Context::new(outer.drafts, outer.clock);
         let mut verdicts = found.rules.verdicts(&sources, &mut context);
+        outer.requested.append(&mut context.requested);
         let restricted = sources.iter().filter_map(|source| {
             let verdict = match verdicts.remove(&source.path)? {
                 // Discard the page's original URLs, because they are relative to the nested site rather than the site

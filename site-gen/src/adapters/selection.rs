@@ -43,6 +43,8 @@ pub(crate) struct Selected {
     pub(crate) static_files: Vec<StaticFile>,
     /// The diagnostics from selecting files. If any is an error, nothing may be published.
     pub(crate) diagnostics: Vec<Diagnostic>,
+    /// The files other than sources that the selection depends on, whether or not they exist.
+    pub(crate) requested: Vec<PathBuf>,
 }
 
 impl Rules {
@@ -55,8 +57,7 @@ impl Rules {
         clock: &Clock,
     ) -> Selected {
         let layout = &config.project.layout;
-        let mut context =
-            Context { drafts: config.drafts, clock, diagnostics: Vec::new(), folder_urls: Vec::new() };
+        let mut context = Context::new(config.drafts, clock);
         let sources = self.sources(tree, content, layout);
         let mut verdicts = self.verdicts(&sources, &mut context);
         if let Some(nested) = &self.nested {
@@ -68,13 +69,14 @@ impl Rules {
         let all: Vec<_> = sources.iter().chain(&statics).collect();
         let exclusions =
             self.generators.iter().flat_map(|generator| &generator.exclusions).chain(&self.withhold);
-        let Context { mut diagnostics, folder_urls, .. } = context;
+        let Context { mut diagnostics, folder_urls, requested, .. } = context;
         diagnostics.extend(exclusions.flat_map(|exclusion| exclusion.unmatched(&all)));
         diagnostics.extend(self.lost_sitemap(config));
         if diagnostics.iter().any(|problem| problem.severity == Severity::Error) {
-            return Selected { diagnostics, ..Selected::default() };
+            return Selected { diagnostics, requested, ..Selected::default() };
         }
-        Selected { selection: Selection { verdicts, folder_urls }, static_files, diagnostics }
+        let selection = Selection { verdicts, folder_urls, ..Selection::default() };
+        Selected { selection, static_files, diagnostics, requested }
     }
 
     /// Returns a note if the original generator writes a sitemap but this build cannot, because `base_url` is not set.

@@ -79,7 +79,7 @@ pub(super) fn load_cached(
     progress.stage("reading content");
     let (mut tree, selected) =
         if found.is_incomplete { Default::default() } else { select(&found, texts, options)? };
-    let Selected { selection, static_files, diagnostics: of_selection } = selected;
+    let Selected { selection, static_files, diagnostics: of_selection, mut requested } = selected;
     let Found { mut config, folders, mut diagnostics, is_incomplete, .. } = found;
     let is_incomplete =
         is_incomplete || of_selection.iter().any(|problem| problem.severity == Severity::Error);
@@ -90,14 +90,13 @@ pub(super) fn load_cached(
     let theme_folders = Vec::from_iter([at_root].into_iter().chain(own));
     let mut theme = Theme::read_all(&theme_folders)?;
     let mut dates = last_updated::Dates::new();
-    let mut requested = Vec::new();
     if is_incomplete {
         // Discard the content and the configuration, so that no page is processed and `[rules]` cannot downgrade these
         // errors to warnings.
         (config, tree) = Default::default();
         diagnostics.retain(|problem| problem.severity == Severity::Error);
     } else {
-        requested = tree.include(&folders.content, options.root(), &config, texts);
+        requested.extend(tree.include(&folders.content, options.root(), &config, texts));
         let own =
             theme_folders.iter().rev().map(|(_, statics)| statics.clone()).filter(|statics| statics.is_dir());
         let hosts = HostFolders { root: options.root(), content: &folders.content, own: own.collect() };
@@ -138,9 +137,10 @@ fn select(
 ) -> Result<(SourceTree, Selected), Error> {
     let Found { config, folders, rules, .. } = found;
     let mut tree = SourceTree::read_cached(&folders.content, &folders.not_content, texts)?;
-    tree.apply_layout_cached(&folders.content, options.root(), &config.project, texts)?;
+    let links = tree.apply_layout_cached(&folders.content, options.root(), &config.project, texts)?;
     let clock = Clock::new(found.date);
-    let selected = rules.select(&tree, &folders.content, config, &clock);
+    let mut selected = rules.select(&tree, &folders.content, config, &clock);
+    selected.requested.extend(links);
     clock.check()?;
     tree.apply_selection(&selected.selection, config);
     Ok((tree, selected))

@@ -15,6 +15,9 @@ use crate::pipeline::discover::Found;
 use crate::site::branding;
 use crate::site::source::WELL_KNOWN;
 
+/// The maximum length of a chain of symbolic links. The limit ends a cycle.
+const LINKS_MAX: usize = 40;
+
 /// The paths that a build reads and writes, used to decide which file changes trigger a rebuild.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Sources {
@@ -150,8 +153,12 @@ fn resolved(files: &[PathBuf]) -> BTreeSet<PathBuf> {
     for file in files {
         let (Some(folder), Some(name)) = (file.parent(), file.file_name()) else { continue };
         let file = folders.entry(folder).or_insert_with(|| real_path(folder)).join(name);
-        all.extend(file.is_symlink().then(|| real_path(&file)));
-        all.insert(file);
+        // Each step is resolved separately, because the final target may not exist.
+        let chain = std::iter::successors(Some(file), |link| {
+            let target = link.with_file_name("").join(link.read_link().ok()?);
+            Some(real_path(target.parent()?).join(target.file_name()?))
+        });
+        all.extend(chain.take(LINKS_MAX));
     }
     all
 }

@@ -110,7 +110,12 @@ impl Watcher {
         self.has_renewed_all = renews_all;
         // The operating system drops the watch on a removed folder even if a new folder takes its name, so that watch
         // must be recreated.
-        let is_replaced = |folder: &Path| batch.paths.iter().any(|path| folder.starts_with(path));
+        // A symbolic link to a folder shares its watch with that folder, so removing the link ends both.
+        let links: Vec<_> = batch.paths.iter().filter(|path| path.is_symlink() || !path.exists()).collect();
+        let is_replaced = |folder: &Path| {
+            batch.paths.iter().any(|path| folder.starts_with(path))
+                || links.iter().any(|link| link.starts_with(folder))
+        };
         let replaced = self.watches.extract_if(.., |folder, _| renews_all || is_replaced(folder));
         for (folder, _) in replaced {
             let _ = self.system.unwatch(&folder);

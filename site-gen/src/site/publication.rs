@@ -1,6 +1,6 @@
 //! Publication decisions: one [`Verdict`] for each source file. A file without a verdict is not published.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::path::SourcePath;
 
@@ -77,6 +77,8 @@ pub(crate) struct Selection {
     /// The URLs at which the original generator published automatic index pages, each paired with the folder that the
     /// page lists.
     pub(crate) folder_urls: Vec<(String, String)>,
+    /// The withheld pages that may be linked to without failing the build.
+    pub(crate) tolerated: BTreeSet<SourcePath>,
 }
 
 impl Selection {

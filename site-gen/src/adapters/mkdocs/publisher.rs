@@ -244,6 +244,7 @@ type FolderDefaults = BTreeMap<String, Value>;
 
 /// Reads a `.meta.yml`. A parse failure is an error, because the file might hide pages.
 fn read_defaults(file: &Path, context: &mut Context<'_>) -> Value {
+    context.requested.push(file.to_owned());
     if !file.symlink_metadata().is_ok_and(|metadata| !metadata.is_dir()) {
         return Value::Null;
     }

@@ -73,9 +73,15 @@ pub(in crate::adapters) struct Context<'a> {
     /// The URLs at which the original generator published automatic index pages, each paired with the folder that the
     /// page lists.
     pub(in crate::adapters) folder_urls: Vec<(String, String)>,
+    /// The files other than sources that the decisions depend on, whether or not they exist.
+    pub(in crate::adapters) requested: Vec<PathBuf>,
 }
 
-impl Context<'_> {
+impl<'a> Context<'a> {
+    pub(in crate::adapters) fn new(drafts: bool, clock: &'a Clock) -> Self {
+        Self { drafts, clock, diagnostics: Vec::new(), folder_urls: Vec::new(), requested: Vec::new() }
+    }
+
     /// Reports a page in a format that the original generator supports but `site-gen` does not.
     pub(in crate::adapters) fn unconverted(&mut self, source: &Source<'_>) -> Verdict {
         let extension = source.extension();

@@ -115,9 +115,9 @@ impl SourceTree {
     }
 
     /// Follows symbolic links to pages and images, within the same sandbox as includes. Many projects link their README
-    /// or logo this way.
-    pub(super) fn follow_links(&mut self, content: &Path, root: &Path, project: &Project) {
-        let Some(sandbox) = Sandbox::new(content, root, project) else { return };
+    /// or logo this way. Returns the links that were tried.
+    pub(super) fn follow_links(&mut self, content: &Path, root: &Path, project: &Project) -> Vec<PathBuf> {
+        let Some(sandbox) = Sandbox::new(content, root, project) else { return Vec::new() };
         let kind = |file: &Path| {
             (SourcePath::new(file.display().to_string()).is_markdown(), has_image_extension(file))
         };
@@ -130,6 +130,7 @@ impl SourceTree {
         for link in followed.collect::<Vec<_>>() {
             self.add(&sandbox.content, &sandbox.content.join(link.file), None);
         }
+        sandbox.requested.into_inner().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

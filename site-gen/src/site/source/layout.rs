@@ -1,6 +1,6 @@
 //! Applies a project's layout to the content: adds the mounted files, and removes the files that are not published.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use walkdir::WalkDir;
 
@@ -20,17 +20,18 @@ impl SourceTree {
         root: &Path,
         project: &Project,
     ) -> Result<(), Error> {
-        self.apply_layout_cached(content, root, project, None)
+        self.apply_layout_cached(content, root, project, None).map(drop)
     }
 
-    /// Like [`SourceTree::apply_layout`], but takes unchanged pages from `texts`.
+    /// Like [`SourceTree::apply_layout`], but takes unchanged pages from `texts`. Returns the symbolic links that
+    /// it tried to follow.
     pub(crate) fn apply_layout_cached(
         &mut self,
         content: &Path,
         root: &Path,
         project: &Project,
         texts: Option<&PageTexts>,
-    ) -> Result<(), Error> {
+    ) -> Result<Vec<PathBuf>, Error> {
         for Mount { target, source } in project.layout.translations.iter().chain(&project.layout.mounts) {
             if source.is_dir() {
                 self.mount(target, Self::read_cached(source, &[], texts)?);
@@ -38,9 +39,9 @@ impl SourceTree {
                 self.add_as(SourcePath::new(target), source, texts);
             }
         }
-        self.follow_links(content, root, project);
+        let links = self.follow_links(content, root, project);
         project.layout.image_folders.iter().for_each(|folder| self.add_images(folder));
-        Ok(())
+        Ok(links)
     }
 
     /// Merges `other`, which was read from another location such as a translation, into this tree under `folder`.
