@@ -9,7 +9,7 @@ use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::markdown::{Document, Link, link_definition};
 use crate::site::project::Absence;
-use crate::site::{MissingTargets, Site, Target, relative_url};
+use crate::site::{MissingTargets, Site, TOLERATED_LINKS, Target, relative_url};
 
 /// The maximum number of a page's anchors to search when deciding whether to suggest that page in a hint.
 const ANCHORS_MAX: usize = 500;
@@ -53,6 +53,9 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         }
         if site.absence(path) == Some(Absence::Withheld) {
             return withheld(document, link).one_of("links to withheld pages");
+        }
+        if site.absence(path) == Some(Absence::Tolerated) {
+            return withheld(document, link).one_of(TOLERATED_LINKS).note();
         }
         let explanation = backslashes(document, link).or_else(|| {
             non_path_hint(link, defined.entry(document.path.as_str()).or_insert_with(|| labels(document)))

@@ -10,7 +10,7 @@ use crate::base::path::SourcePath;
 use crate::base::rules::RuleId;
 use crate::site::config::{Config, Level};
 use crate::site::source::has_pages;
-use crate::site::{Site, is_non_documentation, published_at};
+use crate::site::{Site, TOLERATED_LINKS, is_non_documentation, published_at};
 use crate::{Diagnostic, Severity};
 
 /// Rules that only give style advice.
@@ -141,6 +141,7 @@ pub fn with_levels(
         let severity = match levels.get(diagnostic.rule) {
             None if !wants_advice && is_advice => return None,
             None if UPGRADE_NOTES.iter().any(|rule| diagnostic.is(*rule)) => diagnostic.severity,
+            None if diagnostic.cause.as_deref() == Some(TOLERATED_LINKS) => diagnostic.severity,
             // The link still works.
             None if diagnostic.is(RuleId::MovedAnchor) => diagnostic.severity,
             None if wants_advice && diagnostic.place.is_some() => diagnostic.severity.min(Severity::Warning),

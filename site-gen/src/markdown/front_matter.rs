@@ -70,6 +70,21 @@ impl FrontMatter {
         }
     }
 
+    /// Returns a key that would hide the page if it were spelled in the right case, and that spelling. Keys that only
+    /// affect the navigation count if `includes_navigation` is set.
+    pub(crate) fn miscased_key(&self, includes_navigation: bool) -> Option<(&str, &'static str)> {
+        let is_off = |value: &Value| {
+            let text = crate::base::values::scalar(value).unwrap_or_default().to_lowercase();
+            ["", "0", "false", "no", "off"].contains(&text.as_str())
+        };
+        let mut keys =
+            self.extra.iter().filter(|(key, value)| !is_off(value) && !HIDDEN.contains(&key.as_str()));
+        keys.find_map(|(key, _)| {
+            let mut known = HIDDEN.into_iter().filter(|_| includes_navigation).chain(["draft"]);
+            Some((key.as_str(), known.find(|known| known.eq_ignore_ascii_case(key))?))
+        })
+    }
+
     /// Reads the navigation settings of other generators.
     fn read_sidebar(&mut self) {
         let lookup = |keys: &[&str]| {
@@ -186,7 +201,8 @@ fn locate(text: &str) -> Option<(&'static str, Range<usize>, usize)> {
     }
     let mut offset = start;
     for line in text[start..].split_inclusive('\n') {
-        if line.trim_end() == mark {
+        // YAML may also end with its own end-of-document marker.
+        if line.trim_end() == mark || mark == "---" && line.trim_end() == "..." {
             // The first line of front matter has a key, which distinguishes it from prose between two horizontal rules.
             let first = text[start..offset].lines().find(|line| !line.trim().is_empty());
             let has_key = first.is_none_or(|line| line.contains([':', '=', '#', '[']));

@@ -98,13 +98,20 @@ fn parent_of_missing(folder: &str, is_there: bool) -> Option<&str> {
 /// The maximum number of a URL's leading folders to look up. The limit bounds the work for a deeply nested URL.
 pub(super) const DEPTH_MAX: usize = 8;
 
+/// The label that groups the notes for links to [`Absence::Tolerated`] targets.
+pub(crate) const TOLERATED_LINKS: &str = "links to unpublished pages";
+
 /// The label that groups diagnostics for navigation entries whose pages have already been reported as ignored.
 const UNREAD: &str = "entries for ignored pages";
 
 /// Returns the URLs that are known to have no page in this site, each with the reason. They belong to unpublished
 /// pages, or to pages that the original generator serves from outside the content folder.
 pub(super) fn beside(selection: &Selection, config: &Config) -> BTreeMap<String, Absence> {
+    let accepts_links = config.project.links.accepts_withheld_targets;
     let withheld = selection.verdicts.iter().filter_map(|(path, verdict)| match verdict {
+        Verdict::Draft | Verdict::Withheld(_) if accepts_links || selection.tolerated.contains(path) => {
+            Some((path, Absence::Tolerated))
+        }
         Verdict::Draft => Some((path, Absence::Draft)),
         Verdict::Withheld(_) if path.is_markdown() => Some((path, Absence::Withheld)),
         _ => None,
@@ -144,7 +151,10 @@ fn absence_reason(site: &Site, path: &str) -> Option<Absence> {
     // A draft or withheld page is always inside the content folder, so it can't explain a link that leads out of that
     // folder.
     found
-        .filter(|absence| !matches!(absence, Absence::Draft | Absence::Withheld) || !path.starts_with("../"))
+        .filter(|absence| {
+            !matches!(absence, Absence::Draft | Absence::Withheld | Absence::Tolerated)
+                || !path.starts_with("../")
+        })
         .or_else(in_its_folder)
 }
 

@@ -44,7 +44,7 @@ use unicode_normalization::UnicodeNormalization as _;
 pub use languages::Homes;
 pub(crate) use links::letters;
 pub use links::{Anchor, AnchorState, Target, relative_url};
-pub(crate) use missing_targets::{COMMON_CAUSE_MIN, MissingTargets, published_at};
+pub(crate) use missing_targets::{COMMON_CAUSE_MIN, MissingTargets, TOLERATED_LINKS, published_at};
 pub use navigation::order::module_number;
 pub(crate) use navigation::order::numbered;
 pub(crate) use navigation::trail;

@@ -237,6 +237,8 @@ pub(crate) struct LinkPolicy {
     /// Whether the tool rejects dead links. If so, a link that appears dead must have had a target in the tool's
     /// output.
     pub(crate) rejects_dead_links: bool,
+    /// Whether a link to a withheld file gets only a note, because the tool accepts such links.
+    pub(crate) accepts_withheld_targets: bool,
     /// Whether page URLs follow permalink patterns such as `/:year/:slug`.
     pub(crate) permalinks: bool,
     /// Whether the tool can rewrite paths, for example to publish a top-level folder at the site's root.
@@ -291,6 +293,8 @@ pub(crate) enum Absence {
     Draft,
     /// The target is a page that the project does not publish.
     Withheld,
+    /// Like `Withheld`, but a link to the target never fails the build.
+    Tolerated,
 }
 
 /// An old URL and its replacement.

@@ -6,7 +6,7 @@ use super::cascade::name_and_language;
 use super::config::Config;
 use super::publication::{Publication, Verdict, Visibility};
 use super::{Contents, Page, Site};
-use crate::base::path::normal;
+use crate::base::path::{SourcePath, normal};
 use crate::base::rules::RuleId;
 use crate::markdown::Document;
 use crate::{Diagnostic, Severity};
@@ -15,7 +15,17 @@ use crate::{Diagnostic, Severity};
 pub(crate) fn is_draft(document: &Document, config: &Config) -> bool {
     !config.drafts
         && !config.project.pages.publishes_drafts
-        && (document.front_matter.draft || may_be_draft(document))
+        && (document.front_matter.draft || may_be_draft(document) || miscased_key(document, config).is_some())
+}
+
+/// Returns a note if a page has a key such as `Draft`, which is probably meant to hide it.
+fn miscased_key(document: &Document, config: &Config) -> Option<Diagnostic> {
+    let (written, known) = document.front_matter.miscased_key(!config.project.has_tool())?;
+    let message = format!("this page is not published because its key `{written}` probably means `{known}`");
+    let start = document.text.find(written).unwrap_or(0);
+    let problem = Diagnostic::warning("ignored-setting", document.path.as_str(), message);
+    let hint = format!("keys are case-sensitive; write `{known}`, or remove the key to publish the page");
+    Some(problem.at(&document.text, start..start + written.len()).hint(hint).note())
 }
 
 /// Returns whether a page's front matter failed to parse but appears to contain a `draft` flag that isn't `false`.
@@ -60,7 +70,10 @@ impl Site {
                 Arc::make_mut(document).front_matter.is_hidden = true;
             }
         }
-        drafts.iter().filter_map(|draft| doubtful_draft(draft)).collect()
+        let unflagged = drafts.iter().filter(|draft| !draft.front_matter.draft);
+        let miscased: Vec<_> = unflagged.filter_map(|draft| miscased_key(draft, config)).collect();
+        self.selection.tolerated.extend(miscased.iter().map(|note| SourcePath::new(&note.file)));
+        drafts.iter().filter_map(|draft| doubtful_draft(draft)).chain(miscased).collect()
     }
 
     /// Returns the generator's publication settings for a page, or `None` for a generated index.

@@ -4,7 +4,7 @@ use super::listed::{listed_file, listed_page};
 use super::{Contents, MISSING_ENTRIES, MISSING_HINT, SIBLINGS_MAX, SourceFile};
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
-use crate::site::{MissingTargets, Site};
+use crate::site::{MissingTargets, Site, TOLERATED_LINKS};
 
 impl Contents {
     /// Reports every listed page that does not exist.
@@ -33,7 +33,11 @@ impl Contents {
             let cause = paths
                 .find(|path| missed.has(path))
                 .map_or(MISSING_ENTRIES.to_owned(), |path| missed.cause(&path));
-            problem.at(text, place.unwrap_or_default()).hint(MISSING_HINT).one_of(cause)
+            let problem = problem.at(text, place.unwrap_or_default()).hint(MISSING_HINT);
+            match site.selection.tolerated.contains(&path) {
+                true => problem.one_of(TOLERATED_LINKS).note(),
+                false => problem.one_of(cause),
+            }
         });
         let unresolved = self.unresolved.iter().filter(|(path, _)| {
             listed_file(site, path).is_none() && !site.folders.contains_key(path.as_str())
