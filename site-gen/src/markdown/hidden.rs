@@ -4,9 +4,11 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use foldhash::HashSet;
 use pulldown_cmark::{Event, Parser, Tag};
 
 use super::html::{self, Token};
+use super::link_definition;
 use super::prepare::Prepared;
 use super::shortcode::{self, Shortcode};
 
@@ -18,7 +20,7 @@ pub(crate) const HIDING_SHORTCODES: &str = ":hiding-shortcodes";
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum BodyVisibility {
     Never,
-    /// Visibility depends on the preview server, the environment or the drafts setting.
+    /// Visibility depends on the preview server, the environment, the drafts setting or a parameter.
     PreviewOnly,
     /// Visibility depends on a condition that cannot be evaluated.
     Conditional,
@@ -27,7 +29,7 @@ pub(crate) enum BodyVisibility {
 
 impl BodyVisibility {
     pub(crate) fn is_hidden(self) -> bool {
-        self <= Self::PreviewOnly
+        self != Self::Always
     }
 }
 
@@ -77,20 +79,65 @@ impl Prepared<'_> {
         Some(end + Shortcode::at(&rest[end..]).map_or(0, |last| last.written.len()))
     }
 
-    /// Returns the source ranges that are omitted from the page's published Markdown copy. HTML comments are omitted
-    /// only in projects written for another generator.
-    pub(super) fn hidden_ranges(&self) -> Vec<Range<usize>> {
-        let mut ranges = self.hidden.clone();
-        if self.dialect.tool.is_some() && self.source.contains("<!--") {
-            let comments = html_tokens(&self.text).filter(|(token, _)| *token == Token::Comment);
-            let written = comments.map(|(_, range)| self.original_range(&range));
-            ranges.extend(
-                written
-                    .filter(|range| self.source.get(range.clone()).is_some_and(|it| it.starts_with("<!--"))),
-            );
+    /// Whether the first `length` bytes of `rest`, which the page shows as `shown`, may hold text that readers must not
+    /// get through the page's Markdown copy, such as the code of an expression or the attributes of a component.
+    pub(super) fn may_hide_text(&self, rest: &str, length: usize, shown: &str) -> bool {
+        let is_code = ["{", "<", "import ", "export "].iter().any(|start| rest.starts_with(start));
+        let is_dropped = self.dialect.tool.is_some() && shown.trim().is_empty();
+        length > 0 && is_code && (is_dropped || self.is_mdx && !rest.starts_with("{{"))
+            || self.hidden_length(rest) == Some(length)
+    }
+
+    /// Returns the source ranges of the comments after offset `start`. In a project for another generator, scripts and
+    /// style sheets count as comments, because that generator may compile them.
+    pub(super) fn comments(&self, start: usize) -> Vec<Range<usize>> {
+        let mut ranges = unused_definitions(self.source, start);
+        let is_compiled = self.dialect.has_components;
+        let markers = ["<!--", "<script", "<style"];
+        if markers.iter().take(if is_compiled { 3 } else { 1 }).any(|marker| self.source.contains(marker)) {
+            ranges.extend(html_tokens(&self.text).filter_map(|(token, range)| {
+                let written = self.original_range(&range);
+                let text = self.source.get(written.clone())?;
+                match token {
+                    Token::Comment => text.starts_with("<!--").then_some(written),
+                    Token::RawText(_) => is_compiled.then_some(written),
+                    _ => None,
+                }
+            }));
         }
         ranges
     }
+}
+
+/// Returns the ranges of the link definitions that no link uses, such as `[//]: # (a remark)`.
+fn unused_definitions(source: &str, start: usize) -> Vec<Range<usize>> {
+    let markdown = &source[start..];
+    if !markdown.contains("]:") {
+        return Vec::new();
+    }
+    let lowercase = markdown.to_lowercase();
+    let labels = lowercase.split('[').skip(1).filter_map(|rest| rest.split_once(']'));
+    let used: HashSet<_> =
+        labels.filter(|(_, rest)| !rest.starts_with(':')).map(|(label, _)| label).collect();
+    // A definition produces no event, so it is in a gap between the events that have text.
+    let events = Parser::new(markdown).into_offset_iter().filter(|(event, _)| {
+        !matches!(event, Event::End(_) | Event::Start(Tag::BlockQuote(_) | Tag::List(_) | Tag::Item))
+    });
+    let (mut ranges, mut at) = (Vec::<Range<usize>>::new(), 0);
+    for shown in events.map(|(_, range)| range).chain(std::iter::once(markdown.len()..markdown.len())) {
+        let mut is_unused = false;
+        for line in markdown[at..shown.start.max(at)].split_inclusive('\n') {
+            if let Some((label, _)) = link_definition(line.trim_start_matches(['>', ' '])) {
+                is_unused = !used.contains(label.as_str()) && !label.starts_with('^');
+            }
+            is_unused &= line.contains(|c: char| !c.is_whitespace() && c != '>') && line.ends_with('\n')
+                || at + line.len() == markdown.len();
+            ranges.extend(is_unused.then_some(start + at..start + at + line.len()));
+            at += line.len();
+        }
+        at = at.max(shown.end);
+    }
+    ranges
 }
 
 /// Whether a page has a `<meta name="robots">` tag, outside code, that forbids indexing.

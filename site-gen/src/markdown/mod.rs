@@ -8,6 +8,7 @@
 
 mod anchors;
 mod body;
+mod concealment;
 mod dialect;
 mod fences;
 mod foreign;
@@ -31,6 +32,7 @@ use pulldown_cmark::{Alignment, Event, Tag, TagEnd};
 use serde::{Deserialize, Serialize};
 
 pub use body::words;
+pub(crate) use concealment::{Changes, Components, Concealment, TemplateLanguage, UNKNOWN};
 pub use demo_fence::DemoFence;
 pub use dialect::{Brackets, Dialect};
 pub use duration::minutes;
@@ -109,8 +111,11 @@ pub struct Document {
     pub(crate) original_ids: Vec<(usize, String)>,
     /// The sections that are excluded from search. Each is identified by the number of headings before its text.
     pub(crate) unsearchable: Vec<usize>,
-    /// The byte ranges in `text` of comments and hidden shortcodes, which are omitted from the page's Markdown copy.
-    pub(crate) hidden: Vec<Range<usize>>,
+    /// The byte ranges in `text` of components, expressions and shortcodes that may hold hidden text, each with the
+    /// text that replaces it in the page's Markdown copy.
+    pub(crate) hidden: Vec<(Range<usize>, String)>,
+    /// The byte ranges in `text` of HTML comments, and of link definitions that serve as comments.
+    pub(crate) comments: Vec<Range<usize>>,
     /// The span of each `<summary>`, in order.
     pub summaries: Vec<Range<usize>>,
     /// The number of words of prose, excluding code.
@@ -499,7 +504,8 @@ pub(crate) fn parse_for_site(
         ids: body.ids,
         original_ids: original_ids.unwrap_or_default(),
         unsearchable: body.unsearchable,
-        hidden: prepared.hidden_ranges(),
+        hidden: prepared.hidden.clone(),
+        comments: prepared.comments(markdown_start),
         summaries: body.summaries,
         words: body.words,
         is_incomplete: is_incomplete || body.is_incomplete,

@@ -78,9 +78,9 @@ impl<'a> PageCopy<'a> {
         let public_url =
             site_files::published(config, listed).unwrap_or_else(|| relative_url("llms.txt", listed));
         let mut edits = moved_links(site, page, document, &url);
-        edits.extend(document.hidden.iter().map(|range| (range.clone(), String::new())));
+        edits.extend(omissions(document, config));
         edits.extend(document.fences.iter().filter(|fence| !fence.span.is_empty()).filter_map(|fence| {
-            Some((fence.span.clone(), exercise_text(site, page, fence.exercise.as_ref()?, &url)))
+            Some((fence.span.clone(), exercise_text(site, config, page, fence.exercise.as_ref()?, &url)))
         }));
         edits.sort_by_key(|(span, _)| span.start);
         Some(Self {
@@ -112,6 +112,12 @@ impl<'a> PageCopy<'a> {
     }
 }
 
+/// Returns the edits that remove a document's hidden text and comments.
+fn omissions(document: &Document, config: &Config) -> impl Iterator<Item = (Range<usize>, String)> {
+    let comments = document.comments.iter().filter(|_| !config.comments_in_copies);
+    document.hidden.iter().cloned().chain(comments.map(|range| (range.clone(), String::new())))
+}
+
 /// Appends a document's Markdown to `text`, applying `edits`, which must be sorted by position.
 fn push_edited(text: &mut String, document: &Document, edits: &[(Range<usize>, String)]) {
     let mut at = document.start;
@@ -119,18 +125,19 @@ fn push_edited(text: &mut String, document: &Document, edits: &[(Range<usize>, S
         if span.start >= at {
             text.push_str(&document.text[at..span.start]);
             text.push_str(to);
-            at = span.end;
         }
+        at = at.max(span.end);
     }
     text.push_str(document.text[at..].trim_end());
 }
 
 /// Returns the Markdown that replaces an `exercise` block in the copy at `url`: the title, the task and the starter
 /// code.
-fn exercise_text(site: &Site, page: &Page, fence: &ExerciseFence, url: &str) -> String {
+fn exercise_text(site: &Site, config: &Config, page: &Page, fence: &ExerciseFence, url: &str) -> String {
     let mut text = format!("**{}**\n\n", fence.exercise.title);
     if let Some((task, page)) = exercise::texts(fence, page).next() {
         let mut edits = moved_links(site, &page, task, url);
+        edits.extend(omissions(task, config));
         edits.sort_by_key(|(span, _)| span.start);
         push_edited(&mut text, task, &edits);
     }

@@ -64,6 +64,10 @@ pub struct Config {
     pub(crate) allow: AllowList,
     /// Whether each page is also published as Markdown, both individually and in `llms-full.txt`.
     pub(crate) markdown_copies: bool,
+    /// Whether the Markdown copies keep the comments of their sources.
+    pub(crate) comments_in_copies: bool,
+    /// Whether a book's pages are published even if its `SUMMARY.md` omits them.
+    pub(crate) unlisted_chapters: bool,
     /// Whether raw HTML may run script and set styles.
     pub trust_raw_html: bool,
     /// Whether quotes, dashes and ellipses are converted to their typographic forms.
@@ -131,6 +135,8 @@ impl Default for Config {
             brand_assets: BrandAssets::default(),
             allow: AllowList::default(),
             markdown_copies: true,
+            comments_in_copies: false,
+            unlisted_chapters: false,
             trust_raw_html: false,
             typography: true,
             external: BTreeMap::new(),
@@ -170,6 +176,8 @@ const KEYS: &[&str] = &[
     "extra_js",
     "last_updated",
     "markdown_copies",
+    "comments_in_copies",
+    "unlisted_chapters",
     "one_page",
     "playground",
     "emit_demos",
@@ -293,6 +301,8 @@ impl Reader<'_> {
             "trust_raw_html" => self.flag_into(&mut config.trust_raw_html, key, value),
             "typography" => self.flag_into(&mut config.typography, key, value),
             "markdown_copies" => self.flag_into(&mut config.markdown_copies, key, value),
+            "comments_in_copies" => self.flag_into(&mut config.comments_in_copies, key, value),
+            "unlisted_chapters" => self.flag_into(&mut config.unlisted_chapters, key, value),
             "allow" => self.allow(config, value),
             "external" => self.external(config, value),
             "withhold" => self.withhold(config, value),

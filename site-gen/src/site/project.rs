@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::branding::Branding;
 use super::navigation::{Contents, Sidebar};
 use crate::base::values;
-use crate::markdown::{BodyVisibility, Dialect, Syntax};
+use crate::markdown::{BodyVisibility, Concealment, Dialect, Syntax};
 
 /// The conventions and settings of a project, resolved once per build.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -146,6 +146,8 @@ pub(crate) struct IncludeRules {
     pub(crate) shortcodes: BTreeMap<String, String>,
     /// For each of the project's own shortcodes, the condition under which it shows the text between its tags.
     pub(crate) shortcode_bodies: BTreeMap<String, BodyVisibility>,
+    /// The template language and components with which pages can hide text, if there are any.
+    pub(crate) concealment: Option<Concealment>,
 }
 
 /// A set of nested variables, which pages refer to by `prefix` followed by a dotted path into `values`.

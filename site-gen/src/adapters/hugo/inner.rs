@@ -24,12 +24,29 @@ struct Block {
     /// The circumstances in which the block's remaining `else` branches are reached.
     rest: BodyVisibility,
     dot: Dot,
+    /// Whether the current branch outputs the body whenever it runs.
+    shows_body: bool,
+    /// Whether all earlier branches do so.
+    others_show_body: bool,
+    /// Whether the current branch is a plain `else`.
+    is_last: bool,
 }
 
-const ROOT: Block = Block { branch: Always, rest: Always, dot: Dot::Shortcode };
+const ROOT: Block = Block {
+    branch: Always,
+    rest: Always,
+    dot: Dot::Shortcode,
+    shows_body: false,
+    others_show_body: true,
+    is_last: false,
+};
 
-#[derive(Default)]
+/// Returns the value of the site parameter that a word names, which is empty if the parameter is not set. Returns
+/// `None` for any other word.
+type Parameters<'a> = &'a dyn Fn(&str) -> Option<String>;
+
 struct Reader<'a> {
+    parameters: Parameters<'a>,
     blocks: Vec<Block>,
     /// For each template variable, the circumstances in which it contains the shortcode's body.
     variables: BTreeMap<&'a str, BodyVisibility>,
@@ -37,8 +54,9 @@ struct Reader<'a> {
 
 /// Determines whether a shortcode template shows its body, by tracking `.Inner` through the template's conditions and
 /// variables.
-pub(super) fn visibility(template: &str) -> BodyVisibility {
-    let (mut reader, mut shown, mut rest, mut is_in_comment) = (Reader::default(), Never, template, false);
+pub(super) fn visibility(template: &str, parameters: Parameters<'_>) -> BodyVisibility {
+    let mut reader = Reader { parameters, blocks: Vec::new(), variables: BTreeMap::new() };
+    let (mut shown, mut rest, mut is_in_comment) = (Never, template, false);
     while let Some((text, opened)) = rest.split_once("{{") {
         // Go removes HTML comments from a template, including the output of any actions inside them.
         let (start, end) = (text.rfind("<!--"), text.rfind("-->"));
@@ -52,6 +70,10 @@ pub(super) fn visibility(template: &str) -> BodyVisibility {
         let output = reader.action(&Vec::from_iter(words.filter(|word| !word.is_empty())));
         if !is_in_comment {
             shown = shown.max(output);
+            if let Some(block) = reader.blocks.last_mut() {
+                // A branch that fails the build hides nothing in a site that builds.
+                block.shows_body |= output == block.branch || action.contains("errorf ");
+            }
         }
         rest = after;
     }
@@ -66,10 +88,19 @@ impl<'a> Reader<'a> {
     /// Processes one template action (`{{ … }}`), and returns whether its output contains the shortcode's body.
     fn action(&mut self, words: &[&'a str]) -> BodyVisibility {
         match words {
-            ["end"] => _ = self.blocks.pop(),
+            ["end"] => {
+                // If every branch shows the body, the condition doesn't matter.
+                if self.blocks.pop().is_some_and(|it| it.is_last && it.shows_body && it.others_show_body) {
+                    return self.block().branch;
+                }
+            }
             ["else", condition @ ..] => {
-                let runs = self.blocks.pop().unwrap_or(ROOT).rest;
-                self.open(condition, runs);
+                let previous = self.blocks.pop().unwrap_or(ROOT);
+                self.open(condition, previous.rest);
+                if let Some(block) = self.blocks.last_mut() {
+                    block.others_show_body = previous.others_show_body && previous.shows_body;
+                    block.is_last = condition.is_empty();
+                }
             }
             ["if" | "with" | "range" | "define" | "block", ..] => self.open(words, self.block().branch),
             [_, ":=" | "=", ..] => _ = self.evaluate(words),
@@ -81,18 +112,18 @@ impl<'a> Reader<'a> {
     /// Starts a branch of a conditional block. `runs` gives the circumstances in which the branch is reached, and
     /// `words` is its condition, which is empty for a plain `else`.
     fn open(&mut self, words: &[&'a str], runs: BodyVisibility) {
-        let mut block = Block { branch: runs, rest: runs, dot: self.block().dot };
+        let mut block = Block { branch: runs, rest: runs, dot: self.block().dot, ..ROOT };
         if let [keyword @ ("if" | "with" | "range"), condition @ ..] = words {
             let body = self.evaluate(condition);
-            let (branch, rest) = match in_production(condition) {
+            let (branch, rest) = match in_production(condition, self.parameters) {
                 Some(true) => (Always, PreviewOnly),
                 Some(false) => (PreviewOnly, Always),
                 None if condition.iter().any(|word| is_about_build(word)) => (PreviewOnly, PreviewOnly),
-                None if body == Always => (Always, Always),
+                None if body == Always || is_about_usage(condition) => (Always, Always),
                 None => (Conditional, Conditional),
             };
             let dot = if *keyword == "if" { block.dot } else { Dot::Value(body) };
-            block = Block { branch: runs.min(branch), rest: runs.min(rest), dot };
+            block = Block { branch: runs.min(branch), rest: runs.min(rest), dot, ..ROOT };
         }
         self.blocks.push(block);
     }
@@ -126,8 +157,8 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Evaluates a simple condition on the build environment, assuming a production build.
-fn in_production(condition: &[&str]) -> Option<bool> {
+/// Evaluates a simple condition on the build environment or a site parameter, assuming a production build.
+fn in_production(condition: &[&str], parameters: Parameters<'_>) -> Option<bool> {
     let negations = condition.iter().take_while(|word| **word == "not").count();
     let value = match &condition[negations..] {
         ["hugo.IsProduction"] => true,
@@ -137,6 +168,13 @@ fn in_production(condition: &[&str]) -> Option<bool> {
             if name.starts_with('"') =>
         {
             (*name == "\"production\"") == (*operator == "eq")
+        }
+        [name] => !["", "0", "false"].contains(&parameters(name)?.as_str()),
+        [operator @ ("eq" | "ne"), name, value] | [operator @ ("eq" | "ne"), value, name]
+            if let Some(actual) = parameters(name)
+                && !value.starts_with(['.', '$']) =>
+        {
+            (actual == value.trim_matches('"')) == (*operator == "eq")
         }
         _ => return None,
     };
@@ -148,5 +186,12 @@ fn is_preview_flag(word: &str) -> bool {
 }
 
 fn is_about_build(word: &str) -> bool {
-    is_preview_flag(word) || ["hugo.IsProduction", "hugo.Environment", "getenv", "os.Getenv"].contains(&word)
+    is_preview_flag(word)
+        || ["hugo.IsProduction", "hugo.Environment", "getenv", "os.Getenv"].contains(&word)
+        || ["Site.Params.", "site.Params.", "Page.Params."].iter().any(|table| word.contains(table))
+}
+
+/// Whether a condition only asks how the shortcode is written: whether it is nested, or has named arguments.
+fn is_about_usage(condition: &[&str]) -> bool {
+    matches!(condition, [word] | ["not", word] if [".Parent", ".IsNamedParams"].contains(&word.trim_start_matches('$')))
 }

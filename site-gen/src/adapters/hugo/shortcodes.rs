@@ -36,8 +36,12 @@ pub(super) fn read(site: &Located<'_>, layouts: &[String], project: &mut Project
             let Some(file) = site.root.file_inside(&path).filter(|file| file.unreadable.is_none()) else {
                 continue;
             };
-            let bodies = &mut project.includes.shortcode_bodies;
-            bodies.entry(name.to_owned()).or_insert_with(|| inner::visibility(&file.text));
+            let parameter = |word: &str| {
+                let name = PARAMETERS.iter().find_map(|prefix| word.strip_prefix(prefix))?;
+                Some(project.includes.variable(name).unwrap_or_default())
+            };
+            let visibility = inner::visibility(&file.text, &parameter);
+            project.includes.shortcode_bodies.entry(name.to_owned()).or_insert(visibility);
             // Expand only the project's own shortcodes, because the output of a theme's shortcode depends on that
             // theme's style sheets.
             let is_small_text = is_own && file.text.len() <= CONSTANT_MAX && !file.text.contains("<script");

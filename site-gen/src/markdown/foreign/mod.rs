@@ -9,8 +9,8 @@ pub(super) mod values;
 use std::ops::Range;
 
 pub(super) use self::components::{omission_warning, words};
-pub(super) use self::program::component;
-use self::program::{MAX_TAG_BYTES, braces, program};
+use self::program::MAX_TAG_BYTES;
+pub(super) use self::program::{braces, component, program};
 use super::Problem;
 use super::html::{self, Token};
 use super::include::{directive, fenced, import};
@@ -108,6 +108,16 @@ impl Found<'_> {
                 name,
                 "paste the included content into the page",
             );
+        }
+        // An include with options is not supported, and may span several lines.
+        if content.starts_with("{%")
+            && let Some((call, _)) =
+                self.text[..self.text.floor_char_boundary(MAX_TAG_BYTES)].split_once("%}")
+            && call.split_whitespace().nth(1) == Some("include-markdown")
+            && call.len() + "%}".len() >= line.trim_end().len()
+        {
+            let hint = "remove the options, or paste the included content into the page";
+            return self.unsupported(0..call.len() + "%}".len(), "include-markdown", hint);
         }
         // A directive for an mdBook preprocessor may span several lines.
         if content.starts_with("{{#")

@@ -17,7 +17,7 @@ pub(super) fn quoted(program: &str) -> Option<&str> {
 
 /// Returns the length in bytes of the imports and exports at the start of `text`. They end at a blank line outside
 /// brackets and template literals.
-pub(super) fn program(text: &str) -> usize {
+pub(in crate::markdown) fn program(text: &str) -> usize {
     let (mut depth, mut is_template, mut at, mut first_blank) = (0usize, false, 0, None);
     for line in text.split_inclusive('\n') {
         if line.trim().is_empty() {
@@ -42,7 +42,7 @@ pub(super) fn program(text: &str) -> usize {
 }
 
 /// Returns the length in bytes of the braced expression at the start of `text`.
-pub(super) fn braces(text: &str) -> Option<usize> {
+pub(in crate::markdown) fn braces(text: &str) -> Option<usize> {
     // A lone string literal may contain unbalanced braces.
     if let Some(quote) = text[1..].chars().next().filter(|first| matches!(first, '"' | '\''))
         && let Some((inside, behind)) = text[2..text.floor_char_boundary(MAX_TAG_BYTES)].split_once(quote)

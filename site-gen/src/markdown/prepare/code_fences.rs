@@ -39,6 +39,7 @@ impl Scanner<'_> {
             self.state = State::Markdown;
         }
         if !is_closed && self.is_hidden_by_twoslash(end, prefix, content) {
+            self.prepared.hidden.push((self.at..end, String::new()));
             self.at = end;
             return;
         }

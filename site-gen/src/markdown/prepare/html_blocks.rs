@@ -20,8 +20,24 @@ impl Scanner<'_> {
             return false;
         };
         self.state = State::Until(last);
+        let is_in_html = *last == "-->" && !is_code && self.tag_above().is_some();
         self.copy(end);
+        if is_in_html {
+            self.drop_blank_lines_before("-->");
+        }
         true
+    }
+
+    /// Copies the lines before the next `marker`, except blank ones, which would end the surrounding HTML block.
+    fn drop_blank_lines_before(&mut self, marker: &str) {
+        let source = self.prepared.source;
+        let Some((before, _)) = source[self.at..].split_once(marker) else { return };
+        for line in before.split_inclusive('\n').filter(|line| line.ends_with('\n')) {
+            match line.trim_start_matches(['>', ' ']).trim().is_empty() {
+                true => self.at += line.len(),
+                false => self.copy(self.at + line.len()),
+            }
+        }
     }
 
     /// Whether a table or list may directly follow a tag, as in MDX and Python-Markdown.

@@ -46,6 +46,31 @@ pub(in crate::markdown) fn code_spans(line: &str) -> Vec<Range<usize>> {
     spans
 }
 
+/// Returns the ranges of the fenced blocks and code spans in a text, from offset `start`.
+pub(in crate::markdown) fn code_ranges(text: &str, start: usize) -> Vec<Range<usize>> {
+    let (mut ranges, mut fence, mut at) = (Vec::new(), None, start);
+    let mut is_in_wrapper = false;
+    for line in text[start..].split_inclusive('\n') {
+        let content = line[prefix_length(line)..].trim_end();
+        match (fence, opens_fence(content)) {
+            (Some((State::Fence { mark, length }, opened)), _) => {
+                if closes_fence(content, mark, length) {
+                    ranges.push(opened..at + line.len());
+                    fence = None;
+                }
+            }
+            // The content of an `mdx-code-block` fence is not code.
+            (_, Some(_)) if content.ends_with("mdx-code-block") => is_in_wrapper = true,
+            (_, Some(_)) if is_in_wrapper && closes_fence(content, '`', 3) => is_in_wrapper = false,
+            (_, Some(state)) => fence = Some((state, at)),
+            _ => ranges.extend(code_spans(line).into_iter().map(|span| at + span.start..at + span.end)),
+        }
+        at += line.len();
+    }
+    ranges.extend(fence.map(|(_, opened)| opened..text.len()));
+    ranges
+}
+
 /// Returns the offset in `text` after the first run of exactly `run` backticks.
 pub(super) fn closing_run(text: &str, run: usize) -> Option<usize> {
     let mut at = 0;

@@ -29,7 +29,7 @@ use foldhash::HashSet;
 use pulldown_cmark::CowStr;
 
 use self::includes::{Includes, Pass};
-pub(super) use self::lines::code_spans;
+pub(super) use self::lines::{code_ranges, code_spans};
 pub(super) use self::mdx::imports;
 use self::scanner::Scanner;
 use super::admonitions::ContainerKind;
@@ -69,8 +69,8 @@ pub(super) struct Prepared<'a> {
     pub(super) substituted_bytes: Cell<usize>,
     /// The offset of the last closing tag of each shortcode that hides its body, computed on first use.
     pub(super) last_ends: RefCell<BTreeMap<String, Option<usize>>>,
-    /// The MDX comments and hidden shortcodes in the source.
-    pub(super) hidden: Vec<Range<usize>>,
+    /// The parts of the source that may hold hidden text, each with the text that is shown in its place.
+    pub(super) hidden: Vec<(Range<usize>, String)>,
     /// The site's math macros.
     pub(super) macros: &'a str,
     /// The files that MDX imports, keyed by their imported names.

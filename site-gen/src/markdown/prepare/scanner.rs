@@ -261,9 +261,8 @@ impl<'a> Scanner<'a> {
         let start = self.at;
         for (range, inserted) in changes {
             let rest = &self.prepared.source[start + range.start..];
-            let is_comment = inserted.is_empty() && rest.starts_with("{/*");
-            if is_comment || self.prepared.hidden_length(rest) == Some(range.len()) {
-                self.prepared.hidden.push(start + range.start..start + range.end);
+            if self.prepared.may_hide_text(rest, range.len(), &inserted) {
+                self.prepared.hidden.push((start + range.start..start + range.end, inserted.clone()));
             }
             self.copy(start + range.start);
             self.insert(&inserted);

@@ -13,8 +13,8 @@ use crate::base::path::{SourcePath, is_hidden, linked_path};
 use crate::base::rules::RuleId;
 use crate::base::{guard, parallel, text};
 use crate::markdown::{
-    ALLOWED_HOSTS, DEFINITIONS, HIDING_SHORTCODES, Included, MACROS, ParseOptions, Wanted, folder_of,
-    hidden_line_entries, includes, inline_directives, link_definition, parse,
+    ALLOWED_HOSTS, Concealment, DEFINITIONS, HIDING_SHORTCODES, Included, MACROS, ParseOptions, Wanted,
+    folder_of, hidden_line_entries, includes, inline_directives, link_definition, parse,
 };
 use crate::site::cascade::{Cascades, is_section};
 use crate::site::config::Config;
@@ -57,6 +57,15 @@ impl SourceTree {
                 *text = erased.into();
             }
             notes.extend(shortcode_bodies::notes(path, text, bodies));
+        }
+        if let Some(concealment) = &project.includes.concealment {
+            let visible = parallel::map(&self.pages, |(path, text)| {
+                Some((path.clone(), visible_text(concealment, path, text)?))
+            });
+            for (path, (text, problems)) in visible.into_iter().flatten() {
+                self.pages.insert(path, text.into());
+                notes.extend(problems);
+            }
         }
         let hiding = bodies.iter().filter(|(_, body)| body.is_hidden()).map(|(name, _)| name.as_str());
         let hiding = Some(Vec::from_iter(hiding).join("\n")).filter(|names| !names.is_empty());
@@ -134,6 +143,16 @@ impl SourceTree {
     }
 }
 
+/// Like [`Concealment::apply`]. After a panic, the whole text is treated as hidden.
+fn visible_text(
+    concealment: &Concealment,
+    path: &SourcePath,
+    text: &str,
+) -> Option<(String, Vec<Diagnostic>)> {
+    guard::guarded(path.as_str(), || concealment.apply(path, text))
+        .unwrap_or_else(|crash| Some((String::new(), vec![*crash])))
+}
+
 /// Returns whether `text` may refer to an include, image or download, so that [`Sandbox::included`] or
 /// [`Sandbox::shown`] could find a file in it under some configuration.
 pub(super) fn has_references(text: &str) -> bool {
@@ -159,7 +178,7 @@ struct Sandbox<'a> {
     site: PathBuf,
     content: PathBuf,
     project: &'a Project,
-    /// Warnings for the files that could not be read, by path.
+    /// Warnings for the files that could not be read in full, by path.
     unreadable: Mutex<BTreeMap<String, Diagnostic>>,
     /// Every path that was looked up, whether or not it exists.
     requested: Mutex<Vec<PathBuf>>,
@@ -289,8 +308,9 @@ impl<'a> Sandbox<'a> {
                 let Some((file, text)) = files.find_map(|file| self.text(&file)) else { continue };
                 let text =
                     shortcode_bodies::erased(&text, &self.project.includes.shortcode_bodies).unwrap_or(text);
-                bytes += text.len();
                 let path = self.path_of(&file);
+                let text = self.without_hidden_text(&path, text);
+                bytes += text.len();
                 if path.is_markdown() {
                     included.insert(folder_of(&name), path.folder().to_owned());
                     brought.push(path);
@@ -306,6 +326,17 @@ impl<'a> Sandbox<'a> {
             }
         }
         (included, brought)
+    }
+
+    /// Removes the text that an included Markdown file hides, and reports the first part that cannot be evaluated.
+    fn without_hidden_text(&self, path: &SourcePath, text: String) -> String {
+        let concealment = self.project.includes.concealment.as_ref().filter(|_| path.is_markdown());
+        let Some((text, problems)) = concealment.and_then(|it| visible_text(it, path, &text)) else {
+            return text;
+        };
+        let first = problems.into_iter().next().map(|problem| (problem.file.clone(), problem));
+        self.unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(first);
+        text
     }
 
     /// Returns a file's path relative to the content folder. The path may lead outside that folder.

@@ -27,7 +27,7 @@ pub(super) fn erased(text: &str, bodies: &Bodies) -> Option<String> {
     (at > 0).then(|| result + &text[at..])
 }
 
-/// Returns a note for the first use in a file of each shortcode that hides its body or may hide it.
+/// Returns a note for the first use in a file of each shortcode whose body is withheld.
 pub(super) fn notes(path: &SourcePath, text: &str, bodies: &Bodies) -> Vec<Diagnostic> {
     if bodies.is_empty() {
         return Vec::new();
@@ -35,20 +35,16 @@ pub(super) fn notes(path: &SourcePath, text: &str, bodies: &Bodies) -> Vec<Diagn
     let mut seen = BTreeSet::new();
     let first_uses = shortcode_pairs(text).into_iter().filter(|pair| seen.insert(pair.name));
     let notes = first_uses.filter_map(|pair| {
-        const UNWRAP: &str = "to publish the text, remove the shortcode's tags";
-        let (outcome, hint) = match bodies.get(pair.name)? {
+        let reason = match bodies.get(pair.name)? {
             BodyVisibility::Always => return None,
             BodyVisibility::Never if pair.name == "comment" => return None,
-            BodyVisibility::Never => ("is withheld because its template does not show it", UNWRAP),
-            BodyVisibility::PreviewOnly => {
-                ("is withheld because its template shows it only in some environments", UNWRAP)
-            }
-            BodyVisibility::Conditional => (
-                "is published, although its template shows it only under a condition that cannot be evaluated",
-                "if the text is private, remove it or wrap it in a `comment` shortcode",
-            ),
+            BodyVisibility::Never => "does not show it",
+            BodyVisibility::PreviewOnly => "shows it only in some environments or configurations",
+            BodyVisibility::Conditional => "shows it only under a condition that cannot be evaluated",
         };
-        let message = format!("the body of the shortcode `{}` {outcome}", pair.name);
+        let message =
+            format!("the body of the shortcode `{}` is withheld because its template {reason}", pair.name);
+        let hint = "to publish the text, remove the shortcode's tags";
         let problem = Diagnostic::warning("ignored-setting", path.as_str(), message).at(text, pair.opening);
         Some(problem.hint(hint).one_of(format!("bodies of `{}`", pair.name)).note())
     });

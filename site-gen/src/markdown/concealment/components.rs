@@ -1,0 +1,158 @@
+//! Determines from the source of a React, Vue, Svelte or Astro component whether it may hide its children.
+
+use std::collections::BTreeMap;
+
+use crate::markdown::foreign::program;
+use crate::markdown::include::import;
+
+/// The names that mark a component as hiding its children, if its source is not in the project.
+const HIDING_NAMES: &str = "adminonly comment devonly draft draftonly hidden hide internal internalonly previewonly private \
+    secret staffonly todo";
+
+/// The code with which a component renders its children.
+const CHILDREN: [&str; 5] = ["<slot", "{children", "{ children", ".children", "slots.default"];
+
+/// Code that reads the environment or the site's configuration.
+const ENVIRONMENT: [&str; 4] = ["process.env", "import.meta.env", "customFields", "useData("];
+
+/// Code that suggests that a condition depends on what the reader does, as in a tab or a dialog.
+const INTERACTION: [&str; 7] = ["useState", "useContext", "onClick", "@click", "ref(", "inject(", "$slots"];
+
+/// A map from component names, in lowercase and without hyphens, to whether the component may hide its children.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Components(BTreeMap<String, bool>);
+
+impl Components {
+    /// Adds the components of a source file. `name` is the name under which its default export is usually imported.
+    pub(crate) fn add_file(&mut self, name: &str, source: &str, is_script: bool) {
+        if !is_script {
+            return self.insert(name, may_hide(source));
+        }
+        for (declared, code) in declarations(source) {
+            let is_default =
+                code.starts_with("export default") || source.contains(&format!("export default {declared}"));
+            if is_default {
+                self.insert(name, may_hide(code));
+            }
+            if is_default || code.starts_with("export") || name == "MDXComponents" {
+                self.insert(declared, may_hide(code));
+            }
+        }
+    }
+
+    /// Adds the names under which a script registers components, as in `component('A', B)` or `A: () => null`.
+    pub(crate) fn add_registrations(&mut self, source: &str) {
+        let own = self.in_page(source);
+        let calls =
+            source.split(".component(").skip(1).filter_map(|rest| rest.lines().next()?.split_once(','));
+        let members = source.split([',', '{', '\n']).filter_map(|member| member.split_once(": "));
+        for (name, value) in calls.chain(members) {
+            let (name, value) = (name.trim().trim_matches(['"', '\'']), value.trim());
+            let target = key(value.trim_end_matches([')', '}', ';', ' ']));
+            if value.contains("=> null") || own.0.get(&target).or(self.0.get(&target)) == Some(&true) {
+                self.insert(name, true);
+            }
+        }
+    }
+
+    fn insert(&mut self, name: &str, hides: bool) {
+        *self.0.entry(key(name)).or_default() |= hides;
+    }
+
+    /// Returns the components that a page defines or imports. They take precedence over those of the project.
+    pub(super) fn in_page(&self, text: &str) -> Self {
+        let mut own = Self::default();
+        for line in text.lines().filter(|line| !line.contains('{')) {
+            let Some((name, file)) = import(line.trim_start()) else { continue };
+            let mut names = file.rsplit('/').filter_map(|name| name.split('.').next());
+            if let Some(hides) = names.find(|name| *name != "index").and_then(|stem| self.0.get(&key(stem))) {
+                own.insert(name, *hides);
+            }
+        }
+        for (name, code) in declarations(text) {
+            own.insert(name, may_hide(&code[..program(code)]));
+        }
+        own
+    }
+
+    /// Whether an element is a component that may hide its content. An element without a body is judged only by its
+    /// name, because a component without children is not necessarily hidden.
+    pub(super) fn hides(&self, in_page: &Self, name: &str, has_body: bool) -> bool {
+        if !name.starts_with(char::is_uppercase) && !name.contains('-') {
+            return false;
+        }
+        let key = key(name);
+        let has_hiding_name = HIDING_NAMES.split(' ').any(|hiding| hiding == key);
+        let known = in_page.0.get(&key).or(self.0.get(&key)).copied();
+        known.unwrap_or(has_hiding_name) && (has_body || has_hiding_name)
+    }
+}
+
+fn key(name: &str) -> String {
+    name.replace('-', "").to_lowercase()
+}
+
+/// Returns the top-level functions of a script, each with its name and its code up to the next statement. An anonymous
+/// default export is named `default`.
+fn declarations(source: &str) -> impl Iterator<Item = (&str, &str)> {
+    let is_start =
+        |at: &usize| ["export ", "const ", "function "].iter().any(|it| source[*at..].starts_with(it));
+    let lines = std::iter::once(0).chain(source.match_indices('\n').map(|(at, _)| at + 1));
+    let starts: Vec<_> = lines.filter(is_start).chain([source.len()]).collect();
+    (1..starts.len()).filter_map(move |index| {
+        let code = &source[starts[index - 1]..starts[index]];
+        let head = code.split(['(', '=', ':', '<', '\n']).next()?;
+        let name = head.split_whitespace().next_back()?;
+        let name = if head.starts_with("export default") && name == "function" { "default" } else { name };
+        let is_function = head.contains("function") || code.contains("=>");
+        (is_function && (name == "default" || name.starts_with(char::is_uppercase))).then_some((name, code))
+    })
+}
+
+/// Whether a component never renders its children, or renders them under a condition that the reader doesn't control.
+fn may_hide(code: &str) -> bool {
+    let has = |words: &[&str]| words.iter().any(|word| code.contains(word));
+    // A parameter such as `({ children })` is not a use.
+    let is_use = |at: &usize| !code[..*at].trim_end().ends_with('(');
+    let uses = CHILDREN.iter().flat_map(|word| code.match_indices(word)).map(|(at, _)| at).filter(is_use);
+    let uses: Vec<_> = uses.take(20).collect();
+    let forwards = has(&["...", "import(", "Astro.slots", "useSlots"])
+        || code.matches("children").count() > 1
+        || code.matches("props").count() > code.matches("props.").count() + 1;
+    if uses.is_empty() && !forwards {
+        return true;
+    }
+    let is_guarded = has(&["return null", "? children", "&& children", "? null"])
+        || !uses.is_empty() && uses.iter().all(|at| is_under_condition(code, *at));
+    let reads_environment = has(&["NODE_ENV", "env.DEV", "env.PROD", "env.MODE"]);
+    reads_environment || is_guarded && (has(&ENVIRONMENT) || !has(&INTERACTION))
+}
+
+/// Whether the code at offset `at` is in a JSX condition, a Svelte `if` block, or an element with `v-if`.
+fn is_under_condition(code: &str, at: usize) -> bool {
+    let before = &code[..at];
+    let tags = &code[before.rfind('<').unwrap_or(0)..code[at..].find('>').map_or(at, |end| at + end)];
+    let root = before.split_once("<template>").and_then(|(_, rest)| rest.split('>').next());
+    let has_directive = |tag: &str| tag.contains("v-if") || tag.contains("v-show");
+    if has_directive(tags) && !tags.starts_with("</")
+        || root.is_some_and(has_directive)
+        || before.matches("{#if").count() > before.matches("{/if").count()
+    {
+        return true;
+    }
+    // Collect the enclosing code of the current statement, without the expressions that have already ended.
+    let statement = before.rsplit("return").next().and_then(|it| it.rsplit("\n---").next()).unwrap_or(before);
+    let mut open = vec![String::new()];
+    for character in statement.chars().filter(|c| !c.is_whitespace()) {
+        match (character, open.len()) {
+            ('{', _) => open.push(String::new()),
+            ('}', 2..) => drop(open.pop()),
+            _ => open.last_mut().into_iter().for_each(|code| code.push(character)),
+        }
+    }
+    open.iter().any(|code| {
+        ["&&<", "&&(", "?<", "?("].iter().any(|guard| code.contains(guard)) && !code.contains("slots.has")
+            || code.ends_with("&&")
+            || code.ends_with('?')
+    })
+}

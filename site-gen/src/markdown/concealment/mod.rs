@@ -1,0 +1,247 @@
+//! Removes the text that a project's templates or components hide, before any stage can publish it.
+//!
+//! Text under a condition that cannot be evaluated is removed too, and reported.
+
+mod components;
+mod conditions;
+mod critic;
+mod elements;
+mod expressions;
+mod statements;
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use serde_json::Value;
+
+pub(crate) use self::components::Components;
+use self::conditions::Scope;
+pub(crate) use self::conditions::UNKNOWN;
+pub(crate) use self::critic::Changes;
+use super::front_matter;
+use super::prepare::code_ranges;
+use crate::Diagnostic;
+use crate::base::path::SourcePath;
+
+/// The template language that a generator applies to its pages.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum TemplateLanguage {
+    None,
+    Liquid,
+    Jinja,
+    Vue,
+    /// JSX, in every page.
+    Jsx,
+    /// JSX, in `.mdx` pages only.
+    Mdx,
+}
+
+/// The ways in which a project can hide a part of a page.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Concealment {
+    pub(crate) language: TemplateLanguage,
+    /// The variables that conditions can use. A value that only the generator knows is [`UNKNOWN`].
+    pub(crate) variables: Value,
+    /// Whether template tags in code may be examples, because the generator does not expand every page.
+    pub(crate) is_optional: bool,
+    /// The start and end of a statement, and those of a Jinja comment.
+    pub(crate) delimiters: [String; 4],
+    /// What the generator does with changes in CriticMarkup, unless it displays them.
+    pub(crate) changes: Option<Changes>,
+    /// Whether invisible HTML elements are kept, because the site's own scripts may reveal them.
+    pub(crate) keeps_invisible: bool,
+    pub(crate) components: Components,
+}
+
+impl Concealment {
+    pub(crate) fn new(language: TemplateLanguage, variables: Value) -> Self {
+        Self {
+            language,
+            variables,
+            is_optional: false,
+            delimiters: ["{%", "%}", "{#", "#}"].map(str::to_owned),
+            changes: None,
+            keeps_invisible: false,
+            components: Components::default(),
+        }
+    }
+
+    /// Returns the parts of a Liquid layout that may run for a page with this front matter.
+    pub(crate) fn reachable(&self, layout: &str, front_matter: &Value) -> String {
+        let scope = Scope { language: self.language, project: &self.variables, page: front_matter };
+        let mut page = Page {
+            text: layout,
+            start: 0,
+            code: Vec::new(),
+            scope,
+            hidden: Vec::new(),
+            reports: BTreeMap::new(),
+        };
+        page.hide_unreachable(&self.delimiters);
+        without(layout, page.hidden)
+    }
+
+    /// Returns `text` without its hidden parts, and the diagnostics for those parts. Returns `None` if nothing is
+    /// hidden.
+    pub(crate) fn apply(&self, path: &SourcePath, text: &str) -> Option<(String, Vec<Diagnostic>)> {
+        let may_be_invisible = !self.keeps_invisible && elements::may_have_invisible(text);
+        if self.language == TemplateLanguage::None && self.changes.is_none() && !may_be_invisible {
+            return None;
+        }
+        let (_, start, _) = front_matter::split(path, text);
+        let values = front_matter::values(text);
+        let has_front_matter = values.is_some();
+        let front_matter = Value::from_iter(values.unwrap_or_default());
+        let mut page = Page {
+            text,
+            start,
+            code: code_ranges(text, start),
+            scope: Scope { language: self.language, project: &self.variables, page: &front_matter },
+            hidden: Vec::new(),
+            reports: BTreeMap::new(),
+        };
+        if may_be_invisible {
+            page.hide_invisible_elements();
+        }
+        if let Some(changes) = self.changes {
+            page.hide_changes(changes);
+        }
+        let is_mdx = path.name().ends_with(".mdx");
+        match self.language {
+            TemplateLanguage::None => {}
+            TemplateLanguage::Liquid => {
+                page.hide_kramdown_comments();
+                if front_matter["render_with_liquid"] != false {
+                    page.hide_statements(&self.delimiters, has_front_matter && !self.is_optional);
+                }
+            }
+            TemplateLanguage::Jinja => {
+                if front_matter["render_macros"] != false && front_matter["ignore_macros"] != true {
+                    let expands_code = !self.is_optional || front_matter["render_macros"] == true;
+                    page.hide_statements(&self.delimiters, expands_code);
+                }
+            }
+            TemplateLanguage::Mdx if !is_mdx => {}
+            TemplateLanguage::Vue | TemplateLanguage::Jsx | TemplateLanguage::Mdx => {
+                page.hide_elements(&self.components);
+                // The MDX parser removes the expressions of an `.mdx` page.
+                if !is_mdx {
+                    page.hide_expressions();
+                }
+            }
+        }
+        let reports = page.reports.into_iter().map(|(reason, span)| reason.diagnostic(path).at(text, span));
+        (!page.hidden.is_empty()).then(|| (without(text, page.hidden), reports.collect()))
+    }
+}
+
+/// A page that is being searched for hidden text.
+struct Page<'a> {
+    text: &'a str,
+    /// The offset after the front matter.
+    start: usize,
+    /// The ranges of fenced and inline code, in order.
+    code: Vec<Range<usize>>,
+    scope: Scope<'a>,
+    hidden: Vec<Range<usize>>,
+    /// The first place where each reason applies.
+    reports: BTreeMap<Reason, Range<usize>>,
+}
+
+impl Page<'_> {
+    /// Returns the offset of the next `pattern` outside code, at or after `from`.
+    fn find(&self, pattern: &str, mut from: usize) -> Option<usize> {
+        loop {
+            let at = from + self.text.get(from..)?.find(pattern)?;
+            match self.code.get(self.code.partition_point(|code| code.end <= at)) {
+                Some(code) if code.contains(&at) => from = code.end,
+                _ => return Some(at),
+            }
+        }
+    }
+
+    /// Returns the offset after the next `pattern`, or the end of the page if there is none.
+    fn after(&self, pattern: &str, from: usize) -> usize {
+        self.text[from..].find(pattern).map_or(self.text.len(), |at| from + at + pattern.len())
+    }
+
+    fn report(&mut self, reason: Reason, span: Range<usize>) {
+        const REPORTS_MAX: usize = 50;
+        if self.reports.len() < REPORTS_MAX {
+            self.reports.entry(reason).or_insert(span);
+        }
+    }
+}
+
+/// The reason that some text is removed, for reasons that are reported.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Reason {
+    /// The text depends on this tag, directive or expression, which cannot be evaluated.
+    Unknown(String),
+    /// The text is the body of this component.
+    Component(String),
+    /// The text is in an HTML element that browsers don't display.
+    Invisible,
+}
+
+impl Reason {
+    fn unknown(code: &str) -> Self {
+        Self::Unknown(code.lines().next().unwrap_or_default().chars().take(60).collect())
+    }
+
+    fn diagnostic(&self, path: &SourcePath) -> Diagnostic {
+        match self {
+            Self::Unknown(code) => {
+                let message = format!("cannot evaluate `{code}`, so the text that depends on it is omitted");
+                Diagnostic::warning("unsupported", path.as_str(), message)
+                    .hint("replace it with the text that you want to publish")
+                    .one_of("such conditions")
+            }
+            Self::Invisible => Diagnostic::warning(
+                "ignored-setting",
+                path.as_str(),
+                "this element is withheld because it is invisible",
+            )
+            .hint("to publish its text, remove the element's tags")
+            .one_of("invisible elements")
+            .note(),
+            Self::Component(name) => {
+                let message = format!("the body of `<{name}>` is withheld because the component may hide it");
+                Diagnostic::warning("ignored-setting", path.as_str(), message)
+                    .hint("to publish the text, remove the component's tags")
+                    .one_of(format!("bodies of `<{name}>`"))
+                    .note()
+            }
+        }
+    }
+}
+
+/// Removes `ranges` from `text`. Their line breaks move to the next blank line outside code, so that the paragraphs
+/// after it keep their line numbers in diagnostics.
+fn without(text: &str, mut ranges: Vec<Range<usize>>) -> String {
+    ranges.sort_by_key(|range| range.start);
+    let (mut kept, mut removed_lines, mut at) = (String::with_capacity(text.len()), Vec::new(), 0);
+    for range in ranges {
+        kept.push_str(&text[at..range.start.max(at)]);
+        let end = range.end.max(at);
+        removed_lines.push((kept.len(), text[range.start.max(at)..end].matches('\n').count()));
+        at = end;
+    }
+    kept.push_str(&text[at..]);
+
+    let code = code_ranges(&kept, 0);
+    let (mut result, mut removed_lines) = (String::new(), removed_lines.into_iter().peekable());
+    let mut end = 0;
+    for line in kept.split_inclusive('\n') {
+        let next_code = code.get(code.partition_point(|code| code.end <= end));
+        let is_code = next_code.is_some_and(|code| code.contains(&end));
+        end += line.len();
+        if line.trim().is_empty() && !is_code {
+            while let Some((_, count)) = removed_lines.next_if(|(offset, _)| *offset < end) {
+                result.push_str(&"\n".repeat(count));
+            }
+        }
+        result.push_str(line);
+    }
+    result
+}

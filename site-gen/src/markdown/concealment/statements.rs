@@ -1,0 +1,206 @@
+//! The comments, conditions and other statements of Liquid and Jinja, and kramdown's comments.
+
+use std::ops::Range;
+
+use foldhash::HashSet;
+
+use super::conditions::Chain;
+use super::{Page, Reason, TemplateLanguage};
+
+/// The block tags that are known to show their bodies.
+const SHOWING: &str = "alert autoescape block blockquote callout caution code content-ref danger details figure filter \
+    highlight hint important info katex mermaid note quote spaceless tab tabs tip trans warning with";
+
+/// A tag such as `{% if a %}`.
+struct Statement<'a> {
+    span: Range<usize>,
+    name: &'a str,
+    argument: &'a str,
+}
+
+/// A block whose end tag has not been reached.
+struct Block<'a> {
+    name: &'a str,
+    /// Whether the text around the block is shown.
+    is_reached: bool,
+    /// Whether the text of the current branch is shown.
+    shows: bool,
+    chain: Chain,
+    /// The value that a `case` block compares.
+    subject: &'a str,
+}
+
+impl<'a> Page<'a> {
+    /// Hides `{::comment}…{:/comment}`.
+    pub(super) fn hide_kramdown_comments(&mut self) {
+        let mut at = self.start;
+        while let Some(start) = self.find("{::comment", at) {
+            let opened = self.after("}", start);
+            let mut ends = self.text[opened..].match_indices("{:/").map(|(end, _)| opened + end);
+            let end =
+                ends.find(|end| ["{:/}", "{:/comment}"].iter().any(|it| self.text[*end..].starts_with(it)));
+            at = match end {
+                _ if self.text[..opened].ends_with("/}") => opened,
+                Some(end) => self.after("}", end),
+                None => return,
+            };
+            self.hidden.push(start..at);
+        }
+    }
+
+    /// Hides comments, assignments, and the branches that are not known to be taken. `expands_code` is true if the tags
+    /// in code are statements too.
+    pub(super) fn hide_statements(&mut self, delimiters: &[String; 4], expands_code: bool) {
+        if expands_code {
+            self.code.clear();
+        }
+        let statements = self.statements(delimiters);
+        let is_liquid = self.scope.language == TemplateLanguage::Liquid;
+        let ended: HashSet<_> = statements.iter().filter_map(|it| it.name.strip_prefix("end")).collect();
+        let (mut blocks, mut at) = (Vec::<Block<'a>>::new(), self.start);
+        for (index, statement) in statements.iter().enumerate() {
+            let shows = blocks.last().is_none_or(|block| block.shows);
+            let innermost = blocks.last().map_or("", |block| block.name);
+            if !shows {
+                self.hidden.push(at..statement.span.end);
+            }
+            at = statement.span.end;
+            let Statement { name, argument, .. } = *statement;
+            let is_assignment = name == "assign" || name == "set" && argument.contains('=');
+            match name {
+                _ if name.strip_prefix("end") == Some(innermost) && !blocks.is_empty() => drop(blocks.pop()),
+                _ if innermost == "comment" && name != "comment" => {}
+                "else" | "elsif" | "elif" | "when" => match blocks.last_mut() {
+                    Some(block) => self.enter_branch(block, statement),
+                    None => continue,
+                },
+                // The included file may not show its arguments.
+                _ if is_liquid && name.starts_with("include") && argument.contains('=') => {
+                    let file = argument.split_whitespace().next().unwrap_or_default();
+                    self.report(Reason::unknown(&format!("{{% {name} {file} %}}")), statement.span.clone());
+                }
+                "liquid" => self.report(Reason::unknown("{% liquid %}"), statement.span.clone()),
+                _ if is_assignment || name.starts_with('#') => {}
+                _ if !ended.contains(name) || SHOWING.split(' ').any(|known| known == name) => continue,
+                _ => {
+                    let chain = Chain(Some(false));
+                    let mut block = Block { name, is_reached: shows, shows: false, chain, subject: argument };
+                    match name {
+                        "comment" | "case" | "macro" => {}
+                        "capture" if self.is_used_at_once(&statements[index..]) => block.shows = shows,
+                        _ => self.enter_branch(&mut block, statement),
+                    }
+                    blocks.push(block);
+                }
+            }
+            self.hidden.push(statement.span.clone());
+        }
+        if blocks.last().is_some_and(|block| !block.shows) {
+            self.hidden.push(at..self.text.len());
+            self.report(Reason::unknown("a block without an end tag"), at..at);
+        }
+    }
+
+    /// Hides only the comments and the branches that are known not to be taken.
+    pub(super) fn hide_unreachable(&mut self, delimiters: &[String; 4]) {
+        // Each open block has its chain, and the start of its current branch if that is unreachable.
+        let mut blocks: Vec<(Chain, Option<usize>)> = Vec::new();
+        for Statement { span, name, argument } in self.statements(delimiters) {
+            let mut chain = Chain(Some(false));
+            let is_end = matches!(name, "endif" | "endunless" | "endcomment" | "endcase" | "endfor");
+            if (is_end || matches!(name, "else" | "elsif"))
+                && let Some((earlier, unreachable)) = blocks.pop()
+            {
+                self.hidden.extend(unreachable.map(|start| start..span.start));
+                chain = earlier;
+            }
+            let holds = match name {
+                "if" | "elsif" => self.scope.holds(argument),
+                "unless" => self.scope.holds(argument).map(|holds| !holds),
+                "else" => Some(true),
+                "comment" => Some(false),
+                "case" | "for" => None,
+                _ => continue,
+            };
+            let is_unreachable = chain.branch(holds) == Some(false);
+            blocks.push((chain, is_unreachable.then_some(span.end)));
+        }
+    }
+
+    fn enter_branch(&mut self, block: &mut Block<'_>, statement: &Statement<'_>) {
+        let Statement { name, argument, .. } = *statement;
+        let holds = match name {
+            "if" | "elsif" | "elif" => self.scope.holds(argument),
+            "unless" => self.scope.holds(argument).map(|holds| !holds),
+            "when" if !argument.contains(" or ") => {
+                self.scope.holds(&format!("{} == {argument}", block.subject))
+            }
+            "else" => Some(true),
+            _ => None,
+        };
+        let was_known = block.chain.0.is_some();
+        let is_taken = block.chain.branch(holds);
+        block.shows = block.is_reached && is_taken == Some(true);
+        if is_taken.is_none() && was_known && block.is_reached {
+            self.report(Reason::unknown(&self.text[statement.span.clone()]), statement.span.clone());
+        }
+    }
+
+    /// Whether the variable that the first of `statements` captures is used in the paragraph that follows the capture,
+    /// outside any condition.
+    fn is_used_at_once(&self, statements: &[Statement<'_>]) -> bool {
+        const NEARBY: usize = 100;
+        let Some(end) = statements.iter().take(NEARBY).position(|it| it.name == "endcapture") else {
+            return false;
+        };
+        let limit = statements[end + 1..].iter().take(NEARBY).find(|it| !it.name.starts_with("include"));
+        let following =
+            &self.text[statements[end].span.end..limit.map_or(self.text.len(), |it| it.span.start)];
+        let paragraph = following.trim_start().split("\n\n").next().unwrap_or_default();
+        let name = statements[0].argument;
+        [format!("{{{{ {name} "), format!("{{{{{name}}}}}"), format!("={name} ")]
+            .iter()
+            .any(|usage| paragraph.contains(usage))
+    }
+
+    /// Lists the tags outside `raw` blocks. A Jinja comment is listed as a tag named `#`.
+    fn statements(&self, [open, close, comment, comment_end]: &[String; 4]) -> Vec<Statement<'a>> {
+        let (text, mut at, mut statements) = (self.text, self.start, Vec::new());
+        let last_ends = [close, comment_end].map(|end| text.rfind(end.as_str()).unwrap_or(0));
+        let has_comments = self.scope.language == TemplateLanguage::Jinja;
+        let mut next = [self.find(open, at), self.find(comment, at).filter(|_| has_comments)];
+        let mut is_raw = false;
+        while let Some(start) = next.into_iter().flatten().min() {
+            let is_comment = next[1] == Some(start);
+            at = start + if is_comment { comment.len() } else { open.len() };
+            let rest = &text[at..];
+            let is_raw_end = rest.trim_start_matches(['-', ' ']).starts_with("endraw");
+            if is_comment {
+                // `{#name}` is the id of a heading.
+                let word = rest.split(|c: char| c.is_whitespace() || c == '{').next().unwrap_or_default();
+                if !is_raw
+                    && at <= last_ends[1]
+                    && (!word.contains('}') || word.contains(comment_end.as_str()))
+                {
+                    at = self.after(comment_end, at);
+                    statements.push(Statement { span: start..at, name: "#", argument: "" });
+                }
+            } else if at <= last_ends[0] && (!is_raw || is_raw_end) {
+                let inside = at..self.after(close, at) - close.len();
+                at = inside.end + close.len();
+                let inside = text[inside].trim_matches(['-', '+']).trim();
+                let (name, argument) = inside.split_once(char::is_whitespace).unwrap_or((inside, ""));
+                is_raw = name == "raw";
+                if !is_raw && !is_raw_end {
+                    statements.push(Statement { span: start..at, name, argument: argument.trim() });
+                }
+            }
+            for (found, pattern) in next.iter_mut().zip([open, comment]) {
+                if found.is_some_and(|found| found < at) {
+                    *found = self.find(pattern, at);
+                }
+            }
+        }
+        statements
+    }
+}
