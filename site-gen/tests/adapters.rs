@@ -74,9 +74,8 @@ fn snapshot(root: &Path) -> String {
 fn every_adapter_builds_its_fixture_project() {
     let modules = fs::read_dir(package().join("src/adapters")).unwrap().map(|entry| entry.unwrap().path());
     let names = modules.map(|path| path.file_stem().unwrap().to_str().unwrap().to_owned());
-    for name in
-        names.filter(|name| !["mod", "discovery", "nested", "selection", "shared"].contains(&name.as_str()))
-    {
+    let common = ["content_folder", "discovery", "mod", "nested", "selection", "shared", "site_folder"];
+    for name in names.filter(|name| !common.contains(&name.as_str())) {
         let root = package().join("tests/adapters").join(&name);
         assert!(root.is_dir(), "add a fixture project in {}", root.display());
         let (found, file) = (snapshot(&root), root.with_extension("snap"));

@@ -300,7 +300,7 @@ fn a_page_that_may_be_hidden_is_withheld_with_a_warning() {
     for (config, page, reason) in [
         (("hugo.toml", cascade), "# A\n", "`sites` in its target"),
         (("hugo.toml", ""), "---\ndraft: true\ndate: {{ .Date }}\n---\n# A\n", "`draft` flag"),
-        (("mkdocs.yml", ""), "---\ndraft: true\n\n# A\n", "`draft` flag"),
+        (("mkdocs.yml", "docs_dir: content"), "---\ndraft: true\n\n# A\n", "`draft` flag"),
         (
             ("content/.vitepress/config.js", "export default { srcExclude: process.env.CI ? ['a.md'] : [] }"),
             "# A\n",

@@ -5,24 +5,16 @@ use std::path::{Path, PathBuf};
 use super::nested::Nested;
 use super::shared::exclusions::Exclusion;
 use super::shared::files::{Files, Folder, Located};
-use super::shared::folders::content_outside;
 use super::shared::publisher::Generator;
 use super::shared::{hosts, scripts};
-use super::{ADAPTERS, Detection, Rules, jekyll, plain_repository};
+use super::{ADAPTERS, Rules, content_folder, detect, jekyll, plain_repository, site_folder};
 use crate::base::language;
-use crate::base::path::linked_path;
 use crate::base::url::is_address;
+use crate::markdown::{Concealment, TemplateLanguage};
 use crate::site::config::Config;
 use crate::site::project::Project;
-use crate::{BuildOptions, Diagnostic};
-
-/// The subfolders in which repositories commonly keep a documentation site and its configuration.
-const SITE_FOLDERS: [&str; 5] = ["docs", "website", "book", "guide", "site"];
-
-/// Content folders that are recognized without any configuration, as pairs of a path that must exist and the content
-/// folder that it implies.
-const CONTENT_FOLDERS: [(&str, &str); 3] =
-    [("content", "content"), ("src/content/docs", "src/content/docs"), ("src/SUMMARY.md", "src")];
+use crate::site::source::has_pages;
+use crate::{BuildOptions, Diagnostic, Severity};
 
 /// The result of [`discover`].
 #[derive(Debug)]
@@ -47,32 +39,31 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
     let has_site_toml = options.config.exists();
     let given = options.content.clone().or_else(|| Some(root.join(config.content.as_ref()?)));
     let folder = match &given {
-        Some(content) => site_above(&root, content),
-        None => site_below(&root, has_site_toml),
+        Some(content) => site_folder::above(&root, content),
+        None => site_folder::below(&root, has_site_toml),
+    };
+    let (content, unknown_content) = match &given {
+        Some(content) => (content.clone(), None),
+        None => locate_content(&root, folder.as_ref().unwrap_or(&root), has_site_toml && folder.is_none()),
     };
     let site = Located {
-        content: given.clone().unwrap_or_else(|| {
-            content_folder(folder.as_ref().unwrap_or(&root), has_site_toml && folder.is_none())
-        }),
+        content,
         is_content_overridden: options.content.is_some() || given.is_some() && folder.is_some(),
         has_other_tool: false,
-        withhold: &config.withhold,
+        config,
         folder: folder.unwrap_or_else(|| root.clone()),
         root,
     };
     let mut diagnostics = Vec::new();
-    let (mut project, generators) = load(&site, &mut diagnostics);
+    let (mut project, generators) = load(&site, unknown_content, &mut diagnostics);
     project.layout.lacks_site_toml = !has_site_toml;
     if config.title.is_empty() && project.metadata.title.as_ref().is_none_or(String::is_empty) {
         project.metadata.project_name = plain_repository::name(&site.root, has_site_toml);
     }
-    if given.is_none() && project.has_tool() {
-        let named = detect(&site.root).find_map(|found| Some((found.named_content?, found.config)));
-        diagnostics.extend(named.and_then(|(name, config)| {
-            content_outside(&site.root, config.as_ref().unwrap_or(&site.root.path), &name)
-        }));
-    }
     let file = options.config.display().to_string();
+    if has_site_toml && given.is_none() {
+        diagnostics.extend(generators.first().and_then(|first| unread_content(&site, &file, first.name)));
+    }
     let withhold = config
         .withhold
         .iter()
@@ -91,106 +82,68 @@ pub(super) fn discover_nested(root: &Path, path: &Path, config: &Config) -> Opti
     let files = Files::new(root);
     let [root, folder] = [root, path].map(|path| Folder { path: path.to_owned(), files: &files });
     let folder = Some(folder).filter(|folder| {
-        root.contains(&folder.path) && (is_site(folder) || detect(folder).any(|found| found.has_pages_here))
+        root.contains(&folder.path)
+            && (site_folder::is_site(folder) || detect(folder).any(|found| found.has_pages_here))
     })?;
-    let content = content_folder(&folder, false);
-    let site = Located {
-        root,
-        folder,
-        content,
-        is_content_overridden: false,
-        has_other_tool: false,
-        withhold: &config.withhold,
-    };
+    let (content, unknown_content) = locate_content(&root, &folder, false);
+    let site = Located { root, folder, content, is_content_overridden: false, has_other_tool: false, config };
     let mut diagnostics = Vec::new();
-    let (project, generators) = load(&site, &mut diagnostics);
+    let (project, generators) = load(&site, unknown_content, &mut diagnostics);
     let rules = Rules { generators, ..Rules::default() };
     project.has_tool().then(|| Discovery {
         project,
         rules,
         content: site.content,
         diagnostics,
-        files: Vec::new(),
+        files: files.requested(),
     })
 }
 
-fn detect<'a>(folder: &'a Folder<'_>) -> impl Iterator<Item = Detection> + 'a {
-    ADAPTERS.iter().map(|adapter| adapter.detect(folder))
-}
-
-/// Returns whether a folder contains a file that is unambiguously a site generator's configuration.
-fn is_site(folder: &Folder<'_>) -> bool {
-    detect(folder).any(|found| found.config.is_some() && !found.is_ambiguous)
-}
-
-fn subfolder<'a>(root: &Folder<'a>, name: &str) -> Option<Folder<'a>> {
-    Some(Folder { path: root.subfolder(name)?, files: root.files })
-}
-
-/// Returns the nearest folder between the content folder and the root that contains a generator's configuration.
-fn site_above<'a>(root: &Folder<'a>, content: &Path) -> Option<Folder<'a>> {
-    let [content, top] = [content, &root.path].map(|path| path.canonicalize().unwrap_or_default());
-    let between = content.strip_prefix(top).ok()?.ancestors().skip(1);
-    between.filter_map(|name| subfolder(root, name.to_str()?)).find(is_site)
-}
-
-/// Returns the subfolder in [`SITE_FOLDERS`] that contains a site. Returns `None` if there isn't exactly one such
-/// subfolder, or if the root has its own configuration or content folder.
-fn site_below<'a>(root: &Folder<'a>, has_site_toml: bool) -> Option<Folder<'a>> {
-    let content = content_folder(root, has_site_toml);
-    if is_site(root) || content != root.path && content.is_dir() {
-        return None;
-    }
-    let has_content = |folder: &Folder<'_>| {
-        let content = content_folder(folder, false);
-        root.contains(&content)
-            && (content != folder.path || detect(folder).any(|found| found.has_pages_here || found.is_broken))
-    };
-    let mut sites =
-        SITE_FOLDERS.into_iter().filter_map(|name| subfolder(root, name)).filter(is_site).filter(has_content);
-    sites.next().filter(|_| sites.next().is_none())
-}
-
-/// Returns the content folder specified by the configuration in `folder`, falling back to a conventional location.
-fn content_folder(folder: &Folder<'_>, has_site_toml: bool) -> PathBuf {
-    let named = detect(folder).find_map(|found| found.named_content).and_then(|name| {
-        match name.replace('\\', "/").as_str() {
-            "." | "./" => Some(folder.path.clone()),
-            name => folder.subfolder(&linked_path("", name)),
+/// Returns the content folder for the configuration in `folder`, and an error if that folder is unknown.
+fn locate_content(
+    root: &Folder<'_>,
+    folder: &Folder<'_>,
+    has_site_toml: bool,
+) -> (PathBuf, Option<Diagnostic>) {
+    // A `site.toml` implies `content/`.
+    let default = || if has_site_toml { folder.join("content") } else { folder.path.clone() };
+    match content_folder::configured(root, folder) {
+        Ok(Some(content)) => (content, None),
+        Ok(None) => {
+            let stray = content_folder::stray(folder).filter(|_| !has_site_toml);
+            (content_folder::conventional(folder).unwrap_or_else(default), stray.map(|problem| *problem))
         }
-    });
-    // A `site.toml` implies `content/`. The folder itself can be the content only if there is no `site.toml`, or if the
-    // detected generator keeps its pages there.
-    let is_site = || !has_site_toml || detect(folder).any(|found| found.has_pages_here);
-    named
-        .or_else(|| conventional_content(folder))
-        .unwrap_or_else(|| if is_site() { folder.path.clone() } else { folder.join("content") })
+        Err(problem) => (folder.path.clone(), Some(*problem)),
+    }
 }
 
-fn conventional_content(folder: &Folder<'_>) -> Option<PathBuf> {
-    // A symbolic link may point outside the project, but not to a hidden path inside it.
-    let is_hidden = |path: &Path| {
-        let [root, real] = [&folder.path, path].map(|path: &Path| path.canonicalize().unwrap_or_default());
-        real.starts_with(root) && !folder.contains(path)
-    };
-    let common = CONTENT_FOLDERS.into_iter().filter(|(marker, _)| folder.has(marker)).map(|(_, name)| name);
-    let mut names = common.chain(detect(folder).flat_map(|found| found.default_content.iter().copied()));
-    let name = names.find(|name| folder.has(name) && !is_hidden(&folder.join(name)))?;
-    // Use `content/en` if it is the only entry in `content`, as in a site that is set up for translations but has none
-    // yet.
-    let has_only_english = name == "content"
-        && folder.join("content/en").symlink_metadata().is_ok_and(|metadata| metadata.is_dir())
-        && folder.join("content").read_dir().is_ok_and(|entries| entries.count() == 1);
-    Some(folder.join(if has_only_english { "content/en" } else { name }))
+/// Returns a note if `content/` has pages, but a generator's configuration selects another folder.
+fn unread_content(site: &Located<'_>, file: &str, generator: &str) -> Option<Diagnostic> {
+    let own = site.root.join("content");
+    (!site.content.starts_with(&own) && has_pages(&own)).then(|| {
+        let message =
+            format!("{generator}'s configuration selects the content folder, so it is not `content/`");
+        let hint = "to build `content/` instead, set `content = \"content\"` in `site.toml`";
+        Diagnostic::warning("ignored-setting", file, message).hint(hint).note()
+    })
 }
 
-/// Runs the adapters, and then applies the settings that are common to all projects.
-fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> (Project, Vec<Generator>) {
+/// Runs the adapters, and then applies the settings that are common to all projects. `unknown_content` is the error
+/// from locating the content folder, if any.
+fn load(
+    site: &Located<'_>,
+    unknown_content: Option<Diagnostic>,
+    diagnostics: &mut Vec<Diagnostic>,
+) -> (Project, Vec<Generator>) {
     let mut loaded = Vec::new();
     for adapter in ADAPTERS {
         loaded.extend(
             adapter.load(&Located { has_other_tool: !loaded.is_empty(), ..site.clone() }, diagnostics),
         );
+    }
+    // A configuration that cannot be parsed has its own error.
+    if !diagnostics.iter().any(|problem| problem.severity == Severity::Error) {
+        diagnostics.extend(unknown_content);
     }
     let (projects, generators): (Vec<_>, Vec<_>) = loaded.into_iter().unzip();
     let mut project = projects.into_iter().reduce(merge).unwrap_or_else(|| plain_repository::load(site));
@@ -202,6 +155,8 @@ fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> (Project, Vec<
     project.dialect.has_formulas |=
         project.includes.tex_macros.get_or_insert_with(|| site.folder.join("macros.tex")).exists();
     if project.has_tool() {
+        let plain = || Concealment::new(TemplateLanguage::None, serde_json::Value::Null);
+        project.includes.concealment.get_or_insert_with(plain).keeps_invisible = site.config.trust_raw_html;
         project.layout.aliases = scripts::path_aliases(&site.folder);
         let content = site.content.strip_prefix(&site.folder.path).unwrap_or(&site.content);
         project.links.routes.extend(content.to_str().map(|path| path.replace('\\', "/")));

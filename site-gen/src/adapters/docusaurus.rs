@@ -8,6 +8,8 @@ mod publisher;
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use serde_json::Value;
+
 use self::instances::Configuration;
 use self::publisher::DocusaurusPublisher;
 use super::shared::exclusions::undecided;
@@ -19,12 +21,12 @@ use super::shared::publisher::{Generator, lost_urls};
 
 use super::shared::scripts::{Script, Scripts, literal};
 use super::shared::sidebar::{Context, Format, Reader};
-use super::shared::{base_path, generated, plugins};
-use super::{Adapter, Detection};
+use super::shared::{base_path, components, generated, plugins};
+use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
 use crate::base::javascript;
 use crate::base::language;
-use crate::markdown::{Syntax, is_plain, title_of_name};
+use crate::markdown::{Concealment, Syntax, TemplateLanguage, is_plain, title_of_name};
 use crate::site::navigation::Sidebar;
 use crate::site::plain_title;
 use crate::site::project::{Absence, Mount, Project};
@@ -57,7 +59,7 @@ impl Adapter for Docusaurus {
         Detection {
             named_content: content_folder(folder, &scripts),
             default_content: match (has_docs, in_website) {
-                (_, true) => &["docs", "website/docs"],
+                (_, true) => &["website/docs", "docs"],
                 (true, false) => &["docs"],
                 (false, false) => &[],
             },
@@ -89,6 +91,9 @@ impl Adapter for Docusaurus {
         links.has_fallback_urls = true;
 
         if let Some(main) = scripts.main().next() {
+            let components = components::read(site, &main.path.with_file_name("src"));
+            project.includes.concealment =
+                Some(Concealment { components, ..Concealment::new(TemplateLanguage::Jsx, Value::Null) });
             let pages = main.path.with_file_name("src/pages");
             project.links.absent.extend(file_routes(&pages, Absence::Reported));
             diagnostics.extend(
@@ -109,7 +114,7 @@ impl Adapter for Docusaurus {
 
 /// Returns the content folder: the `path` option of the docs plugin, or the folder of the newest release if the site
 /// publishes only released versions.
-fn content_folder(folder: &Folder<'_>, scripts: &Scripts) -> Option<String> {
+fn content_folder(folder: &Folder<'_>, scripts: &Scripts) -> Option<NamedFolder> {
     let main = scripts.main().next();
     let config = main.map(|main| Configuration::read(folder, main));
     let parent =
@@ -118,22 +123,25 @@ fn content_folder(folder: &Folder<'_>, scripts: &Scripts) -> Option<String> {
         let options = config.instances.first()?;
         match config.released_versions(options).first() {
             Some(newest) if config.publishes_current(options) == Ok(false) => {
-                Some(format!("versioned_docs/version-{newest}"))
+                Some(NamedFolder::Literal(format!("versioned_docs/version-{newest}")))
             }
-            _ => options.get("path").text().map(str::to_owned),
+            _ => config.path(options),
         }
     });
     let written = || {
         javascript::objects(main?.nodes())
             .find_map(|object| javascript::text(object, "docs.path"))
-            .map(str::to_owned)
+            .map(|path| NamedFolder::Literal(path.to_owned()))
     };
-    named.or_else(written).map(|path| parent.to_owned() + path.trim_start_matches("./")).or_else(|| {
-        let has_docs = folder.has("docs") || folder.has("../docs");
-        let versions = folder.file_at(&folder.join("versions.json")).filter(|_| !has_docs)?;
-        let versions: Vec<String> = serde_json::from_str(&versions.text).ok()?;
-        Some(format!("versioned_docs/version-{}", versions.first()?))
-    })
+    named
+        .or_else(written)
+        .map(|named| named.map(|path| parent.to_owned() + path.trim_start_matches("./")))
+        .or_else(|| {
+            let has_docs = folder.has("docs") || folder.has("../docs");
+            let versions = folder.file_at(&folder.join("versions.json")).filter(|_| !has_docs)?;
+            let versions: Vec<String> = serde_json::from_str(&versions.text).ok()?;
+            Some(NamedFolder::Literal(format!("versioned_docs/version-{}", versions.first()?)))
+        })
 }
 
 /// Reads the settings that determine which files are published, and adds the static folders to the project.

@@ -1,180 +1,134 @@
-//! The adapter for Jekyll, which reads `_config.yml`.
+//! The adapter for Jekyll, which reads `_config.yml`, `_config.yaml` or `_config.toml`.
 
-use jiff::tz::TimeZone;
-use serde_json::Value;
+mod entries;
+mod layouts;
+mod publisher;
+mod urls;
 
-use super::shared::exclusions::{Exclusion, Scope, Setting, verbatim};
-use super::shared::files::{Folder, Located};
-use super::shared::generated;
-use super::shared::publisher::{
-    Context, Generator, Publisher, Source, Verdicts, each, folder_url, lost_urls, page, without_extension,
-};
+use std::rc::Rc;
+
+use serde_json::{Value, json};
+
+use self::layouts::Layouts;
+use self::publisher::JekyllPublisher;
+use super::shared::files::{ConfigFile, Folder, Located};
+use super::shared::publisher::Generator;
 use super::shared::settings::{Settings, strings};
-use super::{Adapter, Detection};
+use super::shared::{generated, plugins};
+use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
-use crate::base::date::{self, PageDate};
-use crate::base::glob::{PatternSyntax, Patterns};
-use crate::base::path::normal;
-use crate::base::values;
-use crate::markdown::Syntax;
+use crate::markdown::{Concealment, Syntax, TemplateLanguage, UNKNOWN};
 use crate::site::project::Project;
-use crate::site::publication::Verdict;
 
-const CONFIG: &str = "_config.yml";
+/// The configuration files. Jekyll reads only the first one that exists.
+const FILES: [&str; 3] = ["_config.yml", "_config.yaml", "_config.toml"];
 
 /// The name of the generator.
 pub(super) const NAME: &str = "Jekyll";
 
+/// The maximum number of additional configuration files, and of plugins in `_plugins/`.
+const OTHERS_MAX: usize = 100;
+
+/// The members of `site` and `page` that Jekyll computes.
+const COMPUTED: &str = "categories category collection collections content data date dir documents excerpt github html_files \
+    html_pages id name next pages path posts previous related_posts slug static_files tags time title url";
+
+/// The plugins that are known not to hide pages, without the prefix `jekyll-`.
+const KNOWN_PLUGINS: &str = "avatar coffeescript commonmark default-layout feed gist github-metadata include-cache jemoji mentions \
+    optional-front-matter paginate readme-index redirect-from relative-links remote-theme seo-tag sitemap titles-from-headings";
+
 pub(super) struct Jekyll;
 
 impl Adapter for Jekyll {
-    /// Jekyll keeps its pages among the project's other files, so the configuration doesn't name a content folder.
     fn detect(&self, folder: &Folder<'_>) -> Detection {
-        Detection { has_pages_here: folder.has(CONFIG), ..Detection::default() }
+        let settings = read(folder);
+        let source = settings.text(&["source"]).map(NamedFolder::Literal);
+        Detection { has_pages_here: settings.main().is_some(), ..Detection::of(&settings, source, &[]) }
     }
 
     fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<(Project, Generator)> {
-        let settings = Settings::read(&site.folder, &[CONFIG]);
-        let file = settings.main()?.path.display().to_string();
+        let settings = read(&site.folder);
+        let file = settings.main()?;
         diagnostics.extend(settings.errors());
+        let others = other_configurations(&site.folder);
+        let liquid = concealment(&settings, &others);
+        let layouts = Layouts::read(site, &settings, liquid.clone());
+        let publisher = JekyllPublisher::read(site, &settings, &others, layouts, diagnostics);
+        if publisher.reads_content() {
+            diagnostics.extend(report_plugins(site, &settings, file));
+        }
         let mut project = Project::for_tool(Syntax::default());
         project.dialect.has_macros = true;
+        project.includes.concealment = Some(liquid);
+        // Hexo and Jupyter Book also have a `_config.yml`, but don't copy the files beside it.
+        project.pages.copies_all_files = settings.get("source_dir").is_none() && !site.folder.has("_toc.yml");
         // Keep reading sidebar pages such as `_sidebar.md`, because many docsify sites have a `_config.yml` only to
         // choose a GitHub Pages theme.
         project.navigation.ignores_sidebar_pages = false;
         project.links.absent = generated(&["sitemap.xml"]);
-        // Apply Jekyll's exclusions and URL rules only if the content folder is the folder that contains `_config.yml`.
-        let is_own_folder = site.content == site.folder.path;
-        let exclusions =
-            Vec::from_iter(is_own_folder.then(|| exclusion(site, &settings, diagnostics)).flatten());
-        let publisher = JekyllPublisher { file, settings: settings.values.clone(), is_own_folder };
-        Some((project, Generator::new(NAME, exclusions, publisher)))
+        project.links.accepts_withheld_targets = true;
+        Some((project, Generator::new(NAME, Vec::new(), publisher)))
     }
 }
 
-/// Reads Jekyll's `exclude` setting. Each entry is a path prefix or a glob pattern.
-fn exclusion(
-    site: &Located<'_>,
-    settings: &Settings,
-    diagnostics: &mut Vec<Diagnostic>,
-) -> Option<Exclusion> {
-    let setting = Setting { key: "exclude", syntax: PatternSyntax::Fnmatch, scope: Scope::Files };
-    let with_prefix = |entry: &str| match entry.trim_start_matches("./") {
-        "" => Vec::new(),
-        glob if glob.contains(['*', '?', '[']) => verbatim(glob.trim_end_matches('/')),
-        prefix => vec![format!("{prefix}*")],
-    };
-    setting.read(site, settings, settings.get(setting.key), with_prefix, diagnostics)
+/// Whether a folder has a Jekyll configuration.
+pub(super) fn is_in(folder: &Folder<'_>) -> bool {
+    read(folder).main().is_some()
 }
 
-#[derive(Debug)]
-struct JekyllPublisher {
-    /// The name of the configuration file.
-    file: String,
-    settings: Value,
-    /// Whether the content folder is the folder that Jekyll reads.
-    is_own_folder: bool,
+fn read(folder: &Folder<'_>) -> Settings {
+    Settings::read(folder, FILES.into_iter().find(|name| folder.file(name).is_some()).as_slice())
 }
 
-impl Publisher for JekyllPublisher {
-    fn publish(&self, sources: &[&Source<'_>], context: &mut Context<'_>) -> Verdicts {
-        each(sources, |source| self.verdict(source, context))
-    }
+/// Returns the files such as `_config.production.yml`, which Jekyll reads only if they are named with `--config`.
+fn other_configurations(folder: &Folder<'_>) -> Vec<Rc<ConfigFile>> {
+    let is_other = |name: &str| name.starts_with("_config") && !FILES.contains(&name);
+    files_in(folder, ".", |name| {
+        is_other(name) && [".yml", ".yaml", ".toml"].iter().any(|it| name.ends_with(it))
+    })
 }
 
-impl JekyllPublisher {
-    fn verdict(&self, source: &Source<'_>, context: &mut Context<'_>) -> Verdict {
-        let mut folders = source.path.folder().split('/').filter(|_| self.is_own_folder);
-        let collection = folders.find_map(|name| name.strip_prefix('_').filter(|_| !self.is_included(name)));
-        let is_output = |name: &str| name == "posts" || self.settings["collections"][name]["output"] == true;
-        match collection {
-            Some("drafts") if !context.drafts => return Verdict::Draft,
-            Some(name) if name != "drafts" && !is_output(name) && source.path.is_markdown() => {
-                return Verdict::withheld(format!("Jekyll does not publish the folder `_{name}`"));
-            }
-            _ if !source.path.is_markdown() => {
-                return if collection.is_some() { Verdict::IfLinked } else { Verdict::File };
-            }
-            _ => {}
-        }
-        // `_sidebar.md` and `_navbar.md` are kept because they define the navigation of a docsify site.
-        let name = source.path.name();
-        if self.is_own_folder
-            && name.starts_with('_')
-            && !["_sidebar.md", "_navbar.md"].contains(&name)
-            && !self.is_included(name)
-        {
-            return Verdict::withheld("Jekyll ignores names that start with `_`");
-        }
-        let get = |key| source.get(key).or_else(|| self.default_value(source, collection, key));
-        if get("published") == Some(&Value::Bool(false))
-            && !context.drafts
-            && self.settings["unpublished"] != true
-        {
-            return Verdict::Draft;
-        }
-        if collection.is_some() && self.settings["future"] != true {
-            let zone = self.settings["timezone"]
-                .as_str()
-                .and_then(|name| TimeZone::get(name).ok())
-                .unwrap_or(TimeZone::UTC);
-            let date = get("date")
-                .and_then(|date| PageDate::of(date, &zone))
-                .or_else(|| Some(date::split_name(name, &zone)?.0));
-            if let Some(date) = date.filter(|date| date.instant > context.clock.now()) {
-                return Verdict::withheld(format!("it is scheduled for {}", date.instant));
-            }
-        }
-        let url = self
-            .url(source, get("permalink").and_then(Value::as_str), collection)
-            .filter(|_| self.is_own_folder);
-        if url.is_none() && self.is_own_folder {
-            context
-                .diagnostics
-                .push(lost_urls(&self.file, "the URLs of posts, collections and permalink patterns"));
-        }
-        if get("redirect_from").is_some() {
-            context.diagnostics.push(lost_urls(source.name(), "the URLs in `redirect_from`"));
-        }
-        page(url, get("search_exclude") != Some(&Value::Bool(true)))
-    }
+fn files_in(folder: &Folder<'_>, subfolder: &str, is_wanted: impl Fn(&str) -> bool) -> Vec<Rc<ConfigFile>> {
+    let entries = folder.join(subfolder).read_dir().into_iter().flatten().flatten();
+    let mut names: Vec<_> = entries
+        .filter_map(|entry| entry.file_name().into_string().ok())
+        .filter(|name| is_wanted(name))
+        .collect();
+    names.sort();
+    let paths = names.iter().take(OTHERS_MAX).map(|name| format!("{subfolder}/{name}"));
+    paths.filter_map(|path| folder.file(path.trim_start_matches("./"))).collect()
+}
 
-    /// Returns whether Jekyll's `include` setting lists `name`, which overrides the rule that names starting with `_`
-    /// are ignored.
-    fn is_included(&self, name: &str) -> bool {
-        strings(self.settings.get("include"))
-            .any(|entry| entry.trim_matches('/').rsplit('/').next() == Some(name))
-    }
-
-    /// Returns the front matter value for `key` that the `defaults` setting assigns to a page. The entry with the
-    /// longest path wins; in a tie, the last entry wins.
-    fn default_value(&self, source: &Source<'_>, collection: Option<&str>, key: &str) -> Option<&Value> {
-        let entries = values::list(&self.settings["defaults"]).iter().filter(|_| self.is_own_folder);
-        let matching = entries.filter_map(|entry| {
-            let path = entry["scope"]["path"].as_str().unwrap_or_default();
-            let has_type =
-                entry["scope"]["type"].as_str().is_none_or(|kind| kind == collection.unwrap_or("pages"));
-            let has_path = path.is_empty()
-                || Patterns::new(PatternSyntax::Glob, verbatim(path))
-                    .is_ok_and(|it| it.covers(source.path.as_str()));
-            Some((path.len(), entry["values"].get(key).filter(|_| has_type && has_path)?))
-        });
-        matching.max_by_key(|(length, _)| *length).map(|(_, value)| value)
-    }
-
-    /// Returns the path of the file that Jekyll writes for a page, or `None` if the path depends on a permalink
-    /// pattern.
-    fn url(&self, source: &Source<'_>, permalink: Option<&str>, collection: Option<&str>) -> Option<String> {
-        let style = self.settings["permalink"].as_str().unwrap_or_default();
-        let stem = without_extension(source.path.as_str());
-        match permalink {
-            Some(url) if url.contains(':') => None,
-            Some(url) if url.ends_with(".html") => Some(normal("", url)),
-            Some(url) => Some(folder_url(url)),
-            None if collection.is_some() => None,
-            None if source.path.is_index() => Some(folder_url(source.path.folder())),
-            None if style == "pretty" || style.ends_with('/') => Some(folder_url(stem)),
-            None => Some(format!("{stem}.html")),
+/// Reports the plugins that may hide pages: unknown gems, and Ruby files that remove items from a list.
+fn report_plugins(site: &Located<'_>, settings: &Settings, file: &ConfigFile) -> Vec<Diagnostic> {
+    const REMOVING: [&str; 6] = [".delete(", "delete_if", "keep_if", "published", "reject!", "select!"];
+    let is_known = |name: &str| KNOWN_PLUGINS.split(' ').any(|it| it == name.trim_start_matches("jekyll-"));
+    let gems = strings(settings.get("plugins")).chain(strings(settings.get("gems")));
+    let mut found = plugins::report(site, file, gems.filter(|name| !is_known(name)).collect());
+    let folder = settings.text(&["plugins_dir"]).unwrap_or_else(|| "_plugins".to_owned());
+    let folder = format!("{}/{folder}", settings.text(&["source"]).as_deref().unwrap_or("."));
+    for script in files_in(&site.folder, &folder, |name| name.ends_with(".rb")) {
+        if REMOVING.iter().any(|word| script.text.contains(word)) {
+            let name = script.path.file_stem().unwrap_or_default().to_string_lossy();
+            found.extend(plugins::hiding_plugin(site, &script, &name));
         }
     }
+    found
+}
+
+/// Returns the variables that Liquid conditions can use in a production build.
+fn concealment(settings: &Settings, others: &[Rc<ConfigFile>]) -> Concealment {
+    let unknown = |name: String| (name, Value::from(UNKNOWN));
+    let computed = || COMPUTED.split(' ').map(str::to_owned);
+    let collections = settings.entries("collections").map(|(name, _)| name.as_str());
+    let collections = collections.chain(strings(settings.get("collections"))).map(str::to_owned);
+    let overridden = others.iter().flat_map(|file| file.table()).map(|(key, _)| key);
+    let own = settings.values.as_object().cloned().unwrap_or_default();
+    let site: Value =
+        computed().chain(collections).map(unknown).chain(own).chain(overridden.map(unknown)).collect();
+    let defaults = settings.items("defaults").filter_map(|entry| entry["values"].as_object()).flatten();
+    let page: Value = computed().chain(defaults.map(|(key, _)| key.clone())).map(unknown).collect();
+    let is_optional = page.get("render_with_liquid").is_some();
+    let variables = json!({ "site": site, "page": page, "jekyll": { "environment": "production" } });
+    Concealment { is_optional, ..Concealment::new(TemplateLanguage::Liquid, variables) }
 }

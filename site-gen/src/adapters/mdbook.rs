@@ -1,14 +1,17 @@
-//! The adapter for mdBook, which reads `book.toml`. The navigation in `SUMMARY.md` is handled elsewhere, because it is
-//! part of the content and is read for any kind of project.
+//! The adapter for mdBook, which reads `book.toml`. `SUMMARY.md` decides which pages are published. Its navigation is
+//! handled elsewhere, because it is read for any kind of project.
+
+mod summary;
 
 use std::path::Path;
 
+use self::summary::Summary;
 use super::shared::branding::Collector;
 use super::shared::files::{ConfigFile, Folder, Located};
 use super::shared::publisher::{Context, Generator, Publisher, Source, Verdicts, each, lost_urls, page};
 use super::shared::settings::{Settings, strings};
 use super::shared::{base_path, generated, plugins};
-use super::{Adapter, Detection};
+use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
 use crate::base::path::{SourcePath, linked_path, normal};
 use crate::base::url::is_address;
@@ -28,12 +31,17 @@ pub(super) struct MdBook;
 impl Adapter for MdBook {
     fn detect(&self, folder: &Folder<'_>) -> Detection {
         let settings = Settings::read(folder, FILES);
-        Detection::of(&settings, settings.text(&["book.src", "src"]), &[])
+        let default: &[&str] = if folder.has("src/SUMMARY.md") { &["src"] } else { &[] };
+        Detection::of(&settings, settings.text(&["book.src", "src"]).map(NamedFolder::Literal), default)
     }
 
     fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<(Project, Generator)> {
         let settings = Settings::read(&site.folder, FILES);
-        let file = settings.main()?;
+        // A book needs no `book.toml`.
+        let is_plain_book =
+            !site.has_other_tool && site.content == site.folder.join("src") && !site.root.has("site.toml");
+        let summary = site.folder.file("src/SUMMARY.md").filter(|_| is_plain_book);
+        let file = settings.main().or(summary.as_deref())?;
         diagnostics.extend(settings.errors().chain(preprocessors(site, &settings, file)));
         let mut project = Project::for_tool(Syntax {
             tab_and_term_ids: true,
@@ -58,7 +66,9 @@ impl Adapter for MdBook {
         project.layout.host_folders.push(site.content.clone());
         project.pages.summary_defines_pages = true;
         project.pages.not_found = settings.text(&["output.html.input-404"]);
-        project.navigation.ignores_nested_summaries = false;
+        let summary = Summary::read(site, &settings).filter(|_| !site.config.unlisted_chapters);
+        project.navigation.ignores_nested_summaries = summary.is_some();
+        project.links.accepts_withheld_targets = true;
         project.links.routes.extend(settings.text(&["output.html.site-url"]).as_deref().map(base_path));
         project.links.absent = generated(&["print"]);
         // Allow links above the site root, because books are often published side by side and link to each other with
@@ -69,14 +79,15 @@ impl Adapter for MdBook {
             diagnostics.push(lost_urls(file.path.display().to_string(), "`print.html` and its anchors"));
         }
         project.branding = branding(&site.folder, &settings);
-        Some((project, Generator::new("mdBook", Vec::new(), MdBookPublisher::of(&settings))))
+        Some((project, Generator::new("mdBook", Vec::new(), MdBookPublisher::of(&settings, summary))))
     }
 }
 
-/// The publishing rules for an mdBook project. Every non-Markdown file is copied, as in mdBook. Unlike in mdBook,
-/// Markdown files that `SUMMARY.md` doesn't list are also published.
+/// The publishing rules for an mdBook project. Every non-Markdown file is copied, as in mdBook.
 #[derive(Debug)]
 struct MdBookPublisher {
+    /// The list of chapters, or `None` if every Markdown file is a page.
+    summary: Option<Summary>,
     /// Whether `README.md` is written as `index.html`.
     renames_readme: bool,
     /// The paths in `output.html.search.chapter`, each with a flag for whether that chapter or folder is searchable.
@@ -84,13 +95,14 @@ struct MdBookPublisher {
 }
 
 impl MdBookPublisher {
-    fn of(settings: &Settings) -> Self {
+    fn of(settings: &Settings, summary: Option<Summary>) -> Self {
         let has_defaults =
             settings.get("build.use-default-preprocessors").is_none_or(|value| *value != false);
         let chapters = settings.entries("output.html.search.chapter");
         let search =
             chapters.filter_map(|(path, options)| Some((normal("", path), options["enable"].as_bool()?)));
         Self {
+            summary,
             renames_readme: has_defaults || settings.get("preprocessor.index").is_some(),
             search: search.collect(),
         }
@@ -98,10 +110,15 @@ impl MdBookPublisher {
 }
 
 impl Publisher for MdBookPublisher {
-    fn publish(&self, sources: &[&Source<'_>], _: &mut Context<'_>) -> Verdicts {
-        each(sources, |Source { path, .. }| {
+    fn publish(&self, sources: &[&Source<'_>], context: &mut Context<'_>) -> Verdicts {
+        context.diagnostics.extend(self.summary.as_ref().and_then(|summary| summary.report(sources)));
+        each(sources, |source| {
+            let path = &source.path;
             if !path.is_markdown() {
                 return Verdict::File;
+            }
+            if self.summary.as_ref().is_some_and(|summary| summary.omits(source)) {
+                return Verdict::withheld("`SUMMARY.md` does not list it");
             }
             let is_index = self.renames_readme && path.stem().eq_ignore_ascii_case("readme");
             let url =

@@ -3,6 +3,7 @@
 //!
 //! To support another generator, add a module that implements [`Adapter`] and list it in [`ADAPTERS`].
 
+mod content_folder;
 mod discovery;
 mod docusaurus;
 mod hugo;
@@ -13,6 +14,7 @@ mod nested;
 mod plain_repository;
 mod selection;
 mod shared;
+mod site_folder;
 mod starlight;
 mod vitepress;
 
@@ -61,12 +63,40 @@ struct Detection {
     is_ambiguous: bool,
     /// Whether the configuration cannot be parsed, in which case the content folder is unknown.
     is_broken: bool,
-    /// The content folder that the configuration names, as written.
-    named_content: Option<String>,
+    /// The content folder that the configuration names.
+    named_content: Option<NamedFolder>,
     /// Whether the pages are in the same folder as the configuration, unless the configuration names another folder.
     has_pages_here: bool,
     /// The tool's default content folders. The first one that exists is used.
     default_content: &'static [&'static str],
+}
+
+/// The value of a setting that names a folder.
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum NamedFolder {
+    /// A path relative to the configuration.
+    Literal(String),
+    /// The value of the setting with this name cannot be evaluated.
+    Computed(&'static str),
+}
+
+impl NamedFolder {
+    /// Applies `change` to a literal path.
+    fn map(self, change: impl FnOnce(&str) -> String) -> Self {
+        match self {
+            Self::Literal(path) => Self::Literal(change(&path)),
+            computed @ Self::Computed(_) => computed,
+        }
+    }
+
+    fn literal(&self) -> Option<&str> {
+        if let Self::Literal(path) = self { Some(path) } else { None }
+    }
+}
+
+/// Asks each adapter for its configuration in a folder.
+fn detect<'a>(folder: &'a Folder<'_>) -> impl Iterator<Item = Detection> + 'a {
+    ADAPTERS.iter().map(|adapter| adapter.detect(folder))
 }
 
 impl Detection {
@@ -74,7 +104,7 @@ impl Detection {
     /// none of its configuration files exists.
     fn of(
         settings: &Settings,
-        named_content: Option<String>,
+        named_content: Option<NamedFolder>,
         default_content: &'static [&'static str],
     ) -> Self {
         let Some(file) = settings.main() else { return Self::default() };

@@ -3,18 +3,21 @@
 mod branding;
 mod publisher;
 
+use serde_json::Value;
+
 use super::shared::files::{Folder, Located};
 use super::shared::folders::{copy_folders, file_routes, other_routes, scripted_front_page};
 use super::shared::publisher::{Generator, lost_urls};
 use super::shared::script_evaluator::Evaluator;
 use super::shared::script_values::Js;
-use super::shared::scripts::Scripts;
+use super::shared::scripts::{Script, Scripts};
 use super::shared::sidebar::{Context, Format, Reader};
-use super::shared::{base_path, generated, plugins};
-use super::{Adapter, Detection};
+use super::shared::{base_path, components, generated, plugins};
+use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
 use crate::base::javascript::{self, Node};
-use crate::markdown::{IdStyle, Syntax};
+use crate::base::path::normal;
+use crate::markdown::{Concealment, IdStyle, Syntax, TemplateLanguage};
 use crate::site::navigation::Sidebar;
 use crate::site::project::{Absence, Project, UrlNames};
 
@@ -32,18 +35,30 @@ pub(super) struct Starlight;
 
 impl Adapter for Starlight {
     fn detect(&self, folder: &Folder<'_>) -> Detection {
-        Detection::of_scripts(&Scripts::read(folder, FILES))
+        let scripts = Scripts::read(folder, FILES);
+        let Some(main) = scripts.main().next() else { return Detection::default() };
+        let named_content = match source_folder(folder, main) {
+            Some(NamedFolder::Literal(name)) => (publisher::loader_folder(folder, &name))
+                .or(Some(NamedFolder::Literal(format!("{name}/content/docs")))),
+            named => named.or_else(|| publisher::loader_folder(folder, "src")),
+        };
+        Detection { named_content, default_content: &["src/content/docs"], ..Detection::of_scripts(&scripts) }
     }
 
     fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<(Project, Generator)> {
         let scripts = Scripts::read(&site.folder, FILES);
         let main = scripts.main().next()?;
-        let pages = main.path.with_file_name("src/pages");
+        let named = source_folder(&site.folder, main);
+        let source = normal("", named.as_ref().and_then(NamedFolder::literal).unwrap_or("src"));
+        let pages = site.folder.join(&normal(&source, "pages"));
         diagnostics.extend(scripts.errors());
         let mut project =
             Project::for_tool(Syntax { heading_ids: Some(IdStyle::Trimmed), ..Syntax::default() });
         scripts.read_common("starlight", &mut project);
         project.branding = branding::read(site, &scripts);
+        let components = components::read(site, &site.folder.join(&source));
+        project.includes.concealment =
+            Some(Concealment { components, ..Concealment::new(TemplateLanguage::Mdx, Value::Null) });
         project.layout.host_folders.push(site.folder.join("public"));
         project.navigation.sidebar = sidebar(&scripts);
         project.navigation.groups_named_by_folder = true;
@@ -76,9 +91,16 @@ impl Adapter for Starlight {
                 &format!("the URLs in `/{name}/`, a language without pages,"),
             )
         }));
-        let generator = publisher::read(site, &config, diagnostics);
+        let generator = publisher::read(site, &config, &source, diagnostics);
         Some((project, Generator { sitemap: scripts.file_with_key("site"), ..generator }))
     }
+}
+
+/// Reads Astro's `srcDir`, the folder that holds the collections and their configuration.
+fn source_folder(folder: &Folder<'_>, main: &Script) -> Option<NamedFolder> {
+    let mut evaluator = Evaluator::new(folder);
+    let config = evaluator.export(&main.file, "default");
+    evaluator.folder(&config, "srcDir", &folder.path)
 }
 
 /// Returns the names of the Starlight plugins that are not known to leave all pages published.

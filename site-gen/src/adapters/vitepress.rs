@@ -6,16 +6,18 @@ mod rewrites;
 
 use std::path::{Path, PathBuf};
 
+use serde_json::json;
 use walkdir::WalkDir;
 
 use super::shared::files::{Folder, Located};
 use super::shared::publisher::Generator;
 use super::shared::scripts::{EXTENSIONS, Scripts};
 use super::shared::sidebar::{Context, Format, Reader};
-use super::shared::{base_path, generated};
-use super::{Adapter, Detection};
+use super::shared::{base_path, components, generated};
+use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
-use crate::markdown::{IdStyle, Syntax};
+use crate::base::path::real_path;
+use crate::markdown::{Concealment, IdStyle, Syntax, TemplateLanguage};
 use crate::site::navigation::Sidebar;
 use crate::site::project::Project;
 
@@ -28,18 +30,22 @@ pub(super) struct VitePress;
 
 impl Adapter for VitePress {
     fn detect(&self, folder: &Folder<'_>) -> Detection {
-        let named_content = ["", "docs/"].into_iter().find_map(|parent| {
-            let own = Some(folder.join(&format!("{parent}{FOLDER}"))).filter(|own| own.is_dir())?;
-            Some(parent.to_owned() + read(folder, &own).text("srcDir")?.trim_start_matches("./"))
+        let nested =
+            ["", "docs/"].into_iter().filter(|parent| folder.join(&format!("{parent}{FOLDER}")).is_dir());
+        let nested = nested.map(|parent| {
+            let own = folder.join(&format!("{parent}{FOLDER}"));
+            let scripts = read(folder, &own);
+            let named = publisher::source_folder(folder, &own.with_file_name(""), &scripts);
+            Detection {
+                has_pages_here: parent.is_empty(),
+                config: Some(scripts.main_path().map_or(own, Path::to_owned)),
+                named_content: named.map(|named| named.map(|name| format!("{parent}{name}"))),
+                default_content: if parent.is_empty() { &[] } else { &["docs"] },
+                ..Detection::default()
+            }
         });
-        let own = Some(folder.join(FOLDER)).filter(|own| own.is_dir());
-        Detection {
-            has_pages_here: own.is_some(),
-            config: own.map(|own| read(folder, &own).main_path().map_or(own, Path::to_owned)),
-            named_content,
-            default_content: if folder.has("docs/.vitepress") { &["docs"] } else { &[] },
-            ..Detection::default()
-        }
+        // If there are two configurations, prefer one that names its pages, and otherwise the one in `docs/`.
+        nested.max_by_key(|found| found.named_content.is_some()).unwrap_or_default()
     }
 
     fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<(Project, Generator)> {
@@ -52,6 +58,11 @@ impl Adapter for VitePress {
         project.branding = branding::read(site, &own, &scripts);
         project.dialect.has_macros = true;
         project.dialect.has_components = true;
+        let environment = json!({ "DEV": false, "PROD": true, "MODE": "production" });
+        let variables = json!({ "$frontmatter": {}, "import": { "meta": { "env": environment } } });
+        let components = components::read(site, &own);
+        project.includes.concealment =
+            Some(Concealment { components, ..Concealment::new(TemplateLanguage::Vue, variables) });
         project.layout.host_folders.push(site.content.join("public"));
 
         project.pages.readme_beside_index = true;
@@ -62,7 +73,7 @@ impl Adapter for VitePress {
         project.links.absent = generated(&["sitemap.xml"]);
         project.links.rejects_dead_links = !scripts.is_true("ignoreDeadLinks");
         project.links.rewrites = scripts.0.iter().any(|script| script.has_key("rewrites"));
-        let generator = publisher::read(site, &own.with_file_name(""), &scripts, diagnostics);
+        let generator = publisher::read(site, &own.with_file_name(""), &scripts, &mut project, diagnostics);
         Some((project, Generator { sitemap: scripts.file_with_key("sitemap"), ..generator }))
     }
 }
@@ -73,7 +84,17 @@ fn own_folder(site: &Located<'_>) -> Option<PathBuf> {
     let candidates =
         [site.content.join(FOLDER), site.folder.join("docs/.vitepress"), site.folder.join(FOLDER)];
     let is_above_content = |own: &Path| own.parent().is_some_and(|parent| site.content.starts_with(parent));
-    candidates.into_iter().find(|own| is_above_content(own) && own.is_dir())
+    // `srcDir` may also name a folder beside the configuration's own.
+    let names_content = |own: &Path| {
+        let base = own.with_file_name("");
+        match publisher::source_folder(&site.folder, &base, &read(&site.folder, own)) {
+            Some(NamedFolder::Literal(name)) => {
+                real_path(&site.content).starts_with(real_path(&base.join(name)))
+            }
+            named => named.is_some(),
+        }
+    };
+    candidates.into_iter().find(|own| own.is_dir() && (is_above_content(own) || names_content(own)))
 }
 
 /// Reads the scripts in a `.vitepress` folder, and a `config` script next to it.

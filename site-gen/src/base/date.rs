@@ -15,10 +15,13 @@ use super::error::Error;
 const VARIABLE: &str = "SOURCE_DATE_EPOCH";
 
 /// The date formats to try after RFC 3339 and RFC 2822.
-const FORMATS: [&str; 9] = [
+const FORMATS: [&str; 12] = [
     "%Y-%m-%d %H:%M:%S%.f %z",
     "%Y-%m-%d %H:%M:%S%.f %:z",
     "%Y-%m-%d %H:%M:%S",
+    "%Y-%m-%d %H:%M %z",
+    "%Y-%m-%d %H:%M %:z",
+    "%Y-%m-%d %H:%M",
     "%Y-%m-%d",
     "%Y/%m/%d",
     "%d %b %Y",

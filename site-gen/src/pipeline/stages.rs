@@ -204,7 +204,8 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
     site.dates = dates;
     site.url_style = config.effective_url_style();
     problems.elsewhere.append(&mut site.menus.problems);
-    if folders.is_whole_project {
+    let needs_links = folders.is_whole_project && !config.project.pages.copies_all_files;
+    if needs_links {
         site.keep_linked_files();
     }
     let unreadable = problems.content.iter().filter(|problem| {
@@ -213,7 +214,7 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
     let omissions = assembly.iter().filter(|problem| !problem.is(RuleId::UnlistedChapter));
     let omissions = omissions.chain(unreadable).chain(&omitted).chain(&non_pages);
     let inventory = site.inventory(&folders.content, &config, omissions);
-    policy::retain_linked(&mut omitted, &site, folders.is_whole_project);
+    policy::retain_linked(&mut omitted, &site, needs_links);
     site.mark_reported(&omitted);
     let undecodable: Vec<_> =
         problems.content.iter().filter(|problem| problem.is(RuleId::Encoding)).cloned().collect();

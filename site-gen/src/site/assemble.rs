@@ -66,7 +66,7 @@ impl Site {
         let moved = site.resolve_links(config, &mut problems);
         problems.extend(site.missing_summary_entries(&contents, config));
         if project.pages.summary_defines_pages {
-            problems.extend(site.unlisted_chapters(&contents));
+            problems.extend(site.unlisted_chapters(&contents).filter(|_| config.unlisted_chapters));
             problems.extend(site.lost_home_page(&contents));
         }
         if project.pages.public_folder {

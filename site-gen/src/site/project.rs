@@ -191,6 +191,8 @@ pub(crate) struct PageRules {
     /// Whether the generator is configured to publish some drafts. If so, the adapter is responsible for withholding
     /// the rest.
     pub(crate) publishes_drafts: bool,
+    /// Whether the generator copies files that no page refers to, even if the content folder is the project's root.
+    pub(crate) copies_all_files: bool,
     /// The custom 404 page, if it is not `404.md`.
     pub(crate) not_found: Option<String>,
 }

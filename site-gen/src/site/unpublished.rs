@@ -153,7 +153,7 @@ impl Site {
             "these pages are published although they are not listed here: {}{rest}",
             names.join(", ")
         );
-        let hint = "to withhold a page, set `draft: true` in its front matter or add it to `[withhold]` in `site.toml`";
+        let hint = "to withhold them, remove `unlisted_chapters` from `site.toml`";
         (!names.is_empty())
             .then(|| Diagnostic::warning("unlisted-chapter", "SUMMARY.md", message).hint(hint).note())
     }

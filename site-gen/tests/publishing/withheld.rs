@@ -7,7 +7,7 @@ use super::*;
 /// A source is written as `path`, as `path|front matter lines`, or as `path||text`, where the text starts the file
 /// verbatim.
 #[track_caller]
-fn check(config: &[(&str, &str)], withheld: &[&str], published: &[&str]) -> Vec<String> {
+pub(super) fn check(config: &[(&str, &str)], withheld: &[&str], published: &[&str]) -> Vec<String> {
     let project = Project::new(config);
     let word = |number: usize| format!("word{number}x");
     for (number, source) in withheld.iter().chain(published).enumerate() {
@@ -236,6 +236,18 @@ fn options_are_followed_through_variables_spreads_functions_and_modules() {
 }
 
 #[test]
+fn vitepress_copies_the_folder_that_public_dir_names() {
+    for (value, withheld, published) in [
+        ("'../files'", "docs/public/a.txt", "files/b.txt"),
+        ("'files'", "docs/public/a.txt", "docs/files/b.txt"),
+        ("'./public'", "docs/files/b.txt", "docs/public/a.txt"),
+    ] {
+        let config = format!("export default {{ vite: {{ publicDir: {value} }} }}");
+        check(&[(VITEPRESS, &config)], &[withheld], &["docs/index.md", published]);
+    }
+}
+
+#[test]
 fn starlight_publishes_what_its_loader_finds() {
     let loader = "import { glob } from 'astro/loaders'\nexport const collections = { docs: defineCollection({ loader: glob({ base: './src/content/docs', pattern: ['**/*.md', '!internal/**'] }) }) }";
     let withheld = [
@@ -325,6 +337,11 @@ fn a_setting_that_cannot_be_evaluated_stops_the_build_until_site_toml_settles_it
         (&[("mkdocs.yml", "exclude_docs: !ENV [HIDDEN, '']")], "docs", "exclude_docs"),
         (&[("mkdocs.yml", "plugins: [file-filter]")], "docs", "file-filter"),
         (&[("book.toml", "[preprocessor.private]\nremove = true")], "content", "private"),
+        (
+            &[("_config.yml", ""), ("_plugins/staff.rb", "site.pages.reject! { |page| page['staff'] }")],
+            ".",
+            "staff",
+        ),
         (&[("hugo.toml", "renderSegments = ['a']")], "content", "renderSegments"),
     ] {
         let project = Project::new(config);
@@ -343,6 +360,40 @@ fn a_setting_that_cannot_be_evaluated_stops_the_build_until_site_toml_settles_it
 }
 
 #[test]
+fn the_readable_patterns_of_a_settled_setting_still_apply() {
+    let config = docusaurus("{ exclude: ['staff/**', '*.@(wip|old).md'] }", "");
+    let files = [(DOCUSAURUS, config.as_str()), ("site.toml", "withhold.exclude = ['*.wip.md']")];
+    check(&files, &["docs/staff/a.md", "docs/b.wip.md"], &["docs/c.md"]);
+}
+
+#[test]
+fn a_page_whose_layout_omits_its_text_is_withheld() {
+    let jekyll = [
+        ("_config.yml", ""),
+        ("_layouts/soon.html", "{% include head.html %}<meta content=\"a\">Soon"),
+        ("_layouts/gate.html", "{% if page.staff %}No{% else %}{{ content }}{% endif %}"),
+        ("_layouts/inner.html", "---\nlayout: soon\n---\n{{ content }}"),
+        ("_layouts/split.html", "{% if site.data.wide %}{% include body.html %}{% endif %}"),
+        ("_includes/head.html", "{{ page.title }}"),
+        ("_includes/body.html", "{{ content | strip }}"),
+    ];
+    let withheld = ["a.md|layout: soon", "b.md|layout: gate\nstaff: true", "c.md|layout: inner"];
+    let report =
+        check(&jekyll, &withheld, &["d.md|layout: gate", "e.md|layout: split", "f.md|layout: theme"]);
+    assert_reported(&report, &["note[ignored-setting]", "a.md", "layout `soon`"]);
+    let hugo = [
+        HUGO,
+        ("layouts/_default/soon.html", "{{ partial \"head.html\" . }}Soon"),
+        ("layouts/members/single.html", "{{ .Summary }}"),
+        ("layouts/members/open.html", "{{ partial \"body\" . }}"),
+        ("layouts/partials/head.html", "{{ .Title }}"),
+        ("layouts/partials/body.html", "{{ .Content }}"),
+    ];
+    let withheld = ["content/a.md|layout: soon", "content/members/b.md", "content/c.md|type: members"];
+    check(&hugo, &withheld, &["content/d.md", "content/members/e.md|layout: open"]);
+}
+
+#[test]
 fn an_invalid_withhold_key_cannot_be_turned_off() {
     let project = Project::new(&[
         ("site.toml", "withhold.private = 'a.md'\n[rules]\nconfig = 'off'\n"),
@@ -358,13 +409,42 @@ fn what_may_be_published_by_mistake_gets_a_note() {
     assert_eq!(report.len(), 2, "{report:#?}");
     assert_reported(&report, &["note", "`/interal/`", "matches no file"]);
     assert_reported(&report, &["note", "`sparkle`"]);
-    let book = [
-        ("book.toml", ""),
-        ("src/SUMMARY.md", "- [A](a.md)\n<!-- - [B](b.md) -->"),
-        ("src/a.md", ""),
-        ("src/b.md", ""),
-    ];
-    assert_reported(&Project::new(&book).build(&["--strict"]), &["note[unlisted-chapter]", "here: `b.md`;"]);
+}
+
+#[test]
+fn a_book_publishes_only_what_its_summary_lists() {
+    let summary = "- [A](a.md)\n- [C](<./c d.md#top>)\n<!-- - [B](b.md) -->\n- [Draft]()";
+    let book = [("book.toml", ""), ("src/SUMMARY.md", summary)];
+    let withheld = ["src/b.md", "src/README.md", "src/notes/AGENTS.md"];
+    let published = ["src/a.md||[B](b.md)\n\n{{#include part.md}}", "src/c d.md", "src/part.md", "src/e.txt"];
+    let report = check(&book, &withheld, &published);
+    assert_reported(&report, &["note[unlisted-chapter]", "here: `README.md`, `b.md`, `notes/AGENTS.md`;"]);
+    assert_reported(&report, &["note[dead-link] src/a.md"]);
+    assert!(report.iter().all(|line| line.starts_with("note")), "{report:#?}");
+
+    check(&book[1..], &withheld, &published);
+    let report = check(&[book[0], book[1], ("site.toml", "unlisted_chapters = true")], &[], &["src/b.md"]);
+    assert_reported(&report, &["note[unlisted-chapter]", "are published", "`b.md`"]);
+}
+
+#[test]
+fn a_link_to_an_unlisted_chapter_passes_a_strict_build_in_a_project_with_a_site_toml() {
+    let files =
+        [("book.toml", ""), ("site.toml", ""), ("src/SUMMARY.md", "- [A](a.md)"), ("src/b.md", "# B")];
+    let project = Project::new(&files);
+    project.write("src/a.md", "# A\n\n[B](b.md), [again](b.html#top)");
+    assert_reported(&project.build(&["--strict"]), &["note[dead-link] src/a.md"]);
+}
+
+#[test]
+fn a_visibility_key_in_another_case_withholds_its_page() {
+    let withheld =
+        ["content/a.md|Draft: True", "content/b.md||+++\nDRAFT = true\n+++", "content/c.md|Unlisted: true"];
+    let published = ["content/index.md||# Home\n\n[A](a.md)", "content/d.md|Draft: false\ntitle: D"];
+    let report = check(&[("site.toml", "")], &withheld, &published);
+    assert_reported(&report, &["note[ignored-setting] content/a.md", "`Draft` probably means `draft`"]);
+    assert_reported(&report, &["content/c.md", "`Unlisted` probably means `unlisted`"]);
+    assert!(report.iter().all(|line| line.starts_with("note")), "{report:#?}");
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use crate::adapters::NamedFolder;
 use crate::adapters::shared::files::Folder;
 use crate::adapters::shared::script_evaluator::Evaluator;
 use crate::adapters::shared::script_values::Js;
@@ -48,6 +49,14 @@ impl<'a> Configuration<'a> {
         let folder = Folder { path: parent.to_owned(), files: folder.files };
         let versions = folder.file("versions.json").and_then(|file| serde_json::from_str(&file.text).ok());
         Self { evaluator, folder, values, instances, disables_docs, versions: versions.unwrap_or_default() }
+    }
+
+    /// Returns the folder that a docs plugin instance names with `path`, if any.
+    pub(super) fn path(&self, options: &Js) -> Option<NamedFolder> {
+        let path = options.get("path");
+        let is_computed = path != Js::Undefined && options.mentions("path");
+        let literal = path.path_from(&self.folder.path).map(NamedFolder::Literal);
+        literal.or(is_computed.then_some(NamedFolder::Computed("path")))
     }
 
     /// Returns the names of the configured plugins.

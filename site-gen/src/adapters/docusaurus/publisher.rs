@@ -57,12 +57,12 @@ impl DocusaurusPublisher {
             config.evaluator.files.first().map(|file| file.path.display().to_string()).unwrap_or_default();
         let mut instances = Vec::new();
         for options in &config.instances {
-            let path = options.get("path");
+            let path = options.get("path").path_from(&config.folder.path);
             // If the path cannot be evaluated, only the default instance can be assumed to be in `docs/`.
-            if path.is_unknown() && !is_default(options) {
+            if path.is_none() && options.get("path").is_unknown() && !is_default(options) {
                 continue;
             }
-            let current = (path.text().unwrap_or("docs").to_owned(), CURRENT);
+            let current = (path.unwrap_or_else(|| "docs".to_owned()), CURRENT);
             let released = config
                 .released_versions(options)
                 .into_iter()

@@ -6,6 +6,7 @@ mod config;
 mod exclusions;
 mod front_matter;
 mod inner;
+mod layouts;
 mod losses;
 mod menus;
 mod mounts;
@@ -16,6 +17,7 @@ mod urls;
 
 use std::collections::BTreeMap;
 
+use self::layouts::Layouts;
 use self::mounts::ContentMount;
 use self::publisher::HugoPublisher;
 use super::shared::files::{ConfigFile, Folder, Located};
@@ -23,7 +25,7 @@ use super::shared::folders::use_static_folder;
 use super::shared::publisher::Generator;
 use super::shared::settings::{Settings, strings};
 use super::shared::{base_path, generated, locales};
-use super::{Adapter, Detection};
+use super::{Adapter, Detection, NamedFolder, jekyll};
 use crate::Diagnostic;
 use crate::base::language;
 use crate::base::path::SourcePath;
@@ -36,9 +38,14 @@ pub(super) struct Hugo;
 impl Adapter for Hugo {
     fn detect(&self, folder: &Folder<'_>) -> Detection {
         let settings = config::read(folder);
-        let detection = Detection::of(&settings, content_folder(&settings), &[]);
+        // Hugo accepts a missing mount, and the publisher withholds everything outside the mounts.
+        let is_required =
+            |name: &String| folder.has(name) || name.is_empty() || is_set(&settings, "contentDir");
+        let named = content_folder(&settings).filter(is_required);
+        let detection = Detection::of(&settings, named.map(NamedFolder::Literal), &["content"]);
         // Many programs use a `config.toml`, so require further evidence that this is a Hugo site.
-        let is_known = folder.has("content") || settings.files.iter().any(|file| is_named_hugo(file));
+        let is_known = folder.has("content") && (is_set(&settings, "baseURL") || !jekyll::is_in(folder))
+            || settings.files.iter().any(|file| is_named_hugo(file));
         // Each language may have a content folder next to the configuration file, such as `content.en`.
         let has_pages_here =
             settings.entries("languages").any(|(name, _)| folder.has(&format!("content.{name}")));
@@ -140,6 +147,7 @@ fn generator(
         mounts: ContentMount::all(site, settings, diagnostics),
         cascade: exclusions::cascade(settings),
         has_leaf_bundles: is_certain,
+        layouts: Layouts(super::shared::layouts::read(site, &site.folder.join(&layout_folders(settings)[0]))),
     };
     let ignored = exclusions::read(site, settings, diagnostics);
     let static_exclusions =

@@ -7,9 +7,11 @@ use serde_json::Value;
 
 use super::config::LanguageSettings;
 use super::front_matter::{self, Dates, Fields};
+use super::layouts::Layouts;
 use super::mounts::ContentMount;
 use super::{losses, urls};
 use crate::Diagnostic;
+use crate::adapters::shared::layouts;
 use crate::adapters::shared::publisher::{Context, Publisher, Source, Verdicts, lost_urls};
 use crate::adapters::shared::settings::strings;
 use crate::base::path::{SourcePath, normal};
@@ -37,6 +39,7 @@ pub(super) struct HugoPublisher {
     /// Whether an `index.md` makes its folder a leaf bundle, in which the other pages become resources. False if the
     /// project might not be a Hugo site.
     pub(super) has_leaf_bundles: bool,
+    pub(super) layouts: Layouts,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -258,6 +261,12 @@ impl HugoPublisher {
                 let hint = "use only `path`, `kind`, `lang` and `environment` in the target, or set `draft` in the page's own front matter";
                 return (withhold_uncertain(entry, reason, hint, context), fields);
             }
+        }
+        let section = entry.page_path().split_once('/').map(|(section, _)| section.to_owned());
+        let (kind, layout) = (fields.text("type").or(section).unwrap_or_default(), fields.text("layout"));
+        let omitting = self.layouts.omitting(&kind, layout.as_deref(), entry.kind == Kind::Page);
+        if let Some(refusal) = omitting.and_then(|name| layouts::withhold(entry.source, name, context)) {
+            return (refusal, fields);
         }
         let verdict = match entry.source.extension().as_str() {
             _ if entry.source.path.is_markdown() => {

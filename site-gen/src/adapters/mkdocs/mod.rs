@@ -11,14 +11,14 @@ use serde_json::Value;
 use self::publisher::MkDocsPublisher;
 use super::shared::files::{ConfigFile, Folder, Located};
 use super::shared::publisher::Generator;
-use super::shared::settings::{Settings, Table, strings, with_marks};
+use super::shared::settings::{COMPUTED, Settings, Table, strings, with_marks};
 use super::shared::{base_path, generated, locales};
-use super::{Adapter, Detection};
+use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
 
 use crate::base::path::{SourcePath, linked_path};
 use crate::base::values;
-use crate::markdown::{Brackets, Dialect, IdStyle, MARKS, Syntax};
+use crate::markdown::{Brackets, Changes, Concealment, Dialect, IdStyle, MARKS, Syntax, TemplateLanguage};
 use crate::site::project::{IncludeRules, Mount, Project, Redirect, Variables};
 
 const FILES: &[&str] = &["mkdocs.yml", "mkdocs.yaml", "zensical.toml"];
@@ -33,8 +33,12 @@ pub(super) struct MkDocs;
 
 impl Adapter for MkDocs {
     fn detect(&self, folder: &Folder<'_>) -> Detection {
-        let settings = read(folder, ConfigFile::table);
-        Detection::of(&settings, settings.text(&["docs_dir"]), &["docs"])
+        let settings = read(folder, with_marks);
+        let named = settings.text(&["docs_dir"]).map(|name| match name.as_str() {
+            COMPUTED => NamedFolder::Computed("docs_dir"),
+            _ => NamedFolder::Literal(name),
+        });
+        Detection::of(&settings, named, &["docs"])
     }
 
     fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<(Project, Generator)> {
@@ -78,6 +82,7 @@ impl Adapter for MkDocs {
         // Read the settings again with environment variables marked as computed, because a variable's default value
         // must not determine what is published.
         let marked = read(&site.folder, with_marks);
+        project.includes.concealment = Some(concealment(&marked));
         let publisher = MkDocsPublisher::read(site, &marked, has_file_urls, diagnostics);
         project.pages.publishes_drafts = publisher.blogs.iter().any(|blog| blog.options["draft"] == true);
         let generator = Generator::new("MkDocs", exclusions::read(site, &marked, diagnostics), publisher);
@@ -212,6 +217,35 @@ fn includes(settings: &Settings) -> IncludeRules {
         variables: [scope("config.", &settings.values)].into_iter().chain(extra).collect(),
         ..IncludeRules::default()
     }
+}
+
+/// Returns the ways in which plugins and extensions hide text.
+fn concealment(settings: &Settings) -> Concealment {
+    let mode = extension(settings, "pymdownx.critic").and_then(|options| options["mode"].as_str());
+    let changes = mode.filter(|mode| *mode != "view");
+    Concealment {
+        changes: changes.map(|mode| if mode == "reject" { Changes::Rejected } else { Changes::Accepted }),
+        ..jinja(settings).unwrap_or_else(|| Concealment::new(TemplateLanguage::None, Value::Null))
+    }
+}
+
+/// Returns the syntax and variables of Jinja, if a plugin expands it in pages.
+fn jinja(settings: &Settings) -> Option<Concealment> {
+    let is_jinja = |name: &str| ["macros", "jinja", "markdownextradata"].iter().any(|it| name.contains(it));
+    let plugin = plugins(settings).into_iter().find(|(name, _)| is_jinja(name)).map(|(_, options)| options);
+    let options = plugin.or_else(|| extension(settings, "zensical.extensions.macros"))?;
+    let mut variables = settings.get("extra").and_then(Value::as_object).cloned().unwrap_or_default();
+    variables.insert("extra".to_owned(), variables.clone().into());
+    variables.insert("config".to_owned(), settings.values.clone());
+    let mut jinja = Concealment::new(TemplateLanguage::Jinja, variables.into());
+    jinja.is_optional = options["render_by_default"] == false;
+    let names = ["block_start", "block_end", "comment_start", "comment_end"];
+    for (delimiter, name) in jinja.delimiters.iter_mut().zip(names) {
+        if let Some(own) = options[format!("j2_{name}_string")].as_str().filter(|own| !own.is_empty()) {
+            own.clone_into(delimiter);
+        }
+    }
+    Some(jinja)
 }
 
 /// Reads `theme.custom_dir`. MkDocs publishes the files in that folder at the root of the site.

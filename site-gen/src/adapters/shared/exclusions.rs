@@ -202,18 +202,20 @@ impl Setting {
         if patterns.as_ref().is_some_and(Vec::is_empty) {
             return None;
         }
-        let message = match patterns.map(|patterns| Patterns::new(syntax, patterns)) {
-            Some(Ok(patterns)) => {
-                let origin = (file.path.display().to_string(), file.text.as_str().into());
-                return Some(Exclusion { key: key.to_owned(), origin, patterns, scope, relative_to: None });
-            }
-            Some(Err(PatternError { pattern, reason })) => {
-                format!("cannot evaluate the pattern `{pattern}` in `{key}`: {reason}")
-            }
-            None => format!("cannot evaluate `{key}`: it is not a list of literal patterns"),
+        let Some(mut patterns) = patterns else {
+            let message = format!("cannot evaluate `{key}`: it is not a list of literal patterns");
+            diagnostics.extend(undecided(site, file, key, message));
+            return None;
         };
-        diagnostics.extend(undecided(site, file, key, message));
-        None
+        let compiled = Patterns::new(syntax, patterns.clone()).or_else(|PatternError { pattern, reason }| {
+            let message = format!("cannot evaluate the pattern `{pattern}` in `{key}`: {reason}");
+            diagnostics.extend(undecided(site, file, key, message));
+            // The other exclusions still apply. A part of an allow list would hide too much.
+            patterns.retain(|pattern| Patterns::new(syntax, vec![pattern.clone()]).is_ok());
+            Patterns::new(syntax, patterns).ok().filter(|_| scope != Scope::OtherPages).ok_or(())
+        });
+        let origin = (file.path.display().to_string(), file.text.as_str().into());
+        Some(Exclusion { key: key.to_owned(), origin, patterns: compiled.ok()?, scope, relative_to: None })
     }
 }
 
@@ -228,9 +230,9 @@ pub(in crate::adapters) fn undecided(
     let is_bare = key.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '-'));
     let name = if is_bare { key.to_owned() } else { format!("{key:?}") };
     let hint = format!(
-        "list the files that it hides at the top of `site.toml`, as in `withhold.{name} = [\"private/\"]`, or use `[]` if it hides none"
+        "list all files that `{key}` hides at the top of `site.toml`, as in `withhold.{name} = [\"private/\"]`, or use `[]` if it hides none"
     );
-    (!site.withhold.contains_key(key)).then(|| file.error_at(key, message).hint(hint))
+    (!site.config.withhold.contains_key(key)).then(|| file.error_at(key, message).hint(hint))
 }
 
 /// Treats a string as a single pattern. Pass this function to [`Setting::read`] as `expand`.

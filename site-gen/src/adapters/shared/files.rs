@@ -9,11 +9,11 @@ use std::rc::Rc;
 use super::scripts::EXTENSIONS;
 use super::settings::{self, Table};
 use crate::Diagnostic;
-use crate::base::glob::Patterns;
 use crate::base::javascript::{self, Node};
 use crate::base::path::is_open;
 use crate::base::text;
 use crate::markdown::is_plain;
+use crate::site::config::Config;
 
 /// A configuration file. It is parsed on first use.
 #[derive(Debug)]
@@ -176,8 +176,8 @@ pub(in crate::adapters) struct Located<'a> {
     pub(in crate::adapters) content: PathBuf,
     /// Whether the user specified a content folder in place of the one that the original generator uses.
     pub(in crate::adapters) is_content_overridden: bool,
-    /// The entries of `[withhold]`. Each entry overrides the tool's setting with the same name.
-    pub(in crate::adapters) withhold: &'a BTreeMap<String, Patterns>,
+    /// The settings in `site.toml`. Each entry of `[withhold]` overrides the tool's setting with the same name.
+    pub(in crate::adapters) config: &'a Config,
     /// Whether an adapter earlier in the list has recognized the project.
     pub(in crate::adapters) has_other_tool: bool,
 }

@@ -1,11 +1,13 @@
 //! Helpers for the adapters: reading configuration files, and conventions that several tools have in common.
 
 pub(super) mod branding;
+pub(super) mod components;
 pub(super) mod exclusions;
 pub(super) mod files;
 pub(super) mod folders;
 pub(super) mod hosts;
 mod javascript_syntax;
+pub(super) mod layouts;
 pub(super) mod plugins;
 pub(super) mod publisher;
 pub(super) mod script_evaluator;

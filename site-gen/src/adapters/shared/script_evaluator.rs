@@ -1,12 +1,13 @@
 //! Evaluates the literal parts of a configuration script, following variables, spreads, conditions and the project's
 //! own modules. No code is executed, so any other expression evaluates to [`Js::Unknown`].
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use super::files::{ConfigFile, Folder};
-use super::script_values::Js;
+use super::script_values::{JOINED_PATH, Js};
 use super::scripts::EXTENSIONS;
+use crate::adapters::NamedFolder;
 use crate::base::javascript::{self, Node};
 
 /// The maximum number of expressions evaluated for one project. The limit is needed because variables can refer to each
@@ -74,6 +75,20 @@ impl<'a> Evaluator<'a> {
     /// Returns the property `key` of `object`, or `Js::Unknown` if any statement modifies a property with that name.
     pub(in crate::adapters) fn setting(&self, object: &Js, key: &str) -> Js {
         if self.is_assigned(key) { Js::Unknown } else { object.get(key) }
+    }
+
+    /// Returns the folder that the setting `key` of `object` names, relative to `base`. Returns `None` if no script sets
+    /// it.
+    pub(in crate::adapters) fn folder(
+        &self,
+        object: &Js,
+        key: &'static str,
+        base: &Path,
+    ) -> Option<NamedFolder> {
+        let value = self.setting(object, key);
+        let is_set = value != Js::Undefined && self.mention(key).is_some();
+        let computed = || is_set.then_some(NamedFolder::Computed(key));
+        value.path_from(base).map(NamedFolder::Literal).or_else(computed)
     }
 
     /// Whether a statement such as `config.key = …` or `config.key.push(…)` occurs.
@@ -206,6 +221,13 @@ impl<'a> Evaluator<'a> {
                     foreign = foreign.map(|name| format!("{name}.{key}"));
                     (value.get(key), rest)
                 }
+                [Node::Group('(', arguments), rest @ ..]
+                    if let Some(parts) = joined_to_own_folder(foreign.as_deref(), arguments) =>
+                {
+                    let folder = Js::Text(file.path.with_file_name("").display().to_string());
+                    foreign = None;
+                    (Js::Call(JOINED_PATH.to_owned(), [vec![folder], self.list(file, parts)].concat()), rest)
+                }
                 [Node::Group('(', arguments), rest @ ..] => {
                     let arguments = self.list(file, arguments);
                     (self.call(file, foreign.take(), value, arguments), rest)
@@ -310,6 +332,18 @@ impl<'a> Evaluator<'a> {
         self.depth -= 1;
         Some(value.unwrap_or(Js::Unknown))
     }
+}
+
+/// For a call such as `path.resolve(__dirname, 'a')`, returns the arguments after the first.
+fn joined_to_own_folder<'a>(callee: Option<&str>, arguments: &'a [Node]) -> Option<&'a [Node]> {
+    let first = javascript::items(arguments).next()?;
+    let is_own_folder = match first {
+        [name] => is(name, "__dirname"),
+        [start, .., name] => is(start, "import") && is(name, "dirname"),
+        [] => false,
+    };
+    let joins = matches!(callee?.trim_start_matches("path."), "join" | "resolve");
+    (joins && is_own_folder).then(|| &arguments[first.len()..])
 }
 
 fn is(node: &Node, word: &str) -> bool {

@@ -1,5 +1,12 @@
 //! Values of JavaScript expressions, as far as they can be determined without running the code.
 
+use std::path::{Path, PathBuf};
+
+use crate::base::path::real_path;
+
+/// The name of a [`Js::Call`] whose arguments are a script's folder and the segments that are joined to it.
+pub(super) const JOINED_PATH: &str = "__dirname";
+
 /// A JavaScript value. A function is represented by its return value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(in crate::adapters) enum Js {
@@ -72,6 +79,18 @@ impl Js {
     /// The value as a string, if it is an unconditional string.
     pub(in crate::adapters) fn text(&self) -> Option<&str> {
         if let Self::Text(text) = self { Some(text) } else { None }
+    }
+
+    /// The value as a path relative to `base`, if it is a string or is joined to the folder of its script.
+    pub(in crate::adapters) fn path_from(&self, base: &Path) -> Option<String> {
+        let parts = match self {
+            Self::Call(name, parts) if name == JOINED_PATH => parts,
+            _ => return self.text().map(str::to_owned),
+        };
+        let path = real_path(&parts.iter().map(Self::text).collect::<Option<PathBuf>>()?);
+        real_path(base).ancestors().enumerate().find_map(|(steps, folder)| {
+            Some("../".repeat(steps) + &path.strip_prefix(folder).ok()?.to_str()?.replace('\\', "/"))
+        })
     }
 
     /// Returns the strings that this value may be, with `default` in place of `undefined`. Returns `None` if any branch

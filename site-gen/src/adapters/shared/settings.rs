@@ -10,7 +10,7 @@ use crate::Diagnostic;
 use crate::base::values::{self, Format};
 
 /// The placeholder that [`with_marks`] substitutes for a value from an environment variable.
-pub(in crate::adapters) const COMPUTED: &str = "!ENV";
+pub(in crate::adapters) const COMPUTED: &str = crate::markdown::UNKNOWN;
 
 /// The top-level keys and values of a configuration file.
 pub(in crate::adapters) type Table = Map<String, Value>;
@@ -107,9 +107,23 @@ pub(in crate::adapters) fn with_marks(file: &ConfigFile) -> Table {
         Some((before, _)) if without_tag(line) != line && !line.starts_with("INHERIT") => {
             format!("{before} '{COMPUTED}'")
         }
+        Some((before, _)) if before.contains(['[', '{']) => with_inline_marks(line),
         _ => line.to_owned(),
     });
     parse(&file.path, &lines.collect::<Vec<_>>().join("\n")).unwrap_or_else(|_| file.table())
+}
+
+/// Replaces each `!ENV` value in a line such as `{a: !ENV [NAME, default], b: !ENV NAME}` with [`COMPUTED`].
+fn with_inline_marks(line: &str) -> String {
+    let mut parts = line.split(" !ENV ");
+    let first = parts.next().unwrap_or_default().to_owned();
+    parts.fold(first, |line, part| {
+        let end = match part.starts_with('[') {
+            true => part.find(']').map(|at| at + 1),
+            false => part.find([',', ']', '}']),
+        };
+        format!("{line} '{COMPUTED}'{}", &part[end.unwrap_or(part.len())..])
+    })
 }
 
 /// Replaces a value that only Python can evaluate, such as `!ENV NAME` or `!!python/name:a.b`, with null. `!ENV [NAME, b]` becomes `b`.

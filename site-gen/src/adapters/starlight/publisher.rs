@@ -2,8 +2,9 @@
 //! that they refer to.
 
 use crate::Diagnostic;
+use crate::adapters::NamedFolder;
 use crate::adapters::shared::exclusions::{Exclusion, Scope, Setting, undecided};
-use crate::adapters::shared::files::{ConfigFile, Located};
+use crate::adapters::shared::files::{ConfigFile, Folder, Located};
 use crate::adapters::shared::publisher::{
     Context, Generator, Location, Publisher, Source, Verdicts, each, folder_url, lost_urls, page,
     without_extension,
@@ -16,9 +17,6 @@ use crate::base::path::normal;
 use crate::base::values;
 use crate::markdown::slug;
 use crate::site::publication::Verdict;
-
-/// The files that may define Astro's content collections, without their extensions.
-const FILES: &[&str] = &["src/content.config", "src/content/config"];
 
 /// The file extensions of page formats that Starlight supports but `site-gen` does not.
 const OTHER_FORMATS: [&str; 5] = ["mdoc", "mdown", "mdwn", "mkd", "mkdn"];
@@ -33,13 +31,32 @@ struct StarlightPublisher {
     has_file_urls: bool,
 }
 
-/// Reads the publishing rules of a Starlight project. `config` is the value that `astro.config.mjs` exports.
-pub(super) fn read(site: &Located<'_>, config: &Js, diagnostics: &mut Vec<Diagnostic>) -> Generator {
+/// Reads the scripts that may define Astro's content collections. `source` is Astro's `srcDir`.
+fn collection_scripts(folder: &Folder<'_>, source: &str) -> Scripts {
+    Scripts::read(folder, &[&normal(source, "content.config"), &normal(source, "content/config")])
+}
+
+/// Returns the folder that the `docs` collection reads, if its loader is `glob`.
+pub(super) fn loader_folder(folder: &Folder<'_>, source: &str) -> Option<NamedFolder> {
+    let scripts = collection_scripts(folder, source);
+    let loader = Evaluator::new(folder).export(&scripts.0.first()?.file, "collections").get("docs.loader");
+    let base = loader.get("base").path_from(&folder.path);
+    base.filter(|_| matches!(&loader, Js::Call(name, _) if name == "glob")).map(NamedFolder::Literal)
+}
+
+/// Reads the publishing rules of a Starlight project. `config` is the value that `astro.config.mjs` exports, and
+/// `source` is its `srcDir`.
+pub(super) fn read(
+    site: &Located<'_>,
+    config: &Js,
+    source: &str,
+    diagnostics: &mut Vec<Diagnostic>,
+) -> Generator {
     let format = config.get("build.format");
     let has_file_urls = matches!(format.text(), Some("file" | "preserve"));
     let mut publisher =
         StarlightPublisher { base: Location::of(&site.content), has_default_ids: true, has_file_urls };
-    let scripts = Scripts::read(&site.folder, FILES);
+    let scripts = collection_scripts(&site.folder, source);
     diagnostics.extend(scripts.errors());
     let mut exclusions = Vec::new();
     if let Some(script) = scripts.0.first() {

@@ -5,8 +5,9 @@ use std::path::Path;
 
 use super::rewrites::{self, Rewrite};
 use crate::Diagnostic;
+use crate::adapters::NamedFolder;
 use crate::adapters::shared::exclusions::{Exclusion, Scope, Setting};
-use crate::adapters::shared::files::Located;
+use crate::adapters::shared::files::{Folder, Located};
 use crate::adapters::shared::publisher::{
     Context, Generator, Location, Publisher, Source, Verdicts, each, folder_url, lost_urls, page,
     without_extension,
@@ -17,6 +18,7 @@ use crate::adapters::shared::scripts::Scripts;
 use crate::base::glob::PatternSyntax;
 use crate::base::javascript;
 use crate::base::path::normal;
+use crate::site::project::{Mount, Project};
 use crate::site::publication::Verdict;
 
 const EXCLUDE: Setting = Setting { key: "srcExclude", syntax: PatternSyntax::Glob, scope: Scope::Pages };
@@ -28,6 +30,8 @@ struct VitePressPublisher {
     /// The rewrite rules; `None` if they cannot be evaluated, in which case the original URLs are unknown.
     rewrites: Option<Vec<Rewrite>>,
     has_clean_urls: bool,
+    /// Whether `public/` is copied, which it is unless `vite.publicDir` names another folder.
+    copies_public: bool,
 }
 
 /// Reads the publishing rules of the VitePress project whose `.vitepress` folder is in `base`.
@@ -35,21 +39,23 @@ pub(super) fn read(
     site: &Located<'_>,
     base: &Path,
     scripts: &Scripts,
+    project: &mut Project,
     diagnostics: &mut Vec<Diagnostic>,
 ) -> Generator {
     let mut evaluator = Evaluator::new(&site.folder);
-    let is_entry = |path: &Path| {
-        ["config", "config/index"]
-            .iter()
-            .any(|name| path.with_extension("").ends_with(format!(".vitepress/{name}")))
-    };
-    let main = scripts.main().find(|script| is_entry(&script.path)).or(scripts.main().next());
-    let config = main.map_or(Js::Undefined, |main| evaluator.export(&main.file, "default"));
+    let config = evaluate(scripts, &mut evaluator);
 
     let content = Location::of(&site.content);
-    let named = Location::of(&base.join(config.get("srcDir").text().unwrap_or_default()));
-    let source_folder =
-        if content.below(&named).is_some() && !config.get("srcDir").is_unknown() { named } else { content };
+    let source_folder = match source_folder(&site.folder, base, scripts) {
+        Some(NamedFolder::Computed(_)) => None,
+        named => {
+            Some(Location::of(&base.join(named.as_ref().and_then(NamedFolder::literal).unwrap_or_default())))
+        }
+    };
+    let is_usable = |named: &Location| {
+        content.below(named).is_some() || named.overlaps(&content) && !site.is_content_overridden
+    };
+    let source_folder = source_folder.filter(is_usable).unwrap_or(content);
     // Assume that there are no rewrites unless the project's own scripts mention them, even if part of the
     // configuration comes from a package.
     let value = if evaluator.mention("rewrites").is_some() {
@@ -65,7 +71,65 @@ pub(super) fn read(
     let exclusions = exclusions(site, scripts, &config, &mut evaluator, diagnostics);
     let exclusions = exclusions.into_iter().map(|rule| rule.in_folder(&source_folder)).collect();
     let has_clean_urls = config.get("cleanUrls") == Js::Bool(true);
-    Generator::new("VitePress", exclusions, VitePressPublisher { source_folder, rewrites, has_clean_urls })
+    let copies_public = read_public_folder(site, &source_folder, &mut evaluator, project, diagnostics);
+    let publisher = VitePressPublisher { source_folder, rewrites, has_clean_urls, copies_public };
+    Generator::new("VitePress", exclusions, publisher)
+}
+
+/// Reads Vite's `publicDir`, and adds the folder that it names to `project`. Returns whether `public/` is copied.
+fn read_public_folder(
+    site: &Located<'_>,
+    source_folder: &Location,
+    evaluator: &mut Evaluator<'_>,
+    project: &mut Project,
+    diagnostics: &mut Vec<Diagnostic>,
+) -> bool {
+    let Some((file, value)) = evaluator.files.clone().into_iter().find_map(|file| {
+        let code = javascript::objects(file.nodes()).find_map(|it| javascript::property(it, "publicDir"))?;
+        Some((file.path.display().to_string(), evaluator.value(&file, code)))
+    }) else {
+        return true;
+    };
+    let Some(source) = value.path_from(&source_folder.typed).map(|name| source_folder.typed.join(name))
+    else {
+        diagnostics
+            .extend(value.is_unknown().then(|| lost_urls(file, "the files in a computed `publicDir`")));
+        return value != Js::Bool(false);
+    };
+    let named = Location::of(&source);
+    let is_default = named.below(source_folder).is_some_and(|name| name == "public");
+    // A folder that contains the pages would publish the sources of withheld ones.
+    if !is_default && site.root.contains(&source) && source_folder.below(&named).is_none() {
+        project.layout.copied.push(Mount { target: String::new(), source });
+    }
+    is_default
+}
+
+/// Returns the value that the configuration exports.
+fn evaluate(scripts: &Scripts, evaluator: &mut Evaluator<'_>) -> Js {
+    let is_entry = |path: &Path| {
+        ["config", "config/index"]
+            .iter()
+            .any(|name| path.with_extension("").ends_with(format!(".vitepress/{name}")))
+    };
+    let main = scripts.main().find(|script| is_entry(&script.path)).or(scripts.main().next());
+    main.map_or(Js::Undefined, |main| evaluator.export(&main.file, "default"))
+}
+
+/// Reads `srcDir`, which is relative to `base`.
+pub(super) fn source_folder(folder: &Folder<'_>, base: &Path, scripts: &Scripts) -> Option<NamedFolder> {
+    const KEY: &str = "srcDir";
+    let mut evaluator = Evaluator::new(folder);
+    let config = evaluate(scripts, &mut evaluator);
+    let named =
+        [config.clone(), config.get("extends")].iter().find_map(|part| evaluator.folder(part, KEY, base));
+    // If the configuration is assembled in a way that cannot be followed, trust its only literal value.
+    let is_only = scripts.0.iter().flat_map(|script| script.values(KEY)).count() == 1;
+    let written = scripts.text(KEY).filter(|_| is_only && !evaluator.is_assigned(KEY));
+    match named {
+        Some(NamedFolder::Literal(_)) => named,
+        _ => written.map(NamedFolder::Literal).or(named),
+    }
 }
 
 /// Reads every `srcExclude` in the scripts and their imported modules, because VitePress concatenates these lists when
@@ -108,9 +172,18 @@ fn exclusions(
 impl Publisher for VitePressPublisher {
     fn publish(&self, sources: &[&Source<'_>], context: &mut Context<'_>) -> Verdicts {
         each(sources, |source| {
-            let path = source.location.below(&self.source_folder).unwrap_or_else(|| source.path.to_string());
+            let Some(path) = source.location.below(&self.source_folder) else {
+                return match source.path.is_markdown() {
+                    true => Verdict::withheld("it is outside `srcDir`"),
+                    false => Verdict::IfLinked,
+                };
+            };
             if !source.path.is_markdown() {
-                return if path.starts_with("public/") { Verdict::File } else { Verdict::IfLinked };
+                return match (path.starts_with("public/"), self.copies_public) {
+                    (true, true) => Verdict::File,
+                    (true, false) => Verdict::withheld("`publicDir` names another folder"),
+                    (false, _) => Verdict::IfLinked,
+                };
             }
             if source.extension() != "md" {
                 return Verdict::withheld("VitePress reads only `.md` files");

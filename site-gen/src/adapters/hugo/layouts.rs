@@ -1,0 +1,41 @@
+//! Determines whether the project's own page templates output a page's text.
+
+use std::collections::BTreeMap;
+
+use crate::adapters::shared::layouts::DEPTH_MAX;
+
+/// The code with which a template outputs a page's text, or passes the page to a template that is not examined.
+const OUTPUTS: [&str; 6] = [".Content", ".RawContent", ".Plain", ".Render", "template ", "block "];
+
+/// The templates in the project's `layouts` folder, by their paths without the extension.
+#[derive(Debug)]
+pub(super) struct Layouts(pub(super) BTreeMap<String, String>);
+
+impl Layouts {
+    /// Returns the name of a page's template if that template omits the text. `kind` is the page's `type` or section.
+    /// Only a template that the page selects counts, because a theme may take precedence over the others.
+    pub(super) fn omitting(&self, kind: &str, layout: Option<&str>, is_regular: bool) -> Option<&str> {
+        let names = match layout {
+            Some(layout) => vec![format!("{kind}/{layout}"), format!("_default/{layout}"), layout.to_owned()],
+            None if is_regular && !kind.is_empty() => vec![format!("{kind}/page"), format!("{kind}/single")],
+            None => Vec::new(),
+        };
+        let (name, text) = names.iter().find_map(|name| self.0.get_key_value(name))?;
+        let mut bases =
+            self.0.iter().filter(|(name, _)| name.ends_with("baseof") && text.contains("define "));
+        let is_shown = self.may_output(text, DEPTH_MAX) || bases.any(|(_, base)| base.contains(".Content"));
+        (!is_shown).then_some(name.as_str())
+    }
+
+    fn may_output(&self, template: &str, depth: usize) -> bool {
+        let mut partials = template.split("{{").skip(1).filter_map(|action| {
+            let (_, call) = action.split("}}").next()?.split_once("partial")?;
+            Some(call.split('"').nth(1).unwrap_or_default().trim_end_matches(".html"))
+        });
+        OUTPUTS.iter().any(|code| template.contains(code))
+            || partials.any(|name| {
+                let own = ["partials", "_partials"].iter().find_map(|it| self.0.get(&format!("{it}/{name}")));
+                own.filter(|_| depth > 0).is_none_or(|text| self.may_output(text, depth - 1))
+            })
+    }
+}
