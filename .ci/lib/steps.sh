@@ -137,7 +137,7 @@ step_toolchain() {
 
 # Compile demo packs from crates.
 step_packs() {
-  cargo_test --test generator -- --ignored
+  cargo_test --test generator -- --ignored --skip real_generators::
 }
 
 # Test the exercise runtime, the workbench and the grader, and check right and wrong solutions to every exercise.
@@ -175,10 +175,15 @@ step_browser() {
   cargo_test_tier "${targets[@]}" --
 }
 
-# Compare what is published with what Hugo, MkDocs and mdBook publish.
+# Compare what is published with Hugo, MkDocs and mdBook. The full tier adds the four generators that have recorded results.
 step_generators() {
-  sh site-gen/tests/real_generators/install.sh "$tools/generators"
-  PATH=$tools/generators/bin:$PATH cargo_test --test real_generators --
+  local all=() modules=(real_generators::{hugo,mkdocs,mdbook}::)
+  if $is_full; then
+    has jekyll || apt_install jekyll
+    all=(--all) modules=(real_generators::)
+  fi
+  sh site-gen/tests/real_generators/install.sh "$tools/generators" "${all[@]}"
+  PATH=$tools/generators/bin:$PATH cargo_test --test generator -- --ignored "${modules[@]}"
 }
 
 # Serve a site as hosts do that strip `index.html` or the trailing slash.

@@ -18,6 +18,7 @@ mod packs;
 pub mod project;
 mod projects;
 mod publishing;
+mod real_generators;
 mod serve;
 mod widget_tools;
 

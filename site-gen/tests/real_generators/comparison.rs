@@ -6,6 +6,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use serde::{Deserialize, Serialize};
 use tempfile::TempDir;
 use walkdir::WalkDir;
 
@@ -14,10 +15,18 @@ pub(crate) const DATE: &str = "2030-06-15T12:00:00Z";
 
 type Files = BTreeMap<String, String>;
 
+/// What a generator published from one project.
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub(crate) struct Published {
+    /// A map from each published source file or passage to its pages, each with its heading ids.
+    sources: BTreeMap<String, BTreeMap<String, Vec<String>>>,
+}
+
 pub(crate) struct Project {
-    name: String,
+    pub(crate) name: String,
     root: TempDir,
-    /// A map from each source file to the unique marker word that identifies it in the output.
+    /// A map from each source file or passage to the unique marker word that identifies it in the output.
     words: BTreeMap<String, String>,
     /// The files that `site-gen` publishes although the other generator does not. The manual documents these
     /// differences.
@@ -38,7 +47,7 @@ impl Project {
     pub(crate) fn fixture(name: &str, content: &str) -> Self {
         let mut project = Self::new(format!("the fixture `{name}`"));
         for (path, text) in read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/adapters").join(name)) {
-            match path.starts_with(content) && path.ends_with(".md") && !path.ends_with("SUMMARY.md") {
+            match path.starts_with(content) && is_page(&path) && !path.ends_with("SUMMARY.md") {
                 true => project.source(&path, &text),
                 false => project.write(&path, &text),
             }
@@ -47,9 +56,7 @@ impl Project {
     }
 
     pub(crate) fn write(&self, path: &str, text: &str) {
-        let file = self.root.path().join(path);
-        fs::create_dir_all(file.parent().unwrap()).unwrap();
-        fs::write(file, text).unwrap();
+        write(&self.root.path().join(path), text);
     }
 
     pub(crate) fn text(&self, path: &str) -> String {
@@ -58,20 +65,55 @@ impl Project {
 
     /// Writes a source file with a unique word, so that the comparison can check whether each generator publishes it.
     pub(crate) fn source(&mut self, path: &str, text: &str) {
-        let word = format!("word{}x", self.words.len());
+        let word = self.word(path.to_owned());
         self.write(path, &format!("{text}\n\n{word}\n"));
-        self.words.insert(path.to_owned(), word);
     }
 
-    /// Runs a generator with a temporary output folder as its last argument, and returns the files that it wrote.
+    /// Like [`Project::source`], and appends `passages`. Each `@@` in them becomes a unique word.
+    pub(crate) fn source_with_passages(&mut self, path: &str, head: &str, passages: &[&str]) {
+        let mut text = head.to_owned();
+        for passage in passages {
+            text += "\n\n";
+            for (index, part) in passage.split("@@").enumerate() {
+                if index > 0 {
+                    text += &self.word(format!("word {index} of {passage:?}"));
+                }
+                text += part;
+            }
+        }
+        self.source(path, &text);
+    }
+
+    /// Adds files in folders that look like content, but that the configuration doesn't name.
+    pub(crate) fn add_stray_folders(&mut self) {
+        for path in ["NOTES.md", "content/plan.md", "content/customers.csv", "notes/index.md"] {
+            self.source(path, "---\ntitle: Stray\n---");
+        }
+    }
+
+    fn word(&mut self, source: String) -> String {
+        let word = format!("word{}x", self.words.len());
+        self.words.entry(source).or_insert(word).clone()
+    }
+
+    /// Returns a checksum (FNV-1a) of the project's files.
+    pub(crate) fn checksum(&self) -> String {
+        let files = read(self.root.path()).into_iter().flat_map(|(path, text)| (path + &text).into_bytes());
+        let bytes = files.filter(|byte| *byte != b'\r');
+        let hash = bytes.fold(0xcbf2_9ce4_8422_2325, |hash: u64, byte| {
+            (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
+        });
+        format!("{hash:016x}")
+    }
+
+    /// Runs a generator on a copy of the project, with an output folder as its last argument, and returns the files
+    /// that it wrote.
     fn build(&self, program: &str, arguments: &[&str]) -> Files {
-        let out = tempfile::tempdir().unwrap();
+        let out = tempfile::Builder::new().prefix("build").tempdir().unwrap();
+        let copy = out.path().join("project");
+        read(self.root.path()).iter().for_each(|(path, text)| write(&copy.join(path), text));
         let mut command = Command::new(program);
-        command
-            .args(arguments)
-            .arg(out.path().join("site"))
-            .current_dir(self.root.path())
-            .env("SITE_GEN_CACHE", "");
+        command.args(arguments).arg(out.path().join("site")).current_dir(copy).env("SITE_GEN_CACHE", "");
         let output = command.output().unwrap_or_else(|error| {
             panic!(
                 "cannot run `{program}`: {error}; install it with site-gen/tests/real_generators/install.sh"
@@ -90,39 +132,61 @@ impl Project {
         read(self.root.path()).into_iter().map(shown).collect()
     }
 
-    /// Builds the project with both `site-gen` and `program`, and compares the published files and their URLs.
-    /// `is_copy` returns whether an output file of the other generator only duplicates a page that has another URL.
+    /// Builds the project with `program`. `is_copy` returns whether an output file only duplicates a page that has
+    /// another URL.
+    pub(crate) fn publish(
+        &self,
+        program: &str,
+        arguments: &[&str],
+        is_copy: impl Fn(&str, &str) -> bool,
+    ) -> Published {
+        let mut files = self.build(program, arguments);
+        // Text that is only in a script or in a comment is not shown to readers.
+        files.retain(|url, _| !url.ends_with(".js"));
+        for (_, html) in files.iter_mut().filter(|(url, _)| url.ends_with(".html")) {
+            *html = html
+                .split("<!--")
+                .map(|part| part.split_once("-->").map_or(part, |(_, rest)| rest))
+                .collect();
+        }
+        let published = self.words.iter().filter(|(_, word)| files.values().any(|text| text.contains(*word)));
+        let sources = published.map(|(source, word)| {
+            let pages = files.iter().filter(|(url, html)| {
+                is_page(source) && url.ends_with(".html") && html.contains(word) && !is_copy(url, source)
+            });
+            (source.clone(), pages.map(|(url, html)| (url.clone(), heading_ids(html))).collect())
+        });
+        Published { sources: sources.collect() }
+    }
+
+    /// Builds the project with both `site-gen` and `program`, and compares the results.
     pub(crate) fn compare(
         &self,
         program: &str,
         arguments: &[&str],
         is_copy: impl Fn(&str, &str) -> bool,
     ) -> Counts {
+        self.compare_with(&self.publish(program, arguments, is_copy))
+    }
+
+    /// Builds the project with `site-gen`, and compares the published files and their URLs with `theirs`.
+    pub(crate) fn compare_with(&self, theirs: &Published) -> Counts {
         let own = ["build", "--demos", "none", "--date", DATE, "--out"];
-        let (ours, theirs) =
-            (self.build(env!("CARGO_BIN_EXE_site-gen"), &own), self.build(program, arguments));
+        let ours = self.build(env!("CARGO_BIN_EXE_site-gen"), &own);
         let (mut faults, mut counts) = (Vec::new(), Counts::default());
         for (source, word) in &self.words {
-            let has_word = |files: &Files| files.values().any(|text| text.contains(word));
-            let is_page = source.ends_with(".md");
-            match (has_word(&ours), has_word(&theirs)) {
-                (false, false) => counts.withheld += 1,
-                (true, false) if !self.also_published.contains(source) => {
+            match (ours.values().any(|text| text.contains(word)), theirs.sources.get(source)) {
+                (false, None) => counts.withheld += 1,
+                (true, None) if !self.also_published.contains(source) => {
                     faults.push(format!("only we publish {source}"))
                 }
-                (false, true) if !self.also_withheld.contains(source) => {
+                (false, Some(_)) if !self.also_withheld.contains(source) => {
                     faults.push(format!("only we withhold {source}"))
                 }
-                (true, true) if is_page => {
-                    let pages = theirs.iter().filter(|(url, html)| {
-                        url.ends_with(".html") && html.contains(word) && !is_copy(url, source)
-                    });
-                    for (url, html) in pages {
-                        counts.urls += 1;
-                        faults.extend(
-                            check_url(&ours, url, word, html).map(|fault| format!("{source}: {fault}")),
-                        );
-                    }
+                (true, Some(pages)) => {
+                    counts.urls += pages.len();
+                    let wrong = pages.iter().filter_map(|(url, ids)| check_url(&ours, url, word, ids));
+                    faults.extend(wrong.map(|fault| format!("{source}: {fault}")));
                 }
                 _ => {}
             }
@@ -157,8 +221,8 @@ pub(crate) fn assert_covered(all: impl Iterator<Item = Counts>) {
 }
 
 /// Checks that `url` leads to the page that contains `word` in the output of `site-gen`, and that the page has the
-/// heading ids of `original`.
-fn check_url(ours: &Files, url: &str, word: &str, original: &str) -> Option<String> {
+/// heading `ids`.
+fn check_url(ours: &Files, url: &str, word: &str, ids: &[String]) -> Option<String> {
     let Some(mut html) = ours.get(url) else { return Some(format!("{url} does not exist")) };
     if let Some((_, rest)) = html.split_once("content=\"0; url=") {
         let mut path: Vec<_> = url.split('/').collect();
@@ -177,10 +241,24 @@ fn check_url(ours: &Files, url: &str, word: &str, original: &str) -> Option<Stri
     if !html.contains(word) {
         return Some(format!("{url} leads to another page"));
     }
-    let ids = original.split("<h2 id=\"").skip(1).filter_map(|rest| rest.split('"').next());
-    let missing: Vec<_> =
-        ids.filter(|id| !id.is_empty() && !html.contains(&format!(" id=\"{id}\""))).collect();
+    let missing: Vec<_> = ids.iter().filter(|id| !html.contains(&format!(" id=\"{id}\""))).collect();
     (!missing.is_empty()).then(|| format!("{url} lacks the anchors {missing:?}"))
+}
+
+/// Returns the ids of a page's second-level headings, except those of Starlight's own layout.
+fn heading_ids(html: &str) -> Vec<String> {
+    let tags = html.split("<h2").skip(1).filter_map(|rest| rest.split('>').next());
+    let ids = tags.filter_map(|tag| tag.split_once(" id=\"")?.1.split('"').next());
+    ids.filter(|id| !id.is_empty() && !id.starts_with("starlight__")).map(str::to_owned).collect()
+}
+
+fn is_page(source: &str) -> bool {
+    source.ends_with(".md") || source.ends_with(".mdx")
+}
+
+fn write(file: &Path, text: &str) {
+    fs::create_dir_all(file.parent().unwrap()).unwrap();
+    fs::write(file, text).unwrap();
 }
 
 fn read(folder: &Path) -> Files {

@@ -1,7 +1,7 @@
 //! Compares the output of `site-gen` with that of Hugo.
 
-use crate::comparison::{Counts, DATE, Project, assert_covered};
-use crate::{HEADINGS, Random, seeds};
+use super::comparison::{Counts, DATE, Project, assert_covered};
+use super::{HEADINGS, Random, seeds};
 
 /// Groups of top-level settings, each setting as one line of YAML. At most one setting from each group applies.
 const SETTINGS: [&[&str]; 12] = [
@@ -148,6 +148,7 @@ fn seeded(seed: u64) -> Project {
 }
 
 #[test]
+#[ignore = "needs Hugo"]
 fn the_fixture_and_seeded_settings_agree() {
     let projects = [Project::fixture("hugo", "content/")].into_iter().chain(seeds(12).map(seeded));
     assert_covered(projects.map(|project| compare(&project)));

@@ -1,13 +1,20 @@
 #!/bin/sh
-# Installs the generators that the test `real_generators` compares with into FOLDER/bin. Put that folder on PATH to run the test.
+# Installs the generators that the ignored tests in this folder run into FOLDER/bin. Put that folder on PATH to run them.
+# With --all, it also installs Docusaurus, VitePress and Starlight. Jekyll comes from the system's package manager.
 set -eu
 
 HUGO=0.162.1
 MKDOCS=1.6.1
 MDBOOK=0.5.2
+DOCUSAURUS=3.10.2
+REACT=19.3.1
+VITEPRESS=1.6.4
+ASTRO=7.5.3
+STARLIGHT=0.43.3
+NODE=24.23.0
 
-if [ $# -ne 1 ]; then
-    echo "usage: $0 FOLDER" >&2
+if [ $# -lt 1 ] || [ "${2---all}" != --all ]; then
+    echo "usage: $0 FOLDER [--all]" >&2
     exit 2
 fi
 mkdir -p "$1/bin"
@@ -24,3 +31,23 @@ else
     cargo install --quiet --locked --root "$folder/mdbook" --version "$MDBOOK" mdbook
 fi
 ln -sf "$folder/mdbook/bin/mdbook" "$folder/bin/"
+
+[ $# -gt 1 ] || exit 0
+
+# Astro needs a newer Node.js than most systems have.
+node=node-$(node -p 'process.platform + "-" + process.arch')
+npm install --prefix "$folder/npm" --save-exact --ignore-scripts --no-audit --no-fund --loglevel error \
+    "@docusaurus/core@$DOCUSAURUS" "@docusaurus/preset-classic@$DOCUSAURUS" "react@$REACT" "react-dom@$REACT" \
+    "vitepress@$VITEPRESS" "astro@$ASTRO" "@astrojs/starlight@$STARLIGHT" "$node@$NODE"
+
+# These programs look for their packages in the project that they build.
+modules=$folder/npm/node_modules
+for program in astro docusaurus vitepress; do
+    cat >"$folder/bin/$program" <<END
+#!/bin/sh
+ln -s "$modules" node_modules
+export ASTRO_TELEMETRY_DISABLED=1 NO_UPDATE_NOTIFIER=1 DOCUSAURUS_NO_PERSISTENT_CACHE=true
+exec "$modules/$node/bin/node" "$modules/.bin/$program" "\$@"
+END
+    chmod +x "$folder/bin/$program"
+done

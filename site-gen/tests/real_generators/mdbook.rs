@@ -1,7 +1,7 @@
 //! Compares the output of `site-gen` with that of mdBook.
 
-use crate::comparison::{Counts, Project, assert_covered};
-use crate::{HEADINGS, Random, seeds};
+use super::comparison::{Counts, Project, assert_covered};
+use super::{HEADINGS, Random, seeds};
 
 const CHAPTERS: [&str; 7] = [
     "one.md",
@@ -32,18 +32,18 @@ fn seeded(seed: u64) -> Project {
     for chapter in CHAPTERS {
         let path = format!("{content}/{chapter}");
         project.source(&path, &format!("# Chapter\n\n{HEADINGS}"));
-        match random.one_in(4) {
-            true => project.also_published.push(path),
-            false => summary += &format!("- [Chapter](<{chapter}>)\n"),
+        if !random.one_in(4) {
+            summary += &format!("- [Chapter](<{chapter}>)\n");
         }
     }
     project.write(&format!("{content}/SUMMARY.md"), &summary);
     project.source(&format!("{content}/files/data.csv"), "");
-    project.source("NOTES.md", "# Outside the book");
+    project.add_stray_folders();
     project
 }
 
 #[test]
+#[ignore = "needs mdBook"]
 fn the_fixture_and_seeded_settings_agree() {
     let fixture = Project::fixture("mdbook", "text/");
     assert_covered([fixture].into_iter().chain(seeds(6).map(seeded)).map(|project| compare(&project)));

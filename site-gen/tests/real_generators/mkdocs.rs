@@ -1,7 +1,7 @@
 //! Compares the output of `site-gen` with that of MkDocs, without plugins.
 
-use crate::comparison::{Counts, Project, assert_covered};
-use crate::{HEADINGS, Random, seeds};
+use super::comparison::{Counts, Project, assert_covered};
+use super::{HEADINGS, Random, seeds};
 
 const PATTERNS: [&str; 9] = [
     "/internal/",
@@ -62,10 +62,12 @@ fn seeded(seed: u64) -> Project {
     for path in SOURCES {
         project.source(&format!("{content}/{path}"), if path.ends_with(".md") { HEADINGS } else { "" });
     }
+    project.add_stray_folders();
     project
 }
 
 #[test]
+#[ignore = "needs MkDocs"]
 fn the_fixture_and_seeded_settings_agree() {
     let fixture = Project::fixture("mkdocs", "docs/");
     // Keep only the basic settings, because the others need themes and plugins that aren't installed.

@@ -1,15 +1,19 @@
-//! Compares the output of `site-gen` with that of Hugo, MkDocs and mdBook, for the fixtures and for seeded combinations
-//! of settings.
+//! Compares the output of `site-gen` with that of the seven generators, for the fixtures and for seeded combinations of
+//! settings.
 //!
-//! The three programs must be on `PATH`; `install.sh` installs them. `SITE_GEN_TEST_DEPTH=full` tries more
-//! combinations.
-
-#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
+//! The ignored tests need the generators on `PATH`; `install.sh` installs them. Jekyll, Docusaurus, VitePress and
+//! Starlight are slow, so the other tests use their results in `recorded/`. To rewrite those, run the ignored tests
+//! with `UPDATE_GOLDEN=1`. For the other three, `SITE_GEN_TEST_DEPTH=full` tries more combinations.
 
 mod comparison;
+mod docusaurus;
 mod hugo;
+mod jekyll;
 mod mdbook;
 mod mkdocs;
+mod recording;
+mod starlight;
+mod vitepress;
 
 use std::ops::Range;
 

@@ -1,0 +1,54 @@
+//! Keeps the results of slow generators in `recorded/`, so that the comparisons can also run without those generators.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use super::comparison::{Project, Published, assert_covered};
+
+/// The results of one generator, by the name and checksum of each project.
+type Results = BTreeMap<String, Published>;
+
+fn file(generator: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/real_generators/recorded/{generator}.json"))
+}
+
+fn key(project: &Project) -> String {
+    format!("{}, checksum {}", project.name, project.checksum())
+}
+
+fn recorded(generator: &str) -> Results {
+    serde_json::from_str(&fs::read_to_string(file(generator)).unwrap()).unwrap()
+}
+
+/// Compares `site-gen` with the recorded results of `generator`.
+pub(super) fn replay(generator: &str, projects: &[Project]) {
+    let results = recorded(generator);
+    assert_covered(projects.iter().map(|project| {
+        let theirs = results.get(&key(project)).unwrap_or_else(|| {
+            panic!("{} has changed; run this module's ignored test with UPDATE_GOLDEN=1", project.name)
+        });
+        project.compare_with(theirs)
+    }));
+}
+
+/// Runs `generator` through `publish`, checks that its results are the recorded ones, and compares `site-gen` with them.
+pub(super) fn verify(generator: &str, projects: &[Project], publish: impl Fn(&Project) -> Published) {
+    let results: Results = projects.iter().map(|project| (key(project), publish(project))).collect();
+    if std::env::var_os("UPDATE_GOLDEN").is_some() {
+        fs::write(file(generator), to_json(&results)).unwrap();
+    }
+    assert_eq!(results, recorded(generator), "the recorded results differ from those of {generator}");
+    replay(generator, projects);
+}
+
+/// Formats the results with one line for each source.
+fn to_json(results: &Results) -> String {
+    let projects = results.iter().map(|(name, published)| {
+        let sources = serde_json::to_value(published).unwrap();
+        let lines = sources.as_object().unwrap().iter();
+        let lines = lines.map(|(source, pages)| format!("    {}: {pages}", serde_json::json!(source)));
+        format!("  {}: {{\n{}\n  }}", serde_json::json!(name), Vec::from_iter(lines).join(",\n"))
+    });
+    format!("{{\n{}\n}}\n", Vec::from_iter(projects).join(",\n"))
+}
