@@ -190,12 +190,25 @@ fn a_declared_language_is_one_whatever_its_folder_is_called() {
             "tagalog",
             "tl",
         ),
-        ((".vitepress/config.js", "export default { locales: { jp, v1: { lang: 'en' } } }"), "jp", "ja"),
+        (
+            (
+                ".vitepress/config.js",
+                "export default { srcDir: 'content', locales: { jp, v1: { lang: 'en' } } }",
+            ),
+            "jp",
+            "ja",
+        ),
         (("hugo.toml", "[languages.en]\n[languages.ast]"), "ast", "ast"),
         (("mkdocs.yml", "plugins:\n- i18n:\n    languages:\n    - locale: sw"), "sw", "sw"),
     ] {
         let translated = format!("content/{folder}/b.md");
-        let site = project(&[config, ("content/a.md", ""), (&translated, ""), (PAGE, "{{ page.language }}")]);
+        let site = project(&[
+            config,
+            SITE_TOML,
+            ("content/a.md", ""),
+            (&translated, ""),
+            (PAGE, "{{ page.language }}"),
+        ]);
         assert_eq!(page(&site, &format!("{folder}/b/")).trim(), tag);
         assert!(site.output.files.contains_key(&format!("{folder}/a/index.html")), "{folder}");
     }

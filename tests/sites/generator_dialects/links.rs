@@ -339,7 +339,12 @@ fn links_and_old_urls_lead_through_a_tools_redirects() {
             "old/index.html",
         ),
     ] {
-        let site = project(&[config, ("content/a.md", "[x](/old#part)"), ("content/new.md", "# N\n## Part")]);
+        let site = project(&[
+            config,
+            SITE_TOML,
+            ("content/a.md", "[x](/old#part)"),
+            ("content/new.md", "# N\n## Part"),
+        ]);
         assert!(page(&site, "a/").contains("new/index.html#part") && rules(&site).is_empty(), "{config:?}");
         assert!(String::from_utf8_lossy(&site.output.files[old]).contains("url="), "{config:?}");
     }
@@ -383,7 +388,7 @@ fn links_to_pages_that_a_tool_generates_are_reported_as_such_and_once() {
         ("astro.config.mjs", "[a](/shop) [b](/people/ann)"),
     ] {
         let pages = [("src/pages/shop.astro", ""), ("src/pages/people/[name].astro", "")];
-        let site = project(&[&pages[..], &[(config, ""), ("content/a.md", links)]].concat());
+        let site = project(&[&pages[..], &[(config, ""), SITE_TOML, ("content/a.md", links)]].concat());
         let dead =
             Vec::from_iter(shown_diagnostics(&site).into_iter().filter(|found| found.rule != "lost-url"));
         let [only] = &dead[..] else { panic!("{dead:?}") };

@@ -22,11 +22,14 @@ const DOCUSAURUS: (&str, &str, &str) = ("docusaurus.config.js", "", "docs/page.m
 const MDX: (&str, &str, &str) = ("docusaurus.config.js", "", "docs/page.mdx");
 const VITEPRESS: (&str, &str, &str) = ("docs/.vitepress/config.js", "export default {}\n", "docs/page.md");
 
+/// Makes `content/` the content folder if the configured generator has no folder of its own.
+const SITE_TOML: (&str, &str) = ("site.toml", "");
+
 /// The path of the page template that [`project`] writes, relative to the project's root.
 const PAGE: &str = "../theme/templates/page.html";
 const INDEX: &str = "../theme/templates/index.html";
 
-/// Builds a project without a `site.toml`. Each page contains only the site's title and its body.
+/// Builds a project. Each page contains only the site's title and its body.
 fn project(files: &[(&str, &str)]) -> Generated {
     let template = "{{ site.title }}|{{ page.html | safe }}";
     let project = Project::of(&[&[(PAGE, template), (INDEX, template)], files].concat());
@@ -60,7 +63,7 @@ fn check(markdown: &str, has: &[&str], lacks: &[&str], expected_messages: &[&str
 
 /// Builds a one-page project with another generator's configuration.
 fn configured(config: (&str, &str), markdown: &str) -> Generated {
-    project(&[config, ("content/index.md", markdown)])
+    project(&[config, SITE_TOML, ("content/index.md", markdown)])
 }
 
 /// Builds a project, and returns its home page's navigation as text, with each entry's children in parentheses. Also

@@ -202,7 +202,7 @@ fn every_visible_word_reaches_the_output_or_a_diagnostic() {
         let pages: Vec<_> =
             seeds.clone().map(|seed| (format!("content/p{seed}.{extension}"), page(seed))).collect();
         let files: Vec<_> = pages.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
-        let site = build(&[&files[..], &[config, ("content/a.png", "")]].concat());
+        let site = build(&[&files[..], &[config, ("site.toml", ""), ("content/a.png", "")]].concat());
         for (seed, (name, source)) in seeds.zip(&pages) {
             let own: Vec<_> = site
                 .report
