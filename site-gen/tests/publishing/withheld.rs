@@ -391,6 +391,15 @@ fn a_page_whose_layout_omits_its_text_is_withheld() {
     ];
     let withheld = ["content/a.md|layout: soon", "content/members/b.md", "content/c.md|type: members"];
     check(&hugo, &withheld, &["content/d.md", "content/members/e.md|layout: open"]);
+    let mkdocs = [
+        ("mkdocs.yml", "site_name: M\ntheme: {name: mkdocs, custom_dir: overrides}"),
+        ("overrides/soon.html", "<meta content=\"a\">{{ page.title }} is coming soon"),
+        ("overrides/plain.html", "{{ page.content }}"),
+        ("overrides/wide.html", "{% extends \"base.html\" %}"),
+    ];
+    let published =
+        ["docs/b.md|template: plain.html", "docs/c.md|template: wide.html", "docs/d.md|template: theme.html"];
+    check(&mkdocs, &["docs/a.md|template: soon.html"], &published);
 }
 
 #[test]

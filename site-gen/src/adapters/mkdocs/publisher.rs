@@ -9,11 +9,11 @@ use super::blog::Blog;
 use crate::Diagnostic;
 use crate::adapters::shared::exclusions::undecided;
 use crate::adapters::shared::files::Located;
-use crate::adapters::shared::plugins;
 use crate::adapters::shared::publisher::{
     Context, Publisher, Source, Verdicts, each, folder_url, lost_urls, page, without_extension,
 };
 use crate::adapters::shared::settings::{self, COMPUTED, Settings, strings};
+use crate::adapters::shared::{layouts, plugins};
 use crate::base::glob::{PatternSyntax, Patterns};
 use crate::base::path::{SourcePath, normal};
 use crate::base::{language, text, values};
@@ -39,6 +39,8 @@ pub(super) struct MkDocsPublisher {
     pub(super) blogs: Vec<Blog>,
     /// The patterns for the pages that the `exclude-search` plugin removes from the search index.
     unsearchable: Option<Patterns>,
+    /// The templates in `theme.custom_dir` that never output a page's text, without their extension.
+    textless_templates: Vec<String>,
 }
 
 impl MkDocsPublisher {
@@ -91,7 +93,13 @@ impl MkDocsPublisher {
         let excluded = excluded
             .filter_map(|entry| entry.split('#').next())
             .flat_map(|page| [page.to_owned(), format!("*/{page}")]);
+        let folder = settings.text(&["theme.custom_dir"]).map(|name| site.folder.join(&name));
+        let templates = folder.into_iter().flat_map(|folder| layouts::read(site, &folder));
         Self {
+            textless_templates: templates
+                .filter(|(_, text)| !may_output_text(text))
+                .map(|(name, _)| name)
+                .collect(),
             file: settings.main().map(|file| file.path.display().to_string()).unwrap_or_default(),
             content: site.content.clone(),
             has_file_urls,
@@ -141,6 +149,11 @@ impl MkDocsPublisher {
         if let Some(verdict) =
             blog.and_then(|blog| blog.refusal(&meta, context)).or(is_draft.then_some(Verdict::Draft))
         {
+            return verdict;
+        }
+        let template = meta["template"].as_str().and_then(|name| name.strip_suffix(".html"));
+        let textless = self.textless_templates.iter().find(|name| Some(name.as_str()) == template);
+        if let Some(verdict) = textless.and_then(|name| layouts::withhold(source, name, context)) {
             return verdict;
         }
         let stem = match blog {
@@ -237,6 +250,13 @@ impl Publisher for MkDocsPublisher {
         let mut defaults = FolderDefaults::new();
         each(sources, |source| self.verdict(source, &mut defaults, context))
     }
+}
+
+/// Whether a Jinja template mentions the page's text, or uses another template that might.
+fn may_output_text(template: &str) -> bool {
+    let tags = template.split('{').filter_map(|rest| Some(rest.split_once('}')?.0));
+    tags.flat_map(|tag| tag.split(|c: char| !c.is_alphanumeric()))
+        .any(|word| ["content", "markdown", "extends", "include", "import"].contains(&word))
 }
 
 /// The default front matter for the pages in each folder.

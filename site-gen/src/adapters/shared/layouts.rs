@@ -48,6 +48,6 @@ pub(in crate::adapters) fn withhold(
     let message = format!("this page is not published because {reason}");
     let note = Diagnostic::warning("ignored-setting", source.name(), message)
         .one_of(format!("pages with `{layout}`"));
-    context.diagnostics.push(note.hint("to publish the page, give it another `layout`").note());
+    context.diagnostics.push(note.hint("to publish the page, give it another layout").note());
     Some(Verdict::Withheld(reason))
 }
