@@ -11,7 +11,7 @@ const NAME_IN_CODE = /(?<![\w$])(?<=(?:([\w$]+)\??\.)?)[A-Za-z_$][\w$]*/g;
 /**
  * Returns the names that can complete a word, the most likely first.
  * @param {string} source the text to take names from
- * @param {string} owner the name before the word's dot, if there is one
+ * @param {string} owner the name before the dot, if the word is a member, as in `owner.word`
  * @param {string} word
  */
 function suggestNames(source, owner, word) {

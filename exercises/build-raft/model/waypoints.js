@@ -16,7 +16,7 @@ const exchange = (sender, receiver) => [...deliver([sender], receiver), ...deliv
 /** Delivers every message that still waits, and the replies. */
 const deliverAll = () => [{ timers: [], steps: 40, optional: true }];
 
-/** Lets `name` fire its timers and talk to `others` for some steps, or until a goal is reached. */
+/** Lets `name` fire timers and exchange messages with `others` for at most `steps` steps, or until `until` returns true. */
 const talk = (name, others, steps, until = () => false) => [{ groups: [[name, ...others]], timers: [name], until, steps, optional: true }];
 
 // Elections

@@ -1,5 +1,5 @@
-// A correct design, written from the course's pages alone: PreVote, CheckQuorum, one entry per message with pipelining, backing
-// off to the follower's commitIndex, a store on disk, and ReadIndex with a no-op only when a read needs one.
+// A correct design: PreVote, CheckQuorum, one entry per message with pipelining, log backtracking
+// to the follower's commitIndex, a store on disk, and ReadIndex with a no-op only when a read needs one.
 const WINDOW = 4;
 function init(self, peers) {
   return {

@@ -1,4 +1,4 @@
-// A correct design, written from the course's pages alone: slow timers, nested messages, backing off by a whole term, and
+// A correct design: slow timers, nested messages, log backtracking by a whole term, and
 // ReadIndex with a no-op.
 const PULSE_MS = 100;
 const init = (self, peers) => ({

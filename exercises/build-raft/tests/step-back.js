@@ -1,4 +1,4 @@
-// A correct design, written from the course's pages alone: commands wait for the next heartbeat, each refusal moves back by
+// A correct design: commands wait for the next heartbeat, each rejection moves the next index back by
 // one entry, and reads use ReadIndex with a no-op.
 function init(self, peers) {
   return { role: "follower", votes: [], next: {}, match: {}, commitIndex: 0,

@@ -110,7 +110,7 @@ impl Search {
             previous.filter(|link| link.is_from_search() && link.seed != 0 && options.mode == Mode::Check);
         let first =
             previous.as_ref().and_then(|link| tests.iter().position(|test| test.index == link.test.index));
-        // A basic mistake would fail any test, so the run without faults stays ahead and gives the failure its name.
+        // A basic mistake would fail any test, so the test without faults runs first and reports it.
         let mut queue = Vec::from_iter(0..tests.len());
         queue.sort_by_key(|index| (tests[*index].index > 0, Some(*index) != first));
         let retry = previous.filter(|_| first.is_some()).map(|link| Trial::retry(&link));
