@@ -77,7 +77,7 @@ class Completion {
   }
 
   /**
-   * Returns whether the list has used a key.
+   * Returns whether the list handled a key press.
    * @param {KeyboardEvent} event
    */
   handleKey({ key, shiftKey, ctrlKey, metaKey, isComposing }) {

@@ -130,8 +130,8 @@ class CodeEditor {
   }
 
   /**
-   * Blurs the code until the editor gets the focus or other code.
-   * @param {string} [reason] without one, the code is shown
+   * Blurs the code until the editor is focused or its code is replaced.
+   * @param {string} [reason] if omitted, the code is shown
    */
   cover(reason) {
     if (reason) this.element.dataset.cover = reason;
@@ -144,7 +144,7 @@ class CodeEditor {
 
   /**
    * Marks the line of an error until the next edit, and scrolls the editor to it. Returns whether the line exists.
-   * @param {number} [line] from 1; without one, the mark is removed
+   * @param {number} [line] 1-based; if omitted, the mark is removed
    */
   markError(line = 0) {
     this.#lines.querySelector(".is-wrong")?.classList.remove("is-wrong");
@@ -158,7 +158,7 @@ class CodeEditor {
 
   /**
    * Underlines the line of a syntax error until the next edit, without scrolling.
-   * @param {number} [line] from 1; without one, the mark is removed
+   * @param {number} [line] 1-based; if omitted, the mark is removed
    */
   markSyntaxError(line = 0) {
     this.#lines.querySelector(".is-invalid")?.classList.remove("is-invalid");
@@ -317,7 +317,7 @@ class CodeEditor {
   }
 
   /**
-   * Types a bracket or a quote that needs more than inserting. Returns whether it did.
+   * Handles a typed bracket or quote that needs more than a plain insertion. Returns whether it was handled.
    * @param {string} text
    */
   #typeSymbol(text) {

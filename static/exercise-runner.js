@@ -116,7 +116,7 @@ class Runner {
       if (target instanceof Element && target.closest('[data-do="share"]')) onShare(new Promise((resolve) => (this.#finishShare = resolve)));
     };
     this.#viewer.stage.addEventListener("click", startShare, { capture: true });
-    // Safari doesn't focus a button that is clicked, but its nearest focusable ancestor.
+    // Safari focuses a clicked button's nearest focusable ancestor instead of the button.
     this.element.tabIndex = -1;
     this.stepWithKeysIn(this.element);
   }

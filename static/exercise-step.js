@@ -239,7 +239,7 @@ class StepPanel {
   #report = null;
   /** @type {ShownGroup[]} */
   #groups = [];
-  /** The first group's table comes before the facts, and the others, such as the clients, come after them. */
+  /** The first group's table comes before the step's details, and the other tables, such as the clients', come after them. */
   #tables = ["State after the step", "State of the other nodes"].map((label) =>
     Object.assign(create("div", "exercise-nodes"), { role: "group", ariaLabel: translate(label), tabIndex: 0 }),
   );

@@ -6,7 +6,7 @@
 const PLAY_INTERVAL = 1200;
 /** Below this width in pixels, the timeline has its narrow layout. */
 const WIDE_TIMELINE_MIN = 480;
-/** A smaller picture would be hard to read, so it scrolls instead. */
+/** A smaller timeline would be hard to read, so it scrolls instead. */
 const TIMELINE_SCALE_MIN = 0.8;
 const LANES_SCALE_MIN = 0.7;
 
@@ -143,7 +143,7 @@ class RunViewer {
   playFreely() {
     return this.#attempt(async () => {
       await this.#showCluster(true);
-      // Free play hides the button that has led here.
+      // Free play hides the button that opened this view.
       this.#clusterButton.focus({ preventScroll: true });
       /** @type {HTMLElement | null} */ (this.stage.querySelector('[data-do="free-play"]'))?.click();
     });
@@ -195,13 +195,13 @@ class RunViewer {
     if (!this.#session || !this.#report) return;
     this.#picture.dataset.layout = this.#layout = this.#fittingLayout();
     this.#hiddenSteps.textContent = this.#routine.title = this.#report.hidden;
-    // The page's own simulator has drawn the picture and escaped all text in it.
+    // The page's own simulator has drawn the SVG and escaped all text in it.
     this.#picture.innerHTML = this.#session.timeline(this.#report, this.#layout);
     this.#picture.style.setProperty("--height", `${this.#picture.querySelector("svg")?.viewBox.baseVal.height ?? 0}px`);
     this.#fit();
   }
 
-  /** Shrinks the picture a little if it then needs no scrolling in a direction. */
+  /** Shrinks the timeline slightly if that avoids horizontal or vertical scrolling. */
   #fit() {
     const svg = this.#picture.querySelector("svg");
     if (!svg) return;
@@ -233,12 +233,12 @@ class RunViewer {
     this.select(correspondingStep(old.steps, this.#index, report.steps));
   }
 
-  /** @param {number} index is limited to the run */
+  /** @param {number} index is clamped to the run's steps */
   #showStep(index) {
     if (!this.#report) return;
     const last = this.#report.steps.length - 1;
     this.#index = Math.max(0, Math.min(index, last));
-    // A button that is really disabled would lose the focus.
+    // A button with the `disabled` attribute would lose the focus.
     this.#back.ariaDisabled = String(this.#index === 0);
     this.#next.ariaDisabled = String(this.#index === last);
     const hadFocus = this.#panel.element.contains(document.activeElement);
@@ -248,7 +248,7 @@ class RunViewer {
     this.#callbacks.onStep(this.#report.steps[this.#index]);
   }
 
-  /** Marks the selected step in the picture, and scrolls the picture but not the page to it. */
+  /** Marks the selected step, and scrolls the timeline to it without scrolling the page. */
   #markStep() {
     const picture = this.#picture;
     picture.querySelector(".is-selected")?.classList.remove("is-selected");

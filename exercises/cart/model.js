@@ -1,5 +1,5 @@
 const SHAPES = { phone: "phone", laptop: "laptop", tablet: "phone", tv: "laptop", pc: "laptop" };
-// Some names begin or end with others.
+// Some names are prefixes or suffixes of others.
 const FOODS = ["egg", "eggs", "eggplant", "milk", "buttermilk", "butter", "pea", "pear", "apple", "pineapple"];
 const KINDS = ["", "red", "green", "white", "fresh", "dried", "frozen", "baby", "wild", "sweet", "smoked", "canned"];
 const BATCH = 10;

@@ -3,7 +3,7 @@ const LEASE_MS = 170;
 const WORK_MS = 40;
 const RETRY_MS = 70;
 const ACQUIRE_MS = 400;
-// Where a token gains a digit or overflows an integer type.
+// The values at which a token gains a digit or overflows an integer type.
 const BOUNDARIES = [10, 100, 128, 256, 1000, 2 ** 16, 2 ** 31, 2 ** 32, 1e15];
 const GAPS = [2, 3, 5, 8, 10, 16, 100, 256, 1000, 2 ** 16, 2 ** 31, 2 ** 32, 1e12, 1e14];
 const ORDER = "add an order";

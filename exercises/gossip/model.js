@@ -44,7 +44,7 @@ const early = (values, node = listener) => ({
 
 const named = (nodes) => Object.fromEntries(nodes.map((node, index) => [`S${index + 1}`, node]));
 const cluster = (size) => named(Array(size).fill(peer));
-// The rows of the table in the task, after the first.
+// The settings for rows 2 to 4 of the table in task.md.
 const LARGE = { maxRequests: 6, maxMessages: 10000, maxInFlight: 2000 };
 const LONG = { maxRequests: 2, duration: 6000, settle: 8000, maxMessages: 20000, maxInFlight: 5000 };
 const BUSY = { minRequests: 60, maxRequests: 60, duration: 2000, settle: 8000, maxMessages: 100000, maxInFlight: 5000 };

@@ -1,5 +1,5 @@
 const RETRY_MS = 80;
-// Some amounts have no exact binary form, so truncating them to cents loses one.
+// Some amounts have no exact binary form, so truncating them to cents loses a cent.
 const AMOUNTS = [30, 30, 12.5, 19.99, 0.01, 4.35, 999999.99, 1000000];
 // Keys that a careless comparison confuses: by prefix, case, numeric value, hash, or with a receipt.
 const SIMILAR_KEYS = {

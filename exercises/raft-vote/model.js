@@ -1,7 +1,7 @@
 // Raft (Ongaro and Ousterhout, 2014, Figure 2). An entry is just its term, and AppendEntries always starts at the
 // beginning of the log. A new leader appends an entry at once.
 const HEARTBEAT_MS = 60;
-// Starting points for the last term and the length of a log, on both sides of each new digit.
+// Starting points for the last term and the length of a log, around the values at which a number gains a digit.
 const TERMS = [1, 2, 3, 9, 10, 11, 99, 100, 119, 120];
 const LENGTHS = [0, 1, 2, 3, 4, 9, 10, 11, 99, 100, 119, 120];
 const CELLS_MAX = 8;
@@ -173,7 +173,7 @@ const NO_NEEDLESS_REFUSAL = {
   },
 };
 
-// The scripted tests play on after a wrong vote, to show the damage that it does.
+// The scripted tests continue after a wrong vote, to show the damage that it does.
 const HARM = {
   "At most one leader per term"({ history, cite }) {
     const second = history.at(-1);
@@ -269,7 +269,7 @@ exercise({
     { name: "A long run with random faults", minRequests: 40, maxRequests: 40, duration: 2000, steps: 400, schedules: 3 },
     {
       name: "A voter takes part in 120 elections",
-      // Only the requests arrive, so nobody wins.
+      // Only the requests arrive, so no candidate wins.
       script: Array(120).fill({ ...among(["S1", "S2"], "S1", "time out"), block: [["S2", "S1"]] }),
       steps: 40,
       schedules: 1,

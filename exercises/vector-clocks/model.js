@@ -61,7 +61,7 @@ function rivalsOf(latest, history) {
 }
 
 // If a clock looks like a vector but miscounts its past, the mistake is in `tick` or `merge`, not in `compare`. This only
-// words the explanation: any clock that compares correctly passes.
+// affects the explanation: any clock that compares correctly passes.
 function miscount(events, history, cite) {
   const isMiscounted = ({ clock, past }) =>
     Array.isArray(clock) && clock.length === past.length && clock.every(Number.isInteger) && `${clock}` !== `${past}`;
@@ -94,7 +94,7 @@ const onProcesses = (count, bursts, test) => ({
   },
 });
 
-// `name` has about 300 events. `behind` hears only of its first few, and `informed` of more and more.
+// `name` has about 300 events. `behind` learns of only the first few, and `informed` keeps learning of more.
 const longCounter = (count, name, behind, informed) =>
   onProcesses(count, ["16 events"], {
     name: `${name} has 300 events among ${count} processes`,

@@ -17,7 +17,7 @@ const USAGE = `Usage: node grade.mjs SITE EXERCISE SOLUTIONS [OPTIONS]
   --jobs N           the number of solutions to grade at once (default: one per core)
   --timeout SECONDS  the time limit for each solution (default: 1800)`;
 
-/** The editor's limit. */
+/** The editor's limit on the size of a solution. */
 const CODE_BYTES_MAX = 100_000;
 /** Milliseconds between reports on the solutions that are still running. */
 const PROGRESS_INTERVAL = 10_000;
@@ -55,7 +55,7 @@ function findSolutions(folder) {
 }
 
 /**
- * Students choose their files' names, which must not control the terminal.
+ * Students choose their files' names, so a name must not send control characters to the terminal.
  * @param {string} text
  */
 const printable = (text) => text.replace(/\p{Cc}/gu, "?");

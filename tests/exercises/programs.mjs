@@ -13,7 +13,7 @@ export const request = (operation, seed) => [operation, 0, "A", "onStart", seed,
 /** @param {string} body */
 const main = (body) => `function main() {\n${body}\n}`;
 
-/** Each must return what it does without instrumentation. */
+/** Each program must return the same value with and without instrumentation. */
 export const PROGRAMS = [
   main("const list = [1, 0, 0, 0, 0]; while (list.at(-1) === 0) list.length--; return [list, list[2], Object.keys(list)];"),
   main("const list = [1, 2, 3, 4]; for (const size of [3, 2, 1]) list.length = size; list.length = 3; return list;"),
@@ -70,10 +70,10 @@ export const ERRORS = [
 /** @param {string} place An expression for an object that might outlive a call. */
 const countIn = (place) => main(`const place = ${place}; return (place.count = (place.count ?? 0) + 1);`);
 
-/** The errors with which a program may be stopped from counting. */
+/** The acceptable errors for a program that tries to count its calls. */
 export const REFUSED_CHANGE = /can't be changed|was changed|not defined|constant/;
 
-/** Each would count its calls if it could. */
+/** Each program tries to keep a counter between calls. */
 export const HIDING_PLACES = [
   "const main = ((count) => () => ++count)(0);",
   `class A { static count = 0 }\n${main("return ++A.count")}`,

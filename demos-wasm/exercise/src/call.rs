@@ -30,7 +30,7 @@ pub(crate) struct Response {
     pub(crate) effects: Vec<Effect>,
 }
 
-/// A use of `out`.
+/// One call to a method of `out`.
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Effect {
     Send(NodeId, Json),
@@ -42,7 +42,7 @@ pub(crate) enum Effect {
     },
     CancelTimer(String),
     Record(Json),
-    /// The hash of the kind of moment that the model marks.
+    /// The hash of the event kind that the model passed to `out.mark`.
     Mark(u64),
     Note(String),
     Log(String),

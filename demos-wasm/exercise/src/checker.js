@@ -34,7 +34,7 @@
  * @property {string} [previous] A run that failed before, to be tried first.
  * @property {number} [seed]
  * @property {boolean} [keepGoing] Whether to run the remaining tests after a failure.
- * @property {string} [only] A part of the names of the tests to run.
+ * @property {string} [only] Runs only the tests whose names contain this text.
  */
 
 /** How long a search runs before it reports its progress and lets other tasks run, in milliseconds. */

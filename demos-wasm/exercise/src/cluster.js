@@ -1,6 +1,6 @@
 // The cluster view: the demos' player, on a run of the reader's code.
 //
-// The player produces HTML, so it runs in the page, where the code can't. Each operation therefore goes to a simulator in the sandbox
+// The player produces HTML, so it runs in the page, unlike the reader's code. Each operation therefore goes to a simulator in the sandbox
 // first, which returns only the results of the calls that it made. The page's simulator then repeats the operation with those results,
 // which it validates and escapes like any others.
 
@@ -10,7 +10,7 @@
 /** A failure with more steps than this plays at double speed, which is `DOUBLE_SPEED` in the player's list of speeds. */
 const SHORT_FAILURE_STEPS = 20;
 const DOUBLE_SPEED = 3;
-/** The player's inputs whose default action is to scroll. It would ask to prevent that only after the event is over. */
+/** The player's inputs whose default action is to scroll. The player would cancel that action only after the event has ended. */
 const SCROLLING_INPUT = /^key ( |ArrowLeft|ArrowRight|Home|End)$/;
 
 /** The page's simulator, in lockstep with one in a sandbox. */
@@ -41,7 +41,7 @@ class Lockstep {
    * @template T
    * @param {string[]} request
    * @param {() => T} repeat
-   * @param {() => boolean} [isObsolete] Asked when it is the operation's turn.
+   * @param {() => boolean} [isObsolete] Called just before the operation starts.
    * @returns {Promise<T | undefined>}
    */
   perform(request, repeat, isObsolete) {
@@ -63,7 +63,7 @@ class Lockstep {
 /** @param {HTMLElement} figure */
 const figureFacts = (figure) => ["exercise", figure.dataset.settings, figure.id, "", "", "", ""].join("\n");
 
-/** The player, without a question and without control of the page's URL. Its pack is a `Lockstep`'s. */
+/** The player, without a question and without control of the page's URL. It uses the pack of a `Lockstep`. */
 class ExerciseFigure extends PackFigure {
   /** @param {HTMLElement} figure */
   facts(figure) {
@@ -117,7 +117,7 @@ class ExerciseFigure extends PackFigure {
   }
 }
 
-/** One showing of a run. */
+/** Displays one run in the player. */
 class ClusterView {
   /**
    * @param {WebAssembly.Module} simulator
@@ -145,7 +145,7 @@ class ClusterView {
     const player = await lockstep.perform(["page.mount", figureFacts(figure)], () => {
       // The page's own simulator has escaped all text in it.
       figure.innerHTML = `<div class="demo-stage">${stage}</div>`;
-      // After a click, patch.js keeps a figure in view until the reader scrolls, and the old one is about to go.
+      // After a click, patch.js keeps a figure in view until the reader scrolls, and the old figure is about to be removed.
       dispatchEvent(new Event("wheel"));
       container.replaceChildren(figure);
       return new ExerciseFigure(lockstep.pack, figure);
@@ -155,7 +155,7 @@ class ClusterView {
     animateTokens(figure);
     const position = Number(figure.dataset.position);
     if (status === "failed" && position > SHORT_FAILURE_STEPS) player.perform("page.input", [`speed ${DOUBLE_SPEED}`]);
-    // A link that was made in the middle of a run opens there.
+    // A link that was made in the middle of a run opens at that point.
     const isLinked = tried === undefined && position > 0;
     if (!isLinked) for (const input of ["seek 0", "play"]) player.perform("page.input", [input]);
     await lockstep.queue;

@@ -1,4 +1,4 @@
-// What both engines share, and the engine that uses the host's own JavaScript. `interpreter.js` has the other one.
+// The code that both engines share, and the engine that uses the host's own JavaScript. `interpreter.js` has the Boa engine.
 
 /* global exerciseEnvironment, exerciseHarness, exerciseKit, exerciseLockdown, exerciseMonitor, exerciseRealm, exerciseSeal */
 /* global explainFailure, instrument */

@@ -23,7 +23,7 @@ function exerciseEnvironment(ran, fastJson) {
    */
   function findInvalid(value, depth) {
     const type = typeof value;
-    // Every value takes a byte, so there is no need to look at more of them than fit.
+    // Every value takes at least one byte, so the size limit also bounds how many values to visit.
     if (--remainingValues < 0 || type === "string" || type === "boolean" || value === null) return undefined;
     if (type === "number") return value - value === 0 ? undefined : { path: [], what: String(value) };
     if (type !== "object") return { path: [], what: type === "function" ? "a Function" : type === "bigint" ? `${value}n` : String(value) };
@@ -94,7 +94,7 @@ function exerciseEnvironment(ran, fastJson) {
   function log(...values) {
     if (logs.length > LOGS_MAX) return;
     const show = (/** @type {unknown} */ value) => (typeof value === "object" && !(value instanceof Error) ? fingerprint(value) : String(value));
-    // The cut must not split a surrogate pair.
+    // Truncation must not split a surrogate pair.
     const text = values.map(show).join(" ").slice(0, 1000).replace(/[\ud800-\udbff]$/, "");
     logs.push(logs.length < LOGS_MAX ? text : "(further lines are omitted)");
   }

@@ -1,9 +1,9 @@
-// Words the failure of a call, in the same way for every engine.
+// Formats the error of a failed call, in the same way for every engine.
 
 /* exported explainFailure, TOO_DEEP, TOO_LARGE, TOO_LONG */
 
 /**
- * `line` and `column` count from 1, in the reader's code. `lines` and `logs` go as far as the call got.
+ * `line` and `column` count from 1, in the reader's code. `lines` and `logs` cover the call up to the error.
  * @typedef {{ message: string, line?: number, column?: number, function?: string, lines?: number[], logs?: string[] }} CodeError
  */
 
@@ -51,7 +51,7 @@ function failureMessage({ kind, text }, site) {
     return `TypeError: ${site.text} is undefined or null, so it has no ${site.type === "Iteration" ? "elements" : "properties"}`;
   }
   if (kind !== "thrown") return LIMIT_MESSAGES[kind];
-  // Engines quote the instrumented callee. A built-in function that is passed something else than a function quotes that value.
+  // Engines quote the instrumented callee. A built-in function that is passed something other than a function quotes that value.
   const [, callee] = /^TypeError: (?:(.*?) is not a (?:function|constructor)|not a (?:callable function|constructor))/s.exec(text) ?? [];
   const name = /[\w$]*$/.exec(site.text ?? "")?.[0] ?? "";
   const isAboutCallee = callee ? callee.endsWith(name) || /[)\]]$/.test(callee) : /^TypeError: not a c/.test(text);
@@ -73,7 +73,7 @@ function explainFailure(failure, sites, model) {
   if (inCode.length > 0) return { ...error, line: inCode[0].line, column: inCode[0].column, function: inCode.find((site) => site.function)?.function };
 
   const [{ line, type }] = stack;
-  // What the harness or the model throws on purpose is about the reader's code already.
+  // Errors that the harness or the model throws deliberately already describe the reader's code.
   const isDeliberate = failure.kind === "thrown" && /\bthrow\b/.test(model.split("\n")[line - 1] ?? "");
   if (type === "Harness" || type === "ThrowStatement" || isDeliberate) return error;
   const last = sites[failure.last];

@@ -203,13 +203,13 @@ function exerciseHarness(environment, solution, define, kit) {
     try {
       step(test, request);
     } catch {
-      // The step has already reported this error. What ran before it is still of use.
+      // The step has already reported this error. The trace up to the error is still useful.
     }
     return JSON.stringify({ calls: calls.slice(0, 12), lines: environment.takeLines(), logs: environment.takeLogs() });
   }
 
   /**
-   * The argument of properties and waypoints. It parses only what is read, and notes whether any state was.
+   * The argument of properties and waypoints. It parses only what is read, and records whether any node's state was read.
    * @param {Data} test
    * @param {string[]} request
    */

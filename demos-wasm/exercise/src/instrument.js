@@ -1,5 +1,5 @@
 // Rewrites the reader's code and the model so that they report to `monitor.js`. The result counts loop iterations and calls, and
-// knows where it is, so limits and error positions are the same in every engine.
+// tracks its source position, so limits and error positions are the same in every engine.
 
 /// <reference path="vendor/global.d.ts" />
 /* global acorn */
@@ -8,7 +8,7 @@
 /** @typedef {{ type: string, start: number, end: number } & Record<string, any>} SyntaxNode A node of an ESTree. */
 
 /**
- * A place that the running code can be at. `text` is the source of a callee, or of a value that must not be undefined or null.
+ * A source position in the running code. `text` is the source of a callee, or of a value that must not be undefined or null.
  * @typedef {{ isModel: boolean, line: number, column: number, function?: string, text?: string, type: string }} Site
  */
 
@@ -22,7 +22,7 @@
  */
 
 const RESERVED_NAME = /^__(run|ran|value|depth|saved|unused\d+)$/;
-/** These names give access to data that no variable or property leads to, or tell whether an object is frozen. */
+/** These names give access to data that no variable or property leads to, or reveal whether an object is frozen. */
 const UNSEALABLE_NAME = /^(arguments|bind|Proxy|Reflect|toStringTag|isFrozen|isSealed|isExtensible)$/;
 const IS_LOOP = /^(For|ForIn|ForOf|While|DoWhile)Statement$/;
 const IS_FUNCTION = /^(FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/;
@@ -297,7 +297,7 @@ class Instrumenter {
   }
 
   /**
-   * Reports a value by name if it is undefined or null, which engines word differently.
+   * Reports a value by name if it is undefined or null, because engines word that error differently.
    * @param {SyntaxNode} value
    * @param {SyntaxNode} place
    * @param {string} type
@@ -326,7 +326,7 @@ class Instrumenter {
   /**
    * Boa keeps a variable that no closure captures in a register. It then reads the first `i` of `i + i++` too late, and doesn't notice
    * that a `case` has skipped a declaration. It also doesn't truncate an array whose length it sets through an inline cache, and it
-   * leaves the key of a nested pattern in the rest.
+   * leaves the key of a nested pattern in the rest object.
    * @param {SyntaxNode} node
    * @param {SyntaxNode} [parent]
    */
@@ -342,7 +342,7 @@ class Instrumenter {
       const names = statements.filter((/** @type {SyntaxNode} */ { type }) => /^(Variable|Class)Declaration$/.test(type)).flatMap(boundNames);
       if (names.length > 0) this.wrap(statements[0], (text) => `()=>[${names}];${text}`);
     }
-    // It caches a constant's value in a register even if it is captured, unless a pattern binds it.
+    // Boa caches a constant's value in a register even if it is captured, unless a pattern binds it.
     if (node.kind === "const" && parent?.type === "SwitchCase") {
       for (const { id, init } of node.declarations) for (const part of [id, init]) this.wrap(part, (text) => `[${text}]`);
     }

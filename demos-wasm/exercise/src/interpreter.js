@@ -14,8 +14,8 @@
  */
 
 /**
- * The function calls and loop iterations of the interpreter that one call may take. This leaves room for the budget in `monitor.js`,
- * and ends what that can't count, such as a regular expression that backtracks.
+ * The limit on the interpreter's function calls and loop iterations in one call. This leaves room for the budget in `monitor.js`,
+ * and stops work that the monitor can't count, such as a regular expression that backtracks.
  */
 const INTERPRETER_FUEL = 2_000_000_000;
 /** Well below what any browser's stack holds, so that all of them give the same result. */

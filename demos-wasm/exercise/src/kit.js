@@ -39,7 +39,7 @@ function exerciseKit() {
   const CLIENT_OPTIONS = ["servers", "operations", "timeout", "broadcast", "shape"];
 
   /**
-   * A few words for an operation, such as `x=1`.
+   * A short label for an operation, such as `x=1`.
    * @param {KitOperation} operation
    */
   const describe = ({ op, key, value, expected }) => {

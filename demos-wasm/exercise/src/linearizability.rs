@@ -9,7 +9,7 @@ use crate::json::Json;
 use crate::program::CodeError;
 use crate::summary::plain;
 
-/// The effort after which the checker gives up on a key, without reporting a violation.
+/// The search budget after which the checker gives up on a key, without reporting a violation.
 const CONFIGURATIONS_MAX: usize = 100_000;
 
 /// The operations on a key-value store in one run.

@@ -8,11 +8,11 @@ use crate::demo::{Exercise, NamedExercise};
 use crate::model::{self, Model};
 use crate::simulation::Simulation;
 
-/// The bits of a seed above this one are the index of the run's test, so that links which the player writes keep it.
+/// A seed's bits above this position hold the index of the run's test, so that the player's links preserve the index.
 const TEST_SHIFT: u32 = 40;
-/// Starts the field with the hash of a run. It has no `=`, so that the player doesn't read it as an option.
+/// The prefix of the field that holds a run's hash. It has no `=`, so that the player doesn't read it as an option.
 const CHECKSUM: &str = "sum-";
-/// The most steps that are replayed for a link.
+/// The maximum number of steps that are replayed for a link.
 const STEPS_MAX: usize = 400_000;
 
 const DAMAGED: &str = "The run in this link is damaged or incomplete";

@@ -98,7 +98,7 @@ function exerciseLockdown(additions, shared, charge) {
     replace(original.prototype, "constructor", host.RegExp);
   }
 
-  /** Makes the usual ways of allocating a large array count against the budget, so that a loop of them ends before memory does. */
+  /** Makes the usual ways of allocating a large array count against the budget, so that an allocating loop stops before memory runs out. */
   function chargeAllocations() {
     // Each cost is for one element. Boa takes as long to fill an element as to repeat a loop.
     const methods = /** @type {[Data, string, number][]} */ ([[Array.prototype, "fill", 1], [Array.prototype, "concat", 1 / 8], [Array, "from", 1]]);

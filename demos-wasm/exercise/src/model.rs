@@ -165,7 +165,7 @@ pub(crate) struct Waypoint {
     pub(crate) has_plan: bool,
 }
 
-/// The faults that remain while a test settles, and the requests that are made then.
+/// The faults that remain during the settling period, and the requests made at its start.
 #[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub(crate) struct Ending {

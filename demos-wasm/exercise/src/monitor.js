@@ -18,9 +18,9 @@
  * @param {number} firstModelSite
  */
 function exerciseMonitor(firstModelSite) {
-  /** The loop iterations and function calls that one call may take. */
+  /** The limit on loop iterations and function calls in one call. */
   const BUDGET = 2_000_000;
-  /** Once the budget is spent, the code runs this much longer, to show which loop doesn't end. */
+  /** Once the budget is spent, the code runs this much longer, to identify the endless loop. */
   const OVERRUN = 20_000;
   const DEPTH_MAX = 500;
   /** The site at which each running function was called, by its depth. */
@@ -143,7 +143,7 @@ function exerciseRealm(parts, program) {
     reset();
   }
 
-  /** Evaluates both files afresh, which discards whatever the last call left in their closures, classes, and functions. */
+  /** Evaluates the code and the model again, which discards whatever the last call left in their closures, classes, and functions. */
   function connect(defineModel = define) {
     begin();
     const variables = evaluate();

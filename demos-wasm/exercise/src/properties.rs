@@ -169,7 +169,7 @@ impl Observer {
     fn flood(&self, world: &World<ScriptNode>) -> Option<String> {
         let model = model();
         let Model { max_in_flight, max_messages, .. } = *model;
-        // With named tests, there is room for every node to poll every 5 ms, and for a timeout before every message.
+        // With named tests, the limit allows every node to poll every 5 ms, plus one timeout for every message.
         let polls = model.deadline() / 5 * model.nodes.len() as u64;
         let timeouts_max = TIMEOUTS_MAX.max(if model.has_named_tests() { polls + max_messages } else { 0 });
         if world.flights().len() as u64 > max_in_flight {
@@ -183,7 +183,7 @@ impl Observer {
 }
 
 impl Failure {
-    /// Describes the failure in the form that the engine keeps.
+    /// Describes the failure in the form that the engine stores.
     fn evidence(self) -> String {
         match self {
             Self::Error(CodeError { message, .. }) | Self::Flood(message) => message,

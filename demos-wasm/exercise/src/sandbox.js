@@ -15,7 +15,7 @@
  * @typedef {(port: MessagePort, onError: () => void) => () => void} Launcher
  */
 
-/** The watchdog counts ticks without a message, not time, so that a suspended tab doesn't set it off. */
+/** The watchdog counts ticks without a message, not time, so that a suspended tab doesn't trigger it. */
 const WATCHDOG_TICK_TIME = 250;
 const WATCHDOG_TICKS = { start: 80, call: 16 };
 /** How long the frame's first message may take after the frame has loaded, and how long loading may take, in milliseconds. */
@@ -106,7 +106,7 @@ async function loadBytes({ wasm, base64, variable }, base) {
     if (!response.ok) throw new Error(`cannot load ${response.url}: status ${response.status}`);
     return new Uint8Array(await response.arrayBuffer());
   }
-  // From disk, browsers refuse `fetch`.
+  // Browsers block `fetch` on a page that is opened from disk.
   await new Promise((resolve, reject) => {
     const script = document.createElement("script");
     script.src = new URL(base64, base).href;
@@ -159,7 +159,7 @@ class SandboxFactory {
     this.interpreter = interpreter;
     /** @type {"native" | "boa"} */
     this.engine = interpreter ? "boa" : "native";
-    /** The sandbox that showed that the launcher works, until it is used. */
+    /** The sandbox that was started to test the launcher, kept until its first use. */
     this.spare = /** @type {Sandbox | undefined} */ (undefined);
   }
 

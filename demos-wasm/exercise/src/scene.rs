@@ -18,7 +18,7 @@ const ROWS_MAX: usize = 4;
 const MESSAGES_MAX: usize = 40;
 const PAYLOAD_CHIPS_MAX: usize = 4;
 const NARROW_HEIGHT: i64 = 420;
-/// The most nodes that fit in a drawing of the usual height. More are drawn in two longer columns.
+/// The maximum number of nodes that fit in a drawing of the usual height. More are drawn in two longer columns.
 const COMPACT_NODES_MAX: i64 = 6;
 /// The distance between the nodes of a long column, in a wide and in a narrow drawing.
 const COLUMN_PITCH: (i64, i64) = (136, 106);

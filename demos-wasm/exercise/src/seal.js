@@ -35,7 +35,7 @@ function exerciseSeal(roots, captures, builtIns) {
       checks.push(() => Object.is(read(), value));
     }
   }
-  // The loop also visits what it adds.
+  // The loop also visits the items that it appends.
   for (const object of objects) {
     if (Object(object) !== object || builtIns.has(object)) continue;
     if (!/ (Object|Array|Function|GeneratorFunction|RegExp|Error|Map|Set)\]/.test(Object.prototype.toString.call(object))) return undefined;

@@ -1,4 +1,4 @@
-// What the workbench calls: runs and checks a reader's code, and shows the result. `site-gen` puts this file into one scope with
+// The workbench's interface: runs and checks a reader's code, and shows the result. `site-gen` puts this file into one scope with
 // pack.js and the other scripts in this folder.
 
 /* global BoaEngine, Checker, ClusterView, NativeEngine, OUTCOME_SHAPE, PROGRESS_SHAPE, REPORT_SHAPE, SandboxFactory, SandboxStopped */

@@ -129,7 +129,7 @@ impl Simulation {
         node.and_then(|id| self.process(id).last_call.as_deref()).map_or(&[], |call| call.effects())
     }
 
-    /// The kinds of moment that the last step marked, each with the node that took the step.
+    /// The kinds of event that the last step marked, each with the node that took the step.
     pub(crate) fn marks(&self) -> Vec<(NodeId, u64)> {
         let node = self.log.last().and_then(|entry| entry.node);
         let mark =

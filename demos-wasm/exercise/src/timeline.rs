@@ -100,7 +100,7 @@ fn message(
     let fate = match (fate.as_str(), ended) {
         ("delivered", Some(step)) => Fate::Delivered(step),
         ("lost", _) => Fate::Lost,
-        // A message whose delivery is folded away has no step to point at.
+        // A message whose delivery is hidden has no step to point at.
         ("pending" | "delivered", _) => Fate::Pending,
         _ => return Err("A message's fate must be `delivered`, `lost` or `pending`.".into()),
     };

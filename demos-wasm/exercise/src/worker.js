@@ -1,4 +1,4 @@
-// The far side of a `Sandbox`: runs one version of the reader's code, and responds to the page's requests with JSON.
+// The remote end of a `Sandbox`: runs one version of the reader's code, and responds to the page's requests with JSON.
 
 /* global BoaEngine, Checker, NativeEngine, hostGlobals, instantiateSimulator, packCall */
 /* exported serveSandbox */

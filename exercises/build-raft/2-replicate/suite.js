@@ -3,7 +3,7 @@
 /** The keys of a test in which one more write must reach every log at the end. */
 const thenPut = () => ({ ending: { requests: [["Ann", "put"]] } });
 
-/** S1 copies entries to S2, loses them to S3, and is elected again. Unless `isLate`, it got S2's replies in time. */
+/** S1 copies entries to S2, S3 overwrites them on S1, and S1 is reelected. Unless `isLate`, S1 got S2's replies in time. */
 const leadTwice = (isLate) => [
   ...elect("S1", "S2", "S3", "S4", "S5"), ...lose(), ...append("S1", "Ann"), ...append("S1", "Ben"), ...copy("S1", ["S2"]),
   ...(isLate ? [] : [...deliver(["S2"], "S1"), ...lose()]),

@@ -1,6 +1,6 @@
 // The tests that stage 4 adds.
 
-/** S1 copies its log to S4. That makes two of five servers, whatever S1 remembers of S2. */
+/** S1 copies its log to S4. Only two of five servers then have it, whatever S1 has recorded about S2. */
 const copyToS4 = () => [...copy("S1", ["S4"]), ...deliver(["S4"], "S1")];
 
 /** `follower` refuses several heartbeats in a row, which in some designs moves `nextIndex` far back. Then it catches up. */

@@ -30,7 +30,7 @@ function cluster(servers, clientCount = 0, requests = ["put"], node = server) {
   return { nodes, faults: { loss: true, duplication: true, delay: true, partition: true, crash: STAGE >= 3 ? servers : [] } };
 }
 
-/** Roles, ranks of terms, and shapes of logs, without the servers' names. The search extends runs that reach a new one. */
+/** Summarizes roles, term order, and log shapes, without server names. The search extends runs that reach a new summary. */
 function abstractState({ nodes, down }) {
   const names = Object.keys(nodes).filter(isServer);
   const terms = new Set();

@@ -1,4 +1,4 @@
-// The safety properties. Each reads the records of server.js, and holds from the stage that states it.
+// The safety properties. Each reads the records of server.js, and applies from the stage that introduces it.
 
 /**
  * Calls `visit(record, logs, removed)` for each record until it returns a sentence. `logs` has each server's entries after

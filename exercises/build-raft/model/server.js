@@ -102,7 +102,7 @@ function watch(state, out, call, isStart = false) {
 
 function showServer(state) {
   const shown = { role: state.role };
-  // The table is narrow, so the vote gives way to the later stages' fields.
+  // The table is narrow, so the later stages' fields replace the vote.
   const names = STAGE < 4 ? ["term", "votedFor"] : ["term", "commitIndex", "data"];
   for (const name of isLeader(state) ? [...names, "nextIndex", "matchIndex"] : names) {
     if (state.disk?.[name] !== undefined) (shown.disk ??= {})[name] = state.disk[name];
@@ -126,7 +126,7 @@ const server = {
     }
     const { result, before, after } = watch(state, out, (own) => solution.onMessage(state, from, message, own));
     const count = after.log.filter((name, index) => name !== before.log[index]).length;
-    // The follower may also have stored entries that it had buffered, so the message itself decides where it can.
+    // The follower may also have stored entries that it had buffered, so count the message's own entries where possible.
     if (count > ENTRIES_PER_MESSAGE && !after.isLeader && (entriesIn(message)?.length ?? count) > ENTRIES_PER_MESSAGE) {
       throw new RangeError(`${out.self} takes ${count} entries from one message, but a message may carry at most ${ENTRIES_PER_MESSAGE}`);
     }

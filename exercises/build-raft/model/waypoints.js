@@ -26,7 +26,7 @@ function elect(candidate, ...voters) {
   const groups = [[candidate, ...voters]];
   const outranks = (other, state) => isLeader(other) && termOf(other) > termOf(state);
   const until = ({ nodes }) => isLeader(nodes[candidate]) && !Object.values(nodes).some((other) => outranks(other, nodes[candidate]));
-  // In some designs, a voter stays loyal to the old leader until its own timer fires. The candidate must then get ahead of it.
+  // In some designs, a voter ignores candidates until its own timer fires. The candidate must then overtake the voter's term.
   const breakLoyalty = [
     { groups: voters.map((name) => [name]), steps: 16 * voters.length },
     { groups: [[candidate]], steps: 16 },
@@ -44,7 +44,7 @@ function elect(candidate, ...voters) {
 const tryToElect = (candidate, ...voters) =>
   elect(candidate, ...voters).map((waypoint) => ({ ...waypoint, steps: Math.min(waypoint.steps ?? 20, 20), optional: true }));
 
-/** Lets `name` start an election, whose requests wait. With PreVote, it needs the consent of `voters` first. */
+/** Lets `name` start an election, and holds its vote requests. With PreVote, it needs the consent of `voters` first. */
 function campaign(name, ...voters) {
   const until = ({ nodes }) => nodes[name].role === "candidate" && voters.every((voter) => termOf(nodes[voter]) < termOf(nodes[name]));
   return talk(name, voters, 40, until);
@@ -55,7 +55,7 @@ const overtake = (name, other) => talk(name, [], 30, ({ nodes }) => termOf(nodes
 
 /**
  * Ends a script with fresh heartbeats, whose replies are lost. Otherwise an overdue election timer would replace the leader at
- * once, and hide that it is stuck.
+ * once, and hide that the leader is stuck.
  */
 const stayInOffice = (leader, ...followers) => [
   ...lose(), ...talk(leader, [], 2), ...followers.flatMap((name) => deliver([leader], name)), ...lose(),
@@ -73,7 +73,7 @@ const request = (client, operation = "put") => [
 const hasCommand = ({ nodes }, name, client) =>
   logOf(nodes[name]).some(({ command }) => command?.client === client && command.seq === nodes[client].disk.seq);
 
-/** Lets `leader` append a command of `client`, without telling the other servers. */
+/** Lets `leader` append a command of `client`, without replicating it. */
 const append = (leader, client, operation) => [
   ...request(client, operation),
   { groups: [[leader, client]], until: (world) => hasCommand(world, leader, client), steps: 30 },

@@ -1,5 +1,5 @@
-// A correct design that differs from the reference wherever it can: one ticking timer, PreVote, CheckQuorum with loyal
-// followers, pipelining, backing off by one entry, a no-op, a commit index and a store on disk, and reads through the log.
+// A correct design that differs from the reference wherever it can: one ticking timer, PreVote, CheckQuorum with leader
+// stickiness, pipelining, backtracking by one entry, a no-op, a commit index and a store on disk, and reads through the log.
 const TICK_MS = 50;
 
 const init = () => ({

@@ -1,5 +1,5 @@
 // expect: pass
-// Keeps only the live additions. A version vector tells a removed addition from one that hasn't arrived.
+// Keeps only the live additions. A version vector distinguishes a removed addition from one that hasn't arrived.
 const init = () => ({ live: [], seen: {} });
 
 function add(cart, item, self) {

@@ -1,5 +1,5 @@
 // expect: Removed items stay removed
-// Merges concurrent versions of an item into one, which a removal of each no longer covers.
+// Merges concurrent versions of an item into one, so removing each original version no longer removes the item.
 const init = () => ({});
 const covers = (a, b) => Object.keys(b.version).every((name) => a.version[name] >= b.version[name]);
 const items = (cart) => Object.keys(cart).filter((item) => cart[item].isPresent);

@@ -1,5 +1,5 @@
 // expect: Every order is saved
-// Distrusts a token that is far ahead.
+// Rejects a token that is far ahead.
 const init = () => ({ disk: { highest: 0 } });
 
 function allowRead({ disk }, token) {

@@ -1,5 +1,5 @@
 // expect: hasn’t learned it by the deadline
-// Takes two nodes with the same number and sum of values to have the same values.
+// Assumes that two nodes have the same values if the count and the sum match.
 const init = () => ({ values: [] });
 const summaryOf = (values) => `${values.length} ${values.reduce((sum, value) => sum + value, 0)}`;
 const onStart = (state, out) => out.setTimer("gossip", 100);

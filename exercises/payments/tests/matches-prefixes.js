@@ -1,5 +1,5 @@
 // expect: the receipt that it got for
-// Takes A10 for A1.
+// Confuses the key A10 with A1.
 const init = () => ({ disk: { receipts: {} } });
 
 function onPay({ disk: { receipts } }, { key, amount }, charge) {

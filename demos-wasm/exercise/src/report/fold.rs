@@ -1,4 +1,4 @@
-//! Chooses the steps of a run that a report shows. Routine traffic is folded away.
+//! Chooses the steps of a run that a report shows. Routine traffic is hidden.
 
 use std::collections::BTreeMap;
 
@@ -10,12 +10,12 @@ use crate::call::Effect;
 use crate::properties::Failure;
 use crate::simulation::{Entry, Simulation};
 
-/// The most steps that a folded and a whole report show. A longer one omits its middle.
+/// The maximum number of steps in a folded report and in a full report. A longer report omits its middle steps.
 const FOLDED_MAX: usize = 160;
 const WHOLE_MAX: usize = 500;
-/// A part of a node's state that changes more often than this, such as a counter of heartbeats, makes no step notable.
+/// A part of a node's state that changes more often than this, such as a counter of heartbeats, doesn't make a step worth showing.
 const RARE_CHANGES_MAX: usize = 6;
-/// The most times that a loop is shown.
+/// The maximum number of times that a loop is shown.
 const REPEATS_MAX: usize = 2;
 
 /// Names the kind of step that an entry is, or returns `None` if it only affects a message or a link.
@@ -67,7 +67,7 @@ pub(super) fn shown(run: &Simulation, moments: &[Moment], verdict: &[Part], is_w
             let (entry, moment) = (&run.log[index], &moments[index]);
             let repeats = transitions.entry(moment.transition()).or_insert(0);
             *repeats += 1;
-            // A step that the search has chosen is one that shrinking has found necessary.
+            // A step that the search chose has survived shrinking, so the failure needs it.
             let is_needed = is_cited[index] || is_failure || entry.by.is_some();
             is_whole || is_needed || is_notable(moment, *repeats <= REPEATS_MAX)
         })

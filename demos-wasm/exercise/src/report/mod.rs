@@ -21,9 +21,9 @@ use crate::properties::Failure;
 use crate::simulation::{Entry, Simulation};
 use crate::summary::{self, plain, shortened};
 
-/// The most characters in the label of a step or message.
+/// The maximum number of characters in the label of a step or message.
 const LABEL_MAX: usize = 24;
-/// The most messages and log lines that are listed for one step.
+/// The maximum number of messages and log lines that are listed for one step.
 const LIST_MAX: usize = 20;
 
 #[derive(Serialize)]
@@ -31,7 +31,7 @@ pub(crate) struct Report {
     /// The name of the violated property.
     title: &'static str,
     verdict: Vec<VerdictPart>,
-    /// A sentence about what is folded away.
+    /// A sentence that describes the hidden steps.
     hidden: String,
     lanes: Vec<Lane>,
     steps: Vec<Step>,
@@ -267,7 +267,7 @@ fn sides(run: &Simulation, index: usize, groups: Groups) -> (Vec<String>, String
     (sides.filter(|side| !side.is_empty()).collect(), bridges.join(", "))
 }
 
-/// The messages between shown steps, and those that are lost. A whole report also has those that are still in flight.
+/// The messages between shown steps, and those that are lost. A full report also has those that are still in flight.
 fn messages(run: &Simulation, moments: &[Moment], shown: &[usize], is_whole: bool) -> Vec<Message> {
     // The entry that delivered each message, or `None` if it was lost.
     let mut ends = BTreeMap::new();

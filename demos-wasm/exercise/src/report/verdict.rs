@@ -24,7 +24,7 @@ pub(super) enum Reference {
     Fault(usize),
     /// A step that a property has cited.
     Evidence(usize),
-    /// The place for a mention of the last step. The part itself has no text.
+    /// A placeholder for a reference to the last step. The part itself has no text.
     End,
 }
 
@@ -139,7 +139,7 @@ fn timing(run: &Simulation) -> &'static str {
     match (has_timeouts, run.test.index) {
         (true, _) => "with this order of timeouts",
         (false, 0) => "even without faults",
-        // “Works without faults” has passed, with other requests.
+        // The test “Works without faults” has passed, but it makes different requests.
         (false, _) => "with this order of requests",
     }
 }

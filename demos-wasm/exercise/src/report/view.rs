@@ -13,10 +13,10 @@ use crate::simulation::Simulation;
 use crate::summary::{self, plain, shortened};
 
 const CHANGES_MAX: usize = 24;
-/// The depth to which changes are located within a state.
+/// The maximum depth of the path to a change within a state.
 const DEPTH_MAX: usize = 4;
 const ENTRIES_MAX: usize = 200;
-/// The most characters of a value.
+/// The maximum number of characters of a value.
 pub(super) const TEXT_MAX: usize = 400;
 
 /// The nodes after one step of a run.
@@ -25,7 +25,7 @@ pub(super) struct Moment {
     nodes: Vec<(Json, bool)>,
     /// The names of the timers that each node has set, or `None` for a client or a node that handles no timers.
     timers: Vec<Option<String>>,
-    /// The node that took the step, and its state before.
+    /// The node that took the step, and its state before the step.
     before: Option<(NodeId, Json)>,
     pub(super) call: Option<Rc<Call>>,
 }

@@ -73,7 +73,7 @@ impl Adversary {
         }
     }
 
-    /// May crash or isolate a node right after a moment that the model has marked. `now` is in milliseconds.
+    /// May crash or isolate a node right after an event that the model has marked. `now` is in milliseconds.
     pub(super) fn aim(&mut self, node: NodeId, kind: u64, now: u64) -> Option<Item> {
         if !model().has_named_tests() || now + 2 >= model().duration || !self.dice.aims_at(kind) {
             return None;
@@ -123,7 +123,7 @@ impl Adversary {
         choices
     }
 
-    /// Gives an outage an end. `from` and `longest` are in milliseconds.
+    /// Chooses when an outage ends. `from` and `longest` are in milliseconds.
     fn outage(&mut self, kind: Outage, from: u64, longest: u64) -> Item {
         // Favor quick restarts, so that the node receives messages that were sent before it crashed.
         let longest = if matches!(kind, Outage::Crash(_)) && self.dice.percent(60) { 20 } else { longest };

@@ -12,7 +12,7 @@ use crate::program::CodeError;
 use crate::simulation::Simulation;
 
 const RUNS_MAX: usize = 2_000;
-/// The number of runs among which the least visited is extended.
+/// The number of runs to sample. The least visited of them is extended.
 const TOURNAMENT: usize = 4;
 
 struct Saved {

@@ -78,7 +78,7 @@ impl Dice {
         if has_rest { sides } else { Sides::alone(node) }
     }
 
-    /// Decides whether to aim a fault at a moment of this kind. Each schedule aims at only some kinds.
+    /// Decides whether to inject a fault after a marked event of this kind. Each schedule targets only some kinds.
     pub(super) fn aims_at(&mut self, kind: u64) -> bool {
         let odds = self.for_key(&("aim", kind)).one_of(&[0, 0, 30, 70]);
         self.percent(odds)

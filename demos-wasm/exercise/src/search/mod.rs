@@ -28,7 +28,7 @@ use crate::program::CodeError;
 use crate::report::{Outcome, TestResult, TestStatus};
 use crate::simulation::Simulation;
 
-/// The bits of a schedule's seed that hold its number. The next as many bits hold the seed of the search.
+/// The number of bits in a schedule's seed that hold its number. The same number of higher bits hold the search's seed.
 const NUMBER_BITS: u32 = 20;
 
 #[derive(Deserialize)]
@@ -37,7 +37,7 @@ pub(crate) struct Options {
     mode: Mode,
     /// The link of the last failure, which is tried early.
     previous: Option<String>,
-    /// Selects other schedules.
+    /// Selects which random schedules are tried.
     #[serde(default)]
     seed: u64,
     /// Whether the tests after a failed one run too.
@@ -74,7 +74,7 @@ pub(crate) struct Search {
     queue: VecDeque<usize>,
     /// The trial in progress, or `None` once the search is over.
     trial: Option<Trial>,
-    /// The repetition of the last failure, until its test begins.
+    /// The replay of the last failure, held until its test begins.
     retry: Option<Trial>,
     /// Whether the trial repeats the last failure, and so is not one of its test's schedules.
     is_retry: bool,
@@ -186,7 +186,7 @@ impl Search {
             result.tried += 1;
             result.scripted = result.scripted.map(|count| count + u64::from(finished.is_scripted));
         }
-        // Changed code can stretch the faults of a retry over any length of time.
+        // With changed code, the faults of a replayed failure can last for any length of time.
         if finished.has_forced_flood() || (was_retry && finished.run.has_flooded()) {
             return self.next_schedule();
         }

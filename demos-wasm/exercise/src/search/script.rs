@@ -1,4 +1,4 @@
-//! Follows a test's script of waypoints, with random variation between them. Scripts reach what random search rarely does.
+//! Follows a test's script of waypoints, with random variation between them. Scripts reach states that random search rarely finds.
 
 use demos_engine::sim::{Intervention, NodeId};
 
@@ -44,7 +44,7 @@ impl Script {
         Self { dice, index: 0, stage: None }
     }
 
-    /// Takes one step. Fails if the script's own code does.
+    /// Takes one step. Returns an error if the script's own code fails.
     pub(super) fn step(&mut self, run: &mut Simulation) -> Result<Progress, CodeError> {
         let Some(waypoint) = model().script.get(self.index) else { return Ok(Progress::Completed) };
         let index = self.index.to_string();
@@ -74,7 +74,7 @@ impl Script {
         let timers: Vec<_> = stage.timers.iter().flat_map(of_node).collect();
         let fires =
             open.is_empty() || (stage.has_until && !timers.is_empty() && self.dice.percent(EARLY_TIMERS));
-        // What the waypoint holds back must not count as a flood.
+        // Messages that the waypoint holds back must not count as a flood.
         let has_room = (world.flights().len() as u64) < model().max_in_flight * 3 / 4;
         match self.dice.pick(if fires { &timers } else { &open }).filter(|_| stage.steps > 0 && has_room) {
             Some(action) => {

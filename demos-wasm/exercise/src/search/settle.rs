@@ -6,7 +6,7 @@ use super::plan::Sides;
 use crate::model::model;
 use crate::simulation::Simulation;
 
-/// The most times that liveness is tested before the deadline.
+/// The maximum number of times that liveness is tested before the deadline.
 const PROBES: u64 = 16;
 
 /// The interventions that start the period: the test's `ending`, and the start of the time limit.
@@ -22,9 +22,9 @@ pub(super) fn beginning() -> Vec<Intervention> {
     interventions
 }
 
-/// Tests liveness now and then during the settling period, so that an untimed test can end a schedule as soon as it holds.
+/// Tests liveness periodically during the settling period, so that an untimed test can end a schedule as soon as it holds.
 pub(super) struct Probe {
-    /// The time of the next test, in milliseconds.
+    /// The time of the next liveness check, in milliseconds.
     due: u64,
 }
 

@@ -1,7 +1,7 @@
 //! Shrinks a failure while it still violates the same property.
 //!
-//! In an untimed test any step can be removed, including deliveries and timeouts. Otherwise that would prove nothing, because
-//! without time any lease can be outlived, so only the plan's requests and faults are removed.
+//! In an untimed test any step can be removed, including deliveries and timeouts. In a timed test, only the plan's requests and
+//! faults are removed, because a run that ignores time can outlast any lease and so proves nothing.
 
 use demos_engine::explore::{Reducer, Removal};
 use demos_engine::sim::NodeId;
@@ -12,16 +12,16 @@ use super::trial::Trial;
 use crate::properties::Failure;
 use crate::simulation::Simulation;
 
-/// The most steps to spend on a plan, and on a list of steps. At the limit, the smallest failure so far is kept.
+/// The maximum number of steps to spend on a plan, and on a list of steps. At the limit, the smallest failure so far is kept.
 const PLAN_BUDGET: usize = 30_000;
 const STEP_BUDGET: usize = 60_000;
 /// Replaying the steps before a removal is this much cheaper than replaying those after it, because their calls are cached.
 const PREFIX_DISCOUNT: usize = 8;
-/// A step counts once more for each this many bytes of a node's state, which every call parses and serializes.
+/// The bytes of node state that cost as much as one extra step, because every call parses and serializes the state.
 const BYTES_PER_STEP: usize = 2 << 10;
 /// The longest list of steps from which pairs are removed.
 const PAIRS_UP_TO: usize = 48;
-/// The most types of step that are each removed as a whole.
+/// The maximum number of step types for which removing all steps of that type is tried.
 const CLASSES_MAX: usize = 16;
 
 pub(super) struct Shrinker {
@@ -52,7 +52,7 @@ enum Group {
 impl Shrinker {
     pub(super) fn new(failed: Trial) -> Self {
         let plan = failed.plan().cloned();
-        // A flood is a matter of time: without it, any retries add up to one. The run without faults keeps its timing too,
+        // A flood depends on timing: in an untimed run, any retries add up to a flood. The run without faults keeps its timing too,
         // so that its failure isn't blamed on slow messages.
         let is_untimed = failed.run.test.untimed && !failed.run.has_flooded() && failed.run.test.index > 0;
         let stage = if is_untimed { Stage::Conversion(plan) } else { Stage::of_plan(plan) };
@@ -154,7 +154,7 @@ impl Stage {
     }
 }
 
-/// The violated liveness property, which the index of the invariant doesn't tell. Version 0.2 treats them all as one.
+/// The violated liveness property, which the invariant's index doesn't identify. Version 0.2 treats them all as one.
 fn unmet(run: &Simulation) -> Option<&'static str> {
     match run.failure() {
         Some(Failure::Liveness { name, .. }) if run.test.has_named_tests() => Some(name),

@@ -68,7 +68,7 @@ impl Step {
 /// Lists the steps among the first `length` entries of a run. Partitions, pauses and delays are left out, because they only
 /// prevent steps.
 pub(super) fn of(run: &Simulation, length: usize) -> Vec<Step> {
-    // A message to a crashed node is lost in any model. Without the crash, only some models allow that.
+    // A message to a crashed node is lost in any model. Without the crash, only some models allow that loss.
     let has_losses = run.test.allows_loss();
     let reference = |id: MessageId| {
         let message = &run.messages[id.index()];

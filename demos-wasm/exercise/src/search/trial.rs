@@ -18,7 +18,7 @@ use crate::model::{self, Model};
 use crate::program::CodeError;
 use crate::simulation::Simulation;
 
-/// One in this many schedules of an untimed test is timed, and one in this many of the others settles.
+/// One in this many schedules of an untimed test is timed, and one in this many of the others has a settling period.
 const SAMPLE: u64 = 4;
 /// The percentage of untimed schedules that extend a run of the corpus.
 const EXTENSIONS: u8 = 80;
@@ -98,7 +98,7 @@ impl Trial {
     }
 
     /// Whether the run failed only by exceeding a total of messages or timeouts that the search itself has driven up, by firing
-    /// timers early. A script is the author's, who has set the limits for it.
+    /// timers early. Scripts are excluded, because the author has set the limits for them.
     pub(super) fn has_forced_flood(&self) -> bool {
         let Simulation { test, .. } = self.run;
         self.run.has_flooded()
@@ -149,7 +149,7 @@ fn retry_step(run: &mut Simulation, actions: &mut VecDeque<TimedIntervention>, l
         return run.log.len() < length && run.advance();
     };
     if !run.intervene(action.at.0, action.what) {
-        // A skipped action takes no step, so the later ones move up.
+        // A skipped action takes no step, so the later actions run one step earlier.
         actions.iter_mut().for_each(|later| later.step -= 1);
     }
     true

@@ -1,4 +1,4 @@
-//! Plays an untimed schedule, in which any pending message or timer may come next. This finds orders that real timing makes rare.
+//! Plays an untimed schedule, in which any pending message or timer may come next. This finds orderings that real timing makes rare.
 
 use std::collections::BTreeMap;
 
@@ -36,7 +36,7 @@ pub(super) struct Walk {
     taken: u64,
     /// The number of requests after which no more are made.
     requests_max: u64,
-    /// Messages between the sides wait.
+    /// Messages between the sides of the partition are held.
     pub(super) sides: Sides,
     /// The delayed messages, each with the step from which it may arrive.
     delayed: BTreeMap<MessageId, u64>,
@@ -87,7 +87,7 @@ impl Walk {
             self.aim(run);
             return true;
         }
-        // Nothing else can happen, so release whatever waits.
+        // Nothing else can happen, so release the held messages.
         let has_waiting = !self.delayed.is_empty() || self.sides != Sides::default();
         (self.sides, self.delayed) = Default::default();
         has_waiting
@@ -102,7 +102,7 @@ impl Walk {
         self.dice.pick(&model().find_all(&model().faults.crash)).is_some_and(|node| self.crash(run, node))
     }
 
-    /// Crashes a node. Mostly it restarts at once, because delayed messages already imitate a node that is down.
+    /// Crashes a node. It usually restarts at once, because delayed messages already imitate a node that is down.
     fn crash(&mut self, run: &mut Simulation, node: NodeId) -> bool {
         let has_crashed = run.act(Intervention::Crash(node));
         if has_crashed && self.dice.percent(80) {
