@@ -64,7 +64,7 @@ impl Layout {
         let lanes = &plan.timeline.lanes;
         let count = signed(lanes.len()).max(1);
         let (lane_gap, margin, name_width) = match plan.arrangement {
-            Arrangement::Wide => ((340 / count).clamp(60, 84), 46, 96),
+            Arrangement::Wide => ((320 / count).clamp(50, 84), 46, 96),
             Arrangement::Narrow => {
                 let gap = ((NARROW_WIDTH - NUMBERS) / count).max(48);
                 (gap, gap / 2, gap - 2)
@@ -233,7 +233,9 @@ impl Layout {
                         across: start.across + side * (EVENT_RADIUS + half.across),
                     })
                 };
-                later.flat_map(sides).chain(beside(start, half, EVENT_RADIUS)).collect()
+                // A label before its band would suggest that the role began earlier.
+                let near = beside(start, half, EVENT_RADIUS).into_iter();
+                later.flat_map(sides).chain(near).filter(|center| center.time >= start.time).collect()
             }
             Anchor::Wire(index) => {
                 let curve = self.curves[index];

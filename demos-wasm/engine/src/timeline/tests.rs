@@ -1,6 +1,6 @@
 use super::geometry::Rect;
 use super::layout::{EVENT_RADIUS, Layout};
-use super::plan::{Condition, Plan};
+use super::plan::{Anchor, Condition, Plan};
 use super::*;
 
 const ARRANGEMENTS: [Arrangement; 2] = [Arrangement::Wide, Arrangement::Narrow];
@@ -87,6 +87,10 @@ fn every_label_has_a_place_that_covers_no_event_or_other_label() {
             assert!(taken.iter().all(|other| !other.overlaps(area)), "overlap at {context}");
             assert!(area.min.time >= layout.header && area.max.time <= layout.size.time, "{context}");
             assert!(area.min.across >= 0 && area.max.across <= layout.size.across, "{context}");
+            if let Anchor::Period(period) = label.anchor {
+                let [start, _] = layout.ends(&plan.periods[period]);
+                assert!(area.min.time.midpoint(area.max.time) >= start.time, "before its band: {context}");
+            }
             taken.push(area);
         }
     }
