@@ -42,12 +42,26 @@ const early = (values, node = listener) => ({
   },
 });
 
+// Broadcasts one value at `time`, in milliseconds.
+const CLIENT_TIMER = "a client’s request";
+const late = (time) => ({
+  ...listener,
+  onStart(state, out) {
+    listener.onStart(state, out);
+    out.setTimer(CLIENT_TIMER, time);
+  },
+  onTimer: (state, name, out) => (name === CLIENT_TIMER ? broadcast(state, 7, out) : listener.onTimer?.(state, name, out)),
+});
+
 const named = (nodes) => Object.fromEntries(nodes.map((node, index) => [`S${index + 1}`, node]));
 const cluster = (size) => named(Array(size).fill(peer));
 // The settings for rows 2 to 4 of the table in task.md.
 const LARGE = { maxRequests: 6, maxMessages: 10000, maxInFlight: 2000 };
 const LONG = { maxRequests: 2, duration: 6000, settle: 8000, maxMessages: 20000, maxInFlight: 5000 };
 const BUSY = { minRequests: 60, maxRequests: 60, duration: 2000, settle: 8000, maxMessages: 100000, maxInFlight: 5000 };
+// The requests and faults crowd into the start of the 600 ms, so that they race. The deadline stays the same.
+const crowded = (duration) => ({ duration, settle: 3600 - duration, minRequests: 2, group: "Values close together" });
+const ONE_SENDER = { S1: peer, S2: listener };
 
 // A partition between the nodes of `left` and of `right`, which list the values of each node. No later broadcast gives the
 // nodes a new reason to send.
@@ -57,6 +71,26 @@ function split(name, group, limits, left, right) {
   const partition = [names.slice(0, left.length), names.slice(left.length)];
   return { ...limits, name, group, nodes, faults: { partition }, minRequests: 0, maxRequests: 0, schedules: 1 };
 }
+
+// One test for each 100 ms of an outage. In one of them, the last retry before a long backoff is only just lost.
+// The model is evaluated for every call, so a test's nodes are built only when they are read.
+const CUT = { partition: [["S1"], ["S2"]] };
+const sweep = ({ duration = 600, settle = 3000, maxMessages = 3000, maxInFlight = 500 }) =>
+  Array.from({ length: duration / 100 }, (_, index) => ({
+    name: `A broadcast ${100 * index + 50} ms into an outage of ${duration} ms`,
+    group: "A broadcast at any moment of an outage",
+    get nodes() {
+      return { S1: late(100 * index + 50), S2: listener };
+    },
+    faults: CUT,
+    duration,
+    settle,
+    maxMessages,
+    maxInFlight,
+    minRequests: 0,
+    maxRequests: 0,
+    schedules: 1,
+  }));
 
 exercise({
   requires: ["init", "onBroadcast", "onMessage"],
@@ -102,9 +136,17 @@ exercise({
   },
   tests: [
     { name: "A node is cut off", faults: { partition: [["S1", "S2", "S3"], ["S4"]] }, maxRequests: 1, schedules: 4 },
+    { ...crowded(100), name: "Close values and lost messages", nodes: ONE_SENDER, faults: { loss: true }, schedules: 60 },
+    { ...crowded(200), name: "Close values and late messages", nodes: ONE_SENDER, faults: { loss: true, delay: true }, schedules: 60 },
+    { ...crowded(150), name: "Close values and repeated messages", nodes: ONE_SENDER, faults: { loss: true, duplication: true }, schedules: 120 },
+    { ...crowded(400), name: "Close values and late copies", nodes: ONE_SENDER, faults: { loss: true, duplication: true, delay: true }, minRequests: 3, schedules: 100 },
+    { ...crowded(300), name: "Close values and partitions", nodes: ONE_SENDER, faults: { partition: true }, schedules: 40 },
+    { ...crowded(200), name: "Close values from two nodes", nodes: cluster(2), schedules: 50 },
+    { ...crowded(150), name: "Close values from three nodes", nodes: cluster(3), schedules: 40 },
     { name: "Random faults", schedules: 60 },
     { ...LARGE, name: "Random faults on three nodes", nodes: cluster(3), minRequests: 4, schedules: 24 },
     { ...LARGE, name: "Random faults on six nodes", nodes: cluster(6), schedules: 8 },
+    { ...LARGE, name: "Two nodes share the lowest and highest values", nodes: named([early([0, 999], peer), peer]), minRequests: 2, maxRequests: 2, schedules: 24 },
     split("One of six nodes is cut off", "Partitions", LARGE, [[7], [], [], [], []], [[]]),
     split("Both sides have the same count and sum", "Partitions", LARGE, [[0], [3]], [[1, 2]]),
     split("Both sides have the same digits", "Partitions", LARGE, [[1, 23], []], [[12, 3]]),
@@ -112,6 +154,11 @@ exercise({
     split("A receiver is cut off", "Six seconds of faults", LONG, [[0], [], []], [[]]),
     split("The network splits in half", "Six seconds of faults", LONG, [[150], []], [[], [15]]),
     { ...LONG, name: "Long random faults", group: "Six seconds of faults", nodes: named([early([150], peer), peer, peer, peer]), schedules: 3 },
+    { ...LONG, name: "Long random faults on two nodes", group: "Six seconds of faults", nodes: cluster(2), maxRequests: 4, schedules: 10 },
+    // A run usually ends once every node has every value. This one lasts until the deadline, so that caches expire.
+    { ...LONG, name: "Values last until the deadline", nodes: named([early([5]), early([6])]), faults: {}, duration: 13900, settle: 100, minRequests: 0, maxRequests: 0, schedules: 1 },
+    ...sweep({}),
+    ...sweep(LONG),
     { ...BUSY, name: "A node misses 60 values", nodes: { S1: peer, S2: listener, S3: listener }, faults: { partition: [["S1", "S2"], ["S3"]] }, schedules: 1 },
     { ...BUSY, name: "Random faults with 60 values", nodes: cluster(3), schedules: 3 },
   ],
