@@ -147,6 +147,30 @@ const veteran = {
   },
 };
 
+// A server whose short log often differs from one term to the next, as if leaders had repaired it in between. The same
+// candidates return with similar logs, so a decision that is remembered from an earlier term is soon wrong.
+function repairLog({ raft }, out) {
+  if (below(2) === 0) return;
+  raft.log = Array.from({ length: 1 + below(3) }, () => 1 + below(3)).sort((a, b) => a - b);
+  out.note(`log becomes [${raft.log}]`);
+}
+
+const repaired = {
+  ...veteran,
+  onStart(state, out) {
+    server.onStart(state, out);
+    state.disk.raft.term ||= 3;
+  },
+  onRequest(state, request, out) {
+    repairLog(state.disk, out);
+    campaign(state, out);
+  },
+  onMessage(state, from, message, out) {
+    if (message.term > state.disk.raft.term) repairLog(state.disk, out);
+    veteran.onMessage(state, from, message, out);
+  },
+};
+
 const isBehind = ({ theirs, ours }) => theirs !== undefined && (theirs[0] - ours[0] || theirs[1] - ours[1]) < 0;
 const isGrant = (record) => record?.type === "vote" && record.isGranted;
 const describeLog = ([term, length]) => (length === 0 ? "is empty" : `has ${length} ${length === 1 ? "entry" : "entries"} and ends in term ${term}`);
@@ -263,9 +287,19 @@ exercise({
       among(["S1", "S2", "S3", "S5"], "S2", "time out"),
       among(["S1", "S4"], "S4", "time out", "time out"),
     ], RULES, 5),
+    scripted("A refused candidate catches up", [
+      among(ALL, "S2", "time out"),
+      among(["S2"], "S2", "write", "write", "write"),
+      among(["S1", "S3"], "S1", "time out"),
+      among(["S2", "S3"], "S2", "time out", "time out"),
+      among(["S1", "S3"], "S1", "time out", "time out"),
+      among(ALL, "S1", "write"),
+      among(["S2", "S3"], "S2", "time out"),
+    ], RULES),
     { name: "Random faults", maxRequests: 8, steps: 80, schedules: 80 },
     { name: "Random faults on five servers", nodes: cluster(5, server), maxRequests: 8, steps: 120, schedules: 24 },
     { name: "Terms and logs pass 9 and 99", nodes: cluster(5, veteran), faults: { delay: true, crash: true }, minRequests: 4, maxRequests: 6, duration: 200, steps: 40, schedules: 160 },
+    { name: "Logs change between elections", nodes: cluster(3, repaired), minRequests: 16, maxRequests: 24, steps: 120, schedules: 30 },
     { name: "A long run with random faults", minRequests: 40, maxRequests: 40, duration: 2000, steps: 400, schedules: 3 },
     {
       name: "A voter takes part in 120 elections",
