@@ -1,15 +1,21 @@
 const RETRY_MS = 80;
-// Some amounts have no exact binary form, so truncating them to cents loses a cent.
-const AMOUNTS = [30, 30, 12.5, 19.99, 0.01, 4.35, 999999.99, 1000000];
+// Some amounts have no exact binary form, so rounding them down or up to cents is off by one.
+const AMOUNTS = [30, 30, 12.5, 19.99, 0.01, 4.35, 999999.99, 1000000, 1.1];
 // Keys that a careless comparison confuses: by prefix, case, numeric value, hash, or with a receipt.
 const SIMILAR_KEYS = {
-  Ann: ["A1", "A10", "a1", "A12", "Aa1", "7", "10", "9007199254740992", "3f2b8c1e-5d47-4a09-b6e3-91c0d7f2a845", "4f2b8c1e-5d47-4a09-b6e3-91c0d7f2a845"],
-  Ben: ["A01", "A-1", "A21", "BB1", "R107", "07", "1e1", "9007199254740993", "3f2b8c1e-5d47-4a09-b6e3-91c0d7f2a846", "3f2b8c1e-5d47-4b09-b6e3-91c0d7f2a845"],
+  Ann: ["A1", "A10", "a1", "A12", "Aa1", "7", "10", "9007199254740992", "3f2b8c1e-5d47-4a09-b6e3-91c0d7f2a845", "4f2b8c1e-5d47-4a09-b6e3-91c0d7f2a845", "0", "-1", "16", "A1-"],
+  Ben: ["A01", "A-1", "A21", "BB1", "R5", "07", "1e1", "9007199254740993", "3f2b8c1e-5d47-4a09-b6e3-91c0d7f2a846", "3f2b8c1e-5d47-4b09-b6e3-91c0d7f2a845", "00", "-0", "0x10", "A1-7"],
 };
 const ALL_SIMILAR_KEYS = [...SIMILAR_KEYS.Ann, ...SIMILAR_KEYS.Ben];
+// Their receipts, in the same order. These change if they are read as numbers, split, trimmed, or mistaken for keys.
+const ODD_RECEIPTS = [
+  ...["007", "A1", "1e5", "0", "12345678901234567890", "7", "-0", "r5", "R5", "0x1F", "-5-", "1e999", "A1-7", "00"],
+  ...["9c1d7e52-0B5e-4d1a-97F3-6a8e20f4b7d0", "-1", "5--5", "R50", "2024-01-05", "1e-7", "null0", "10", "A10", "0b1", "100000", "1E5", "5n", "000-1"],
+];
+const FIRST_ODD_ORDER = 10000;
 
 // `order` is unique in a run. It determines the receipt, so the service needs no state besides the reader's.
-const receiptFor = (order) => (order % 20 === 12 ? `${order}c0ffee-0b5e-4d1a-97F3-charge` : `R${100 + 7 * order}`);
+const receiptFor = (order) => ODD_RECEIPTS[order - FIRST_ODD_ORDER] ?? (order % 20 === 12 ? `${order}c0ffee-0b5e-4d1a-97F3-charge` : `R${100 + 7 * order}`);
 const summarize = (keys) => (new Set(keys).size > 1 ? `${keys[0]} to ${keys.at(-1)}` : keys.length > 1 ? `${keys[0]} × ${keys.length}` : keys[0]);
 const keysOf = (list) => list.map(({ key }) => key);
 
@@ -56,7 +62,7 @@ const business = customer({
 });
 
 function withKeys(keys) {
-  const order = (key, index) => [`pay bill ${index + 1}`, () => [{ key, amount: 30, order: ALL_SIMILAR_KEYS.indexOf(key) + 1 }]];
+  const order = (key, index) => [`pay bill ${index + 1}`, () => [{ key, amount: 30, order: FIRST_ODD_ORDER + ALL_SIMILAR_KEYS.indexOf(key) }]];
   return customer(Object.fromEntries(keys.map(order)));
 }
 
@@ -112,8 +118,8 @@ const scripted = (name, nodes, script, schedules = 1) => ({ name, nodes: { servi
 
 // Makes every payment twice, and again after a crash.
 function payAll(name, customers) {
-  const pay = { requests: Object.entries(customers).flatMap(([name, { requests }]) => requests.map((request) => [name, request])), timers: [] };
-  return { ...scripted(name, customers, [pay, pay, restart, pay], 8), group: "Keys that look alike" };
+  const pay = { requests: Object.entries(customers).flatMap(([name, { requests }]) => requests.map((request) => [name, request])), timers: [], steps: 400 };
+  return { ...scripted(name, customers, [pay, pay, restart, pay], 8), group: "Keys and receipts that look alike" };
 }
 
 exercise({
