@@ -3,9 +3,10 @@ const LEASE_MS = 170;
 const WORK_MS = 40;
 const RETRY_MS = 70;
 const ACQUIRE_MS = 400;
-// The values at which a token gains a digit or overflows an integer type.
-const BOUNDARIES = [10, 100, 128, 256, 1000, 2 ** 16, 2 ** 31, 2 ** 32, 1e15];
+// The values at which a token gains a digit or overflows a numeric type. The last is just below 2 ** 53.
+const BOUNDARIES = [10, 100, 128, 256, 1000, 2 ** 15, 2 ** 16, 2 ** 24 + 1, 2 ** 31, 2 ** 32, 1e15, 2 ** 53 - 9999];
 const GAPS = [2, 3, 5, 8, 10, 16, 100, 256, 1000, 2 ** 16, 2 ** 31, 2 ** 32, 1e12, 1e14];
+const UNEVEN_GAPS = [1, 1, 2, 7, 1000, 2 ** 32];
 const ORDER = "add an order";
 
 const pick = (choices) => choices[Math.floor(Math.random() * choices.length)];
@@ -15,17 +16,18 @@ const label = ({ type, token }) => (token === undefined ? type : `${type}, token
 function grantNext(state, out) {
   state.holder = state.queue.shift() ?? null;
   if (!state.holder) return out.cancelTimer("lease");
-  state.token += state.gap;
+  state.token += state.gaps ? pick(state.gaps) : state.gap;
+  state.grants += 1;
   out.send(state.holder, { type: "grant", token: state.token });
   out.setTimer("lease", LEASE_MS);
 }
 
-// `numbering` returns the token before the first one, or the gap between tokens.
+// `numbering` returns the token before the first one, the gap between tokens, or the gaps to choose from at each grant.
 const lockService = (numbering) => ({
   label,
-  init: () => ({ holder: null, token: 0, gap: 1, queue: [] }),
+  init: () => ({ holder: null, token: 0, gap: 1, grants: 0, queue: [] }),
   show: ({ holder, token }) => ({ holder, token }),
-  band: ({ holder, token, gap }) => (holder ? { label: `${holder}’s lease`, color: (token / gap) % 6 } : undefined),
+  band: ({ holder, grants }) => (holder ? { label: `${holder}’s lease`, color: grants % 6 } : undefined),
   onStart: (state) => void Object.assign(state, numbering()),
   onTimer(state, name, out) {
     out.note("the lease expires");
@@ -196,6 +198,7 @@ exercise({
     { name: "Random faults after two leases expire", nodes: THREE_CLIENTS, script: laterOverlap, maxRequests: 5, steps: 40, schedules: 100 },
     { name: "Tokens pass 9, 99, and beyond", nodes: cluster(() => ({ token: pick(BOUNDARIES) - 2 })), script: overlap, maxRequests: 1, steps: 20, ending: {}, schedules: 150 },
     { name: "Tokens skip ahead", nodes: cluster(() => ({ gap: pick(GAPS) })), script: overlap, maxRequests: 1, steps: 20, ending: {}, schedules: 150 },
+    { name: "Tokens skip unevenly", nodes: { ...cluster(() => ({ gaps: UNEVEN_GAPS })), Cara: client }, script: laterOverlap, maxRequests: 5, steps: 20, ending: {}, schedules: 24 },
     scripted("Ann repeats a stale write 120 times", [...overlap, writes("Ben"), annRetries], { schedules: 1 }),
     scripted("Ann repeats a stale read 120 times", [acquires("Ann"), leaseExpires("Ann"), reads("Ben"), annRetries, finishes("Ann"), writes("Ben")], { schedules: 1 }),
     scripted("Ann pauses while Ben saves 120 orders", [reads("Ann"), ...benSavesMany, writes("Ann")], { schedules: 1 }),
