@@ -1,6 +1,8 @@
 const SHAPES = { phone: "phone", laptop: "laptop", tablet: "phone", tv: "laptop", pc: "laptop" };
 // Some names are prefixes or suffixes of others.
 const FOODS = ["egg", "eggs", "eggplant", "milk", "buttermilk", "butter", "pea", "pear", "apple", "pineapple"];
+// Pairs with the same letters, or that differ in one letter at the start, in the middle, or at the end.
+const LOOKALIKES = ["lemon", "melon", "ham", "jam", "beef", "beet", "bean", "bran"];
 const KINDS = ["", "red", "green", "white", "fresh", "dried", "frozen", "baby", "wild", "sweet", "smoked", "canned"];
 const BATCH = 10;
 
@@ -141,6 +143,9 @@ function everyoneSeesTheRemoval() {
   return [round("add eggs"), ...edits, round("add eggs"), round("sync"), round("sync"), online()];
 }
 
+// The phone adds every item, and the laptop removes them one at a time.
+const lookalikes = (action, name) => LOOKALIKES.map((item) => online([name, `${action} ${item}`]));
+
 exercise({
   requires: ["init", "add", "remove", "merge", "items"],
   nodes: devices(3, BASIC),
@@ -204,6 +209,17 @@ exercise({
       maxRequests: 30,
       steps: 130,
       schedules: 16,
+    },
+    {
+      name: "Names differ in one letter or in order",
+      get nodes() {
+        return devices(2, LOOKALIKES.flatMap((item) => [`add ${item}`, `remove ${item}`]));
+      },
+      get script() {
+        return [...lookalikes("add", "phone"), ...lookalikes("remove", "laptop")];
+      },
+      steps: 0,
+      schedules: 1,
     },
     {
       name: "Five devices add the same item",
