@@ -1,6 +1,6 @@
 //! Exercises: simulates a reader's JavaScript solution, searches for a schedule in which it fails, and explains that schedule.
 //!
-//! The module is a demo pack with [a few more operations](operations) and one import, through which it calls a JavaScript engine.
+//! The module is a demo pack with a few more operations (`operations.rs`) and one import, which calls a JavaScript engine.
 //! An instance serves one version of the reader's code. `docs/exercises.md` describes what authors and readers write, and
 //! `README.md` beside this crate describes the scripts that host it.
 
