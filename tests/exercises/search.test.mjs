@@ -262,7 +262,7 @@ test("a stalled run shows the last timeout, and which timers are set", async () 
 });
 
 test("only the run without faults fails “even without faults”", async () => {
-  assert.match((await check(WRAPS, THREE_TESTS)).message, /^With this order of requests, /);
+  assert.match((await check(WRAPS, THREE_TESTS)).message, /^With this order of events, /);
 });
 
 test("a failure with a large state is shrunk in fewer calls", async () => {

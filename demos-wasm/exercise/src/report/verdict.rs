@@ -140,7 +140,7 @@ fn timing(run: &Simulation) -> &'static str {
         (true, _) => "with this order of timeouts",
         (false, 0) => "even without faults",
         // The test “Works without faults” has passed, but it makes different requests.
-        (false, _) => "with this order of requests",
+        (false, _) => "with this order of events",
     }
 }
 
