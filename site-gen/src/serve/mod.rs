@@ -30,6 +30,7 @@ use crate::{
 mod answer;
 mod changes;
 mod http;
+mod snapshot;
 mod sources;
 mod watch;
 
@@ -122,7 +123,7 @@ pub fn run_with_date(
             // The channel is closed once the server has stopped.
             let _ = sender.send(Event::Changed(module));
         });
-        let Some(batch) = watch::next_batch(&events) else { break };
+        let Some(batch) = session.watcher.wait(&events) else { break };
         session.rebuild(&batch);
     }
     progress.note("stopped");

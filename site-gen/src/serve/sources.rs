@@ -137,6 +137,11 @@ impl Sources {
             || inside.any(is_source)
     }
 
+    /// Whether `path` is a source, or a folder that may contain one beside the output folder.
+    pub(super) fn may_contain_sources(&self, path: &Path) -> bool {
+        self.are_affected_by(path, false) || (self.out.starts_with(path) && self.out != path)
+    }
+
     /// Returns whether the build itself writes to `path`. The ancestors of the output folder count as written too.
     fn is_output(&self, path: &Path) -> bool {
         path.starts_with(&self.out)

@@ -10,6 +10,7 @@ use notify::event::ModifyKind;
 use notify::{EventKind, RecommendedWatcher, RecursiveMode, Watcher as _};
 
 use super::Event;
+use super::snapshot::Snapshot;
 use super::sources::Sources;
 use crate::base::path::real_path;
 use crate::pipeline::discover::Found;
@@ -19,6 +20,8 @@ use crate::{BuildOptions, Error, demos};
 const DEBOUNCE: Duration = Duration::from_millis(15);
 /// The maximum delay after the first change, even if files keep changing.
 const MAX_DEBOUNCE: Duration = Duration::from_secs(1);
+/// The time between snapshots, on a system that doesn't report lost events.
+const SNAPSHOT_INTERVAL: Duration = Duration::from_secs(2);
 
 /// A group of file changes that together trigger one rebuild.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -41,6 +44,8 @@ pub(super) struct Watcher {
     build_start: SystemTime,
     /// Whether the latest build recreated all file system watches because events were lost.
     has_renewed_all: bool,
+    /// The sources as the latest build found them, on a system that doesn't report lost events.
+    snapshot: Option<Snapshot>,
     /// The source folder of the built-in demos, unless they are embedded in the program.
     demos: Option<PathBuf>,
 }
@@ -75,6 +80,7 @@ impl Watcher {
             known: BTreeSet::new(),
             build_start: SystemTime::now(),
             has_renewed_all: false,
+            snapshot: cfg!(windows).then(|| Snapshot::of(&Sources::default())),
             demos: workspace.flatten().map(|workspace| workspace.join("demos-wasm")),
         })
     }
@@ -99,6 +105,22 @@ impl Watcher {
     /// Returns whether the site has a demo pack or widget that is compiled from a Rust crate.
     pub(super) fn has_crates(&self) -> bool {
         self.sources().has_crates
+    }
+
+    /// Waits for the next batch of changes. Returns `None` if the server should stop.
+    pub(super) fn wait(&mut self, events: &Receiver<Event>) -> Option<Batch> {
+        while self.snapshot.is_some() {
+            match events.recv_timeout(SNAPSHOT_INTERVAL) {
+                Ok(first) => return collect_batch(first, events),
+                Err(RecvTimeoutError::Disconnected) => return None,
+                Err(RecvTimeoutError::Timeout) => {}
+            }
+            let current = Snapshot::of(&self.sources());
+            if self.snapshot.replace(current) != self.snapshot {
+                return collect_batch(Event::Lost, events);
+            }
+        }
+        collect_batch(events.recv().ok()?, events)
     }
 
     /// Records that a build is starting in response to the changes in `batch`.
@@ -133,6 +155,7 @@ impl Watcher {
     pub(super) fn watch_project(&mut self, found: &Found, options: &BuildOptions) -> Result<(), Error> {
         let mut sources = Sources::of(found, options, self.demos.as_deref());
         sources.inherit_requested(&self.sources());
+        self.snapshot = self.snapshot.as_ref().map(|_| Snapshot::of(&sources));
         self.watch(sources)
     }
 
@@ -197,10 +220,9 @@ fn writes(kind: EventKind) -> bool {
     }
 }
 
-/// Waits for the next change, and collects further changes until the debounce interval passes. Returns `None` if the
-/// server should stop.
-pub(super) fn next_batch(events: &Receiver<Event>) -> Option<Batch> {
-    let (mut batch, mut event) = (Batch::default(), events.recv().ok()?);
+/// Collects the changes that follow `first` until the debounce interval passes. Returns `None` if the server should stop.
+fn collect_batch(first: Event, events: &Receiver<Event>) -> Option<Batch> {
+    let (mut batch, mut event) = (Batch::default(), first);
     let deadline = Instant::now() + MAX_DEBOUNCE;
     loop {
         match event {
@@ -224,6 +246,33 @@ pub(super) fn next_batch(events: &Receiver<Event>) -> Option<Batch> {
 mod tests {
     use super::*;
     use std::sync::mpsc;
+
+    fn next_batch(events: &Receiver<Event>) -> Option<Batch> {
+        collect_batch(events.recv().unwrap(), events)
+    }
+
+    #[test]
+    fn a_snapshot_reveals_a_change_without_an_event_but_ignores_the_output() {
+        let project = tempfile::tempdir().unwrap();
+        let root = project.path().canonicalize().unwrap();
+        let options = BuildOptions { config_required: false, ..BuildOptions::new(root.join("site.toml")) };
+        std::fs::write(root.join("README.md"), "old").unwrap();
+        let mut watcher = Watcher::new(&options, mpsc::channel().0).unwrap();
+        watcher.snapshot = Some(Snapshot::of(&Sources::default()));
+        watcher.watch_project(&crate::pipeline::discover::discover(&options).unwrap(), &options).unwrap();
+        std::fs::create_dir(options.out_dir()).unwrap();
+        std::fs::write(options.out_dir().join("index.html"), "page").unwrap();
+        assert_eq!(watcher.snapshot, Some(Snapshot::of(&watcher.sources())));
+
+        std::fs::write(root.join("README.md"), "longer").unwrap();
+        let (sender, silent) = mpsc::channel();
+        // This ends the test if the change is not noticed.
+        std::thread::spawn(move || {
+            std::thread::sleep(30 * SNAPSHOT_INTERVAL);
+            let _ = sender.send(Event::Stop);
+        });
+        assert_eq!(watcher.wait(&silent), Some(Batch { paths: Vec::new(), has_lost_events: true }));
+    }
 
     #[test]
     fn a_file_that_is_saved_before_its_watch_begins_is_reported() {
