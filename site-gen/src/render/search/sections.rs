@@ -208,13 +208,15 @@ impl Collector<'_> {
         }
     }
 
-    /// Adds an exercise's title and the prose of its task. Hints and the solution are omitted, so that search results
+    /// Adds an exercise's title and its task. Hints and the solution are omitted, so that search results
     /// don't reveal them.
     fn exercise(&mut self, exercise: &Exercise) {
         self.line(&exercise.title);
         for piece in exercise.task.pieces() {
-            if let Piece::Markdown(event) = piece {
-                self.event(&event);
+            match piece {
+                Piece::Markdown(event) => self.event(&event),
+                Piece::Fence(index) => self.fence(&exercise.task.fences[index]),
+                _ => {}
             }
         }
         self.end_line();
