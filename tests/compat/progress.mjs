@@ -43,6 +43,8 @@ function open(storage) {
   const figures = Object.keys(missions).map((demo) => ({ dataset: { demo, solved: '' } }));
   script.runInNewContext({
     bookSay: String,
+    URL,
+    location: new URL('file:///index.html'),
     addEventListener() {},
     localStorage: {
       getItem: (/** @type {string} */ name) => storage[name] ?? null,

@@ -30,6 +30,8 @@ async function load(stored, file) {
   const storage = { 'progress:Book': stored, 'answers:Book': '{"own":"wrong"}', 'exercises:Book': '{"gossip":{"code":"own"}}' };
   script.runInNewContext({
     bookSay: (text, values) => `${text} ${JSON.stringify(values ?? '')}`,
+    URL,
+    location: new URL('file:///index.html'),
     addEventListener() {},
     localStorage: { getItem: (key) => storage[key] ?? null, setItem: (key, value) => (storage[key] = value) },
     document: {
