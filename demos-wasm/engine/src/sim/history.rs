@@ -13,6 +13,7 @@ pub(crate) use sentence::listed;
 use super::cluster::{Cluster, Progress};
 use super::command::CommandId;
 use super::fact::Fact;
+use super::input::Input;
 use super::intervention::Intervention;
 use super::network::Links;
 use super::process::{NodeId, Roster};
@@ -70,12 +71,28 @@ impl<C: Cluster + ?Sized> RunState<C> {
         Progress { now: self.scheduler.now(), cue_at: self.cue_at, cues_given: self.cues_given }
     }
 
-    fn intervene(&mut self, at: Tick, what: Intervention, narrate: bool) -> Option<Step> {
-        if what == Intervention::TakeOver {
+    fn intervene(&mut self, at: Tick, what: Intervention, narrate: bool) -> Option<Taken> {
+        let input = Input::from(what);
+        if input == Input::Intervene(Intervention::TakeOver) {
             self.is_own = true;
             self.pending.clear();
         }
-        self.scheduler.intervene(&mut *self.cluster, at, what, narrate)
+        Some(Taken {
+            step: self.scheduler.apply(&mut *self.cluster, at, input, narrate)?,
+            input: Some(input),
+        })
+    }
+}
+
+/// A step, and the input that caused it unless it was scheduled.
+struct Taken {
+    step: Step,
+    input: Option<Input>,
+}
+
+impl Taken {
+    fn intervention(&self) -> Option<Intervention> {
+        if let Some(Input::Intervene(what)) = self.input { Some(what) } else { None }
     }
 }
 
@@ -158,7 +175,7 @@ where
         self.disable_narration();
     }
 
-    fn perform(&mut self, narrate: bool) -> Option<(Step, Option<usize>)> {
+    fn perform(&mut self, narrate: bool) -> Option<(Taken, Option<usize>)> {
         let place = self.interventions.partition_point(|event| event.step < self.position);
         if let Some(event) =
             self.interventions.get(place).copied().filter(|event| event.step == self.position)
@@ -178,7 +195,7 @@ where
         // Drop the scenario's remaining interventions, none of which was possible. Do this only after a step succeeds,
         // so that a failed attempt leaves the state unchanged.
         pending.clear();
-        Some((step, None))
+        Some((Taken { step, input: None }, None))
     }
 
     /// Advances one step, replaying it if it was already recorded. Returns false at the end of the run.
@@ -224,6 +241,11 @@ where
         let facts = self.facts.partition_point(|fact| fact.step < self.position);
         let interventions = self.all_interventions.partition_point(|event| event.step < self.position);
         (&self.facts[..facts], &self.all_interventions[..interventions])
+    }
+
+    /// The interventions of the reader and of the scenario in all recorded steps.
+    pub(crate) fn all_interventions(&self) -> &[TimedIntervention] {
+        &self.all_interventions
     }
 
     pub(crate) fn contents(&self) -> &[Option<Content>] {

@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use super::command::CommandId;
-use super::directive::Directive;
+use super::input::{Code, Input};
 use super::network::LinkFault;
 use super::process::{NodeId, TimerId};
 use super::world::MessageId;
@@ -172,8 +172,8 @@ impl Intervention {
 
 impl fmt::Display for Intervention {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(directive) = self.directive() {
-            return directive.fmt(formatter);
+        if let Ok(code) = Input::from(*self).code() {
+            return code.fmt(formatter);
         }
         let (letter, numbers) = self.code();
         write!(formatter, "{letter}")?;
@@ -195,8 +195,8 @@ impl FromStr for Intervention {
     type Err = NotAnIntervention;
 
     fn from_str(text: &str) -> Result<Self, NotAnIntervention> {
-        if let Some(directive) = Directive::parse(text) {
-            return Ok(directive.into());
+        if let Some(input) = Code::parse(text).and_then(Code::input) {
+            return Ok(input.into());
         }
         // Avoid slicing, because its panic message pulls in character-formatting code that adds 3 KB to the WASM
         // module.

@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::clock::Clock;
 use super::cluster::{Cluster, Report};
-use super::directive::Directive;
+use super::input::Input;
 use super::intervention::Intervention;
 use super::network::Links;
 use super::process::{NodeId, Roster, TimerId};
@@ -86,7 +86,7 @@ pub struct Scheduler {
     steps: u64,
     /// Whether delivery is manual, so that messages arrive only through interventions.
     is_manual: bool,
-    /// The seeds that [`Directive::Seed`] has set for nodes' next steps.
+    /// The seeds that [`Input::Seed`] has set for nodes' next steps.
     fixed_seeds: Vec<(NodeId, u64)>,
     /// A seed that reproduces the last action.
     last_seed: u64,
@@ -224,33 +224,32 @@ impl Scheduler {
         what: Intervention,
         narrate: bool,
     ) -> Option<Step> {
-        let latest = self.next_at().unwrap_or(at).max(Tick(self.now.0 + HELD_MAX));
-        self.now = at.clamp(self.now, latest);
-        let mut step = match what.directive() {
-            Some(directive) => self.apply_directive(cluster, directive)?,
-            None if self.overtakes_a_deadline(cluster, what) => return None,
-            None => self.apply_intervention(cluster, what, narrate)?,
-        };
-        step.by = Some(what);
-        Some(step)
+        let step = self.apply(cluster, at, what.into(), narrate)?;
+        Some(Step { by: Some(what), ..step })
     }
 
-    fn apply_directive(
+    pub(super) fn apply(
         &mut self,
         cluster: &mut (impl Cluster + ?Sized),
-        directive: Directive,
+        at: Tick,
+        input: Input,
+        narrate: bool,
     ) -> Option<Step> {
-        let sentence = match directive {
-            Directive::Seed(node, _) if !self.roster.has(node) => return None,
-            Directive::Seed(node, seed) => {
+        let latest = self.next_at().unwrap_or(at).max(Tick(self.now.0 + HELD_MAX));
+        self.now = at.clamp(self.now, latest);
+        let sentence = match input {
+            Input::Intervene(what) if self.overtakes_a_deadline(cluster, what) => return None,
+            Input::Intervene(what) => return self.apply_intervention(cluster, what, narrate),
+            Input::Seed(node, _) if !self.roster.has(node) => return None,
+            Input::Seed(node, seed) => {
                 self.take_fixed_seed(node);
                 self.fixed_seeds.push((node, seed));
                 cluster.in_words(format!(
                     "The search fixes the next random choice of {node}, and its next step shows the result."
                 ))
             }
-            Directive::Recovered => cluster.start_liveness_bound(self.now)?,
-            Directive::Deadline => cluster.check_liveness(self.now)?,
+            Input::Recovered => cluster.start_liveness_bound(self.now)?,
+            Input::Deadline => cluster.check_liveness(self.now)?,
         };
         Some(Step { report: Report { sentence, ..Report::default() }, ..Step::default() })
     }

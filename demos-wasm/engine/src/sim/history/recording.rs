@@ -1,9 +1,10 @@
 //! Records each new step, its messages, and its facts.
 
 use super::sentence::network_sentence;
-use super::{EventKind, History, MessageRecord, Record, TimedIntervention};
+use super::{EventKind, History, MessageRecord, Record, Taken, TimedIntervention};
+use crate::sim::input::Input;
 use crate::sim::{
-    Action, Cluster, Directive, Fact, Intervention, Lane, MessageId, NodeId, Step, Tick, Weight, uses_cuts,
+    Action, Cluster, Fact, Intervention, Lane, MessageId, NodeId, Step, Tick, Weight, uses_cuts,
 };
 
 impl<C: Cluster + ?Sized> History<C>
@@ -11,13 +12,12 @@ where
     Box<C>: Clone,
 {
     /// Adds the facts and the intervention of the current step to the event log.
-    pub(super) fn log(&mut self, taken: &Step) {
+    pub(super) fn log(&mut self, taken: &Taken) {
         let (step, at) = (self.position, self.now());
-        let by = taken.by.filter(|what| what.directive().is_none());
-        self.all_interventions.extend(by.map(|what| TimedIntervention { step, at, what }));
+        self.all_interventions.extend(taken.intervention().map(|what| TimedIntervention { step, at, what }));
         // Skip steps that only change the network or a clock. They don't reach the cluster, so its facts would be those
         // of an earlier step.
-        if taken.action.is_some() && !self.is_narration_disabled {
+        if taken.step.action.is_some() && !self.is_narration_disabled {
             self.facts.extend(self.moment.cluster.facts().iter().map(|fact| Fact {
                 step,
                 at,
@@ -26,7 +26,9 @@ where
         }
     }
 
-    pub(super) fn record(&mut self, step: Step, note: Option<usize>, broken_before: usize) {
+    pub(super) fn record(&mut self, taken: Taken, note: Option<usize>, broken_before: usize) {
+        let by = taken.intervention();
+        let Taken { step, input } = taken;
         let index = self.position;
         let now = self.moment.scheduler.now();
         let kind = event_kind(&step);
@@ -34,7 +36,7 @@ where
             self.end_flight(message, now, index, matches!(kind, EventKind::Loss(_)));
         }
         let node = step.report.node;
-        let sentence = match step.by {
+        let sentence = match by {
             Some(what) if step.report.sentence.is_empty() && !self.is_narration_disabled => {
                 self.narrate(what, step.lost.len())
             }
@@ -58,7 +60,7 @@ where
         for message in step.lost {
             self.end_flight(message, now, index, true);
         }
-        if let Some(Intervention::Swap(..) | Intervention::Release(_)) = step.by {
+        if let Some(Intervention::Swap(..) | Intervention::Release(_)) = by {
             self.look_ahead();
         }
         let cluster = &self.moment.cluster;
@@ -71,9 +73,8 @@ where
             node.and_then(|node| self.records.iter().rposition(|record| record.node == Some(node)));
         let is_new =
             |lane: &Lane| previous.is_some_and(|step| self.records[step].lane.as_ref() != Some(lane));
-        let is_done = step.by.is_some_and(|what| {
-            what != Intervention::TakeOver && !matches!(what.directive(), Some(Directive::Seed(..)))
-        });
+        let is_done =
+            !matches!(input, None | Some(Input::Intervene(Intervention::TakeOver) | Input::Seed(..)));
         let is_important = step.report.weight == Weight::Important
             || is_done
             || note.is_some()
