@@ -1,0 +1,89 @@
+// Saves the demos' pictures as images, from disk and under the site's policy, and compares each file alone with the page.
+//
+//   node tests/html/images.mjs DIST    (the book)
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { after, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { chromium } from 'playwright-core';
+import { CHROMIUM } from '../chromium.mjs';
+
+const PICTURES = { Scene: '.picture > svg:visible', Timeline: '.lab-timeline > svg[role]', Diagram: '.layers .drawing > svg' };
+/** Hides what an image omits, and shows all of a timeline. */
+const UNMARKED = '.timeline-marks, .halo, .handle, .lab-timeline > svg + svg, .fullscreen { visibility: hidden } .lab-timeline, .layers { width: max-content; max-width: none !important } * { overflow: visible !important }';
+const CASES = [
+  ['raft-log', 'Scene', 'light', 1440],
+  ['lock', 'Scene', 'dark', 390],
+  ['raft-election', 'Timeline', 'dark', 1440],
+  ['clocks', 'Diagram', 'light', 1440],
+];
+
+const browser = await chromium.launch(CHROMIUM);
+after(() => browser.close());
+
+/** Runs in an empty page. Returns the shares of the screenshot's ink that the image lacks or adds, and whether it is opaque. */
+async function compare(urls) {
+  const images = await Promise.all(urls.map(async (src) => {
+    const image = Object.assign(new Image(), { src });
+    await image.decode();
+    return image;
+  }));
+  // Cells of several pixels ignore the shapes of the letters, which come from another font.
+  const [width, height] = [images[0].width, images[0].height].map((side) => Math.round(side / 8));
+  const [page, file] = await Promise.all(images.map(async (image) => {
+    const large = new OffscreenCanvas(width * 8, height * 8);
+    large.getContext('2d').drawImage(image, 0, 0, large.width, large.height);
+    const context = new OffscreenCanvas(width, height).getContext('2d');
+    context.drawImage(await createImageBitmap(large, { resizeWidth: width, resizeHeight: height, resizeQuality: 'high' }), 0, 0);
+    return context.getImageData(0, 0, width, height).data;
+  }));
+  const paper = page.slice(-4);
+  const ink = page.reduce((sum, value, index) => sum + Math.abs(value - paper[index % 4]), 0);
+  const difference = page.reduce((sum, value, index) => sum + Math.abs(value - file[index]), 0);
+  return { error: difference / ink, isOpaque: file.every((value, index) => index % 4 < 3 || value === 255) };
+}
+
+async function save(tab, subject, format) {
+  const [download] = await Promise.all([tab.waitForEvent('download'), tab.click(`[data-save="${subject} ${format}"]`)]);
+  assert.match(download.suggestedFilename(), new RegExp(`^[a-z-]+-${subject}\\.${format}$`, 'i'));
+  return readFileSync(await download.path());
+}
+
+for (const [demo, subject, colorScheme, width] of CASES) {
+  test(`the ${subject.toLowerCase()} of ${demo} is saved as it looks`, async (context) => {
+    const tab = await browser.newPage({ colorScheme, viewport: { width, height: 900 }, reducedMotion: 'reduce' });
+    context.after(() => tab.close());
+    const errors = [];
+    tab.on('pageerror', (error) => errors.push(error.message));
+    tab.on('console', (message) => /Policy/.test(message.text()) && errors.push(message.text()));
+    await tab.goto(pathToFileURL(join(resolve(process.argv[2]), 'embed', demo, 'index.html')).href);
+    await tab.click('figure[data-live] [data-do=lab]');
+    await tab.evaluate(() => Array.from({ length: 40 }, () => document.querySelector('[data-do=next]')?.click()));
+    await tab.click('.save-image summary');
+    const [svg, png] = [await save(tab, subject, 'SVG'), await save(tab, subject, 'PNG')];
+    assert.deepEqual(errors, []);
+    assert.doesNotMatch(svg.toString(), /var\(|currentColor|oklab|class=|[ <]style|data-|tabindex|<title|url\("?[^#"]/i);
+
+    await tab.evaluate((rules) => {
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync(rules);
+      document.adoptedStyleSheets = [sheet];
+    }, subject === 'Timeline' ? UNMARKED : UNMARKED.split('}')[0] + '}');
+    if (subject === 'Timeline') await tab.setViewportSize({ width: 5000, height: 900 });
+    const clip = await tab.locator(PICTURES[subject]).evaluate((picture) => {
+      const box = picture.viewBox.baseVal;
+      const [near, far] = [0, 1].map((end) => new DOMPoint(box.x + end * box.width, box.y + end * box.height).matrixTransform(picture.getScreenCTM()));
+      return { x: near.x + scrollX, y: near.y + scrollY, width: far.x - near.x, height: far.y - near.y };
+    });
+    const screenshot = await tab.screenshot({ clip, fullPage: true });
+    await tab.goto('about:blank');
+    const url = (type, bytes) => `data:image/${type};base64,${bytes.toString('base64')}`;
+    for (const file of [url('svg+xml', svg), url('png', png)]) {
+      const { error, isOpaque } = await tab.evaluate(compare, [url('png', screenshot), file]);
+      context.diagnostic(`error ${error.toFixed(2)}`);
+      assert.ok(isOpaque && error < 0.25, `${file.slice(5, 14)}: the error is ${error}, opaque: ${isOpaque}`);
+    }
+  });
+}
