@@ -602,7 +602,8 @@ fn clock_and_link_faults_are_labeled_in_the_scene_and_timeline() {
         shell.handle("select:2", "");
         assert!(shell.region("tools").as_str().contains("data-do=\"skew:2:300\""));
         shell.handle("skew:2:300", "");
-        assert!(shell.region("timeline").as_str().contains("+300 ms"), "{}", figure.info().id);
+        let is_visible = shell.run().cluster().hidden().is_none_or(|hidden| hidden.code() != 2);
+        assert_eq!(shell.region("timeline").as_str().contains("+300 ms"), is_visible, "{}", figure.info().id);
         // Check the scene's labels only in the demos that always draw S1, S2, and the link between them.
         if ["paxos", "version-vectors", "crdt"].contains(&figure.info().id) {
             assert!(picture(&shell).contains(">clock +300 ms<"), "{}", figure.info().id);

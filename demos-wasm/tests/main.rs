@@ -24,6 +24,7 @@ mod shiviz;
 mod side_by_side;
 #[cfg(feature = "comparisons")]
 mod stateright;
+mod timeline;
 mod versions;
 
 /// Tests use mimalloc, because simulations would otherwise spend much of their time in the system allocator.

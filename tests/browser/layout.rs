@@ -180,7 +180,7 @@ fn on_a_phone_answers_do_not_float_above_their_question_with_the_lab_open() {
 }
 
 #[test]
-fn the_lab_shows_scene_timeline_and_state_together_with_one_set_of_playback_controls() {
+fn the_lab_shows_scene_and_timeline_together_with_one_set_of_playback_controls() {
     in_browser(|browser| async move {
         let server = serve();
         take(&browser, Screen::Desk).await;
@@ -191,7 +191,7 @@ fn the_lab_shows_scene_timeline_and_state_together_with_one_set_of_playback_cont
                   document.querySelector('[data-do=next]').click();
                 const box = (part) => document.querySelector(part).getBoundingClientRect();
                 const count = (command) => document.querySelectorAll(`[data-do=${command}]`).length;
-                return [Math.max(box('.chart').bottom, box('.demo-state').bottom) - box('.picture > svg').top, count('play'), count('seek')]";
+                return [box('.lab-timeline').bottom - box('.picture > svg').top, count('play'), count('seek')]";
             let measured = numbers(&browser, to_answer).await;
             // Allow 840 of the window's 900 pixels, because the site header takes 60 pixels on a chapter page.
             assert!(measured[0] <= 840.0 && measured[1..] == [1.0, 1.0], "{demo}: {measured:?}");

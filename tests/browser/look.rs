@@ -481,7 +481,9 @@ fn marks_differ_by_shape_with_and_without_forced_colors() {
             browser.open_lab().await;
             // This built-in demo has no `demo-scene`, which only authors' demos use, so wait for its drawing and
             // timeline instead.
-            browser.until("document.querySelector('svg.demo-drawing') && document.querySelector('svg.demo-timeline')").await;
+            browser
+                .until("document.querySelector('svg.demo-drawing') && document.querySelector('svg.timeline')")
+                .await;
             for (frame, classes) in FAMILIES {
                 let shapes = shapes(&browser, frame, classes).await;
                 for (rank, shape) in shapes.iter().enumerate() {

@@ -109,7 +109,7 @@ fn opening_the_lab_brings_scene_timeline_and_state_into_the_window() {
         let script = "
           find('.strip > .bar').scrollIntoView({ block: 'end', behavior: 'instant' });
           await press('[data-do=lab]');
-          expectSeen('Lab', '.picture, .lab > :is(.timeline, .state), .bar [data-do=share]');
+          expectSeen('Lab', '.picture, .lab-timeline, .bar [data-do=share]');
           if (!find('.bar [data-do=share]')) problems.push(`${figure.id}: no Share button`)";
         check_simulations(&browser, script).await;
     });

@@ -4,7 +4,7 @@
 // first, which returns only the results of the calls that it made. The page's simulator then repeats the operation with those results,
 // which it validates and escapes like any others.
 
-/* global PackFigure, animateTokens, conform, instantiateSimulator, packCall */
+/* global PackFigure, enhanceFigure, conform, instantiateSimulator, packCall */
 /* exported ClusterView */
 
 /** A failure with more steps than this plays at double speed, which is `DOUBLE_SPEED` in the player's list of speeds. */
@@ -152,7 +152,7 @@ class ClusterView {
     });
     if (!player) return;
     await lockstep.queue;
-    animateTokens(figure);
+    enhanceFigure(figure);
     const position = Number(figure.dataset.position);
     if (status === "failed" && position > SHORT_FAILURE_STEPS) player.perform("page.input", [`speed ${DOUBLE_SPEED}`]);
     // A link that was made in the middle of a run opens at that point.

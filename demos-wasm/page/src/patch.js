@@ -494,7 +494,7 @@ function demoFit(root, first, behavior) {
 
 // Scrolls the scene, the timeline and the state of a Lab that was just opened into the window.
 function demoFitLab(root, behavior) {
-  const parts = [...root.querySelectorAll(".lab > :is(.timeline, .state)")];
+  const parts = [...root.querySelectorAll(root.querySelector(".lab-timeline") ? ".lab > .timeline" : ".lab > :is(.timeline, .state)")];
   const bottom = Math.max(0, ...parts.map((part) => part.getBoundingClientRect().bottom));
   const spare = root.getBoundingClientRect().top - demoHeaderHeight(root);
   if (bottom && getComputedStyle(root).display === "grid") demoScroll(root, Math.min(Math.max(0, bottom + 48 - innerHeight), spare), behavior);

@@ -1,7 +1,7 @@
 // Hands what a reader did on a static preview, while its module was loading, to the live demo.
 // The loader only records it; the rest is here so that the loader stays small. `site-gen` adds this file to each module's script.
 
-/* global animateTokens */
+/* global animateTokens, followTimeline, offerImages */
 
 /** @typedef {{ element: Element, pageX: number, pageY: number }} EarlyClick */
 
@@ -45,6 +45,16 @@ function replayClicks(figure, clicks) {
 }
 
 /**
+ * Starts the features that need only the markup of a live figure.
+ * @param {HTMLElement} figure
+ */
+function enhanceFigure(figure) {
+  animateTokens(figure);
+  followTimeline(figure);
+  offerImages(figure);
+}
+
+/**
  * Adds `takeOver` to a module's bindings. It mounts a figure, and then restores the focus and replays the clicks.
  * @template {{ mount: (figure: HTMLElement) => unknown }} Bindings
  * @param {Bindings} bindings
@@ -61,7 +71,7 @@ function withTakeOver(bindings) {
     const pending = distinct.map((click) => ({ ...click, find: liveCounterpart(click.element) }));
     const findFocused = focused?.matches("button") && figure.contains(focused) ? liveCounterpart(focused) : undefined;
     await bindings.mount(figure);
-    animateTokens(figure);
+    enhanceFigure(figure);
     const button = findFocused?.();
     if (button instanceof HTMLElement) button.focus({ preventScroll: true });
     replayClicks(figure, pending);

@@ -145,6 +145,8 @@ pub(super) enum Panel {
     Lab,
     Help,
     Legend,
+    /// The routine events in the timeline.
+    Routine,
 }
 
 /// The command verbs that each apply a single intervention, paired with the letter that encodes that intervention in
@@ -194,6 +196,7 @@ impl<'a> Command<'a> {
             "lab" => Self::Toggle(Panel::Lab),
             "help" => Self::Toggle(Panel::Help),
             "legend" => Self::Toggle(Panel::Legend),
+            "routine" => Self::Toggle(Panel::Routine),
             "choose" => Self::Choose(first.parse().ok()),
             "mark" => Self::Choose(value.parse().ok().and_then(|mark: usize| mark.checked_sub(1))),
             "link" => Self::SelectLink(node(first)?, node(second)?),

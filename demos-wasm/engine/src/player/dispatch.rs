@@ -72,10 +72,14 @@ impl Player {
             Command::Toggle(Panel::Lab) => self.panels.lab ^= true,
             Command::Toggle(Panel::Help) => self.panels.help ^= true,
             Command::Toggle(Panel::Legend) => self.panels.legend ^= true,
+            Command::Toggle(Panel::Routine) => self.timeline.shows_routine ^= true,
             Command::Choose(answer) => self.choose(answer.map(Choice::Answer)),
             Command::SelectLink(a, b) => self.pick_link(a, b),
             Command::SelectEvent(step) => {
                 self.input.event = Some(step).filter(|_| self.input.event != Some(step));
+                if self.input.event.is_some_and(|step| step < self.run.records().len()) {
+                    self.transport(Transport::Seek(step + 1));
+                }
             }
             Command::Deselect => (self.input.selection, self.input.tool) = (Selection::None, None),
             Command::Undo => self.undo(),

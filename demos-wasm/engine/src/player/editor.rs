@@ -2,7 +2,7 @@
 //! the Lab.
 
 use super::regions::controls::{button, choice, mark_buttons, marked, mission_buttons};
-use super::share::{TOO_LARGE, linked_states, settings_text, share_panel};
+use super::share::{TOO_LARGE, image_panel, linked_states, settings_text, share_panel};
 use super::{PageRequest, Part, Place, Widget, parse_settings};
 use crate::editor::{DemoEntry, Document, Editor, Opening, Reply, prepare};
 use crate::figure::{Settings, SettingsError};
@@ -504,6 +504,7 @@ impl Widget for EditorPlayer {
             "head" => self.head(html),
             "share" => {
                 share_panel(html, self.live, &self.home, self.sheet.info(), self.state().as_deref());
+                image_panel(html, self.live, &["Diagram"]);
             }
             "help" => self.keys(html),
             _ => self.paper.write(name, self.live, html),

@@ -39,6 +39,7 @@ use crate::figure::{Figure, OptionLabel, Settings, SettingsError};
 use crate::run::DemoRun;
 use crate::scene::Arrangement;
 use crate::sim::{MessageId, NodeId, Partition, Record};
+use crate::timeline::RunView;
 use compare::Comparison;
 use mode::Mode;
 use outline::Outline;
@@ -131,6 +132,7 @@ pub struct Player {
     playback: Playback,
     input: Input,
     panels: Panels,
+    timeline: RunView,
     /// The second run of a side-by-side comparison, if one is open. A comparison is possible in any mode.
     comparison: Option<Comparison>,
     /// A search for a counterexample, and the rule that it disables.
@@ -173,6 +175,7 @@ impl Player {
             playback: Playback::default(),
             input: Input::default(),
             panels: Panels::default(),
+            timeline: RunView::default(),
             comparison,
             search: None,
             earlier_runs: Vec::new(),

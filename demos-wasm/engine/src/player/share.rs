@@ -299,6 +299,25 @@ pub(super) fn share_panel(html: &mut Html, live: bool, home: &str, info: Info, s
     );
 }
 
+/// Writes the buttons that save each subject as an image. They send no command, because `page/src/image.js` does the work.
+pub(super) fn image_panel(html: &mut Html, live: bool, subjects: &[&str]) {
+    put!(html, "<details class=\"save-image\"><summary>Save as image</summary><p>");
+    for subject in subjects {
+        for format in ["SVG", "PNG"] {
+            put!(
+                html,
+                "<button type=\"button\" data-save=\"{} {}\"{}>{} as {}</button>",
+                subject,
+                format,
+                Flag("disabled", !live),
+                subject,
+                format
+            );
+        }
+    }
+    put!(html, "</p></details>");
+}
+
 /// Lists the first `events` steps of a run, one per line: the time in milliseconds, a tab, and a sentence. Native and
 /// WASM builds give the same output.
 ///

@@ -2,8 +2,6 @@
 //!
 //! Each label takes the best free place near its anchor. If it finds none, the columns there move apart and the layout is repeated.
 
-use std::collections::BTreeSet;
-
 use super::geometry::{Curve, Point, Rect, signed};
 use super::obstacles::Obstacles;
 use super::plan::{Anchor, Label, Period, Plan, Wire};
@@ -19,6 +17,8 @@ const NARROW_WIDTH: i64 = 360;
 const WIDE_WIDTH: i64 = 720;
 const STUB_SPACING: i64 = 18;
 const ROUNDS_MAX: usize = 32;
+/// A compact timeline has fewer rounds, in which the columns move apart faster.
+const COMPACT_ROUNDS: usize = 6;
 /// The number of label placements after which a huge run gets no further rounds.
 const PLACEMENTS_MAX: usize = 60_000;
 /// In the first rounds, a label also asks for room if it would cover another wire.
@@ -46,15 +46,16 @@ impl Layout {
         let mut layout = Self::with_lanes(plan);
         let mut gaps = initial_gaps(plan);
         let rounds = (PLACEMENTS_MAX / plan.labels.len().max(1)).clamp(STRICT_ROUNDS, ROUNDS_MAX);
+        let (rounds, growth) = if plan.is_compact { (COMPACT_ROUNDS, 10) } else { (rounds, 2) };
         for round in 0..rounds {
             layout.place_columns(&gaps);
             layout.curves = plan.wires.iter().map(|wire| layout.route(plan, wire)).collect();
             let crowded = layout.place_labels(plan, round < STRICT_ROUNDS);
-            if crowded.is_empty() {
+            if !crowded.contains(&true) {
                 break;
             }
-            for gap in crowded {
-                gaps[gap] += 8 + 2 * signed(round);
+            for (gap, _) in gaps.iter_mut().zip(crowded).filter(|(_, is_crowded)| *is_crowded) {
+                *gap += 8 + growth * signed(round);
             }
         }
         layout
@@ -64,6 +65,7 @@ impl Layout {
         let lanes = &plan.timeline.lanes;
         let count = signed(lanes.len()).max(1);
         let (lane_gap, margin, name_width) = match plan.arrangement {
+            Arrangement::Wide if plan.is_compact => ((240 / count).clamp(44, 68), 30, 96),
             Arrangement::Wide => ((320 / count).clamp(50, 84), 46, 96),
             Arrangement::Narrow => {
                 let gap = ((NARROW_WIDTH - NUMBERS) / count).max(48);
@@ -149,28 +151,25 @@ impl Layout {
         for event in (0..plan.columns.len()).filter_map(|step| self.event(plan, step)) {
             obstacles.add_solid(Rect::around(event, EVENT_RADIUS, EVENT_RADIUS));
         }
-        let mut tips = BTreeSet::new();
         for (index, (wire, curve)) in plan.wires.iter().zip(&self.curves).enumerate() {
             let is_arrow = matches!(wire.message.fate, Fate::Delivered(_));
             let tip = if is_arrow { curve.to.toward(curve.control, EVENT_RADIUS + 2) } else { curve.to };
-            if tips.insert((tip.time, tip.across)) {
-                obstacles.add_solid(Rect::around(tip, 5, 5));
-            }
+            obstacles.add_solid(Rect::around(tip, 5, 5));
             curve.segments().for_each(|segment| obstacles.add_segment(index, segment));
         }
         obstacles
     }
 
-    /// Places every label that fits, and returns the gaps that should grow.
-    fn place_labels(&mut self, plan: &Plan, is_strict: bool) -> BTreeSet<usize> {
+    /// Places every label that fits, and returns whether each gap should grow.
+    fn place_labels(&mut self, plan: &Plan, is_strict: bool) -> Vec<bool> {
         let mut obstacles = self.obstacles(plan);
-        let mut crowded = BTreeSet::new();
+        let mut crowded = vec![false; self.times.len() + 1];
         self.places.clear();
         for label in &plan.labels {
             let best = self.best_place(plan, label, &obstacles);
             let is_clear = best.is_some_and(|(_, crossings)| crossings == 0);
             if !label.is_optional && (best.is_none() || is_strict && !is_clear) {
-                crowded.extend(gaps_around(plan, label.anchor));
+                gaps_around(plan, label.anchor).into_iter().for_each(|gap| crowded[gap] = true);
             }
             let place = best.filter(|_| is_clear || !label.is_optional).map(|(area, _)| area);
             if let Some(area) = place {
@@ -267,11 +266,16 @@ fn beside(point: Point, half: Point, distance: i64) -> Vec<Point> {
 fn initial_gaps(plan: &Plan) -> Vec<i64> {
     let count = plan.column_count();
     let gap = match plan.arrangement {
+        // A constant gap keeps the earlier columns in place as the run grows.
+        Arrangement::Wide if plan.is_compact => 36,
         Arrangement::Wide => (WIDE_WIDTH / (signed(count) + 1)).clamp(30, 72),
         Arrangement::Narrow => 30,
     };
     let mut gaps = vec![gap; count + 1];
     gaps[0] = 24;
+    if plan.is_compact {
+        gaps[count] = gap.max(WIDE_WIDTH - gap * signed(count));
+    }
     for wire in plan.wires.iter().filter(|wire| !matches!(wire.message.fate, Fate::Delivered(_))) {
         let gap = &mut gaps[plan.columns[wire.message.sent] + 1];
         *gap = (*gap).max(STUB_SPACING * (wire.rank + 1) + 12);

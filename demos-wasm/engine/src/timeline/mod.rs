@@ -1,20 +1,28 @@
 //! Draws a run as a space-time diagram in SVG: one lane per node, and one column per step, in causal order rather than to scale.
 //!
 //! The input may come from a reader's code, so [`draw`] validates every index, and bounds and escapes all text. The styles are in
-//! `static/timeline.css`. A page can rely on this structure:
+//! `static/demo-timeline.css`. A page can rely on this structure:
 //!
 //! - `<svg class="timeline" data-arrangement="wide">` has a natural size, and should scroll inside its container.
 //! - Each step is a `<g class="timeline-step" data-step="INDEX">`. Add the class `is-selected` to highlight it.
 //! - `<g class="timeline-names">` is opaque and drawn last. Translate it by the scroll offset to keep the lanes' names in view.
+//!
+//! The player's Lab draws a recorded run in the same way, through a `RunView`.
 
+mod excerpt;
+mod fold;
 mod geometry;
 mod layout;
 mod obstacles;
 mod plan;
+mod run_view;
 mod svg;
 #[cfg(test)]
 mod tests;
 mod text;
+
+pub(crate) use excerpt::Recording;
+pub(crate) use run_view::{Marks, RunView};
 
 const LANES_MAX: usize = 32;
 const STEPS_MAX: usize = 10_000;
@@ -30,7 +38,7 @@ pub enum Arrangement {
 }
 
 /// A run, as a timeline shows it.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Timeline {
     /// The nodes, from top to bottom or from left to right.
     pub lanes: Vec<Lane>,
@@ -41,7 +49,7 @@ pub struct Timeline {
 }
 
 /// A node.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Lane {
     /// The node's name.
     pub name: String,
@@ -50,7 +58,7 @@ pub struct Lane {
 }
 
 /// An event at one node, or in the network.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Step {
     /// The index of the node's lane, or `None` for a step that concerns all nodes.
     pub lane: Option<usize>,
@@ -105,7 +113,7 @@ pub struct Band {
 }
 
 /// A message between two nodes.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Message {
     /// The index of the sender's lane.
     pub from: usize,
@@ -142,7 +150,8 @@ pub enum Fate {
 pub fn draw(timeline: &Timeline, arrangement: Arrangement) -> Result<String, String> {
     validate(timeline)?;
     let plan = plan::Plan::new(timeline, arrangement);
-    Ok(svg::write(&plan, &layout::Layout::new(&plan)))
+    let layout = layout::Layout::new(&plan);
+    Ok(svg::write(&plan, &layout, &[]) + &svg::names(&plan, &layout) + "</svg>")
 }
 
 fn validate(Timeline { lanes, steps, messages }: &Timeline) -> Result<(), String> {

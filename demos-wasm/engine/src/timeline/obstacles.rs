@@ -33,7 +33,10 @@ impl Obstacles {
     /// Adds an area that no label may cover.
     pub(super) fn add_solid(&mut self, area: Rect) {
         for index in self.range(area) {
-            self.buckets[index].solids.push(area);
+            let solids = &mut self.buckets[index].solids;
+            if solids.last() != Some(&area) {
+                solids.push(area);
+            }
         }
     }
 
@@ -59,7 +62,7 @@ impl Obstacles {
         let segments = self.buckets[self.range(area)].iter().flat_map(|bucket| &bucket.segments);
         let crossing = segments.filter(|&&(wire, segment)| Some(wire) != own && area.is_crossed_by(segment));
         let mut wires: Vec<usize> = crossing.map(|&(wire, _)| wire).collect();
-        wires.sort_unstable();
+        // Each bucket lists a wire's segments together. Counting a wire once per bucket is close enough.
         wires.dedup();
         wires.len()
     }

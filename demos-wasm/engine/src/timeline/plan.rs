@@ -1,9 +1,9 @@
 //! Decides what a timeline contains, in columns and lanes rather than pixels.
 
-use std::collections::{BTreeMap, BTreeSet};
-
+use super::geometry::signed;
 use super::text::{Block, clean};
 use super::{Arrangement, Band, Fate, Message, Step, StepKind, Timeline};
+use crate::order::in_order;
 
 /// An arrow that spans more columns than this needs its own label, even if it is part of a broadcast.
 const BROADCAST_COLUMNS_MAX: usize = 6;
@@ -11,6 +11,8 @@ const BROADCAST_COLUMNS_MAX: usize = 6;
 pub(super) struct Plan<'a> {
     pub timeline: &'a Timeline,
     pub arrangement: Arrangement,
+    /// Whether the timeline shares the window with a scene, and is laid out again while the run plays.
+    pub is_compact: bool,
     /// The column of each step. Only the nodes' starts share one.
     pub columns: Vec<usize>,
     pub periods: Vec<Period<'a>>,
@@ -38,7 +40,7 @@ pub(super) enum Condition<'a> {
 /// The arrow of a delivered message, or one stub for similar messages that never arrive.
 pub(super) struct Wire<'a> {
     pub message: &'a Message,
-    pub recipients: BTreeSet<usize>,
+    pub recipients: Vec<usize>,
     /// The number of earlier stubs on the same side of the same event.
     pub rank: i64,
     /// The number of all stubs there.
@@ -76,13 +78,14 @@ impl<'a> Plan<'a> {
     pub(super) fn new(timeline: &'a Timeline, arrangement: Arrangement) -> Self {
         let columns = columns(&timeline.steps);
         let periods = periods(timeline, &columns);
-        let wires = wires(&timeline.messages);
-        let mut plan = Self { timeline, arrangement, columns, periods, wires, labels: Vec::new() };
+        let wires = wires(timeline);
+        let mut plan =
+            Self { timeline, arrangement, is_compact: false, columns, periods, wires, labels: Vec::new() };
         plan.label_steps();
         plan.label_bands();
         plan.label_wires();
-        plan.labels.retain(|label| !label.block.lines.is_empty());
-        plan.labels.sort_by_key(|label| (label.is_optional, label.style));
+        let labels = plan.labels.into_iter().filter(|label| !label.block.lines.is_empty());
+        plan.labels = in_order(labels, |label| (label.is_optional, label.style));
         plan
     }
 
@@ -108,12 +111,17 @@ impl<'a> Plan<'a> {
     }
 
     fn label_steps(&mut self) {
-        let fates: BTreeSet<Fate> = self.timeline.messages.iter().map(|message| message.fate).collect();
+        let mut has_arrow = vec![false; self.columns.len()];
+        for message in &self.timeline.messages {
+            if let Fate::Delivered(step) = message.fate {
+                has_arrow[step] = true;
+            }
+        }
         for (index, step) in self.timeline.steps.iter().enumerate() {
             let anchor = Anchor::Step(index);
             let style = if step.is_violation { Style::Violation } else { Style::Note };
             self.labels.push(self.label(&step.note, style, anchor));
-            if step.kind != StepKind::Start && !fates.contains(&Fate::Delivered(index)) {
+            if step.kind != StepKind::Start && !has_arrow[index] {
                 let style = if step.lane.is_some() { Style::Event } else { Style::Network };
                 self.labels.push(self.label(&step.label, style, anchor));
             }
@@ -130,12 +138,13 @@ impl<'a> Plan<'a> {
     }
 
     fn label_wires(&mut self) {
-        let mut labeled = BTreeSet::new();
+        let mut labeled = vec![Vec::new(); self.columns.len()];
         for (index, Wire { message, recipients, .. }) in self.wires.iter().enumerate() {
             let mut text = clean(&message.label);
             let mut is_optional = false;
             if let Fate::Delivered(ended) = message.fate {
-                let is_repeated = !labeled.insert((message.sent, &message.label, message.is_copy));
+                let is_repeated = labeled[message.sent].contains(&(&message.label, message.is_copy));
+                labeled[message.sent].extend((!is_repeated).then_some((&message.label, message.is_copy)));
                 is_optional = is_repeated && ended - message.sent <= BROADCAST_COLUMNS_MAX;
             } else {
                 let names: Vec<String> =
@@ -152,10 +161,12 @@ impl<'a> Plan<'a> {
 }
 
 fn columns(steps: &[Step]) -> Vec<usize> {
-    let mut started = BTreeSet::new();
-    let is_first_start =
-        |step: &&Step| step.kind == StepKind::Start && step.lane.is_some_and(|lane| started.insert(lane));
-    let shared = steps.iter().take_while(is_first_start).count().saturating_sub(1);
+    let is_first_start = |(index, step): &(usize, &Step)| {
+        step.kind == StepKind::Start
+            && step.lane.is_some()
+            && steps[..*index].iter().all(|earlier| earlier.lane != step.lane)
+    };
+    let shared = steps.iter().enumerate().take_while(is_first_start).count().saturating_sub(1);
     (0..steps.len()).map(|index| index.saturating_sub(shared)).collect()
 }
 
@@ -186,27 +197,33 @@ fn periods<'a>(timeline: &'a Timeline, columns: &[usize]) -> Vec<Period<'a>> {
     periods
 }
 
-fn wires(messages: &[Message]) -> Vec<Wire<'_>> {
+fn wires(Timeline { steps, messages, .. }: &Timeline) -> Vec<Wire<'_>> {
     let mut wires: Vec<Wire> = Vec::new();
-    let mut stubs = BTreeMap::new();
-    let mut ranks = BTreeMap::new();
-    let origin = |message: &Message| (message.sent, message.from, message.to > message.from);
+    // For each step, the stubs toward the earlier and the later lanes.
+    let mut stubs: Vec<[Vec<usize>; 2]> = vec![Default::default(); steps.len()];
     for message in messages {
-        let mut wire = Wire { message, recipients: BTreeSet::from([message.to]), rank: 0, siblings: 0 };
+        let mut wire = Wire { message, recipients: vec![message.to], rank: 0, siblings: 0 };
         if !matches!(message.fate, Fate::Delivered(_)) {
-            let origin = origin(message);
-            let index =
-                *stubs.entry((origin, message.fate, &message.label, message.is_copy)).or_insert(wires.len());
-            if let Some(similar) = wires.get_mut(index) {
-                similar.recipients.insert(message.to);
+            let side = &mut stubs[message.sent][usize::from(message.to > message.from)];
+            let is_similar = |&&index: &&usize| {
+                let other = wires[index].message;
+                (other.from, other.fate, &other.label, other.is_copy)
+                    == (message.from, message.fate, &message.label, message.is_copy)
+            };
+            if let Some(&index) = side.iter().find(is_similar) {
+                let recipients = &mut wires[index].recipients;
+                if let Err(place) = recipients.binary_search(&message.to) {
+                    recipients.insert(place, message.to);
+                }
                 continue;
             }
-            wire.rank = *ranks.entry(origin).and_modify(|rank| *rank += 1).or_insert(0);
+            wire.rank = signed(side.len());
+            side.push(wires.len());
         }
         wires.push(wire);
     }
-    for wire in &mut wires {
-        wire.siblings = ranks.get(&origin(wire.message)).map_or(0, |last| last + 1);
+    for Wire { message, siblings, .. } in &mut wires {
+        *siblings = signed(stubs[message.sent][usize::from(message.to > message.from)].len());
     }
     wires
 }

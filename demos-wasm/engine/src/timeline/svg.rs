@@ -18,11 +18,23 @@ const CROSS: &str = "m-4-4l8 8m0-8l-8 8";
 struct Svg<'a> {
     plan: &'a Plan<'a>,
     layout: &'a Layout,
+    origins: &'a [Origin],
     text: String,
 }
 
-pub(super) fn write(plan: &Plan, layout: &Layout) -> String {
-    let mut svg = Svg { plan, layout, text: String::new() };
+/// Identifies a step of a timeline that shows only some steps of a run.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Origin {
+    /// The step's index in the run.
+    pub index: usize,
+    pub is_numbered: bool,
+    pub is_live: bool,
+    pub sentence: String,
+}
+
+/// Writes everything but the lanes' names and the closing tag. `origins` is empty, or has an entry for each step.
+pub(super) fn write(plan: &Plan, layout: &Layout, origins: &[Origin]) -> String {
+    let mut svg = Svg { plan, layout, origins, text: String::new() };
     let (width, height) = svg.screen(layout.size);
     let arrangement = if plan.arrangement == Arrangement::Wide { "wide" } else { "narrow" };
     put!(
@@ -45,8 +57,13 @@ pub(super) fn write(plan: &Plan, layout: &Layout) -> String {
             svg.label(label, area);
         }
     }
+    svg.text
+}
+
+pub(super) fn names(plan: &Plan, layout: &Layout) -> String {
+    let mut svg = Svg { plan, layout, origins: &[], text: String::new() };
     svg.names();
-    svg.text + "</svg>"
+    svg.text
 }
 
 fn color_class(color: Option<i64>) -> String {
@@ -165,20 +182,19 @@ impl Svg<'_> {
         let area =
             |from, to| Rect::between(Point { time: from, across: low }, Point { time: to, across: high });
 
-        let words = [format!("Step {}", index + 1), clean(&step.label), clean(&step.note)];
-        let title = words.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" · ");
-        put!(self, r#"<g class="timeline-step" data-step="{index}"><title>{}</title>"#, escape(&title));
+        let origin = self.origins.get(index);
+        self.open_step(index, step, origin);
         self.rect("timeline-target", area(before, after), 0);
         self.rect("timeline-highlight", area(time - 14, time + 14), 6);
         let violation = if step.is_violation { " is-violation" } else { "" };
-        if column > 0 || index == 0 {
+        if (column > 0 || index == 0) && origin.is_none_or(|origin| origin.is_numbered) {
             let (x, y) = self.screen(Point { time, across: NUMBERS / 2 + 2 });
-            let last = if sharing > 1 { format!("–{sharing}") } else { String::new() };
+            let last = if sharing > 1 && origin.is_none() { format!("–{sharing}") } else { String::new() };
             put!(
                 self,
                 r#"<text class="timeline-number{violation}" x="{x}" y="{}">{}{last}</text>"#,
                 y + 4,
-                index + 1
+                origin.map_or(index, |origin| origin.index) + 1
             );
         }
         if let Some(event) = layout.event(plan, index) {
@@ -189,6 +205,20 @@ impl Svg<'_> {
             self.line(&format!("timeline-divider{kind}{violation}"), ends);
         }
         put!(self, "</g>");
+    }
+
+    fn open_step(&mut self, index: usize, step: &Step, origin: Option<&Origin>) {
+        put!(self, r#"<g class="timeline-step" data-step="{index}""#);
+        let title = if let Some(Origin { index, is_live, sentence, .. }) = origin {
+            if *is_live {
+                put!(self, r#" data-do="event:{index}""#);
+            }
+            clean(sentence)
+        } else {
+            let words = [format!("Step {}", index + 1), clean(&step.label), clean(&step.note)];
+            words.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" · ")
+        };
+        put!(self, "><title>{}</title>", escape(&title));
     }
 
     fn event(&mut self, step: &Step, center: Point) {

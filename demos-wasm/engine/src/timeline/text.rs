@@ -1,6 +1,7 @@
 //! Bounds, wraps and escapes untrusted text.
 
 use crate::scene::text_width;
+use crate::view::html::Escaped;
 
 pub(super) const FONT_SIZE: i64 = 12;
 pub(super) const LINE_HEIGHT: i64 = 14;
@@ -19,7 +20,7 @@ pub(super) fn clean(text: &str) -> String {
 }
 
 pub(super) fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+    Escaped(text).to_string()
 }
 
 /// Wrapped text.

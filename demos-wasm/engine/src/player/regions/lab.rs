@@ -4,38 +4,52 @@ use super::controls::{button, choice, disabled, field, setting};
 use crate::figure::OptionKind;
 use crate::names::capital;
 use crate::player::Player;
-use crate::player::share::share_panel;
+use crate::player::share::{image_panel, share_panel};
 use crate::put;
-use crate::view::diagram::{Diagram, Relation, relations};
-use crate::view::{Flag, Html, ring};
+use crate::timeline::{Marks, Recording};
+use crate::view::diagram::{Relation, concurrent, relations};
+use crate::view::{Flag, Html};
 
 /// The maximum number of recent events listed in the event log.
 const EVENTS_SHOWN: usize = 60;
 
 pub(super) fn timeline(player: &Player, html: &mut Html) {
-    let names = if player.figure.names().is_empty() { "" } else { " named" };
-    put!(html, "<div class=\"chart{}\"><ul aria-hidden=\"true\">", names);
-    let scheduler = player.run.scheduler();
-    for id in player.nodes() {
-        let fault = ring::fault(scheduler.clock(id), scheduler.now());
-        put!(html, "<li>{}<small>{}</small></li>", id, fault);
-    }
+    let (run, is_live) = (&player.run, player.page.is_live);
+    let (records, flights, hidden) = (run.records(), run.flights(), run.cluster().hidden());
+    let (interventions, names) = (run.all_interventions(), player.figure.names());
+    let recording = Recording { roster: run.roster(), records, flights, interventions, names, hidden };
+    let concurrent = concurrent(&relations(records, flights, player.input.event));
+    let marks = Marks { position: run.position(), concurrent: &concurrent, is_live };
     put!(
         html,
-        "</ul><div class=\"run\" role=\"group\" aria-label=\"Timeline\"{}>",
-        Flag("tabindex=0", player.page.is_live)
+        "<div class=\"lab-timeline\" role=\"group\" aria-label=\"Timeline\"{}>",
+        Flag("tabindex=0", is_live)
     );
-    let diagram = Diagram {
-        roster: player.run.roster(),
-        records: player.run.records(),
-        flights: player.run.flights(),
-        position: player.run.position(),
-        cursor: player.playback.cursor,
-        selected: player.input.event,
-        live: player.page.is_live,
-    };
-    diagram.draw(html);
-    put!(html, "</div></div>");
+    let margins = player.timeline.draw(&recording, &marks, html);
+    html.add(&margins.names);
+    put!(
+        html,
+        "</div><p class=\"lab-timeline-tools\"><label><input type=\"checkbox\" data-do=\"routine\"{}{}> Show routine events",
+        Flag("checked", player.timeline.shows_routine),
+        disabled(player)
+    );
+    if !player.timeline.shows_routine && hidden.is_none() {
+        put!(html, " <small>({} folded)</small>", margins.folded);
+    }
+    put!(html, "</label>");
+    for (step, label) in margins.neighbors.into_iter().zip(["Earlier events", "Later events"]) {
+        if let Some(step) = step {
+            put!(
+                html,
+                "<button type=\"button\" data-key=\"{}\" data-do=\"goto:{}\"{}>{}</button>",
+                label,
+                step + 1,
+                disabled(player),
+                label
+            );
+        }
+    }
+    put!(html, "</p>");
 }
 
 /// Writes the latest event. If an event is selected, also writes how many other events happened before it, after it,
@@ -55,7 +69,7 @@ pub(super) fn now(player: &Player, html: &mut Html) {
         put!(
             html,
             "<p class=\"why\">Event {} at {} ms: {} Of the other events, {} happened before this one, {} after it, \
-                 and {} concurrently.",
+                 and {} concurrently (circled).",
             step + 1,
             record.at.0,
             record.sentence,
@@ -63,7 +77,6 @@ pub(super) fn now(player: &Player, html: &mut Html) {
             count(Relation::After),
             count(Relation::Concurrent)
         );
-        button(html, player.page.is_live, &format!("goto:{}", step + 1), &"Go to this event");
         button(html, player.page.is_live, &format!("event:{step}"), &"Deselect");
         put!(html, "</p>");
     }
@@ -257,6 +270,7 @@ pub(super) fn share(player: &Player, html: &mut Html) {
         player.figure.info(),
         player.state().as_deref(),
     );
+    image_panel(html, player.page.is_live, &["Scene", "Timeline"]);
 }
 
 pub(super) fn settings(player: &Player, html: &mut Html) {
@@ -306,7 +320,7 @@ pub(super) fn help(player: &Player, html: &mut Html) {
                  <div><dt><kbd>?</kbd></dt><dd>show or hide this list</dd></div>\
                  <div><dt>●</dt><dd>a message arrives</dd></div>\
                  <div><dt>■</dt><dd>a node receives a request</dd></div>\
-                 <div><dt>▲</dt><dd>a timer fires</dd></div>\
+                 <div><dt>◆</dt><dd>a timer fires</dd></div>\
                  <div><dt>✕</dt><dd>a node crashes, or a message is lost</dd></div>\
                  <div><dt>Drag</dt><dd>draw a line across the scene to cut links</dd></div>\
                  </dl>"

@@ -79,7 +79,7 @@ pub const REGIONS: &[Region] = &[
     Region::new("story", Place::Strip, story::story),
     Region::new("tools", Place::Strip, toolbar::tools),
     Region::moving("bar", Place::Strip, bar::bar),
-    Region::moving("timeline", Place::Lab, lab::timeline),
+    Region::new("timeline", Place::Lab, lab::timeline),
     Region::new("state", Place::Lab, |player, html| player.run.state(html)),
     Region::new("now", Place::Lab, lab::now),
     Region::new("lamps", Place::Lab, lab::invariants),

@@ -1,0 +1,138 @@
+//! The timeline of a run that is being played. The layout is reused until the steps that it shows change.
+
+use std::cell::RefCell;
+
+use super::excerpt::{Excerpt, Recording};
+use super::geometry::Point;
+use super::layout::Layout;
+use super::plan::Plan;
+use super::{Arrangement, svg};
+use crate::names::Names;
+use crate::put;
+use crate::view::Html;
+use crate::view::diagram::{Diagram, concurrent, relations};
+
+/// The marks that are drawn over a timeline. They change without a new layout.
+pub(crate) struct Marks<'a> {
+    /// The number of steps taken. Later steps are faded.
+    pub position: usize,
+    /// Whether to circle each step of the run. May be empty.
+    pub concurrent: &'a [bool],
+    /// Whether a click selects a step.
+    pub is_live: bool,
+}
+
+/// The parts of a run that a timeline leaves out, and the names of its lanes.
+pub(crate) struct Margins {
+    /// An `svg` element with the names, which can stay in view while the timeline scrolls.
+    pub names: Html,
+    pub folded: usize,
+    /// The index of the nearest step on the previous page, and on the next.
+    pub neighbors: [Option<usize>; 2],
+}
+
+#[derive(Default)]
+pub(crate) struct RunView {
+    pub shows_routine: bool,
+    drawn: RefCell<Option<Drawn>>,
+}
+
+struct Drawn {
+    excerpt: Excerpt,
+    body: String,
+    names: String,
+    header: i64,
+    size: Point,
+    /// The position of each step along the lanes, and across them if it has a lane.
+    events: Vec<(i64, Option<i64>)>,
+}
+
+impl RunView {
+    /// Writes an `svg` element with the page of the run that contains the current step.
+    pub(crate) fn draw(&self, run: &Recording<'_>, marks: &Marks<'_>, html: &mut Html) -> Margins {
+        let excerpt = Excerpt::new(run, marks.position, self.shows_routine, marks.is_live);
+        let Excerpt { folded, neighbors, .. } = excerpt;
+        let is_current = |drawn: &Drawn| {
+            drawn.excerpt.origins == excerpt.origins && drawn.excerpt.timeline == excerpt.timeline
+        };
+        let drawn = self.drawn.take().filter(is_current).unwrap_or_else(|| Drawn::new(excerpt));
+        html.write(format_args!("{}", drawn.body));
+        drawn.mark(marks, html);
+        html.write(format_args!("{}</svg>", drawn.names));
+
+        let mut names = Html::new();
+        put!(
+            names,
+            "<svg class=\"timeline\" width=\"{}\" height=\"{}\" aria-hidden=\"true\">",
+            drawn.header,
+            drawn.size.across
+        );
+        names.write(format_args!("{}</svg>", drawn.names));
+        self.drawn.replace(Some(drawn));
+        Margins { names, folded, neighbors }
+    }
+}
+
+impl Diagram<'_> {
+    /// Draws the run as an `svg` element, in causal order and without its routine traffic.
+    pub fn draw(&self, html: &mut Html) {
+        let Self { roster, records, flights, position, selected, live, .. } = *self;
+        let run =
+            Recording { roster, records, flights, interventions: &[], names: Names::default(), hidden: None };
+        let concurrent = concurrent(&relations(records, flights, selected));
+        RunView::default().draw(&run, &Marks { position, concurrent: &concurrent, is_live: live }, html);
+    }
+}
+
+impl Drawn {
+    fn new(excerpt: Excerpt) -> Self {
+        let plan = Plan { is_compact: true, ..Plan::new(&excerpt.timeline, Arrangement::Wide) };
+        let layout = Layout::new(&plan);
+        let event =
+            |step| (layout.times[plan.columns[step]], layout.event(&plan, step).map(|event| event.across));
+        Self {
+            body: svg::write(&plan, &layout, &excerpt.origins),
+            names: svg::names(&plan, &layout),
+            header: layout.header,
+            size: layout.size,
+            events: (0..plan.columns.len()).map(event).collect(),
+            excerpt,
+        }
+    }
+
+    fn mark(&self, marks: &Marks<'_>, html: &mut Html) {
+        let origins = &self.excerpt.origins;
+        let taken = origins.partition_point(|origin| origin.index < marks.position);
+        let last = taken.checked_sub(1);
+        let before = last.map_or(self.header, |step| self.events[step].0);
+        let after = self.events.get(taken).map_or(self.size.time, |(time, _)| *time);
+        let between = before.midpoint(after);
+        // A folded step has no column, so it is marked between its neighbors.
+        let has_column = last.is_some_and(|step| origins[step].index + 1 == marks.position);
+        let (class, center, reach) = if has_column { ("", before, 14) } else { (" is-folded", between, 1) };
+        let future = if taken < origins.len() { between.max(center + reach) } else { self.size.time };
+        put!(
+            html,
+            "<g class=\"timeline-marks\"><rect class=\"timeline-future\" x=\"{}\" width=\"{}\" height=\"{}\"/>\
+             <rect class=\"timeline-current{}\" x=\"{}\" y=\"2\" width=\"{}\" height=\"{}\" rx=\"6\"/>",
+            future,
+            (self.size.time - future).max(0),
+            self.size.across,
+            class,
+            center - reach,
+            2 * reach,
+            self.size.across - 4
+        );
+        for (origin, (time, across)) in origins.iter().zip(&self.events) {
+            if let (Some(true), Some(across)) = (marks.concurrent.get(origin.index), across) {
+                put!(
+                    html,
+                    "<circle class=\"timeline-concurrent\" cx=\"{}\" cy=\"{}\" r=\"10\"/>",
+                    time,
+                    across
+                );
+            }
+        }
+        put!(html, "</g>");
+    }
+}
