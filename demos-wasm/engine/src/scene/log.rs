@@ -4,7 +4,9 @@ use std::any::Any;
 
 use super::Arrangement;
 use crate::sim::history::{Content, MessageRecord, Record};
-use crate::sim::{Fact, Intervention, MessageId, NodeId, Scheduler, Tick, TimedIntervention, TimerId};
+use crate::sim::{
+    Fact, Intervention, Logged, MessageId, NodeId, Scheduler, Tick, TimedIntervention, TimerId,
+};
 
 /// The history of a run up to the instant that is shown. It never includes later events, even after a rewind.
 #[derive(Debug, Clone, Copy)]
@@ -68,6 +70,11 @@ impl<'a> EventLog<'a> {
     /// All facts from [`Demo::facts`](crate::figure::Demo::facts), oldest first.
     pub fn facts(&self) -> &'a [Fact] {
         self.facts
+    }
+
+    /// The [events](Fact::event) of type `E`, oldest first.
+    pub fn events<E: Any>(&self) -> impl DoubleEndedIterator<Item = Logged<'a, E>> + Clone + use<'a, E> {
+        self.facts.iter().filter_map(Fact::logged)
     }
 
     /// The facts of one kind, oldest first.

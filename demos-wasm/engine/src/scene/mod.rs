@@ -45,7 +45,7 @@ mod tests;
 mod text;
 mod timeline;
 
-pub use crate::sim::Fact;
+pub use crate::sim::{Fact, Logged};
 pub use arrangement::Arrangement;
 pub(crate) use canvas::Stage;
 pub use card::{Card, Device};

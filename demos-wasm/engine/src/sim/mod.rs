@@ -38,7 +38,7 @@ pub use choice::StepInputs;
 pub use clock::Clock;
 pub use cluster::{Cluster, Progress, Report, Sent};
 pub use command::CommandId;
-pub use fact::Fact;
+pub use fact::{Fact, Logged};
 pub use fault::Fault;
 pub use fingerprint::Fingerprint;
 pub use history::{EventKind, History, MessageRecord, Record, TimedIntervention, Violation};

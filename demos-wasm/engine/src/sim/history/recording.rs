@@ -3,9 +3,7 @@
 use super::sentence::network_sentence;
 use super::{EventKind, History, MessageRecord, Record, Taken, TimedIntervention};
 use crate::sim::input::Input;
-use crate::sim::{
-    Action, Cluster, Fact, Intervention, Lane, MessageId, NodeId, Step, Tick, Weight, uses_cuts,
-};
+use crate::sim::{Action, Cluster, Intervention, Lane, MessageId, NodeId, Step, Tick, Weight, uses_cuts};
 
 impl<C: Cluster + ?Sized> History<C>
 where
@@ -18,11 +16,7 @@ where
         // Skip steps that only change the network or a clock. They don't reach the cluster, so its facts would be those
         // of an earlier step.
         if taken.step.action.is_some() && !self.is_narration_disabled {
-            self.facts.extend(self.moment.cluster.facts().iter().map(|fact| Fact {
-                step,
-                at,
-                ..fact.clone()
-            }));
+            self.facts.extend(self.moment.cluster.facts().iter().map(|fact| fact.stamped(step, at)));
         }
     }
 
