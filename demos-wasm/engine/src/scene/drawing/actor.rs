@@ -4,13 +4,13 @@ use super::painter::{Painter, TextStyle};
 use super::peers::Placement;
 use super::silhouette::Paint;
 use super::token::thousandths;
-use super::token_layout::Inherited;
+use super::token_layout::{Inherited, Metrics};
 use super::{Align, Color, Icon, Point, Rect, Silhouette, Token};
 use crate::put;
 use crate::scene::{Stage, join};
 use crate::sim::NodeId;
 
-/// The position of an actor's caption.
+/// The position of a caption or a label.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Side {
@@ -24,10 +24,32 @@ pub enum Side {
     Right,
 }
 
+impl Side {
+    pub(super) fn opposite(self) -> Self {
+        match self {
+            Self::Above => Self::Below,
+            Self::Below => Self::Above,
+            Self::Left => Self::Right,
+            Self::Right => Self::Left,
+        }
+    }
+
+    /// The offset from the center of `extent` to the center of a caption of this size.
+    fn offset(self, extent: Rect, (width, height): (i64, i64)) -> (i64, i64) {
+        let (dx, dy) = ((extent.width + width) / 2 + 6, (extent.height + height) / 2 + 4);
+        match self {
+            Self::Above => (0, -dy),
+            Self::Below => (0, dy),
+            Self::Left => (-dx, 0),
+            Self::Right => (dx, 0),
+        }
+    }
+}
+
 /// A node in a drawing. Readers select it to inject faults.
 ///
-/// The actor's caption holds its status, and also its name unless the name is inside the silhouette. Leave room for one
-/// line even without a status, because the engine writes “crashed” or “paused” there.
+/// The actor's caption holds its status, and also its name unless the name is inside the silhouette. The engine writes
+/// “crashed” or “paused” there, so an actor that is placed by coordinates needs room for a line even without a status.
 #[derive(Debug, Clone)]
 pub struct Actor {
     pub(super) node: NodeId,
@@ -39,7 +61,8 @@ pub struct Actor {
     pub(super) status: Vec<Token>,
     pub(super) placement: Placement,
     pub(super) name: Option<String>,
-    side: Side,
+    /// The side of the caption, if the actor has one.
+    side: Option<Side>,
     icon: Option<Icon>,
     /// The remaining fraction of the actor's timer, in thousandths.
     timer: Option<i64>,
@@ -49,7 +72,12 @@ pub struct Actor {
 }
 
 impl Actor {
-    /// Creates an actor with the silhouette's default size.
+    /// Creates an actor for a [container](super::Part), which chooses its position.
+    pub fn of(node: NodeId, silhouette: Silhouette) -> Self {
+        Self::new(node, silhouette, (0, 0))
+    }
+
+    /// Creates an actor at `center`, with the silhouette's default size.
     pub fn new(node: NodeId, silhouette: Silhouette, center: impl Into<Point>) -> Self {
         Self {
             node,
@@ -61,7 +89,7 @@ impl Actor {
             status: Vec::new(),
             placement: Placement::Manual,
             name: None,
-            side: Side::Below,
+            side: Some(Side::Below),
             icon: None,
             timer: None,
             is_filled: false,
@@ -97,7 +125,13 @@ impl Actor {
     /// Sets the side of the actor on which its caption appears. The default is below.
     #[must_use]
     pub fn caption(self, side: Side) -> Self {
-        Self { side, ..self }
+        Self { side: Some(side), ..self }
+    }
+
+    /// Omits the caption, for a crowded list of actors. A badge still marks a crash or a pause.
+    #[must_use]
+    pub fn without_caption(self) -> Self {
+        Self { side: None, ..self }
     }
 
     /// Appends a line to the caption, such as “leader”. The line uses the actor's color unless the token sets a color.
@@ -141,6 +175,34 @@ impl Actor {
     pub(super) fn body(&self) -> Rect {
         let (width, height) = self.size.unwrap_or_default();
         Rect::around(self.center, width, height)
+    }
+
+    /// The body, and the space for a disc's timer.
+    pub(super) fn extent(&self) -> Rect {
+        self.body().grown(if self.silhouette == Silhouette::Disc && self.placement != Placement::Grid {
+            8
+        } else {
+            0
+        })
+    }
+
+    /// The area that the caption can take, whether it shows the status or a fault. `None` if the engine places the caption.
+    pub(super) fn caption_area(&self, metrics: Metrics) -> Option<Rect> {
+        let size = |lines: &[Token]| {
+            let name = self.name.clone().unwrap_or_else(|| self.node.to_string());
+            let name = (!self.has_name_inside).then(|| Token::text(name).bold());
+            let lines = name.into_iter().chain(lines.iter().map(|line| line.clone().scaled(94)));
+            metrics.size(&Token::column(lines).gap(0), 100)
+        };
+        let (normal, faulty) = (size(&self.status), size(&[Token::text("crashed").bold()]));
+        let (width, height) = (normal.0.max(faulty.0), normal.1.max(faulty.1));
+        let (dx, dy) = self.side?.offset(self.extent(), (width, height));
+        (self.placement == Placement::Manual).then(|| Rect::around(self.center.offset(dx, dy), width, height))
+    }
+
+    /// The area of the silhouette and its caption.
+    pub(super) fn footprint(&self, metrics: Metrics) -> Rect {
+        self.caption_area(metrics).map_or(self.extent(), |caption| caption.union(self.extent()))
     }
 
     /// The point just outside the silhouette in the direction of `target`.
@@ -191,8 +253,7 @@ impl Painter<'_> {
         let (outage, is_hidden) = (stage.outage(actor.node), stage.hidden == Some(actor.node));
         let is_down = outage == "crashed";
         let (paint, is_small) = (actor.paint(stage), actor.placement == Placement::Grid);
-        let has_ring = actor.silhouette == Silhouette::Disc;
-        let extent = body.grown(if has_ring && !is_small { 8 } else { 0 });
+        let (has_ring, extent) = (actor.silhouette == Silhouette::Disc, actor.extent());
         stage.open_node(&mut self.html, actor.node, "", &actor.spoken(stage));
         let halo = extent.grown(if has_ring { 3 } else { 6 });
         self.rect("halo", Color::Ink, halo, if has_ring { halo.height / 2 } else { 14 });
@@ -291,23 +352,16 @@ impl Painter<'_> {
 
     fn caption(&mut self, actor: &Actor, color: Color, extent: Rect) {
         let lines = self.caption_lines(actor);
-        if lines.is_empty() {
-            return;
-        }
-        let align = match actor.side {
+        let Some(side) = actor.side.filter(|_| !lines.is_empty()) else { return };
+        let align = match side {
             Side::Left => Align::End,
             Side::Right => Align::Start,
             Side::Above | Side::Below => Align::Center,
         };
         let caption = Token::column(lines).gap(0).align_parts(align);
         let (width, height) = self.metrics.size(&caption, 100);
-        let (dx, dy) = ((extent.width + width) / 2 + 6, (extent.height + height) / 2 + 4);
-        let center = match actor.side {
-            Side::Above => actor.center.offset(0, -dy),
-            Side::Below => actor.center.offset(0, dy),
-            Side::Left => actor.center.offset(-dx, 0),
-            Side::Right => actor.center.offset(dx, 0),
-        };
+        let (dx, dy) = side.offset(extent, (width, height));
+        let center = actor.center.offset(dx, dy);
         let center =
             Point { x: center.x.min(self.bounds.width - width / 2 - 2).max(width / 2 + 2), ..center };
         let rect = self.token(&caption, center, Inherited::new(color).with_halo());

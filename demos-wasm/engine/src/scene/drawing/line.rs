@@ -1,19 +1,21 @@
 //! Lines in a drawing that don't represent network links, such as axes, lanes, and arrows.
 
 use super::painter::Painter;
-use super::{Color, Point};
+use super::{Color, Point, Token};
 use crate::scene::route::Route;
 
 /// A line or an arrow behind the actors and tokens.
 #[derive(Debug, Clone)]
 pub struct Line {
     points: Vec<Point>,
-    color: Color,
+    pub(super) color: Color,
     bend: i64,
     weight: &'static str,
     is_dashed: bool,
     has_arrowhead: bool,
     pub(super) is_above_actors: bool,
+    pub(super) label: Option<Box<Token>>,
+    pub(super) ending: Option<Box<Token>>,
 }
 
 impl Line {
@@ -28,7 +30,40 @@ impl Line {
             is_dashed: false,
             has_arrowhead: false,
             is_above_actors: false,
+            label: None,
+            ending: None,
         }
+    }
+
+    /// Creates a gray line for [`Drawing::connect`](super::Drawing::connect), which chooses its path.
+    pub fn connector() -> Self {
+        Self::new((0, 0), (0, 0))
+    }
+
+    pub(super) fn through(self, from: Point, to: Point) -> Self {
+        Self { points: vec![from, to], ..self }
+    }
+
+    /// Adds a label beside the line, where there is room. It has the line's color unless it sets its own.
+    #[must_use]
+    pub fn label(self, label: impl Into<Token>) -> Self {
+        Self { label: Some(Box::new(label.into())), ..self }
+    }
+
+    /// Ends a [connector](Self::connector) at `token` instead of at its target, as for a request that was blocked.
+    #[must_use]
+    pub fn ending(self, token: Token) -> Self {
+        Self { ending: Some(Box::new(token)), ..self }
+    }
+
+    /// The line's segments.
+    pub(super) fn routes(&self) -> Vec<Route> {
+        let bend = if self.points.len() == 2 { self.bend } else { 0 };
+        self.points.windows(2).map(|ends| Route::bent(ends[0], ends[1], bend)).collect()
+    }
+
+    pub(super) fn is_faint(&self) -> bool {
+        self.weight == " faint"
     }
 
     /// Continues the line to another point.

@@ -1,27 +1,31 @@
-//! Drawings: scenes made of things, placed at coordinates that the demo chooses.
+//! Drawings: scenes made of things.
 //!
-//! A demo draws each instant in the [`Arrangement`] that the engine asks for, and uses [`Drawing::pick`] wherever the two differ.
+//! A demo describes each instant as a tree of [`Part`]s, which the engine lays out for a wide or a narrow [`Arrangement`].
+//! Coordinates are available for what no container fits.
 //!
 //! | The demo adds | The engine adds |
 //! |---|---|
+//! | Rows, columns, grids, rings, and [`Lanes`] | Positions and sizes, wrapping, and a note for what doesn't fit |
 //! | An [`Actor`] for each node, with a [`Silhouette`] | Its name and color, crashes, pauses, clock faults, and selection |
 //! | [`Token`]s for its data, such as entries, vectors, and pods | Motion from the wire to their place, and fading after a crash |
 //! | A [`Wire`] for each link | Link faults, and a wall for a partition |
 //! | A token for each message's payload | Its position, its trail, and marks for losses, delays, and duplicates |
 //! | Or all nodes at once, as [peers](Drawing::peers) | Their positions and links, for up to 64 nodes |
 //! | A [chart](Drawing::chart) | Its axes and current values |
-//! | Outlines around quorums, [`Line`]s, and regions | |
+//! | [Labels](Drawing::label), [lines](Drawing::connect), and [outlines](Drawing::enclose) for [`Anchor`]s | Places and paths that avoid everything else |
 //!
 //! ```
 //! use demos_engine::prelude::*;
-//! use demos_engine::scene::drawing::{Actor, Silhouette, Token};
+//! use demos_engine::scene::drawing::{Actor, Part, Silhouette, Token, parts};
 //!
 //! fn draw<D: Demo>(moment: &Moment<'_, D>) -> Scene {
 //!     let (client, store) = (NodeId::client(0), NodeId(0));
 //!     let mut drawing = moment.drawing();
-//!     drawing.actor(Actor::new(client, Silhouette::Person, drawing.pick((160, 200), (180, 60))));
-//!     let inside = drawing.actor(Actor::new(store, Silhouette::Store, drawing.pick((700, 200), (180, 330))));
-//!     drawing.hold(store, Token::chip("x=1"), inside.center());
+//!     let actors = parts![
+//!         Actor::of(client, Silhouette::Person),
+//!         Actor::of(store, Silhouette::Store).holding(Token::chip("x=1")),
+//!     ];
+//!     drawing.arrange(Part::flow(actors).evenly());
 //!     drawing.wire((client, store));
 //!     drawing.traffic(moment.messages(), 1, |_| Some(Token::chip("x=1")));
 //!     drawing.into()
@@ -29,14 +33,19 @@
 //! ```
 
 mod actor;
+mod arrange;
+mod attach;
 mod chart;
 mod dots;
 mod grid;
 mod icon;
+mod lanes;
 mod line;
+mod measure;
 mod messages;
 mod outline;
 mod painter;
+mod part;
 mod peers;
 mod render;
 mod silhouette;
@@ -51,10 +60,14 @@ mod wire;
 pub use super::log::Fate;
 pub use super::rect::Rect;
 pub use super::{Align, Arrangement, Color};
+pub use crate::parts;
 pub use crate::view::geometry::Point;
 pub use actor::{Actor, Side};
+pub use attach::Anchor;
 pub use icon::Icon;
+pub use lanes::Lanes;
 pub use line::Line;
+pub use part::Part;
 pub use silhouette::Silhouette;
 pub use token::{Style, Token};
 pub use transit::Transit;
@@ -112,6 +125,11 @@ pub struct Drawing {
     messages: Vec<Message>,
     tokens: Vec<Placed>,
     backdrops: Vec<Backdrop>,
+    /// The areas of the named parts.
+    areas: Vec<(String, Rect)>,
+    /// The names of the things that must be drawn.
+    required: Vec<String>,
+    is_arranged: bool,
     sentences: Vec<String>,
     /// Extra sentences for screen readers, which supplement `sentences` or the descriptions of the actors.
     summaries: Vec<String>,
@@ -132,6 +150,9 @@ impl Drawing {
             messages: Vec::new(),
             tokens: Vec::new(),
             backdrops: Vec::new(),
+            areas: Vec::new(),
+            required: Vec::new(),
+            is_arranged: false,
             sentences: Vec::new(),
             summaries: Vec::new(),
             grid: None,
@@ -222,8 +243,14 @@ impl Drawing {
     }
 
     /// Adds a line or an arrow that is not a link, such as a time axis.
-    pub fn line(&mut self, line: Line) {
+    pub fn line(&mut self, mut line: Line) {
+        let label = line.label.take().map(|label| (*label, line.color, line.routes()));
         self.backdrops.push(Backdrop::Line(line));
+        if let Some((label, color, routes)) = label {
+            let ((width, height), color) = (self.size_of(&label), label.color.unwrap_or(color));
+            let centers: Vec<Point> = routes.iter().flat_map(|route| route.margins(width, height)).collect();
+            self.label_at(label.color(color), &centers);
+        }
     }
 
     /// Adds a rounded rectangle behind the actors and tokens. Use [`Style::Outline`] to group items, such as a quorum

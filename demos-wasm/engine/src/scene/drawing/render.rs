@@ -26,8 +26,7 @@ impl Drawing {
         };
         // Paint fixed elements first, so that walls and messages can avoid them.
         let shapes = |painter: &mut Painter<'_>, is_above: bool| {
-            let in_layer =
-                |shape: &&Backdrop| matches!(shape, Backdrop::Line(line) if line.is_above_actors) == is_above;
+            let in_layer = |shape: &&Backdrop| self.is_above_actors(shape) == is_above;
             self.backdrops.iter().filter(in_layer).for_each(|shape| painter.backdrop(shape));
         };
         let backdrops = painter.layer(|painter| shapes(painter, false));
@@ -83,6 +82,15 @@ impl Drawing {
             messages: [traffic.drawn, dots.drawn].concat(),
             labels: painter.labels,
             faults,
+        }
+    }
+
+    /// Whether a shape is inside an actor, whose silhouette would otherwise hide it.
+    fn is_above_actors(&self, shape: &Backdrop) -> bool {
+        match shape {
+            Backdrop::Line(line) => line.is_above_actors,
+            Backdrop::Region(rect, ..) => self.actors.iter().any(|actor| actor.body().encloses(*rect)),
+            Backdrop::Outline(..) | Backdrop::Area(..) => false,
         }
     }
 
@@ -171,7 +179,8 @@ impl Drawing {
     /// Describes the layout problems that don't involve labels, such as clipped or overlapping actors.
     fn faults(&self, painter: &Painter<'_>) -> Vec<String> {
         let stage = painter.stage;
-        let mut faults = Vec::new();
+        let mut faults: Vec<String> =
+            self.missing().map(|name| format!("“{name}” is essential but not drawn")).collect();
         for (index, actor) in self.actors.iter().enumerate() {
             if !painter.bounds.encloses(actor.body()) {
                 faults.push(format!("{} is clipped", stage.title(actor.node)));

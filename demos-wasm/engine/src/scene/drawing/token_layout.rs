@@ -34,7 +34,7 @@ impl Metrics {
         self.names.put(text.to_owned())
     }
 
-    fn width(self, text: &str, is_bold: bool, scale: i64) -> i64 {
+    pub(super) fn width(self, text: &str, is_bold: bool, scale: i64) -> i64 {
         text_width(&self.named(text), is_bold, self.font(scale))
     }
 

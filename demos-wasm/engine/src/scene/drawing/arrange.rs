@@ -1,0 +1,235 @@
+//! Places measured parts in a drawing.
+
+use super::measure::{Demand, divide, line_height, orient, span, wrapped};
+use super::part::{Direction, Kind, Part, Size};
+use super::peers::Placement;
+use super::{Actor, Align, Drawing, Line, Point, Rect, Role, Token};
+use crate::scene::units;
+use crate::sim::NodeId;
+use crate::view::geometry::sine;
+
+/// The offset at which something begins if it leaves `slack` of its space unused.
+fn inset(align: Align, slack: i64) -> i64 {
+    match align {
+        Align::Start => 0,
+        Align::Center => slack / 2,
+        Align::End => slack,
+    }
+}
+
+/// A rectangle of this size, aligned in `area`.
+fn aligned(area: Rect, (width, height): Size, (horizontal, vertical): (Align, Align)) -> Rect {
+    let (x, y) = (inset(horizontal, area.width - width), inset(vertical, area.height - height));
+    Rect::new(area.x + x, area.y + y, width, height)
+}
+
+/// Slices `area` into consecutive cells of these lengths.
+fn cells(area: Rect, direction: Direction, lengths: &[i64], gap: i64, align: (Align, Align)) -> Vec<Rect> {
+    let (total, thickness) = orient(direction, (area.width, area.height));
+    let align = if direction == Direction::Down { align.1 } else { align.0 };
+    let mut start = inset(align, total - span(lengths.iter().copied(), gap));
+    let cell = |length: &i64| {
+        let ((x, y), (width, height)) =
+            (orient(direction, (start, 0)), orient(direction, (*length, thickness)));
+        start += length + gap;
+        Rect::new(area.x + x, area.y + y, width, height)
+    };
+    lengths.iter().map(cell).collect()
+}
+
+/// What a part inherits from its containers.
+#[derive(Debug, Clone, Copy, Default)]
+struct Context<'a> {
+    owner: Option<NodeId>,
+    /// The column widths and the gap of the grid that the part is a row of.
+    columns: Option<(&'a [i64], i64)>,
+    /// The center of the ring that the part is on.
+    ring: Option<Point>,
+}
+
+impl Drawing {
+    /// Lays out `part` in the whole drawing, and adds its actors and tokens. Add wires, lines, and labels afterward.
+    pub fn arrange(&mut self, part: impl Into<Part>) {
+        // The margin leaves room for the badges on the corners of actors.
+        let (bounds, margin) = (self.bounds(), self.pick(14, 9));
+        self.arrange_in(Rect::new(margin, 4, bounds.width - 2 * margin, bounds.height - 8), part);
+    }
+
+    /// Lays out `part` in `area`, such as the [area](Self::area) of an empty part.
+    pub fn arrange_in(&mut self, area: Rect, part: impl Into<Part>) {
+        let mut part = part.into();
+        part.measure(self.metrics);
+        self.is_arranged = true;
+        self.part(&part, area, Context::default());
+    }
+
+    /// The width and height that `part` needs in a cell that is `width` wide. Use it to choose between layouts.
+    pub fn size_within(&self, width: i64, part: &Part) -> (i64, i64) {
+        let mut part = part.clone();
+        part.measure(self.metrics);
+        (part.preferred.0.min(width).max(part.smallest.0), part.height_at(width, self.metrics))
+    }
+
+    /// Whether the drawing uses containers.
+    #[allow(dead_code, reason = "only the conformance suite reads it")]
+    pub(crate) fn is_arranged(&self) -> bool {
+        self.is_arranged
+    }
+
+    fn part(&mut self, part: &Part, cell: Rect, context: Context<'_>) {
+        let mut outer = cell;
+        if part.backdrop.is_some() && !part.fills_cell && context.columns.is_none() {
+            let width = part.preferred.0.min(cell.width).max(part.smallest.0);
+            let height = part.height_at(width, self.metrics).min(cell.height).max(part.smallest.1);
+            outer = aligned(cell, (width, height), part.align);
+        }
+        if let Some((color, style)) = part.backdrop {
+            self.region(outer, color, style);
+        }
+        let (x, y) = part.padding;
+        let area = Rect::new(outer.x + x, outer.y + y, outer.width - 2 * x, outer.height - 2 * y);
+        let context = Context { owner: part.owner.or(context.owner), ..context };
+        let role = context.owner.map_or(Role::Annotation, Role::Held);
+        let own = match &part.kind {
+            Kind::Token(token) => self.token_in(area, token.clone(), part.align, role),
+            Kind::Headline(token) => self.token_in(area, token.clone(), part.align, Role::Headline),
+            Kind::Paragraph(token) => {
+                self.token_in(area, wrapped(token, area.width, self.metrics), part.align, role)
+            }
+            Kind::Actor(actor) => self.actor_in(area, (**actor).clone(), part, context.ring),
+            _ => {
+                self.children(part, area, context);
+                outer
+            }
+        };
+        if let Some(name) = &part.name {
+            self.areas.push((name.clone(), if part.backdrop.is_some() { outer } else { own }));
+        }
+    }
+
+    pub(super) fn token_in(&mut self, area: Rect, token: Token, align: (Align, Align), role: Role) -> Rect {
+        let rect = aligned(area, self.size_of(&token), align);
+        self.tokens.push(super::Placed { token, at: rect.center(), role });
+        rect
+    }
+
+    /// Adds an actor, and returns its body. The body is aligned in `area`, and moves only as far as its caption requires.
+    fn actor_in(&mut self, area: Rect, mut actor: Actor, part: &Part, ring: Option<Point>) -> Rect {
+        actor.placement = ring.map_or(Placement::Manual, Placement::Ring);
+        let (body, footprint) = (actor.body(), actor.footprint(self.metrics));
+        let room = Rect::new(
+            area.x + body.x - footprint.x,
+            area.y + body.y - footprint.y,
+            area.width - footprint.width + body.width,
+            area.height - footprint.height + body.height,
+        );
+        let size = if part.fills_cell { (room.width, room.height) } else { (body.width, body.height) };
+        let wanted = aligned(area, size, part.align);
+        let x = wanted.x.min(room.right() - size.0).max(room.x);
+        let y = wanted.y.min(room.bottom() - size.1).max(room.y);
+        let body = Rect::new(x, y, size.0, size.1);
+        (actor.center, actor.size) = (body.center(), Some(size));
+        let inside = self.actor(actor);
+        part.children.iter().for_each(|contents| self.part(contents, inside, Context::default()));
+        body
+    }
+
+    fn children(&mut self, part: &Part, area: Rect, outer: Context<'_>) {
+        let (metrics, context) = (self.metrics, Context { owner: outer.owner, ..Context::default() });
+        match part.kind {
+            Kind::Sequence(Direction::Down) | Kind::Grid => {
+                let heights: Vec<Demand> =
+                    part.children.iter().map(|child| child.height_demand(area.width, metrics)).collect();
+                let heights = divide(area.height, part.gap, &heights);
+                let padding = part.children.iter().map(|row| 2 * row.padding.0).max().unwrap_or(0);
+                let widths = matches!(part.kind, Kind::Grid).then(|| {
+                    divide(
+                        area.width - padding,
+                        part.column_gap(),
+                        &part.column_demands(|cell| cell.preferred),
+                    )
+                });
+                for (child, cell) in
+                    part.children.iter().zip(cells(area, Direction::Down, &heights, part.gap, part.align))
+                {
+                    let columns = widths.as_deref().filter(|_| child.is_row()).zip(Some(part.column_gap()));
+                    self.part(child, cell, Context { columns, ..context });
+                }
+            }
+            Kind::Sequence(_) => {
+                let own = divide(area.width, part.gap, &part.width_demands());
+                let (widths, gap) = outer.columns.unwrap_or((&own, part.gap));
+                let cells = cells(area, Direction::Across, widths, gap, part.align);
+                if let Some(first) = cells.first().filter(|_| part.is_lane) {
+                    let y = area.center().y;
+                    self.line(Line::new((first.right(), y), (area.right(), y)).faint());
+                }
+                part.children.iter().zip(cells).for_each(|(child, cell)| self.part(child, cell, context));
+            }
+            Kind::Recent(direction, note) => {
+                let (mut shown, omitted) =
+                    part.recent_children(orient(direction, (area.width, area.height)).0, metrics);
+                let note = (omitted > 0).then(|| {
+                    let mut note = Part::from(note(omitted));
+                    note.measure(metrics);
+                    note
+                });
+                // The note takes the place of the first omitted part.
+                let gap = shown.iter().zip(&part.children).take_while(|(a, b)| std::ptr::eq(**a, *b)).count();
+                shown.splice(gap..gap, &note);
+                self.packed(&shown, area, direction, part, context);
+            }
+            Kind::Wrap => {
+                let lines = part.lines(area.width);
+                let heights: Vec<i64> = lines.iter().map(|line| line_height(line)).collect();
+                for (line, cell) in
+                    lines.iter().zip(cells(area, Direction::Down, &heights, part.gap, part.align))
+                {
+                    self.packed(&line.iter().collect::<Vec<_>>(), cell, Direction::Across, part, context);
+                }
+            }
+            Kind::Ring(degrees) => self.ring_of(&part.children, area, degrees, context),
+            _ => part.children.iter().for_each(|child| self.part(child, area, context)),
+        }
+    }
+
+    /// Places `parts` at their preferred lengths, with the gap and alignment of `container`.
+    fn packed(
+        &mut self,
+        parts: &[&Part],
+        area: Rect,
+        direction: Direction,
+        container: &Part,
+        context: Context<'_>,
+    ) {
+        let lengths: Vec<i64> = parts.iter().map(|part| orient(direction, part.preferred).0).collect();
+        for (part, cell) in parts.iter().zip(cells(area, direction, &lengths, container.gap, container.align))
+        {
+            self.part(part, cell, context);
+        }
+    }
+
+    /// Places `parts` on the largest ellipse that keeps them inside `area`.
+    fn ring_of(&mut self, parts: &[Part], area: Rect, degrees: i64, context: Context<'_>) {
+        // An actor's caption is placed later, so only its body counts.
+        let size_of = |part: &Part| match &part.kind {
+            Kind::Actor(actor) => (actor.extent().width, actor.extent().height),
+            _ => part.preferred,
+        };
+        let size = parts.iter().map(size_of).fold((0, 0), |a: Size, b| (a.0.max(b.0), a.1.max(b.1)));
+        let angles = (0..units(parts.len())).map(|index| degrees * 10 + index * 3_600 / units(parts.len()));
+        let points: Vec<Size> = angles.map(|angle| (sine(angle), -sine(angle + 900))).collect();
+        // Stretches the points' coordinates on one axis, which are in ten-thousandths, to fill `length`.
+        let stretch = |coordinate: fn(&Size) -> i64, start: i64, length: i64| {
+            let values = || points.iter().map(coordinate);
+            let (low, high) = (values().min().unwrap_or(0), values().max().unwrap_or(0));
+            move |value: i64| start + ((value - low) * length).checked_div(high - low).unwrap_or(length / 2)
+        };
+        let x = stretch(|point| point.0, area.x + size.0 / 2, area.width - size.0);
+        let y = stretch(|point| point.1, area.y + size.1 / 2, area.height - size.1);
+        let context = Context { ring: Some(Point { x: x(0), y: y(0) }), ..context };
+        for (part, point) in parts.iter().zip(&points) {
+            self.part(part, Rect::around(Point { x: x(point.0), y: y(point.1) }, size.0, size.1), context);
+        }
+    }
+}

@@ -1,0 +1,214 @@
+//! Attaches labels, lines, and outlines to the things in a drawing.
+
+use super::token::Shape;
+use super::{Actor, Align, Backdrop, Color, Drawing, Line, Point, Rect, Role, Side, Style, Token};
+use crate::scene::route::Route;
+use crate::sim::NodeId;
+
+/// Something in a drawing that a label, a line, or an outline refers to.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Anchor {
+    /// The silhouette of a node's actor.
+    Node(NodeId),
+    /// The part with this [name](super::Part::named).
+    Part(String),
+    /// A fixed area.
+    Area(Rect),
+}
+
+impl From<NodeId> for Anchor {
+    fn from(node: NodeId) -> Self {
+        Self::Node(node)
+    }
+}
+
+impl From<&str> for Anchor {
+    fn from(name: &str) -> Self {
+        Self::Part(name.to_owned())
+    }
+}
+
+impl From<String> for Anchor {
+    fn from(name: String) -> Self {
+        Self::Part(name)
+    }
+}
+
+impl From<Rect> for Anchor {
+    fn from(area: Rect) -> Self {
+        Self::Area(area)
+    }
+}
+
+impl From<Point> for Anchor {
+    fn from(point: Point) -> Self {
+        Self::Area(Rect::around(point, 0, 0))
+    }
+}
+
+/// The point just outside `area` in the direction of `target`.
+fn edge(area: Rect, target: Point) -> Point {
+    let (center, area) = (area.center(), area.grown(if area.width == 0 { 0 } else { 4 }));
+    let reach = |length: i64, distance: i64| (length * 500).checked_div(distance.abs()).unwrap_or(1_000);
+    center.towards(
+        target,
+        reach(area.width, target.x - center.x).min(reach(area.height, target.y - center.y)).min(1_000),
+    )
+}
+
+impl Drawing {
+    /// The area of an anchor, or `None` if it isn't drawn, such as a part that a list of recent parts has omitted.
+    pub fn area(&self, anchor: impl Into<Anchor>) -> Option<Rect> {
+        match anchor.into() {
+            Anchor::Node(node) => self.find(node).map(Actor::body),
+            Anchor::Part(name) => self.areas.iter().rfind(|(other, _)| *other == name).map(|(_, area)| *area),
+            Anchor::Area(area) => Some(area),
+        }
+    }
+
+    /// Adds a label next to an anchor, on `side` if that is free and otherwise on another side. It avoids everything
+    /// that was added before it. Returns its area, or `None` if the anchor isn't drawn or there is no room.
+    pub fn label(&mut self, label: impl Into<Token>, anchor: impl Into<Anchor>, side: Side) -> Option<Rect> {
+        let (label, area) = (label.into(), self.area(anchor)?);
+        let (width, height) = self.size_of(&label);
+        let mut centers = Vec::new();
+        for distance in [3, 14] {
+            let (dx, dy) = ((area.width + width) / 2 + distance + 3, (area.height + height) / 2 + distance);
+            for side in [side, side.opposite(), Side::Above, Side::Right, Side::Below, Side::Left] {
+                let offsets = [0, 1, -1].map(|shift| match side {
+                    Side::Above => (shift * width / 3, -dy),
+                    Side::Below => (shift * width / 3, dy),
+                    Side::Left => (-dx, shift * height / 2),
+                    Side::Right => (dx, shift * height / 2),
+                });
+                centers.extend(offsets.map(|(dx, dy)| area.center().offset(dx, dy)));
+            }
+        }
+        self.label_at(label, &centers)
+    }
+
+    /// Adds a label at the first of `centers` where it covers nothing, and crosses no line if that is possible.
+    pub(super) fn label_at(&mut self, label: Token, centers: &[Point]) -> Option<Rect> {
+        let ((width, height), bounds) = (self.size_of(&label), self.bounds().grown(-2));
+        let (occupied, strokes) = (self.occupied(), self.strokes());
+        let inside = |at: &Point| {
+            let x = (at.x - width / 2).min(bounds.right() - width).max(bounds.x);
+            Rect::new(x, at.y - height / 2, width, height)
+        };
+        let is_free =
+            |rect: &Rect| bounds.encloses(*rect) && !occupied.iter().any(|it| it.overlaps(rect.grown(1)));
+        let mut free = centers.iter().map(inside).filter(is_free);
+        let is_clear = |rect: &Rect| !strokes.iter().any(|stroke| stroke.crosses(*rect));
+        let rect = free.clone().find(is_clear).or_else(|| free.next())?;
+        Some(self.token_in(rect, label, (Align::Center, Align::Center), Role::Annotation))
+    }
+
+    /// Joins two anchors with `line`, which curves around the actors and tokens that were added before it. Returns
+    /// whether both anchors are drawn.
+    ///
+    /// Use it for relations, such as “was copied from”. For messages, use [`traffic`](Self::traffic).
+    pub fn connect(&mut self, from: impl Into<Anchor>, to: impl Into<Anchor>, mut line: Line) -> bool {
+        let Some((from, to)) = self.area(from).zip(self.area(to)) else { return false };
+        let mut obstacles = self.occupied();
+        obstacles.retain(|it| ![from, to].iter().any(|end| end.encloses(*it) || it.encloses(*end)));
+        let route = |bend: i64| {
+            let control = Route::bent(from.center(), to.center(), bend).control;
+            let (start, end) = if bend == 0 { (to.center(), from.center()) } else { (control, control) };
+            (Route::bent(edge(from, start), edge(to, end), bend * 3 / 4), bend * 3 / 4)
+        };
+        let collisions = |(route, _): &(Route, i64)| {
+            let is_clipped = !self.bounds().contains(route.at(500));
+            obstacles.iter().filter(|it| route.crosses(it.grown(2))).count() + usize::from(is_clipped)
+        };
+        let routes = (0..8).flat_map(|step| [route(step * 16), route(-step * 16)]);
+        let best = routes.clone().find(|it| collisions(it) == 0).or_else(|| routes.min_by_key(collisions));
+        let (route, bend) = best.unwrap_or_else(|| route(0));
+        let mut end = route.to;
+        if let Some(token) = line.ending.take() {
+            let ((width, height), color) = (self.size_of(&token), token.color.unwrap_or(line.color));
+            let area = self.put(token.color(color), end.step(route.control, width.max(height) / 2));
+            end = edge(area, route.control);
+        }
+        line.is_above_actors |=
+            self.actors.iter().any(|it| [from, to].iter().any(|end| it.body().grown(-1).encloses(*end)));
+        self.line(line.through(route.from, end).bend(bend));
+        true
+    }
+
+    /// Outlines a group, such as the entries that form a majority. Members are outlined separately where one outline
+    /// would enclose something else, so list neighbors one after another. Returns the outlines.
+    pub fn enclose(
+        &mut self,
+        members: impl IntoIterator<Item = impl Into<Anchor>>,
+        color: Color,
+    ) -> Vec<Rect> {
+        let members: Vec<Rect> = members.into_iter().filter_map(|member| self.area(member)).collect();
+        let mut others = self.occupied();
+        others.extend(self.areas.iter().map(|(_, area)| *area));
+        others.retain(|other| !members.iter().any(|member| member.overlaps(*other)));
+        let mut outlines: Vec<Rect> = Vec::new();
+        for member in members {
+            match outlines.last_mut() {
+                Some(last) if !others.iter().any(|other| other.overlaps(last.union(member))) => {
+                    *last = last.union(member);
+                }
+                _ => outlines.push(member),
+            }
+        }
+        for outline in &mut outlines {
+            *outline = outline.grown(self.pick(5, 3));
+            self.region(*outline, color, Style::Outline);
+        }
+        outlines
+    }
+
+    /// Declares that the picture is misleading without the part that has this [name](super::Part::named), or the token
+    /// that has this [key](Token::key). The conformance suite reports it if it is missing.
+    ///
+    /// Derive the condition for this call from the state of the simulation, not from what the scene has drawn.
+    pub fn require(&mut self, name: impl Into<String>) {
+        self.required.push(name.into());
+    }
+
+    /// The essential things that aren't drawn.
+    pub(super) fn missing(&self) -> impl Iterator<Item = &String> {
+        let is_drawn = |name: &String| {
+            self.area(name.as_str()).is_some() || self.tokens.iter().any(|placed| placed.token.contains(name))
+        };
+        self.required.iter().filter(move |name| !is_drawn(name))
+    }
+
+    /// The areas of the actors, their captions, and the tokens.
+    fn occupied(&self) -> Vec<Rect> {
+        let actors =
+            self.actors.iter().flat_map(|it| [Some(it.extent()), it.caption_area(self.metrics)]).flatten();
+        let tokens = self.tokens.iter().map(|placed| {
+            let (width, height) = self.size_of(&placed.token);
+            Rect::around(placed.at, width, height)
+        });
+        actors.chain(tokens).collect()
+    }
+
+    /// The paths of the visible wires and of the lines, other than faint guides.
+    fn strokes(&self) -> Vec<Route> {
+        let wires = self.wires.iter().filter(|wire| !wire.is_quiet).filter_map(|wire| self.route_of(wire));
+        let lines = self.backdrops.iter().filter_map(|backdrop| match backdrop {
+            Backdrop::Line(line) if !line.is_faint() => Some(line.routes()),
+            _ => None,
+        });
+        wires.chain(lines.flatten()).collect()
+    }
+}
+
+impl Token {
+    /// Whether this token or one of its parts has the key `key`.
+    fn contains(&self, key: &str) -> bool {
+        self.has_key() && self.identity() == key
+            || match &self.shape {
+                Shape::Row(parts) | Shape::Column(parts) => parts.iter().any(|part| part.contains(key)),
+                Shape::Frame(inner) => inner.contains(key),
+                _ => false,
+            }
+    }
+}
