@@ -1,28 +1,34 @@
-//! Records the lock and file events that the drawing depends on, as facts in the event log.
+//! Records the lock and file events that the drawing depends on.
 
-use super::node::{Message, Node, Phase, holder};
+use super::node::{Message, Node, Order, Phase, holder};
+use crate::parts::store::Revision;
 use crate::scene::Fact;
 use crate::sim::{Action, Change, NodeId, World};
 
-/// The kind of fact recorded when the lock changes hands. The fact's text names the new holder and its number is the
-/// fencing token. The text is empty if the lock is free.
-pub(super) const HOLDER: &str = "holder";
-/// The kind of fact recorded when a client's lease expires. The fact's number is the client's fencing token.
-pub(super) const EXPIRED: &str = "expired";
-/// The kind of fact recorded when a client reads the file and adds its order. The fact's numbers are the length of the
-/// client's copy, followed by the token and client ID of each recent order, newest first.
-pub(super) const READ: &str = "read";
-/// The kind of fact recorded when a client checks its lease. The fact's number is 1 if the lease was still valid.
-pub(super) const CHECKED: &str = "checked";
-/// The kind of fact recorded when a write reaches the storage service. The fact's text is the outcome. Its numbers are
-/// the write's token and the highest token seen, followed by the token and client ID of an erased order, if any.
-pub(super) const WRITE: &str = "write";
-pub(super) const SAVED: &str = "saved";
-pub(super) const REJECTED: &str = "rejected";
-pub(super) const ERASED: &str = "erased";
+/// Something that happened to a client.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum ClientEvent {
+    /// The lock service granted the lock, with this token.
+    Granted(Revision),
+    /// The lock service freed the lock.
+    Freed { has_expired: bool },
+    /// The client read the file and added its order. This is its copy.
+    Copied(Vec<Order>),
+    /// The client checked its lease.
+    Checked { is_valid: bool },
+    /// The client's write reached the storage service.
+    Wrote(Revision, Outcome),
+}
 
-/// The maximum number of orders that the drawing shows for a file.
-pub(super) const ORDERS_SHOWN: usize = 2;
+/// The result of a write.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Outcome {
+    Saved,
+    /// The write was saved, and erased this order.
+    Erased(Order),
+    /// The write was rejected, because the storage service had seen this higher token.
+    Rejected(Revision),
+}
 
 pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) -> Vec<Fact> {
     let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
@@ -30,31 +36,32 @@ pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) 
     let mut facts = Vec::new();
     match (before, &world.node(id).process) {
         (Node::Lock(_, before), Node::Lock(_, after)) if holder(before) != holder(after) => {
-            let (client, token) = holder(after).map_or(("", 0), |(client, token, _)| (client, token.0));
-            facts.push(Fact::new(HOLDER, id).with_text(client).with_number(token));
-            facts.extend(holder(before).filter(|_| is_timeout).and_then(|(client, token, _)| {
-                Some(Fact::new(EXPIRED, NodeId::read(client)?).with_number(token.0))
-            }));
+            let client =
+                |store| holder(store).and_then(|(name, token, _)| Some((NodeId::read(name)?, token)));
+            let freed = ClientEvent::Freed { has_expired: is_timeout };
+            facts.extend(client(before).map(|(client, _)| Fact::event(client, freed)));
+            facts.extend(
+                client(after).map(|(client, token)| Fact::event(client, ClientEvent::Granted(token))),
+            );
         }
         (_, Node::File(_, file)) => facts.extend(change.sent.iter().filter_map(|reply| {
-            let (Message::Written(token) | Message::Refused(token)) = reply.message else { return None };
-            let fact = Fact::new(WRITE, reply.to).with_number(token.0).with_number(file.seen.0);
-            Some(match (&reply.message, file.lost.last()) {
-                (Message::Refused(_), _) => fact.with_text(REJECTED),
-                (_, Some(order)) => {
-                    fact.with_text(ERASED).with_number(order.token.0).with_number(order.till.0)
-                }
-                (_, None) => fact.with_text(SAVED),
-            })
+            let event = match (&reply.message, file.lost.last()) {
+                (Message::Refused(token), _) => ClientEvent::Wrote(*token, Outcome::Rejected(file.seen)),
+                (Message::Written(token), Some(order)) => ClientEvent::Wrote(*token, Outcome::Erased(*order)),
+                (Message::Written(token), None) => ClientEvent::Wrote(*token, Outcome::Saved),
+                _ => return None,
+            };
+            Some(Fact::event(reply.to, event))
         })),
         (Node::Till(rules, before), Node::Till(_, after)) => match (&before.phase, &after.phase) {
             (Phase::Reads, Phase::Adds(orders)) => {
-                let fact = Fact::new(READ, id).with_number(orders.len() as u64);
-                let newest = orders.iter().rev().take(ORDERS_SHOWN);
-                facts.push(newest.fold(fact, |fact, it| fact.with_number(it.token.0).with_number(it.till.0)));
+                facts.push(Fact::event(id, ClientEvent::Copied(orders.clone())))
             }
             (Phase::Adds(_), next) if rules.looks && is_timeout => {
-                facts.push(Fact::new(CHECKED, id).with_number(matches!(next, Phase::Sends(_))));
+                facts.push(Fact::event(
+                    id,
+                    ClientEvent::Checked { is_valid: matches!(next, Phase::Sends(_)) },
+                ));
             }
             _ => {}
         },

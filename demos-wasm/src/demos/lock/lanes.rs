@@ -1,7 +1,7 @@
 //! A timeline with one lane per node, shared by the `lock` and `leader-election` demos.
 
 use crate::scene::drawing::{Color, Drawing, Line, Point, Rect, Style, Token};
-use crate::scene::{Align, EventLog, OutageKind};
+use crate::scene::{EventLog, OutageKind};
 use crate::sim::{Intervention, NodeId};
 
 /// The time span that the timeline shows, in milliseconds.
@@ -39,13 +39,6 @@ impl Lanes {
     pub(crate) fn interval(&self, y: i64, from: u64, to: Option<u64>) -> Option<Rect> {
         let (left, right) = (self.x(from).unwrap_or(self.left), self.x(to.unwrap_or(self.now))?);
         Some(Rect::new(left, y - self.thickness / 2, (right - left).max(6), self.thickness))
-    }
-
-    /// Draws a node's name and lane.
-    pub(crate) fn lane(&mut self, drawing: &mut Drawing, node: NodeId, y: i64) {
-        let name = Token::text(node.to_string()).bold().color(drawing.color_of(node)).align(Align::End);
-        self.labels.push(drawing.put(name, (self.left - 8, y)));
-        drawing.line(Line::new((self.left, y), (self.right, y)).faint().arrow());
     }
 
     /// Draws a node's crashes and pauses as labeled bands around its lane at `y`. Call this method before drawing the

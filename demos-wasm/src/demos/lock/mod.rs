@@ -9,6 +9,7 @@
 
 mod drawing;
 mod facts;
+mod history;
 pub(crate) mod intervals;
 pub(crate) mod lanes;
 pub mod node;

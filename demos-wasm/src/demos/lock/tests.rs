@@ -55,7 +55,7 @@ fn the_lock_is_enough_without_pauses_or_clock_errors() {
 #[test]
 fn the_scene_shows_the_cause_and_the_outcome() {
     for (scenario, expected, absent) in [
-        ("frozen", &["its lease is over", "contains lamp", "overwrote the desk order"][..], "rejected"),
+        ("frozen", &["its lease has expired", "contains lamp", "overwrote the desk order"][..], "rejected"),
         ("refused", &["contains desk", "has seen is 4", "token 2 is lower than 4"], "overwrote"),
         ("read-first", &["contains desk", "overwrote the lamp order"], "rejected"),
     ] {

@@ -1,0 +1,62 @@
+//! Draws the timeline of each client's leases, pauses, and writes.
+
+use super::facts::{ClientEvent, Outcome};
+use super::node::{LOCK, Rules};
+use super::{CLIENTS, Lock};
+use crate::figure::Moment;
+use crate::scene::drawing::{Color, Drawing, Icon, Rect, Side, Style, Token};
+use crate::sim::TimerId;
+
+const PENCIL: Icon = Icon::filled("write", "M2 22l1.5-7L16 2.5 21.5 8 9 20.5z");
+/// The time that the timeline shows, in milliseconds.
+const SPAN: u64 = 820;
+
+pub(super) fn draw(drawing: &mut Drawing, area: Rect, rules: Rules, moment: &Moment<'_, Lock>) {
+    let log = &moment.log;
+    let origin = log.events::<ClientEvent>().next().map_or(0, |first| first.at.0);
+    let lanes = drawing.lanes(area, &CLIENTS, log, (origin, SPAN));
+    // An older event may still begin a lease that is in view.
+    let events = log.events::<ClientEvent>().rev().take_while(|it| it.at.0 + 4 * SPAN > log.now());
+    for it in events.clone() {
+        let (icon, label, color) = match it.event {
+            ClientEvent::Wrote(_, Outcome::Saved) => (PENCIL, "write", Color::Gray),
+            ClientEvent::Wrote(_, Outcome::Erased(_)) => (PENCIL, "write", Color::Red),
+            ClientEvent::Wrote(_, Outcome::Rejected(_)) => (Icon::SHIELD, "rejected", Color::Green),
+            ClientEvent::Freed { has_expired: true } => (Icon::CLOCK, "expires", Color::Gray),
+            ClientEvent::Checked { is_valid: false } => (Icon::CROSS, "check", drawing.color_of(it.node)),
+            // A successful check matters only if the client was paused right after it.
+            ClientEvent::Checked { .. }
+                if log.outages(it.node).iter().any(|pause| pause.from.0.abs_diff(it.at.0) < 20) =>
+            {
+                (Icon::CHECK, "check", drawing.color_of(it.node))
+            }
+            _ => continue,
+        };
+        lanes.mark(drawing, (it.node, it.at.0), Token::badge(icon).color(color), label);
+    }
+    lanes.faults(drawing, log);
+    let mut end = None;
+    for it in events {
+        match it.event {
+            ClientEvent::Freed { .. } => end = Some(it.at.0),
+            ClientEvent::Granted(token) => {
+                let label = if rules.fencing { format!("token {token}") } else { "lease".to_owned() };
+                let color = drawing.color_of(it.node);
+                // A lease that has only just begun is drawn up to its expiry, which leaves room for its label.
+                let countdown = log
+                    .countdown(LOCK, TimerId(1))
+                    .filter(|(left, total)| end.is_none() && 2 * left > *total);
+                if let Some(whole) =
+                    countdown.and_then(|(left, _)| lanes.interval(it.node, it.at.0, Some(log.now() + left)))
+                {
+                    drawing.region(whole, color, Style::Dashed);
+                    drawing.label(Token::text(label).bold().color(color), whole, Side::Above);
+                } else if let Some(interval) = lanes.interval(it.node, it.at.0, end) {
+                    lanes.bar(drawing, interval, color, &label);
+                }
+            }
+            _ => {}
+        }
+    }
+    lanes.name_axis(drawing);
+}
