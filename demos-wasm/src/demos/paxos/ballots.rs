@@ -1,26 +1,27 @@
 //! Records the events of each Paxos ballot in the event log, and reconstructs a ballot's history from them.
 
 use super::node::{Ballot, Message, Node, Value};
-use crate::scene::{EventLog, Fact};
+use crate::scene::{EventLog, Fact, Logged};
 use crate::sim::{Change, NodeId, World};
 
-// Each kind of fact below has three numbers: the ballot's round, the ballot's proposer, and a value (zero if there is
-// none).
-/// The kind of fact recorded when a proposer begins phase 1. The fact includes the value that the proposer intends to
-/// propose.
-const BEGAN: &str = "began";
-/// The kind of fact recorded when an acceptor makes a promise. The fact includes the value that the acceptor had
-/// already accepted, if any.
-const PROMISED: &str = "promised";
-/// The kind of fact recorded when an acceptor's promise reaches the proposer during phase 1.
-const COUNTED: &str = "counted";
-/// The kind of fact recorded when a proposer begins phase 2 with a value.
-const PROPOSED: &str = "proposed";
-/// The kind of fact recorded when an acceptor accepts a value.
-const ACCEPTED: &str = "accepted";
-/// The kind of fact recorded when an acceptor rejects a request. The fact has a value for an accept request, but not
-/// for a prepare request.
-const REJECTED: &str = "rejected";
+/// A step of a ballot.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Step {
+    /// The proposer began phase 1, and intends to propose this value.
+    Began(Option<Value>),
+    /// An acceptor made a promise, and reported the value that it had already accepted.
+    Promised(Option<Value>),
+    /// An acceptor's promise reached the proposer during phase 1.
+    Counted,
+    /// The proposer began phase 2.
+    Proposed(Value),
+    Accepted(Value),
+    RejectedPrepare,
+    RejectedValue,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+struct BallotEvent(Ballot, Step);
 
 /// Returns the facts to record for one simulation step. A server's messages to itself never enter the network, so their
 /// effects are inferred from the server's state.
@@ -28,103 +29,108 @@ pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Vec<Fact> {
     let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
     let after = &world.node(id).process;
     let mut facts = Vec::new();
-    let mut record = |kind, node, ballot: Ballot, value: Option<Value>| {
-        let fact = Fact::new(kind, node).with_number(ballot.round).with_number(ballot.proposer.0);
-        facts.push(fact.with_number(value.unwrap_or_default()));
-    };
+    let mut record = |node, ballot, step| facts.push(Fact::event(node, BallotEvent(ballot, step)));
     let held = before.disk.accepted.map(|(_, value)| value);
     let received = change.envelope.as_ref().map(|envelope| (envelope.from, envelope.message));
     if let (Some((from, Message::Promise(ballot, _))), Some(attempt)) = (received, &before.attempt)
         && attempt.ballot == ballot
         && attempt.promises.len() <= world.servers().count() / 2
     {
-        record(COUNTED, from, ballot, None);
+        record(from, ballot, Step::Counted);
     }
     match (change.sent.first().map(|sent| sent.message), received) {
         (Some(Message::Prepare(ballot)), _) => {
-            record(BEGAN, id, ballot, after.requested());
-            record(PROMISED, id, ballot, held);
-            record(COUNTED, id, ballot, None);
+            record(id, ballot, Step::Began(after.requested()));
+            record(id, ballot, Step::Promised(held));
+            record(id, ballot, Step::Counted);
         }
         (Some(Message::Accept(ballot, value)), _) => {
-            record(PROPOSED, id, ballot, Some(value));
-            let kind = if after.disk.accepted == Some((ballot, value)) { ACCEPTED } else { REJECTED };
-            record(kind, id, ballot, Some(value));
+            record(id, ballot, Step::Proposed(value));
+            let is_accepted = after.disk.accepted == Some((ballot, value));
+            record(id, ballot, if is_accepted { Step::Accepted(value) } else { Step::RejectedValue });
         }
-        (Some(Message::Promise(ballot, _)), _) => record(PROMISED, id, ballot, held),
+        (Some(Message::Promise(ballot, _)), _) => record(id, ballot, Step::Promised(held)),
         (Some(Message::Accepted(_)), Some((_, Message::Accept(ballot, value)))) => {
-            record(ACCEPTED, id, ballot, Some(value));
+            record(id, ballot, Step::Accepted(value));
         }
-        (Some(Message::Refused { .. }), Some((_, Message::Accept(ballot, value)))) => {
-            record(REJECTED, id, ballot, Some(value));
+        (Some(Message::Refused { .. }), Some((_, Message::Accept(ballot, _)))) => {
+            record(id, ballot, Step::RejectedValue);
         }
-        (Some(Message::Refused { ballot, .. }), _) => record(REJECTED, id, ballot, None),
+        (Some(Message::Refused { ballot, .. }), _) => record(id, ballot, Step::RejectedPrepare),
         _ => {}
     }
     facts
 }
 
-fn value(fact: &Fact) -> Option<Value> {
-    u32::try_from(fact.number(2)).ok().filter(|code| *code > 0).and_then(char::from_u32)
-}
-
 /// The events of one ballot.
-pub(super) struct History<'a> {
+pub(super) struct History {
     pub(super) ballot: Ballot,
     /// The value that the ballot's proposer was asked to propose.
     pub(super) wanted: Value,
-    facts: Vec<&'a Fact>,
+    /// The step of the simulation in which the ballot began.
+    pub(super) began: usize,
+    steps: Vec<(NodeId, Step)>,
 }
 
-impl<'a> History<'a> {
-    /// Returns the histories of the `count` most recently started ballots, latest first.
-    pub(super) fn recent(log: &EventLog<'a>, count: usize) -> Vec<Self> {
-        let mut recent: Vec<Self> = Vec::new();
-        for began in log.facts_of(BEGAN).rev() {
-            let ballot = Ballot { round: u32::try_from(began.number(0)).unwrap_or(0), proposer: began.node };
-            // Skip duplicates, which occur when a proposer that has lost its disk reuses a ballot.
-            if recent.len() == count || recent.iter().any(|known| known.ballot == ballot) {
-                continue;
+/// The ballots that have begun, latest first. A proposer that has lost its disk can begin a ballot twice.
+pub(super) fn latest_first<'a>(log: &EventLog<'a>) -> impl Iterator<Item = Ballot> + use<'a> {
+    let began = |it: Logged<'_, BallotEvent>| matches!(it.event.1, Step::Began(_)).then_some(it.event.0);
+    log.events().rev().filter_map(began)
+}
+
+impl History {
+    pub(super) fn of(log: &EventLog<'_>, ballot: Ballot) -> Self {
+        let mut history = Self { ballot, wanted: Value::default(), began: 0, steps: Vec::new() };
+        for it in log.events::<BallotEvent>().rev().filter(|it| it.event.0 == ballot) {
+            history.steps.push((it.node, it.event.1));
+            if let Step::Began(wanted) = it.event.1 {
+                (history.wanted, history.began) = (wanted.unwrap_or_default(), it.step);
+                break;
             }
-            let since = &log.facts()[log.facts().partition_point(|fact| fact.step < began.step)..];
-            let facts = since.iter().filter(|fact| fact.numbers.get(..2) == began.numbers.get(..2)).collect();
-            recent.push(Self { ballot, wanted: value(began).unwrap_or_default(), facts });
         }
-        recent
+        history
     }
 
-    fn values(&self, kind: &'static str, node: NodeId) -> impl Iterator<Item = Option<Value>> {
-        self.facts.iter().filter(move |fact| fact.kind == kind && fact.node == node).map(|fact| value(fact))
+    /// The earliest step of `node` for which `read` returns something.
+    fn find<T>(&self, node: NodeId, read: impl Fn(Step) -> Option<T>) -> Option<T> {
+        self.steps.iter().rev().filter(|(other, _)| *other == node).find_map(|(_, step)| read(*step))
     }
 
     /// Returns the value proposed in phase 2, or `None` before that phase begins.
     pub(super) fn proposed(&self) -> Option<Value> {
-        self.values(PROPOSED, self.ballot.proposer).next()?
+        self.find(
+            self.ballot.proposer,
+            |step| if let Step::Proposed(value) = step { Some(value) } else { None },
+        )
+    }
+
+    fn promise(&self, acceptor: NodeId) -> Option<Option<Value>> {
+        self.find(acceptor, |step| if let Step::Promised(reported) = step { Some(reported) } else { None })
     }
 
     pub(super) fn has_promised(&self, acceptor: NodeId) -> bool {
-        self.values(PROMISED, acceptor).next().is_some()
+        self.promise(acceptor).is_some()
     }
 
     /// Returns the previously accepted value that an acceptor reported in its promise, if any.
     pub(super) fn reported(&self, acceptor: NodeId) -> Option<Value> {
-        self.values(PROMISED, acceptor).next()?
+        self.promise(acceptor)?
     }
 
     /// Returns whether an acceptor's promise counted toward the proposer's majority.
     pub(super) fn is_counted(&self, acceptor: NodeId) -> bool {
-        self.values(COUNTED, acceptor).next().is_some()
+        self.steps.contains(&(acceptor, Step::Counted))
     }
 
     pub(super) fn accepted(&self, acceptor: NodeId) -> Option<Value> {
-        self.values(ACCEPTED, acceptor).next()?
+        self.find(acceptor, |step| if let Step::Accepted(value) = step { Some(value) } else { None })
     }
 
     pub(super) fn has_rejected_prepare(&self, acceptor: NodeId) -> bool {
-        self.values(REJECTED, acceptor).any(|value| value.is_none())
+        self.steps.contains(&(acceptor, Step::RejectedPrepare))
     }
 
     pub(super) fn has_rejected_value(&self, acceptor: NodeId) -> bool {
-        self.values(REJECTED, acceptor).any(|value| value.is_some())
+        self.steps.contains(&(acceptor, Step::RejectedValue))
     }
 }
