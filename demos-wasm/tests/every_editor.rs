@@ -199,7 +199,7 @@ fn a_link_for_another_figure_or_a_broken_one_changes_nothing() {
             assert!(written(&*piece, "said").contains(why), "{}", written(&*piece, "said"));
         }
         piece.handle("import", "no link at all");
-        assert!(written(&*piece, "said").contains("isn’t a link to this demo"));
+        assert!(written(&*piece, "said").contains("isn’t a link or trace from this demo"));
     }
 }
 

@@ -4,7 +4,7 @@
 use demos::figure::{Figure, OptionKind, Settings, find_run};
 use demos::lesson::Solution;
 use demos::player::Player;
-use demos::sim::{Groups, Intervention};
+use demos::sim::{Groups, Intervention, NodeId, Weight};
 
 use crate::selected;
 
@@ -419,13 +419,57 @@ fn a_comparison_in_free_play_plays_no_cues_on_either_side() {
 }
 
 #[test]
-fn changing_the_option_says_that_it_discards_the_readers_actions() {
+fn undo_brings_back_the_run_that_changing_the_option_replaced() {
     let mut player = free_play("crdt");
     player.handle("vary:type", "g-set");
     assert!(!text(&player, "story").contains("restarted the run"));
+    assert!(text(&player, "tools").contains("data-do=\"undo\" disabled"));
     player.handle("crash:1", "");
+    let (actions, values) = (player.run().interventions().to_vec(), player.run().values().clone());
     player.handle("vary:type", "or-set");
-    assert!(text(&player, "story").contains("restarted the run"));
+    assert!(text(&player, "story").contains("Undo brings your run back"));
+    player.handle("vary:type", "g-counter");
+    run_commands(&mut player, &["crash:2", "undo", "undo"]);
+    assert_eq!((player.run().interventions(), player.run().values()), (&actions[..], &values));
+    assert!(player.fragment().ends_with(";free") && !player.is_playing());
+    player.handle("undo", "");
+    assert_eq!(player.run().interventions(), &actions[..1]);
+}
+
+#[test]
+fn free_play_has_a_button_for_each_main_fault() {
+    let mut player = free_play("lock");
+    run_commands(&mut player, &["tool:pause", "select:3"]);
+    assert!(toolbar(&player).contains(&"tool:pause".to_owned()));
+    assert!(player.run().is_paused(NodeId(2)));
+    assert!(!toolbar(&free_play("raft-election")).contains(&"tool:pause".to_owned()));
+}
+
+#[test]
+fn free_play_marks_an_old_caption_and_describes_the_step_at_which_it_is_paused() {
+    let mut player = free_play("raft-election");
+    run_commands(&mut player, &["play", "crash:5"]);
+    assert!(!text(&player, "story").contains("data-past"));
+    let crashed_at = player.run().now();
+    while player.run().now() == crashed_at
+        || player.run().records()[player.position() - 1].weight != Weight::Routine
+    {
+        player.handle("next", "");
+    }
+    let (story, step) = (text(&player, "story"), &player.run().records()[player.position() - 1]);
+    assert!(
+        story.contains("data-past") && story.contains(&format!("\"latest\">{}", step.sentence)),
+        "{story}"
+    );
+}
+
+#[test]
+fn a_notice_is_outside_the_narration() {
+    let mut player = free_play("raft-election");
+    run_commands(&mut player, &["crash:1", "crash:1"]);
+    let story = text(&player, "story");
+    let (narration, notices) = story.split_once("class=\"notices\"").unwrap();
+    assert!(narration.contains("S1 crashes") && notices.contains("S1 has crashed."), "{story}");
 }
 
 #[test]
@@ -440,7 +484,7 @@ fn the_question_names_the_settings_that_differ_from_its_premise() {
     player.handle("option:r", "3");
     for _ in 0..3 {
         let ask = text(&player, "ask");
-        // A phone shows only the first two lines, so the change precedes the question.
+        // A long question may be cut off, so the change precedes it.
         let kicker = ask.split_once("class=\"question\"").unwrap().0;
         assert!(kicker.contains("“Read quorum” is now 3"), "{ask}");
         play_to_next_pause(&mut player);

@@ -8,7 +8,8 @@ pub use crate::figure::{
 };
 pub use crate::hint::{Fault, Hint};
 pub use crate::lesson::{
-    Choice, Choices, Cue, Judgement, Mission, MissionStatus, Now, Pace, Question, Scenario, Solution,
+    Choice, Choices, Cue, FaultTool, Judgement, Mission, MissionStatus, Now, Pace, Question, Scenario,
+    Solution,
 };
 pub use crate::model::{Bounds, Model};
 pub use crate::scene::{

@@ -21,7 +21,7 @@ use crate::view::{Html, RenderContext};
 
 pub use crate::invariant::{Invariant, InvariantInfo, Judge};
 pub use crate::lesson::{Cue, Now, Scenario, ScenarioInfo, ScenarioText};
-use crate::lesson::{Mission, MissionInfo, Pace, Question};
+use crate::lesson::{FaultTool, Mission, MissionInfo, Pace, Question};
 pub use crate::liveness::Liveness;
 pub use crate::run::Typing;
 pub(crate) use crate::settings::names;
@@ -214,9 +214,11 @@ pub trait Demo: Sized + Clone + 'static {
     /// The name of the option whose control appears beside the tools in free play.
     const MAIN_OPTION: Option<&'static str> = None;
     /// The requests that have a button in free play, such as `&["add-milk", "read"]`; `""` is the default request.
-    /// Three buttons fit on a phone. By default, free play offers the requests that [`Demo::requests`] returns most
-    /// often during the guided run.
+    /// Up to six fit on a phone, and a request that the current options rule out has no button. By default, free play
+    /// offers the three requests that [`Demo::requests`] returns most often during the guided run.
     const MAIN_REQUESTS: &'static [&'static str] = &[];
+    /// The faults that have a button in free play. Up to four fit on a phone. The default is Crash, Partition, and Drop.
+    const MAIN_FAULTS: &'static [FaultTool] = FaultTool::DEFAULT;
     /// The IDs of guided runs that have been superseded. These runs are not listed, but links and pages can still open
     /// them.
     const SUPERSEDED_RUNS: &'static [&'static str] = &[];
@@ -485,6 +487,10 @@ pub trait Figure: Sync {
     fn main_requests(&self) -> &'static [&'static str] {
         &[]
     }
+    /// The faults that have a button in free play; see [`Demo::MAIN_FAULTS`].
+    fn main_faults(&self) -> &'static [FaultTool] {
+        FaultTool::DEFAULT
+    }
     /// The guided runs that are not listed; see [`Demo::SUPERSEDED_RUNS`].
     fn superseded_runs(&self) -> &'static [&'static str] {
         &[]
@@ -589,6 +595,10 @@ impl<D: Demo> Figure for Entry<D> {
 
     fn main_requests(&self) -> &'static [&'static str] {
         D::MAIN_REQUESTS
+    }
+
+    fn main_faults(&self) -> &'static [FaultTool] {
+        D::MAIN_FAULTS
     }
 
     fn superseded_runs(&self) -> &'static [&'static str] {

@@ -3,8 +3,10 @@
 //! A demo defines all of these as data, and they are evaluated against the actual run. A [`Question`] is judged by the
 //! outcome for the current seed, and a [`Mission`] by the cluster's state and ghost state.
 
+mod fault_tool;
 mod pace;
 
+pub use fault_tool::FaultTool;
 pub use pace::Pace;
 
 use crate::sim::cluster::Progress;

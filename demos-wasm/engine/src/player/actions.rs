@@ -1,10 +1,13 @@
 //! Applies the reader's faults, requests and edits to the run.
 
 use super::Player;
-use super::command::{Action, Edit};
+use super::command::{Action, Edit, parse_intervention};
+use super::refusals::{isolation_warning, refusal};
+use super::runs::has_actions;
+use super::tools::Tool;
 use crate::figure::Typing;
 use crate::scene::Arrangement;
-use crate::sim::{Groups, Intervention, NodeId, Partition, Tick};
+use crate::sim::{CommandId, Groups, Intervention, MessageId, NodeId, Partition, Tick};
 use crate::view::geometry::Point;
 
 /// A preset partition: its name, and a function that maps a server's index and the number of servers to that server's
@@ -19,27 +22,35 @@ pub(super) const PRESETS: [Preset; 4] = [
 ];
 
 impl Player {
-    pub(super) fn act(&mut self, action: Action) {
+    /// Returns `None` if the value is invalid.
+    pub(super) fn act(&mut self, action: Action, value: &str) -> Option<()> {
         match action {
-            Action::Intervene(what) => self.intervene(what),
             Action::CrashOrRestart(id) if id.index() < self.run.nodes() => self.crash_or_restart(id),
             Action::CrashOrRestart(_) => {}
             Action::Isolate(id) => self.isolate(id),
             Action::PartitionGroups => self.partition(self.input.groups),
             Action::CutLink(a, b) => self.both_ways(Intervention::Cut, a, b),
             Action::RestoreLink(a, b) => self.both_ways(Intervention::Mend, a, b),
-            Action::Slash(ends) => self.slash(ends),
+            Action::Slash => self.slash(line(value)?),
             Action::Request(id, request) => self.request(id, request),
-            Action::PickTool(tool) => self.pick_tool(tool),
+            Action::Send(id) => self.request(id, CommandId::read(value)?),
+            Action::Rate(id) => self.intervene(Intervention::Rate(id, value.parse().ok()?)),
+            Action::PickRequest(request) => self.pick_tool(Tool::Request(request)),
+            Action::PickFault(fault) => self.pick_tool(Tool::Fault(fault)),
             Action::PickNode(id) => self.pick_node(id),
-            Action::PickMessage(id) => self.pick_message(id),
+            Action::PickMessage(id) if value.is_empty() => self.pick_message(id),
+            Action::PickMessage(id) => self.intervene(match value.parse() {
+                Ok(other) => Intervention::Swap(id, MessageId(other)),
+                Err(_) => parse_intervention(&format!("{value}:{}", id.0))?,
+            }),
         }
+        Some(())
     }
 
     /// Applies an intervention, or explains why it was refused.
     pub(super) fn intervene(&mut self, what: Intervention) {
         if !self.try_intervene(what) {
-            self.say(&self.refusal(what));
+            self.say(&refusal(&self.run, what));
         }
     }
 
@@ -67,7 +78,9 @@ impl Player {
 
     pub(super) fn isolate(&mut self, id: NodeId) {
         self.partition(Partition::alone(self.run.roster().position(id)));
-        self.warn_of_isolation(id);
+        if self.page.notice.is_empty() {
+            self.page.notice = isolation_warning(&self.run, id).unwrap_or_default();
+        }
     }
 
     fn partition(&mut self, partition: Partition) {
@@ -111,16 +124,19 @@ impl Player {
         });
     }
 
-    /// Whether there is an action or a comparison to undo. Entering free play is not an action.
+    /// Whether there is an action, a comparison, or a change of the main option to undo.
     pub(super) fn can_undo(&self) -> bool {
-        self.can_undo_comparison()
-            || self.run.interventions().iter().any(|action| action.what != Intervention::TakeOver)
+        self.can_undo_comparison() || has_actions(&self.run) || self.run_before_option_change().is_some()
     }
 
     /// Reverts the reader's last action, and pauses.
     pub(super) fn undo(&mut self) {
         if self.can_undo_comparison() {
             return self.undo_comparison();
+        }
+        if let Some(index) = self.run_before_option_change() {
+            self.return_to(index);
+            return self.pause_free_play();
         }
         let count = self.run.interventions().len();
         self.input.undo_points.retain(|point| *point < count);
@@ -133,24 +149,25 @@ impl Player {
         self.pause_free_play();
     }
 
-    /// Handles input from a text box. `is_new` is false if the previous command was also typing in this box.
-    pub(super) fn edit(&mut self, id: NodeId, edit: Edit<'_>, is_new: bool) {
+    /// Handles input from a text box. `typist` is the node whose box received the previous command, if that was typing.
+    pub(super) fn edit(&mut self, edit: Edit, value: &str, typist: Option<NodeId>) {
+        let (Edit::Type(id, _) | Edit::Undo(id) | Edit::Redo(id) | Edit::Rejoin(id)) = edit;
         if !self.run.roster().has(id) {
             return;
         }
         let typing = match edit {
-            Edit::Type { text, caret } => {
+            Edit::Type(_, caret) => {
                 self.input.typist = Some(id);
-                Typing::Value { value: text, caret, is_new }
+                Typing::Value { value, caret: caret.unwrap_or(usize::MAX), is_new: typist != Some(id) }
             }
-            Edit::Undo => Typing::Undo,
-            Edit::Redo => Typing::Redo,
-            Edit::Rejoin => return self.rejoin(id),
+            Edit::Undo(_) => Typing::Undo,
+            Edit::Redo(_) => Typing::Redo,
+            Edit::Rejoin(_) => return self.rejoin(id),
         };
         let (requests, notice) = self.run.on_text_input(id, typing);
         for request in requests {
             if !self.try_intervene(Intervention::Request(id, request)) {
-                return self.say(&self.refusal(Intervention::Request(id, request)));
+                return self.say(&refusal(&self.run, Intervention::Request(id, request)));
             }
         }
         self.say(notice);
@@ -176,4 +193,11 @@ impl Player {
     pub(super) fn is_isolated(&self, id: NodeId) -> bool {
         self.nodes().all(|other| other == id || !self.run.links().get(id, other).up)
     }
+}
+
+/// Parses the two endpoints of a line, written as `x y x y`.
+fn line(text: &str) -> Option<[Point; 2]> {
+    let mut numbers = text.split(' ');
+    let mut next = || numbers.next()?.parse::<i64>().ok();
+    Some([Point { x: next()?, y: next()? }, Point { x: next()?, y: next()? }])
 }

@@ -3,10 +3,10 @@
 use std::cmp::Ordering;
 use std::fmt;
 
-use super::Player;
-use super::share::{actions_in, settings_text};
+use super::share::actions_in;
 use crate::lesson::Solution;
-use crate::sim::{Intervention, Roster, TimedIntervention, uses_cuts};
+use crate::run::DemoRun;
+use crate::sim::{Intervention, TimedIntervention, uses_cuts};
 
 /// The kinds of action that are counted, in singular and plural form.
 const KINDS: [(&str, &str); 3] = [("crash", "crashes"), ("partition", "partitions"), ("request", "requests")];
@@ -17,7 +17,8 @@ pub(super) struct Tally([usize; KINDS.len()]);
 
 impl Tally {
     /// Counts the crashes, partitions and requests among a run's interventions.
-    pub(super) fn of(interventions: &[TimedIntervention], roster: Roster) -> Self {
+    pub(super) fn of(run: &DemoRun) -> Self {
+        let (interventions, roster) = (run.interventions(), run.roster());
         let mut tally = Self::default();
         let is_cut = |action: &TimedIntervention| matches!(action.what, Intervention::Cut(..));
         // In a large cluster, a partition is recorded as a series of simultaneous link cuts, so count each series once.
@@ -42,6 +43,25 @@ impl Tally {
     /// The total number of actions.
     fn total(self) -> usize {
         self.0.iter().sum()
+    }
+
+    /// The message for a reader who opened a challenge link with this tally.
+    pub(super) fn challenge(self) -> String {
+        match self.total() {
+            0 => "“I completed this mission. Can you?”".to_owned(),
+            1 => format!("“I needed {self}. Can you match that?”"),
+            _ => format!("“I needed {self}. Can you do it with fewer?”"),
+        }
+    }
+
+    /// A sentence that compares the reader's result with the challenger's.
+    pub(super) fn against(self, rival: Self) -> &'static str {
+        match self.total().cmp(&rival.total()) {
+            _ if rival.total() == 0 => "",
+            Ordering::Less => " You needed fewer actions than your challenger.",
+            Ordering::Equal => " You tied with your challenger.",
+            Ordering::Greater => " Your challenger needed fewer actions.",
+        }
     }
 
     /// Encodes the tally for a link, such as `2-0-1` for two crashes and one request.
@@ -80,47 +100,10 @@ fn counted(count: usize, one: &str, more: &str) -> String {
     }
 }
 
-impl Player {
-    /// Counts the reader's crashes, partitions and requests in this run.
-    pub(super) fn tally(&self) -> Tally {
-        Tally::of(self.run.interventions(), self.run.roster())
-    }
-
-    /// A link to the start of the mission, as a URL fragment without `#`. It includes the reader's action counts but
-    /// not the solution. The counts are omitted if the reader only watched the solution.
-    pub fn challenge(&self) -> String {
-        let (settings, mission) = (settings_text(&self.settings), self.run.scenario());
-        let beat =
-            if self.matches_solution() { String::new() } else { format!(";beat={}", self.tally().code()) };
-        format!("demo:{}:{settings};scenario={mission}{beat}", self.page.element_id)
-    }
-
-    /// Whether the run's interventions are exactly those of the built-in solution.
-    pub(super) fn matches_solution(&self) -> bool {
-        let solution = self.run.mission().map(|mission| mission.solution);
-        matches!(solution, Some(Solution::Run(state)) if actions_in(state) == self.run.interventions())
-    }
-
-    /// Returns the message shown to a reader who opened a challenge link, or `None` if there is no challenger.
-    pub(super) fn challenge_message(&self) -> Option<String> {
-        let rival = self.rival()?;
-        Some(match rival.total() {
-            0 => "“I completed this mission. Can you?”".to_owned(),
-            1 => format!("“I needed {rival}. Can you match that?”"),
-            _ => format!("“I needed {rival}. Can you do it with fewer?”"),
-        })
-    }
-
-    /// A sentence that compares the reader's result with the challenger's.
-    pub(super) fn result_against_rival(&self) -> &'static str {
-        let rival = self.rival().map_or(0, Tally::total);
-        match self.tally().total().cmp(&rival) {
-            _ if rival == 0 => "",
-            Ordering::Less => " You needed fewer actions than your challenger.",
-            Ordering::Equal => " You tied with your challenger.",
-            Ordering::Greater => " Your challenger needed fewer actions.",
-        }
-    }
+/// Whether the run's interventions are exactly those of its mission's solution.
+pub(super) fn matches_solution(run: &DemoRun) -> bool {
+    let solution = run.mission().map(|mission| mission.solution);
+    matches!(solution, Some(Solution::Run(state)) if actions_in(state) == run.interventions())
 }
 
 #[cfg(test)]

@@ -1,355 +1,321 @@
 //! The commands that controls send, and their syntax.
 //!
-//! A command is a verb and its arguments, separated by colons, such as `cut:1:2`. A form field also sends its value.
-//! Servers are numbered from 1, and clients from 65.
+//! A command is a verb and its arguments, separated by colons, such as `cut:1:2`. Servers are numbered from 1, and clients
+//! from 65. A form field also sends its value, which is not part of the command.
 
-use super::tools::Tool;
+use std::fmt::{self, Display, Formatter};
+
+use super::tools::FAULTS;
+use crate::lesson::FaultTool;
 use crate::sim::{CommandId, Intervention, MessageId, NodeId};
-use crate::view::geometry::Point;
 
-/// A parsed command.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Command<'a> {
-    Transport(Transport),
-    Act(Action),
-    Edit(NodeId, Edit<'a>),
-    Open(Open<'a>),
-    Compare(Compare<'a>),
-    Toggle(Panel),
-    /// Selects the answer with this index as the reader's prediction. `None` withdraws the prediction.
-    Choose(Option<usize>),
-    SelectLink(NodeId, NodeId),
-    SelectEvent(usize),
-    Deselect,
-    /// Reverts the reader's last action.
-    Undo,
-    /// Moves the node at this position in the roster to the given partition group, or to the next group if `None`.
-    Group(usize, Option<u8>),
-    /// Assigns the servers to partition groups according to the preset with this index.
-    Split(usize),
-    /// Searches for a counterexample with this rule disabled.
-    Find(&'a str),
-    /// Searches for a run that violates the liveness property.
-    FindStall,
-    StopSearch,
-    Share,
-    Challenge,
-    Download,
+/// Declares groups of commands, and derives the parser and the `Display` implementation from the same table. If two commands
+/// have the same verb, the first whose arguments match is chosen.
+macro_rules! commands {
+    ($($(#[$group_doc:meta])* $group:ident $(<$lifetime:lifetime>)? {
+        $($(#[$doc:meta])* $verb:literal => $name:ident $(($($argument:ident: $kind:ty),+))?,)+
+    })+) => {
+        /// A command. Its `Display` implementation writes the value of a `data-do` attribute.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+        pub(super) enum Command<'a> {
+            Intervene(Intervention),
+            $($group($group $(<$lifetime>)?),)+
+        }
+
+        impl<'a> Command<'a> {
+            /// Parses a command. Returns `None` if the verb is unknown or an argument is invalid.
+            pub(super) fn parse(text: &'a str) -> Option<Self> {
+                $($(if let Some(command) = parse_with(text, $verb, |_words| {
+                    Some(Self::$group($group::$name $(($(<$kind>::parse_word(_words.next().unwrap_or_default())?),+))?))
+                }) {
+                    return Some(command);
+                })+)+
+                parse_intervention(text).map(Self::Intervene)
+            }
+        }
+
+        impl Display for Command<'_> {
+            fn fmt(&self, formatter: &mut Formatter<'_>) -> fmt::Result {
+                match *self {
+                    Self::Intervene(what) => write_intervention(what, formatter),
+                    $($(Self::$group($group::$name $(($($argument),+))?) => {
+                        write_words($verb, &[$($(&$argument.word()),+)?], formatter)
+                    })+)+
+                }
+            }
+        }
+
+        $(
+            $(#[$group_doc])*
+            #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+            pub(super) enum $group $(<$lifetime>)? {
+                $($(#[$doc])* $name $(($($kind),+))?,)+
+            }
+
+            impl<'a> From<$group $(<$lifetime>)?> for Command<'a> {
+                fn from(command: $group $(<$lifetime>)?) -> Self {
+                    Self::$group(command)
+                }
+            }
+        )+
+    };
 }
 
-/// A playback command, which changes the position in the run or the playback speed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Transport {
-    PlayOrPause,
-    /// Stops the clock while an input method composes a character.
-    Suspend,
-    /// Returns to the previous note or action.
-    Back,
-    /// Takes one step, and shows the messages that it sent.
-    Step,
-    /// Advances by one simulated second.
-    Pass,
-    Next,
-    Previous,
-    Seek(usize),
-    End,
-    Branch(usize),
-    Speed(usize),
-    Faster,
-    Slower,
+commands! {
+    /// Changes the position in the run or the playback speed.
+    Transport {
+        "play" => PlayOrPause,
+        /// An earlier name of `play`.
+        "continue" => Continue,
+        /// Stops the clock until the next action, as while an input method composes a character.
+        "wait" => Suspend,
+        /// Returns to the previous note or action.
+        "back" => Back,
+        /// Takes one step, and shows the messages that it sent.
+        "step" => Step,
+        /// Advances by one simulated second.
+        "pass" => Pass,
+        "next" => Next,
+        "previous" => Previous,
+        "start" => Start,
+        "end" => End,
+        /// Moves to the position in the value.
+        "seek" => Seek,
+        "goto" => GoTo(position: usize),
+        "branch" => Branch(index: usize),
+        "speed" => Speed,
+        "faster" => Faster,
+        "slower" => Slower,
+    }
+    /// Can add interventions to the run.
+    Action {
+        "toggle" => CrashOrRestart(node: NodeId),
+        "isolate" => Isolate(node: NodeId),
+        /// Partitions the network into the groups that the reader assigned in the Lab.
+        "partition:groups" => PartitionGroups,
+        "cut-both" => CutLink(a: NodeId, b: NodeId),
+        "mend-both" => RestoreLink(a: NodeId, b: NodeId),
+        /// Cuts the links that a line crosses. The value has its endpoints in picture coordinates, as `x y x y`.
+        "slash" => Slash,
+        "request" => Request(node: NodeId, request: CommandId),
+        /// Sends the request in the value.
+        "send" => Send(node: NodeId),
+        /// Sets a clock's rate to the percentage in the value.
+        "rate" => Rate(node: NodeId),
+        "tool:ask" => PickRequest(request: CommandId),
+        "tool" => PickFault(fault: FaultTool),
+        "select" => PickNode(node: NodeId),
+        /// Selects a message. If its card was dragged, the value is the ID of another message, or a verb such as `drop`.
+        "message" => PickMessage(message: MessageId),
+    }
+    /// Changes the reader's selection or pending input, but not the run.
+    Select {
+        /// Selects the answer with this index as the reader's prediction. `None` withdraws the prediction.
+        "choose" => Answer(index: Option<usize>),
+        /// Selects the answer whose one-based index is the value.
+        "mark" => Mark,
+        "link" => Link(a: NodeId, b: NodeId),
+        "event" => Event(step: usize),
+        "deselect" => Nothing,
+        /// Moves the node at this position in the roster to the partition group in the value, or else to the next group.
+        "group" => Group(position: usize),
+        /// Assigns the servers to partition groups according to a preset.
+        "split" => Preset(index: usize),
+    }
+    /// Applies to the demo as a whole.
+    General<'a> {
+        "undo" => Undo,
+        "redo" => Redo,
+        /// Searches for a counterexample with this rule disabled, or for a stall if the rule is empty.
+        "find" => Find(rule: &'a str),
+        "stop" => StopSearch,
+        "share" => Share,
+        "challenge" => Challenge,
+        "download" => Download,
+    }
+    /// Input from a node's text box.
+    Edit {
+        /// The value is the new text.
+        "type" => Type(node: NodeId, caret: Option<usize>),
+        "undo" => Undo(node: NodeId),
+        "redo" => Redo(node: NodeId),
+        /// Reconnects a node whose text box is offline, and makes the nodes synchronize.
+        "rejoin" => Rejoin(node: NodeId),
+    }
+    /// Replaces the current run with another one. The seed, scenario, option value, or link is the value.
+    Open<'a> {
+        "reset" => Reset,
+        /// Restarts with the next seed, and asks for a new prediction.
+        "again" => Again,
+        "new-seed" => NewSeed,
+        "seed" => Seed,
+        "scenario" => Scenario,
+        "option" => Option(name: &'a str),
+        "mission" => Mission(id: &'a str),
+        "show" => Solution,
+        "free-play" => FreePlay,
+        "restart-free-play" => RestartFreePlay,
+        /// Restarts free play with another value of an option.
+        "vary" => Vary(name: &'a str),
+        /// Leaves free play and returns to the guided run.
+        "guided-run" => GuidedRun,
+        "import" => Import,
+        "return" => EarlierRun(index: usize),
+    }
+    /// Controls the second run of a comparison.
+    Compare<'a> {
+        /// Compares the option that the value names. Without a value, closes the comparison.
+        "beside" => Chosen,
+        /// Opens a second run with another, automatically chosen value of this option.
+        "compare" => Option(name: &'a str),
+        /// Opens a second run in which this option has the value.
+        "beside" => Value(name: &'a str),
+        "side:1" => ShowFirst,
+        "side:2" => ShowSecond,
+    }
+    /// Opens or closes a panel.
+    Toggle {
+        "more" => More,
+        "lab" => Lab,
+        "help" => Help,
+        "legend" => Legend,
+        /// The routine events in the timeline.
+        "routine" => Routine,
+    }
 }
 
-/// A command that can add interventions to the run.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Action {
-    Intervene(Intervention),
-    CrashOrRestart(NodeId),
-    Isolate(NodeId),
-    /// Partitions the network into the node groups that the reader assigned in the Lab.
-    PartitionGroups,
-    CutLink(NodeId, NodeId),
-    RestoreLink(NodeId, NodeId),
-    /// Cuts the links that a line crosses. The line's endpoints are in picture coordinates.
-    Slash([Point; 2]),
-    Request(NodeId, CommandId),
-    PickTool(Tool),
-    PickNode(NodeId),
-    PickMessage(MessageId),
+impl From<Intervention> for Command<'_> {
+    fn from(what: Intervention) -> Self {
+        Self::Intervene(what)
+    }
 }
 
-/// Input from a node's text box.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Edit<'a> {
-    Type {
-        text: &'a str,
-        caret: usize,
-    },
-    Undo,
-    Redo,
-    /// Reconnects a node whose text box is offline, and makes the nodes synchronize.
-    Rejoin,
+/// An argument of a command. A missing argument is parsed from the empty string.
+pub(super) trait Word<'a>: Copy {
+    fn parse_word(text: &'a str) -> Option<Self>;
+    fn word(self) -> String;
 }
 
-/// A command that replaces the current run with another one.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Open<'a> {
-    Reset,
-    /// Restarts with the next seed, and asks for a new prediction.
-    Again,
-    NewSeed,
-    Seed(&'a str),
-    Scenario(&'a str),
-    Option {
-        name: &'a str,
-        value: &'a str,
-    },
-    Mission(&'a str),
-    Solution,
-    FreePlay,
-    RestartFreePlay,
-    /// Restarts free play with another value of an option.
-    Vary {
-        name: &'a str,
-        value: &'a str,
-    },
-    /// Leaves free play and returns to the guided run.
-    GuidedRun,
-    Import(&'a str),
-    EarlierRun(usize),
+macro_rules! words {
+    ($($kind:ty: |$text:ident| $parse:expr, |$value:ident| $word:expr;)+) => {$(
+        impl<'a> Word<'a> for $kind {
+            fn parse_word($text: &'a str) -> Option<Self> {
+                $parse
+            }
+
+            fn word(self) -> String {
+                let $value = self;
+                $word.to_string()
+            }
+        }
+    )+};
 }
 
-/// A command that controls the second run of a comparison.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Compare<'a> {
-    /// Opens a second run with a different, automatically chosen value of this option.
-    Option(&'a str),
-    Value {
-        name: &'a str,
-        value: &'a str,
-    },
-    /// Chooses which run to show on screens that fit only one.
-    Show(Side),
-    Close,
+words! {
+    &'a str: |text| Some(text), |text| text;
+    usize: |text| text.parse().ok(), |number| number;
+    Option<usize>: |text| Some(text.parse().ok()), |number| number.map(usize::word).unwrap_or_default();
+    NodeId: |text| u8::try_from(usize::parse_word(text)?.checked_sub(1)?).ok().map(NodeId), |id| id.code();
+    MessageId: |text| text.parse().ok().map(MessageId), |id| id.0;
+    CommandId: |text| CommandId::read(text), |request| request;
+    FaultTool: |text| FAULTS.iter().find(|fault| fault.name == text).map(|fault| fault.tool), |tool| tool.info().name;
 }
 
-/// One of the two runs of a comparison.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Side {
-    First,
-    Second,
+/// If `text` starts with `verb`, parses its arguments, all of which must be used.
+fn parse_with<'a>(
+    text: &'a str,
+    verb: &str,
+    parse: fn(&mut std::str::Split<'a, char>) -> Option<Command<'a>>,
+) -> Option<Command<'a>> {
+    let mut words = text.strip_prefix(verb)?.split(':');
+    words.next().filter(|rest| rest.is_empty())?;
+    parse(&mut words).filter(|_| words.all(str::is_empty))
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Panel {
-    More,
-    Lab,
-    Help,
-    Legend,
-    /// The routine events in the timeline.
-    Routine,
+fn write_words(verb: &str, arguments: &[&str], formatter: &mut Formatter<'_>) -> fmt::Result {
+    formatter.write_str(verb)?;
+    arguments.iter().try_for_each(|argument| write!(formatter, ":{argument}"))
 }
 
-/// The command verbs that each apply a single intervention, paired with the letter that encodes that intervention in
-/// links.
-const INTERVENTIONS: [(&str, char); 22] = [
-    ("crash", 'c'),
-    ("power", 'v'),
-    ("wipe", 'y'),
-    ("flush", 'f'),
-    ("trouble", 'l'),
-    ("rate", 'k'),
-    ("skew", 'j'),
-    ("restart", 'r'),
-    ("cut", 'x'),
-    ("mend", 'm'),
-    ("partition", 'p'),
-    ("heal", 'h'),
-    ("write", 'w'),
-    ("hurry", 't'),
-    ("drop", 'd'),
-    ("deliver", 'g'),
-    ("duplicate", 'u'),
-    ("hold", 'b'),
-    ("release", 'e'),
-    ("swap", 's'),
-    ("pause", 'z'),
-    ("resume", 'a'),
+/// The verb of each intervention, and the letter that encodes the intervention in links.
+const INTERVENTIONS: [(&str, &str); 22] = [
+    ("crash", "c"),
+    ("power", "v"),
+    ("wipe", "y"),
+    ("flush", "f"),
+    ("trouble", "l"),
+    ("rate", "k"),
+    ("skew", "j"),
+    ("restart", "r"),
+    ("cut", "x"),
+    ("mend", "m"),
+    ("partition", "p"),
+    ("heal", "h"),
+    ("write", "w"),
+    ("hurry", "t"),
+    ("drop", "d"),
+    ("deliver", "g"),
+    ("duplicate", "u"),
+    ("hold", "b"),
+    ("release", "e"),
+    ("swap", "s"),
+    ("pause", "z"),
+    ("resume", "a"),
 ];
 
-/// The parts of a command's text. Missing parts are empty.
-#[derive(Clone, Copy)]
-struct Words<'a> {
-    verb: &'a str,
-    arguments: [&'a str; 3],
-    value: &'a str,
-}
-
-impl<'a> Command<'a> {
-    /// Parses a command. Returns `None` if the verb is unknown or an argument is invalid.
-    pub(super) fn parse(command: &'a str, value: &'a str) -> Option<Self> {
-        let mut parts = command.split(':');
-        let mut next = || parts.next().unwrap_or_default();
-        let words = Words { verb: next(), arguments: [next(), next(), next()], value };
-        let [first, second, _] = words.arguments;
-        Some(match words.verb {
-            "more" => Self::Toggle(Panel::More),
-            "lab" => Self::Toggle(Panel::Lab),
-            "help" => Self::Toggle(Panel::Help),
-            "legend" => Self::Toggle(Panel::Legend),
-            "routine" => Self::Toggle(Panel::Routine),
-            "choose" => Self::Choose(first.parse().ok()),
-            "mark" => Self::Choose(value.parse().ok().and_then(|mark: usize| mark.checked_sub(1))),
-            "link" => Self::SelectLink(node(first)?, node(second)?),
-            "event" => Self::SelectEvent(first.parse().ok()?),
-            "deselect" => Self::Deselect,
-            "undo" if first.is_empty() => Self::Undo,
-            "undo" => Self::Edit(node(first)?, Edit::Undo),
-            "redo" => Self::Edit(node(first)?, Edit::Redo),
-            "rejoin" => Self::Edit(node(first)?, Edit::Rejoin),
-            "type" => {
-                let caret = second.parse().unwrap_or(usize::MAX);
-                Self::Edit(node(first)?, Edit::Type { text: value, caret })
-            }
-            "group" => Self::Group(first.parse().ok()?, value.parse().ok()),
-            "split" => Self::Split(first.parse().ok()?),
-            "find" if first.is_empty() => Self::FindStall,
-            "find" => Self::Find(first),
-            "stop" => Self::StopSearch,
-            "share" => Self::Share,
-            "challenge" => Self::Challenge,
-            "download" => Self::Download,
-            _ => (words.transport().map(Self::Transport))
-                .or_else(|| words.open().map(Self::Open))
-                .or_else(|| words.compare().map(Self::Compare))
-                .or_else(|| words.action().map(Self::Act))?,
-        })
-    }
-}
-
-impl<'a> Words<'a> {
-    fn transport(self) -> Option<Transport> {
-        let [first, ..] = self.arguments;
-        Some(match self.verb {
-            "play" | "continue" => Transport::PlayOrPause,
-            "wait" => Transport::Suspend,
-            "back" => Transport::Back,
-            "step" => Transport::Step,
-            "pass" => Transport::Pass,
-            "next" => Transport::Next,
-            "previous" => Transport::Previous,
-            "start" => Transport::Seek(0),
-            "end" => Transport::End,
-            "seek" => Transport::Seek(self.value.parse().ok()?),
-            "goto" => Transport::Seek(first.parse().ok()?),
-            "branch" => Transport::Branch(first.parse().ok()?),
-            "speed" => Transport::Speed(self.value.parse().ok()?),
-            "faster" => Transport::Faster,
-            "slower" => Transport::Slower,
-            _ => return None,
-        })
-    }
-
-    fn open(self) -> Option<Open<'a>> {
-        let Self { verb, arguments: [name, ..], value } = self;
-        Some(match verb {
-            "reset" => Open::Reset,
-            "again" => Open::Again,
-            "new-seed" => Open::NewSeed,
-            "seed" => Open::Seed(value),
-            "scenario" => Open::Scenario(value),
-            "option" => Open::Option { name, value },
-            "mission" => Open::Mission(name),
-            "show" => Open::Solution,
-            "free-play" => Open::FreePlay,
-            "restart-free-play" => Open::RestartFreePlay,
-            "vary" => Open::Vary { name, value },
-            "guided-run" => Open::GuidedRun,
-            "import" => Open::Import(value),
-            "return" => Open::EarlierRun(name.parse().ok()?),
-            _ => return None,
-        })
-    }
-
-    fn compare(self) -> Option<Compare<'a>> {
-        Some(match (self.verb, self.arguments[0], self.value) {
-            ("beside", "", "") => Compare::Close,
-            ("beside", "", name) | ("compare", name, _) => Compare::Option(name),
-            ("beside", name, value) => Compare::Value { name, value },
-            ("side", "1", _) => Compare::Show(Side::First),
-            ("side", "2", _) => Compare::Show(Side::Second),
-            _ => return None,
-        })
-    }
-
-    fn action(self) -> Option<Action> {
-        let Self { verb, arguments: [first, second, third], value } = self;
-        Some(match verb {
-            "toggle" => Action::CrashOrRestart(node(first)?),
-            "isolate" => Action::Isolate(node(first)?),
-            "partition" if first == "groups" => Action::PartitionGroups,
-            "cut-both" => Action::CutLink(node(first)?, node(second)?),
-            "mend-both" => Action::RestoreLink(node(first)?, node(second)?),
-            "slash" => Action::Slash(line(value)?),
-            "request" => Action::Request(node(first)?, CommandId::read(second)?),
-            // A menu of requests sends the chosen request as its value.
-            "send" => Action::Request(node(first)?, CommandId::read(value)?),
-            "tool" => Action::PickTool(Tool::parse(first, second)?),
-            "select" => Action::PickNode(node(first)?),
-            "message" if value.is_empty() => Action::PickMessage(MessageId(first.parse().ok()?)),
-            // A message's card was dragged onto another card, or onto a drop target whose name is a verb.
-            "message" if value.parse::<u32>().is_ok() => intervention("swap", &[first, value])?,
-            "message" => intervention(value, &[first])?,
-            "rate" => intervention(verb, &[first, value])?,
-            "trouble" => intervention(verb, &[first, second, third])?,
-            _ => intervention(verb, &[first, second])?,
-        })
-    }
-}
-
-fn intervention(verb: &str, arguments: &[&str]) -> Option<Action> {
+pub(super) fn parse_intervention(text: &str) -> Option<Intervention> {
+    let (verb, arguments) = text.split_once(':').unwrap_or((text, ""));
     let (_, letter) = INTERVENTIONS.iter().find(|(known, _)| *known == verb)?;
-    let text = format!("{letter}{}", arguments.join("-"));
-    text.strip_suffix('-').unwrap_or(&text).parse().ok().map(Action::Intervene)
+    let arguments = arguments.trim_end_matches(':').chars().map(|it| if it == ':' { '-' } else { it });
+    letter.chars().chain(arguments).collect::<String>().parse().ok()
 }
 
-/// Parses the two endpoints of a line, written as `x y x y`.
-fn line(text: &str) -> Option<[Point; 2]> {
-    let mut numbers = text.split(' ');
-    let mut next = || numbers.next()?.parse::<i64>().ok();
-    Some([Point { x: next()?, y: next()? }, Point { x: next()?, y: next()? }])
-}
-
-/// Parses a one-based node number into a node ID.
-pub(super) fn node(text: &str) -> Option<NodeId> {
-    Some(NodeId(u8::try_from(text.parse::<usize>().ok()?.checked_sub(1)?).ok()?))
+fn write_intervention(what: Intervention, formatter: &mut Formatter<'_>) -> fmt::Result {
+    let code = what.to_string();
+    let (letter, arguments) = code.split_at(1);
+    let verb = INTERVENTIONS.iter().find(|(_, known)| *known == letter).map_or("", |(verb, _)| verb);
+    // A request's name and a negative offset contain hyphens of their own.
+    let count = if matches!(what, Intervention::Trouble(..)) { 3 } else { 2 };
+    let arguments: Vec<&str> = arguments.splitn(count, '-').filter(|word| !word.is_empty()).collect();
+    write_words(verb, &arguments, formatter)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::sim::LinkFault;
 
     #[test]
-    fn interventions_are_parsed_with_their_arguments() {
-        let (first, second) = (NodeId(0), NodeId(1));
-        for (command, value, expected) in [
-            ("heal", "", Intervention::Heal),
-            ("crash:2", "", Intervention::Crash(second)),
-            ("write:1:add-milk", "", Intervention::Request(first, CommandId::new("add-milk"))),
-            ("skew:1:-300", "", Intervention::Skew(first, -300)),
-            ("rate:2", "50", Intervention::Rate(second, 50)),
-            ("message:4", "7", Intervention::Swap(MessageId(4), MessageId(7))),
-            ("message:4", "drop", Intervention::Drop(MessageId(4))),
-        ] {
-            let expected = Command::Act(Action::Intervene(expected));
-            assert_eq!(Command::parse(command, value), Some(expected), "{command}");
+    fn commands_are_written_as_they_are_parsed() {
+        let (first, second, milk) = (NodeId(0), NodeId(1), CommandId::new("add-milk"));
+        let cases: [(&str, Command<'_>); 15] = [
+            ("heal", Intervention::Heal.into()),
+            ("crash:2", Intervention::Crash(second).into()),
+            ("write:1", Intervention::Request(first, CommandId::USUAL).into()),
+            ("write:1:add-milk", Intervention::Request(first, milk).into()),
+            ("skew:1:-300", Intervention::Skew(first, -300).into()),
+            ("trouble:1:2:0", Intervention::Trouble(first, second, LinkFault::ALL[0]).into()),
+            ("cut-both:1:65", Action::CutLink(first, NodeId::client(0)).into()),
+            ("tool:ask:", Action::PickRequest(CommandId::USUAL).into()),
+            ("tool:cut", Action::PickFault(FaultTool::Partition).into()),
+            ("undo", General::Undo.into()),
+            ("undo:2", Edit::Undo(second).into()),
+            ("find:", General::Find("").into()),
+            ("beside", Compare::Chosen.into()),
+            ("beside:nodes", Compare::Value("nodes").into()),
+            ("choose:3", Select::Answer(Some(3)).into()),
+        ];
+        for (text, command) in cases {
+            assert_eq!((Command::parse(text), &*command.to_string()), (Some(command), text));
         }
     }
 
     #[test]
     fn unknown_verbs_and_invalid_arguments_are_rejected() {
-        for command in ["explode", "crash", "crash:0", "cut:1", "goto:end", "tool:hammer", "side:3", "slash"]
+        for text in
+            ["explode", "crash", "crash:0", "cut:1", "goto:end", "tool:hammer", "side:3", "player", "lab:1"]
         {
-            assert_eq!(Command::parse(command, ""), None, "{command}");
+            assert_eq!(Command::parse(text), None, "{text}");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Compares two runs side by side. They have the same seed and actions, but differ in the value of one option.
 
-use super::command::{Compare, Side};
+use super::command::Compare;
 use super::share::parse_value;
 use super::{PageRequest, Player};
 use crate::figure::{Figure, OptionKind, OptionSpec, Settings, SettingsError, Value, Values};
@@ -20,8 +20,8 @@ const RECENT_STEPS: usize = 64;
 /// A side-by-side comparison: the second run, and the point at which it diverges from the first.
 pub(super) struct Comparison {
     pub(super) option: &'static OptionSpec,
-    /// The run that is shown on screens that fit only one.
-    pub(super) shown: Side,
+    /// Whether screens that fit only one run show the second.
+    pub(super) is_second_shown: bool,
     other: Follower,
     /// A copy of the reader's run, played ahead to find a difference.
     ahead: DemoRun,
@@ -135,7 +135,7 @@ impl Comparison {
         let agreed = opened_at(&ahead);
         Ok(Self {
             option,
-            shown: Side::First,
+            is_second_shown: false,
             other,
             ahead,
             examined: 0,
@@ -324,16 +324,17 @@ pub(super) fn split_comparison(mut settings: Settings) -> (Settings, Option<Stri
 }
 
 impl Player {
-    pub(super) fn compare(&mut self, compare: Compare<'_>) -> PageRequest {
+    pub(super) fn compare(&mut self, compare: Compare<'_>, value: &str) -> PageRequest {
         let (name, value) = match compare {
-            Compare::Option(name) => (name, None),
-            Compare::Value { name, value } => (name, Some(value)),
-            Compare::Show(side) => {
-                self.comparison.iter_mut().for_each(|comparison| comparison.shown = side);
+            Compare::Chosen if value.is_empty() => {
+                self.comparison = None;
                 return PageRequest::None;
             }
-            Compare::Close => {
-                self.comparison = None;
+            Compare::Chosen => (value, None),
+            Compare::Option(name) => (name, None),
+            Compare::Value(name) => (name, Some(value)),
+            Compare::ShowFirst | Compare::ShowSecond => {
+                self.comparison.iter_mut().for_each(|it| it.is_second_shown = compare == Compare::ShowSecond);
                 return PageRequest::None;
             }
         };
@@ -363,9 +364,7 @@ impl Player {
         let mut next = Comparison::open(self.figure, &self.settings, option, value)?;
         next.look_ahead(&self.run);
         let is_free = self.is_free() && !self.panels.lab;
-        if is_free {
-            next.shown = Side::Second;
-        }
+        next.is_second_shown = is_free;
         // If the reader tries several values, Undo returns to the position before the first comparison.
         let previous = if self.can_undo_comparison() { self.comparison.take() } else { None };
         next.previous_place = previous.and_then(|comparison| comparison.previous_place).or_else(|| {
@@ -376,7 +375,7 @@ impl Player {
             self.seek(found.position);
         }
         self.comparison = Some(next);
-        self.notice.clear();
+        self.page.notice.clear();
         Ok(())
     }
 

@@ -1,14 +1,16 @@
-//! The player for editors. It handles the question or mission, undo, announcements, keyboard shortcuts, sharing, and
-//! the Lab.
+//! The player for editors. It shares the simulations' commands, buttons and page state, and passes other commands to the document.
 
-use super::regions::controls::{button, choice, mark_buttons, marked, mission_buttons};
-use super::share::{TOO_LARGE, image_panel, linked_states, settings_text, share_panel};
-use super::{PageRequest, Part, Place, Widget, parse_settings};
+use super::command::{Command, General, Open, Select, Toggle, Transport};
+use super::embedding::Embedding;
+use super::regions::controls::{Button, button, choice};
+use super::regions::lesson;
+use super::share::{export_heading, field, image_panel, linked_states, settings_text, share_panel};
+use super::{PageRequest, Panels, Part, Place, Widget, parse_settings};
 use crate::editor::{DemoEntry, Document, Editor, Opening, Reply, prepare};
 use crate::figure::{Settings, SettingsError};
-use crate::lesson::{Choice, Choices, MissionInfo, MissionStatus, Solution};
+use crate::lesson::{Choice, Choices, MissionStatus, Solution};
 use crate::put;
-use crate::view::{Flag, Html};
+use crate::view::Html;
 
 /// The time for which each step of a mission's solution is shown, in microseconds.
 const STEP: u64 = 1_500_000;
@@ -16,30 +18,21 @@ const STEP: u64 = 1_500_000;
 /// The player for an editor on a page.
 pub(super) struct EditorPlayer {
     sheet: &'static dyn Editor,
-    element_id: String,
-    home: String,
-    predict: Option<String>,
-    /// The index of the initial drawing that the author embedded in the page.
-    embedded: usize,
+    pub(super) page: Embedding,
+    panels: Panels,
     settings: Settings,
-    opening: (usize, Opening),
-    paper: Box<dyn Document>,
-    notice: String,
+    pub(super) opening: Opening,
+    pub(super) paper: Box<dyn Document>,
     /// The index of the reader's answer, and whether the answer was correct when it was given.
     choice: Option<(usize, bool)>,
     /// Whether the reader skipped the question.
     is_skipped: bool,
-    /// The IDs of the missions that the reader has completed, in this session or an earlier one.
-    solved: Vec<String>,
     /// The steps of the solution that remain to be shown; see [`Opening::mission`].
     to_show: &'static str,
     /// The number of solution steps shown so far, and the time since the last one appeared, in microseconds.
     shown: (usize, u64),
     /// Whether the mission was completed by “Show solution”.
     is_shown: bool,
-    lab: bool,
-    help: bool,
-    pub(super) live: bool,
 }
 
 impl EditorPlayer {
@@ -56,59 +49,35 @@ impl EditorPlayer {
         let (place, opening, values) = prepare(sheet, &settings)?;
         let mut player = Self {
             sheet,
-            element_id: element_id.to_owned(),
-            home: String::new(),
-            predict: predict.map(str::to_owned),
-            embedded: place,
+            page: Embedding::new(element_id, opening.info.id, predict),
+            panels: Panels::default(),
             paper: sheet.open(place, settings.seed, &values),
             settings,
-            opening: (place, opening),
-            notice: String::new(),
+            opening,
             choice: None,
             is_skipped: false,
-            solved: Vec::new(),
             to_show: "",
             shown: (0, 0),
             is_shown: false,
-            lab: false,
-            help: false,
-            live: true,
         };
         player.reveal_if_no_question();
         Ok(player)
     }
 
-    /// The document that is being edited.
-    pub(super) fn paper(&self) -> &dyn Document {
-        &*self.paper
-    }
-
-    /// The definition of the current example drawing, with its question and conclusion.
-    pub(super) fn opening(&self) -> &Opening {
-        &self.opening.1
-    }
-
     /// The page author's question, if it replaces the editor's own.
     fn author_question(&self) -> Option<&str> {
-        self.predict.as_deref().filter(|_| self.opening.0 == self.embedded)
+        self.page.authors_question(self.opening.info.id)
     }
 
     /// The possible answers. `None` for an author's question, which can't be judged automatically.
     fn choices(&self) -> Option<Choices> {
-        let question = self.opening.1.info.questions.first().filter(|_| self.author_question().is_none());
+        let question = self.opening.info.questions.first().filter(|_| self.author_question().is_none());
         question.map(|question| question.choices)
     }
 
     /// The text of an answer, or `None` if there is no such answer.
     fn answer(&self, place: usize) -> Option<String> {
-        match self.choices()? {
-            Choices::Answers(answers) | Choices::Line(answers) => {
-                answers.get(place).map(|answer| (*answer).to_owned())
-            }
-            Choices::Marks(items) => (place < 1 << items.len()).then(|| marked(items, place)),
-            Choices::Percent => (place <= 100).then(|| format!("{place}%")),
-            Choices::Server { .. } => None,
-        }
+        lesson::answer(self.choices()?, Choice::Answer(place))
     }
 
     /// Reveals the whole drawing if there is no question to answer.
@@ -118,69 +87,67 @@ impl EditorPlayer {
         }
     }
 
-    /// Opens the drawing that the settings specify.
-    fn reopen(&mut self, settings: Settings) {
-        match prepare(self.sheet, &settings) {
-            Ok((place, opening, values)) => {
-                let paper = self.sheet.open(place, settings.seed, &values);
-                self.replace_document(paper, (place, opening), settings);
+    /// Opens the drawing that the settings specify, with the edits in a link's fields if there are any. Returns `false`,
+    /// and shows a notice, if either is invalid.
+    fn reopen(&mut self, settings: Settings, edits: Option<&str>) -> bool {
+        let (place, opening, values) = match prepare(self.sheet, &settings) {
+            Ok(prepared) => prepared,
+            Err(problem) => {
+                self.page.notice = problem.notice();
+                return false;
             }
-            Err(problem) => self.notice = problem.notice(),
+        };
+        let mut paper = self.sheet.open(place, settings.seed, &values);
+        if edits.is_some_and(|state| !paper.restore(&|name| field(state, name).map(str::to_owned))) {
+            self.page.say("The diagram in this link is damaged and can’t be opened.");
+            return false;
         }
-    }
-
-    /// Replaces the current document and settings, and resets the question to unanswered.
-    fn replace_document(&mut self, paper: Box<dyn Document>, opening: (usize, Opening), settings: Settings) {
-        self.paper = paper;
-        self.opening = opening;
-        self.settings = settings;
-        (self.choice, self.is_skipped) = (None, false);
-        self.notice = self.paper.describe();
+        (self.paper, self.opening, self.settings) = (paper, opening, settings);
+        (self.choice, self.is_skipped, self.page.notice) = (None, false, self.paper.describe());
         self.reveal_if_no_question();
+        true
     }
 
-    fn execute(&mut self, command: &str, value: &str) -> PageRequest {
-        let mut words = command.split(':');
-        let mut word = || words.next().unwrap_or_default();
-        let (verb, first, second) = (word(), word(), word());
-        match verb {
-            "undo" => {
-                self.notice = self.paper.undo().unwrap_or_else(|| "There is nothing to undo.".to_owned())
+    fn execute(&mut self, text: &str, value: &str) -> PageRequest {
+        let example = |id: &str| Settings { scenario: Some(id.to_owned()), ..Settings::default() };
+        match Command::parse(text) {
+            Some(Command::General(General::Undo)) => {
+                self.page.say(self.paper.undo().as_deref().unwrap_or("There is nothing to undo."));
             }
-            "redo" => {
-                self.notice = self.paper.redo().unwrap_or_else(|| "There is nothing to redo.".to_owned())
+            Some(Command::General(General::Redo)) => {
+                self.page.say(self.paper.redo().as_deref().unwrap_or("There is nothing to redo."));
             }
-            "scenario" => self.reopen(Settings { scenario: Some(value.to_owned()), ..Settings::default() }),
-            "mission" => {
-                self.reopen(Settings { scenario: Some(first.to_owned()), ..Settings::default() });
+            Some(Command::General(General::Share)) => return self.page.share(self.paper.text().is_some()),
+            Some(Command::General(General::Download)) => return PageRequest::Download,
+            Some(Command::Open(Open::Scenario)) => _ = self.reopen(example(value), None),
+            Some(Command::Open(Open::Reset)) => _ = self.reopen(self.settings.clone(), None),
+            Some(Command::Open(Open::Mission(id))) => {
+                self.reopen(example(id), None);
                 return PageRequest::Look;
             }
-            "show" if first.is_empty() => {
+            Some(Command::Open(Open::Solution)) => {
                 self.show_solution();
                 return PageRequest::Look;
             }
-            "reset" => self.reopen(self.settings.clone()),
-            "choose" => self.choose(first.parse().ok()),
-            "play" if self.choices().is_some() => {
+            Some(Command::Open(Open::Import)) => {
+                self.page.notice.clear();
+                let is_loaded = linked_states(value, &mut |state| self.load_state(state));
+                self.page.report_import(is_loaded);
+            }
+            Some(Command::Select(Select::Answer(answer))) => self.choose(answer),
+            Some(Command::Transport(Transport::PlayOrPause)) if self.choices().is_some() => {
                 (self.choice, self.is_skipped) = (None, true);
                 self.paper.reveal();
                 self.paper.play(None);
             }
-            "lab" => self.lab = !self.lab,
-            // The help is part of the lab, so open the lab too.
-            "help" => (self.help, self.lab) = (!self.help || !self.lab, true),
-            "share" if self.paper.text().is_none() => TOO_LARGE.clone_into(&mut self.notice),
-            "share" => return PageRequest::CopyLink,
-            "download" => return PageRequest::Download,
-            "import" => {
-                self.notice.clear();
-                if !linked_states(value, &mut |state| self.load_state(state)) && self.notice.is_empty() {
-                    "The pasted text isn’t a link to this demo. It must contain “#demo:”."
-                        .clone_into(&mut self.notice);
-                }
+            Some(Command::Toggle(Toggle::Lab)) => self.panels.lab ^= true,
+            // The help is part of the Lab, so open the Lab too.
+            Some(Command::Toggle(Toggle::Help)) => {
+                (self.panels.help, self.panels.lab) = (!self.panels.help || !self.panels.lab, true);
             }
             _ => {
-                let reply = self.paper.command([verb, first, second], value);
+                let mut words = text.split(':');
+                let reply = self.paper.command([(); 3].map(|()| words.next().unwrap_or_default()), value);
                 self.handle_reply(reply);
             }
         }
@@ -189,7 +156,7 @@ impl EditorPlayer {
 
     fn handle_reply(&mut self, reply: Reply) {
         if let Reply::Said(sentence) = reply {
-            self.notice = sentence;
+            self.page.notice = sentence;
         }
     }
 
@@ -205,12 +172,12 @@ impl EditorPlayer {
 
     /// Restarts the mission and plays its solution step by step, or explains why the mission is impossible.
     fn show_solution(&mut self) {
-        match self.opening.1.mission.map(|mission| mission.solution) {
+        match self.opening.mission.map(|mission| mission.solution) {
             Some(Solution::Run(steps)) => {
-                self.reopen(self.settings.clone());
+                self.reopen(self.settings.clone(), None);
                 (self.to_show, self.shown) = (steps, (0, 0));
             }
-            Some(Solution::Nobody(why)) => why.clone_into(&mut self.notice),
+            Some(Solution::Nobody(why)) => self.page.say(why),
             None => {}
         }
     }
@@ -228,77 +195,37 @@ impl EditorPlayer {
         self.is_shown = true;
     }
 
-    /// The mission and its current status.
-    fn mission(&self) -> Option<(MissionInfo, MissionStatus)> {
-        self.opening.1.mission.zip(self.paper.standing())
-    }
-
-    /// Records the mission as completed, unless the reader only watched the solution.
-    fn record_solved(&mut self) {
-        self.is_shown &= matches!(self.mission(), Some((_, MissionStatus::Done { .. })));
-        if let Some((MissionInfo { id, .. }, MissionStatus::Done { .. })) = self.mission()
-            && !self.is_shown
-            && !self.solved.iter().any(|known| known == id)
-        {
-            self.solved.push(id.to_owned());
-        }
+    /// The status of the mission, if there is one.
+    fn standing(&self) -> Option<MissionStatus> {
+        self.opening.mission.and(self.paper.standing())
     }
 
     /// The state to store in a link, or `None` if the drawing is too large.
     fn state(&self) -> Option<String> {
-        let drawing = self.paper.text()?;
-        let mut text = settings_text(&self.settings);
-        for piece in [";scenario=", self.opening.1.info.id, ";", &drawing] {
-            text.push_str(piece);
-        }
-        Some(text)
+        Some(format!(
+            "{};scenario={};{}",
+            settings_text(&self.settings),
+            self.opening.info.id,
+            self.paper.text()?
+        ))
     }
 
     fn load_state(&mut self, state: &str) -> bool {
         let mut settings = parse_settings(state);
         // Fields with single-letter names encode the drawing. A link without such fields opens the unedited drawing.
-        let written = settings.options.len();
-        settings.options.retain(|(name, _)| name.len() > 1);
-        let has_drawing = settings.options.len() < written;
-        let field = |name: &str| {
-            let field_value = |part: &str| {
-                part.split_once('=').filter(|(key, _)| *key == name).map(|(_, it)| it.to_owned())
-            };
-            state.split(';').find_map(field_value)
-        };
-        let (place, opening, values) = match prepare(self.sheet, &settings) {
-            Ok(prepared) => prepared,
-            Err(problem) => {
-                self.notice = problem.notice();
-                return false;
-            }
-        };
-        let mut paper = self.sheet.open(place, settings.seed, &values);
-        if has_drawing && !paper.restore(&field) {
-            "The diagram in this link is damaged and can’t be opened.".clone_into(&mut self.notice);
-            return false;
-        }
-        self.replace_document(paper, (place, opening), settings);
-        true
+        let has_drawing = settings.options.extract_if(.., |(name, _)| name.len() <= 1).count() > 0;
+        self.reopen(settings, has_drawing.then_some(state))
     }
 
     /// Renders the question or the mission's goal.
     fn ask(&self, html: &mut Html) {
         if !self.paper.is_opening() {
-            return put!(
-                html,
-                "<p class=\"kicker\">Your version</p><p class=\"question\">{}</p>",
-                self.paper.describe()
-            );
+            return lesson::heading("Your version", &self.paper.describe(), html);
         }
-        let opening = self.opening();
+        let opening = &self.opening;
         if let Some(mission) = opening.mission {
-            return put!(
-                html,
-                "<p class=\"kicker\">Mission</p><p class=\"question\">{}</p><p class=\"hint\">{}</p>",
-                mission.title,
-                mission.task
-            );
+            lesson::heading("Mission", mission.title, html);
+            return put!(html, "<p class=\"hint\">{}</p>", mission.task);
         }
         put!(html, "<p class=\"kicker\">");
         match self.choice.and_then(|(place, _)| self.answer(place)) {
@@ -319,56 +246,32 @@ impl EditorPlayer {
         if !self.paper.is_opening() {
             return;
         }
-        self.answer_buttons(html);
+        match (self.choices(), self.choice.map(|(place, _)| place)) {
+            (Some(marks @ Choices::Marks(_)), chosen) if self.paper.awaits_change() => {
+                lesson::answers("Answers", marks, chosen, None, html);
+            }
+            (Some(Choices::Answers(answers) | Choices::Line(answers)), chosen) => {
+                // Judge the answer against the current drawing, which the reader may have edited since answering.
+                let is_right = chosen.and_then(|it| Some(self.paper.judge(it).right? == Choice::Answer(it)));
+                lesson::answers("Answers", Choices::Answers(answers), chosen, is_right, html);
+            }
+            _ => {}
+        }
         let mut is_over = self.author_question().is_some();
         put!(html, "<div class=\"told\" aria-live=\"polite\">");
-        match self.mission() {
-            Some((_, MissionStatus::Open(message))) => put!(html, "<p class=\"note\">{}</p>", message),
-            Some((_, MissionStatus::Done { because, .. })) => {
+        match self.standing() {
+            Some(MissionStatus::Open(message)) => put!(html, "<p class=\"note\">{}</p>", message),
+            Some(MissionStatus::Done { because, .. }) => {
                 is_over = true;
-                put!(
-                    html,
-                    "<p class=\"verdict is-right\"><strong>Mission complete.</strong> {}</p>",
-                    because
-                );
+                lesson::verdict(true, "Mission complete.", &because, html);
             }
             None => is_over |= self.verdict(html),
         }
         put!(html, "</div>");
         let missions = DemoEntry::Editor(self.sheet).missions();
         if is_over && !missions.is_empty() {
-            mission_buttons(html, missions, &self.solved, self.live);
+            lesson::missions(missions, &self.page.solved, html);
         }
-    }
-
-    fn answer_buttons(&self, html: &mut Html) {
-        if let Some(Choices::Marks(items)) = self.choices().filter(|_| self.paper.awaits_change()) {
-            mark_buttons(html, "Answers", items, self.choice.map(|(marks, _)| marks), self.live);
-        }
-        let Some(Choices::Answers(answers) | Choices::Line(answers)) = self.choices() else { return };
-        put!(html, "<div class=\"answers\" role=\"group\" aria-label=\"Answers\">");
-        for (place, answer) in answers.iter().enumerate() {
-            let chosen = self.choice.filter(|(chosen, _)| *chosen == place);
-            // Judge the answer against the current drawing, which the reader may have edited since answering.
-            let (class, symbol) = match chosen.and_then(|_| self.paper.judge(place).right) {
-                Some(right) if right == Choice::Answer(place) => ("right", "✓ "),
-                Some(_) => ("wrong", "✗ "),
-                None => ("", ""),
-            };
-            put!(html, "<button type=\"button\" class=\"{}\"", class);
-            if self.live {
-                put!(html, " data-do=\"choose:{}\"", place);
-            }
-            put!(
-                html,
-                " aria-pressed=\"{}\"{}>{}{}</button>",
-                chosen.is_some(),
-                Flag("disabled", !self.live),
-                symbol,
-                answer
-            );
-        }
-        put!(html, "</div>");
     }
 
     /// Renders the verdict on the reader's answer, based on the current drawing, which may have been edited since the
@@ -380,11 +283,11 @@ impl EditorPlayer {
         }
         // For a multiple-selection question, the reader answers before making the edit that the question is about.
         let is_marks = matches!(self.choices(), Some(Choices::Marks(_)));
-        let now_try = self.opening().now_try;
+        let now_try = self.opening.now_try;
         let Some((place, was_right)) = self.choice else {
             if self.is_skipped || is_marks {
-                put!(html, "<p class=\"answer\">{}</p>", self.opening().answer);
-                put!(html, "<p class=\"try\"><strong>Try it:</strong> {}</p>", now_try);
+                put!(html, "<p class=\"answer\">{}</p>", self.opening.answer);
+                lesson::suggestion(now_try, html);
             }
             return self.is_skipped || is_marks;
         };
@@ -399,61 +302,45 @@ impl EditorPlayer {
             put!(html, "<p class=\"verdict\"><strong>{}</strong> {}</p>", lead, judgment.because);
             return true;
         }
-        put!(
-            html,
-            "<p class=\"verdict {}\"><strong>{}</strong> {}</p><p class=\"try\"><strong>Try it:</strong> {}</p>",
-            if is_right { "is-right" } else { "is-wrong" },
-            if is_right { "Correct." } else { "Not quite." },
-            judgment.because,
-            now_try
-        );
+        lesson::judgment(is_right, &judgment.because, html);
+        lesson::suggestion(now_try, html);
         true
     }
 
-    /// Renders the toolbar, including the button for the lab.
+    /// Renders the toolbar, including the button for the Lab.
     fn bar(&self, html: &mut Html) {
-        self.paper.write("bar", self.live, html);
-        button(html, self.live && self.paper.past().0, &"undo", &"Undo");
-        match self.mission() {
-            Some((_, MissionStatus::Open(_))) => button(html, self.live, &"show", &"Show solution"),
-            Some((_, MissionStatus::Done { .. })) => button(html, self.live, &"share", &"Share"),
+        self.paper.write("bar", self.page.is_live, html);
+        Button::new(General::Undo, "Undo").enabled(self.paper.past().0).write(html);
+        match self.standing() {
+            Some(MissionStatus::Open(_)) => button(html, Open::Solution, "Show solution"),
+            Some(MissionStatus::Done { .. }) => button(html, General::Share, "Share"),
             None => {}
         }
-        put!(
-            html,
-            "<button type=\"button\" class=\"last\" data-do=\"lab\" aria-expanded=\"{}\"{}>Lab</button>",
-            self.lab,
-            Flag("disabled", !self.live)
-        );
+        Button { class: "last", ..Button::new(Toggle::Lab, "Lab") }.expanded(self.panels.lab).write(html);
     }
 
     fn head(&self, html: &mut Html) {
         put!(
             html,
-            "<div class=\"head\"><p class=\"title\">{}</p><label class=\"pick\"><span>Example</span>\
-             <select data-do=\"scenario\"{}>",
+            "<div class=\"head\"><p class=\"title\">{}</p><label class=\"pick\"><span>Example</span><select data-do=\"{}\">",
             self.sheet.info().title,
-            Flag("disabled", !self.live)
+            Command::from(Open::Scenario)
         );
-        for (place, opening) in self.sheet.openings().iter().enumerate() {
-            choice(html, &opening.info.id, place == self.opening.0, opening.info.title);
+        for Opening { info, .. } in self.sheet.openings() {
+            choice(html, &info.id, info.id == self.opening.info.id, info.title);
         }
         put!(html, "</select></label>");
-        button(html, self.live && self.paper.past().1, &"redo", &"Redo");
-        button(html, self.live, &"reset", &"Reset");
-        button(html, self.live, &"share", &"Share");
+        Button::new(General::Redo, "Redo").enabled(self.paper.past().1).write(html);
+        button(html, Open::Reset, "Reset");
+        button(html, General::Share, "Share");
         put!(html, "</div>");
     }
 
     fn keys(&self, html: &mut Html) {
-        put!(
-            html,
-            "<div class=\"help\"><button type=\"button\" data-do=\"help\"{} aria-expanded=\"{}\">{}</button>",
-            Flag("disabled", !self.live),
-            self.help,
-            if self.help { "Hide shortcuts" } else { "Keyboard shortcuts" }
-        );
-        if self.help {
+        put!(html, "<div class=\"help\">");
+        let label = if self.panels.help { "Hide shortcuts" } else { "Keyboard shortcuts" };
+        Button::new(Toggle::Help, label).expanded(self.panels.help).write(html);
+        if self.panels.help {
             put!(html, "<dl>");
             for key in self.sheet.layout().keys {
                 if !key.meaning.is_empty() {
@@ -479,45 +366,43 @@ impl Widget for EditorPlayer {
             (layout.lab, Place::Lab),
             (&["share", "help"], Place::Lab),
         ];
-        let mut rest = place;
-        for (names, place) in groups {
-            match names.get(rest) {
-                Some(name) => {
-                    let moves = place == Place::Drawing && self.paper.is_playing();
-                    return Some(Part { name, moves, place });
-                }
-                None => rest -= names.len(),
-            }
-        }
-        None
+        let mut parts =
+            groups.into_iter().flat_map(|(names, place)| names.iter().map(move |name| (*name, place)));
+        let (name, place) = parts.nth(place)?;
+        Some(Part { name, moves: place == Place::Drawing && self.paper.is_playing(), place })
     }
 
     fn write(&self, name: &str, html: &mut Html) {
         let part = (0..).map_while(|place| self.part(place)).find(|part| part.name == name);
         match name {
-            _ if part.is_none_or(|part| part.place == Place::Lab && !self.lab) => {}
+            _ if part.is_none_or(|part| part.place == Place::Lab && !self.panels.lab) => {}
             "ask" => self.ask(html),
             "story" => self.story(html),
             // A live region that announces the latest status message to screen readers.
-            "said" => put!(html, "<p class=\"demo-now\" aria-live=\"polite\">{}</p>", self.notice),
+            "said" => put!(html, "<p class=\"demo-now\" aria-live=\"polite\">{}</p>", self.page.notice),
             "bar" => self.bar(html),
             "head" => self.head(html),
             "share" => {
-                share_panel(html, self.live, &self.home, self.sheet.info(), self.state().as_deref());
-                image_panel(html, self.live, &["Diagram"]);
+                share_panel(html, &self.page.home, self.sheet.info(), self.state().as_deref());
+                image_panel(html, &["Diagram"]);
             }
             "help" => self.keys(html),
-            _ => self.paper.write(name, self.live, html),
+            _ => self.paper.write(name, self.page.is_live, html),
         }
     }
 
     fn handle(&mut self, command: &str, value: &str) -> PageRequest {
         // Stop playing the solution as soon as the reader takes an action.
-        if command != "lab" {
+        if Command::parse(command) != Some(Toggle::Lab.into()) {
             self.to_show = "";
         }
         let request = self.execute(command, value);
-        self.record_solved();
+        // Watching the solution doesn't complete the mission.
+        let is_done = matches!(self.standing(), Some(MissionStatus::Done { .. }));
+        self.is_shown &= is_done;
+        if let Some(mission) = self.opening.mission.filter(|_| is_done && !self.is_shown) {
+            self.page.record_solved(mission.id);
+        }
         request
     }
 
@@ -528,51 +413,36 @@ impl Widget for EditorPlayer {
     }
 
     fn say(&mut self, notice: &str) {
-        notice.clone_into(&mut self.notice);
+        self.page.say(notice);
     }
 
     fn fragment(&self) -> String {
-        let mut text = String::new();
-        if let Some(state) = self.state() {
-            for piece in ["demo:", &self.element_id, ":", &state] {
-                text.push_str(piece);
-            }
-        }
-        text
+        self.page.fragment(self.state())
     }
 
     fn restore(&mut self, fragment: &str) -> bool {
-        let state = fragment.strip_prefix("demo:").and_then(|rest| rest.split_once(':'));
-        state.is_some_and(|(element, state)| element == self.element_id && self.load_state(state))
+        self.page.state_in("demo:", fragment).is_some_and(|state| self.load_state(state))
     }
 
     fn export(&self) -> String {
-        let (mut text, fragment) = (self.sheet.info().title.to_owned(), self.fragment());
-        let separator = if fragment.is_empty() { "\n" } else { "\n#" };
-        for piece in [separator, &fragment, "\n"] {
-            text.push_str(piece);
-        }
-        for sentence in self.paper.story() {
-            text.push_str(&sentence);
-            text.push('\n');
-        }
-        text
+        let heading = export_heading(self.sheet.info(), &self.fragment());
+        self.paper.story().iter().fold(heading, |text, sentence| text + sentence + "\n")
     }
 
     fn set_home(&mut self, home: String) {
-        self.home = home;
+        self.page.home = home;
     }
 
     fn solved(&self) -> String {
-        self.solved.join(" ")
+        self.page.solved.join(" ")
     }
 
     fn set_solved(&mut self, missions: &str) {
-        self.solved = missions.split(' ').filter(|id| !id.is_empty()).map(str::to_owned).collect();
+        self.page.set_solved(missions);
     }
 
     fn is_lab(&self) -> bool {
-        self.lab
+        self.panels.lab
     }
 
     fn position(&self) -> usize {

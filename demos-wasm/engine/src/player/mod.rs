@@ -9,6 +9,7 @@ mod command;
 mod compare;
 mod dispatch;
 mod editor;
+mod embedding;
 mod inspection;
 mod mode;
 mod outline;
@@ -36,12 +37,14 @@ use std::cell::OnceCell;
 
 use crate::explore::CounterexampleSearch;
 use crate::figure::{Figure, OptionLabel, Settings, SettingsError};
+use crate::lesson::MissionStatus;
 use crate::run::DemoRun;
-use crate::scene::Arrangement;
 use crate::sim::{MessageId, NodeId, Partition, Record};
 use crate::timeline::RunView;
+use crate::view::Html;
 use compare::Comparison;
-use mode::Mode;
+use embedding::Embedding;
+use mode::{Mode, Phase};
 use outline::Outline;
 use playback::Playback;
 use runs::StoredRun;
@@ -74,24 +77,6 @@ pub enum PageRequest {
     Download,
     /// Scroll the scene into view.
     Look,
-}
-
-/// The configuration of the page element in which the player is embedded.
-#[derive(Default)]
-struct Embedding {
-    element_id: String,
-    /// The URL of the page that shows this demo alone.
-    home: String,
-    /// The scenario that the author embedded.
-    scenario: &'static str,
-    /// The ID of the built-in question that the author chose.
-    question: String,
-    /// A prediction question written by the page's author, which replaces the built-in question.
-    predict: Option<String>,
-    /// Whether the player is interactive; false in a static preview.
-    is_live: bool,
-    /// The layout, wide or narrow, that the page shows. `None` in a static preview, which draws both.
-    arrangement: Option<Arrangement>,
 }
 
 /// The reader's current selection and pending action.
@@ -128,7 +113,7 @@ pub struct Player {
     /// The run's pause positions and request buttons. They are computed on first use, because that requires playing a
     /// copy of the run.
     outline: OnceCell<Outline>,
-    mode: Mode,
+    mode: Box<dyn Mode>,
     playback: Playback,
     input: Input,
     panels: Panels,
@@ -139,9 +124,6 @@ pub struct Player {
     search: Option<(&'static str, CounterexampleSearch)>,
     /// Runs that were replaced, oldest first.
     earlier_runs: Vec<StoredRun>,
-    /// The IDs of the missions that the reader has completed.
-    solved: Vec<String>,
-    notice: String,
 }
 
 impl Player {
@@ -161,15 +143,9 @@ impl Player {
         let run = figure.open(&settings)?;
         let mut player = Self {
             figure,
-            page: Embedding {
-                element_id: element_id.to_owned(),
-                scenario: run.scenario(),
-                predict: predict.map(str::to_owned),
-                is_live: true,
-                ..Embedding::default()
-            },
+            page: Embedding::new(element_id, run.scenario(), predict),
             settings,
-            mode: Mode::initial(&run),
+            mode: mode::initial(&run),
             run,
             outline: OnceCell::new(),
             playback: Playback::default(),
@@ -179,8 +155,6 @@ impl Player {
             comparison,
             search: None,
             earlier_runs: Vec::new(),
-            solved: Vec::new(),
-            notice: String::new(),
         };
         player.playback.cursor = player.opening_cursor();
         if player.comparison.is_some() {
@@ -234,12 +208,12 @@ impl Player {
 
     /// Sets the IDs of the missions that the reader has completed, separated by spaces.
     pub fn set_solved(&mut self, missions: &str) {
-        self.solved = missions.split(' ').filter(|id| !id.is_empty()).map(str::to_owned).collect();
+        self.page.set_solved(missions);
     }
 
     /// The IDs of the completed missions, separated by spaces.
     pub fn solved(&self) -> String {
-        self.solved.join(" ")
+        self.page.solved.join(" ")
     }
 
     /// Whether the Lab is open.
@@ -249,7 +223,44 @@ impl Player {
 
     /// Shows a status message from the player, such as the reason that an action was rejected.
     pub fn say(&mut self, notice: &str) {
-        notice.clone_into(&mut self.notice);
+        self.page.say(notice);
+    }
+
+    /// Renders the region with this name as HTML. The result is empty if the name isn't in [`REGIONS`].
+    pub fn region(&self, name: &str) -> Html {
+        let mut html = Html::new();
+        Widget::write(self, name, &mut html);
+        html
+    }
+
+    /// The mode that presents the current position.
+    fn presenter(&self) -> &dyn Mode {
+        self.mode.stand_in(&self.run).unwrap_or(&*self.mode)
+    }
+
+    fn phase(&self) -> Phase {
+        self.presenter().phase(&self.run)
+    }
+
+    fn is_free(&self) -> bool {
+        self.phase() == Phase::Free
+    }
+
+    /// Whether the reader, rather than a script, decides what happens.
+    fn is_in_control(&self) -> bool {
+        self.is_free() || self.run.mission().is_some()
+    }
+
+    fn is_choosing(&self) -> bool {
+        self.mode.is_choosing(self)
+    }
+
+    fn is_mission_complete(&self) -> bool {
+        matches!(self.run.standing(), Some(MissionStatus::Done { .. }))
+    }
+
+    fn outline(&self) -> &Outline {
+        self.outline.get_or_init(|| Outline::of(self.figure, &self.settings, &self.run).unwrap_or_default())
     }
 
     /// The IDs of all nodes: first the servers, then the clients.
@@ -284,8 +295,10 @@ impl Player {
         if !exists {
             self.input.selection = Selection::None;
         }
-        self.judge();
-        self.record_solved_mission();
+        self.mode.judge(&mut self.run, &self.page.question);
+        if let Some(mission) = self.presenter().completed_mission(&self.run) {
+            self.page.record_solved(mission);
+        }
         if let Some(comparison) = &mut self.comparison {
             comparison.follow(&self.run, self.playback.cursor);
         }

@@ -2,9 +2,9 @@
 
 use std::cmp::Reverse;
 
-use super::mode::Phase;
-use super::{Player, parse_settings, share};
-use crate::figure::Settings;
+use super::refusals::nodes_accepting;
+use super::{parse_settings, share};
+use crate::figure::{Figure, Settings};
 use crate::lesson::Solution;
 use crate::order::in_order;
 use crate::run::DemoRun;
@@ -15,7 +15,7 @@ const STEPS_MAX: usize = 3_000;
 /// The maximum number of steps that the actions of a scenario's last cue can take. The cue's explanatory note appears
 /// only after those actions.
 const LAST_ACTIONS_MAX: usize = 16;
-/// The maximum number of request buttons, unless a mission needs more.
+/// The number of request buttons, unless a mission needs more or the demo declares more.
 const REQUESTS_MAX: usize = 3;
 
 #[derive(Default)]
@@ -45,24 +45,24 @@ struct Offer {
     count: usize,
 }
 
-/// The requests that the nodes accept at these positions.
-fn offers(run: &mut DemoRun, positions: &[usize]) -> Vec<Offer> {
-    let mut offers: Vec<Offer> = Vec::new();
-    for &position in positions {
-        run.seek(position);
-        for (request, label) in run.roster().ids().flat_map(|id| run.requests(id)) {
-            match offers.iter_mut().find(|offer| offer.request == request) {
-                Some(offer) => offer.count += 1,
-                None => offers.push(Offer { request, label, count: 1 }),
-            }
+/// Counts the requests that the nodes accept at the current position.
+fn add_offers(run: &DemoRun, offers: &mut Vec<Offer>) {
+    for (request, label) in run.roster().ids().flat_map(|id| run.requests(id)) {
+        match offers.iter_mut().find(|offer| offer.request == request) {
+            Some(offer) => offer.count += 1,
+            None => offers.push(Offer { request, label, count: 1 }),
         }
     }
-    offers
 }
 
 /// Chooses the requests that get a button. Requests that the mission needs come first. They are followed by the demo's
 /// declared main requests or, if it declares none, by the most commonly offered requests.
-fn main_requests(offers: &[Offer], needed: &[CommandId], declared: &[&str]) -> Vec<(CommandId, String)> {
+fn main_requests(
+    offers: &[Offer],
+    needed: &[CommandId],
+    declared: &[&str],
+    room: usize,
+) -> Vec<(CommandId, String)> {
     let rank = |offer: &Offer| declared.iter().position(|word| *word == offer.request.as_str());
     // Count each request's variants, because a request with one per server, such as `hand-over-S2`, would crowd out the
     // other buttons.
@@ -72,7 +72,7 @@ fn main_requests(offers: &[Offer], needed: &[CommandId], declared: &[&str]) -> V
         if declared.is_empty() { variants(offer) <= min_count.max(2) } else { rank(offer).is_some() }
     };
     let is_needed = |offer: &Offer| needed.contains(&offer.request);
-    let count = offers.iter().filter(|offer| is_needed(offer)).count().max(declared.len()).max(REQUESTS_MAX);
+    let count = offers.iter().filter(|offer| is_needed(offer)).count().max(room);
     let candidates = offers.iter().filter(|offer| is_needed(offer) || is_main(offer));
     let ordered = in_order(candidates, |offer| (!is_needed(offer), rank(offer), Reverse(offer.count)));
     ordered.into_iter().take(count).map(|offer| (offer.request, offer.label.clone())).collect()
@@ -83,15 +83,17 @@ fn stem(offer: &Offer) -> &str {
     offer.request.as_str().trim_end_matches(|letter: char| letter.is_ascii_digit())
 }
 
-impl Player {
-    pub(super) fn outline(&self) -> &Outline {
-        self.outline.get_or_init(|| self.make_outline().unwrap_or_default())
-    }
-
-    fn make_outline(&self) -> Option<Outline> {
-        let mut run = self.figure.open(&self.outline_settings()).ok()?;
-        let solution = self.solution();
-        let (mut positions, mut needed) = (vec![run.opening()], Vec::new());
+impl Outline {
+    /// Plays a copy of `current`. For a mission, the copy plays the solution, with the solution's settings.
+    pub(super) fn of(figure: &dyn Figure, settings: &Settings, current: &DemoRun) -> Option<Self> {
+        let settings = match current.mission().map(|mission| mission.solution) {
+            Some(Solution::Run(state)) => {
+                Settings { scenario: settings.scenario.clone(), ..parse_settings(state) }
+            }
+            _ => settings.clone(),
+        };
+        let (mut run, solution) = (figure.open(&settings).ok()?, solution(current));
+        let (mut positions, mut needed, mut offers) = (vec![run.opening()], Vec::new(), Vec::new());
         for action in &solution {
             if let Intervention::Request(_, request) = action.what {
                 positions.push(action.step);
@@ -100,36 +102,29 @@ impl Player {
         }
         run.replay(solution);
         play_to_end(&mut run);
-        let pauses = pauses(&run);
-        positions.extend(&pauses);
-        let requests = main_requests(&offers(&mut run, &positions), &needed, self.figure.main_requests());
-        Some(Outline { pauses, requests })
-    }
-
-    /// Returns the settings for the copy of the run that is played to find pauses and request buttons. For a mission,
-    /// the copy plays the solution, so it uses the solution's settings.
-    fn outline_settings(&self) -> Settings {
-        match self.run.mission().map(|mission| mission.solution) {
-            Some(Solution::Run(state)) => {
-                Settings { scenario: self.settings.scenario.clone(), ..parse_settings(state) }
+        let (pauses, declared) = (pauses(&run), figure.main_requests());
+        for &position in positions.iter().chain(&pauses) {
+            run.seek(position);
+            add_offers(&run, &mut offers);
+        }
+        // One main request may enable another, as adding an item enables removing it.
+        run.seek(run.opening());
+        for request in declared.iter().filter_map(|word| CommandId::read(word)) {
+            if let Some(&id) = nodes_accepting(&run, request).first() {
+                run.intervene(run.now(), Intervention::Request(id, request));
+                add_offers(&run, &mut offers);
             }
-            _ => self.settings.clone(),
         }
+        // A mission's task leaves no room for a second row of buttons.
+        let room = if current.mission().is_some() { REQUESTS_MAX } else { declared.len().max(REQUESTS_MAX) };
+        Some(Self { pauses, requests: main_requests(&offers, &needed, declared, room) })
     }
+}
 
-    /// The actions of the mission's solution.
-    pub(super) fn solution(&self) -> Vec<TimedIntervention> {
-        match self.run.mission().map(|mission| mission.solution) {
-            Some(Solution::Run(state)) => share::actions_in(state),
-            _ => Vec::new(),
-        }
-    }
-
-    /// The position at the right end of the slider. During a guided run, this is the position at which the run will
-    /// end.
-    pub(super) fn last_position(&self) -> usize {
-        let planned =
-            if self.phase() == Phase::Guided { self.outline().pauses.last().copied() } else { None };
-        self.run.records().len().max(planned.unwrap_or(0))
+/// The actions that solve the run's mission. Empty if there is no mission or no solution.
+pub(super) fn solution(run: &DemoRun) -> Vec<TimedIntervention> {
+    match run.mission().map(|mission| mission.solution) {
+        Some(Solution::Run(state)) => share::actions_in(state),
+        _ => Vec::new(),
     }
 }

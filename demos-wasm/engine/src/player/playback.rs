@@ -76,14 +76,15 @@ impl Director {
 }
 
 impl Player {
-    pub(super) fn transport(&mut self, transport: Transport) {
+    /// Returns `None` if the value is invalid.
+    pub(super) fn transport(&mut self, transport: Transport, value: &str) -> Option<()> {
         let (speed, fastest) = (self.playback.speed, SPEEDS.len() - 1);
         match transport {
-            Transport::PlayOrPause => return self.play_or_pause(),
-            Transport::Suspend => return self.playback.is_playing = false,
-            Transport::Speed(speed) => return self.playback.speed = speed.min(fastest),
-            Transport::Faster => return self.playback.speed = (speed + 1).min(fastest),
-            Transport::Slower => return self.playback.speed = speed.saturating_sub(1),
+            Transport::PlayOrPause | Transport::Continue => self.play_or_pause(),
+            Transport::Suspend => self.playback.is_playing = false,
+            Transport::Speed => self.playback.speed = fastest.min(value.parse().ok()?),
+            Transport::Faster => self.playback.speed = (speed + 1).min(fastest),
+            Transport::Slower => self.playback.speed = speed.saturating_sub(1),
             Transport::Back => self.back(),
             Transport::Pass => self.pass(),
             Transport::Next => self.step(),
@@ -93,7 +94,9 @@ impl Player {
                 self.stop_in_flight();
             }
             Transport::Previous => self.seek(self.run.position().saturating_sub(1)),
-            Transport::Seek(position) => self.seek(position),
+            Transport::Start => self.seek(0),
+            Transport::Seek => self.seek(value.parse().ok()?),
+            Transport::GoTo(position) => self.seek(position),
             Transport::End => self.seek(self.run.records().len()),
             Transport::Branch(branch) => {
                 self.run.switch(branch);
@@ -101,7 +104,11 @@ impl Player {
                 self.seek(self.run.position());
             }
         }
-        self.pause_free_play();
+        use Transport::{Continue, Faster, PlayOrPause, Slower, Speed, Suspend};
+        if !matches!(transport, PlayOrPause | Continue | Suspend | Speed | Faster | Slower) {
+            self.pause_free_play();
+        }
+        Some(())
     }
 
     /// Whether the clock appears to the reader to be running. An idle cluster in free play counts as running, although
@@ -334,7 +341,7 @@ impl Player {
     /// Whether playback has just reached a step at which it must stop, such as a note or an invariant violation.
     fn has_stopped(&self) -> bool {
         self.last_record().is_some_and(|record| {
-            is_stop(record, !self.is_recorded()) && self.playback.cursor == record.at.0 * 1_000
+            is_stop(record, !self.mode.is_recorded()) && self.playback.cursor == record.at.0 * 1_000
         })
     }
 
@@ -353,7 +360,7 @@ impl Player {
         }
         scout.seek(scout.position().max(position));
         let ahead = if self.run.is_guided() { GUIDED_AHEAD } else { FREE_PLAY_AHEAD };
-        let is_narrated = !self.is_recorded();
+        let is_narrated = !self.mode.is_recorded();
         let is_known = |scout: &DemoRun| {
             scout.records().iter().skip(position).any(|record| is_stop(record, is_narrated))
         };

@@ -1,6 +1,7 @@
 //! The static preview, which a page shows until its script has loaded, or if scripts are unavailable.
 
 use super::editor::EditorPlayer;
+use super::mode::guided;
 use super::outline::{pauses, play_to_end};
 use super::{Place, Player, Widget};
 use crate::editor::{DemoEntry, Editor};
@@ -47,8 +48,8 @@ pub fn preview(
     }
     player.ask(ask.unwrap_or_default());
     player.page.is_live = false;
-    let (stage, summary) = (player_stage(&player), player.run.describe());
-    Ok(Preview { stage, story: story(player).named(figure.names()).into_string(), summary })
+    let (stage, summary) = (stage(&player), player.run.describe());
+    Ok(Preview { stage, story: story(player, predict).named(figure.names()).into_string(), summary })
 }
 
 /// Renders a preview of the turning point: the first violation of the guided run, or else its last note. For an editor,
@@ -70,7 +71,7 @@ pub(crate) fn thumbnail(entry: DemoEntry, settings: &Settings) -> Result<Preview
     let last = pauses(&player.run).last().copied().unwrap_or(player.run.opening());
     let violation = player.run.records()[..last].iter().position(|record| record.violation.is_some());
     player.seek(violation.map_or(last, |step| step + 1));
-    Ok(Preview { stage: player_stage(&player), story: String::new(), summary: player.run.describe() })
+    Ok(Preview { stage: stage(&player), story: String::new(), summary: player.run.describe() })
 }
 
 fn static_editor(
@@ -79,38 +80,28 @@ fn static_editor(
     predict: Option<&str>,
 ) -> Result<EditorPlayer, SettingsError> {
     let mut editor = EditorPlayer::new(editor, "", settings.clone(), predict)?;
-    editor.live = false;
+    editor.page.is_live = false;
     Ok(editor)
 }
 
 fn of_editor(editor: &EditorPlayer) -> Preview {
-    let opening = editor.opening();
+    let opening = &editor.opening;
     let question = opening.info.questions.first().map(|question| question.text);
     let mut story = Html::new();
     put!(story, "<p class=\"question\">{}</p><ol>", question.unwrap_or_default());
-    for sentence in editor.paper().story() {
+    for sentence in editor.paper.story() {
         put!(story, "<li>{}</li>", sentence);
     }
     put!(story, "</ol><p class=\"answer\">{}</p>", opening.answer);
-    let stage = stage(editor, &|region| !EDITOR_REGIONS.contains(&region));
-    Preview { stage, story: story.into_string(), summary: editor.paper().describe() }
-}
-
-/// The regions of an editor that contain only the engine's markup.
-const EDITOR_REGIONS: [&str; 3] = ["ask", "story", "said"];
-
-fn player_stage(player: &Player) -> String {
-    let has_scene = player.run.drawn_messages(player.playback.cursor).is_some();
-    stage(player, &|region| region == "bench" || !has_scene && matches!(region, "picture" | "compare"))
+    Preview { stage: stage(editor), story: story.into_string(), summary: editor.paper.describe() }
 }
 
 /// Renders the element that contains all regions, in reading order. The page finds the regions by `data-region`.
-///
-/// The engine's own preview markup contains no commands, but a demo's custom HTML may. `is_custom` identifies the
-/// regions that can contain custom HTML, and commands are removed from those regions.
-fn stage(widget: &dyn Widget, is_custom: &dyn Fn(&str) -> bool) -> String {
+fn stage(widget: &dyn Widget) -> String {
     let mut stage = match widget.phase() {
-        Some(phase) => format!("<div class=\"demo-shell player\" data-phase=\"{phase}\">"),
+        Some(phase) => {
+            format!("<div class=\"demo-shell player\" data-revision=\"2\" data-phase=\"{phase}\">")
+        }
         None => "<div class=\"demo-shell sheet\">".to_owned(),
     };
     let mut place = Place::Front;
@@ -129,7 +120,7 @@ fn stage(widget: &dyn Widget, is_custom: &dyn Fn(&str) -> bool) -> String {
         }
         let mut html = Html::new();
         widget.write(part.name, &mut html);
-        let html = if is_custom(part.name) { inert(html.as_str()) } else { html.into_string() };
+        let html = inert(html.as_str());
         stage.push_str(&format!("<div class=\"{0}\" data-region=\"{0}\">{html}</div>", part.name));
     }
     stage
@@ -139,11 +130,12 @@ fn stage(widget: &dyn Widget, is_custom: &dyn Fn(&str) -> bool) -> String {
 }
 
 /// Renders the question, the steps, and the conclusion as text.
-fn story(mut player: Player) -> Html {
-    let question = player.page.predict.as_deref().or(player.question().map(|question| question.text));
+fn story(mut player: Player, predict: Option<&str>) -> Html {
+    let built_in = guided::question(&player).filter(|_| !player.mode.is_recorded());
+    let question = predict.or(built_in.map(|question| question.text));
     let mut html = Html::new();
     put!(html, "<p class=\"question\">{}</p><ol>", question.unwrap_or_default());
-    if player.is_recorded() {
+    if player.mode.is_recorded() {
         recorded_steps(&player, &mut html);
         return html;
     }
@@ -154,7 +146,7 @@ fn story(mut player: Player) -> Html {
         }
     }
     put!(html, "</ol>");
-    if player.changed_options().is_empty() {
+    if player.run.mission().is_some() || guided::changed_options(&player).is_empty() {
         put!(html, "<p class=\"answer\">{}</p>", player.run.lesson().0);
     }
     html

@@ -1,89 +1,96 @@
 //! Explains why an action was refused, or why a request didn't arrive.
 
-use super::Player;
 use crate::names::listed;
+use crate::run::DemoRun;
 use crate::sim::{CommandId, Intervention, NodeId};
 
 pub(super) const NO_NODE_ACCEPTS: &str = "No node can handle that request in its current state.";
 
-impl Player {
-    /// Explains why the run rejected an intervention.
-    pub(super) fn refusal(&self, what: Intervention) -> String {
-        let node = what.nodes().0.filter(|id| self.run.roster().has(*id));
-        let is_down = node.is_some_and(|id| !self.run.is_up(id));
-        let is_paused = node.is_some_and(|id| self.run.is_paused(id));
-        match (what, node) {
-            (
-                Intervention::Drop(id)
-                | Intervention::Deliver(id)
-                | Intervention::Duplicate(id)
-                | Intervention::Hold(Some(id))
-                | Intervention::Release(Some(id)),
-                _,
-            ) => match self.run.cluster().flight(id) {
-                None => "That message is no longer in flight.".to_owned(),
-                Some((_, to)) if self.run.is_paused(to) => format!("{to} is paused. Resume it first."),
-                Some((_, to)) if !self.run.is_up(to) => format!("{to} has crashed. Restart it first."),
-                Some(_) => "That action would have no effect on this message.".to_owned(),
-            },
-            (Intervention::Restart(_), Some(id)) => format!("{id} is already running."),
-            (Intervention::Resume(_), Some(id)) => format!("{id} isn’t paused."),
-            (Intervention::Wipe(_), Some(id)) if !is_down && !id.is_client() => {
-                format!("Crash {id} before you wipe its disk.")
-            }
-            (_, Some(id)) if is_down => format!("{id} has crashed. Restart it first."),
-            (_, Some(id)) if is_paused => format!("{id} is paused. Resume it first."),
-            (Intervention::Hurry(..), Some(id)) if self.run.cluster().timers(id).is_empty() => {
-                format!("{id} has no timer running.")
-            }
-            (Intervention::Request(_, request), Some(id)) if !self.nodes_accepting(request).contains(&id) => {
-                self.wrong_node(id, request)
-            }
-            _ => "That action would have no effect right now.".to_owned(),
-        }
-    }
+/// The nodes that accept a request in their current state.
+pub(super) fn nodes_accepting(run: &DemoRun, request: CommandId) -> Vec<NodeId> {
+    run.roster().ids().filter(|id| request_label(run, *id, request).is_some()).collect()
+}
 
-    /// Explains that this node doesn't accept a request, and names the nodes that do.
-    pub(super) fn wrong_node(&self, id: NodeId, request: CommandId) -> String {
-        let able = self.nodes_accepting(request);
-        let Some(label) = self.request_label(request) else { return NO_NODE_ACCEPTS.to_owned() };
-        let names = listed(able.iter().map(NodeId::to_string).collect(), "or");
-        if !id.is_client() && able.iter().all(|id| id.is_client()) {
-            format!("“{label}” is a client’s request, and {id} isn’t a client. Select {names}.")
-        } else {
-            format!("“{label}” is available only on {names}, not on {id}.")
-        }
-    }
+/// A request's label at a node, or `None` if the node doesn't accept it.
+pub(super) fn request_label(run: &DemoRun, id: NodeId, request: CommandId) -> Option<String> {
+    run.requests(id).into_iter().find(|(known, _)| *known == request).map(|(_, label)| label)
+}
 
-    /// Warns that isolating a server has also separated it from the clients.
-    pub(super) fn warn_of_isolation(&mut self, id: NodeId) {
-        if !self.run.roster().has(id) {
-            return;
+/// Explains why the run rejected an intervention.
+pub(super) fn refusal(run: &DemoRun, what: Intervention) -> String {
+    let node = what.nodes().0.filter(|id| run.roster().has(*id));
+    let is_down = node.is_some_and(|id| !run.is_up(id));
+    let is_paused = node.is_some_and(|id| run.is_paused(id));
+    match (what, node) {
+        (
+            Intervention::Drop(id)
+            | Intervention::Deliver(id)
+            | Intervention::Duplicate(id)
+            | Intervention::Hold(Some(id))
+            | Intervention::Release(Some(id)),
+            _,
+        ) => match run.cluster().flight(id) {
+            None => "That message is no longer in flight.".to_owned(),
+            Some((_, to)) if run.is_paused(to) => format!("{to} is paused. Resume it first."),
+            Some((_, to)) if !run.is_up(to) => format!("{to} has crashed. Restart it first."),
+            Some(_) => "That action would have no effect on this message.".to_owned(),
+        },
+        (Intervention::Restart(_), Some(id)) => format!("{id} is already running."),
+        (Intervention::Resume(_), Some(id)) => format!("{id} isn’t paused."),
+        (Intervention::Wipe(_), Some(id)) if !is_down && !id.is_client() => {
+            format!("Crash {id} before you wipe its disk.")
         }
-        let is_cut_off = |other: &NodeId| other.is_client() && !self.run.links().get(*other, id).up;
-        let clients: Vec<String> = self.nodes().filter(is_cut_off).map(|id| id.to_string()).collect();
-        if !id.is_client() && !clients.is_empty() && self.notice.is_empty() {
-            self.say(&format!("The partition also cuts {id} off from {}.", listed(clients, "and")));
+        (_, Some(id)) if is_down => format!("{id} has crashed. Restart it first."),
+        (_, Some(id)) if is_paused => format!("{id} is paused. Resume it first."),
+        (Intervention::Hurry(..), Some(id)) if run.cluster().timers(id).is_empty() => {
+            format!("{id} has no timer running.")
         }
+        (Intervention::Request(_, request), Some(id)) if !nodes_accepting(run, request).contains(&id) => {
+            wrong_node(run, id, request)
+        }
+        _ => "That action would have no effect right now.".to_owned(),
     }
+}
 
-    /// Returns a sentence explaining that a partition blocked the latest client request. Returns `None` if the request
-    /// wasn't blocked, or if the link has since been restored.
-    pub(super) fn blocked_request(&self) -> Option<String> {
-        let position = self.run.position();
-        let mut past = self.run.interventions().iter().rev().filter(|action| action.step < position);
-        let (step, client) = past.find_map(|action| match action.what {
-            Intervention::Request(id, _) if id.is_client() => Some((action.step, id)),
-            _ => None,
-        })?;
-        let flights = self.run.flights();
-        let sent = &flights[..flights.partition_point(|flight| flight.sent_by < position)];
-        let recent = || sent.iter().rev().take_while(|flight| flight.sent_by >= step);
-        let last = recent().find(|flight| flight.from == client)?;
-        // A client that sends to several nodes at once may still succeed.
-        let is_blocked = recent()
-            .filter(|flight| flight.sent_by == last.sent_by)
-            .all(|flight| flight.lost && !self.run.links().get(flight.from, flight.to).up);
-        is_blocked.then(|| format!("{client} can’t reach {} because a partition separates them.", last.to))
+/// Explains that this node doesn't accept a request, and names the nodes that do.
+pub(super) fn wrong_node(run: &DemoRun, id: NodeId, request: CommandId) -> String {
+    let able = nodes_accepting(run, request);
+    let Some(label) = able.first().and_then(|id| request_label(run, *id, request)) else {
+        return NO_NODE_ACCEPTS.to_owned();
+    };
+    let names = listed(able.iter().map(NodeId::to_string).collect(), "or");
+    if !id.is_client() && able.iter().all(|id| id.is_client()) {
+        format!("“{label}” is a client’s request, and {id} isn’t a client. Select {names}.")
+    } else {
+        format!("“{label}” is available only on {names}, not on {id}.")
     }
+}
+
+/// Warns that isolating a server has also separated it from the clients.
+pub(super) fn isolation_warning(run: &DemoRun, id: NodeId) -> Option<String> {
+    let is_server = run.roster().has(id) && !id.is_client();
+    let is_cut_off = |other: &NodeId| is_server && other.is_client() && !run.links().get(*other, id).up;
+    let clients: Vec<String> = run.roster().ids().filter(is_cut_off).map(|id| id.to_string()).collect();
+    (!clients.is_empty())
+        .then(|| format!("The partition also cuts {id} off from {}.", listed(clients, "and")))
+}
+
+/// Returns a sentence explaining that a partition blocked the latest client request. Returns `None` if the request
+/// wasn't blocked, or if the link has since been restored.
+pub(super) fn blocked_request(run: &DemoRun) -> Option<String> {
+    let position = run.position();
+    let mut past = run.interventions().iter().rev().filter(|action| action.step < position);
+    let (step, client) = past.find_map(|action| match action.what {
+        Intervention::Request(id, _) if id.is_client() => Some((action.step, id)),
+        _ => None,
+    })?;
+    let flights = run.flights();
+    let sent = &flights[..flights.partition_point(|flight| flight.sent_by < position)];
+    let recent = || sent.iter().rev().take_while(|flight| flight.sent_by >= step);
+    let last = recent().find(|flight| flight.from == client)?;
+    // A client that sends to several nodes at once may still succeed.
+    let is_blocked = recent()
+        .filter(|flight| flight.sent_by == last.sent_by)
+        .all(|flight| flight.lost && !run.links().get(flight.from, flight.to).up);
+    is_blocked.then(|| format!("{client} can’t reach {} because a partition separates them.", last.to))
 }

@@ -3,12 +3,13 @@
 use std::mem::replace;
 
 use super::command::Open;
-use super::mode::Mode;
+use super::mode::{self, FreePlay, Mission, Mode};
 use super::playback::Director;
 use super::{PageRequest, Player, Selection};
 use crate::figure::{OptionKind, Settings, SettingsError, Value};
+use crate::lesson::Solution;
 use crate::run::DemoRun;
-use crate::sim::Partition;
+use crate::sim::{Intervention, Partition, Tick};
 
 /// The maximum number of earlier runs to keep.
 const EARLIER_RUNS_MAX: usize = 4;
@@ -16,12 +17,19 @@ const EARLIER_RUNS_MAX: usize = 4;
 /// A run and its settings, stored so that the player can switch to it.
 pub(super) struct StoredRun {
     pub(super) run: DemoRun,
-    pub(super) settings: Settings,
-    pub(super) is_recorded: bool,
+    settings: Settings,
+    mode: Box<dyn Mode>,
+    /// Whether changing the main option replaced the run, so that Undo returns to it.
+    is_undoable: bool,
+}
+
+/// Whether the reader has acted in a run. Entering free play is not an action.
+pub(super) fn has_actions(run: &DemoRun) -> bool {
+    run.interventions().iter().any(|action| action.what != Intervention::TakeOver)
 }
 
 impl Player {
-    pub(super) fn open(&mut self, open: Open<'_>) -> PageRequest {
+    pub(super) fn open(&mut self, open: Open<'_>, value: &str) -> PageRequest {
         let seeded = |seed| Settings { seed, ..self.settings.clone() };
         let next_seed = self.settings.seed.wrapping_add(1);
         match open {
@@ -29,34 +37,31 @@ impl Player {
             Open::NewSeed => self.restart(seeded(next_seed)),
             Open::Again => {
                 self.reopen(seeded(next_seed));
-                self.choose(None);
+                self.mode.choose(&self.run, None);
             }
-            Open::Seed(text) => match text.parse() {
+            Open::Seed => match value.parse() {
                 Ok(seed) => self.restart(seeded(seed)),
                 Err(_) => self.say("The seed must be an integer from 0 to 18446744073709551615."),
             },
-            Open::Scenario(id) => {
-                self.reopen(Settings { scenario: Some(id.to_owned()), ..self.settings.clone() });
+            Open::Scenario => {
+                _ = self.reopen(Settings { scenario: Some(value.to_owned()), ..self.settings.clone() })
             }
-            Open::Option { name, value } => self.restart(self.settings_with(name, value)),
-            Open::Vary { name, value } => self.vary(self.settings_with(name, value)),
+            Open::Option(name) => self.restart(self.settings_with(name, value)),
+            Open::Vary(name) => self.vary(self.settings_with(name, value)),
             // Start from the default settings, because a mission defines its own option values.
             Open::Mission(id) => {
-                self.reopen(Settings { scenario: Some(id.to_owned()), ..Settings::default() });
+                _ = self.reopen(Settings { scenario: Some(id.to_owned()), ..Settings::default() })
             }
             Open::Solution => self.show_solution(),
             Open::FreePlay => self.enter_free_play(),
-            Open::RestartFreePlay => self.restart_free_play(self.settings.clone()),
+            Open::RestartFreePlay => _ = self.restart_free_play(self.settings.clone()),
             Open::GuidedRun => {
                 self.comparison = None;
                 self.input.selection = Selection::None;
                 self.reopen(self.guided_settings());
             }
-            Open::Import(text) => self.import(text),
-            Open::EarlierRun(index) if index < self.earlier_runs.len() => {
-                let earlier = self.earlier_runs.remove(index);
-                self.begin(earlier);
-            }
+            Open::Import => self.import(value),
+            Open::EarlierRun(index) if index < self.earlier_runs.len() => self.return_to(index),
             Open::EarlierRun(_) => {}
         }
         if matches!(open, Open::Mission(_) | Open::Solution) { PageRequest::Look } else { PageRequest::None }
@@ -76,20 +81,83 @@ impl Player {
         settings
     }
 
-    /// Restarts free play with another value of its main option, and shows a notice if that discards the reader's
-    /// actions.
-    fn vary(&mut self, settings: Settings) {
-        // Ignore the first intervention, which only marks the start of free play.
-        let had_actions = self.run.interventions().len() > 1;
-        self.restart_free_play(settings);
-        if had_actions && self.run.interventions().len() <= 1 {
-            self.say("The new value restarted the run. To see the same actions with two values, select Compare instead.");
+    /// Starts free play at the scenario's opening, before any faults. If the current run is a mission, the default
+    /// scenario is used.
+    pub(super) fn enter_free_play(&mut self) {
+        let settings = if self.run.mission().is_some() { Settings::default() } else { self.settings.clone() };
+        if self.reopen(settings.clone()) {
+            self.take_over(Box::new(FreePlay { guided: Some(settings) }), false);
         }
+    }
+
+    /// Restarts free play from the opening. If the scenario rejects the options, another scenario that accepts them is
+    /// used. Returns `false` if there is none.
+    fn restart_free_play(&mut self, settings: Settings) -> bool {
+        let superseded = self.figure.superseded_runs();
+        let others = self.figure.scenarios().into_iter().filter(|other| !superseded.contains(&other.id));
+        let others = others.map(|other| Settings { scenario: Some(other.id.to_owned()), ..settings.clone() });
+        let mut candidates = [settings.clone()].into_iter().chain(others);
+        let playable = candidates.find(|candidate| self.figure.validate(candidate).is_ok());
+        let (guided, is_paused) = (Some(self.guided_settings()), self.playback.is_paused);
+        let is_open = self.reopen(playable.unwrap_or(settings));
+        if is_open {
+            self.take_over(Box::new(FreePlay { guided }), is_paused);
+        }
+        is_open
+    }
+
+    /// Cancels the scenario's cues, and lets the cluster run in this mode.
+    pub(super) fn take_over(&mut self, mode: Box<dyn Mode>, is_paused: bool) {
+        self.run.intervene(Tick(self.playback.cursor / 1_000), Intervention::TakeOver);
+        self.mode = mode;
+        (self.input.selection, self.playback.is_paused) = (Selection::None, is_paused);
+        self.resume();
+    }
+
+    fn guided_settings(&self) -> Settings {
+        self.mode.guided_settings().unwrap_or(&self.settings).clone()
+    }
+
+    /// Restarts free play with another value of its main option. If the reader had acted, Undo returns to that run.
+    fn vary(&mut self, settings: Settings) {
+        let had_actions = has_actions(&self.run);
+        if self.restart_free_play(settings) && had_actions {
+            self.earlier_runs.last_mut().into_iter().for_each(|earlier| earlier.is_undoable = true);
+            self.say("The new value restarted the run. Undo brings your run back.");
+        }
+    }
+
+    /// The index of the earlier run that Undo returns to, once the current run has no actions left.
+    pub(super) fn run_before_option_change(&self) -> Option<usize> {
+        let index = self.earlier_runs.iter().rposition(|earlier| earlier.is_undoable)?;
+        (self.is_free() && !has_actions(&self.run)).then_some(index)
+    }
+
+    pub(super) fn return_to(&mut self, index: usize) {
+        let StoredRun { run, settings, mode, .. } = self.earlier_runs.remove(index);
+        self.begin(run, settings);
+        self.mode = mode;
+    }
+
+    /// Plays the mission's solution, or explains why there is none.
+    fn show_solution(&mut self) {
+        let Some(mission) = self.run.mission() else { return };
+        let mode = Mission::of_link(&self.mode.link_fields(), true);
+        if let Solution::Run(state) = mission.solution {
+            let (version, comparison) = (self.figure.version(), self.comparison_field());
+            if self.open_link(&format!("scenario={};v={version}{comparison};{state}", mission.id)).is_none() {
+                return;
+            }
+            self.run.seek(self.run.opening());
+            self.playback.cursor = self.opening_cursor();
+            (self.input.selection, self.playback.is_playing) = (Selection::None, true);
+        }
+        self.mode = mode;
     }
 
     /// Restarts with these settings, staying in free play if the player is in that mode.
     fn restart(&mut self, settings: Settings) {
-        if let Mode::FreePlay(_) = self.mode {
+        if self.mode.guided_settings().is_some() {
             self.restart_free_play(settings);
         } else {
             self.reopen(settings);
@@ -100,7 +168,7 @@ impl Player {
     pub(super) fn reopen(&mut self, settings: Settings) -> bool {
         match self.figure.open(&settings) {
             Ok(run) => {
-                self.begin(StoredRun { run, settings, is_recorded: false });
+                self.begin(run, settings);
                 self.playback.cursor = self.opening_cursor();
                 true
             }
@@ -111,29 +179,24 @@ impl Player {
         }
     }
 
-    /// Makes `next` the current run, and resets the playback and input state. Every switch to another run uses this
+    /// Makes `run` the current run, and resets the playback and input state. Every switch to another run uses this
     /// method.
-    pub(super) fn begin(&mut self, next: StoredRun) {
+    pub(super) fn begin(&mut self, run: DemoRun, settings: Settings) {
         let comparison = self.comparison.take().map(|comparison| (comparison, self.run.values().clone()));
-        let mut mode = if next.is_recorded { Mode::Recorded } else { Mode::initial(&next.run) };
-        if self.run.scenario() == next.run.scenario() {
-            match &mut mode {
-                Mode::Guided(guided) => guided.prediction = self.prediction(),
-                Mode::Mission(mission) => mission.rival = self.rival(),
-                Mode::FreePlay(_) | Mode::Recorded => {}
-            }
-        }
-        if self.run.roster() != next.run.roster() {
+        let mode = self.mode.restarted().filter(|_| self.run.scenario() == run.scenario());
+        let mode = mode.unwrap_or_else(|| mode::initial(&run));
+        if self.run.roster() != run.roster() {
             self.input.groups = Partition::default();
         }
         let previous = StoredRun {
-            run: replace(&mut self.run, next.run),
-            settings: replace(&mut self.settings, next.settings),
-            is_recorded: matches!(replace(&mut self.mode, mode), Mode::Recorded),
+            run: replace(&mut self.run, run),
+            settings: replace(&mut self.settings, settings),
+            mode: replace(&mut self.mode, mode),
+            is_undoable: false,
         };
         self.store(previous);
         self.outline.take();
-        self.notice.clear();
+        self.page.notice.clear();
         if let Selection::Message(_) = self.input.selection {
             self.input.selection = Selection::None;
         }
@@ -152,7 +215,7 @@ impl Player {
         let actions = previous.run.interventions();
         let is_continued =
             previous.settings == self.settings && self.run.interventions().starts_with(actions);
-        if !(is_continued || actions.is_empty()) || !previous.run.branches().is_empty() {
+        if !is_continued && has_actions(&previous.run) || !previous.run.branches().is_empty() {
             self.earlier_runs.push(previous);
             if self.earlier_runs.len() > EARLIER_RUNS_MAX {
                 self.earlier_runs.remove(0);
@@ -162,6 +225,6 @@ impl Player {
 
     /// Shows a notice that explains why the settings are invalid.
     pub(super) fn refuse(&mut self, problem: &SettingsError) {
-        self.notice = problem.notice();
+        self.page.notice = problem.notice();
     }
 }

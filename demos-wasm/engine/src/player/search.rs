@@ -1,7 +1,7 @@
 //! Searches for a run that violates an invariant when one rule is disabled, or for a run that stalls.
 
 use super::Player;
-use super::mode::Mode;
+use super::mode::Recorded;
 use crate::explore::{Counterexample, CounterexampleSearch, Hint, StallConfig};
 use crate::figure::{OptionKind, Settings, Value};
 
@@ -100,13 +100,13 @@ impl Player {
         self.run.replay(found.deeds);
         self.run.seek(found.events);
         self.playback.cursor = self.run.now().0 * 1_000;
-        self.mode = Mode::Recorded;
+        self.mode = Box::new(Recorded);
         self.synchronize();
     }
 
     /// Returns the rule that the search disabled, if the current run is that search's counterexample.
     pub(super) fn disabled_rule(&self) -> Option<&'static str> {
-        let (rule, _) = self.search.as_ref().filter(|_| self.is_recorded())?;
+        let (rule, _) = self.search.as_ref().filter(|_| self.mode.is_recorded())?;
         (self.run.values().find(rule) == Some(0)).then_some(*rule)
     }
 }

@@ -10,16 +10,17 @@ pub use replay::Replay;
 pub use saved::renewed_link;
 pub use saved::{LinkError, SavedRun, migrate_link, run_of_link, saved_run};
 
-use super::challenge::Tally;
+use super::Player;
+use super::challenge::{Tally, matches_solution};
+use super::command::{Command, General, Open};
 use super::compare::Comparison;
-use super::mode::{FreePlay, Mode};
+use super::mode::{FREE_PLAY, FreePlay, Mission, Recorded};
 use super::regions::controls::button;
-use super::{Player, StoredRun};
 use crate::figure::{Figure, Info, Settings, SettingsError, Value};
 use crate::put;
 use crate::sim::history::TimedIntervention;
 use crate::sim::{Intervention, Tick};
-use crate::view::{Flag, Html};
+use crate::view::Html;
 use replay::{Refusal, Replayed};
 
 /// The maximum number of steps in a linked run. The page replays the whole run before it does anything else.
@@ -27,9 +28,6 @@ const LINKED_MAX: usize = 20_000;
 /// The number of steps that an action counts as toward the limit for links, because a pending request slows down every
 /// later step. Cuts are exempt: they are cheap, and one partition of 64 nodes can consist of thousands of cuts.
 const STEPS_PER_ACTION: usize = 20;
-
-/// The field of a link that opens free play. It has no value, so it can't be mistaken for an option.
-const FREE_PLAY: &str = "free";
 
 /// The notice shown when a run or drawing is too large for a link.
 pub(super) const TOO_LARGE: &str =
@@ -132,7 +130,16 @@ impl Player {
     /// Encodes the demo, seed, options, interventions and position as a URL fragment without `#`. It uses only
     /// characters that need no escaping. Empty if the run is too long for a link.
     pub fn fragment(&self) -> String {
-        self.state().map_or_else(String::new, |state| format!("demo:{}:{state}", self.page.element_id))
+        self.page.fragment(self.state())
+    }
+
+    /// A link to the start of the mission, as a URL fragment without `#`. It includes the reader's action counts but
+    /// not the solution. The counts are omitted if the reader only watched the solution.
+    pub fn challenge(&self) -> String {
+        let (settings, run) = (settings_text(&self.settings), &self.run);
+        let beat =
+            if matches_solution(run) { String::new() } else { format!(";beat={}", Tally::of(run).code()) };
+        self.page.fragment(Some(format!("{settings};scenario={}{beat}", run.scenario())))
     }
 
     /// The state to store in a link, or `None` if the run is too long.
@@ -150,13 +157,7 @@ impl Player {
             text.push_str(";do=");
             text.push_str(&actions_text(self.run.interventions()));
         }
-        if let Some(rival) = self.rival() {
-            text.push_str(&format!(";beat={}", rival.code()));
-        }
-        if let Mode::FreePlay(_) = self.mode {
-            text.push_str(&format!(";{FREE_PLAY}"));
-        }
-        Some(text)
+        Some(text + &self.mode.link_fields())
     }
 
     /// Opens the run in a shared link, with a notice unless it is the [same run](Replay) that was shared.
@@ -164,51 +165,39 @@ impl Player {
     /// Returns `false` and keeps the current run if the link is for another element or is invalid; a notice explains an invalid link.
     /// The prefix `run:` instead of `demo:` marks the run that the author saved in the page.
     pub fn restore(&mut self, fragment: &str) -> bool {
-        let given = fragment.strip_prefix("run:");
-        let link = given.or_else(|| fragment.strip_prefix("demo:")).and_then(|rest| rest.split_once(':'));
-        let author = self.is_recorded().then(|| self.settings.clone());
-        let link = link.filter(|(element, _)| *element == self.page.element_id);
-        let Some(replay) = link.and_then(|(_, state)| self.open_link(state)) else { return false };
+        let given = self.page.state_in("run:", fragment);
+        let author = self.mode.is_recorded().then(|| self.settings.clone());
+        let state = given.or_else(|| self.page.state_in("demo:", fragment));
+        let Some(replay) = state.and_then(|state| self.open_link(state)) else { return false };
         // A link to a position in the author's saved run still counts as the author's run.
         let is_authors = given.is_some() || author.is_some_and(|settings| settings == self.settings);
-        if is_authors && replay != Replay::Guided && !matches!(self.mode, Mode::FreePlay(_)) {
-            self.mode = Mode::Recorded;
+        if is_authors && replay != Replay::Guided && self.mode.guided_settings().is_none() {
+            self.mode = Box::new(Recorded);
         }
         true
     }
 
     /// Loads the run from a pasted link or trace, which may come from any page.
     pub(super) fn import(&mut self, text: &str) {
-        if !linked_states(text, &mut |state| self.load_link(state)) && self.notice.is_empty() {
-            self.say("The pasted text isn’t a link or trace from this demo. It must contain “#demo:”.");
-        }
+        let is_loaded = linked_states(text, &mut |state| self.open_link(state).is_some());
+        self.page.report_import(is_loaded);
     }
 
     /// Exports the run as text: the URL fragment that restores it, then one event per line in the format of [`trace`].
     /// Interventions are marked with an asterisk.
     pub fn export(&self) -> String {
-        let link =
-            self.state().map_or_else(String::new, |state| format!("#demo:{}:{state}", self.page.element_id));
-        let mut text = format!("{}\n{link}\n", self.figure.info().title);
+        let mut text = export_heading(self.figure.info(), &self.fragment());
         for (step, record) in self.run.records().iter().enumerate() {
-            let mark = if self.run.interventions().iter().any(|intervention| intervention.step == step) {
-                '*'
-            } else {
-                ' '
-            };
+            let is_action = self.run.interventions().iter().any(|action| action.step == step);
+            let mark = if is_action { '*' } else { ' ' };
             text.push_str(&format!("{mark} {}\t{}\n", record.at.0, record.sentence));
         }
         text
     }
 
-    /// Opens the run in a link's state. Returns `false` if the link is rejected.
-    pub(super) fn load_link(&mut self, state: &str) -> bool {
-        self.open_link(state).is_some()
-    }
-
     /// Opens the run that a link encodes, at the link's position or, if the link has none, at the scenario's opening.
     /// Returns `None` and shows a notice if the link is rejected.
-    fn open_link(&mut self, state: &str) -> Option<Replay> {
+    pub(super) fn open_link(&mut self, state: &str) -> Option<Replay> {
         let opened = replay::replay(self.figure, state).and_then(|opened| {
             let beside =
                 field(state, "beside").map(|text| Comparison::read(self.figure, &opened.settings, text));
@@ -232,13 +221,13 @@ impl Player {
         };
         // The link's comparison replaces the current one, even if the link has none.
         self.comparison = None;
-        self.begin(StoredRun { run, settings, is_recorded: false });
+        self.begin(run, settings);
         self.comparison = beside;
         if replay == Replay::Guided {
             self.playback.cursor = self.opening_cursor();
         } else {
-            if let Mode::Mission(mission) = &mut self.mode {
-                mission.rival = field(state, "beat").and_then(Tally::read);
+            if self.run.mission().is_some() {
+                self.mode = Mission::of_link(state, false);
             }
             self.show_time(field(state, "t").and_then(|it| it.parse().ok()).unwrap_or(0));
         }
@@ -246,7 +235,7 @@ impl Player {
             if self.run.interventions().is_empty() {
                 self.enter_free_play();
             } else if self.run.mission().is_none() {
-                self.mode = Mode::FreePlay(FreePlay { guided: self.settings.clone() });
+                self.mode = Box::new(FreePlay { guided: Some(self.settings.clone()) });
             }
         }
         self.synchronize();
@@ -255,6 +244,11 @@ impl Player {
         }
         Some(replay)
     }
+}
+
+/// The first two lines of an export: the demo's title, and the link if there is one.
+pub(super) fn export_heading(info: Info, fragment: &str) -> String {
+    format!("{}\n{}{fragment}\n", info.title, if fragment.is_empty() { "" } else { "#" })
 }
 
 /// Formats the seed and the explicitly set options, such as `seed=7;nodes=5`.
@@ -279,37 +273,33 @@ pub(super) fn linked_states(text: &str, take: &mut dyn FnMut(&str) -> bool) -> b
 
 /// Renders the controls for sharing, embedding and importing. `state` is the link's state, or `None` if it doesn't fit
 /// in a link.
-pub(super) fn share_panel(html: &mut Html, live: bool, home: &str, info: Info, state: Option<&str>) {
+pub(super) fn share_panel(html: &mut Html, home: &str, info: Info, state: Option<&str>) {
     put!(html, "<details class=\"share\"><summary>Share, embed, or import</summary>");
-    for (command, label) in [("share", "Copy link"), ("download", "Download as text")] {
-        button(html, live, &command, &label);
-    }
+    button(html, General::Share, "Copy link");
+    button(html, General::Download, "Download as text");
     let frame = state.map_or(TOO_LARGE.to_owned(), |state| format!(
         "<iframe src=\"{home}#demo:{}:{state}\" title=\"{}\" width=\"100%\" height=\"1100\" loading=\"lazy\" allow=\"clipboard-write\"></iframe>",
         info.id, info.title
     ));
-    let inert = Flag("disabled", !live);
     put!(
         html,
-        "<label>HTML to embed this demo in your page<textarea readonly rows=\"4\"{}>{}</textarea></label><label>Paste a link \
-         or trace to open it<textarea rows=\"4\" data-do=\"import\"{}></textarea></label></details>",
-        inert,
+        "<label>HTML to embed this demo in your page<textarea readonly rows=\"4\">{}</textarea></label><label>Paste a link \
+         or trace to open it<textarea rows=\"4\" data-do=\"{}\"></textarea></label></details>",
         frame,
-        inert
+        Command::from(Open::Import)
     );
 }
 
 /// Writes the buttons that save each subject as an image. They send no command, because `page/src/image.js` does the work.
-pub(super) fn image_panel(html: &mut Html, live: bool, subjects: &[&str]) {
+pub(super) fn image_panel(html: &mut Html, subjects: &[&str]) {
     put!(html, "<details class=\"save-image\"><summary>Save as image</summary><p>");
     for subject in subjects {
         for format in ["SVG", "PNG"] {
             put!(
                 html,
-                "<button type=\"button\" data-save=\"{} {}\"{}>{} as {}</button>",
+                "<button type=\"button\" data-save=\"{} {}\">{} as {}</button>",
                 subject,
                 format,
-                Flag("disabled", !live),
                 subject,
                 format
             );

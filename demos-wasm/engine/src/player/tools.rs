@@ -1,29 +1,19 @@
 //! Tools inject a fault or send a request. A tool applies to the selection, or else waits for the reader to select a target.
 
+use super::refusals::{nodes_accepting, wrong_node};
 use super::{Player, Selection};
+use crate::lesson::{Choice, FaultTool};
 use crate::sim::{CommandId, Intervention, MessageId, NodeId};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Tool {
-    /// Crashes a node, or restarts it.
-    Crash,
-    /// Isolates a node, or cuts a link.
-    Cut,
-    /// Pauses a node, or resumes it.
-    Pause,
-    Power,
-    /// Fires a node's timer.
-    Hurry,
-    Drop,
-    Duplicate,
-    /// Delays a message, or releases it.
-    Hold,
+    Fault(FaultTool),
     Request(CommandId),
 }
 
 /// A tool that injects a fault, with its name, label, and icon.
 pub(super) struct Fault {
-    pub(super) tool: Tool,
+    pub(super) tool: FaultTool,
     /// The tool's name in commands.
     pub(super) name: &'static str,
     pub(super) label: &'static str,
@@ -33,58 +23,59 @@ pub(super) struct Fault {
     pub(super) icon: &'static str,
 }
 
+/// The fault tools, in the order of their declaration.
 pub(super) const FAULTS: [Fault; 8] = [
     Fault {
-        tool: Tool::Crash,
+        tool: FaultTool::Crash,
         name: "crash",
         label: "Crash",
         prompt: "Select a node to crash or restart.",
         icon: "M13 3L5 14h6l-1 7 9-12h-6z",
     },
     Fault {
-        tool: Tool::Cut,
+        tool: FaultTool::Partition,
         name: "cut",
         label: "Partition",
         prompt: "Select a node to isolate, or drag across links to cut them.",
         icon: "M12 3v18M2 12h6m8 0h6",
     },
     Fault {
-        tool: Tool::Pause,
+        tool: FaultTool::Pause,
         name: "pause",
         label: "Pause node",
         prompt: "Select a node to pause or resume.",
         icon: "M9 5v14m6-14v14",
     },
     Fault {
-        tool: Tool::Power,
+        tool: FaultTool::PowerFailure,
         name: "power",
         label: "Power failure",
         prompt: "Select the node that should lose power.",
         icon: "M12 3v9M7 7a8 8 0 1 0 10 0",
     },
     Fault {
-        tool: Tool::Hurry,
+        tool: FaultTool::Timeout,
         name: "hurry",
         label: "Force timeout",
         prompt: "Select a node to make its timer expire now.",
         icon: "M12 6a8 8 0 1 0 .1 0M12 10v4l3 2M9 2h6",
     },
     Fault {
-        tool: Tool::Drop,
+        tool: FaultTool::Drop,
         name: "drop",
         label: "Drop message",
         prompt: "Select a message to drop, or Play for the next one.",
         icon: "M12 18H3V5h18v7M3 6l9 6 9-6M16 16l5 5m0-5l-5 5",
     },
     Fault {
-        tool: Tool::Duplicate,
+        tool: FaultTool::Duplicate,
         name: "duplicate",
         label: "Duplicate message",
         prompt: "Select a message to duplicate, or Play for the next one.",
         icon: "M8 9h13v11H8zM4 15V5h12",
     },
     Fault {
-        tool: Tool::Hold,
+        tool: FaultTool::Delay,
         name: "hold",
         label: "Delay message",
         prompt: "Select a message to delay or release.",
@@ -92,32 +83,30 @@ pub(super) const FAULTS: [Fault; 8] = [
     },
 ];
 
-impl Tool {
-    /// Parses the arguments of a `tool` command.
-    pub(super) fn parse(name: &str, request: &str) -> Option<Self> {
-        if name == "ask" {
-            return CommandId::read(request).map(Self::Request);
-        }
-        FAULTS.iter().find(|fault| fault.name == name).map(|fault| fault.tool)
+impl FaultTool {
+    pub(super) fn info(self) -> &'static Fault {
+        &FAULTS[self as usize]
     }
 
     /// The fault tool that causes an intervention, if there is one.
     pub(super) fn causing(what: Intervention) -> Option<Self> {
         match what {
             Intervention::Crash(_) | Intervention::Restart(_) => Some(Self::Crash),
-            Intervention::Partition(_) | Intervention::Cut(..) | Intervention::Heal => Some(Self::Cut),
+            Intervention::Partition(_) | Intervention::Cut(..) | Intervention::Heal => Some(Self::Partition),
             Intervention::Pause(_) | Intervention::Resume(_) => Some(Self::Pause),
-            Intervention::PowerFailure(_) => Some(Self::Power),
-            Intervention::Hurry(..) => Some(Self::Hurry),
+            Intervention::PowerFailure(_) => Some(Self::PowerFailure),
+            Intervention::Hurry(..) => Some(Self::Timeout),
             Intervention::Drop(_) => Some(Self::Drop),
             Intervention::Duplicate(_) => Some(Self::Duplicate),
-            Intervention::Hold(Some(_)) | Intervention::Release(Some(_)) => Some(Self::Hold),
+            Intervention::Hold(Some(_)) | Intervention::Release(Some(_)) => Some(Self::Delay),
             _ => None,
         }
     }
+}
 
+impl Tool {
     pub(super) fn targets_messages(self) -> bool {
-        matches!(self, Self::Drop | Self::Duplicate | Self::Hold)
+        matches!(self, Self::Fault(FaultTool::Drop | FaultTool::Duplicate | FaultTool::Delay))
     }
 }
 
@@ -125,7 +114,8 @@ impl Player {
     /// Applies a tool to the selection, or makes the tool wait for a target. Picking the current tool again deselects
     /// it.
     pub(super) fn pick_tool(&mut self, tool: Tool) {
-        let able = if let Tool::Request(request) = tool { self.nodes_accepting(request) } else { Vec::new() };
+        let able =
+            if let Tool::Request(request) = tool { nodes_accepting(&self.run, request) } else { Vec::new() };
         match self.input.selection {
             Selection::Message(id) if tool.targets_messages() && self.run.message(id).is_some() => {
                 self.apply_to_message(tool, id);
@@ -133,7 +123,7 @@ impl Player {
             Selection::Node(id) if !tool.targets_messages() && (able.is_empty() || able.contains(&id)) => {
                 self.apply_to_node(tool, id);
             }
-            Selection::Link(a, b) if tool == Tool::Cut => self.cut_or_restore(a, b),
+            Selection::Link(a, b) if tool == Tool::Fault(FaultTool::Partition) => self.cut_or_restore(a, b),
             _ if able.len() == 1 => self.apply_to_node(tool, able[0]),
             _ => {
                 self.input.tool = Some(tool).filter(|_| self.input.tool != Some(tool));
@@ -155,7 +145,7 @@ impl Player {
             return self.apply_to_node(tool, id);
         }
         if self.is_choosing() && !id.is_client() {
-            self.choose_server(id);
+            self.mode.choose(&self.run, Some(Choice::Server(id)));
         }
         self.toggle_selection(Selection::Node(id));
     }
@@ -163,7 +153,10 @@ impl Player {
     /// Applies the Partition tool to a link, or selects the link.
     pub(super) fn pick_link(&mut self, a: NodeId, b: NodeId) {
         let roster = self.run.roster();
-        if roster.has(a) && roster.has(b) && self.input.tool.take_if(|tool| *tool == Tool::Cut).is_some() {
+        if roster.has(a)
+            && roster.has(b)
+            && self.input.tool.take_if(|tool| *tool == Tool::Fault(FaultTool::Partition)).is_some()
+        {
             self.cut_or_restore(a, b);
             return self.resume();
         }
@@ -190,23 +183,27 @@ impl Player {
     }
 
     fn apply_to_node(&mut self, tool: Tool, id: NodeId) {
-        match tool {
-            Tool::Crash => self.crash_or_restart(id),
-            Tool::Cut if self.is_isolated(id) => self.intervene(Intervention::Heal),
-            Tool::Cut => self.isolate(id),
-            Tool::Pause if self.run.is_paused(id) => self.intervene(Intervention::Resume(id)),
-            Tool::Pause => self.intervene(Intervention::Pause(id)),
-            Tool::Power => self.intervene(Intervention::PowerFailure(id)),
-            Tool::Hurry => self.intervene(Intervention::fire_timer(id, None)),
-            // These tools apply only to messages, so keep the tool selected until the reader picks a message.
-            Tool::Drop | Tool::Duplicate | Tool::Hold => self.input.tool = Some(tool),
-            Tool::Request(request) if self.nodes_accepting(request).contains(&id) => {
-                self.intervene(Intervention::Request(id, request));
-            }
+        let fault = match tool {
+            Tool::Fault(fault) => fault,
             Tool::Request(request) => {
-                self.input.tool = Some(tool).filter(|_| !self.nodes_accepting(request).is_empty());
-                self.say(&self.wrong_node(id, request));
+                let able = nodes_accepting(&self.run, request);
+                if able.contains(&id) {
+                    return self.intervene(Intervention::Request(id, request));
+                }
+                self.input.tool = Some(tool).filter(|_| !able.is_empty());
+                return self.say(&wrong_node(&self.run, id, request));
             }
+        };
+        match fault {
+            FaultTool::Crash => self.crash_or_restart(id),
+            FaultTool::Partition if self.is_isolated(id) => self.intervene(Intervention::Heal),
+            FaultTool::Partition => self.isolate(id),
+            FaultTool::Pause if self.run.is_paused(id) => self.intervene(Intervention::Resume(id)),
+            FaultTool::Pause => self.intervene(Intervention::Pause(id)),
+            FaultTool::PowerFailure => self.intervene(Intervention::PowerFailure(id)),
+            FaultTool::Timeout => self.intervene(Intervention::fire_timer(id, None)),
+            // These tools apply only to messages, so keep the tool selected until the reader picks a message.
+            FaultTool::Drop | FaultTool::Duplicate | FaultTool::Delay => self.input.tool = Some(tool),
         }
     }
 
@@ -217,24 +214,14 @@ impl Player {
 
     fn apply_to_message(&mut self, tool: Tool, id: MessageId) {
         self.intervene(match tool {
-            Tool::Hold if self.run.scheduler().is_held(id) => Intervention::Release(Some(id)),
-            Tool::Hold => Intervention::Hold(Some(id)),
-            Tool::Duplicate => Intervention::Duplicate(id),
+            Tool::Fault(FaultTool::Delay) if self.run.scheduler().is_held(id) => {
+                Intervention::Release(Some(id))
+            }
+            Tool::Fault(FaultTool::Delay) => Intervention::Hold(Some(id)),
+            Tool::Fault(FaultTool::Duplicate) => Intervention::Duplicate(id),
             _ => Intervention::Drop(id),
         });
         (self.input.tool, self.input.selection) = (None, Selection::None);
-    }
-
-    /// The nodes that accept a request in their current state.
-    pub(super) fn nodes_accepting(&self, request: CommandId) -> Vec<NodeId> {
-        let accepts = |id: &NodeId| self.run.requests(*id).iter().any(|(known, _)| *known == request);
-        self.nodes().filter(accepts).collect()
-    }
-
-    /// A request's label at the first node that accepts it, or `None` if no node does.
-    pub(super) fn request_label(&self, request: CommandId) -> Option<String> {
-        let offered = self.run.requests(*self.nodes_accepting(request).first()?);
-        offered.into_iter().find(|(known, _)| *known == request).map(|(_, label)| label)
     }
 
     /// Whether the current tool acts on messages, and there is a message to select.

@@ -126,7 +126,39 @@ pub fn open_editor(
     Ok(Box::new(EditorPlayer::new(sheet, element_id, settings, predict)?))
 }
 
+/// Implements methods of [`Widget`] with the player's own public methods of the same names.
+macro_rules! forward {
+    ($receiver:ty: $(fn $name:ident($($argument:ident: $kind:ty),*) $(-> $result:ty)?;)+) => {$(
+        fn $name(self: $receiver, $($argument: $kind),*) $(-> $result)? {
+            Self::$name(self, $($argument),*)
+        }
+    )+};
+}
+
 impl Widget for Player {
+    forward! { &Self:
+        fn fragment() -> String;
+        fn challenge() -> String;
+        fn export() -> String;
+        fn solved() -> String;
+        fn is_lab() -> bool;
+        fn position() -> usize;
+        fn cursor() -> u64;
+        fn is_playing() -> bool;
+        fn is_busy() -> bool;
+    }
+    forward! { &mut Self:
+        fn handle(command: &str, value: &str) -> PageRequest;
+        fn key(key: &str) -> Option<PageRequest>;
+        fn say(notice: &str);
+        fn restore(fragment: &str) -> bool;
+        fn set_home(home: String);
+        fn ask(question: &str);
+        fn set_solved(missions: &str);
+        fn stride(elapsed: u64);
+        fn advance(elapsed: u64);
+    }
+
     fn part(&self, place: usize) -> Option<Part> {
         REGIONS.get(place).map(|region| Part { name: region.name, moves: region.moves, place: region.place })
     }
@@ -137,83 +169,11 @@ impl Widget for Player {
         }
     }
 
-    fn handle(&mut self, command: &str, value: &str) -> PageRequest {
-        Self::handle(self, command, value)
-    }
-
-    fn key(&mut self, key: &str) -> Option<PageRequest> {
-        Self::key(self, key)
-    }
-
-    fn say(&mut self, notice: &str) {
-        Self::say(self, notice);
-    }
-
-    fn fragment(&self) -> String {
-        Self::fragment(self)
-    }
-
-    fn challenge(&self) -> String {
-        Self::challenge(self)
-    }
-
-    fn restore(&mut self, fragment: &str) -> bool {
-        Self::restore(self, fragment)
-    }
-
-    fn export(&self) -> String {
-        Self::export(self)
-    }
-
-    fn set_home(&mut self, home: String) {
-        Self::set_home(self, home);
-    }
-
-    fn ask(&mut self, question: &str) {
-        Self::ask(self, question);
-    }
-
-    fn solved(&self) -> String {
-        Self::solved(self)
-    }
-
-    fn set_solved(&mut self, missions: &str) {
-        Self::set_solved(self, missions);
-    }
-
-    fn is_lab(&self) -> bool {
-        Self::is_lab(self)
-    }
-
     fn phase(&self) -> Option<&'static str> {
         Some(Self::phase(self).name())
     }
 
     fn set_arrangement(&mut self, arrangement: Arrangement) {
         self.page.arrangement = Some(arrangement);
-    }
-
-    fn position(&self) -> usize {
-        Self::position(self)
-    }
-
-    fn cursor(&self) -> u64 {
-        Self::cursor(self)
-    }
-
-    fn is_playing(&self) -> bool {
-        Self::is_playing(self)
-    }
-
-    fn is_busy(&self) -> bool {
-        Self::is_busy(self)
-    }
-
-    fn stride(&mut self, elapsed: u64) {
-        Self::stride(self, elapsed);
-    }
-
-    fn advance(&mut self, elapsed: u64) {
-        Self::advance(self, elapsed);
     }
 }

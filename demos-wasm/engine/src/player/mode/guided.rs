@@ -1,73 +1,82 @@
 //! A guided run: the reader's prediction, its verdict, and the conclusion.
 
-use super::{Mode, Phase};
-use crate::figure::{OptionSpec, Settings};
-use crate::lesson::{Choice, Choices, Judgement, QuestionInfo};
-use crate::player::Player;
-use crate::sim::NodeId;
 use std::cell::OnceCell;
 
+use super::{FreePlay, Mode, Phase};
+use crate::figure::{OptionSpec, Settings};
+use crate::lesson::{Choice, Choices, Judgement, QuestionInfo};
+use crate::names::listed;
+use crate::player::Player;
+use crate::player::command::Open;
+use crate::player::regions::bar::Bar;
+use crate::player::regions::controls::{Button, value_label};
+use crate::player::regions::{lesson, story};
+use crate::put;
+use crate::run::DemoRun;
+use crate::view::Html;
+use crate::view::ring::{Overlay, Pennant};
+
 #[derive(Default)]
-pub(in crate::player) struct Guided {
-    pub(in crate::player) prediction: Option<Choice>,
+pub(super) struct Guided {
+    prediction: Option<Choice>,
     /// The position at which the prediction was judged, and the result.
     verdict: Option<(usize, Judgement)>,
-    /// The cached result of [`Player::changed_options`].
+    /// The cached result of [`changed_options`].
     changed_options: OnceCell<Vec<&'static OptionSpec>>,
 }
 
-impl Player {
-    /// The question written by the page's author, if any. It replaces the built-in question, but only in the embedded
-    /// scenario.
-    pub(in crate::player) fn authors_question(&self) -> Option<&str> {
-        self.page.predict.as_deref().filter(|_| self.page.scenario == self.run.scenario())
-    }
-
-    fn question_index(&self) -> usize {
-        let chosen = self.run.questions().iter().position(|question| question.id == self.page.question);
-        chosen.unwrap_or(0)
-    }
-
-    /// The built-in question that the reader can answer. `None` for a recorded run, or if the author supplied a custom
-    /// question, which can't be judged automatically.
-    pub(in crate::player) fn question(&self) -> Option<QuestionInfo> {
-        let question = self.run.questions().get(self.question_index()).copied();
-        question.filter(|_| self.authors_question().is_none() && !self.is_recorded())
-    }
-
-    pub(in crate::player) fn prediction(&self) -> Option<Choice> {
-        if let Mode::Guided(guided) = &self.mode { guided.prediction } else { None }
-    }
-
+impl Guided {
     /// The verdict on the reader's prediction, or `None` before the end of the guided run.
-    pub(in crate::player) fn verdict(&self) -> Option<&Judgement> {
-        let Mode::Guided(Guided { verdict: Some((end, judgment)), .. }) = &self.mode else { return None };
-        (*end <= self.run.position()).then_some(judgment)
+    fn verdict(&self, run: &DemoRun) -> Option<&Judgement> {
+        self.verdict.as_ref().filter(|(end, _)| *end <= run.position()).map(|(_, judgment)| judgment)
     }
 
-    /// Whether selecting a server answers the question.
-    pub(in crate::player) fn is_choosing(&self) -> bool {
-        let is_server = |question: QuestionInfo| matches!(question.choices, Choices::Server { .. });
-        !self.playback.is_playing && self.phase() == Phase::Asking && self.question().is_some_and(is_server)
+    /// Lists the settings that differ from the scenario's own, each as its label, `verb`, and its value.
+    fn changed_settings(&self, player: &Player, verb: &str) -> String {
+        let changes = self.changed_options.get_or_init(|| changed_options(player)).iter().map(|spec| {
+            format!("“{}” {verb} {}", player.label(spec.name), value_label(player, spec, &player.run))
+        });
+        listed(changes.collect(), "and")
     }
+}
 
-    pub(in crate::player) fn choose_server(&mut self, id: NodeId) {
-        let choice = Some(Choice::Server(id));
-        self.choose(choice.filter(|_| self.prediction() != choice));
-    }
-
-    pub(in crate::player) fn choose(&mut self, choice: Option<Choice>) {
-        if let (Phase::Asking, Mode::Guided(guided)) = (self.phase(), &mut self.mode) {
-            (guided.prediction, guided.verdict) = (choice, None);
+impl Mode for Guided {
+    fn phase(&self, run: &DemoRun) -> Phase {
+        match run.position() {
+            position if position <= run.opening() => Phase::Asking,
+            position if run.interventions().iter().any(|action| action.step < position) => Phase::Free,
+            _ if run.is_guided() => Phase::Guided,
+            _ => Phase::Answered,
         }
     }
 
-    /// Judges the prediction once the guided run has ended.
-    pub(in crate::player) fn judge(&mut self) {
-        let (phase, question) = (self.phase(), self.question_index());
-        let (Mode::Guided(guided), run) = (&mut self.mode, &mut self.run) else { return };
-        guided.verdict.take_if(|(end, _)| run.interventions().iter().any(|action| action.step < *end));
-        let (Some(choice), Phase::Answered, None) = (guided.prediction, phase, &guided.verdict) else {
+    /// Once the reader has acted, the run continues as free play. Rewinding returns to the guided run.
+    fn stand_in(&self, run: &DemoRun) -> Option<&'static dyn Mode> {
+        (self.phase(run) == Phase::Free).then_some(const { &FreePlay { guided: None } })
+    }
+
+    fn restarted(&self) -> Option<Box<dyn Mode>> {
+        Some(Box::new(Self { prediction: self.prediction, ..Self::default() }))
+    }
+
+    fn is_choosing(&self, player: &Player) -> bool {
+        let is_server = |question: QuestionInfo| matches!(question.choices, Choices::Server { .. });
+        !player.playback.is_playing
+            && player.phase() == Phase::Asking
+            && question(player).is_some_and(is_server)
+    }
+
+    /// Selecting the predicted server again withdraws the prediction.
+    fn choose(&mut self, run: &DemoRun, choice: Option<Choice>) {
+        if self.phase(run) == Phase::Asking {
+            let is_repeated = matches!(choice, Some(Choice::Server(_))) && choice == self.prediction;
+            (self.prediction, self.verdict) = (choice.filter(|_| !is_repeated), None);
+        }
+    }
+
+    fn judge(&mut self, run: &mut DemoRun, question: &str) {
+        self.verdict.take_if(|(end, _)| run.interventions().iter().any(|action| action.step < *end));
+        let (Some(choice), Phase::Answered, None) = (self.prediction, self.phase(run), &self.verdict) else {
             return;
         };
         let position = run.position();
@@ -75,25 +84,127 @@ impl Player {
         // Judge the prediction at the last note, because the reader may have played past the end of the guided run.
         let end = last_note.map_or(position, |step| step + 1);
         run.seek(end);
-        guided.verdict = run.judge(question, choice).map(|judgment| (end, judgment));
+        self.verdict = run.judge(question_index(run, question), choice).map(|judgment| (end, judgment));
         run.seek(position);
     }
 
-    /// The options whose values differ from the scenario's values. The scenario's conclusion and suggestion were
-    /// written for its own values, so they are shown only if this list is empty.
-    pub(in crate::player) fn changed_options(&self) -> &[&'static OptionSpec] {
-        let Mode::Guided(guided) = &self.mode else { return &[] };
-        guided.changed_options.get_or_init(|| {
-            if self.settings.options.is_empty() {
-                return Vec::new();
+    fn prompt(&self, player: &Player, html: &mut Html) {
+        let (question, is_asking) = (question(player), player.phase() == Phase::Asking);
+        let choices = question.map(|question| question.choices);
+        put!(html, "<p class=\"kicker\">");
+        match choices.zip(self.prediction).and_then(|(choices, choice)| lesson::answer(choices, choice)) {
+            Some(answer) if !is_asking || player.is_choosing() => put!(html, "Your prediction: {}.", answer),
+            _ => put!(html, "{}", if is_asking { "Predict" } else { "Question" }),
+        }
+        // A built-in question states the scenario's own settings. An author's question was written for the embedded ones.
+        let changes = self.changed_settings(player, "is now");
+        if !changes.is_empty() && question.is_some() {
+            put!(html, " <span class=\"premise\">({})</span>", changes);
+        }
+        let text =
+            player.page.authors_question(player.run.scenario()).or(question.map(|question| question.text));
+        put!(html, "</p><p class=\"question\">{}</p>", text.unwrap_or("What will happen?"));
+        if let Some(Choices::Server { hint, .. }) = choices.filter(|_| player.is_choosing()) {
+            put!(html, "<p class=\"hint\">{}</p>", hint);
+        }
+    }
+
+    /// Marks the server that the reader predicted, and the correct one.
+    fn mark(&self, player: &Player, overlay: &mut Overlay) {
+        let right = self.verdict(&player.run).map(|judgment| judgment.right);
+        if let Some(Choice::Server(node)) = self.prediction {
+            let class =
+                right.map_or("mine", |right| if right == self.prediction { "right" } else { "wrong" });
+            overlay.pennants.push(Pennant { node, class, text: "your choice" });
+        }
+        if let Some(Some(Choice::Server(node))) = right.filter(|right| *right != self.prediction)
+            && let Some(Choices::Server { flag, .. }) = question(player).map(|question| question.choices)
+        {
+            overlay.pennants.push(Pennant { node, class: "right", text: flag });
+        }
+    }
+
+    fn narrate(&self, player: &Player, html: &mut Html) {
+        let (run, phase) = (&player.run, player.phase());
+        if phase == Phase::Guided {
+            step_counter(player, html);
+        }
+        // Omit a violation's details once the notes explain it.
+        story::violations(run, phase == Phase::Asking, html);
+        story::narration(player, phase != Phase::Asking, html);
+        if let Some(judgment) = self.verdict(run).filter(|_| phase == Phase::Answered) {
+            lesson::judgment(judgment.right == self.prediction, &judgment.because, html);
+        }
+    }
+
+    fn follow_up(&self, player: &Player, html: &mut Html) {
+        match (player.phase(), question(player)) {
+            (Phase::Asking, Some(question)) => {
+                let chosen =
+                    if let Some(Choice::Answer(index)) = self.prediction { Some(index) } else { None };
+                lesson::answers(question.text, question.choices, chosen, None, html);
             }
-            let original = self.figure.open(&Settings { options: Vec::new(), ..self.settings.clone() }).ok();
-            let differs = |spec: &&OptionSpec| {
-                original
-                    .as_ref()
-                    .is_none_or(|run| run.values().get(spec.name) != self.run.values().get(spec.name))
-            };
-            self.figure.options().iter().filter(differs).collect()
-        })
+            (Phase::Answered, _) => {
+                let (changes, (answer, _)) = (self.changed_settings(player, "set to"), player.run.lesson());
+                put!(html, "<div class=\"conclusion\">");
+                if !changes.is_empty() {
+                    put!(html, "<p class=\"changed\">This run was played with {}.</p>", changes);
+                } else if !answer.is_empty() {
+                    story::paragraph(player, "answer", &answer, html);
+                }
+                put!(html, "</div>");
+                if changes.is_empty() {
+                    story::suggestion(player, html);
+                }
+                story::missions(player, html);
+            }
+            _ => {}
+        }
+    }
+
+    fn bar(&self, player: &Player, html: &mut Html) {
+        let mut bar = Bar::new(player);
+        match player.phase() {
+            Phase::Asking if self.prediction.is_none() && question(player).is_some() => {
+                (bar.main.label, bar.is_main_primary) = ("Skip and play", false);
+            }
+            Phase::Guided => bar.main.label = "Continue",
+            Phase::Answered => bar.main = Button::new(Open::Again, "Replay"),
+            _ => {}
+        }
+        bar.write(player, html);
+    }
+}
+
+fn question_index(run: &DemoRun, id: &str) -> usize {
+    run.questions().iter().position(|question| question.id == id).unwrap_or(0)
+}
+
+/// The built-in question. `None` if the author supplied a custom question, which can't be judged automatically.
+pub(in crate::player) fn question(player: &Player) -> Option<QuestionInfo> {
+    let question = player.run.questions().get(question_index(&player.run, &player.page.question)).copied();
+    question.filter(|_| player.page.authors_question(player.run.scenario()).is_none())
+}
+
+/// The options whose values differ from the scenario's. Its conclusion and suggestion were written for its own values, so
+/// they are shown only if this list is empty.
+pub(in crate::player) fn changed_options(player: &Player) -> Vec<&'static OptionSpec> {
+    if player.settings.options.is_empty() {
+        return Vec::new();
+    }
+    let original = player.figure.open(&Settings { options: Vec::new(), ..player.settings.clone() }).ok();
+    let differs = |spec: &&OptionSpec| {
+        original.as_ref().is_none_or(|run| run.values().get(spec.name) != player.run.values().get(spec.name))
+    };
+    player.figure.options().iter().filter(differs).collect()
+}
+
+/// Writes “Step 2 of 5”.
+fn step_counter(player: &Player, html: &mut Html) {
+    let pauses = &player.outline().pauses;
+    let is_at_note = story::latest_event(&player.run).is_some_and(|record| record.note.is_some());
+    let step = pauses.partition_point(|pause| *pause <= player.run.position()) + usize::from(!is_at_note);
+    if !pauses.is_empty() {
+        put!(html, "<p class=\"step\">Step {} of {}</p>", step.clamp(1, pauses.len()), pauses.len());
     }
 }

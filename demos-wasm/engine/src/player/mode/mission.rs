@@ -1,57 +1,125 @@
-//! The mission mode: showing a mission's solution, and recording completed missions.
+//! A mission: a goal that the reader reaches by acting.
 
-use super::Mode;
+use super::{Mode, Phase};
 use crate::lesson::{MissionStatus, Solution};
-use crate::player::challenge::Tally;
-use crate::player::{Player, Selection};
+use crate::player::challenge::{Tally, matches_solution};
+use crate::player::command::{General, Open, Transport};
+use crate::player::regions::bar::Bar;
+use crate::player::regions::controls::{Button, setting};
+use crate::player::regions::{lesson, story};
+use crate::player::{Player, share};
+use crate::put;
+use crate::run::DemoRun;
+use crate::view::Html;
+use crate::view::ring::Overlay;
 
-#[derive(Default)]
+/// The number of reader actions after which the player reveals why a mission is impossible. The explanation appears
+/// sooner if an invariant is violated.
+const TRIES: usize = 6;
+const SOLUTION_ICON: &str = "M9 21h6M9 17v-2a7 7 0 1 1 6 0v2z";
+
 pub(in crate::player) struct Mission {
     /// The number of actions that the sender of a challenge link needed.
-    pub(in crate::player) rival: Option<Tally>,
+    rival: Option<Tally>,
     /// Whether the reader has asked for the solution.
     is_solution_shown: bool,
 }
 
-impl Player {
-    /// Whether the mission's goal holds at the current position.
-    pub(in crate::player) fn is_mission_complete(&self) -> bool {
-        matches!(self.run.standing(), Some(MissionStatus::Done { .. }))
+impl Mission {
+    pub(super) const UNCHALLENGED: Self = Self { rival: None, is_solution_shown: false };
+
+    /// Creates the mode for a link's fields, which may include a challenge.
+    pub(in crate::player) fn of_link(state: &str, is_solution_shown: bool) -> Box<dyn Mode> {
+        Box::new(Self { rival: share::field(state, "beat").and_then(Tally::read), is_solution_shown })
+    }
+}
+
+impl Mode for Mission {
+    fn phase(&self, _: &DemoRun) -> Phase {
+        Phase::Mission
     }
 
-    pub(in crate::player) fn rival(&self) -> Option<Tally> {
-        if let Mode::Mission(mission) = &self.mode { mission.rival } else { None }
+    fn restarted(&self) -> Option<Box<dyn Mode>> {
+        Some(Box::new(Self { is_solution_shown: false, ..*self }))
     }
 
-    pub(in crate::player) fn is_solution_shown(&self) -> bool {
-        matches!(self.mode, Mode::Mission(Mission { is_solution_shown: true, .. }))
+    fn link_fields(&self) -> String {
+        self.rival.map_or_else(String::new, |rival| format!(";beat={}", rival.code()))
     }
 
-    /// Plays the solution, or explains why there is none.
-    pub(in crate::player) fn show_solution(&mut self) {
-        let Some(mission) = self.run.mission() else { return };
-        let rival = self.rival();
-        if let Solution::Run(state) = mission.solution {
-            let (version, comparison) = (self.figure.version(), self.comparison_field());
-            if !self.load_link(&format!("scenario={};v={version}{comparison};{state}", mission.id)) {
-                return;
+    /// Watching the solution doesn't count.
+    fn completed_mission(&self, run: &DemoRun) -> Option<&'static str> {
+        let is_solved = run.records().get(run.position().checked_sub(1)?)?.solves;
+        (is_solved && !(self.is_solution_shown && matches_solution(run))).then_some(run.mission()?.id)
+    }
+
+    fn prompt(&self, player: &Player, html: &mut Html) {
+        let Some(mission) = player.run.mission() else { return };
+        lesson::heading(&self.rival.map_or("Mission".to_owned(), Tally::challenge), mission.title, html);
+        let caveat = match mission.solution {
+            Solution::Nobody(_) => " This mission may be impossible. If it is, find out why.",
+            Solution::Run(_) => "",
+        };
+        put!(html, "<p class=\"hint\">{}{}</p>", mission.task, caveat);
+    }
+
+    fn mark(&self, player: &Player, overlay: &mut Overlay) {
+        if let Some(MissionStatus::Done { evidence, .. }) = player.run.standing() {
+            overlay.evidence = evidence;
+        }
+    }
+
+    fn narrate(&self, player: &Player, html: &mut Html) {
+        let run = &player.run;
+        match run.standing() {
+            Some(MissionStatus::Done { because, .. }) => {
+                let tally = Tally::of(run);
+                let with = if tally == Tally::default() { "" } else { " with " };
+                let because = because + self.rival.map_or("", |rival| tally.against(rival));
+                return lesson::verdict(true, &format!("Mission complete{with}{tally}."), &because, html);
             }
-            self.run.seek(self.run.opening());
-            self.playback.cursor = self.opening_cursor();
-            self.input.selection = Selection::None;
-            self.playback.is_playing = true;
+            Some(MissionStatus::Open(message)) => {
+                story::violations(run, true, html);
+                story::paragraph(player, "note", &message, html);
+            }
+            None => {}
         }
-        self.mode = Mode::Mission(Mission { rival, is_solution_shown: true });
+        let has_failed = !run.cluster().violations().is_empty() || run.interventions().len() >= TRIES;
+        if let Some(Solution::Nobody(why)) = run.mission().map(|mission| mission.solution)
+            && (self.is_solution_shown || has_failed)
+        {
+            put!(html, "<p class=\"answer\"><strong>This mission is impossible.</strong> {}</p>", why);
+        }
+        story::narration(player, false, html);
     }
 
-    /// Records the mission if the reader has just completed it. Watching the solution doesn't count.
-    pub(in crate::player) fn record_solved_mission(&mut self) {
-        if let Some(mission) = self.run.mission()
-            && self.last_record().is_some_and(|record| record.solves)
-            && !(self.is_solution_shown() && self.matches_solution())
-            && !self.solved.iter().any(|id| id == mission.id)
-        {
-            self.solved.push(mission.id.to_owned());
+    /// A mission has no conclusion, because the status already explains the result.
+    fn follow_up(&self, player: &Player, html: &mut Html) {
+        if player.is_mission_complete() {
+            story::suggestion(player, html);
+            story::missions(player, html);
         }
+    }
+
+    fn options(&self, player: &Player, html: &mut Html) {
+        let Some(mission) = player.run.mission().filter(|_| player.page.is_live) else { return };
+        for spec in player.figure.options().iter().filter(|spec| mission.solution.sets(spec.name)) {
+            setting(player, html, spec);
+        }
+    }
+
+    fn bar(&self, player: &Player, html: &mut Html) {
+        let mut bar = Bar::new(player);
+        bar.second = Button::new(Transport::Step, "Step").enabled(player.run.next_at().is_some());
+        if !player.is_mission_complete() {
+            bar.share = Button { icon: SOLUTION_ICON, ..Button::new(Open::Solution, "Show solution") };
+        } else if !player.panels.lab {
+            bar.main = Button::new(Open::Reset, "Replay");
+            bar.share.command = General::Challenge.into();
+            if !player.playback.is_playing {
+                bar.second = Button::new(Transport::PlayOrPause, "Resume");
+            }
+        }
+        bar.write(player, html);
     }
 }

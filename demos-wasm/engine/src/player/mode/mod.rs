@@ -1,35 +1,82 @@
-//! The player's interaction modes. Each mode has its own state, which is dropped when the mode ends.
+//! The player's modes. Each has its own state, and supplies the parts of the player that differ among modes.
 
 mod free_play;
-mod guided;
+pub(super) mod guided;
 mod mission;
+mod recorded;
 
 use super::Player;
+use super::regions::story;
+use crate::figure::Settings;
+use crate::lesson::Choice;
 use crate::run::DemoRun;
-pub(super) use free_play::FreePlay;
+use crate::view::Html;
+use crate::view::ring::Overlay;
+pub(super) use free_play::{FREE_PLAY, FreePlay};
 use guided::Guided;
-use mission::Mission;
+pub(super) use mission::Mission;
+pub(super) use recorded::Recorded;
 
-pub(super) enum Mode {
-    Guided(Guided),
-    FreePlay(FreePlay),
-    Mission(Mission),
-    /// A run that an author saved or a search found. The scenario's notes don't apply to such a run.
-    Recorded,
-}
+pub(super) trait Mode {
+    fn phase(&self, run: &DemoRun) -> Phase;
 
-impl Mode {
-    /// The mode that a run opens in.
-    pub(super) fn initial(run: &DemoRun) -> Self {
-        if run.mission().is_some() {
-            Self::Mission(Mission::default())
-        } else {
-            Self::Guided(Guided::default())
-        }
+    /// The mode that presents the run at its current position, if it is not this one.
+    fn stand_in(&self, _run: &DemoRun) -> Option<&'static dyn Mode> {
+        None
     }
+    /// The mode in which the same scenario starts again, if it keeps some of this mode's state.
+    fn restarted(&self) -> Option<Box<dyn Mode>> {
+        None
+    }
+    /// The settings of the guided run that the reader left for this mode.
+    fn guided_settings(&self) -> Option<&Settings> {
+        None
+    }
+    /// The fields that this mode adds to a link, each after a semicolon.
+    fn link_fields(&self) -> String {
+        String::new()
+    }
+    /// Whether the scenario's notes don't apply to the run.
+    fn is_recorded(&self) -> bool {
+        false
+    }
+
+    /// Whether selecting a server answers the question.
+    fn is_choosing(&self, _player: &Player) -> bool {
+        false
+    }
+    /// Sets or withdraws the reader's prediction.
+    fn choose(&mut self, _run: &DemoRun, _choice: Option<Choice>) {}
+    /// Judges the prediction, if it is due. `question` is the ID of the question that the author chose.
+    fn judge(&mut self, _run: &mut DemoRun, _question: &str) {}
+    /// The ID of the mission that the reader completed with the last step.
+    fn completed_mission(&self, _run: &DemoRun) -> Option<&'static str> {
+        None
+    }
+
+    /// Writes the question, task, or title.
+    fn prompt(&self, player: &Player, html: &mut Html);
+    /// Adds the mode's marks to the scene.
+    fn mark(&self, _player: &Player, _overlay: &mut Overlay) {}
+    /// Writes the narration, which screen readers announce.
+    fn narrate(&self, player: &Player, html: &mut Html) {
+        story::violations(&player.run, true, html);
+        story::narration(player, false, html);
+    }
+    /// Writes what follows the narration, such as the answers or the conclusion.
+    fn follow_up(&self, _player: &Player, _html: &mut Html) {}
+    /// Writes the controls for the options that the reader needs.
+    fn options(&self, _player: &Player, _html: &mut Html) {}
+    /// Writes the playback bar.
+    fn bar(&self, player: &Player, html: &mut Html);
 }
 
-/// The player's display phase, which depends on the mode and the position.
+/// The mode that a run opens in.
+pub(super) fn initial(run: &DemoRun) -> Box<dyn Mode> {
+    if run.mission().is_some() { Box::new(Mission::UNCHALLENGED) } else { Box::new(Guided::default()) }
+}
+
+/// The player's layout, which depends on the mode and the position.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Phase {
     /// The run is at its opening state, where the reader is asked for a prediction.
@@ -54,28 +101,5 @@ impl Phase {
             Self::Mission => "mission",
             Self::Recorded => "recorded",
         }
-    }
-}
-
-impl Player {
-    pub(super) fn phase(&self) -> Phase {
-        let position = self.run.position();
-        match self.mode {
-            _ if self.run.mission().is_some() => Phase::Mission,
-            Mode::FreePlay(_) => Phase::Free,
-            _ if position <= self.run.opening() => Phase::Asking,
-            Mode::Recorded => Phase::Recorded,
-            _ if self.run.interventions().iter().any(|action| action.step < position) => Phase::Free,
-            _ if self.run.is_guided() => Phase::Guided,
-            _ => Phase::Answered,
-        }
-    }
-
-    pub(super) fn is_free(&self) -> bool {
-        self.phase() == Phase::Free
-    }
-
-    pub(super) fn is_recorded(&self) -> bool {
-        matches!(self.mode, Mode::Recorded)
     }
 }

@@ -1,9 +1,22 @@
-//! Strips the interactive parts from a demo's custom HTML for a preview. This lets a demo write the same markup whether
-//! or not it is live.
+//! Makes a region's HTML inert for a preview, so that the player and the demos write the same markup whether or not they are live.
 
-/// Removes commands, tooltips, and the content of closed `details` elements.
+/// Disables the controls, and removes commands, tooltips, and the content of closed `details` elements.
 pub(super) fn inert(html: &str) -> String {
-    without_live_attributes(&closed(html))
+    without_live_attributes(&disabled(&closed(html)))
+}
+
+/// Disables the buttons, menus and input fields. Angle brackets are escaped in text and attributes, so they delimit tags.
+fn disabled(html: &str) -> String {
+    let is_enabled = |tag: &str| {
+        let mut unquoted = tag.split('"').step_by(2).flat_map(|part| part.split([' ', '>']));
+        matches!(unquoted.next(), Some("button" | "select" | "input"))
+            && unquoted.all(|word| word != "disabled")
+    };
+    let pieces = html.split_inclusive('>').map(|piece| match piece.rsplit_once('<') {
+        Some((_, tag)) if is_enabled(tag) => format!("{} disabled>", piece.trim_end_matches(['>', '/'])),
+        _ => piece.to_owned(),
+    });
+    pieces.collect()
 }
 
 /// Empties the closed `details` elements.
@@ -74,6 +87,15 @@ mod tests {
         assert_eq!(
             closed(&stage),
             format!("<p>1</p>{collapsed}</details><p>3</p>{open}4</details>{collapsed}</details>")
+        );
+    }
+
+    #[test]
+    fn each_control_is_disabled_once() {
+        let html = "<p>button</p><button title=\"a disabled rule\">x</button><input disabled><select>";
+        assert_eq!(
+            inert(html),
+            "<p>button</p><button title=\"a disabled rule\" disabled>x</button><input disabled><select disabled>"
         );
     }
 

@@ -1,20 +1,15 @@
 //! The second run of a comparison, and how it differs from the first.
 
-use super::controls::{Button, field, value_label};
+use super::controls::{Button, button, field, value_label};
 use super::story::{latest_event, paragraph, violations};
 use crate::figure::{OptionKind, OptionSpec};
 use crate::player::Player;
-use crate::player::command::Side;
+use crate::player::command::{Compare, Transport};
 use crate::player::compare::Comparison;
 use crate::player::mode::Phase;
 use crate::put;
 use crate::run::DemoRun;
 use crate::view::Html;
-
-/// The value that the compared option has in a run.
-fn value_in(player: &Player, option: &OptionSpec, run: &DemoRun) -> String {
-    value_label(player, option, run.values().get(option.name))
-}
 
 /// Writes the caption that identifies which run a picture shows.
 pub(super) fn caption(player: &Player, option: &OptionSpec, run: &DemoRun, html: &mut Html) {
@@ -22,7 +17,7 @@ pub(super) fn caption(player: &Player, option: &OptionSpec, run: &DemoRun, html:
         html,
         "<p class=\"which\">{}: <strong>{}</strong></p>",
         player.label(option.name),
-        value_in(player, option, run)
+        value_label(player, option, run)
     );
 }
 
@@ -32,9 +27,9 @@ pub(super) fn second_run(player: &Player, html: &mut Html) {
     put!(
         html,
         "<section class=\"other{}\" role=\"group\" aria-label=\"Second run. {}: {}\">",
-        if comparison.shown == Side::Second { " shown" } else { "" },
+        if comparison.is_second_shown { " shown" } else { "" },
         player.label(option.name),
-        value_in(player, option, run)
+        value_label(player, option, run)
     );
     caption(player, option, run, html);
     // The second run's last event may be slightly later than the first run's time.
@@ -57,7 +52,7 @@ pub(super) fn second_run(player: &Player, html: &mut Html) {
 
 fn difference(player: &Player, comparison: &Comparison, html: &mut Html) {
     put!(html, "<p class=\"differs\" role=\"status\">");
-    let value = |run| value_in(player, comparison.option, run);
+    let value = |run| value_label(player, comparison.option, run);
     match &comparison.difference {
         None if player.is_free() && !player.panels.lab => {
             put!(html, "No significant difference yet. Your faults and requests apply to both runs.");
@@ -84,8 +79,7 @@ fn difference(player: &Player, comparison: &Comparison, html: &mut Html) {
     if let Some(found) =
         comparison.difference.as_ref().filter(|found| found.position != player.run.position())
     {
-        Button::new(&format!("goto:{}", found.position), "Go to the divergence")
-            .write(player.page.is_live, html);
+        button(html, Transport::GoTo(found.position), "Go to the divergence");
     }
 }
 
@@ -95,20 +89,22 @@ pub(super) fn controls(player: &Player, comparison: &Comparison, html: &mut Html
     let option = comparison.option;
     put!(
         html,
-        "<div class=\"sides\" role=\"group\" aria-label=\"Run to show\"><span>{}</span>",
+        "<div class=\"sides\" role=\"group\" aria-label=\"Run to show\"><span><small>Comparing two runs</small> {}</span>",
         player.label(option.name)
     );
-    for (side, command, run) in
-        [(Side::First, "side:1", &player.run), (Side::Second, "side:2", comparison.second_run())]
-    {
-        let label = value_in(player, option, run);
-        Button { pressed: Some(comparison.shown == side), ..Button::new(command, &label) }
-            .write(player.page.is_live, html);
-    }
+    let is_second = comparison.is_second_shown;
+    Button::new(Compare::ShowFirst, &value_label(player, option, &player.run))
+        .pressed(!is_second)
+        .write(html);
+    Button::new(Compare::ShowSecond, &value_label(player, option, comparison.second_run()))
+        .pressed(is_second)
+        .write(html);
     put!(html, "</div>");
     if player.page.is_live && !player.panels.lab && !matches!(option.kind, OptionKind::Flag { .. }) {
         put!(html, "<label class=\"option second\"><span>Compared with</span>");
-        field(player, html, option, comparison.value(), "beside");
+        field(player, html, option, comparison.value(), Compare::Value(option.name));
         put!(html, "</label>");
     }
+    Button { class: "versus", key: "compare", spoken: "comparison", ..Button::new(Compare::Chosen, "Close") }
+        .write(html);
 }

@@ -1,9 +1,10 @@
 //! The panels of the Lab, the player's advanced view: timeline, event log, invariants, rules and settings.
 
-use super::controls::{button, choice, disabled, field, setting};
+use super::controls::{Button, button, choice, field, setting};
 use crate::figure::OptionKind;
 use crate::names::capital;
 use crate::player::Player;
+use crate::player::command::{Command, Compare, General, Open, Select, Toggle, Transport};
 use crate::player::share::{image_panel, share_panel};
 use crate::put;
 use crate::timeline::{Marks, Recording};
@@ -29,9 +30,9 @@ pub(super) fn timeline(player: &Player, html: &mut Html) {
     html.add(&margins.names);
     put!(
         html,
-        "</div><p class=\"lab-timeline-tools\"><label><input type=\"checkbox\" data-do=\"routine\"{}{}> Show routine events",
+        "</div><p class=\"lab-timeline-tools\"><label><input type=\"checkbox\" data-do=\"{}\"{}> Show routine events",
+        Command::from(Toggle::Routine),
         Flag("checked", player.timeline.shows_routine),
-        disabled(player)
     );
     if !player.timeline.shows_routine && hidden.is_none() {
         put!(html, " <small>({} folded)</small>", margins.folded);
@@ -39,14 +40,7 @@ pub(super) fn timeline(player: &Player, html: &mut Html) {
     put!(html, "</label>");
     for (step, label) in margins.neighbors.into_iter().zip(["Earlier events", "Later events"]) {
         if let Some(step) = step {
-            put!(
-                html,
-                "<button type=\"button\" data-key=\"{}\" data-do=\"goto:{}\"{}>{}</button>",
-                label,
-                step + 1,
-                disabled(player),
-                label
-            );
+            Button { key: label, ..Button::new(Transport::GoTo(step + 1), label) }.write(html);
         }
     }
     put!(html, "</p>");
@@ -77,7 +71,7 @@ pub(super) fn now(player: &Player, html: &mut Html) {
             count(Relation::After),
             count(Relation::Concurrent)
         );
-        button(html, player.page.is_live, &format!("event:{step}"), &"Deselect");
+        button(html, Select::Event(step), "Deselect");
         put!(html, "</p>");
     }
     put!(html, "</div>");
@@ -113,25 +107,25 @@ pub(super) fn invariants(player: &Player, html: &mut Html) {
 /// Writes buttons for the branches and runs that the reader can return to.
 pub(super) fn branches(player: &Player, html: &mut Html) {
     let branches = player.run.branches().iter().map(|branch| (branch.length, branch.deeds.len()));
-    return_buttons(player, html, "Earlier branches", "branch", branches.collect());
+    return_buttons(html, "Earlier branches", |index| Transport::Branch(index).into(), branches.collect());
     let left =
         player.earlier_runs.iter().map(|left| (left.run.records().len(), left.run.interventions().len()));
-    return_buttons(player, html, "Earlier runs", "return", left.collect());
+    return_buttons(html, "Earlier runs", |index| Open::EarlierRun(index).into(), left.collect());
 }
 
 /// Writes a button for each earlier branch or run. `targets` holds the number of events and the number of actions of each.
-fn return_buttons(player: &Player, html: &mut Html, what: &str, verb: &str, targets: Vec<(usize, usize)>) {
+fn return_buttons(
+    html: &mut Html,
+    what: &str,
+    command: fn(usize) -> Command<'static>,
+    targets: Vec<(usize, usize)>,
+) {
     if targets.is_empty() {
         return;
     }
     put!(html, "<p class=\"branches\">{}: ", what);
     for (place, (events, intervention_count)) in targets.into_iter().enumerate() {
-        button(
-            html,
-            player.page.is_live,
-            &format!("{verb}:{place}"),
-            &format!("{events} events, {intervention_count} caused by you"),
-        );
+        button(html, command(place), &format!("{events} events, {intervention_count} caused by you"));
     }
     put!(html, "</p>");
 }
@@ -140,8 +134,8 @@ pub(super) fn scenario(player: &Player, html: &mut Html) {
     put!(
         html,
         "<details class=\"scenario\"><summary>Scenario, seed, and comparison</summary><div class=\"head\">\
-             <label class=\"pick\"><span>Scenario</span><select data-do=\"scenario\"{}>",
-        disabled(player)
+             <label class=\"pick\"><span>Scenario</span><select data-do=\"{}\">",
+        Command::from(Open::Scenario)
     );
     let is_listed = |id| id == player.run.scenario() || !player.figure.superseded_runs().contains(&id);
     for scenario in player.figure.scenarios().into_iter().filter(|scenario| is_listed(scenario.id)) {
@@ -150,14 +144,13 @@ pub(super) fn scenario(player: &Player, html: &mut Html) {
     put!(
         html,
         "</select></label><label class=\"pick seed\"><span>Seed</span>\
-             <input type=\"number\" data-do=\"seed\" min=\"0\" value=\"{}\"{}></label>",
-        player.settings.seed,
-        disabled(player)
+             <input type=\"number\" data-do=\"{}\" min=\"0\" value=\"{}\"></label>",
+        Command::from(Open::Seed),
+        player.settings.seed
     );
     comparison_fields(player, html);
-    for (command, label) in [("new-seed", "New seed"), ("reset", "Reset")] {
-        button(html, player.page.is_live, &command, &label);
-    }
+    button(html, Open::NewSeed, "New seed");
+    button(html, Open::Reset, "Reset");
     put!(html, "</div></details>");
 }
 
@@ -166,8 +159,8 @@ fn comparison_fields(player: &Player, html: &mut Html) {
     let chosen = player.comparison.as_ref();
     put!(
         html,
-        "<label class=\"pick\"><span>Option to compare</span><select data-do=\"beside\"{}>",
-        disabled(player)
+        "<label class=\"pick\"><span>Option to compare</span><select data-do=\"{}\">",
+        Command::from(Compare::Chosen)
     );
     choice(html, &"", chosen.is_none(), "None");
     for spec in player.figure.options() {
@@ -182,7 +175,7 @@ fn comparison_fields(player: &Player, html: &mut Html) {
     // A flag has only one other value, so it needs no field for the second run's value.
     if let Some(compare) = chosen.filter(|it| !matches!(it.option.kind, OptionKind::Flag { .. })) {
         put!(html, "<label class=\"pick seed\"><span>Second value</span>");
-        field(player, html, compare.option, compare.value(), "beside");
+        field(player, html, compare.option, compare.value(), Compare::Value(compare.option.name));
         put!(html, "</label>");
     }
 }
@@ -195,13 +188,12 @@ pub(super) fn events(player: &Player, html: &mut Html) {
         let number = step + 1;
         put!(
             html,
-            "<li value=\"{}\" class=\"{}\" data-key=\"{}\"><button type=\"button\" data-do=\"goto:{}\"{}>\
+            "<li value=\"{}\" class=\"{}\" data-key=\"{}\"><button type=\"button\" data-do=\"{}\">\
                  <span class=\"at\">{} ms</span> <span>{}</span></button></li>",
             number,
             if number == position { "current" } else { "" },
             number,
-            number,
-            disabled(player),
+            Command::from(Transport::GoTo(number)),
             record.at.0,
             record.sentence
         );
@@ -224,7 +216,7 @@ fn liveness(player: &Player, html: &mut Html) {
         property.within,
         property.claim
     );
-    button(html, player.page.is_live, &"find:", &"Find a stall");
+    button(html, General::Find(""), "Find a stall");
     put!(html, "</li>");
     for (condition, holds) in property.assumptions.conditions {
         let status = if holds { "The current settings meet" } else { "The current settings don’t meet" };
@@ -244,18 +236,17 @@ fn rule_switches(player: &Player, html: &mut Html) {
         }
         put!(
             html,
-            "<li data-key=\"{}\"><label><input type=\"checkbox\" data-do=\"option:{}\"{}{}> \
+            "<li data-key=\"{}\"><label><input type=\"checkbox\" data-do=\"{}\"{}> \
                  <strong>{}</strong> <span>{}</span></label>",
             spec.name,
-            spec.name,
+            Command::from(Open::Option(spec.name)),
             Flag("checked", player.run.values().is_on(spec.name)),
-            disabled(player),
             player.label(spec.name),
             capital(spec.summary.to_owned())
         );
-        button(html, player.page.is_live, &format!("beside:{}", spec.name), &"Side by side");
+        button(html, Compare::Value(spec.name), "Side by side");
         if matches!(spec.kind, OptionKind::Flag { default: true }) {
-            button(html, player.page.is_live, &format!("find:{}", spec.name), &"Find a counterexample");
+            button(html, General::Find(spec.name), "Find a counterexample");
         }
         put!(html, "</li>");
     }
@@ -263,14 +254,8 @@ fn rule_switches(player: &Player, html: &mut Html) {
 }
 
 pub(super) fn share(player: &Player, html: &mut Html) {
-    share_panel(
-        html,
-        player.page.is_live,
-        &player.page.home,
-        player.figure.info(),
-        player.state().as_deref(),
-    );
-    image_panel(html, player.page.is_live, &["Scene", "Timeline"]);
+    share_panel(html, &player.page.home, player.figure.info(), player.state().as_deref());
+    image_panel(html, &["Scene", "Timeline"]);
 }
 
 pub(super) fn settings(player: &Player, html: &mut Html) {
@@ -290,17 +275,13 @@ pub(super) fn settings(player: &Player, html: &mut Html) {
 }
 
 pub(super) fn help(player: &Player, html: &mut Html) {
-    put!(
-        html,
-        "<div class=\"help\"><button type=\"button\" data-do=\"help\"{} aria-expanded=\"{}\">{}</button>",
-        disabled(player),
-        player.panels.help,
-        if player.panels.help {
-            "Hide shortcuts and timeline symbols"
-        } else {
-            "Shortcuts and timeline symbols"
-        }
-    );
+    put!(html, "<div class=\"help\">");
+    let label = if player.panels.help {
+        "Hide shortcuts and timeline symbols"
+    } else {
+        "Shortcuts and timeline symbols"
+    };
+    Button::new(Toggle::Help, label).expanded(player.panels.help).write(html);
     if player.panels.help {
         put!(
             html,

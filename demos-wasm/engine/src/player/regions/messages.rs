@@ -2,10 +2,11 @@
 //!
 //! Dragging a card onto another swaps them, and dragging it onto its receiver delivers it.
 
-use super::controls::disabled;
+use super::controls::Button;
+use crate::player::command::{Action, Command};
 use crate::player::{Player, Selection};
 use crate::put;
-use crate::sim::MessageId;
+use crate::sim::{Intervention, MessageId};
 use crate::view::Html;
 
 /// The drop targets for dragged messages, other than cards and receivers. Each is a command verb and a label.
@@ -18,13 +19,14 @@ pub(super) fn messages(player: &Player, html: &mut Html) {
     let is_manual = player.run.scheduler().is_manual();
     put!(
         html,
-        "<section class=\"messages\" role=\"group\" aria-label=\"Messages in flight\"><div \
-             class=\"post\"><button type=\"button\" data-do=\"{}\" aria-pressed=\"{}\"{}>Deliver \
-             manually</button><p class=\"hint\">Select a message to act on it. Drag a message onto another \
-             to swap their order, or onto its receiver to deliver it.</p>",
-        if is_manual { "release" } else { "hold" },
-        is_manual,
-        disabled(player)
+        "<section class=\"messages\" role=\"group\" aria-label=\"Messages in flight\"><div class=\"post\">"
+    );
+    let toggle = if is_manual { Intervention::Release(None) } else { Intervention::Hold(None) };
+    Button::new(toggle, "Deliver manually").pressed(is_manual).write(html);
+    put!(
+        html,
+        "<p class=\"hint\">Select a message to act on it. Drag a message onto another to swap their order, or onto its \
+         receiver to deliver it.</p>"
     );
     for (verb, label) in PLACES {
         put!(html, "<span class=\"place\" data-drop=\"{}\" aria-hidden=\"true\">{}</span>", verb, label);
@@ -57,15 +59,14 @@ fn message_card(player: &Player, html: &mut Html, message: MessageId) {
     put!(
         html,
         "<li data-key=\"{}\"><button type=\"button\" class=\"parcel {}{}\" data-drag data-drop=\"{}\" \
-             data-do=\"message:{}\" aria-pressed=\"{}\"{}><span class=\"from\">{}<span class=\"visually-hidden\"> to {}</span>\
+             data-do=\"{}\" aria-pressed=\"{}\"><span class=\"from\">{}<span class=\"visually-hidden\"> to {}</span>\
              {}</span> {}</button></li>",
         message.0,
         class,
         if is_held { " held" } else { "" },
         message.0,
-        message.0,
+        Command::from(Action::PickMessage(message)),
         player.input.selection == Selection::Message(message),
-        disabled(player),
         from,
         to,
         if is_held { ", delayed" } else { "" },

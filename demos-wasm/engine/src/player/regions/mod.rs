@@ -1,31 +1,20 @@
 //! The regions of the player. Each is a function from the player's state to HTML.
 
-mod bar;
+pub(super) mod bar;
 mod comparison;
 pub(super) mod controls;
 mod lab;
 mod legend;
+pub(super) mod lesson;
 mod messages;
 mod network;
-mod prompt;
 mod scene;
 mod selection;
-mod story;
+pub(super) mod story;
 mod toolbar;
 
 use super::Player;
 use crate::view::Html;
-
-impl Player {
-    /// Renders the region with this name as HTML. The result is empty if the name isn't in [`REGIONS`].
-    pub fn region(&self, name: &str) -> Html {
-        let mut html = Html::new();
-        if let Some(region) = REGIONS.iter().find(|region| region.name == name) {
-            region.write(self, &mut html);
-        }
-        html
-    }
-}
 
 /// The area of the player in which a region appears.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -72,13 +61,13 @@ impl Region {
 
 /// The regions, in reading order.
 pub const REGIONS: &[Region] = &[
-    Region::new("ask", Place::Front, prompt::prompt),
+    Region::new("ask", Place::Front, |player, html| player.presenter().prompt(player, html)),
     Region::moving("picture", Place::Front, scene::picture),
     Region::moving("compare", Place::Front, comparison::second_run),
     Region::new("bench", Place::Front, scene::panel),
     Region::new("story", Place::Strip, story::story),
     Region::new("tools", Place::Strip, toolbar::tools),
-    Region::moving("bar", Place::Strip, bar::bar),
+    Region::moving("bar", Place::Strip, |player, html| player.presenter().bar(player, html)),
     Region::new("timeline", Place::Lab, lab::timeline),
     Region::new("state", Place::Lab, |player, html| player.run.state(html)),
     Region::new("now", Place::Lab, lab::now),

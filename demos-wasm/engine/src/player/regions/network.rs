@@ -1,11 +1,12 @@
 //! The Lab's controls for links and partitions.
 
-use super::controls::{button, disabled};
+use super::controls::{Button, button};
 use crate::player::Player;
 use crate::player::actions::PRESETS;
+use crate::player::command::{Action, Command, Select};
 use crate::put;
-use crate::sim::{NodeId, Partition};
-use crate::view::{Flag, Html};
+use crate::sim::{Intervention, NodeId, Partition};
+use crate::view::Html;
 
 /// The names of the groups in a partition.
 const GROUPS: [char; 4] = ['A', 'B', 'C', 'D'];
@@ -49,13 +50,12 @@ fn splitter(player: &Player, html: &mut Html) {
             // The reader can drag a node's button to another group, or press it to move the node to the next group.
             put!(
                 html,
-                "<button type=\"button\" class=\"chip\" data-key=\"{}\" data-drag data-do=\"group:{}\" \
-                     aria-label=\"{}, group {}; move to the next group\"{}>{}</button>",
+                "<button type=\"button\" class=\"chip\" data-key=\"{}\" data-drag data-do=\"{}\" \
+                     aria-label=\"{}, group {}; move to the next group\">{}</button>",
                 id,
-                position,
+                Command::from(Select::Group(position)),
                 id,
                 name,
-                disabled(player),
                 id
             );
         }
@@ -63,13 +63,11 @@ fn splitter(player: &Player, html: &mut Html) {
     }
     put!(html, "</div><div class=\"presets\">");
     for (place, (name, _)) in PRESETS.iter().enumerate() {
-        button(html, player.page.is_live, &format!("split:{place}"), name);
+        button(html, Select::Preset(place), name);
     }
-    put!(
-        html,
-        "<button type=\"button\" class=\"primary\" data-do=\"partition:groups\"{}>Partition the groups</button></div></div>",
-        Flag("disabled", !player.page.is_live || player.input.groups == Partition::default())
-    );
+    let apply = Button { class: "primary", ..Button::new(Action::PartitionGroups, "Partition the groups") };
+    apply.enabled(player.input.groups != Partition::default()).write(html);
+    put!(html, "</div></div>");
 }
 
 fn switch(player: &Player, html: &mut Html, from: NodeId, to: NodeId) {
@@ -77,25 +75,14 @@ fn switch(player: &Player, html: &mut Html, from: NodeId, to: NodeId) {
         return put!(html, "<td class=\"self\"></td>");
     }
     let link = player.run.links().get(from, to);
-    let (verb, class, label, words) = if link.up && link.has_fault() {
-        ("cut", "switch troubled", "flaky", "unreliable; select to cut")
-    } else if link.up {
-        ("cut", "switch", "up", "up; select to cut")
-    } else {
-        ("mend", "switch off", "cut", "cut; select to restore")
+    let (cut, restore) = (Intervention::Cut(from, to), Intervention::Mend(from, to));
+    let (what, class, label, words) = match link.up {
+        true if link.has_fault() => (cut, "switch troubled", "flaky", "unreliable; select to cut"),
+        true => (cut, "switch", "up", "up; select to cut"),
+        false => (restore, "switch off", "cut", "cut; select to restore"),
     };
-    put!(
-        html,
-        "<td><button type=\"button\" data-key=\"\" data-do=\"{}:{}:{}\"{} class=\"{}\" aria-label=\"{} to {}: {}\">{}\
-             </button></td>",
-        verb,
-        from.code(),
-        to.code(),
-        disabled(player),
-        class,
-        from,
-        to,
-        words,
-        label
-    );
+    put!(html, "<td>");
+    let aria = ("aria-label", &*format!("{from} to {to}: {words}"));
+    Button { class, key: "link", aria, ..Button::new(what, label) }.write(html);
+    put!(html, "</td>");
 }

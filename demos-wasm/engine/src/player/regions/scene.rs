@@ -1,12 +1,11 @@
 //! Renders the scene with the player's overlays, such as prediction markers and callouts.
 
 use super::comparison::caption;
-use crate::lesson::{Choice, Choices, MissionStatus};
 use crate::player::Player;
 use crate::player::pace::Show;
 use crate::sim::{EventKind, Weight};
 use crate::view::Html;
-use crate::view::ring::{Callout, Overlay, Pennant};
+use crate::view::ring::{Callout, Overlay};
 
 pub(super) fn picture(player: &Player, html: &mut Html) {
     if let Some(comparison) = &player.comparison {
@@ -26,12 +25,7 @@ pub(super) fn panel(player: &Player, html: &mut Html) {
 
 fn overlay(player: &Player) -> Overlay {
     let mut overlay = Overlay { is_choosing: player.page.is_live && player.is_choosing(), ..Overlay::NONE };
-    if !player.is_free() {
-        overlay.pennants = pennants(player);
-    }
-    if let Some(MissionStatus::Done { evidence, .. }) = player.run.standing() {
-        overlay.evidence = evidence;
-    }
+    player.presenter().mark(player, &mut overlay);
     let is_playing = player.playback.is_playing;
     let skip = player.playback.director.beat().filter(|beat| is_playing && beat.show == Show::Skip);
     overlay.passing = skip.map(|beat| (beat.to - beat.from) / 1_000);
@@ -40,33 +34,12 @@ fn overlay(player: &Player) -> Overlay {
     overlay
 }
 
-/// The markers for the server that the reader predicted and for the correct server.
-fn pennants(player: &Player) -> Vec<Pennant> {
-    let (prediction, verdict) = (player.prediction(), player.verdict());
-    let right = verdict.and_then(|judgment| judgment.right);
-    let mut pennants = Vec::new();
-    if let Some(Choice::Server(node)) = prediction {
-        let class = match verdict {
-            None => "mine",
-            Some(_) if right == prediction => "right",
-            Some(_) => "wrong",
-        };
-        pennants.push(Pennant { node, class, text: "your choice" });
-    }
-    if let Some(Choice::Server(node)) = right.filter(|_| right != prediction)
-        && let Some(Choices::Server { flag, .. }) = player.question().map(|question| question.choices)
-    {
-        pennants.push(Pennant { node, class: "right", text: flag });
-    }
-    pennants
-}
-
 /// The callout for an important event, which is shown until time advances.
 fn callout(player: &Player) -> Option<Callout> {
     let step = player.run.position().checked_sub(1).filter(|step| *step >= player.run.opening())?;
     let record = player.run.records().get(step)?;
     // A step with a note needs no callout, because the narration already explains it.
-    let is_explained = record.note.is_some() && !player.is_recorded();
+    let is_explained = record.note.is_some() && !player.mode.is_recorded();
     if record.weight == Weight::Routine
         || record.sentence.is_empty()
         || is_explained

@@ -1,7 +1,10 @@
 //! The actions for the selected node, link or message, beyond those in the toolbar.
 
-use super::controls::{button, choice, disabled, offer};
+use super::controls::{Button, button, choice};
 use super::toolbar::offered_faults;
+use crate::lesson::FaultTool;
+use crate::player::command::{Action, Command, Select};
+use crate::player::outline::solution;
 use crate::player::tools::Tool;
 use crate::player::{Player, Selection};
 use crate::put;
@@ -15,8 +18,7 @@ const REQUEST_BUTTONS_MAX: usize = 2;
 /// The rates that a clock can be set to, in percent.
 const RATES: [u16; 5] = [50, 90, 100, 110, 200];
 /// The offsets that can be added to a clock, in milliseconds, and their labels.
-const SKEWS: [(&str, &str); 4] =
-    [("-300", "Clock −300 ms"), ("-30", "−30 ms"), ("30", "+30 ms"), ("300", "+300 ms")];
+const SKEWS: [(i32, &str); 4] = [(-300, "Clock −300 ms"), (-30, "−30 ms"), (30, "+30 ms"), (300, "+300 ms")];
 
 pub(super) fn actions(player: &Player, html: &mut Html) {
     if player.input.tool.is_some_and(Tool::targets_messages) {
@@ -36,7 +38,7 @@ pub(super) fn actions(player: &Player, html: &mut Html) {
         Selection::None => {
             put!(html, "<p class=\"hint\">Select a node, a link, or a message to act on it.</p>");
             for id in player.nodes() {
-                button(html, true, &format!("select:{}", id.code()), &id);
+                button(html, Action::PickNode(id), &id.to_string());
             }
             if !player.playback.is_playing {
                 message_buttons(player, html);
@@ -44,7 +46,7 @@ pub(super) fn actions(player: &Player, html: &mut Html) {
         }
     }
     if player.input.selection != Selection::None {
-        button(html, true, &"deselect", &"Done");
+        button(html, Select::Nothing, "Done");
     }
     put!(html, "</div>");
 }
@@ -58,7 +60,7 @@ fn is_open(player: &Player) -> bool {
     player.panels.more
         || match player.input.selection {
             Selection::None => false,
-            Selection::Node(_) => player.solution().iter().any(|action| is_rare(action.what)),
+            Selection::Node(_) => solution(&player.run).iter().any(|action| is_rare(action.what)),
             Selection::Link(..) | Selection::Message(_) => true,
         }
 }
@@ -68,7 +70,7 @@ fn message_buttons(player: &Player, html: &mut Html) {
     for (id, from, to) in &messages[messages.len().saturating_sub(MESSAGES_LISTED)..] {
         let label = player.run.flights().get(id.index()).map_or("", |flight| &flight.mark.label);
         let colon = if label.is_empty() { "" } else { ": " };
-        button(html, true, &format!("message:{}", id.0), &format!("{from} → {to}{colon}{label}"));
+        button(html, Action::PickMessage(*id), &format!("{from} → {to}{colon}{label}"));
     }
 }
 
@@ -80,30 +82,37 @@ fn node_actions(player: &Player, html: &mut Html, id: NodeId) {
     let (is_up, is_paused) = (player.run.is_up(id), player.run.is_paused(id));
     node_requests(player, html, id, is_up && !is_paused);
     let in_toolbar = if player.panels.lab { Vec::new() } else { offered_faults(player) };
-    for (tool, verb, label, is_enabled) in [
-        if is_up { (Tool::Crash, "crash", "Crash", true) } else { (Tool::Crash, "restart", "Restart", true) },
-        (Tool::Power, "power", "Power failure", is_up),
-        if is_paused {
-            (Tool::Pause, "resume", "Resume node", true)
-        } else {
-            (Tool::Pause, "pause", "Pause node", is_up)
-        },
-        (Tool::Hurry, "hurry", "Force timeout", is_up && !is_paused),
-        (Tool::Cut, "isolate", "Isolate", true),
+    let (crash, crash_label) =
+        if is_up { (Intervention::Crash(id), "Crash") } else { (Intervention::Restart(id), "Restart") };
+    let (pause, pause_label) = if is_paused {
+        (Intervention::Resume(id), "Resume node")
+    } else {
+        (Intervention::Pause(id), "Pause node")
+    };
+    for (tool, button, is_enabled) in [
+        (FaultTool::Crash, Button::new(crash, crash_label), true),
+        (FaultTool::PowerFailure, Button::new(Intervention::PowerFailure(id), "Power failure"), is_up),
+        (FaultTool::Pause, Button::new(pause, pause_label), is_up || is_paused),
+        (
+            FaultTool::Timeout,
+            Button::new(Intervention::fire_timer(id, None), "Force timeout"),
+            is_up && !is_paused,
+        ),
+        (FaultTool::Partition, Button::new(Action::Isolate(id), "Isolate"), true),
     ] {
-        if in_toolbar.iter().all(|fault| fault.tool != tool) {
-            button(html, is_enabled, &format!("{verb}:{}", id.code()), &label);
+        if !in_toolbar.contains(&tool) {
+            button.enabled(is_enabled).write(html);
         }
     }
     // Clients can't be wiped: a client that forgot its serial numbers would get old responses to new requests.
-    button(html, !is_up && !id.is_client(), &format!("wipe:{}", id.code()), &"Wipe disk");
-    put!(html, "<label class=\"rate\">Clock rate <select data-do=\"rate:{}\">", id.code());
+    Button::new(Intervention::Wipe(id), "Wipe disk").enabled(!is_up && !id.is_client()).write(html);
+    put!(html, "<label class=\"rate\">Clock rate <select data-do=\"{}\">", Command::from(Action::Rate(id)));
     for percent in RATES {
         choice(html, &percent, percent == player.run.scheduler().clock(id).rate(), &format!("{percent}%"));
     }
     put!(html, "</select></label><span class=\"row\" role=\"group\" aria-label=\"Adjust the clock\">");
     for (offset, label) in SKEWS {
-        button(html, true, &format!("skew:{}:{offset}", id.code()), &label);
+        button(html, Intervention::Skew(id, offset), label);
     }
     put!(html, "</span>");
 }
@@ -115,15 +124,14 @@ fn node_requests(player: &Player, html: &mut Html, id: NodeId, is_enabled: bool)
     requests.retain(|(request, _)| player.panels.lab || !in_toolbar(*request));
     if player.panels.lab || requests.len() <= REQUEST_BUTTONS_MAX {
         for (request, label) in requests {
-            let word = if request == CommandId::USUAL { String::new() } else { format!(":{request}") };
-            button(html, is_enabled, &format!("write:{}{word}", id.code()), &label);
+            Button::new(Intervention::Request(id, request), &label).enabled(is_enabled).write(html);
         }
         return;
     }
     put!(
         html,
-        "<select data-do=\"send:{}\" aria-label=\"Other requests\"{}><option selected disabled>Other requests…</option>",
-        id.code(),
+        "<select data-do=\"{}\" aria-label=\"Other requests\"{}><option selected disabled>Other requests…</option>",
+        Command::from(Action::Send(id)),
         Flag("disabled", !is_enabled)
     );
     for (request, label) in requests {
@@ -135,12 +143,11 @@ fn node_requests(player: &Player, html: &mut Html, id: NodeId, is_enabled: bool)
 fn link_actions(player: &Player, html: &mut Html, a: NodeId, b: NodeId) {
     let links = player.run.links();
     put!(html, "<p class=\"hint\"><strong>{} – {}</strong></p>", a, b);
-    let both = if links.get(a, b).up || links.get(b, a).up {
-        ("cut-both", "Cut link")
+    if links.get(a, b).up || links.get(b, a).up {
+        button(html, Action::CutLink(a, b), "Cut link");
     } else {
-        ("mend-both", "Restore link")
-    };
-    offer(player, html, &format!("{}:{}", a.code(), b.code()), &[both]);
+        button(html, Action::RestoreLink(a, b), "Restore link");
+    }
     for (from, to) in [(a, b), (b, a)] {
         let link = links.get(from, to);
         put!(
@@ -151,26 +158,12 @@ fn link_actions(player: &Player, html: &mut Html, a: NodeId, b: NodeId) {
             from,
             to
         );
-        put!(
-            html,
-            "<button type=\"button\" data-do=\"{}:{}:{}\"{} aria-pressed=\"{}\">cut</button>",
-            if link.up { "cut" } else { "mend" },
-            from.code(),
-            to.code(),
-            disabled(player),
-            !link.up
-        );
-        for (place, fault) in LinkFault::ALL.into_iter().enumerate() {
-            put!(
-                html,
-                "<button type=\"button\" data-do=\"trouble:{}:{}:{}\"{} aria-pressed=\"{}\">{}</button>",
-                from.code(),
-                to.code(),
-                place,
-                disabled(player),
-                link.has(fault),
-                fault.name()
-            );
+        let toggle = if link.up { Intervention::Cut(from, to) } else { Intervention::Mend(from, to) };
+        Button::new(toggle, "cut").pressed(!link.up).write(html);
+        for fault in LinkFault::ALL {
+            Button::new(Intervention::Trouble(from, to, fault), fault.name())
+                .pressed(link.has(fault))
+                .write(html);
         }
         put!(html, "</div>");
     }
@@ -181,28 +174,20 @@ fn message_actions(player: &Player, html: &mut Html, message: MessageId) {
         return put!(html, "<p class=\"hint\">That message is no longer in flight.</p>");
     };
     put!(html, "<p class=\"hint\"><strong>{}</strong></p>", words);
-    let offers = [("drop", "Drop"), ("deliver", "Deliver now"), ("duplicate", "Duplicate")];
-    offer(player, html, &message.0, &offers);
-    order_actions(player, html, message);
-}
-
-/// Writes the buttons that delay a message or move it in its receiver's queue.
-fn order_actions(player: &Player, html: &mut Html, message: MessageId) {
-    let held =
-        if player.run.scheduler().is_held(message) { ("release", "Release") } else { ("hold", "Delay") };
-    offer(player, html, &message.0, &[held]);
+    button(html, Intervention::Drop(message), "Drop");
+    button(html, Intervention::Deliver(message), "Deliver now");
+    button(html, Intervention::Duplicate(message), "Duplicate");
+    if player.run.scheduler().is_held(message) {
+        button(html, Intervention::Release(Some(message)), "Release");
+    } else {
+        button(html, Intervention::Hold(Some(message)), "Delay");
+    }
     let Some((_, to)) = player.run.cluster().flight(message) else { return };
     let row = player.run.scheduler().arrivals(to);
     let Some(place) = row.iter().position(|&id| id == message) else { return };
     for (label, neighbor) in [("Move earlier", place.checked_sub(1)), ("Move later", Some(place + 1))] {
         let neighbor = neighbor.and_then(|place| row.get(place));
-        put!(
-            html,
-            "<button type=\"button\" data-do=\"swap:{}:{}\"{}>{}</button>",
-            message.0,
-            neighbor.map_or(message.0, |id| id.0),
-            Flag("disabled", neighbor.is_none() || !player.page.is_live),
-            label
-        );
+        let swap = Intervention::Swap(message, neighbor.copied().unwrap_or(message));
+        Button::new(swap, label).enabled(neighbor.is_some()).write(html);
     }
 }

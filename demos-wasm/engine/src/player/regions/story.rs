@@ -1,70 +1,45 @@
-//! The narration, the answers, the verdict and the conclusion.
+//! The narration and the notices.
 
-use super::controls::{Button, button, changed_settings, mark_buttons, mission_buttons};
+use super::controls::button;
+use super::lesson;
 use crate::explore::Phase as SearchPhase;
 use crate::invariant::in_sentence;
-use crate::lesson::{Choice, Choices, MissionInfo, MissionStatus, QuestionInfo, Solution};
 use crate::names::{capital, first_sentence, listed};
 use crate::player::Player;
-use crate::player::challenge::Tally;
+use crate::player::command::General;
 use crate::player::mode::Phase;
+use crate::player::refusals::blocked_request;
 use crate::put;
 use crate::run::DemoRun;
 use crate::sim::history::Violation;
 use crate::sim::{Record, Weight};
-use crate::view::Html;
-
-/// The number of reader actions after which the player reveals why a mission is impossible. The explanation appears
-/// sooner if an invariant is violated.
-const TRIES: usize = 6;
+use crate::view::{Flag, Html};
 
 pub(super) fn story(player: &Player, html: &mut Html) {
-    let (phase, is_complete) = (player.phase(), player.is_mission_complete());
-    put!(html, "<div class=\"told\" aria-live=\"polite\">");
-    if !player.notice.is_empty() {
-        put!(html, "<p class=\"notice\" role=\"status\">{}</p>", player.notice);
-    }
-    let can_act = matches!(phase, Phase::Answered | Phase::Free | Phase::Mission) && !is_complete;
-    if let Some(reason) = player.blocked_request().filter(|_| can_act) {
-        put!(html, "<p class=\"blocked\">{}</p>", reason);
-    }
+    // The style sheet marks an old caption, because changing its text would make screen readers announce it again.
+    let is_past =
+        player.is_in_control() && narrated_step(player).is_some_and(|record| record.at < player.run.now());
+    put!(html, "<div class=\"told\" aria-live=\"polite\"{}>", Flag("data-past", is_past));
     if player.is_searching() || player.disabled_rule().is_none() {
         search_report(player, html);
     }
-    if phase == Phase::Guided {
-        step_counter(player, html);
-    }
-    if !is_complete {
-        // Omit a violation's details during a guided run, whose notes already explain it.
-        violations(&player.run, !matches!(phase, Phase::Guided | Phase::Answered), html);
-    }
-    mission_status(player, html);
-    if !is_complete {
-        narration(player, html);
-    }
-    if phase == Phase::Answered {
-        verdict(player, html);
+    player.presenter().narrate(player, html);
+    put!(html, "</div><div class=\"notices\" aria-live=\"polite\">");
+    let can_act =
+        player.phase() == Phase::Answered || player.is_in_control() && !player.is_mission_complete();
+    if !player.page.notice.is_empty() {
+        put!(html, "<p class=\"notice\" role=\"status\">{}</p>", player.page.notice);
+    } else if let Some(reason) =
+        blocked_request(&player.run).filter(|_| can_act && player.input.tool.is_none())
+    {
+        put!(html, "<p class=\"blocked\">{}</p>", reason);
     }
     put!(html, "</div>");
-    if phase == Phase::Asking {
-        answers(player, html);
-    } else if phase == Phase::Answered || is_complete {
-        put!(html, "<div class=\"conclusion\">");
-        conclusion(player, html);
-        put!(html, "</div>");
-        missions(player, html);
-    }
-    if let Some(mission) = mission_without_rule(player) {
-        put!(html, "<div class=\"offers\">");
-        let command = format!("mission:{}", mission.id);
-        Button { title: mission.task, ..Button::new(&command, "Find it yourself") }
-            .write(player.page.is_live, html);
-        put!(html, "</div>");
-    }
+    player.presenter().follow_up(player, html);
 }
 
 /// Writes a paragraph in which each actor's name is shown in that actor's color.
-pub(super) fn paragraph(player: &Player, class: &str, text: &str, html: &mut Html) {
+pub(in crate::player) fn paragraph(player: &Player, class: &str, text: &str, html: &mut Html) {
     let (names, text) = (player.figure.names(), player.figure.names().put(text.to_owned()));
     let mut actors = Vec::new();
     for &(id, color) in player.figure.colors() {
@@ -89,32 +64,27 @@ pub(super) fn paragraph(player: &Player, class: &str, text: &str, html: &mut Htm
 }
 
 /// The latest step since the run's opening that has a note or is an important event.
-pub(super) fn latest_event(run: &DemoRun) -> Option<&Record> {
+pub(in crate::player) fn latest_event(run: &DemoRun) -> Option<&Record> {
     let past = run.records().get(run.opening()..run.position())?;
     past.iter().rfind(|record| {
         record.note.is_some() || record.weight == Weight::Important && !record.sentence.is_empty()
     })
 }
 
-/// Writes “Step 2 of 5” during a guided run.
-fn step_counter(player: &Player, html: &mut Html) {
-    let pauses = &player.outline().pauses;
-    let is_at_note = latest_event(&player.run).is_some_and(|record| record.note.is_some());
-    let step = pauses.partition_point(|pause| *pause <= player.run.position()) + usize::from(!is_at_note);
-    if !pauses.is_empty() {
-        put!(html, "<p class=\"step\">Step {} of {}</p>", step.clamp(1, pauses.len()), pauses.len());
-    }
+/// The step that the narration describes: the one that the Step button led to, or else the latest event.
+fn narrated_step(player: &Player) -> Option<&Record> {
+    let is_stepped = player.playback.stepped_to == Some(player.run.position());
+    player.last_record().filter(|_| is_stepped).or_else(|| latest_event(&player.run))
 }
 
-/// Writes the scenario's latest note or, if something has happened since the note, the latest event. This keeps the
-/// text consistent with the current picture.
-fn narration(player: &Player, html: &mut Html) {
-    let is_stepped = player.playback.stepped_to == Some(player.run.position());
-    let record = player.last_record().filter(|_| is_stepped).or_else(|| latest_event(&player.run));
+/// Writes the latest event, or its note if it has one and `has_notes` is true. This keeps the text consistent with the
+/// current picture.
+pub(in crate::player) fn narration(player: &Player, has_notes: bool, html: &mut Html) {
+    let record = narrated_step(player);
     // A message tool also stops playback at routine steps, which have no narration.
     let is_current = record.zip(player.last_record()).is_some_and(|(shown, last)| std::ptr::eq(shown, last));
     if !is_current && !player.playback.is_playing && !player.panels.lab && player.has_message_target() {
-        return paragraph(player, "said", "Paused so that you can select a message.", html);
+        return put!(html, "<p class=\"invitation\">Paused so that you can select a message.</p>");
     }
     let Some(record) = record else {
         if player.is_free() {
@@ -128,10 +98,16 @@ fn narration(player: &Player, html: &mut Html) {
         return;
     };
     match &record.note {
-        Some(note) if matches!(player.phase(), Phase::Guided | Phase::Answered) => {
-            paragraph(player, "note", note, html)
-        }
+        Some(note) if has_notes => paragraph(player, "note", note, html),
         _ => caption(player, &record.sentence, html),
+    }
+    // In a paused run, the picture shows a routine step that would be too brief to read during playback.
+    if let Some(last) = player.last_record().filter(|last| last.at > record.at)
+        && player.is_free()
+        && !player.is_running()
+        && !player.panels.lab
+    {
+        paragraph(player, "latest", &last.sentence, html);
     }
 }
 
@@ -145,45 +121,21 @@ fn caption(player: &Player, sentence: &str, html: &mut Html) {
     put!(html, "</div>");
 }
 
-fn answers(player: &Player, html: &mut Html) {
-    let Some(QuestionInfo { text, choices, .. }) = player.question() else { return };
-    let chosen = if let Some(Choice::Answer(index)) = player.prediction() { Some(index) } else { None };
-    let (class, answers) = match choices {
-        Choices::Answers(answers) => ("answers", answers),
-        Choices::Line(answers) => ("answers scale", answers),
-        Choices::Marks(items) => return mark_buttons(html, text, items, chosen, player.page.is_live),
-        Choices::Server { .. } | Choices::Percent => return,
-    };
-    put!(html, "<div class=\"{}\" role=\"group\" aria-label=\"{}\">", class, text);
-    for (index, answer) in answers.iter().enumerate() {
-        let command = format!("choose:{index}");
-        Button { pressed: Some(chosen == Some(index)), ..Button::new(&command, answer) }
-            .write(player.page.is_live, html);
+/// Writes the scenario's suggestion for what to try next, if it has one.
+pub(in crate::player) fn suggestion(player: &Player, html: &mut Html) {
+    let (_, text) = player.run.lesson();
+    if !text.is_empty() {
+        let pointer = if names_setting(player, &text) { " Settings are in the Lab." } else { "" };
+        lesson::suggestion(&(text + pointer), html);
     }
-    put!(html, "</div>");
 }
 
-fn verdict(player: &Player, html: &mut Html) {
-    let Some(judgment) = player.verdict() else { return };
-    let is_right = judgment.right == player.prediction();
-    let (class, word) = if is_right { ("is-right", "Correct.") } else { ("is-wrong", "Not quite.") };
-    put!(html, "<p class=\"verdict {}\"><strong>{}</strong> {}</p>", class, word, judgment.because);
-}
-
-/// Writes the scenario's conclusion and suggestion, or explains why they don't apply.
-fn conclusion(player: &Player, html: &mut Html) {
-    let changes = changed_settings(player, "set to");
-    if !changes.is_empty() {
-        return put!(html, "<p class=\"changed\">This run was played with {}.</p>", changes);
-    }
-    let (answer, now_try) = player.run.lesson();
-    // Omit the conclusion for a mission, whose status already explains the result.
-    if !answer.is_empty() && player.run.mission().is_none() {
-        paragraph(player, "answer", &answer, html);
-    }
-    if !now_try.is_empty() {
-        let pointer = if names_setting(player, &now_try) { " Settings are in the Lab." } else { "" };
-        put!(html, "<p class=\"try\"><strong>Try it:</strong> {}{}</p>", now_try, pointer);
+pub(in crate::player) fn missions(player: &Player, html: &mut Html) {
+    let missions = player.figure.missions();
+    if !missions.is_empty() {
+        put!(html, "<div class=\"next-missions\">");
+        lesson::missions(missions, &player.page.solved, html);
+        put!(html, "</div>");
     }
 }
 
@@ -195,52 +147,8 @@ fn names_setting(player: &Player, suggestion: &str) -> bool {
         || labels.any(|label| is_quoted(&label.text) || label.choices.iter().any(is_quoted))
 }
 
-fn missions(player: &Player, html: &mut Html) {
-    let missions = player.figure.missions();
-    if !missions.is_empty() {
-        put!(html, "<div class=\"next-missions\">");
-        mission_buttons(html, missions, &player.solved, player.page.is_live);
-        put!(html, "</div>");
-    }
-}
-
-/// Renders the reader's progress toward the mission's goal.
-fn mission_status(player: &Player, html: &mut Html) {
-    match player.run.standing() {
-        Some(MissionStatus::Done { because, .. }) => {
-            let tally = player.tally();
-            let with = if tally == Tally::default() { "" } else { " with " };
-            put!(
-                html,
-                "<p class=\"verdict is-right\"><strong>Mission complete{}{}.</strong> {}{}</p>",
-                with,
-                tally,
-                because,
-                player.result_against_rival()
-            );
-        }
-        Some(MissionStatus::Open(message)) => paragraph(player, "note", &message, html),
-        None => {}
-    }
-    let has_failed =
-        !player.run.cluster().violations().is_empty() || player.run.interventions().len() >= TRIES;
-    if let (true, Some(Solution::Nobody(why))) =
-        (player.is_solution_shown() || has_failed, player.run.mission().map(|mission| mission.solution))
-    {
-        put!(html, "<p class=\"answer\"><strong>This mission is impossible.</strong> {}</p>", why);
-    }
-}
-
-/// Returns the mission that disables the same rule as the current recorded run, if there is one.
-fn mission_without_rule(player: &Player) -> Option<MissionInfo> {
-    let is_off = |name: &str| player.run.values().find(name) == Some(0);
-    let mut rules = player.figure.options().iter().filter(|spec| spec.is_rule() && is_off(spec.name));
-    let rule = rules.next().filter(|_| player.is_recorded())?;
-    player.figure.missions().into_iter().find(|mission| mission.options.contains(&(rule.name, 0)))
-}
-
 /// Writes one statement that lists the invariants that a run has violated so far, in order of violation.
-pub(super) fn violations(run: &DemoRun, with_evidence: bool, html: &mut Html) {
+pub(in crate::player) fn violations(run: &DemoRun, with_evidence: bool, html: &mut Html) {
     let (violations, verdicts) = (run.cluster().violations(), run.verdicts());
     let name = |violation: &Violation| verdicts[violation.invariant].name;
     if violations.is_empty() {
@@ -287,7 +195,7 @@ fn search_report(player: &Player, html: &mut Html) {
         SearchPhase::Stopped => put!(html, "stopped after checking {}, with no violation found.", states),
     }
     if !search.is_over() {
-        button(html, player.page.is_live, &"stop", &"Stop");
+        button(html, General::StopSearch, "Stop");
     }
     put!(html, "</p>");
 }

@@ -1,16 +1,18 @@
 //! The toolbar of faults and requests. The set of buttons is fixed for a run, and a tool that doesn't apply is
 //! disabled, so no button ever moves.
 
-use super::controls::{Button, choice, field, setting};
+use super::controls::{Button, choice};
 use super::{comparison, legend, selection};
+use crate::lesson::FaultTool;
 use crate::names::listed;
-use crate::player::mode::Phase;
+use crate::player::command::{Action, Command, General, Toggle, Transport};
+use crate::player::outline::solution;
 use crate::player::playback::SPEEDS;
-use crate::player::refusals::NO_NODE_ACCEPTS;
-use crate::player::tools::{FAULTS, Fault, Tool};
+use crate::player::refusals::{NO_NODE_ACCEPTS, nodes_accepting, request_label};
+use crate::player::tools::{FAULTS, Tool};
 use crate::player::{Player, Selection};
 use crate::put;
-use crate::sim::{CommandId, NodeId};
+use crate::sim::{CommandId, Intervention, NodeId};
 use crate::view::Html;
 
 /// The maximum number of nodes that a hint names if all of them accept a request.
@@ -35,43 +37,16 @@ pub(super) fn tools(player: &Player, html: &mut Html) {
 /// Whether the tools are shown. In a guided run, they appear when the reader selects something.
 fn has_tools(player: &Player) -> bool {
     let has_target = player.input.selection != Selection::None && !player.is_choosing();
-    let is_in_control = matches!(player.phase(), Phase::Free | Phase::Mission);
-    player.page.is_live && (player.panels.lab || is_in_control || has_target || player.input.tool.is_some())
+    player.page.is_live
+        && (player.panels.lab || player.is_in_control() || has_target || player.input.tool.is_some())
 }
 
-/// Writes the options that a mission needs (or the main option in free play), and the comparison controls.
+/// Writes the mode's options, and the controls of an open comparison.
 fn options(player: &Player, html: &mut Html) {
-    let (is_live, mut options) = (player.page.is_live, Html::new());
-    if let Some(mission) = player.run.mission().filter(|_| is_live) {
-        for spec in player.figure.options().iter().filter(|spec| mission.solution.sets(spec.name)) {
-            setting(player, &mut options, spec);
-        }
-    }
-    let main = player.main_option().filter(|_| player.is_free());
-    if let Some(spec) = main {
-        put!(
-            options,
-            "<label class=\"option\" data-key=\"main\" title=\"{}\"><span>{}</span>",
-            spec.summary,
-            player.label(spec.name)
-        );
-        field(player, &mut options, spec, player.run.values().get(spec.name), "vary");
-        put!(options, "</label>");
-    }
+    let mut options = Html::new();
+    player.presenter().options(player, &mut options);
     if let Some(comparison) = &player.comparison {
         comparison::controls(player, comparison, &mut options);
-    }
-    let toggle = match main {
-        _ if player.comparison.is_some() => Some(("beside".to_owned(), "Close", "comparison")),
-        Some(spec) => {
-            let name = player.figure.compared_option(player.run.values()).unwrap_or(spec.name);
-            Some((format!("compare:{name}"), "Compare", ""))
-        }
-        None => None,
-    };
-    if let Some((command, label, spoken)) = toggle {
-        Button { class: "versus", key: "compare", spoken, ..Button::new(&command, label) }
-            .write(is_live, &mut options);
     }
     if !options.as_str().is_empty() {
         put!(html, "<div class=\"options\">");
@@ -94,7 +69,7 @@ fn hint(player: &Player) -> String {
                 None => "No message is in flight. Send a request first.",
             }
         }
-        Some(tool) => FAULTS.iter().find(|fault| fault.tool == tool).map_or("", |fault| fault.prompt),
+        Some(Tool::Fault(fault)) => fault.info().prompt,
         None if player.is_mission_complete() => "",
         None if player.run.mission().is_some() && !is_playing => {
             "Paused. Use a tool, then select Play or Step."
@@ -111,8 +86,10 @@ fn hint(player: &Player) -> String {
 
 /// Says that a request is waiting for a node, and names the nodes that accept it.
 fn request_hint(player: &Player, request: CommandId) -> String {
-    let able = player.nodes_accepting(request);
-    let Some(label) = player.request_label(request) else { return NO_NODE_ACCEPTS.to_owned() };
+    let able = nodes_accepting(&player.run, request);
+    let Some(label) = able.first().and_then(|id| request_label(&player.run, *id, request)) else {
+        return NO_NODE_ACCEPTS.to_owned();
+    };
     let role = if able.iter().all(|id| id.is_client()) { "client" } else { "target" };
     let nodes = if able.len() > NAMED_MAX && able.len() == player.run.roster().len() {
         "any node".to_owned()
@@ -129,10 +106,15 @@ fn requests(player: &Player, html: &mut Html) {
         request_button(player, *request, label, html);
     }
     put!(html, "</div><div class=\"time\">");
-    let (title, is_disabled) = ("Advance simulated time by one second", player.run.next_at().is_none());
-    Button { title, is_disabled, ..Button::new("pass", "Wait 1 s") }.write(true, html);
+    let wait =
+        Button { title: "Advance simulated time by one second", ..Button::new(Transport::Pass, "Wait 1 s") };
+    wait.enabled(player.run.next_at().is_some()).write(html);
     if player.panels.lab || player.run.mission().is_none() {
-        put!(html, "<select class=\"speed\" data-do=\"speed\" aria-label=\"Speed\" title=\"Speed\">");
+        put!(
+            html,
+            "<select class=\"speed\" data-do=\"{}\" aria-label=\"Speed\" title=\"Speed\">",
+            Command::from(Transport::Speed)
+        );
         for (index, (_, label)) in SPEEDS.iter().enumerate() {
             choice(html, &index, index == player.playback.speed, label);
         }
@@ -142,51 +124,47 @@ fn requests(player: &Player, html: &mut Html) {
 }
 
 fn request_button(player: &Player, request: CommandId, label: &str, html: &mut Html) {
-    let able = player.nodes_accepting(request);
+    let able = nodes_accepting(&player.run, request);
     let target = player.selected_node().filter(|id| able.contains(id));
     // Look up the label again, because it can depend on the target node and its state.
-    let offered = target.or(able.first().copied()).map(|id| player.run.requests(id)).unwrap_or_default();
-    let label = offered.iter().find(|(known, _)| *known == request).map_or(label, |(_, label)| label);
-    Button {
-        spoken: &target.map(|id| id.to_string()).unwrap_or_default(),
-        pressed: Some(player.input.tool == Some(Tool::Request(request))),
-        is_disabled: able.is_empty()
-            || target.is_some_and(|id| !player.run.is_up(id) || player.run.is_paused(id)),
-        ..Button::new(&format!("tool:ask:{request}"), label)
-    }
-    .write(true, html);
+    let current = target.or(able.first().copied()).and_then(|id| request_label(&player.run, id, request));
+    let spoken = &target.map(|id| id.to_string()).unwrap_or_default();
+    Button { spoken, ..Button::new(Action::PickRequest(request), current.as_deref().unwrap_or(label)) }
+        .pressed(player.input.tool == Some(Tool::Request(request)))
+        .enabled(
+            !able.is_empty() && target.is_none_or(|id| player.run.is_up(id) && !player.run.is_paused(id)),
+        )
+        .write(html);
 }
 
-/// Returns the faults that have a toolbar button: Crash, Partition, and either Drop message or, in a mission, the
-/// faults that the solution needs.
-pub(super) fn offered_faults(player: &Player) -> Vec<&'static Fault> {
-    let mut tools = vec![Tool::Crash, Tool::Cut];
-    tools.extend(player.solution().iter().filter_map(|action| Tool::causing(action.what)));
-    tools.extend(player.run.mission().is_none().then_some(Tool::Drop));
-    FAULTS.iter().filter(|fault| tools.contains(&fault.tool)).collect()
+/// The faults that have a toolbar button: the demo's main ones or, in a mission, Crash, Partition, and those that the
+/// solution needs.
+pub(super) fn offered_faults(player: &Player) -> Vec<FaultTool> {
+    let mut tools = match player.run.mission() {
+        Some(_) => vec![FaultTool::Crash, FaultTool::Partition],
+        None => player.figure.main_faults().to_vec(),
+    };
+    tools.extend(solution(&player.run).iter().filter_map(|action| FaultTool::causing(action.what)));
+    FAULTS.iter().map(|fault| fault.tool).filter(|tool| tools.contains(tool)).collect()
 }
 
 fn faults(player: &Player, html: &mut Html) {
     put!(html, "<div class=\"faults\">");
     for fault in offered_faults(player) {
-        let target = player.selected_node().filter(|_| !fault.tool.targets_messages());
-        let label = match (fault.tool, target) {
-            (Tool::Crash, Some(id)) if !player.run.is_up(id) => "Restart",
-            (Tool::Pause, Some(id)) if player.run.is_paused(id) => "Resume node",
-            _ => fault.label,
+        let target = player.selected_node().filter(|_| !Tool::Fault(fault).targets_messages());
+        let label = match (fault, target) {
+            (FaultTool::Crash, Some(id)) if !player.run.is_up(id) => "Restart",
+            (FaultTool::Pause, Some(id)) if player.run.is_paused(id) => "Resume node",
+            _ => fault.info().label,
         };
-        Button {
-            icon: fault.icon,
-            spoken: &target.map(|id| id.to_string()).unwrap_or_default(),
-            pressed: Some(player.input.tool == Some(fault.tool)),
-            ..Button::new(&format!("tool:{}", fault.name), label)
-        }
-        .write(true, html);
+        let spoken = &target.map(|id| id.to_string()).unwrap_or_default();
+        let button =
+            Button { icon: fault.info().icon, spoken, ..Button::new(Action::PickFault(fault), label) };
+        button.pressed(player.input.tool == Some(Tool::Fault(fault))).write(html);
     }
-    let is_healthy = !player.run.links().any_broken();
-    Button { icon: HEAL, is_disabled: is_healthy, ..Button::new("heal", "Heal") }.write(true, html);
-    Button { icon: UNDO, is_disabled: !player.can_undo(), ..Button::new("undo", "Undo") }.write(true, html);
-    Button { icon: MORE, expanded: Some(player.panels.more), ..Button::new("more", "More") }
-        .write(true, html);
+    let is_broken = player.run.links().any_broken();
+    Button { icon: HEAL, ..Button::new(Intervention::Heal, "Heal") }.enabled(is_broken).write(html);
+    Button { icon: UNDO, ..Button::new(General::Undo, "Undo") }.enabled(player.can_undo()).write(html);
+    Button { icon: MORE, ..Button::new(Toggle::More, "More") }.expanded(player.panels.more).write(html);
     put!(html, "</div>");
 }

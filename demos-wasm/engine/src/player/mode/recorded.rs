@@ -1,0 +1,66 @@
+//! A run that an author saved or a search found. The scenario's notes and questions don't apply to it.
+
+use super::{Mission, Mode, Phase};
+use crate::player::Player;
+use crate::player::command::Open;
+use crate::player::regions::bar::Bar;
+use crate::player::regions::controls::Button;
+use crate::player::regions::lesson::heading;
+use crate::put;
+use crate::run::DemoRun;
+use crate::view::Html;
+
+pub(in crate::player) struct Recorded;
+
+impl Mode for Recorded {
+    fn phase(&self, run: &DemoRun) -> Phase {
+        if run.position() <= run.opening() { Phase::Asking } else { Phase::Recorded }
+    }
+
+    fn stand_in(&self, run: &DemoRun) -> Option<&'static dyn Mode> {
+        run.mission().and(Some(&Mission::UNCHALLENGED))
+    }
+
+    fn is_recorded(&self) -> bool {
+        true
+    }
+
+    fn prompt(&self, player: &Player, html: &mut Html) {
+        if let Some(rule) = player.disabled_rule() {
+            heading("Counterexample", &format!("Without the rule “{}”", player.label(rule)), html);
+        } else if player
+            .search
+            .as_ref()
+            .is_some_and(|(rule, search)| rule.is_empty() && search.found().is_some())
+        {
+            heading("Counterexample", "A run that stops making progress", html);
+        } else {
+            let kicker = if player.phase() == Phase::Asking { "Predict" } else { "Question" };
+            heading(
+                kicker,
+                player.page.authors_question(player.run.scenario()).unwrap_or("What will happen?"),
+                html,
+            );
+        }
+    }
+
+    /// Offers the mission that disables the same rule as this run.
+    fn follow_up(&self, player: &Player, html: &mut Html) {
+        let is_off = |name: &str| player.run.values().find(name) == Some(0);
+        let Some(rule) = player.figure.options().iter().find(|spec| spec.is_rule() && is_off(spec.name))
+        else {
+            return;
+        };
+        if let Some(mission) = player.figure.missions().iter().find(|it| it.options.contains(&(rule.name, 0)))
+        {
+            put!(html, "<div class=\"offers\">");
+            Button { title: mission.task, ..Button::new(Open::Mission(mission.id), "Find it yourself") }
+                .write(html);
+            put!(html, "</div>");
+        }
+    }
+
+    fn bar(&self, player: &Player, html: &mut Html) {
+        Bar::new(player).write(player, html);
+    }
+}
