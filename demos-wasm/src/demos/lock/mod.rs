@@ -21,7 +21,7 @@ pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
 use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
-use crate::lesson::Mission;
+use crate::lesson::{FaultTool, Mission};
 use crate::parts::store::{Revision, Store};
 use crate::scene::{Color, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
@@ -111,6 +111,8 @@ impl Demo for Lock {
         &[(LOCK, "Lock service"), (FILE, "Storage"), (CLIENTS[0], "Client 1"), (CLIENTS[1], "Client 2")];
     const COLORS: &'static [(NodeId, Color)] = &[(CLIENTS[0], Color::Gold), (CLIENTS[1], Color::Blue)];
     const MAIN_OPTION: Option<&'static str> = Some(Options::fencing.name);
+    const MAIN_FAULTS: &'static [FaultTool] =
+        &[FaultTool::Crash, FaultTool::Partition, FaultTool::Pause, FaultTool::Drop];
     // The model enables fencing explicitly, because the first guided run disables it.
     const MODEL: Model = Model {
         options: &[Options::fencing.on()],
