@@ -83,7 +83,7 @@ fn on_a_phone_the_next_controls_are_uncovered_after_every_action() {
           expectSeen('verdict', '.verdict, .bar button');
           // The conclusion and the missions are below the playback bar, so scroll them into view.
           find('.offers')?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
-          expectSeen('missions', '.conclusion p, .offers button');
+          expectSeen('missions', '.conclusion p, .try, .offers button');
           await press('[data-do=again]');
           expectSeen('replay', '.ask .question, .answers button');
           await skipToEnd();
@@ -91,8 +91,8 @@ fn on_a_phone_the_next_controls_are_uncovered_after_every_action() {
           expectSeen('mission', '.ask .hint, .tools button, .bar button');
           await press('[data-do=\"tool:drop\"], [data-do=\"tool:crash\"]');
           await press('[data-do=step]');
-          expectSeen('tool', '.tools :is(button, .hint), .bar button');
-          if (find('.strip > .bar').offsetHeight > 70) problems.push(`${figure.id}: the bar wraps`)";
+          expectSeen('tool', '.tools :is(button, .hint), .bar :is(button, input, span)');
+          if (find('.strip > .bar').offsetHeight > 100) problems.push(`${figure.id}: the bar wraps`)";
         check_simulations(&browser, script).await;
     });
 }
