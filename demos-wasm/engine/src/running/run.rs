@@ -253,7 +253,7 @@ impl DemoRun {
         (!scene.is_empty()).then(|| (scene, Stage { log, cluster, view, hidden: cluster.hidden() }))
     }
 
-    fn layout(&self, cursor: u64, arrangement: Arrangement) -> Option<Layout> {
+    pub(crate) fn layout(&self, cursor: u64, arrangement: Arrangement) -> Option<Layout> {
         let view = self.context(cursor, None, false, &NO_OVERLAY);
         self.staged(view, arrangement).map(|(scene, stage)| scene.layout(&stage, false))
     }

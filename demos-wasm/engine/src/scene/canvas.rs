@@ -396,6 +396,7 @@ impl<'a> Canvas<'a> {
         svg.add(&self.front);
         put!(svg, "</g><line class=\"slash\"/></svg>");
         let Self { anchors, messages, labels, .. } = self;
-        Layout { svg, bounds: Rect::new(0, 0, WIDTH, height), anchors, messages, labels, faults: Vec::new() }
+        let bounds = Rect::new(0, 0, WIDTH, height);
+        Layout { svg, bounds, anchors, messages, labels, faults: Vec::new(), geometry: Default::default() }
     }
 }

@@ -129,7 +129,7 @@ impl From<Drawing> for Scene {
 /// A scene after layout.
 pub(crate) struct Layout {
     pub(crate) svg: Html,
-    bounds: Rect,
+    pub(crate) bounds: Rect,
     /// The center of each node that is drawn.
     pub(crate) anchors: Vec<(NodeId, Point)>,
     /// The messages in flight that are drawn.
@@ -137,6 +137,11 @@ pub(crate) struct Layout {
     labels: Vec<(Rect, String)>,
     /// The layout problems that don't involve labels.
     faults: Vec<String>,
+    #[cfg_attr(
+        not(all(feature = "tools", not(target_arch = "wasm32"))),
+        expect(dead_code, reason = "for checks")
+    )]
+    pub(crate) geometry: drawing::geometry::Geometry,
 }
 
 impl Scene {

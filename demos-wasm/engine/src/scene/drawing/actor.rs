@@ -315,7 +315,11 @@ impl Painter<'_> {
     fn fault(&mut self, actor: &Actor, outage: &str, is_hidden: bool) {
         let body = actor.body();
         let is_small = actor.placement == Placement::Grid;
-        let inset = if actor.silhouette.is_round() && !is_small { body.width / 8 } else { 2 };
+        let inset = if actor.silhouette.is_round() && !is_small {
+            (body.width - 36).clamp(0, body.width / 2) / 4
+        } else {
+            2
+        };
         let corner = Point { x: body.right() - inset, y: body.y + inset };
         let size = if is_small { body.width * 45 / 100 } else { self.metrics.pick(26, 20) };
         match outage {

@@ -70,12 +70,6 @@ impl Drawing {
         (part.preferred.0.min(width).max(part.smallest.0), part.height_at(width, self.metrics))
     }
 
-    /// Whether the drawing uses containers.
-    #[allow(dead_code, reason = "only the conformance suite reads it")]
-    pub(crate) fn is_arranged(&self) -> bool {
-        self.is_arranged
-    }
-
     fn part(&mut self, part: &Part, cell: Rect, context: Context<'_>) {
         let mut outer = cell;
         if part.backdrop.is_some() && !part.fills_cell && context.columns.is_none() {

@@ -1,10 +1,11 @@
 //! Draws messages as dots in the grid layout of a large cluster, where there is no room for their payloads.
 
+use super::geometry::{AreaKind, Look};
 use super::grid::Grid;
 use super::messages::Message;
 use super::painter::{ORIGIN, Painter};
-use super::wall::{self, Segment};
-use super::{Color, Drawing, Fate, Icon, Point};
+use super::wall::{self, Wall};
+use super::{Color, Drawing, Fate, Icon, Point, Rect};
 use crate::put;
 use crate::scene::route::Route;
 use crate::sim::MessageId;
@@ -35,18 +36,19 @@ impl Drawing {
         grid.is_some_and(|grid| grid.contains(message.from) && grid.contains(message.to))
     }
 
-    pub(super) fn paint_dots(&self, grid: &Grid, painter: &mut Painter<'_>, walls: &[Segment]) -> Dots {
+    pub(super) fn paint_dots(
+        &self,
+        grid: &Grid,
+        painter: &mut Painter<'_>,
+        messages: &[Message],
+        walls: &[Wall],
+    ) -> Dots {
         let (mut dots, stage) = (Dots::default(), painter.stage);
-        // Hide all messages while time is fast-forwarded, because they would only flicker.
-        if stage.view.overlay.passing.is_some() {
-            return dots;
-        }
-        let messages = || self.messages.iter().filter(|message| self.is_dot(message));
-        let in_flight = messages().filter(|message| matches!(message.fate, Fate::InFlight(_))).count();
+        let in_flight = messages.iter().filter(|message| matches!(message.fate, Fate::InFlight(_))).count();
         dots.omitted = in_flight.saturating_sub(DOTS_MAX);
         let mut front = Html::new();
         dots.trails = painter.layer(|painter| {
-            for message in messages() {
+            for message in messages {
                 let (Some(from), Some(to)) = (self.find(message.from), self.find(message.to)) else {
                     continue;
                 };
@@ -78,10 +80,16 @@ impl Drawing {
                         painter.path("line", color, &route.data());
                         painter.arrowhead("line head", color, route.control, route.to);
                     }
-                    Fate::Lost if stage.hides(message.from, message.to) => {}
                     Fate::Lost => {
                         let end = if stage.outage(message.to) == "crashed" { 1_000 } else { 500 };
-                        let trail = route.until(wall::stop(walls, route, 5).unwrap_or(end));
+                        let stop = wall::stop(walls, &route.into())
+                            .filter(|_| stage.is_blocked(message.from, message.to));
+                        let trail = route.until(stop.unwrap_or(end));
+                        painter.geometry.area(
+                            AreaKind::Marker(message.id, Look::Lost),
+                            Rect::around(trail.to, 0, 0),
+                            String::new,
+                        );
                         painter.path("trail dashed", color, &trail.data());
                         front.add(
                             &painter.layer(|painter| painter.badge(Icon::CROSS, Color::Red, trail.to, 12)),
@@ -112,6 +120,7 @@ impl Painter<'_> {
         let radius =
             if message.payload.is_some() { self.metrics.pick(7, 5) } else { self.metrics.pick(4, 3) };
         let is_live = self.stage.view.live;
+        self.geometry.area(AreaKind::Marker(message.id, Look::InFlight), Rect::around(at, 0, 0), String::new);
         put!(self.html, "<g class=\"message\"");
         if is_live {
             put!(self.html, " data-do=\"message:{}\"", message.id.0);

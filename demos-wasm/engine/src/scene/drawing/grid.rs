@@ -1,12 +1,14 @@
 //! The grid layout of a large cluster: its cells, the walls that mark network partitions, and its legend.
 
 use super::dots::Dots;
+use super::messages::Message;
 use super::painter::Painter;
 use super::peers::Placement;
 use super::token_layout::{Inherited, Metrics};
-use super::wall::Segment;
+use super::wall::Wall;
 use super::{Actor, Color, Drawing, Icon, Point, Rect, Style, Token, Wire};
 use crate::order::in_order;
+use crate::scene::route::Segment;
 use crate::scene::{Stage, join, units};
 use crate::sim::NodeId;
 
@@ -23,7 +25,13 @@ pub(super) trait GridLayer: std::fmt::Debug + Send + Sync + std::panic::RefUnwin
     /// Returns lines for the first few faulty links that aren't already shown as a wall between neighboring cells.
     fn wires(&self, stage: &Stage<'_>) -> Vec<Wire>;
     /// Paints the messages between the peers, and the legend.
-    fn paint(&self, drawing: &Drawing, painter: &mut Painter<'_>, walls: &[Segment]) -> Dots;
+    fn paint(
+        &self,
+        drawing: &Drawing,
+        painter: &mut Painter<'_>,
+        messages: &[Message],
+        walls: &[Wall],
+    ) -> Dots;
     /// The legend as text, for screen readers.
     fn summary(&self, drawing: &Drawing, stage: &Stage<'_>) -> String;
 }
@@ -173,8 +181,14 @@ impl GridLayer for Grid {
         links.take(FAULTY_WIRES_MAX).map(wire).collect()
     }
 
-    fn paint(&self, drawing: &Drawing, painter: &mut Painter<'_>, walls: &[Segment]) -> Dots {
-        let dots = drawing.paint_dots(self, painter, walls);
+    fn paint(
+        &self,
+        drawing: &Drawing,
+        painter: &mut Painter<'_>,
+        messages: &[Message],
+        walls: &[Wall],
+    ) -> Dots {
+        let dots = drawing.paint_dots(self, painter, messages, walls);
         drawing.paint_legend(self, painter, dots.omitted);
         dots
     }

@@ -1,7 +1,9 @@
 //! Lines in a drawing that don't represent network links, such as axes, lanes, and arrows.
 
+use super::geometry::StrokeKind;
 use super::painter::Painter;
 use super::{Color, Point, Token};
+
 use crate::scene::route::Route;
 
 /// A line or an arrow behind the actors and tokens.
@@ -130,6 +132,8 @@ impl Painter<'_> {
         self.path(&class, line.color, &data);
         self.strokes.push(last);
         if line.has_arrowhead && before != tip {
+            let earlier = line.points.windows(2).map(|pair| [pair[0], pair[1]]).take(line.points.len() - 2);
+            self.geometry.stroke(StrokeKind::Arrow, earlier.chain(last.segments()));
             self.arrowhead("line head", line.color, last.control, tip);
         }
     }

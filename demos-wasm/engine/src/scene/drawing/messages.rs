@@ -1,13 +1,18 @@
 //! Places and paints messages.
 
+use super::geometry::{AreaKind, Look, StrokeKind};
+use super::network::Journey;
 use super::painter::{ORIGIN, Painter};
+use super::token::Shape;
 use super::token_layout::Inherited;
-use super::wall::{self, Segment};
 use super::{Color, Drawing, Fate, Icon, Point, Rect, Role, Token};
 use crate::put;
-use crate::scene::route::Route;
+use crate::scene::route::Path;
 use crate::sim::{MessageId, NodeId};
 use crate::view::Html;
+
+/// The maximum number of payloads on one wire. Further messages are dots.
+const PAYLOADS_PER_WIRE_MAX: usize = 3;
 
 /// A message that a demo has chosen to show.
 #[derive(Debug, Clone)]
@@ -23,92 +28,148 @@ pub(super) struct Message {
     pub(super) ends: Option<[Point; 2]>,
 }
 
+impl Message {
+    /// A lost message that the demo doesn't draw itself.
+    pub(super) fn lost(id: MessageId, from: NodeId, to: NodeId) -> Self {
+        Self {
+            id,
+            from,
+            to,
+            fate: Fate::Lost,
+            is_duplicate: false,
+            is_delayed: false,
+            payload: None,
+            ends: None,
+        }
+    }
+
+    fn look(&self) -> Look {
+        match self.fate {
+            Fate::InFlight(_) => Look::InFlight,
+            Fate::Delivered => Look::Delivered,
+            Fate::Lost => Look::Lost,
+        }
+    }
+
+    fn shares_wire(&self, other: &Self) -> bool {
+        let link = |it: &Self| (it.from.min(it.to), it.from.max(it.to));
+        self.ends.is_none() && other.ends.is_none() && link(self) == link(other)
+    }
+}
+
 /// The painted messages of a drawing.
 pub(super) struct Traffic<'a> {
     drawing: &'a Drawing,
-    walls: &'a [Segment],
     /// The SVG of the messages' trails and arrows, which is drawn behind the actors.
     pub(super) trails: Html,
     /// The messages in flight that were drawn.
     pub(super) drawn: Vec<MessageId>,
-    /// The label of each payload, with its color and the payload's area.
-    labels: Vec<(&'a str, Color, Rect)>,
+    /// The messages whose payloads were drawn, with their colors and areas.
+    payloads: Vec<(&'a Message, Color, Rect)>,
+    /// The messages in flight that still need a dot, with their colors and progress.
+    dots: Vec<(&'a Journey, Color, i64)>,
 }
 
 impl<'a> Traffic<'a> {
     /// Paints payloads and their labels into the painter's current layer.
-    pub(super) fn paint(drawing: &'a Drawing, walls: &'a [Segment], painter: &mut Painter<'_>) -> Self {
-        let mut traffic = Self { drawing, walls, trails: Html::new(), drawn: Vec::new(), labels: Vec::new() };
-        let stage = painter.stage;
-        // Hide all messages while time is fast-forwarded, because they would only flicker.
-        let messages = drawing.messages.iter().filter(|_| stage.view.overlay.passing.is_none());
-        let messages = messages.filter(|message| !drawing.is_dot(message));
-        for message in
-            messages.filter(|message| message.fate != Fate::Lost || !stage.hides(message.from, message.to))
-        {
-            if let Some(route) = traffic.route(message) {
-                traffic.message(painter, message, route);
-            }
-        }
+    pub(super) fn paint(drawing: &'a Drawing, journeys: &'a [Journey], painter: &mut Painter<'_>) -> Self {
+        let (trails, drawn, payloads, dots) = Default::default();
+        let mut traffic = Self { drawing, trails, drawn, payloads, dots };
+        journeys.iter().for_each(|journey| traffic.message(painter, journey));
         // The copies of a broadcast share one label.
-        let mut written = Vec::new();
-        for &(label, color, rect) in traffic.labels.iter().filter(|(label, ..)| !label.is_empty()) {
-            if written.contains(&label) {
-                continue;
+        let mut written = vec![String::new()];
+        for &(message, color, rect) in &traffic.payloads {
+            let (labels, color) = labels(message, color);
+            for label in labels {
+                let count = painter.labels.len();
+                if written.contains(&label) {
+                    break;
+                }
+                painter.floating_label(&label, color, &|width, height| {
+                    let (dx, dy) = ((rect.width + width) / 2 + 6, (rect.height + height) / 2 + 5);
+                    [(0, -dy), (0, dy), (dx, 0), (-dx, 0)]
+                        .map(|(dx, dy)| rect.center().offset(dx, dy))
+                        .to_vec()
+                });
+                if painter.labels.len() > count {
+                    written.push(label);
+                    break;
+                }
             }
-            let count = painter.labels.len();
-            painter.floating_label(label, color, &|width, height| {
-                let (dx, dy) = ((rect.width + width) / 2 + 4, (rect.height + height) / 2 + 3);
-                [(0, -dy), (0, dy), (dx, 0), (-dx, 0)].map(|(dx, dy)| rect.center().offset(dx, dy)).to_vec()
-            });
-            written.extend((painter.labels.len() > count).then_some(label));
         }
         traffic
     }
 
-    fn route(&self, message: &Message) -> Option<Route> {
-        if let Some([from, to]) = message.ends {
-            return Some(Route::straight(from, to));
+    /// Paints the messages in flight that have no payload or no room for it. Call it last, so that the dots avoid all
+    /// labels without displacing any.
+    pub(super) fn paint_dots(&mut self, painter: &mut Painter<'_>) {
+        for (Journey { message, path, .. }, color, progress) in std::mem::take(&mut self.dots) {
+            let Some(at) = self.clear_spot(painter, path, progress, 1_000, 6) else { continue };
+            painter.geometry.area(
+                AreaKind::Marker(message.id, Look::InFlight),
+                Rect::around(at, 10, 10),
+                String::new,
+            );
+            self.group(painter, message, at, None, &|painter| painter.circle("solid rim", color, ORIGIN, 5));
         }
-        let route = self.drawing.route(message.from, message.to)?;
-        let is_opposite =
-            |other: &Message| (other.from, other.to) == (message.to, message.from) && other.payload.is_some();
-        let is_shared = message.payload.is_some() && self.drawing.messages.iter().any(is_opposite);
-        Some(if is_shared { route.lane() } else { route })
     }
 
-    fn message(&mut self, painter: &mut Painter<'_>, message: &'a Message, route: Route) {
+    /// The point nearest to `progress`, and not beyond `end`, at which a mark with this radius covers no text or payload.
+    fn clear_spot(
+        &self,
+        painter: &Painter<'_>,
+        path: &Path,
+        progress: i64,
+        end: i64,
+        radius: i64,
+    ) -> Option<Point> {
+        let is_clear = |at: &Point| {
+            let mut areas =
+                painter.labels.iter().map(|(area, _)| area).chain(self.payloads.iter().map(|it| &it.2));
+            painter.bounds.grown(-radius).contains(*at) && !areas.any(|area| area.grown(radius).contains(*at))
+        };
+        [0, 14, -14, 28, -28].into_iter().find_map(|offset| {
+            let nearby = (0..20).flat_map(|step| [progress - step * 30, progress + step * 30]);
+            nearby.filter(|at| (0..=end).contains(at)).map(|at| path.beside(at, offset)).find(is_clear)
+        })
+    }
+
+    fn message(&mut self, painter: &mut Painter<'_>, journey: &'a Journey) {
+        let Journey { message, path, wall_at } = journey;
         let sender = self.drawing.find(message.from).and_then(|actor| actor.color).unwrap_or_default();
         let color = message.payload.as_ref().and_then(|token| token.color).unwrap_or(sender);
         let size = message.payload.as_ref().map_or((10, 10), |token| painter.metrics.size(token, 100));
-        let track = Track::new(route, size);
+        let track = Track::new(path, size);
         let wanted = match message.fate {
             Fate::InFlight(_) if message.is_delayed => 500,
             Fate::InFlight(progress) => track.first + (track.last - track.first) * progress / 1_000,
-            Fate::Delivered => 500,
+            Fate::Delivered if message.ends.is_none() => track.last,
             Fate::Lost if painter.stage.outage(message.to) == "crashed" => track.last,
-            Fate::Lost => 500,
+            Fate::Delivered | Fate::Lost => 500,
         };
-        let limit = wall::stop(self.walls, route, track.reach + 12).filter(|_| message.fate == Fate::Lost);
-        let room = message
-            .payload
-            .as_ref()
-            .and_then(|token| Some((token, track.find_room(painter, wanted, limit)?)));
-        let progress = room.map_or(limit.unwrap_or(wanted), |(_, (progress, _))| progress);
-        let trail =
-            painter.layer(|painter| track.paint_trail(painter, message, color, progress, room.is_some()));
+        let neighbors = self.payloads.iter().filter(|(other, ..)| other.shares_wire(message)).count();
+        let token = message.payload.as_ref().filter(|_| neighbors < PAYLOADS_PER_WIRE_MAX);
+        let room = token.and_then(|token| {
+            let has_badge = message.fate == Fate::Lost || has_badge(token);
+            Some((token, track.find_room(painter, wanted, *wall_at, has_badge, neighbors == 0)?))
+        });
+        let progress = room.map_or(wall_at.unwrap_or(wanted), |(_, (progress, _))| progress);
+        let trail = painter.layer(|painter| {
+            track.paint_trail(painter, message, color, wall_at.unwrap_or(progress), room.is_some());
+        });
         self.trails.add(&trail);
         match (room, message.fate) {
             (Some((token, (_, rect))), _) => self.payload(painter, message, token, color, rect),
             (None, Fate::InFlight(own)) => {
-                let at =
-                    clear_of_labels(painter, route, if message.payload.is_some() { progress } else { own });
-                self.group(painter, message, at, None, &|painter| {
-                    painter.circle("solid rim", color, ORIGIN, 5)
-                });
+                self.dots.push((journey, color, if message.payload.is_some() { progress } else { own }));
             }
             (None, Fate::Lost) => {
-                painter.badge(Icon::CROSS, Color::Red, clear_of_labels(painter, route, progress), 16)
+                let at = self.clear_spot(painter, path, progress, wall_at.unwrap_or(1_000), 9);
+                let area = Rect::around(at.unwrap_or(path.at(progress)), 16, 16);
+                painter.geometry.area(AreaKind::Marker(message.id, Look::Lost), area, String::new);
+                painter.badge(Icon::CROSS, Color::Red, area.center(), 16);
+                painter.obstacles.push(area);
+                self.payloads.push((message, color, area));
             }
             (None, Fate::Delivered) => {}
         }
@@ -118,7 +179,7 @@ impl<'a> Traffic<'a> {
         &mut self,
         painter: &mut Painter<'_>,
         message: &'a Message,
-        token: &'a Token,
+        token: &Token,
         color: Color,
         rect: Rect,
     ) {
@@ -129,6 +190,8 @@ impl<'a> Traffic<'a> {
             token.clone()
         };
         let from = matches!(message.fate, Fate::InFlight(_)).then(|| self.source(message, token)).flatten();
+        let is_pale = message.fate == Fate::Delivered && message.ends.is_none();
+        painter.geometry.area(AreaKind::Payload(message.id, message.look()), rect, || token.spoken());
         self.group(painter, message, rect.center(), from, &|painter| {
             // Paint an opaque background, so that the link's line doesn't show through a payload that has gaps or is
             // translucent.
@@ -138,16 +201,13 @@ impl<'a> Traffic<'a> {
                 Rect::around(ORIGIN, rect.width - 4, rect.height - 4),
                 rect.height / 3,
             );
+            put!(painter.html, "<g class=\"{}\">", if is_pale { "delivered" } else { "" });
             painter.token(&shown, ORIGIN, Inherited::new(color));
+            put!(painter.html, "</g>");
         });
         painter.obstacles.push(rect.grown(2));
-        let (label, color) = match message {
-            _ if is_lost => ("lost", Color::Red),
-            Message { is_delayed: true, .. } => ("delayed", Color::Gray),
-            Message { is_duplicate: true, .. } => ("duplicate", Color::Gray),
-            _ => (token.message_label.as_str(), color),
-        };
-        self.labels.push((label, color, rect.grown(if is_lost { 5 } else { 2 })));
+        painter.obstacles.extend(has_badge(&shown).then(|| badge_area(rect)));
+        self.payloads.push((message, color, rect.grown(if is_lost { 3 } else { 0 })));
     }
 
     /// Returns the point from which a payload's animation starts: the sender's token with the same key, or else the
@@ -190,19 +250,38 @@ impl<'a> Traffic<'a> {
     }
 }
 
-/// The point at `progress`, or else the nearest point on the route where a dot or a badge covers no label.
-fn clear_of_labels(painter: &Painter<'_>, route: Route, progress: i64) -> Point {
-    let nearby = (0..20).flat_map(|step| [progress - step * 30, progress + step * 30]);
-    let mut points = nearby.filter(|at| (0..=1_000).contains(at)).map(|at| route.at(at));
-    let is_clear = |at: &Point| !painter.labels.iter().any(|(label, _)| label.grown(9).contains(*at));
-    points.find(is_clear).unwrap_or(route.at(progress))
+/// The labels for a message, in order of preference, and their color.
+fn labels(message: &Message, color: Color) -> (Vec<String>, Color) {
+    let own = message.payload.as_ref().map(|token| token.message_label.clone()).unwrap_or_default();
+    let word = |word: &str| vec![word.to_owned()];
+    match message.fate {
+        Fate::Lost => (word("lost"), Color::Red),
+        _ if message.is_delayed => (word("delayed"), Color::Gray),
+        _ if message.is_duplicate => (word("duplicate"), Color::Gray),
+        Fate::Delivered if message.ends.is_none() && own.is_empty() => (word("delivered"), Color::Gray),
+        Fate::Delivered if message.ends.is_none() => (vec![format!("{own} (delivered)"), own], Color::Gray),
+        _ => (vec![own], color),
+    }
+}
+
+fn has_badge(token: &Token) -> bool {
+    token.badge.is_some()
+        || match &token.shape {
+            Shape::Row(parts) | Shape::Column(parts) => parts.iter().any(has_badge),
+            _ => false,
+        }
+}
+
+/// The area of the badge on a token's corner.
+fn badge_area(token: Rect) -> Rect {
+    Rect::around(Point { x: token.right() + 2, y: token.y }, 18, 18)
 }
 
 /// The part of a route along which a payload moves. `first` and `last` are its ends, in thousandths of the route, and
 /// keep the payload clear of both actors and the arrowhead.
 #[derive(Debug, Clone, Copy)]
-struct Track {
-    route: Route,
+struct Track<'a> {
+    path: &'a Path,
     size: (i64, i64),
     length: i64,
     /// The distance from the payload's center to its edge, along the route.
@@ -213,35 +292,45 @@ struct Track {
     last: i64,
 }
 
-impl Track {
-    fn new(route: Route, size: (i64, i64)) -> Self {
-        let length = (route.from.distance(route.at(500)) + route.at(500).distance(route.to)).max(1);
-        let chord = route.from.distance(route.to).max(1);
+impl<'a> Track<'a> {
+    fn new(path: &'a Path, size: (i64, i64)) -> Self {
+        let (length, [from, to]) = (path.length(), path.ends());
+        let chord = from.distance(to).max(1);
         let reach_in =
             |side: i64, distance: i64| (side * chord).checked_div(2 * distance.abs()).unwrap_or(i64::MAX);
         let reach_with = |margin: i64| {
-            reach_in(size.0 + 2 * margin, route.to.x - route.from.x)
-                .min(reach_in(size.1 + 2 * margin, route.to.y - route.from.y))
+            reach_in(size.0 + 2 * margin, to.x - from.x)
+                .min(reach_in(size.1 + 2 * margin, to.y - from.y))
                 .min(size.0 + size.1 + 2 * margin)
         };
         // The margin keeps the chevron's wings clear of the payload on a diagonal route too.
         let (reach, lead) = (reach_with(0), reach_with(9) + 9);
         let first = ((reach + 10) * 1_000 / length).clamp(240, 500);
         let last = (1_000 - (lead + 2) * 1_000 / length).clamp(first, 840);
-        Self { route, size, length, reach, lead, first, last }
+        Self { path, size, length, reach, lead, first, last }
     }
 
-    /// Finds a free position for the payload nearest to `wanted`, in thousandths of the route, preferring positions on
-    /// the route to those beside it. If `limit` is given, the search starts there instead and never goes beyond it.
-    fn find_room(&self, painter: &Painter<'_>, wanted: i64, limit: Option<i64>) -> Option<(i64, Rect)> {
+    /// Finds a free position for the payload nearest to `wanted`, in thousandths of the path, and before the wall if there
+    /// is one. Only the first payload on a wire may go beside it, so that payloads don't pile up.
+    fn find_room(
+        &self,
+        painter: &Painter<'_>,
+        wanted: i64,
+        wall_at: Option<i64>,
+        has_badge: bool,
+        is_first: bool,
+    ) -> Option<(i64, Rect)> {
+        let limit = wall_at.map(|at| at - (self.reach + 10) * 1_000 / self.length);
         let (wanted, end) = limit.map_or((wanted, 900), |limit| (limit, limit));
         let aside = self.size.0.min(self.size.1) / 2;
-        [0, aside, -aside, 2 * aside, -2 * aside].into_iter().find_map(|offset| {
+        let offsets = [0, aside, -aside, 2 * aside, -2 * aside];
+        offsets.into_iter().take(if is_first { 5 } else { 1 }).find_map(|offset| {
             let nearby = (0..24).flat_map(|step| [wanted + step * 25, wanted - step * 25]);
-            nearby.filter(|progress| (80.min(end)..=end).contains(progress)).find_map(|progress| {
-                let center = self.route.at(progress).beside(self.route.to, self.route.from, offset);
-                let rect = Rect::around(center, self.size.0, self.size.1);
-                painter.is_free(rect.grown(1)).then_some((progress, rect))
+            nearby.filter(|progress| (end.clamp(0, 80)..=end).contains(progress)).find_map(|progress| {
+                let rect = Rect::around(self.path.beside(progress, offset), self.size.0, self.size.1);
+                let is_free =
+                    painter.is_free(rect.grown(1)) && (!has_badge || painter.is_free(badge_area(rect)));
+                is_free.then_some((progress, rect))
             })
         })
     }
@@ -254,26 +343,28 @@ impl Track {
         progress: i64,
         has_room: bool,
     ) {
-        let route = self.route;
+        let path = self.path;
+        let kind =
+            StrokeKind::Trail { id: message.id, look: message.look(), is_on_wire: message.ends.is_none() };
         match message.fate {
             Fate::InFlight(_) => {
-                painter.stroke("wire", Color::Gray, route);
+                painter.trace("wire", Color::Gray, path, kind);
                 if message.payload.is_some() {
                     let class = if message.is_delayed { "trail dashed" } else { "trail" };
-                    painter.path(class, color, &route.until(progress).data());
+                    painter.path(class, color, &path.until(progress).data());
                     // On a short wire, the trail alone shows the direction.
                     let end = progress + if has_room { self.lead } else { 20 } * 1_000 / self.length;
                     if end <= 1_000 + 2_000 / self.length {
-                        let tip = route.until(end.min(1_000));
+                        let tip = path.until(end.min(1_000)).last();
                         painter.arrowhead("line head", color, tip.control, tip.to);
                     }
                 }
             }
             Fate::Delivered => {
-                painter.stroke("line past", color, route);
-                painter.arrowhead("line past", color, route.control, route.to);
+                painter.trace("line past", color, path, kind);
+                painter.arrowhead("line past", color, path.last().control, path.last().to);
             }
-            Fate::Lost => painter.stroke("trail dashed", color, route.until(progress)),
+            Fate::Lost => painter.trace("trail dashed", color, &path.until(progress), kind),
         }
     }
 }
@@ -281,11 +372,13 @@ impl Track {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::scene::route::Route;
 
     #[test]
     fn a_chevron_never_touches_its_payload() {
         for to in [(300, 0), (300, 130), (200, 200), (60, 300), (-250, 140)].map(Point::from) {
-            let track = Track::new(Route::straight(ORIGIN, to), (64, 28));
+            let path = Route::straight(ORIGIN, to).into();
+            let track = Track::new(&path, (64, 28));
             let base = ORIGIN.step(to, track.lead - 9);
             for wing in [6, -6].map(|side| base.beside(to, ORIGIN, side)) {
                 assert!(!Rect::around(ORIGIN, 64, 28).grown(2).contains(wing), "{to:?}");

@@ -1,6 +1,7 @@
 //! Outlines around groups of actors, such as quorums.
 
 use super::{Actor, Point, Rect, Silhouette};
+use crate::scene::route::{distance_to_segment, turn};
 use crate::sim::NodeId;
 
 /// The path data and the bounds of an outline around `members`; `None` if none of them is drawn.
@@ -28,14 +29,8 @@ fn skeleton(members: &[&Actor], padding: i64) -> (Vec<Point>, i64) {
     (convex_hull(members.iter().flat_map(|actor| actor.body().corners()).collect()), padding)
 }
 
-/// Returns a cross product that is positive if `c` is to the right of the line from `a` to `b` on the screen, and
-/// negative if it is to the left.
-pub(super) fn turn(a: Point, b: Point, c: Point) -> i64 {
-    (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x)
-}
-
 /// Returns the corners of the points' convex hull, clockwise on the screen. Uses the gift wrapping algorithm.
-fn convex_hull(points: Vec<Point>) -> Vec<Point> {
+pub(super) fn convex_hull(points: Vec<Point>) -> Vec<Point> {
     let Some(start) = points.iter().copied().min_by_key(|point| (point.x, point.y)) else { return points };
     let mut hull = vec![start];
     while hull.len() <= points.len() {
@@ -58,15 +53,9 @@ fn edges(hull: &[Point]) -> impl Iterator<Item = (Point, Point)> {
 }
 
 /// Whether a point is inside the polygon or within `radius` of it.
-fn is_near(hull: &[Point], point: Point, radius: i64) -> bool {
+pub(super) fn is_near(hull: &[Point], point: Point, radius: i64) -> bool {
     let is_inside = hull.len() > 2 && edges(hull).all(|(a, b)| turn(a, b, point) >= 0);
-    is_inside || edges(hull).any(|edge| distance_to_segment(point, edge) < radius)
-}
-
-pub(super) fn distance_to_segment(point: Point, (a, b): (Point, Point)) -> i64 {
-    let (dx, dy) = (b.x - a.x, b.y - a.y);
-    let along = (((point.x - a.x) * dx + (point.y - a.y) * dy) * 1_000).checked_div(dx * dx + dy * dy);
-    point.distance(a.towards(b, along.unwrap_or(0).clamp(0, 1_000)))
+    is_inside || edges(hull).any(|(a, b)| distance_to_segment(point, [a, b]) < radius)
 }
 
 /// Returns the SVG path data of a rounded outline that runs around the polygon at the distance `radius`.

@@ -1,11 +1,14 @@
 //! SVG primitives. The painter records the areas that it has painted, so that messages and walls can avoid them.
 
+use super::geometry::{AreaKind, Geometry, StrokeKind};
+use super::routing::Thing;
 use super::token_layout::Metrics;
 use super::{Color, Icon, Point, Rect};
 use crate::put;
 use crate::scene::Stage;
-use crate::scene::route::Route;
+use crate::scene::route::{Path, Route};
 use crate::scene::text::text_width;
+use crate::sim::NodeId;
 use crate::view::Html;
 use crate::view::geometry::Tenths;
 
@@ -30,6 +33,10 @@ pub(super) struct Painter<'a> {
     /// The lines and arrowheads that floating labels avoid if they can.
     pub(super) strokes: Vec<Route>,
     pub(super) labels: Vec<(Rect, String)>,
+    /// The fixed elements, which paths and walls avoid.
+    pub(super) things: Vec<Thing>,
+    pub(super) captions: Vec<(NodeId, Rect)>,
+    pub(super) geometry: Geometry,
 }
 
 impl Painter<'_> {
@@ -68,8 +75,9 @@ impl Painter<'_> {
             width,
             text
         );
-        self.labels
-            .push((Rect::around(center.offset(self.origin.x, self.origin.y), width, style.font), text));
+        let area = Rect::around(center.offset(self.origin.x, self.origin.y), width, style.font);
+        self.geometry.area(AreaKind::Text, area, || text.clone());
+        self.labels.push((area, text));
     }
 
     /// Writes a small label at the first of `centers` where it overlaps nothing. It crosses a line or nears an
@@ -123,10 +131,11 @@ impl Painter<'_> {
         put!(self.html, "<path class=\"{} {}\" d=\"{}\"/>", class, color.class(), data);
     }
 
-    /// Paints a line that floating labels avoid.
-    pub(super) fn stroke(&mut self, class: &str, color: Color, route: Route) {
-        self.path(class, color, &route.data());
-        self.strokes.push(route);
+    /// Paints a wire, an arrow, or the path of a message, which floating labels avoid.
+    pub(super) fn trace(&mut self, class: &str, color: Color, path: &Path, kind: StrokeKind) {
+        self.path(class, color, &path.data());
+        self.strokes.extend(path.parts());
+        self.geometry.stroke(kind, path.segments());
     }
 
     /// Paints an icon that is `size` units square. As for other shapes, `class` is the CSS class that sets the fill and

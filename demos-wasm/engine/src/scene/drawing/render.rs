@@ -1,11 +1,14 @@
 //! Renders a drawing as SVG and as text for screen readers.
 
+use super::geometry::{AreaKind, Geometry};
 use super::messages::Traffic;
+use super::network::Network;
 use super::painter::{ORIGIN, Painter};
 use super::peers::Placement;
+use super::routing::Thing;
 use super::token_layout::Inherited;
-use super::wall::{self, Link, Segment};
-use super::{Backdrop, Color, Drawing, Fate, Placed, Point, Rect, Role, Style, Token};
+use super::wall::Wall;
+use super::{Actor, Backdrop, Color, Drawing, Fate, Placed, Point, Rect, Role, Silhouette, Style, Token};
 use crate::put;
 use crate::scene::{Layout, Stage, duration, join};
 use crate::sim::{EventKind, NodeId};
@@ -23,33 +26,47 @@ impl Drawing {
             obstacles: Vec::new(),
             strokes: Vec::new(),
             labels: Vec::new(),
+            things: Vec::new(),
+            captions: Vec::new(),
+            geometry: Geometry { is_arranged: self.is_arranged, ..Geometry::default() },
         };
         // Paint fixed elements first, so that walls and messages can avoid them.
         let shapes = |painter: &mut Painter<'_>, is_above: bool| {
             let in_layer = |shape: &&Backdrop| self.is_above_actors(shape) == is_above;
             self.backdrops.iter().filter(in_layer).for_each(|shape| painter.backdrop(shape));
         };
-        let backdrops = painter.layer(|painter| shapes(painter, false));
-        let inner_lines = painter.layer(|painter| shapes(painter, true));
-        let actors = painter.layer(|painter| self.actors.iter().for_each(|actor| painter.actor(actor)));
+        let actors =
+            painter.layer(|painter| self.actors.iter().for_each(|actor| paint_actor(painter, actor)));
         let tokens = painter.layer(|painter| {
             self.tokens.iter().for_each(|placed| self.paint_token(painter, placed));
-            self.actors.iter().for_each(|actor| painter.ring_caption(actor));
+            for actor in &self.actors {
+                note_caption(painter, actor, &|painter| painter.ring_caption(actor));
+            }
         });
-        let links = self.links(stage);
-        let walls = wall::place(self, &painter, &links);
-        let wires = painter.layer(|painter| paint_links(painter, &links, &walls));
-        let mut all_walls = self.grid.as_ref().map(|grid| grid.walls(stage)).unwrap_or_default();
-        all_walls.extend(&walls);
-        let dots =
-            self.grid.as_ref().map(|grid| grid.paint(self, &mut painter, &all_walls)).unwrap_or_default();
-        let half = if self.grid.is_some() { self.pick(5, 4) } else { self.pick(6, 5) };
-        let barriers = painter.layer(|painter| all_walls.iter().for_each(|wall| painter.wall(*wall, half)));
+        let backdrops = painter.layer(|painter| shapes(painter, false));
+        let inner_lines = painter.layer(|painter| shapes(painter, true));
+        let (in_grid, messages): (Vec<_>, Vec<_>) =
+            self.current_messages(stage).into_iter().partition(|message| self.is_dot(message));
+        let network = Network::plan(self, &painter, messages);
+        let wires = painter.layer(|painter| network.paint_wires(painter));
+        let borders = self.grid.as_ref().map(|grid| grid.walls(stage)).unwrap_or_default();
+        let borders: Vec<Wall> =
+            borders.iter().map(|ends| Wall::new(ends.to_vec(), self.pick(5, 4))).collect();
+        let dots = self
+            .grid
+            .as_ref()
+            .map(|grid| grid.paint(self, &mut painter, &in_grid, &[&borders[..], &network.walls].concat()));
+        let dots = dots.unwrap_or_default();
+        let barriers = painter.layer(|painter| {
+            borders.iter().for_each(|wall| painter.cell_wall(wall));
+            network.paint_walls(painter);
+        });
         self.paint_predictions(&mut painter);
-        let mut traffic = Traffic::paint(self, &walls, &mut painter);
+        let mut traffic = Traffic::paint(self, &network.journeys, &mut painter);
         traffic.trails.add(&dots.trails);
-        // Don't label the partition walls in a grid, because the grid's legend already describes the partition.
-        label_faults(&mut painter, &links, if self.grid.is_some() { &[] } else { &walls });
+        network.paint_labels(&mut painter);
+        label_skipped_time(&mut painter);
+        traffic.paint_dots(&mut painter);
 
         let mut svg = Html::new();
         put!(
@@ -82,6 +99,7 @@ impl Drawing {
             messages: [traffic.drawn, dots.drawn].concat(),
             labels: painter.labels,
             faults,
+            geometry: painter.geometry,
         }
     }
 
@@ -92,16 +110,6 @@ impl Drawing {
             Backdrop::Region(rect, ..) => self.actors.iter().any(|actor| actor.body().encloses(*rect)),
             Backdrop::Outline(..) | Backdrop::Area(..) => false,
         }
-    }
-
-    fn links(&self, stage: &Stage<'_>) -> Vec<Link> {
-        let link = |wire: &super::Wire| {
-            let route = self.route_of(wire)?;
-            let is_cut = !stage.hides(wire.a, wire.b) && !stage.log.is_connected(wire.a, wire.b);
-            Some(Link { wire: *wire, route, is_cut })
-        };
-        let in_grid = self.grid.as_ref().map(|grid| grid.wires(stage)).unwrap_or_default();
-        self.wires.iter().chain(&in_grid).filter_map(link).collect()
     }
 
     fn paint_token(&self, painter: &mut Painter<'_>, Placed { token, at, role }: &Placed) {
@@ -136,7 +144,14 @@ impl Drawing {
                 put!(painter.html, "</g>");
             }
         }
-        painter.obstacles.push(Rect::around(*at, width, height));
+        let (area, is_solid) = (Rect::around(*at, width, height), token.is_solid());
+        let holder = if let Role::Held(node) = *role { Some(node) } else { None };
+        let kind = if is_solid { AreaKind::Token(holder) } else { AreaKind::Label };
+        painter.obstacles.push(area);
+        if width > 0 && height > 0 {
+            painter.geometry.area(kind, area, || stage.name(&token.spoken()));
+            painter.things.push(Thing { area, is_round: false, is_solid });
+        }
     }
 
     /// Marks the node that the reader predicted, and the node that was the correct answer.
@@ -225,11 +240,10 @@ impl Drawing {
             }
         }
         sentences.extend(self.sentences.iter().chain(&self.summaries).cloned());
-        let links = self.links(stage);
-        let cut = links
-            .iter()
-            .filter(|link| link.is_cut)
-            .map(|link| format!("{} and {}", link.wire.a, link.wire.b));
+        let is_cut =
+            |wire: &super::Wire| stage.is_blocked(wire.a, wire.b) || stage.is_blocked(wire.b, wire.a);
+        let cut =
+            self.all_wires(stage).into_iter().filter(is_cut).map(|wire| format!("{} and {}", wire.a, wire.b));
         let cut = join(cut, "; ");
         sentences.extend((!cut.is_empty()).then(|| format!("A partition separates {cut}")));
         sentences.push(words(Role::Headline));
@@ -242,42 +256,27 @@ fn hidden_layer(svg: &mut Html, class: &str, layer: &Html) {
     put!(svg, "</g>");
 }
 
-fn paint_links(painter: &mut Painter<'_>, links: &[Link], walls: &[Segment]) {
-    for link in links {
-        let is_faulty = !painter.link_faults(&link.wire).is_empty();
-        // Show a normally hidden link if it is the only cut link or there are several walls, because a short partition
-        // wall is unclear without the link that it crosses.
-        let needs_wire =
-            link.is_cut && (walls.len() > 1 || links.iter().filter(|link| link.is_cut).count() == 1);
-        if !link.wire.is_quiet || is_faulty || needs_wire {
-            let class = match (link.is_cut, is_faulty) {
-                (true, _) => "wire cut",
-                (false, true) => "wire faulty",
-                (false, false) => "wire",
-            };
-            painter.wire(&link.wire, link.route, class);
-        }
+fn paint_actor(painter: &mut Painter<'_>, actor: &Actor) {
+    let (area, is_round) = (actor.body(), actor.silhouette == Silhouette::Disc);
+    let kind = AreaKind::Actor { node: actor.node, is_round };
+    painter.geometry.area(kind, area, || painter.stage.title(actor.node));
+    painter.things.push(Thing { area, is_round, is_solid: true });
+    note_caption(painter, actor, &|painter| painter.actor(actor));
+}
+
+/// Runs `paint`, and records what it adds beside the actor as the actor's caption.
+fn note_caption(painter: &mut Painter<'_>, actor: &Actor, paint: &dyn Fn(&mut Painter<'_>)) {
+    let count = painter.obstacles.len();
+    paint(painter);
+    for &area in painter.obstacles[count..].iter().filter(|area| !area.contains(actor.center)) {
+        painter.geometry.area(AreaKind::Caption(actor.node), area, || painter.stage.title(actor.node));
+        painter.things.push(Thing { area, is_round: false, is_solid: false });
+        painter.captions.push((actor.node, area));
     }
 }
 
-/// Labels the partition, link faults, and skipped time, wherever there is room.
-fn label_faults(painter: &mut Painter<'_>, links: &[Link], walls: &[Segment]) {
+fn label_skipped_time(painter: &mut Painter<'_>) {
     let stage = painter.stage;
-    if let (Some(wall), Some(link)) = (walls.first(), links.iter().find(|link| link.is_cut)) {
-        let (a, b, state) = (link.wire.a, link.wire.b, stage.log.scheduler.links());
-        let label = match (state.get(a, b).up, state.get(b, a).up) {
-            (false, true) => format!("{a} → {b} cut"),
-            (true, false) => format!("{b} → {a} cut"),
-            _ => "partition".to_owned(),
-        };
-        painter.wall_label(*wall, &label);
-    }
-    for link in links.iter().filter(|link| !link.is_cut) {
-        let faults = painter.link_faults(&link.wire);
-        if !faults.is_empty() {
-            painter.floating_label(&faults, Color::Gray, &|width, height| link.route.margins(width, height));
-        }
-    }
     if let Some(passing) = stage.view.overlay.passing {
         let Rect { width: right, height: bottom, .. } = painter.bounds;
         painter.floating_label(

@@ -1,5 +1,6 @@
 //! Measures and paints tokens.
 
+use super::geometry::AreaKind;
 use super::painter::{Painter, TextStyle};
 use super::token::Shape;
 use super::{Align, Arrangement, Color, Icon, Point, Rect, Style, Token};
@@ -212,6 +213,13 @@ impl Painter<'_> {
 
     /// Paints an icon on a disc with the diameter `size`.
     pub(super) fn badge(&mut self, icon: Icon, color: Color, center: Point, size: i64) {
+        // Move the badge inward rather than let the drawing's edge cut it.
+        let (inside, origin) = (self.bounds.grown(-size / 2 - 2), self.origin);
+        let at = center.offset(origin.x, origin.y);
+        let at =
+            Point { x: at.x.min(inside.right()).max(inside.x), y: at.y.min(inside.bottom()).max(inside.y) };
+        let center = at.offset(-origin.x, -origin.y);
+        self.geometry.area(AreaKind::Badge, Rect::around(at, size, size), || icon.name.to_owned());
         self.circle("solid rim", color, center, size / 2 + 1);
         self.icon(icon, "on", color, center, size * 2 / 3);
     }

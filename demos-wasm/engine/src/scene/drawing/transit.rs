@@ -76,7 +76,8 @@ impl Drawing {
     ///
     /// `payload` returns the token that a message carries, or `None` for routine traffic, which is drawn as a dot.
     /// Every message in flight is drawn. For messages with a payload, the latest losses are drawn too, and the last
-    /// `traces` deliveries remain as arrows, so that readers can see the cause of the current state.
+    /// `traces` deliveries remain as pale arrows until they [expire](Drawing::message), so that readers can see the cause
+    /// of the current state.
     pub fn traffic<'a, M: 'a>(
         &mut self,
         messages: impl IntoIterator<Item = Transit<'a, M>>,
@@ -110,11 +111,16 @@ impl Drawing {
     }
 
     /// Draws one message on its wire: moving while it is in flight, as an arrow once it has arrived, or crossed out if it was lost.
+    ///
+    /// A message that has arrived or was lost expires when a later important message takes the same way, and when its link is
+    /// cut or repaired. In free play, a delivery also expires after a second, or when the reader or the receiver acts
+    /// again, and a loss expires after three seconds.
     pub fn message<M>(&mut self, transit: &Transit<'_, M>, payload: Option<Token>) {
         self.add_message(transit, payload, None);
     }
 
-    /// Draws one message between two points instead of on its wire, as in a space-time diagram.
+    /// Draws one message between two points instead of on its wire, as in a space-time diagram. Its path avoids
+    /// the tokens in between, and it never expires.
     pub fn message_between<M>(
         &mut self,
         transit: &Transit<'_, M>,

@@ -1,194 +1,182 @@
-//! Places and paints the wall that represents a partition.
+//! The striped wall that marks a partition or a cut link.
 
-use super::outline::{distance_to_segment, turn};
+use super::geometry::StrokeKind;
 use super::painter::Painter;
-use super::{Color, Drawing, Point, Rect, Wire};
+use super::{Color, Point, Rect};
 use crate::put;
-use crate::scene::route::Route;
-use crate::view::geometry::sine;
+use crate::scene::route::{Path, Segment, distance_to_segment, intersects, touches};
 
-pub(super) type Segment = [Point; 2];
+/// The length of the pieces into which a wall is divided to find its gaps.
+const PIECE: i64 = 5;
+/// The length below which a stretch between two gaps is omitted.
+const STRETCH_MIN: i64 = 16;
 
-/// A network link in a drawing: its wire, its path, and whether it is cut.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct Link {
-    pub(super) wire: Wire,
-    pub(super) route: Route,
-    pub(super) is_cut: bool,
+#[derive(Debug, Clone)]
+pub(super) struct Wall {
+    /// The wall's center line. An enclosure ends at its first point.
+    pub(super) points: Vec<Point>,
+    /// Half of the wall's thickness.
+    half: i64,
+    pub(super) bounds: Rect,
+    pub(super) label: String,
 }
 
-impl Link {
-    pub(super) fn crosses(&self, [a, b]: Segment) -> bool {
-        let points = [0, 250, 500, 750, 1_000].map(|progress| self.route.at(progress));
-        let separates = |p, q, r, s| (turn(p, q, r) > 0) != (turn(p, q, s) > 0);
-        points.windows(2).any(|part| separates(a, b, part[0], part[1]) && separates(part[0], part[1], a, b))
-    }
-}
-
-/// Positions the walls that mark network partitions. Prefers a single wall across all cut links, then a wall for each
-/// node that is cut off, and finally a short wall for each link.
-pub(super) fn place(drawing: &Drawing, painter: &Painter<'_>, links: &[Link]) -> Vec<Segment> {
-    let intact: Vec<Link> =
-        links.iter().copied().filter(|link| !link.is_cut && !link.wire.is_quiet).collect();
-    let mut cut: Vec<Link> = links.iter().copied().filter(|link| link.is_cut).collect();
-    let search = Search { drawing, painter, intact: &intact };
-    let mut walls = Vec::new();
-    while let Some(first) = cut.first().copied() {
-        let degree = |node| cut.iter().filter(|link| link.wire.a == node || link.wire.b == node).count();
-        let node = if degree(first.wire.a) >= degree(first.wire.b) { first.wire.a } else { first.wire.b };
-        let fan: Vec<Link> =
-            cut.iter().copied().filter(|link| link.wire.a == node || link.wire.b == node).collect();
-        let long = || search.suggested(&cut).or_else(|| search.across(&cut)).or_else(|| search.across(&fan));
-        // Use only short walls in a grid, where a long wall would appear to separate peers that are still connected.
-        let wall = drawing.grid.is_none().then(long).flatten();
-        let wall = wall.unwrap_or_else(|| search.short(&first));
-        cut.remove(0);
-        cut.retain(|link| !link.crosses(wall));
-        walls.push(wall);
-    }
-    walls
-}
-
-struct Search<'a> {
-    drawing: &'a Drawing,
-    painter: &'a Painter<'a>,
-    intact: &'a [Link],
-}
-
-impl Search<'_> {
-    fn blocks_intact(&self, wall: Segment) -> bool {
-        self.intact.iter().any(|link| link.crosses(wall))
+impl Wall {
+    pub(super) fn new(points: Vec<Point>, half: i64) -> Self {
+        let areas = points.iter().map(|point| Rect::around(*point, 2 * half, 2 * half));
+        let bounds = areas.reduce(Rect::union).unwrap_or(Rect::new(0, 0, 0, 0));
+        Self { points, half, bounds, label: String::new() }
     }
 
-    fn suggested(&self, cut: &[Link]) -> Option<Segment> {
-        let usable = self.drawing.walls.iter().copied().filter(|wall| !self.blocks_intact(*wall));
-        usable
-            .filter(|wall| cut[0].crosses(*wall))
-            .max_by_key(|wall| cut.iter().filter(|link| link.crosses(*wall)).count())
+    pub(super) fn segments(&self) -> impl Iterator<Item = Segment> {
+        segments(&self.points)
     }
 
-    /// Finds the best straight wall that crosses every link in `cut` and touches no actor, if there is one.
-    fn across(&self, cut: &[Link]) -> Option<Segment> {
-        let mut best: Option<(i64, Segment)> = None;
-        for angle in (0..1_800).step_by(150) {
-            for (share, overhang) in [(500, 44), (500, 18), (300, 30), (700, 30), (150, 18), (850, 18)] {
-                let overhang = self.painter.metrics.pick(overhang, overhang * 2 / 3);
-                let Some((wall, clearance)) = candidate(cut, angle, share, overhang) else { continue };
-                let Some(covered) = self.covered(wall).filter(|_| cut.iter().all(|link| link.crosses(wall)))
-                else {
+    pub(super) fn crosses(&self, path: &Path) -> bool {
+        let mut nearby = path.segments().filter(|segment| touches(*segment, self.bounds));
+        nearby.any(|segment| self.segments().any(|own| intersects(own, segment)))
+    }
+
+    /// Whether a segment crosses the wall or grazes it.
+    pub(super) fn is_near(&self, segment: Segment) -> bool {
+        touches(segment, self.bounds.grown(3))
+            && (self.segments().any(|own| intersects(own, segment))
+                || self.points.iter().any(|point| distance_to_segment(*point, segment) < self.half + 3))
+    }
+
+    /// The number of actors, tokens, and labels that the wall would touch.
+    pub(super) fn collisions(&self, painter: &Painter<'_>) -> usize {
+        let nearby = painter.things.iter().filter(|thing| thing.area.grown(2).overlaps(self.bounds));
+        nearby.filter(|thing| self.segments().any(|segment| thing.is_near(segment, self.half + 1))).count()
+    }
+
+    /// The stretches that remain once the wall leaves a gap for each thing in its way and for each path in `passing`.
+    fn stretches(&self, painter: &Painter<'_>, passing: &[&Path]) -> Vec<Vec<Point>> {
+        let things: Vec<_> =
+            painter.things.iter().filter(|it| it.area.grown(2).overlaps(self.bounds)).collect();
+        let crossing = passing.iter().filter(|path| self.crosses(path)).flat_map(|path| path.segments());
+        let crossing: Vec<Segment> = crossing.filter(|it| touches(*it, self.bounds.grown(12))).collect();
+        let is_gap = |piece: Segment| {
+            things.iter().any(|thing| thing.is_near(piece, self.half))
+                || crossing
+                    .iter()
+                    .any(|path| piece.iter().any(|end| distance_to_segment(*end, *path) < self.half + 6))
+        };
+        let (mut stretches, mut current) = (Vec::new(), Vec::new());
+        for [a, b] in self.segments() {
+            let count = a.distance(b) / PIECE + 1;
+            for index in 0..count {
+                let piece = [index, index + 1].map(|step| a.towards(b, step * 1_000 / count));
+                if is_gap(piece) {
+                    stretches.push(std::mem::take(&mut current));
                     continue;
-                };
-                let is_slanted = angle % 900 != 0;
-                let cost = covered * 150 - clearance - overhang
-                    + i64::from(is_slanted) * 25
-                    + (share - 500).abs() / 8;
-                if best.is_none_or(|(lowest, _)| cost < lowest) {
-                    best = Some((cost, wall));
                 }
+                if current.is_empty() {
+                    current.push(piece[0]);
+                } else if index > 0 {
+                    current.pop();
+                }
+                current.push(piece[1]);
             }
         }
-        best.map(|(_, wall)| wall)
-    }
-
-    /// The number of labels and tokens that a wall would cover; `None` if the wall leaves the drawing or touches an
-    /// actor or an intact wire.
-    fn covered(&self, wall: Segment) -> Option<i64> {
-        let steps = (wall[0].distance(wall[1]) / 10).max(1);
-        let touches = |rect: Rect| {
-            (0..=steps).any(|step| rect.grown(6).contains(wall[0].towards(wall[1], step * 1_000 / steps)))
-        };
-        let is_inside = wall.iter().all(|end| self.painter.bounds.grown(-4).contains(*end));
-        let is_clear = is_inside
-            && !self.blocks_intact(wall)
-            && !self.drawing.actors.iter().any(|actor| touches(actor.body()));
-        is_clear.then(|| {
-            crate::scene::units(self.painter.obstacles.iter().filter(|rect| touches(**rect)).count())
-        })
-    }
-
-    /// A short wall across one link, placed where it crosses nothing else if possible.
-    fn short(&self, link: &Link) -> Segment {
-        let reach = self.painter.metrics.pick(18, 13);
-        let at = |progress| {
-            [reach, -reach]
-                .map(|offset| link.route.at(progress).beside(link.route.to, link.route.from, offset))
-        };
-        let mut walls = [500, 350, 650, 200, 800].into_iter().map(at);
-        walls.find(|wall| self.covered(*wall) == Some(0)).unwrap_or_else(|| at(500))
+        // The last stretch of an enclosure continues into its first.
+        match stretches.first_mut() {
+            Some(first) if first.first() == current.last() && !current.is_empty() => {
+                current.extend(first.iter().skip(1));
+                *first = current;
+            }
+            _ => stretches.push(current),
+        }
+        let length = |points: &[Point]| segments(points).map(|[a, b]| a.distance(b)).sum::<i64>();
+        let shortest = STRETCH_MIN.min(length(&self.points) / 3).max(1);
+        stretches.retain(|stretch| length(stretch) >= shortest);
+        stretches
     }
 }
 
-/// Returns a candidate wall across the links in `cut`, and the width of the gap between the nodes on its two sides.
-/// `angle` is the direction of the wall's normal, in tenths of a degree, and `share` is the wall's position in the gap,
-/// in thousandths.
-fn candidate(cut: &[Link], angle: i64, share: i64, overhang: i64) -> Option<(Segment, i64)> {
-    let (cos, sin) = (sine(angle + 900), sine(angle));
-    let across = |point: Point| (point.x * cos + point.y * sin) / 10_000;
-    let along = |point: Point| (point.y * cos - point.x * sin) / 10_000;
-    let low = cut.iter().map(|link| across(link.route.from).min(across(link.route.to))).max()?;
-    let high = cut.iter().map(|link| across(link.route.from).max(across(link.route.to))).min()?;
-    if high - low < 10 {
-        return None;
-    }
-    let position = low + (high - low) * share / 1_000;
-    let crossings = cut.iter().map(|Link { route, .. }| {
-        along(route.at((position - across(route.from)) * 1_000 / (across(route.to) - across(route.from))))
-    });
-    let (start, end) = (crossings.clone().min()? - overhang, crossings.max()? + overhang);
-    let point = |along: i64| Point {
-        x: (position * cos - along * sin) / 10_000,
-        y: (position * sin + along * cos) / 10_000,
+fn segments(points: &[Point]) -> impl Iterator<Item = Segment> {
+    points.windows(2).map(|pair| [pair[0], pair[1]])
+}
+
+/// How far along `path` a message gets before it meets a wall, in thousandths; `None` if it meets none.
+pub(super) fn stop(walls: &[Wall], path: &Path) -> Option<i64> {
+    let walls: Vec<&Wall> = walls.iter().filter(|wall| wall.crosses(path)).collect();
+    walls.first()?;
+    let is_blocked = |progress: &i64| {
+        let step = [path.at(*progress), path.at((*progress + 25).min(1_000))];
+        walls
+            .iter()
+            .any(|wall| touches(step, wall.bounds) && wall.segments().any(|own| intersects(own, step)))
     };
-    Some(([point(start), point(end)], high - low))
-}
-
-/// Returns how far along `route` a message gets before it is within `margin` of a wall, in thousandths. Returns `None`
-/// if the route meets no wall.
-pub(super) fn stop(walls: &[Segment], route: Route, margin: i64) -> Option<i64> {
-    let distance =
-        |progress| walls.iter().map(|[a, b]| distance_to_segment(route.at(progress), (*a, *b))).min();
-    let steps = (0..=1_000).step_by(20);
-    let hit = steps.clone().find(|progress| distance(*progress).is_some_and(|distance| distance < 10))?;
     Some(
-        steps
-            .take_while(|progress| *progress < hit && distance(*progress) > Some(margin))
-            .last()
-            .unwrap_or(0),
+        (0..1_000)
+            .step_by(20)
+            .find(is_blocked)
+            .map_or(0, |progress| (progress - 5_000 / path.length()).max(0)),
     )
 }
 
 impl Painter<'_> {
-    /// Paints a striped wall that marks a network partition. `half` is half of the wall's thickness.
-    pub(super) fn wall(&mut self, [a, b]: Segment, half: i64) {
-        let corner = |point: Point, side: i64| {
-            let corner = point.beside(b, a, side * half);
-            format!("{} {}", corner.x, corner.y)
-        };
+    /// Paints a wall, with gaps for the things in its way and for the paths that get through.
+    pub(super) fn wall(&mut self, wall: &Wall, passing: &[&Path]) {
+        self.geometry.stroke(StrokeKind::Boundary, wall.segments());
         put!(self.html, "<g class=\"wall\">");
-        self.path(
-            "hollow",
-            Color::Ink,
-            &format!("M{}L{} {} {}Z", corner(a, 1), corner(b, 1), corner(b, -1), corner(a, -1)),
-        );
-        let starts = (2..a.distance(b) - 2 * half).step_by(11);
-        let stripe = |start| {
-            format!("M{}L{}", corner(a.step(b, start), 1), corner(a.step(b, start + 2 * half - 2), -1))
-        };
-        self.path("stripes", Color::Ink, &starts.map(stripe).collect::<String>());
+        for stretch in wall.stretches(self, passing) {
+            self.geometry.stroke(StrokeKind::Wall, segments(&stretch));
+            self.stripes(&stretch, wall.half);
+        }
         put!(self.html, "</g>");
-        let points = (0..=a.distance(b)).step_by(12).map(|distance| a.step(b, distance));
-        self.obstacles.extend(points.map(|point| Rect::around(point, 10, 10)));
     }
 
-    /// Writes a label at whichever end of a wall has room.
-    pub(super) fn wall_label(&mut self, [a, b]: Segment, text: &str) {
-        let (upper, lower) = if a.y <= b.y { (a, b) } else { (b, a) };
-        self.floating_label(text, Color::Gray, &|width, height| {
-            let (above, below, aside) = (-height / 2 - 8, height / 2 + 8, width / 2 + 10);
-            let sides =
-                [upper, lower].into_iter().flat_map(|end| [end.offset(aside, 0), end.offset(-aside, 0)]);
-            let clear = |at: &Point| distance_to_segment(*at, (a, b)) > width / 2;
-            [upper.offset(0, above), lower.offset(0, below)].into_iter().chain(sides.filter(clear)).collect()
+    /// Paints a wall between the cells of a grid.
+    pub(super) fn cell_wall(&mut self, wall: &Wall) {
+        self.geometry.stroke(StrokeKind::CellWall, wall.segments());
+        put!(self.html, "<g class=\"wall\">");
+        self.stripes(&wall.points, wall.half);
+        put!(self.html, "</g>");
+    }
+
+    fn stripes(&mut self, points: &[Point], half: i64) {
+        let data = points.iter().fold("M".to_owned(), |data, at| format!("{data} {} {}", at.x, at.y));
+        for (class, width) in [("line", 2 * half + 1), ("on-line", 2 * half - 2)] {
+            put!(self.html, "<path class=\"{} c-ink\" stroke-width=\"{}\" d=\"{}\"/>", class, width, data);
+        }
+        let (mut stripes, mut along) = (String::new(), 2);
+        for [a, b] in segments(points) {
+            while along <= a.distance(b) {
+                let center = a.step(b, along);
+                let [from, to] =
+                    [1, -1].map(|side| a.step(b, along - side * half / 2).beside(b, a, side * half));
+                stripes += &format!("M{} {}L{} {}", from.x, from.y, to.x, to.y);
+                self.obstacles.push(Rect::around(center, 2 * half + 2, 2 * half + 2));
+                along += half + 6;
+            }
+            along -= a.distance(b);
+        }
+        self.path("stripes", Color::Ink, &stripes);
+    }
+
+    /// Writes a wall's label next to it, and returns whether there was room.
+    pub(super) fn wall_label(&mut self, wall: &Wall) -> bool {
+        let count = self.labels.len();
+        let (Some(&first), Some(&last)) = (wall.points.first(), wall.points.last()) else { return false };
+        let area = wall.bounds;
+        // A straight wall is labeled at an end, and an enclosure on a side.
+        let spots = if first == last {
+            let center = area.center();
+            [(center.x, area.y), (center.x, area.bottom()), (area.right(), center.y), (area.x, center.y)]
+                .map(Point::from)
+                .to_vec()
+        } else if first.y <= last.y {
+            vec![first, last]
+        } else {
+            vec![last, first]
+        };
+        self.floating_label(&wall.label, Color::Gray, &|width, height| {
+            let (dx, dy) = (width / 2 + 12, height / 2 + 10);
+            let offsets = [(0, -dy), (0, dy), (dx, 0), (-dx, 0)];
+            spots.iter().flat_map(|at| offsets.map(|(x, y)| at.offset(x, y))).collect()
         });
+        self.labels.len() > count
     }
 }

@@ -1,10 +1,13 @@
 //! Wires: the links between actors.
 
+use super::geometry::StrokeKind;
+use super::messages::Message;
 use super::painter::Painter;
+use super::routing::{End, direct};
 use super::{Color, Drawing, Point};
 use crate::put;
-use crate::scene::join;
-use crate::scene::route::Route;
+use crate::scene::route::{Path, Route};
+use crate::scene::{Stage, join};
 use crate::sim::{LinkFault, NodeId};
 
 /// The path of the link between two actors. Messages in both directions follow it.
@@ -18,7 +21,7 @@ pub struct Wire {
 }
 
 impl Wire {
-    /// A straight wire between the edges of two actors.
+    /// A wire between the edges of two actors. It is straight unless an actor, a token, or a wall is in its way.
     pub fn new(a: NodeId, b: NodeId) -> Self {
         Self { a, b, is_quiet: false, bend: 0, ends: None }
     }
@@ -35,11 +38,15 @@ impl Wire {
         Self { ends: Some([at_a.into(), at_b.into()]), ..self }
     }
 
-    /// Hides the wire if `condition` holds, except while it carries a message or has a fault. A hidden wire still
-    /// affects the placement of walls.
+    /// Hides the wire if `condition` holds, except while it carries a message or has a fault.
     #[must_use]
     pub fn quiet(self, condition: bool) -> Self {
         Self { is_quiet: condition, ..self }
+    }
+
+    /// Whether the wire ends at the edges of its actors, rather than at points that the demo chose.
+    pub(super) fn joins_actors(&self) -> bool {
+        self.ends.is_none()
     }
 
     pub(super) fn joins(&self, a: NodeId, b: NodeId) -> bool {
@@ -53,42 +60,84 @@ impl From<(NodeId, NodeId)> for Wire {
     }
 }
 
+/// A wire with its path and the state of its link.
+#[derive(Debug, Clone)]
+pub(super) struct Link {
+    pub(super) wire: Wire,
+    pub(super) path: Path,
+    /// Whether at least one direction is cut.
+    pub(super) is_cut: bool,
+    pub(super) is_cut_both_ways: bool,
+    /// The link's other faults, such as `slow`, separated by commas.
+    pub(super) faults: String,
+    pub(super) is_visible: bool,
+}
+
 impl Drawing {
-    /// The path from one actor to another; `None` unless both are drawn.
+    /// The direct path from one actor to another; `None` unless both are drawn.
     pub(super) fn route(&self, from: NodeId, to: NodeId) -> Option<Route> {
         let wire =
             self.wires.iter().copied().find(|wire| wire.joins(from, to)).unwrap_or(Wire::new(from, to));
         self.route_of(&wire).map(|route| if wire.a == from { route } else { route.reversed() })
     }
 
-    /// The path of a wire from `a` to `b`.
+    /// The direct path of a wire from `a` to `b`.
     pub(super) fn route_of(&self, wire: &Wire) -> Option<Route> {
+        Some(direct(self.ends_of(wire)?, wire.bend))
+    }
+
+    /// The ends of a wire; `None` unless both actors are drawn.
+    pub(super) fn ends_of(&self, wire: &Wire) -> Option<[End<'_>; 2]> {
         let (a, b) = (self.find(wire.a)?, self.find(wire.b).filter(|_| wire.a != wire.b)?);
-        Some(match wire.ends {
-            Some([at_a, at_b]) => Route::bent(at_a, at_b, wire.bend),
-            None => {
-                let control = Route::bent(a.center, b.center, wire.bend).control;
-                let toward = |other: Point| if wire.bend == 0 { other } else { control };
-                let (from, to) = (a.port(toward(b.center)), b.port(toward(a.center)));
-                if wire.bend == 0 { Route::straight(from, to) } else { Route { from, control, to } }
+        Some(wire.ends.map_or([End::Actor(a), End::Actor(b)], |ends| ends.map(End::Point)))
+    }
+
+    /// The demo's wires, and those that a grid adds for its faulty links.
+    pub(super) fn all_wires(&self, stage: &Stage<'_>) -> Vec<Wire> {
+        let in_grid = self.grid.as_ref().map(|grid| grid.wires(stage)).unwrap_or_default();
+        self.wires.iter().copied().chain(in_grid).filter(|wire| self.ends_of(wire).is_some()).collect()
+    }
+
+    /// Routes the wires that are in use, including a quiet one for each message that has none.
+    pub(super) fn links(&self, painter: &Painter<'_>, messages: &[Message]) -> Vec<Link> {
+        let stage = painter.stage;
+        let on_wires = || messages.iter().filter(|message| message.ends.is_none());
+        let mut wires = self.all_wires(stage);
+        for &Message { from, to, .. } in on_wires() {
+            if !wires.iter().any(|wire| wire.joins(from, to)) {
+                wires.push(Wire::new(from.min(to), from.max(to)).quiet(true));
             }
-        })
+        }
+        let link = |wire: Wire| {
+            let cuts = [stage.is_blocked(wire.a, wire.b), stage.is_blocked(wire.b, wire.a)];
+            let (is_cut, faults) = (cuts.contains(&true), faults(stage, &wire));
+            let is_visible = !wire.is_quiet || !is_cut && !faults.is_empty();
+            let is_used =
+                is_visible || is_cut || on_wires().any(|message| wire.joins(message.from, message.to));
+            let path = painter.path_between(self.ends_of(&wire).filter(|_| is_used)?, wire.bend);
+            Some(Link { wire, path, is_cut, is_cut_both_ways: cuts == [true; 2], faults, is_visible })
+        };
+        wires.into_iter().filter_map(link).collect()
     }
 }
 
-impl Painter<'_> {
-    /// Lists a link's faults, such as `slow`, separated by commas. A cut is not included.
-    pub(super) fn link_faults(&self, wire: &Wire) -> String {
-        let links = self.stage.log.scheduler.links();
-        let has = |fault: &LinkFault| {
-            !self.stage.hides(wire.a, wire.b)
-                && (links.get(wire.a, wire.b).has(*fault) || links.get(wire.b, wire.a).has(*fault))
-        };
-        join(LinkFault::ALL.into_iter().filter(has).map(|fault| fault.name().to_owned()), ", ")
-    }
+fn faults(stage: &Stage<'_>, wire: &Wire) -> String {
+    let links = stage.log.scheduler.links();
+    let has = |fault: &LinkFault| {
+        !stage.hides(wire.a, wire.b)
+            && (links.get(wire.a, wire.b).has(*fault) || links.get(wire.b, wire.a).has(*fault))
+    };
+    join(LinkFault::ALL.into_iter().filter(has).map(|fault| fault.name().to_owned()), ", ")
+}
 
-    pub(super) fn wire(&mut self, wire: &Wire, route: Route, class: &str) {
-        let (a, b) = (wire.a.min(wire.b), wire.a.max(wire.b));
+impl Painter<'_> {
+    pub(super) fn wire(&mut self, link: &Link) {
+        let (a, b) = (link.wire.a.min(link.wire.b), link.wire.a.max(link.wire.b));
+        let class = match (link.is_cut, link.faults.is_empty()) {
+            (true, _) => "wire cut",
+            (false, false) => "wire faulty",
+            (false, true) => "wire",
+        };
         put!(self.html, "<g class=\"link\"");
         if self.stage.view.live {
             put!(
@@ -98,12 +147,12 @@ impl Painter<'_> {
                 b,
                 a.code(),
                 b.code(),
-                route.data()
+                link.path.data()
             );
         } else {
             put!(self.html, ">");
         }
-        self.stroke(class, Color::Gray, route);
+        self.trace(class, Color::Gray, &link.path, StrokeKind::Wire { a, b, looks_cut: link.is_cut });
         put!(self.html, "</g>");
     }
 }

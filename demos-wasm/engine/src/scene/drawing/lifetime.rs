@@ -1,0 +1,69 @@
+//! Decides how long a message that has arrived or was lost stays on its wire.
+
+use super::messages::Message;
+use super::{Drawing, Fate};
+use crate::scene::Stage;
+use crate::sim::{EventKind, Intervention, MessageId, MessageRecord, Weight};
+
+/// The simulated time for which a delivered message is shown in free play, in milliseconds.
+const DELIVERY_LIFETIME: u64 = 1_000;
+/// The same for a lost message. It is longer, because a loss explains the wait that follows it.
+const LOSS_LIFETIME: u64 = 3_000;
+/// The number of recent steps that can supersede a message. In free play, an older message has expired.
+const STEPS_MAX: usize = 400;
+
+impl Drawing {
+    /// The messages to paint, with those in flight first: the demo's messages that haven't expired, and those that the
+    /// reader has just dropped.
+    pub(super) fn current_messages(&self, stage: &Stage<'_>) -> Vec<Message> {
+        let log = stage.log;
+        // Hide all messages while time is fast-forwarded, because they would only flicker.
+        if stage.view.overlay.passing.is_some() {
+            return Vec::new();
+        }
+        let is_guided =
+            stage.cluster.cues() > 0 && log.interventions.iter().all(|it| it.what != Intervention::TakeOver);
+        let mut messages = self.messages.clone();
+        for action in log.interventions.iter().rev().take(8).filter(|_| !is_guided) {
+            if let Intervention::Drop(id) = action.what
+                && messages.iter().all(|message| message.id != id)
+                && let Some((record, _)) = log.message(id)
+            {
+                messages.push(Message::lost(id, record.from, record.to));
+            }
+        }
+        messages.retain(|message| match message.fate {
+            Fate::InFlight(_) => true,
+            Fate::Lost if stage.hides(message.from, message.to) => false,
+            // In a diagram, the position shows when a message was sent.
+            _ => message.ends.is_some() || !self.has_expired(stage, message.id, is_guided),
+        });
+        crate::order::in_order(messages, |message| match message.fate {
+            Fate::InFlight(_) => 0,
+            Fate::Lost => 1,
+            Fate::Delivered => 2,
+        })
+    }
+
+    /// A guided run keeps a message until it is superseded, so that each pause shows the cause of its state.
+    fn has_expired(&self, stage: &Stage<'_>, id: MessageId, is_guided: bool) -> bool {
+        let log = stage.log;
+        let Some((&MessageRecord { from, to, lost, ended_by: Some(step), .. }, _)) = log.message(id) else {
+            return false;
+        };
+        let Some([end, later @ ..]) = log.records.get(step..) else { return false };
+        let mut important = later.iter().take(STEPS_MAX).filter(|record| record.weight == Weight::Important);
+        let is_superseded = important.clone().any(|record| {
+            let EventKind::Arrival(other) = record.happening else { return false };
+            log.message(other).is_some_and(|(other, _)| (other.from, other.to) == (from, to))
+        });
+        if is_superseded || if lost { self.repaired > Some(step) } else { stage.is_blocked(from, to) } {
+            return true;
+        }
+        let has_moved_on = !lost
+            && (log.interventions.last().is_some_and(|action| action.step > step)
+                || important.any(|record| record.at > end.at && record.node == Some(to)));
+        let lifetime = if lost { LOSS_LIFETIME } else { DELIVERY_LIFETIME };
+        !is_guided && (has_moved_on || later.len() > STEPS_MAX || log.now() >= end.at.0 + lifetime)
+    }
+}

@@ -1,0 +1,105 @@
+//! Lays out the wires, the walls, and the paths of the messages, which depend on each other.
+
+use super::messages::Message;
+use super::painter::Painter;
+use super::routing::End;
+use super::wall::{self, Wall};
+use super::wire::Link;
+use super::{Color, Drawing, Fate, partition};
+use crate::scene::route::{Path, Route};
+use crate::sim::Intervention;
+
+pub(super) struct Network {
+    pub(super) links: Vec<Link>,
+    pub(super) walls: Vec<Wall>,
+    pub(super) journeys: Vec<Journey>,
+}
+
+/// A message with its path.
+pub(super) struct Journey {
+    pub(super) message: Message,
+    pub(super) path: Path,
+    /// How far along the path a lost message meets a wall, in thousandths.
+    pub(super) wall_at: Option<i64>,
+}
+
+impl Network {
+    pub(super) fn plan(drawing: &Drawing, painter: &Painter<'_>, messages: Vec<Message>) -> Self {
+        let mut links = drawing.links(painter, &messages);
+        let mut walls = partition::walls(drawing, painter, &mut links);
+        // Finds another way for a path that works but meets a wall. If there is none, the wall gets a gap instead.
+        let clear = |path: &Path, ends: Option<[End<'_>; 2]>, walls: &[Wall]| {
+            let is_blocked = walls.iter().any(|wall| wall.crosses(path));
+            let other = ends.filter(|_| is_blocked).and_then(|ends| painter.find_path(ends, 0, walls));
+            other.filter(|other| other.length() < path.length() * 3 / 2 + 40).unwrap_or_else(|| path.clone())
+        };
+        for link in links.iter_mut().filter(|link| link.is_visible && !link.is_cut) {
+            link.path = clear(&link.path, drawing.ends_of(&link.wire), &walls);
+        }
+        let (stage, mut journeys) = (painter.stage, Vec::new());
+        let is_cut = |what| matches!(what, Intervention::Cut(..) | Intervention::Partition(_));
+        let cut_at =
+            stage.log.interventions.iter().rfind(|action| is_cut(action.what)).map(|action| action.step);
+        for message in &messages {
+            let is_stopped = message.fate == Fate::Lost && stage.is_blocked(message.from, message.to);
+            let (path, ends, is_reversed) = if let Some(ends) = message.ends.map(|ends| ends.map(End::Point))
+            {
+                (painter.path_between(ends, 0), Some(ends), false)
+            } else if let Some(link) = links.iter().find(|link| link.wire.joins(message.from, message.to)) {
+                (link.path.clone(), drawing.ends_of(&link.wire), link.wire.a != message.from)
+            } else {
+                continue;
+            };
+            let path = if is_stopped { path } else { clear(&path, ends, &walls) };
+            let path = if is_reversed { path.reversed() } else { path };
+            let is_opposite = |other: &Message| {
+                (other.from, other.to) == (message.to, message.from) && other.payload.is_some()
+            };
+            let is_shared =
+                message.ends.is_none() && message.payload.is_some() && messages.iter().any(is_opposite);
+            let path = if is_shared && walls.is_empty() { path.lane() } else { path };
+            // In a diagram, a message's path may be far from the wall between its actors.
+            let is_recent =
+                stage.log.message(message.id).is_some_and(|(record, _)| record.ended_by >= cut_at);
+            if is_stopped && is_recent && !walls.iter().any(|wall| wall.crosses(&path)) {
+                walls.push(partition::short(painter, &path, false, &[]));
+            }
+            journeys.push(Journey { message: message.clone(), path, wall_at: None });
+        }
+        for journey in &mut journeys {
+            let Message { fate, from, to, .. } = journey.message;
+            if fate == Fate::Lost && stage.is_blocked(from, to) {
+                journey.wall_at = wall::stop(&walls, &journey.path);
+            }
+        }
+        Self { links, walls, journeys }
+    }
+
+    pub(super) fn paint_wires(&self, painter: &mut Painter<'_>) {
+        self.links.iter().filter(|link| link.is_visible).for_each(|link| painter.wire(link));
+    }
+
+    pub(super) fn paint_walls(&self, painter: &mut Painter<'_>) {
+        let wires = self.links.iter().filter(|link| link.is_visible && !link.is_cut).map(|link| &link.path);
+        let journeys = self.journeys.iter().filter(|journey| journey.wall_at.is_none());
+        let passing: Vec<&Path> = wires.chain(journeys.map(|journey| &journey.path)).collect();
+        self.walls.iter().for_each(|wall| painter.wall(wall, &passing));
+    }
+
+    /// Labels the walls and the link faults, wherever there is room. Walls with the same label share it.
+    pub(super) fn paint_labels(&self, painter: &mut Painter<'_>) {
+        let mut written = vec![""];
+        for wall in &self.walls {
+            if !written.contains(&wall.label.as_str()) && painter.wall_label(wall) {
+                written.push(&wall.label);
+            }
+        }
+        for link in self.links.iter().filter(|link| !link.is_cut && !link.faults.is_empty()) {
+            let margins = |width, height| {
+                let beside = |part: Route| part.margins(width, height);
+                link.path.parts().flat_map(beside).collect()
+            };
+            painter.floating_label(&link.faults, Color::Gray, &margins);
+        }
+    }
+}

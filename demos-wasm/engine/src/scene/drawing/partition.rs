@@ -1,0 +1,320 @@
+//! Decides where the walls go.
+//!
+//! The groups of a partition come from the simulation's links, so they don't depend on which wires are visible or
+//! which nodes are up. Two groups get one straight wall if there is room for it. Otherwise, every group but the largest
+//! is enclosed. A link that is cut within a group gets a short wall of its own.
+
+use super::outline::{convex_hull, is_near};
+use super::painter::Painter;
+use super::wall::Wall;
+use super::wire::Link;
+use super::{Actor, Drawing, Point, Rect, Silhouette};
+use crate::scene::Stage;
+use crate::scene::route::{Path, Segment};
+use crate::sim::NodeId;
+use crate::view::geometry::sine;
+
+type Group<'a> = Vec<&'a Actor>;
+
+/// Places the walls, and makes each link visible that has a wall of its own.
+pub(super) fn walls(drawing: &Drawing, painter: &Painter<'_>, links: &mut [Link]) -> Vec<Wall> {
+    let stage = painter.stage;
+    if !stage.log.scheduler.links().any_broken() {
+        return Vec::new();
+    }
+    // A grid has walls between its cells instead.
+    let groups = if drawing.grid.is_some() { Vec::new() } else { groups(drawing, stage) };
+    let mut walls = Plan { drawing, painter, links }.boundaries(&groups);
+    walls.iter_mut().for_each(|wall| "partition".clone_into(&mut wall.label));
+    let boundaries = walls.len();
+    for index in 0..links.len() {
+        let link = &links[index];
+        let is_shown = !link.is_visible || walls[..boundaries].iter().any(|wall| wall.crosses(&link.path));
+        if !link.is_cut || is_shown && are_apart(&groups, link) {
+            continue;
+        }
+        let (a, b) = (link.wire.a, link.wire.b);
+        let others: Vec<&Path> =
+            links.iter().filter(|it| it.is_visible && !it.wire.joins(a, b)).map(|it| &it.path).collect();
+        let (path, is_one_way, label) = match (stage.is_blocked(a, b), stage.is_blocked(b, a)) {
+            (true, false) => (link.path.clone(), true, format!("{a} → {b} cut")),
+            (false, true) => (link.path.reversed(), true, format!("{b} → {a} cut")),
+            _ => (link.path.clone(), false, "link cut".to_owned()),
+        };
+        let mut wall = short(painter, &path, is_one_way, &others);
+        if !are_apart(&groups, link) {
+            wall.label = label;
+        }
+        walls.push(wall);
+        links[index].is_visible = true;
+    }
+    walls
+}
+
+/// A short wall across one path, where it touches the least. For a one-way cut, it stands on the path's right side, so
+/// that messages in the other direction can pass it.
+pub(super) fn short(painter: &Painter<'_>, path: &Path, is_one_way: bool, others: &[&Path]) -> Wall {
+    let candidate = |(reach, progress): (i64, i64)| {
+        let offsets = if is_one_way { [reach * 3 / 2, -3] } else { [reach, -reach] };
+        Wall::new(offsets.map(|offset| path.beside(progress, offset)).to_vec(), painter.metrics.pick(5, 4))
+    };
+    let cost = |wall: &Wall| {
+        let crossed = others.iter().filter(|other| other.segments().any(|it| wall.is_near(it))).count();
+        3 * (wall.collisions(painter) + usize::from(!painter.bounds.encloses(wall.bounds))) + crossed
+    };
+    let reaches = painter.metrics.pick([16, 9], [12, 7]);
+    let spots =
+        reaches.into_iter().flat_map(|it| [500, 400, 600, 300, 700, 200, 800, 100, 900].map(|at| (it, at)));
+    cheapest(spots.map(candidate), cost).unwrap_or_else(|| candidate((reaches[0], 500)))
+}
+
+/// The first wall that costs nothing, or else the cheapest.
+fn cheapest(walls: impl Iterator<Item = Wall>, cost: impl Fn(&Wall) -> usize) -> Option<Wall> {
+    let mut best: Option<(usize, Wall)> = None;
+    for wall in walls {
+        match cost(&wall) {
+            0 => return Some(wall),
+            cost if best.as_ref().is_none_or(|(lowest, _)| cost < *lowest) => best = Some((cost, wall)),
+            _ => {}
+        }
+    }
+    best.map(|(_, wall)| wall)
+}
+
+impl Stage<'_> {
+    /// Whether readers may see that messages can't travel from one node to another.
+    pub(super) fn is_blocked(&self, from: NodeId, to: NodeId) -> bool {
+        !self.hides(from, to) && !self.log.scheduler.links().get(from, to).up
+    }
+}
+
+/// The groups of actors between which no message can travel, largest first. If clients connect groups of servers that
+/// are otherwise apart, those clients belong to no group.
+fn groups<'a>(drawing: &'a Drawing, stage: &Stage<'_>) -> Vec<Group<'a>> {
+    let reaches =
+        |a: &Actor, b: &Actor| !stage.is_blocked(a.node, b.node) || !stage.is_blocked(b.node, a.node);
+    let components = |actors: &[&'a Actor]| {
+        let mut groups: Vec<Group<'a>> = Vec::new();
+        for &actor in actors {
+            let (joined, apart): (Vec<_>, Vec<_>) =
+                groups.into_iter().partition(|group| group.iter().any(|other| reaches(actor, other)));
+            groups = apart;
+            groups.push([joined.concat(), vec![actor]].concat());
+        }
+        groups
+    };
+    let actors: Group<'a> = drawing.actors.iter().filter(|actor| stage.hidden != Some(actor.node)).collect();
+    let mut groups = components(&actors);
+    let (clients, servers): (Group<'a>, Group<'a>) = actors.iter().partition(|actor| actor.node.is_client());
+    if groups.len() == 1 && servers.len() > 2 {
+        groups = components(&servers);
+        for client in clients {
+            let mut reached = groups.iter_mut().filter(|group| group.iter().any(|it| reaches(client, it)));
+            if let (Some(group), None) = (reached.next(), reached.next()) {
+                group.push(client);
+            }
+        }
+    }
+    crate::order::in_order(groups, |group| usize::MAX - group.len())
+}
+
+fn are_apart(groups: &[Group<'_>], link: &Link) -> bool {
+    let group = |node| groups.iter().position(|group| group.iter().any(|actor| actor.node == node));
+    let is_both_ways = link.is_cut_both_ways;
+    matches!((group(link.wire.a), group(link.wire.b)), (Some(a), Some(b)) if a != b && is_both_ways)
+}
+
+struct Plan<'a> {
+    drawing: &'a Drawing,
+    painter: &'a Painter<'a>,
+    links: &'a [Link],
+}
+
+impl Plan<'_> {
+    fn boundaries(&self, groups: &[Group<'_>]) -> Vec<Wall> {
+        let [largest, others @ ..] = groups else { return Vec::new() };
+        let cut: Vec<&Link> = self.links.iter().filter(|link| are_apart(groups, link)).collect();
+        if let Some(walls) = self.suggested(&cut) {
+            return walls;
+        }
+        if let [other] = others
+            && let Some(wall) = (self.straight(other, largest, &cut))
+                .or_else(|| self.enclosure(other))
+                .or_else(|| self.enclosure(largest))
+        {
+            return vec![wall];
+        }
+        others.iter().flat_map(|group| self.enclosures(group)).collect()
+    }
+
+    fn blocks_a_working_link(&self, wall: &Wall) -> bool {
+        self.links.iter().any(|link| link.is_visible && !link.is_cut && wall.crosses(&link.path))
+    }
+
+    /// The demo's own walls, if they cross all the cut links and no others.
+    fn suggested(&self, cut: &[&Link]) -> Option<Vec<Wall>> {
+        let walls =
+            self.drawing.walls.iter().map(|ends| Wall::new(ends.to_vec(), self.painter.metrics.pick(6, 5)));
+        let is_true =
+            |wall: &Wall| !self.blocks_a_working_link(wall) && cut.iter().any(|it| wall.crosses(&it.path));
+        let walls: Vec<Wall> = walls.filter(is_true).collect();
+        let is_complete = cut.iter().all(|link| walls.iter().any(|wall| wall.crosses(&link.path)));
+        (is_complete && !walls.is_empty()).then_some(walls)
+    }
+
+    /// The best straight wall between two groups that touches nothing.
+    fn straight(&self, near: &[&Actor], far: &[&Actor], cut: &[&Link]) -> Option<Wall> {
+        let metrics = self.painter.metrics;
+        let half = metrics.pick(6, 5);
+        let mut lines: Vec<Segment> =
+            near.iter().flat_map(|a| far.iter().map(|b| [a.center, b.center])).collect();
+        let wires = cut.iter().filter(|link| link.is_visible || link.wire.joins_actors());
+        lines.extend(wires.flat_map(|link| link.path.segments()));
+        let mut best: Option<(i64, Wall)> = None;
+        for angle in (0..3_600).step_by(150) {
+            let axis = Axis { cos: sine(angle + 900), sin: sine(angle) };
+            let low = near.iter().map(|actor| axis.across(actor.center) + axis.radius(actor)).max()? + half;
+            let high = far.iter().map(|actor| axis.across(actor.center) - axis.radius(actor)).min()? - half;
+            for share in [500, 300, 700, 100, 900].into_iter().filter(|_| high - low >= 4) {
+                for overhang in metrics.pick([48, 20], [34, 14]) {
+                    let slant = if angle % 900 == 0 { 0 } else { 60 };
+                    let cost = slant + (share - 500_i64).abs() / 8 - overhang - (high - low).min(160) / 2;
+                    if best.as_ref().is_some_and(|(lowest, _)| *lowest <= cost) {
+                        continue;
+                    }
+                    let position = low + (high - low) * share / 1_000;
+                    let wall = Wall::new(axis.span(position, &lines, overhang)?.to_vec(), half);
+                    if self.painter.bounds.encloses(wall.bounds)
+                        && wall.collisions(self.painter) == 0
+                        && !self.blocks_a_working_link(&wall)
+                    {
+                        best = Some((cost, wall));
+                    }
+                }
+            }
+        }
+        best.map(|(_, wall)| wall)
+    }
+
+    /// Encloses a group in as few walls as it can without enclosing other actors.
+    fn enclosures(&self, group: &[&Actor]) -> Vec<Wall> {
+        if let Some(wall) = self.enclosure(group) {
+            return vec![wall];
+        }
+        let mut clusters: Vec<(Group<'_>, Wall)> = Vec::new();
+        for &actor in group {
+            let joined = clusters.iter().enumerate().find_map(|(index, (members, _))| {
+                let members = [&members[..], &[actor]].concat();
+                // Members that are far apart would need a wall across the links between the other actors.
+                let is_close =
+                    members.iter().any(|it| it.node != actor.node && self.are_neighbors(it, actor));
+                let wall = is_close.then(|| self.enclosure(&members))??;
+                Some((index, (members, wall)))
+            });
+            match joined {
+                Some((index, cluster)) => clusters[index] = cluster,
+                None => clusters.extend(self.enclosure(&[actor]).map(|wall| (vec![actor], wall))),
+            }
+        }
+        clusters.into_iter().map(|(_, wall)| wall).collect()
+    }
+
+    /// Whether no actor is closer to both `a` and `b` than they are to each other.
+    fn are_neighbors(&self, a: &Actor, b: &Actor) -> bool {
+        let distance = a.center.distance(b.center);
+        self.drawing
+            .actors
+            .iter()
+            .all(|it| it.center.distance(a.center).max(it.center.distance(b.center)) >= distance)
+    }
+
+    /// One closed wall around `members`, and around their captions if there is room. Returns `None` if it would also
+    /// enclose another actor, or separate other actors that are wired together.
+    fn enclosure(&self, members: &[&Actor]) -> Option<Wall> {
+        let (painter, half) = (self.painter, self.painter.metrics.pick(4, 3));
+        let is_member = |node: NodeId| members.iter().any(|actor| actor.node == node);
+        let candidate = |(has_captions, padding): (bool, i64)| {
+            let captions = painter.captions.iter().filter(|(node, _)| has_captions && is_member(*node));
+            let corners = members.iter().flat_map(|actor| contour(actor));
+            let hull = convex_hull(corners.chain(captions.flat_map(|(_, area)| area.corners())).collect());
+            let mut others = self.drawing.actors.iter().filter(|actor| !is_member(actor.node));
+            let is_alone = members.len() == 1 && !has_captions;
+            let includes = |actor: &Actor| {
+                let body = actor.body();
+                is_near(&hull, actor.center, padding + body.width.min(body.height) / 4)
+            };
+            (is_alone || !others.any(includes))
+                .then(|| Wall::new(around(&hull, padding, painter.bounds.grown(-half - 1)), half))
+        };
+        let (loose, tight) = painter.metrics.pick((15, 10), (11, 8));
+        let shapes = [(true, loose), (true, tight), (false, loose), (false, tight)];
+        let wall = cheapest(shapes.into_iter().filter_map(candidate), |wall| wall.collisions(painter))?;
+        let is_spread = members.iter().any(|a| {
+            members.len() > 1 && !members.iter().any(|b| a.node != b.node && self.are_neighbors(a, b))
+        });
+        (!is_spread || !self.blocks_a_working_link(&wall) && wall.collisions(painter) == 0).then_some(wall)
+    }
+}
+
+/// The corners of a polygon around an actor's silhouette.
+fn contour(actor: &Actor) -> Vec<Point> {
+    if actor.silhouette != Silhouette::Disc {
+        return actor.body().corners().to_vec();
+    }
+    let radius = actor.body().width / 2 + 4;
+    let point =
+        |angle| actor.center.offset(radius * sine(angle) / 10_000, radius * sine(angle + 900) / 10_000);
+    (0..3_600).step_by(180).map(point).collect()
+}
+
+/// A closed line with rounded corners, `padding` units outside a convex polygon but inside `bounds`.
+fn around(hull: &[Point], padding: i64, bounds: Rect) -> Vec<Point> {
+    let mut points = Vec::new();
+    for (index, &corner) in hull.iter().enumerate() {
+        let (before, after) = (hull[(index + hull.len() - 1) % hull.len()], hull[(index + 1) % hull.len()]);
+        let (from, to) = (corner.beside(corner, before, -1_000), corner.beside(after, corner, -1_000));
+        let shares: &[i64] = if from.distance(to) > 600 { &[0, 330, 670, 1_000] } else { &[500] };
+        points.extend(shares.iter().map(|share| {
+            let at = corner.step(from.towards(to, *share), padding);
+            Point { x: at.x.min(bounds.right()).max(bounds.x), y: at.y.min(bounds.bottom()).max(bounds.y) }
+        }));
+    }
+    points.extend(points.first().copied());
+    points
+}
+
+/// The direction across a straight wall, in ten-thousandths.
+#[derive(Clone, Copy)]
+struct Axis {
+    cos: i64,
+    sin: i64,
+}
+
+impl Axis {
+    fn across(self, point: Point) -> i64 {
+        (point.x * self.cos + point.y * self.sin) / 10_000
+    }
+
+    /// How far an actor extends from its center in this direction.
+    fn radius(self, actor: &Actor) -> i64 {
+        let body = actor.body();
+        if actor.silhouette == Silhouette::Disc {
+            return body.width / 2 + 8;
+        }
+        (body.width * self.cos.abs() + body.height * self.sin.abs()) / 20_000 + 5
+    }
+
+    /// The wall at `position` that extends `overhang` units beyond the outermost of the `lines` that reach it.
+    fn span(self, position: i64, lines: &[Segment], overhang: i64) -> Option<Segment> {
+        let crossings = lines.iter().filter_map(|&[a, b]| {
+            let (from, to) = (self.across(a), self.across(b));
+            let at = ((from < position) != (to < position))
+                .then(|| a.towards(b, (position - from) * 1_000 / (to - from)))?;
+            Some((at.y * self.cos - at.x * self.sin) / 10_000)
+        });
+        Some([crossings.clone().min()? - overhang, crossings.max()? + overhang].map(|along| Point {
+            x: (position * self.cos - along * self.sin) / 10_000,
+            y: (position * self.sin + along * self.cos) / 10_000,
+        }))
+    }
+}

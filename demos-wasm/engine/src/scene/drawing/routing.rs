@@ -1,0 +1,174 @@
+//! Finds paths around actors, tokens, and walls.
+//!
+//! A path depends only on its ends and on the fixed elements, never on the messages, so it stays in place while they move.
+
+use super::painter::Painter;
+use super::token::Shape;
+use super::wall::Wall;
+use super::{Actor, Point, Rect, Token};
+use crate::scene::route::{Path, Route, Segment, distance_to_segment, touches};
+
+/// The distances by which a curve may leave the straight line, in the order in which they are tried.
+const BENDS: [i64; 7] = [12, 24, 38, 54, 74, 100, 132];
+/// A path belongs to the things within this distance of its ends, and need not avoid them.
+const REACH: i64 = 6;
+
+/// A fixed element of a drawing.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Thing {
+    pub(super) area: Rect,
+    pub(super) is_round: bool,
+    /// Whether paths must avoid it. Text has a halo and stays legible on a line, so only walls must avoid text.
+    pub(super) is_solid: bool,
+}
+
+impl Thing {
+    pub(super) fn is_near(&self, segment: Segment, margin: i64) -> bool {
+        touches(segment, self.area.grown(margin))
+            && (!self.is_round
+                || distance_to_segment(self.area.center(), segment) < self.area.width / 2 + margin)
+    }
+}
+
+impl Token {
+    /// Whether the token has a part other than text and bars, so that a line through it would seem to stop there.
+    pub(super) fn is_solid(&self) -> bool {
+        match &self.shape {
+            Shape::Text(_) | Shape::Block(..) => false,
+            Shape::Row(parts) | Shape::Column(parts) => parts.iter().any(Self::is_solid),
+            _ => true,
+        }
+    }
+}
+
+/// One end of a path.
+#[derive(Clone, Copy)]
+pub(super) enum End<'a> {
+    /// The edge of an actor, on the side from which the path arrives.
+    Actor(&'a Actor),
+    Point(Point),
+}
+
+impl End<'_> {
+    fn area(self) -> Rect {
+        match self {
+            Self::Actor(actor) => actor.body(),
+            Self::Point(point) => Rect::around(point, 2 * REACH, 2 * REACH),
+        }
+    }
+
+    fn center(self) -> Point {
+        self.area().center()
+    }
+
+    fn port(self, toward: Point) -> Point {
+        match self {
+            Self::Actor(actor) => actor.port(toward),
+            Self::Point(point) => point,
+        }
+    }
+}
+
+/// The path that ignores all obstacles. Its middle is `bend` units to the right of the straight line.
+pub(super) fn direct([a, b]: [End<'_>; 2], bend: i64) -> Route {
+    if bend == 0 {
+        return Route::straight(a.port(b.center()), b.port(a.center()));
+    }
+    let control = Route::bent(a.center(), b.center(), bend).control;
+    Route { from: a.port(control), control, to: b.port(control) }
+}
+
+impl Painter<'_> {
+    /// Returns a path that avoids `walls` and all unrelated actors and tokens: the [direct] one if it is clear, or else
+    /// a gentle curve, or else the shortest way around. Returns `None` if there is no way.
+    pub(super) fn find_path(&self, ends: [End<'_>; 2], bend: i64, walls: &[Wall]) -> Option<Path> {
+        let is_unrelated = |thing: &&Thing| !ends.iter().any(|end| end.area().overlaps(thing.area));
+        let (solids, labels) = self.things.iter().filter(is_unrelated).partition(|thing| thing.is_solid);
+        let search = Search { ends, solids, labels, walls, bounds: self.bounds };
+        let route = direct(ends, bend);
+        if route.segments().all(|segment| search.is_clear(segment, 1)) {
+            return Some(route.into());
+        }
+        search.curve().map(Path::from).or_else(|| search.detour())
+    }
+
+    /// The path between two ends, which is the direct one if there is no way around the obstacles.
+    pub(super) fn path_between(&self, ends: [End<'_>; 2], bend: i64) -> Path {
+        self.find_path(ends, bend, &[]).unwrap_or_else(|| direct(ends, bend).into())
+    }
+}
+
+struct Search<'a> {
+    ends: [End<'a>; 2],
+    solids: Vec<&'a Thing>,
+    labels: Vec<&'a Thing>,
+    walls: &'a [Wall],
+    bounds: Rect,
+}
+
+impl Search<'_> {
+    fn is_clear(&self, segment: Segment, margin: i64) -> bool {
+        !self.solids.iter().any(|thing| thing.is_near(segment, margin))
+            && !self.walls.iter().any(|wall| wall.is_near(segment))
+    }
+
+    /// The flattest clear curve, on the side where it crosses less text.
+    fn curve(&self) -> Option<Route> {
+        let [a, b] = self.ends;
+        let (from, to, inside) = (a.center(), b.center(), self.bounds.grown(-4));
+        let flattest = |side: i64| {
+            let bends = BENDS.into_iter().take_while(|bend| bend * 2 <= from.distance(to));
+            let mut shapes = bends.flat_map(|bend| [500, 250, 750].map(|along| (bend, along)));
+            shapes.find_map(|(bend, along)| {
+                let control = from.towards(to, along).beside(to, from, 2 * bend * side);
+                let route = Route { from: a.port(control), control, to: b.port(control) };
+                route
+                    .segments()
+                    .all(|it| inside.contains(it[1]) && self.is_clear(it, 5))
+                    .then_some((bend, route))
+            })
+        };
+        let cost = |(bend, route): &(i64, Route)| {
+            self.labels.iter().filter(|label| route.crosses(label.area)).fold(*bend, |cost, _| cost + 40)
+        };
+        [-1, 1].into_iter().filter_map(flattest).min_by_key(cost).map(|(_, route)| route)
+    }
+
+    /// The shortest path past the corners of the obstacles, found with A* search.
+    fn detour(&self) -> Option<Path> {
+        let [a, b] = self.ends;
+        let (nearby, inside) = (a.area().union(b.area()).grown(110), self.bounds.grown(-2));
+        let areas = self.solids.iter().map(|thing| thing.area.grown(8));
+        let corners = areas.chain(self.walls.iter().map(|wall| wall.bounds.grown(8))).flat_map(Rect::corners);
+        let mut points = vec![a.center(), b.center()];
+        points.extend(corners.filter(|at| {
+            let is_at_end = self.ends.iter().any(|end| end.area().grown(10).contains(*at));
+            nearby.contains(*at) && inside.contains(*at) && !is_at_end && self.is_clear([*at, *at], 3)
+        }));
+        // The cost of the best known path to each point, and the previous point on that path.
+        let mut best = vec![(i64::MAX, 0); points.len()];
+        best[0].0 = 0;
+        let mut open: Vec<usize> = (0..points.len()).collect();
+        loop {
+            let reached = open.iter().copied().filter(|index| best[*index].0 < i64::MAX);
+            let current = reached.min_by_key(|index| best[*index].0 + points[*index].distance(points[1]))?;
+            if current == 1 {
+                break;
+            }
+            open.retain(|index| *index != current);
+            for &next in &open {
+                // Each corner adds to the cost, so that a slightly longer path with fewer corners wins.
+                let cost = best[current].0 + points[current].distance(points[next]) + 16;
+                if cost < best[next].0 && self.is_clear([points[current], points[next]], 3) {
+                    best[next] = (cost, current);
+                }
+            }
+        }
+        let (mut corners, mut index) = (Vec::new(), best[1].1);
+        while index != 0 {
+            corners.insert(0, points[index]);
+            index = best[index].1;
+        }
+        Some(Path::rounded(a.port(*corners.first()?), &corners, b.port(*corners.last()?)))
+    }
+}
