@@ -1,13 +1,13 @@
-//! Writes an HTML page with the scene at every pause of a demo's guided runs and missions, for review without a WASM
-//! build.
+//! Writes an HTML page with a demo's scenes, for review without a WASM build.
 //!
-//! `cargo run -p demos-wasm --example frames -- lock [SCENARIO [NAME=VALUE…]] > frames.html`
+//! `cargo run -p demos-wasm --example frames -- [MODE] lock [SCENARIO] [NAME=VALUE…] > frames.html`
 //!
-//! Each frame shows the wide and narrow layouts above its narration. With `--flights` as the first argument, the page
-//! also shows messages halfway to their receivers. With `--check`, the program runs the conformance checks for scenes
-//! and lessons instead.
+//! Each frame shows the wide and narrow layouts above its narration and its problems. [`USAGE`] lists the modes.
 
-use demos::conformance::checks;
+use std::ops::Range;
+
+use demos::conformance::free_play::{ACTIONS, Trial, survey};
+use demos::conformance::{checks, picture};
 use demos::figure::{Figure, find_run};
 use demos::lesson::Solution;
 use demos::player::{Player, parse_settings};
@@ -17,6 +17,13 @@ use demos::scene::Arrangement;
 use demos::sim::Weight;
 use demos::view::Html;
 
+const USAGE: &str = "usage: frames [MODE] DEMO [SCENARIO] [NAME=VALUE…]
+
+Without a mode, shows every pause of the guided runs and missions.
+  --flights       also show messages between the pauses
+  --free SEEDS    show random free play for a seed or a range, such as 3 or 1..4; settings are random unless given
+  --do ACTIONS    show free play after each action, such as request:65:write,play:800,apart:1+3,crash:2,pass
+  --check [SEEDS] run the checks for scenes and lessons, and list all problems of the pictures (default 0..12)";
 const STEPS_MAX: usize = 3_000;
 const STYLE: &str = "body { display: block } \
     section { display: grid; grid-template-columns: repeat(2, max-content); gap: 8px; width: max-content; padding: 8px } \
@@ -31,8 +38,8 @@ fn frame(html: &mut Html, run: &DemoRun, microseconds: u64, caption: &str) {
     put!(html, "<figure class=\"frame\">");
     run.static_picture(Arrangement::Wide, cursor, html);
     run.static_picture(Arrangement::Narrow, cursor, html);
-    let problems = run.scene_problems(cursor).join("; ");
-    put!(html, "<figcaption>{} <mark>{}</mark></figcaption></figure>", caption, problems);
+    let problems: Vec<String> = picture::problems(run, cursor).iter().map(ToString::to_string).collect();
+    put!(html, "<figcaption>{} <mark>{}</mark></figcaption></figure>", caption, problems.join("; "));
 }
 
 /// Draws the opening, every pause, and the end of a guided run.
@@ -64,7 +71,51 @@ fn mission(html: &mut Html, figure: &'static dyn Figure, run: &DemoRun, settings
     }
 }
 
-fn check(figure: &'static dyn Figure) -> Result<(), String> {
+/// Draws the current state of free play, with the actions so far and the narration.
+fn free_frame(html: &mut Html, trial: &Trial) {
+    let (run, story) = (trial.player.run(), trial.player.region("story").into_string());
+    let pieces = story.split('<').filter_map(|tag| tag.split_once('>')).map(|(_, text)| text.trim());
+    let narration = pieces.filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" ");
+    let caption = format!("[{} {}] {narration}", trial.settings, trial.actions.join(","));
+    frame(html, run, trial.player.cursor().saturating_sub(run.now().0 * 1_000), &caption);
+}
+
+/// Draws six frames of a random trial for each seed, and the first frame with each problem.
+fn random_play(figure: &'static dyn Figure, settings: &str, seeds: Range<u64>) -> Result<Html, String> {
+    let (mut html, mut known) = (Html::new(), Vec::new());
+    for seed in seeds {
+        let mut trial = if settings.is_empty() {
+            Trial::random(figure, seed)
+        } else {
+            Trial::new(figure, settings, seed)
+        }?;
+        put!(html, "<section>");
+        for count in 1..=ACTIONS {
+            trial.act_at_random();
+            let mut problems = trial.problems();
+            problems.retain(|problem| !known.iter().any(|other| problem.resembles(other)));
+            if !problems.is_empty() || [4, 7, 10, 12, 14, ACTIONS].contains(&count) {
+                free_frame(&mut html, &trial);
+            }
+            known.extend(problems);
+        }
+        put!(html, "</section>");
+    }
+    Ok(html)
+}
+
+fn scripted_play(figure: &'static dyn Figure, settings: &str, actions: &str) -> Result<Html, String> {
+    let (mut html, mut trial) = (Html::new(), Trial::new(figure, settings, 0)?);
+    put!(html, "<section>");
+    for action in actions.split(',') {
+        trial.act(action);
+        free_frame(&mut html, &trial);
+    }
+    put!(html, "</section>");
+    Ok(html)
+}
+
+fn check(figure: &'static dyn Figure, seeds: Range<u64>) -> Result<(), String> {
     let checks = [
         checks::labels_fit_during_guided_runs,
         checks::labels_fit_under_random_faults,
@@ -76,16 +127,17 @@ fn check(figure: &'static dyn Figure) -> Result<(), String> {
         checks::missions_are_not_completed_by_waiting,
     ];
     let demos = [demos::editor::DemoEntry::Run(figure)];
-    let failures: Vec<String> = checks.iter().filter_map(|check| check(&demos).err()).collect();
+    let mut failures: Vec<String> = checks.iter().filter_map(|check| check(&demos).err()).collect();
+    failures.extend(survey(figure, seeds)?.iter().map(ToString::to_string));
     if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
 }
 
-fn page(figure: &'static dyn Figure, arguments: &[String], shows_flights: bool) -> Result<String, String> {
+fn lessons(figure: &'static dyn Figure, settings: &str, shows_flights: bool) -> Result<Html, String> {
     let scenarios = figure.scenarios().into_iter().map(|scenario| scenario.id);
     let ids = scenarios.chain(figure.missions().into_iter().map(|mission| mission.id));
-    let mut html = Html::new();
-    for id in ids.filter(|id| arguments.first().is_none_or(|wanted| wanted == id)) {
-        let settings = format!("scenario={id};{}", arguments.get(1..).unwrap_or_default().join(";"));
+    let (mut html, wanted) = (Html::new(), parse_settings(settings).scenario);
+    for id in ids.filter(|id| wanted.as_ref().is_none_or(|wanted| wanted == id)) {
+        let settings = format!("scenario={id};{settings}");
         let run = figure.open(&parse_settings(&settings)).map_err(|error| error.to_string())?;
         put!(html, "<section id=\"{}\">", id);
         if run.mission().is_some() {
@@ -95,21 +147,35 @@ fn page(figure: &'static dyn Figure, arguments: &[String], shows_flights: bool) 
         }
         put!(html, "</section>");
     }
-    let link =
-        |name| format!("<link rel=stylesheet href='file://{}/../static/{name}'>", env!("CARGO_MANIFEST_DIR"));
-    let links: String = ["style.css", "demo.css", "drawing.css"].map(link).concat();
-    Ok(format!("<!doctype html><html><meta charset=utf-8>{links}<style>{STYLE}</style>{}", html.as_str()))
+    Ok(html)
+}
+
+fn seeds(text: &str) -> Option<Range<u64>> {
+    match text.split_once("..") {
+        Some((start, end)) => Some(start.parse().ok()?..end.parse().ok()?),
+        None => text.parse().ok().map(|seed| seed..seed + 1),
+    }
 }
 
 fn run(arguments: &[String]) -> Result<(), String> {
-    let flag = arguments.first().map(String::as_str).filter(|first| ["--check", "--flights"].contains(first));
-    let arguments = &arguments[usize::from(flag.is_some())..];
-    let usage = "usage: frames [--check | --flights] DEMO [SCENARIO [NAME=VALUE…]]";
-    let figure = arguments.first().and_then(|id| find_run(id)).ok_or(usage)?;
-    if flag == Some("--check") {
-        return check(figure);
-    }
-    println!("{}", page(figure, &arguments[1..], flag.is_some())?);
+    let (position, figure) =
+        arguments.iter().enumerate().find_map(|(at, id)| Some((at, find_run(id)?))).ok_or(USAGE)?;
+    let mode: Vec<&str> = arguments[..position].iter().map(String::as_str).collect();
+    let field =
+        |it: &String| if it.contains('=') || it.is_empty() { it.clone() } else { format!("scenario={it}") };
+    let settings = arguments[position + 1..].iter().map(field).collect::<Vec<_>>().join(";");
+    let html = match mode[..] {
+        [] | ["--flights"] => lessons(figure, &settings, !mode.is_empty())?,
+        ["--free", range] => random_play(figure, &settings, seeds(range).ok_or(USAGE)?)?,
+        ["--do", actions] => scripted_play(figure, &settings, actions)?,
+        ["--check"] => return check(figure, 0..12),
+        ["--check", range] => return check(figure, seeds(range).ok_or(USAGE)?),
+        _ => return Err(USAGE.to_owned()),
+    };
+    let link =
+        |name| format!("<link rel=stylesheet href='file://{}/../static/{name}'>", env!("CARGO_MANIFEST_DIR"));
+    let links: String = ["style.css", "demo.css", "drawing.css"].map(link).concat();
+    println!("<!doctype html><html><meta charset=utf-8>{links}<style>{STYLE}</style>{}", html.as_str());
     Ok(())
 }
 

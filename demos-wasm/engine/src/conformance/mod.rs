@@ -15,8 +15,12 @@ mod definition;
 #[doc(hidden)]
 pub mod editing;
 mod editors;
+#[doc(hidden)]
+pub mod free_play;
 mod lessons;
 mod missions;
+#[doc(hidden)]
+pub mod picture;
 #[doc(hidden)]
 pub mod playing;
 mod previews;
@@ -84,6 +88,7 @@ macro_rules! conformance {
             every_node_can_be_selected
             labels_fit_during_guided_runs
             labels_fit_under_random_faults
+            pictures_match_the_simulation
             scenes_depend_only_on_the_past
             editor_links_restore_the_document
             editor_exports_can_be_imported

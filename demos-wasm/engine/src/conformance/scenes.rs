@@ -1,5 +1,7 @@
 //! Checks of scenes.
 
+use super::free_play::survey;
+use super::picture::is_arranged;
 use super::playing::below;
 use super::replay::reproduced;
 use super::runner::{each_simulation, ensure, rejected, within};
@@ -106,6 +108,26 @@ fn random_intervention(run: &DemoRun, random: &mut Rng) -> Intervention {
             .get(below(random, requests.len()))
             .map_or(Intervention::Heal, |(request, _)| Intervention::Request(node, *request)),
     }
+}
+
+/// Checks that a drawing is true and legible in both arrangements, at the pauses of its guided runs and during random
+/// free play with random options: messages look like their fates, walls cross exactly the links that are cut, paths
+/// avoid unrelated things, nothing is clipped or covered, and the essential things are drawn.
+///
+/// It applies to drawings that are made of [containers](crate::scene::drawing::Drawing::arrange).
+pub fn pictures_match_the_simulation(demos: &[DemoEntry]) -> Outcome {
+    each_simulation(demos, |figure| {
+        let settings = |id: &str| Settings { scenario: Some(id.to_owned()), ..Settings::default() };
+        let mut runs = figure.scenarios().into_iter().filter_map(|it| figure.open(&settings(it.id)).ok());
+        if !runs.any(|run| is_arranged(&run)) {
+            return Ok(());
+        }
+        let findings = survey(figure, 0..depth(6, 40))?;
+        let strict = findings.iter().filter(|finding| finding.is_arranged);
+        let failures: Vec<String> = strict.map(ToString::to_string).collect();
+        ensure!(failures.is_empty(), "{}", failures.join("\n"));
+        Ok(())
+    })
 }
 
 /// Checks that a scene looks the same after rewinding, which shows that it doesn't depend on later steps.

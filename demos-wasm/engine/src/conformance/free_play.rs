@@ -1,0 +1,216 @@
+//! Seeded random free play. The frame viewer of the built-in demos also uses this module, but it is not a stable interface.
+
+use std::fmt;
+use std::ops::Range;
+
+use super::picture::{Problem, is_arranged, problems};
+use super::playing::below;
+use super::runner::{player, rejected};
+use crate::figure::{Figure, OptionKind};
+use crate::player::{Player, parse_settings};
+use crate::run::DemoRun;
+use crate::sim::{NodeId, Rng};
+
+/// The number of actions in a random trial.
+pub const ACTIONS: usize = 16;
+const GUIDED_STEPS_MAX: usize = 3_000;
+
+/// The player in free play, and what was done to it.
+pub struct Trial {
+    /// The scenario and the options, as in a link.
+    pub settings: String,
+    /// The actions so far.
+    pub actions: Vec<String>,
+    /// The player.
+    pub player: Player,
+    random: Rng,
+}
+
+impl Trial {
+    /// Opens free play with settings such as `scenario=pause;nodes=5`.
+    ///
+    /// # Errors
+    /// If the demo rejects the settings.
+    pub fn new(figure: &'static dyn Figure, settings: &str, seed: u64) -> Result<Self, String> {
+        let mut player = player(figure, parse_settings(settings))?;
+        player.handle("free-play", "");
+        Ok(Self { settings: settings.to_owned(), actions: Vec::new(), player, random: Rng::new(seed) })
+    }
+
+    /// Opens free play with a random scenario and random options. Seed 0 has the default settings.
+    ///
+    /// # Errors
+    /// If the demo rejects its default settings.
+    pub fn random(figure: &'static dyn Figure, seed: u64) -> Result<Self, String> {
+        let mut random = Rng::new(!seed);
+        let mut attempts = (0..20).filter(|_| seed != 0).map(|_| random_settings(figure, &mut random));
+        let settings = attempts.find(|settings| figure.validate(&parse_settings(settings)).is_ok());
+        Self::new(figure, &settings.unwrap_or_default(), seed)
+    }
+
+    /// Performs a player's command such as `crash:2`, or else `play:MS`, which plays for that much real time, or
+    /// `apart:1+3`, which partitions these nodes from the others.
+    pub fn act(&mut self, action: &str) {
+        let player = &mut self.player;
+        match action.split_once(':') {
+            Some(("play", time)) if time.parse::<u32>().is_ok() => {
+                if !player.is_playing() && player.run().next_at().is_some() {
+                    player.handle("play", "");
+                }
+                player.advance(time.parse().unwrap_or(0) * 1_000);
+            }
+            Some(("apart", codes)) => {
+                for (position, node) in player.run().roster().ids().enumerate() {
+                    let is_listed = codes.split('+').any(|code| code == node.code().to_string());
+                    player.handle(&format!("group:{position}"), if is_listed { "1" } else { "0" });
+                }
+                player.handle("partition:groups", "");
+            }
+            _ => drop(player.handle(action, "")),
+        }
+        self.actions.push(action.to_owned());
+    }
+
+    /// Performs a random action. Every second one lets time pass.
+    pub fn act_at_random(&mut self) {
+        let (run, random) = (self.player.run(), &mut self.random);
+        let action = if self.actions.len().is_multiple_of(2) {
+            random_action(run, random)
+        } else {
+            match below(random, 6) {
+                0 => "step".to_owned(),
+                1 | 2 => "pass".to_owned(),
+                _ => format!("play:{}", 100 * random.within(&(2..=50))),
+            }
+        };
+        self.act(&action);
+    }
+
+    /// The problems of the current picture.
+    pub fn problems(&self) -> Vec<Problem> {
+        problems(self.player.run(), self.player.cursor())
+    }
+}
+
+fn pick<'a, T>(random: &mut Rng, items: &'a [T]) -> Option<&'a T> {
+    items.get(below(random, items.len()))
+}
+
+fn random_settings(figure: &dyn Figure, random: &mut Rng) -> String {
+    let mut scenarios = figure.scenarios();
+    scenarios.retain(|scenario| !figure.superseded_runs().contains(&scenario.id));
+    let mut fields: Vec<String> =
+        pick(random, &scenarios).map(|it| format!("scenario={}", it.id)).into_iter().collect();
+    for option in figure.options() {
+        let values = match option.kind {
+            OptionKind::Integer { min, max, .. } => {
+                [min, max, min.saturating_add_unsigned(random.within(&(0..=max.abs_diff(min))))]
+                    .map(|it| it.to_string())
+                    .to_vec()
+            }
+            OptionKind::Flag { .. } => vec!["true".to_owned(), "false".to_owned()],
+            OptionKind::Choice { values } => values.iter().map(|value| (*value).to_owned()).collect(),
+        };
+        let is_changed = random.chance(if figure.main_option() == Some(option.name) { 70 } else { 35 });
+        fields.extend(
+            pick(random, &values).filter(|_| is_changed).map(|value| format!("{}={value}", option.name)),
+        );
+    }
+    fields.join(";")
+}
+
+fn random_action(run: &DemoRun, random: &mut Rng) -> String {
+    let nodes: Vec<NodeId> = run.roster().ids().collect();
+    let [a, b] = [(); 2].map(|()| pick(random, &nodes).copied().unwrap_or(NodeId(0)));
+    let message = pick(random, &run.cluster().flights()).map(|(id, ..)| id.0);
+    let down = nodes.iter().find(|node| !run.is_up(**node));
+    match (below(random, 24), message, down) {
+        (0..=2, _, Some(node)) => format!("restart:{}", node.code()),
+        (0 | 1, ..) => format!("crash:{}", a.code()),
+        (3, ..) => format!("{}:{}", if run.is_paused(a) { "resume" } else { "pause" }, a.code()),
+        (4..=7, ..) if run.links().any_broken() => "heal".to_owned(),
+        (4 | 5 | 8, ..) => format!("isolate:{}", a.code()),
+        (6 | 7, ..) => {
+            let group = nodes.iter().filter(|node| **node == a || **node != b && random.chance(40));
+            format!("apart:{}", group.map(|node| node.code().to_string()).collect::<Vec<_>>().join("+"))
+        }
+        (9, ..) if a != b => {
+            format!("{}:{}:{}", if random.chance(60) { "cut-both" } else { "cut" }, a.code(), b.code())
+        }
+        (10..=12, Some(id), _) => format!("drop:{id}"),
+        (13, Some(id), _) => format!("{}:{id}", if random.chance(50) { "hold" } else { "duplicate" }),
+        _ => {
+            let request = |node: &NodeId| {
+                let code = node.code();
+                run.requests(*node).into_iter().map(move |(id, _)| format!("request:{code}:{id}"))
+            };
+            let requests: Vec<String> = nodes.iter().flat_map(request).collect();
+            pick(random, &requests).cloned().unwrap_or_else(|| "step".to_owned())
+        }
+    }
+}
+
+/// A problem, and the shortest way to it that was found.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Finding {
+    /// The problem.
+    pub problem: Problem,
+    /// Whether the picture was made of containers.
+    pub is_arranged: bool,
+    /// The settings, and the step or the actions after which the problem appears.
+    pub place: String,
+}
+
+impl fmt::Display for Finding {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{}\n  in {}\n  help: {}", self.problem, self.place, self.problem.help)
+    }
+}
+
+/// Lists the distinct problems at the pauses of the guided runs, and in one random trial for each seed.
+///
+/// # Errors
+/// If the demo rejects its own settings.
+pub fn survey(figure: &'static dyn Figure, seeds: Range<u64>) -> Result<Vec<Finding>, String> {
+    let mut findings: Vec<Finding> = Vec::new();
+    let mut examine = |run: &DemoRun, cursor: u64, place: String| {
+        for problem in problems(run, cursor) {
+            let finding = Finding { problem, is_arranged: is_arranged(run), place: place.clone() };
+            let is_same = |it: &&mut Finding| {
+                it.problem.resembles(&finding.problem) && it.is_arranged == finding.is_arranged
+            };
+            match findings.iter_mut().find(is_same) {
+                Some(known) if known.place.len() > place.len() => *known = finding,
+                Some(_) => {}
+                None => findings.push(finding),
+            }
+        }
+    };
+    for scenario in figure.scenarios() {
+        let mut run = figure.open(&parse_settings(&format!("scenario={}", scenario.id))).map_err(rejected)?;
+        loop {
+            if run.position() == run.opening()
+                || run.records().last().is_some_and(|record| record.note.is_some())
+            {
+                examine(
+                    &run,
+                    run.now().0 * 1_000,
+                    format!("the guided run `{}`, at step {}", scenario.id, run.position()),
+                );
+            }
+            if !run.is_guided() || run.position() >= GUIDED_STEPS_MAX || !run.forward() {
+                break;
+            }
+        }
+    }
+    for seed in seeds {
+        let mut trial = Trial::random(figure, seed)?;
+        for _ in 0..ACTIONS {
+            trial.act_at_random();
+            let place = format!("free play with `{}`, after `{}`", trial.settings, trial.actions.join(","));
+            examine(trial.player.run(), trial.player.cursor(), place);
+        }
+    }
+    Ok(findings)
+}

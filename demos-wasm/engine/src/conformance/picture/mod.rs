@@ -1,0 +1,141 @@
+//! Compares what a drawing painted with the simulation. The frame viewer of the built-in demos also uses this module, but
+//! it is not a stable interface.
+//!
+//! The rules read only the painter's [`Geometry`] and the run, and share no code with the layout.
+
+mod messages;
+mod overlap;
+mod shapes;
+#[cfg(test)]
+mod tests;
+mod walls;
+
+use std::fmt;
+
+use crate::run::DemoRun;
+use crate::scene::Arrangement;
+use crate::scene::drawing::Rect;
+use crate::scene::drawing::geometry::{Area, AreaKind, Geometry, Stroke, StrokeKind};
+use crate::sim::{MessageId, NodeId};
+
+/// Something that a picture gets wrong.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Problem {
+    /// What is wrong.
+    pub description: String,
+    /// What the demo's author can change.
+    pub help: &'static str,
+    /// The arrangement that has the problem.
+    pub arrangement: Arrangement,
+}
+
+impl Problem {
+    /// Whether two problems differ only in numbers, such as those of nodes.
+    pub fn resembles(&self, other: &Self) -> bool {
+        let letters = |problem: &Self| problem.description.replace(|it: char| it.is_ascii_digit(), "");
+        self.arrangement == other.arrangement && letters(self) == letters(other)
+    }
+}
+
+impl fmt::Display for Problem {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{} ({})", self.description, self.arrangement.class())
+    }
+}
+
+/// The problems of a run's picture at time `cursor`, in microseconds, in both arrangements.
+pub fn problems(run: &DemoRun, cursor: u64) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    for arrangement in [Arrangement::Wide, Arrangement::Narrow] {
+        let Some(layout) = run.layout(cursor, arrangement) else { break };
+        let mut frame = Frame::new(run, cursor, &layout.geometry, layout.bounds);
+        for description in layout.problems() {
+            frame.report(description, overlap::HELP);
+        }
+        for (description, help) in frame.check() {
+            let problem = Problem { description, help, arrangement };
+            if !problems.contains(&problem) {
+                problems.push(problem);
+            }
+        }
+    }
+    problems
+}
+
+/// Whether containers place the contents of the run's picture, so that it must pass every rule.
+pub fn is_arranged(run: &DemoRun) -> bool {
+    run.layout(run.now().0 * 1_000, Arrangement::Wide).is_some_and(|layout| layout.geometry.is_arranged)
+}
+
+/// One arrangement of one instant, and the problems found in it so far.
+struct Frame<'a> {
+    run: &'a DemoRun,
+    /// The time shown, in milliseconds.
+    now: u64,
+    areas: &'a [Area],
+    strokes: &'a [Stroke],
+    bounds: Rect,
+    found: Vec<(String, &'static str)>,
+}
+
+impl<'a> Frame<'a> {
+    fn new(run: &'a DemoRun, cursor: u64, geometry: &'a Geometry, bounds: Rect) -> Self {
+        let Geometry { areas, strokes, .. } = geometry;
+        Self { run, now: cursor / 1_000, areas, strokes, bounds, found: Vec::new() }
+    }
+
+    fn check(mut self) -> Vec<(String, &'static str)> {
+        self.check_messages();
+        self.check_walls();
+        self.check_paths();
+        self.check_areas();
+        self.found
+    }
+
+    fn report(&mut self, description: String, help: &'static str) {
+        self.found.push((self.run.cluster().in_words(description), help));
+    }
+
+    /// The actors that are drawn, other than a hidden one.
+    fn actors(&self) -> Vec<(NodeId, Rect)> {
+        let actor = |area: &Area| match area.kind {
+            AreaKind::Actor { node, .. } if self.run.cluster().hidden() != Some(node) => {
+                Some((node, area.rect))
+            }
+            _ => None,
+        };
+        self.areas.iter().filter_map(actor).collect()
+    }
+
+    /// The sender and the receiver of a message.
+    fn nodes_of(&self, id: MessageId) -> Option<[NodeId; 2]> {
+        self.run.flights().get(id.index()).map(|record| [record.from, record.to])
+    }
+
+    fn message_name(&self, id: MessageId) -> String {
+        self.nodes_of(id)
+            .map_or("a message".to_owned(), |[from, to]| format!("a message from {from} to {to}"))
+    }
+
+    fn area_name(&self, area: &Area) -> String {
+        match area.kind {
+            AreaKind::Actor { .. } => area.text.clone(),
+            AreaKind::Caption(_) => format!("the caption of {}", area.text),
+            AreaKind::Token(_) => format!("the token “{}”", area.text),
+            AreaKind::Label | AreaKind::Text => format!("“{}”", area.text),
+            AreaKind::Badge => format!("the badge “{}”", area.text),
+            AreaKind::Payload(..) => format!("the payload “{}”", area.text),
+            AreaKind::Marker(id, _) => format!("the marker of {}", self.message_name(id)),
+        }
+    }
+
+    fn stroke_name(&self, stroke: &Stroke) -> String {
+        match stroke.kind {
+            StrokeKind::Wire { a, b, .. } => format!("the wire between {a} and {b}"),
+            StrokeKind::Trail { id, .. } => format!("the path of {}", self.message_name(id)),
+            StrokeKind::Arrow => "an arrow".to_owned(),
+            StrokeKind::Boundary | StrokeKind::Wall | StrokeKind::CellWall => "a wall".to_owned(),
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! Rules for walls: they cross exactly the links that are cut, and cover nothing.
+
+use super::Frame;
+use super::shapes::{self, Segment};
+use crate::scene::drawing::geometry::{AreaKind, Look, StrokeKind};
+use crate::scene::drawing::{Point, Rect};
+use crate::sim::NodeId;
+
+const HELP: &str = "leave more space around the actors and their captions, and remove `suggest_wall`, `Wire::bend`, and \
+    `Wire::ends`, so that the engine can place the wall and the wires.";
+
+impl Frame<'_> {
+    pub(super) fn check_walls(&mut self) {
+        let (walls, boundaries) = (self.segments(StrokeKind::Wall), self.segments(StrokeKind::Boundary));
+        let cells = self.segments(StrokeKind::CellWall);
+        if !(walls.is_empty() && cells.is_empty()) && !self.has_cut() {
+            self.report("a wall is drawn, but no link is cut".to_owned(), HELP);
+        }
+        if shapes::length(&walls) * 2 < shapes::length(&boundaries) {
+            self.report("most of a wall is missing, because it has no room".to_owned(), HELP);
+        }
+        self.check_crossings(&walls, &boundaries);
+        if cells.is_empty() {
+            self.check_separation(&boundaries);
+        }
+        let points = shapes::samples(&walls);
+        for area in self.areas {
+            let is_movable = matches!(area.kind, AreaKind::Badge | AreaKind::Marker(..));
+            if !is_movable && points.iter().any(|at| shapes::contains(area, 0, *at)) {
+                self.report(format!("a wall covers {}", self.area_name(area)), HELP);
+            }
+        }
+    }
+
+    fn segments(&self, kind: StrokeKind) -> Vec<Segment> {
+        self.strokes.iter().filter(|stroke| stroke.kind == kind).flat_map(|it| it.segments.clone()).collect()
+    }
+
+    fn is_up(&self, from: NodeId, to: NodeId) -> bool {
+        self.run.links().get(from, to).up
+    }
+
+    fn has_cut(&self) -> bool {
+        let ids = || self.run.roster().ids();
+        ids().any(|from| ids().any(|to| !self.is_up(from, to)))
+    }
+
+    fn check_crossings(&mut self, walls: &[Segment], boundaries: &[Segment]) {
+        let hidden = self.run.cluster().hidden();
+        for stroke in self.strokes {
+            let crosses = || shapes::cross(&stroke.segments, walls);
+            let fault = match stroke.kind {
+                StrokeKind::Wire { a, b, looks_cut } => {
+                    let is_cut =
+                        !(self.is_up(a, b) && self.is_up(b, a) || [Some(a), Some(b)].contains(&hidden));
+                    match is_cut {
+                        true if !looks_cut => "is cut, but looks intact",
+                        true if !shapes::cross(&stroke.segments, boundaries) => "is cut, but crosses no wall",
+                        false if looks_cut => "works, but looks cut",
+                        false if crosses() => "works, but crosses a wall",
+                        _ => continue,
+                    }
+                }
+                StrokeKind::Trail { look: Look::Lost, .. } if crosses() => "continues past a wall",
+                StrokeKind::Trail { .. } if crosses() => "passes through a wall",
+                StrokeKind::Arrow if crosses() && self.joins_actors(&stroke.segments) => {
+                    "joins two actors through a wall"
+                }
+                _ => continue,
+            };
+            self.report(format!("{} {fault}", self.stroke_name(stroke)), HELP);
+        }
+    }
+
+    fn joins_actors(&self, line: &[Segment]) -> bool {
+        let is_at_actor =
+            |end: &Point| self.actors().iter().any(|(_, body)| body.overlaps(Rect::around(*end, 24, 24)));
+        shapes::ends(line).is_some_and(|ends| ends.iter().all(is_at_actor))
+    }
+
+    /// A wall must stand between any two actors that can't reach each other, even through other actors.
+    fn check_separation(&mut self, boundaries: &[Segment]) {
+        let actors = if self.has_cut() { self.actors() } else { Vec::new() };
+        for (index, &(a, from)) in actors.iter().enumerate() {
+            let mut reached = vec![a];
+            let is_next = |reached: &[NodeId], node: NodeId| {
+                !reached.contains(&node)
+                    && reached.iter().any(|it| self.is_up(*it, node) || self.is_up(node, *it))
+            };
+            while let Some((node, _)) = actors.iter().find(|(node, _)| is_next(&reached, *node)) {
+                reached.push(*node);
+            }
+            for &(b, to) in actors[..index].iter().filter(|(b, _)| !reached.contains(b)) {
+                if !shapes::cross(&[[from.center(), to.center()]], boundaries) {
+                    self.report(format!("a partition separates {b} from {a}, but no wall does"), HELP);
+                }
+            }
+        }
+    }
+}
