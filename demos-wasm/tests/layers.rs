@@ -23,6 +23,9 @@ const LAYERS: [&str; 14] = [
     "run",
 ];
 
+/// A re-export that keeps a released path working. Its module doesn't use the item.
+const RELEASED_PATH: &str = "pub use crate::scene::draw_ring as draw;";
+
 /// The folders that only group modules, which the crate's root re-exports.
 const GROUPS: [&str; 4] = ["configuration", "properties", "running", "wording"];
 
@@ -56,7 +59,8 @@ fn no_module_uses_one_above_it() {
     for (file, name) in files.iter().zip(&modules) {
         let Some(layer) = LAYERS.iter().position(|layer| layer == name) else { continue };
         let text = std::fs::read_to_string(file).unwrap();
-        for line in text.lines().filter(|line| !line.trim_start().starts_with("//")) {
+        let is_exempt = |line: &str| line.trim_start().starts_with("//") || line == RELEASED_PATH;
+        for line in text.lines().filter(|line| !is_exempt(line)) {
             for path in line.split("crate::").skip(1) {
                 let used =
                     path.split(|letter: char| !letter.is_alphanumeric() && letter != '_').next().unwrap();

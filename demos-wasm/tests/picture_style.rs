@@ -31,9 +31,9 @@ fn style() -> String {
         let is_nested = depth > 0;
         depth = (depth + rule.matches('{').count()).saturating_sub(rule.matches('}').count());
         !is_nested
-            && [".demo-scene ", ".demo-ring ", ".demo-drawing ", ".c-"].iter().any(|start| rule.starts_with(start))
+            && [".demo-ring ", ".demo-drawing ", ".c-"].iter().any(|start| rule.starts_with(start))
             // Skip the rules that set the drawing's size in the page.
-            && ![".demo-ring {", ".demo-scene {", ".demo-drawing {"].iter().any(|root| rule.starts_with(root))
+            && ![".demo-ring {", ".demo-drawing {"].iter().any(|root| rule.starts_with(root))
             && ![":hover", ":focus", "[data-do]"].iter().any(|live| rule.contains(live))
     };
     let rules: Vec<String> = RULES.lines().filter(applies_to_preview).map(resolve).collect();

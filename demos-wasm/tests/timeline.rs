@@ -80,7 +80,7 @@ fn the_pages_of_a_long_run_are_bounded_and_reach_its_start() {
 #[test]
 fn the_faults_of_a_hidden_node_look_alike() {
     let shown = |settings: &str, fault: &str| {
-        let mut player = lab("failure-detector", settings, &["free-play", "pass"]);
+        let mut player = lab("failure-detector", settings, &["pass"]);
         let hidden = player.run().cluster().hidden().map_or(2, |node| node.code());
         player.handle(&format!("{fault}:{hidden}"), "");
         player.handle("pass", "");

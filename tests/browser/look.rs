@@ -479,7 +479,7 @@ fn marks_differ_by_shape_with_and_without_forced_colors() {
             browser.prefer("forced-colors", colors).await;
             open(&browser, &server, "raft-election").await;
             browser.open_lab().await;
-            // This built-in demo has no `demo-scene`, which only authors' demos use, so wait for its drawing and
+            // This built-in demo has no `demo-scene`, which only earlier packs draw, so wait for its drawing and
             // timeline instead.
             browser
                 .until("document.querySelector('svg.demo-drawing') && document.querySelector('svg.timeline')")

@@ -49,7 +49,7 @@ fn play_and_edit_scaffold(site: &Starter) {
         // narration.
         browser.until(&format!("{FIGURE}.innerText.includes('S2 holds token 2, so only S2')")).await;
         // A button on a node's card must send its request without selecting the node.
-        let pass = "document.querySelector('.demo-scene [data-do=\"request:2:pass\"]')";
+        let pass = "document.querySelector('.demo-drawing [data-do=\"request:2:pass\"]')";
         browser.until(pass).await;
         browser.script(&format!("{pass}.focus()")).await;
         browser.press(" ").await;

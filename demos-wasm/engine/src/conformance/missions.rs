@@ -43,7 +43,7 @@ fn highlight_markers(figure: &dyn Figure, mission: MissionInfo) -> Result<Vec<St
 
 /// Whether `picture` highlights a node as evidence. Only a custom picture, which isn't a scene, may ignore evidence.
 fn highlights_a_node(figure: &dyn Figure, mission: MissionInfo, picture: &str) -> Result<bool, String> {
-    if ["<svg class=\"demo-scene", "<svg class=\"demo-drawing"].iter().any(|tag| picture.contains(tag)) {
+    if picture.contains("<svg class=\"demo-drawing") {
         let mut classes = picture.split("<g class=\"node ").skip(1).filter_map(|rest| rest.split('"').next());
         return Ok(classes.any(|list| list.split(' ').any(|class| class == "evidence")));
     }

@@ -68,7 +68,7 @@ pub fn previews_show_every_node(demos: &[DemoEntry]) -> Outcome {
         let preview = preview(DemoEntry::Run(figure), &settings, None, None, None).map_err(rejected)?;
         let nodes = figure.open(&settings).map_err(rejected)?.roster().len();
         let mut pictures: Vec<&str> = preview.stage.split("<svg class=\"demo-drawing").skip(1).collect();
-        let min_count = if pictures.is_empty() { nodes } else { 1 };
+        let min_count = if pictures.is_empty() || preview.stage.contains(" stacked\"") { nodes } else { 1 };
         pictures.extend(pictures.is_empty().then_some(&*preview.stage));
         for picture in pictures {
             let drawn = picture.matches("class=\"node").count();

@@ -52,8 +52,10 @@ pub fn every_node_can_be_selected(demos: &[DemoEntry]) -> Outcome {
         let picture = picture(&run);
         for node in run.roster().ids() {
             let count = picture.matches(&format!("data-do=\"select:{}\"", node.code())).count();
-            let is_omitted =
-                count == 0 && picture.contains("demo-drawing") && picture.contains("data-do=\"select:");
+            let is_omitted = count == 0
+                && !picture.contains(" stacked\"")
+                && picture.contains("demo-drawing")
+                && picture.contains("data-do=\"select:");
             ensure!(
                 count == 1 || is_omitted,
                 "{node} appears {count} times in the picture\nhelp: readers inject faults by selecting a node, so give each node one \

@@ -2,18 +2,15 @@
 
 use super::{Demo, Frame, Moment};
 use crate::names::Names;
-use crate::scene::drawing::{Actor, Icon, Style, Token};
+use crate::scene::drawing::{Actor, Icon, Token};
 use crate::scene::{Color, Scene};
 use crate::sim::{NodeId, TimerId};
-use crate::view::node_view::{Block, BlockState, NodeStyle};
-use crate::view::ring::Overlay;
+use crate::view::ring::{NodeMark, Overlay};
 use crate::view::{Html, RenderContext};
 
 /// The maximum length of a caption, in characters. A longer caption is used only if the node has no shorter
 /// alternative.
 const CAPTION_MAX: i64 = 18;
-/// The maximum number of recent log entries that a node shows.
-const ENTRIES_MAX: usize = 6;
 
 /// A sentinel overlay that marks the frame that [`has_picture`] passes to [`Demo::picture`]. It is recognized by
 /// pointer equality.
@@ -73,42 +70,16 @@ fn peer<D: Demo>(moment: &Moment<'_, D>, id: NodeId) -> Actor {
     let node = moment.world.node(id);
     let has_acted = moment.log.records.last().is_some_and(|record| record.node == Some(id));
     let view = if has_acted { D::view_after_step(moment.ghost, node) } else { D::view(node) };
-    let own_color = D::COLORS.iter().find(|(other, _)| *other == id).map(|(_, color)| *color);
-    let color = own_color.unwrap_or(match view.look {
-        NodeStyle::Leading => Color::Teal,
-        NodeStyle::Busy => Color::Gold,
-        NodeStyle::Asking => Color::Purple,
-        NodeStyle::Client => Color::Blue,
-        NodeStyle::Plain | NodeStyle::Outside | NodeStyle::Hidden => Color::Gray,
-    });
     let timer = node.timers().next().filter(|timer: &TimerId| timer.0 < D::TIMERS_SHOWN && !id.is_client());
-    let mut actor = Actor::peer(id)
-        .color(color)
-        .filled(view.look == NodeStyle::Leading)
-        .dashed(view.look == NodeStyle::Outside)
-        .timer(timer.and_then(|timer| moment.log.countdown(id, timer)));
+    let (class, caption) = (view.look.class(), view.caption(CAPTION_MAX).to_owned());
+    let mark = NodeMark { class, caption, inside: view.inside, log: view.log, ..NodeMark::hidden(id) };
+    let mut actor = mark.actor().timer(timer.and_then(|timer| moment.log.countdown(id, timer)));
+    if let Some((_, color)) = D::COLORS.iter().find(|(other, _)| *other == id) {
+        actor = actor.color(*color);
+    }
     if let Some((_, name)) = D::NAMES.iter().find(|(other, _)| *other == id) {
         // Show the name as it was declared, without capitalizing it, to match the ring picture.
         actor = actor.short_name(*name);
     }
-    for line in [view.caption(CAPTION_MAX), &view.inside].into_iter().filter(|line| !line.is_empty()) {
-        actor = actor.status(line);
-    }
-    if view.log.is_empty() { actor } else { actor.status(log(&view.log)) }
-}
-
-/// Draws the latest entries of a log as a row of blocks. Committed entries are solid, and a count replaces the older
-/// entries.
-fn log(entries: &[Block]) -> Token {
-    let (earlier, latest) = entries.split_at(entries.len().saturating_sub(ENTRIES_MAX));
-    let block = |entry: &Block| {
-        let block = Token::block(11, 11).color(Color::nth(entry.group as usize));
-        match entry.state {
-            BlockState::Committed | BlockState::Snapshot => block,
-            BlockState::Stored => block.style(Style::Outline),
-            BlockState::Erased => block.style(Style::Dashed).struck(),
-        }
-    };
-    let count = (!earlier.is_empty()).then(|| Token::note(format!("{} +", earlier.len())));
-    Token::row(count.into_iter().chain(latest.iter().map(block))).gap(3).min_size(0, 17)
+    actor
 }

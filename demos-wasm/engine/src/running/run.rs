@@ -9,7 +9,7 @@ use crate::invariant::{InvariantInfo, violation_message};
 use crate::lesson::{Choice, Judgement, MissionInfo, MissionStatus, QuestionInfo, ScenarioText};
 use crate::liveness::LivenessStatus;
 use crate::names::Names;
-use crate::scene::{Arrangement, EventLog, Layout, Scene, Stage};
+use crate::scene::{Arrangement, EventLog, Layout, Nodes, Scene, Stage};
 use crate::settings::Values;
 use crate::sim::cluster::{Cluster, Progress};
 use crate::sim::history::{Record, Violation};
@@ -147,6 +147,24 @@ pub struct RunFingerprint {
     pub states: u64,
 }
 
+impl Nodes for DemoRun {
+    fn is_up(&self, node: NodeId) -> bool {
+        self.cluster().is_up(node)
+    }
+
+    fn has_unsynced_writes(&self, node: NodeId) -> bool {
+        self.cluster().has_unsynced_writes(node)
+    }
+
+    fn has_cues(&self) -> bool {
+        self.cluster().cues() > 0
+    }
+
+    fn accepts(&self, node: NodeId, request: CommandId) -> bool {
+        self.requests(node).iter().any(|(offer, _)| *offer == request)
+    }
+}
+
 impl DemoRun {
     /// The fingerprint of the first `steps` recorded steps.
     pub fn fingerprint(&self, steps: usize) -> RunFingerprint {
@@ -250,7 +268,7 @@ impl DemoRun {
         };
         let cluster = self.cluster();
         let scene = cluster.scene(log);
-        (!scene.is_empty()).then(|| (scene, Stage { log, cluster, view, hidden: cluster.hidden() }))
+        (!scene.is_empty()).then(|| (scene, Stage { log, cluster: self, view, hidden: cluster.hidden() }))
     }
 
     pub(crate) fn layout(&self, cursor: u64, arrangement: Arrangement) -> Option<Layout> {
@@ -272,12 +290,6 @@ impl DemoRun {
             problems.extend(found.into_iter().map(|problem| format!("{problem} ({})", arrangement.class())));
         }
         problems
-    }
-
-    /// Whether the scene is a drawing rather than panels or the default picture.
-    pub(crate) fn has_drawing(&self) -> bool {
-        let view = self.context(self.now().0 * 1_000, None, false, &NO_OVERLAY);
-        self.staged(view, Arrangement::Wide).is_some_and(|(scene, _)| scene.is_drawing())
     }
 
     /// Whether the demo defines the current scene, instead of using the default scene or a picture.

@@ -1,11 +1,8 @@
 //! A chart of values over time, for a drawing or as a panel.
 
 use super::text::text_width;
-use super::{Align, Color, Diagram, Rect, Text, Tone, duration, join};
+use super::{Align, Color, Rect, duration, join};
 use crate::view::geometry::Point;
-
-/// The height of a chart that is shown as a panel.
-const PANEL_HEIGHT: i64 = 140;
 
 /// A chart of values over simulated time, such as the number of nodes that have heard a rumor.
 ///
@@ -186,41 +183,6 @@ fn scale(part: u64, whole: u64, length: i64) -> i64 {
 fn round_up(value: u64) -> u64 {
     let mut steps = (0..19).flat_map(|exponent| [1, 2, 5].map(|digit| digit * 10_u64.pow(exponent)));
     steps.find(|step| *step >= value).unwrap_or(value)
-}
-
-fn tone(color: Color) -> Tone {
-    match color {
-        Color::Ink => Tone::Neutral,
-        Color::Gray => Tone::Muted,
-        Color::Green => Tone::Good,
-        Color::Red => Tone::Bad,
-        Color::Blue => Tone::Info,
-        Color::Gold => Tone::Warn,
-        Color::Purple => Tone::Group(3),
-        Color::Teal => Tone::Group(4),
-        Color::Pink => Tone::Group(5),
-    }
-}
-
-impl From<Chart> for super::Panel {
-    fn from(chart: Chart) -> Self {
-        let plot = chart.plot(Rect::new(super::MARGIN, 0, super::INNER, PANEL_HEIGHT), 12);
-        let mut diagram = Diagram::new(PANEL_HEIGHT, chart.spoken());
-        let pair = |point: Point| (point.x, point.y);
-        for [from, to] in plot.guides {
-            diagram.line(pair(from), pair(to), Tone::Muted, true);
-        }
-        for Curve { color, points, .. } in plot.curves {
-            for ends in points.windows(2) {
-                diagram.line(pair(ends[0]), pair(ends[1]), tone(color), false);
-            }
-        }
-        for Label { text, at, align, color } in plot.labels {
-            let text = Text::new(text).tone(tone(color));
-            diagram.text(pair(at), align, if color == Color::Gray { text } else { text.bold() });
-        }
-        Self::Diagram(diagram)
-    }
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! The scene kit. A demo describes what to show as data, and the engine lays it out, animates it and describes it to screen readers.
 //!
 //! A [`Scene`] is either a [`drawing`], which has a wide and a narrow arrangement and shows things, or a vertical stack of panels,
-//! which need no coordinates:
+//! which need no coordinates. The engine converts the stack to a drawing that has only a narrow arrangement.
 //!
 //! | Panel | Shows | The engine adds |
 //! |---|---|---|
@@ -27,92 +27,43 @@
 //! ```
 
 mod arrangement;
-mod canvas;
-mod card;
 mod chart;
 mod color;
-mod diagram;
 pub mod drawing;
-mod grid;
-mod item;
 mod log;
-mod network;
+mod panels;
 mod rect;
 mod route;
-mod sequence;
+mod stage;
 #[cfg(test)]
 mod tests;
 mod text;
-mod timeline;
 
 pub use crate::sim::{Fact, Logged};
 pub use arrangement::Arrangement;
-pub(crate) use canvas::Stage;
-pub use card::{Card, Device};
 pub use chart::Chart;
 pub use color::Color;
-pub use diagram::Diagram;
-pub use grid::{Grid, GridRow};
-pub use item::Item;
 pub use log::{EventLog, Outage, OutageKind, duration};
-pub use network::Network;
-pub use sequence::Sequence;
+#[doc(hidden)]
+pub use panels::draw_ring;
+pub use panels::{Card, Device, Diagram, Grid, GridRow, Item, Network, Panel, Sequence, Timeline, Track};
+pub(crate) use stage::{Nodes, Stage};
 pub(crate) use text::text_width;
 pub use text::{Align, Text, Tone};
-pub use timeline::{Timeline, Track};
 
-use crate::put;
 use crate::sim::{MessageId, NodeId};
 use crate::view::Html;
 use crate::view::geometry::Point;
-use canvas::Canvas;
 use drawing::Drawing;
 use rect::Rect;
 
 /// The width of a scene of panels, in scene units.
 pub const WIDTH: i64 = 384;
-/// The empty margin on each side.
-const MARGIN: i64 = 8;
-/// The width available to panels.
-const INNER: i64 = WIDTH - 2 * MARGIN;
-/// The vertical gap between panels.
-const PANEL_GAP: i64 = 8;
-
-/// One section of a scene's vertical stack. Each panel type converts into this enum.
-#[derive(Debug, Clone)]
-#[non_exhaustive]
-pub enum Panel {
-    /// Nodes and the messages between them.
-    Network(Network),
-    /// Logs or other sequences, aligned in columns across nodes.
-    Grid(Grid),
-    /// A message sequence chart.
-    Sequence(Sequence),
-    /// Intervals and events over time.
-    Timeline(Timeline),
-    /// A free-form drawing.
-    Diagram(Diagram),
-    /// A centered line of text.
-    Text(Text),
-    /// A sentence that states the outcome; see [`Scene::conclusion`].
-    Conclusion(Text),
-}
-
-macro_rules! panels {
-    ($($panel:ident),*) => {$(
-        impl From<$panel> for Panel {
-            fn from(panel: $panel) -> Self {
-                Self::$panel(panel)
-            }
-        }
-    )*};
-}
-panels!(Network, Grid, Sequence, Timeline, Diagram, Text);
 
 /// The content that a demo shows at one instant.
 #[derive(Debug, Clone, Default)]
 pub struct Scene {
-    panels: Vec<Panel>,
+    stack: Option<std::sync::Arc<dyn panels::Stack>>,
     min_height: i64,
     /// An optional drawing, which is shown in place of the panels.
     drawing: Option<Drawing>,
@@ -150,19 +101,6 @@ impl Scene {
         Self::default()
     }
 
-    /// Appends a panel.
-    #[must_use]
-    pub fn with(mut self, panel: impl Into<Panel>) -> Self {
-        self.panels.push(panel.into());
-        self
-    }
-
-    /// Appends one bold line that states the outcome, such as “desired: 1 · running: 2”. An empty text reserves the line.
-    #[must_use]
-    pub fn conclusion(self, text: impl Into<Text>) -> Self {
-        self.with(Panel::Conclusion(text.into().bold()))
-    }
-
     /// Reserves height, so that the page doesn't move when the scene grows during a run.
     #[must_use]
     pub fn min_height(self, min_height: i64) -> Self {
@@ -171,7 +109,7 @@ impl Scene {
 
     /// Whether the scene has no panels and no drawing.
     pub fn is_empty(&self) -> bool {
-        self.panels.is_empty() && self.drawing.is_none()
+        self.stack.is_none() && self.drawing.is_none()
     }
 
     /// Whether the scene is a drawing rather than a stack of panels. Only drawings depend on the [`Arrangement`].
@@ -182,38 +120,17 @@ impl Scene {
     /// Lays out the scene. If `is_paired` is true, a drawing is marked as one of two arrangements, and the style sheet
     /// shows the arrangement that fits.
     pub(crate) fn layout(&self, stage: &Stage<'_>, is_paired: bool) -> Layout {
-        if let Some(drawing) = &self.drawing {
-            let mut layout =
-                drawing.layout(stage, if is_paired { " paired" } else { "" }, &self.describe(stage));
-            layout.faults.extend(
-                (!self.panels.is_empty()).then(|| "a drawing can’t be combined with panels".to_owned()),
-            );
-            return layout;
-        }
-        let networks = self.panels.iter().filter_map(|panel| match panel {
-            Panel::Network(network) => Some(network),
-            _ => None,
-        });
-        let mut canvas = Canvas::new(stage, networks.flat_map(Network::nodes).collect());
-        let mut top = 6;
-        for panel in &self.panels {
-            top += PANEL_GAP
-                + match panel {
-                    Panel::Network(network) => network.draw(&mut canvas, top),
-                    Panel::Grid(grid) => grid.draw(&mut canvas, top),
-                    Panel::Sequence(sequence) => sequence.draw(&mut canvas, top),
-                    Panel::Timeline(timeline) => timeline.draw(&mut canvas, top),
-                    Panel::Diagram(diagram) => diagram.draw(&mut canvas, top),
-                    Panel::Text(text) => canvas.paragraph(text, (MARGIN, top), INNER, Align::Center),
-                    Panel::Conclusion(text) => {
-                        put!(canvas.main, "<g class=\"conclusion\">");
-                        let height = canvas.paragraph(text, (MARGIN, top), INNER, Align::Center);
-                        put!(canvas.main, "</g>");
-                        height
-                    }
-                };
-        }
-        canvas.finish(top.max(self.min_height), &self.describe(stage))
+        let description = self.describe(stage);
+        let class = if is_paired { " paired" } else { "" };
+        let mut layout = match (&self.drawing, &self.stack) {
+            (Some(drawing), _) => drawing.layout(stage, class, &description),
+            (None, Some(stack)) => return stack.layout(stage, self.min_height, &description),
+            (None, None) => Drawing::stacked(stage, WIDTH, self.min_height).stacked_layout(stage, ""),
+        };
+        layout
+            .faults
+            .extend(self.stack.as_ref().map(|_| "a drawing can’t be combined with panels".to_owned()));
+        layout
     }
 
     /// Describes the scene as text for screen readers.
@@ -222,15 +139,8 @@ impl Scene {
         if let Some(drawing) = &self.drawing {
             drawing.spoken(stage, &mut sentences);
         }
-        for panel in &self.panels {
-            match panel {
-                Panel::Network(network) => network.describe(stage, &mut sentences),
-                Panel::Grid(grid) => grid.describe(&mut sentences),
-                Panel::Sequence(sequence) => sequence.describe(stage, &mut sentences),
-                Panel::Timeline(timeline) => timeline.describe(&mut sentences),
-                Panel::Diagram(diagram) => sentences.push(diagram.description().to_owned()),
-                Panel::Text(text) | Panel::Conclusion(text) => sentences.push(text.spoken()),
-            }
+        if let Some(stack) = &self.stack {
+            stack.describe(stage, &mut sentences);
         }
         let sentences = sentences.into_iter().filter(|sentence| !sentence.is_empty());
         let finish =

@@ -1,6 +1,5 @@
 //! Rectangles in scene units.
 
-use super::WIDTH;
 use crate::view::geometry::Point;
 
 /// An area of a scene.
@@ -72,11 +71,6 @@ impl Rect {
     pub(super) fn corners(self) -> [Point; 4] {
         [(self.x, self.y), (self.right(), self.y), (self.right(), self.bottom()), (self.x, self.bottom())]
             .map(Point::from)
-    }
-
-    /// The rectangle, moved horizontally until it is inside a scene made of panels.
-    pub(super) fn inside_scene(self) -> Self {
-        Self { x: self.x.min(WIDTH - 2 - self.width).max(2), ..self }
     }
 
     /// The path data of diagonal stripes that fill the rectangle.

@@ -115,17 +115,6 @@ impl Route {
         centers.extend([500, 350, 650].map(|progress| self.at(progress)));
         centers
     }
-
-    /// Candidate centers for a label, nearest to `progress` first: on the curve, then beside it.
-    pub(super) fn spots(self, progress: i64) -> impl Iterator<Item = Point> {
-        const OFFSETS: [(i64, i64); 9] =
-            [(0, 0), (0, 20), (0, -20), (24, 0), (-24, 0), (48, 0), (-48, 0), (72, 0), (-72, 0)];
-        OFFSETS.into_iter().flat_map(move |(x, y)| {
-            let nearby = (0..50).flat_map(move |step| [progress + step * 20, progress - step * 20]);
-            let points = nearby.filter(|at| (0..=1_000).contains(at)).map(move |at| self.at(at));
-            points.map(move |point| Point { x: point.x + x, y: point.y + y })
-        })
-    }
 }
 
 /// One or more curves that are joined end to end.

@@ -1,5 +1,8 @@
 //! Styled text, and its measurement. Layout uses the metrics of the book's font, so it is the same natively and in every browser.
 
+use super::Color;
+use super::drawing::Token;
+
 /// Advance widths of the printable ASCII characters in Atkinson Hyperlegible, in hundredths of an em.
 #[rustfmt::skip]
 const REGULAR: [u8; 95] = [
@@ -14,9 +17,6 @@ const BOLD: [u8; 95] = [
     79, 68, 65, 66, 69, 60, 57, 72, 71, 43, 57, 67, 56, 86, 72, 75, 63, 76, 65, 61, 61, 69, 65, 89, 69, 65, 62, 34, 44, 35, 59, 40,
     29, 56, 60, 51, 60, 57, 37, 60, 58, 30, 26, 56, 32, 89, 58, 58, 60, 60, 38, 51, 38, 57, 53, 74, 54, 53, 51, 39, 26, 39, 54,
 ];
-
-/// The height of a line of normal text.
-pub(super) const LINE: i64 = 16;
 
 /// The width of one line at a font size, in scene units.
 pub(crate) fn text_width(words: &str, is_bold: bool, size: i64) -> i64 {
@@ -50,21 +50,20 @@ pub enum Tone {
     Warn,
     /// Marks an item that is lost, rejected or wrong.
     Bad,
-    /// One of six colors that distinguish groups, such as terms or authors. Numbered from 1.
+    /// One of five colors that distinguish groups, such as terms or authors. Numbered from 1.
     Group(u32),
 }
 
 impl Tone {
-    pub(super) fn class(self) -> &'static str {
-        const GROUPS: [&str; 6] = [" term-6", " term-1", " term-2", " term-3", " term-4", " term-5"];
+    pub(super) fn color(self) -> Color {
         match self {
-            Self::Neutral => "",
-            Self::Muted => " muted",
-            Self::Info => " info",
-            Self::Good => " good",
-            Self::Warn => " warn",
-            Self::Bad => " bad",
-            Self::Group(group) => GROUPS[group as usize % GROUPS.len()],
+            Self::Neutral => Color::Ink,
+            Self::Muted => Color::Gray,
+            Self::Info => Color::Blue,
+            Self::Good => Color::Green,
+            Self::Warn => Color::Gold,
+            Self::Bad => Color::Red,
+            Self::Group(group) => Color::nth(group as usize % 5 + 4),
         }
     }
 
@@ -146,22 +145,12 @@ impl Text {
         self.words.is_empty()
     }
 
-    pub(super) fn line_height(&self) -> i64 {
-        if self.is_large { 24 } else { LINE }
-    }
-
-    pub(super) fn baseline(&self) -> i64 {
-        if self.is_large { 18 } else { 12 }
-    }
-
-    pub(super) fn classes(&self) -> String {
-        let flags = [(self.is_bold, " bold"), (self.is_large, " large"), (self.is_struck, " struck")];
-        flags
-            .iter()
-            .filter(|(is_set, _)| *is_set)
-            .map(|(_, class)| *class)
-            .chain([self.tone.class()])
-            .collect()
+    /// Gives a token this text's style. A neutral text inherits its color.
+    pub(super) fn style(&self, token: Token) -> Token {
+        let token = if self.tone == Tone::Neutral { token } else { token.color(self.tone.color()) };
+        let token = if self.is_bold { token.bold() } else { token };
+        let token = if self.is_struck && !self.is_empty() { token.struck() } else { token };
+        token.scaled(if self.is_large { 150 } else { 100 })
     }
 
     pub(super) fn spoken(&self) -> String {

@@ -14,7 +14,7 @@ impl fmt::Display for Tenths {
     }
 }
 
-/// A point whose y coordinate increases downward. Scenes use SVG user units, and the ring view uses tenths of a unit.
+/// A point whose y coordinate increases downward. In SVG user units.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Point {
     /// The horizontal coordinate, increasing to the right.

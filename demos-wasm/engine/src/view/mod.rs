@@ -1,4 +1,4 @@
-//! Renders the ring, the space-time diagram, and tables as [HTML](html::Html) built from literals, integers, and text.
+//! Renders tables and cards as [HTML](html::Html) built from literals, integers, and text.
 //!
 //! The same markup becomes the static preview at build time, and is patched into the page's document by `web`.
 

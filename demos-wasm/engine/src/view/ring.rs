@@ -1,56 +1,27 @@
-//! Draws a cluster as a ring: the nodes, the links between them, and the messages in flight.
+//! The ring: a picture of the nodes, their links, and the messages in flight, described as plain data.
 
-mod overlay;
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "a released name")]
-pub use overlay::Speech;
-pub use overlay::{Callout, Overlay, Pennant};
-
-use super::diagram::MessageMark;
-use super::geometry::{Point, Tenths, letters, on_ring};
+use super::geometry::{Point, on_ring};
 use super::node_view::{Block, NodeStyle};
-use super::nodes;
-use super::{Html, RenderContext};
-use crate::put;
-use crate::sim::network::Link;
-use crate::sim::{Clock, LinkFault, Links, NodeId, Roster, Tick};
+use crate::sim::{Clock, MessageMark, NodeId, Roster, Tick};
+
+#[doc(inline)]
+pub use crate::scene::draw_ring as draw;
 
 /// The width of the picture, in SVG user units.
 pub const WIDTH: i64 = 420;
 /// The height of the picture, in SVG user units.
 pub const HEIGHT: i64 = 392;
 
-const CENTER: Point = Point { x: WIDTH * 5, y: 1_880 };
-const RADIUS: (i64, i64) = (1_640, 1_310);
-/// Returns the radii of the ellipse on which clients are placed. Each client is aligned with a gap between two servers,
-/// so that no server blocks the client's links.
-const fn client_ring(servers: usize) -> (i64, i64) {
-    match servers {
-        // With at most two servers, the left and right sides are free, so clients can be closer to the center.
-        ..=2 => (1_450, 1_500),
-        // With more than two servers, clients fit only at the edge of the picture.
-        _ => (1_880, 1_500),
-    }
-}
-const NODE_RADIUS: i64 = 300;
-const CLIENT_RADIUS: i64 = 200;
-/// The distance by which a node's caption moves down to make room for the node's log, in tenths of a unit.
-const LOG_HEIGHT: i64 = 110;
-/// The minimum distance from the bottom of the picture to the center of a client, in tenths of a unit. It leaves room
-/// for the client's caption.
-const CLIENT_FOOT: i64 = 480;
-/// 2π in thousandths, rounded up so that a full circle closes.
-const CIRCLE_MILLIRADIANS: i64 = 6_284;
+const CENTER: Point = Point { x: WIDTH / 2, y: HEIGHT / 2 };
 
 /// The appearance of a node in the ring.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NodeMark {
     /// The node's ID.
     pub id: NodeId,
-    /// The CSS class, such as `follower`, `leader`, or `crashed`. The style sheet derives the shape from it.
+    /// The CSS class, such as `follower`, `leader`, or `crashed`. It selects the color and the outline.
     pub class: &'static str,
-    /// A short text inside the node, below its name.
+    /// A short text below the caption.
     pub inside: String,
     /// A word or two next to the node, on the side away from the other nodes.
     pub caption: String,
@@ -78,10 +49,6 @@ impl NodeMark {
             words: format!("{id}, behind a curtain"),
         }
     }
-
-    fn is_hidden(&self) -> bool {
-        self.class == NodeStyle::Hidden.class()
-    }
 }
 
 /// A message in flight.
@@ -99,107 +66,52 @@ pub struct MovingMessage {
     pub mark: MessageMark,
 }
 
-/// Draws the ring as an `svg` element, with `title` as its accessible label.
-pub fn draw(
-    html: &mut Html,
-    nodes: &[NodeMark],
-    couriers: &[MovingMessage],
-    looking: &RenderContext<'_>,
-    title: &str,
-) {
-    let &RenderContext { scheduler, selected, acted, live, names, overlay, .. } = looking;
-    let servers = nodes.iter().filter(|mark| !mark.id.is_client()).count();
-    put!(
-        html,
-        "<svg class=\"demo-ring{}\" viewBox=\"0 0 {} {}\" role=\"{}\" aria-label=\"{}\"><g class=\"links\">",
-        if overlay.is_choosing { " choosing" } else { "" },
-        WIDTH,
-        HEIGHT,
-        if live { "group" } else { "img" },
-        title
-    );
-    // Collect the occupied areas, starting with the callout, so that messages can be placed elsewhere.
-    let callout_spots = overlay.speech.as_ref().map_or(Vec::new(), |speech| speech.spots(servers));
-    let mut taken = callout_spots.clone();
-    // Draw the links of a hidden node as up, because a cut link would reveal its state.
-    let whole = nodes.iter().any(NodeMark::is_hidden).then(|| {
-        let mut links = scheduler.links().clone();
-        for from in nodes {
-            nodes.iter().for_each(|to| links.get_mut(from.id, to.id).up = true);
-        }
-        links
-    });
-    for (rank, a) in nodes.iter().enumerate() {
-        for b in &nodes[rank + 1..] {
-            let links = whole.as_ref().filter(|_| a.is_hidden() || b.is_hidden());
-            let links = links.unwrap_or(scheduler.links());
-            let (a, b) = (a.id, b.id);
-            // A client's links are usually hidden, because clients contact servers only occasionally and never contact
-            // each other. If one link is faulty, draw the client's healthy links too, or the client would appear to
-            // have none.
-            let is_seen = !b.is_client()
-                || nodes[..servers]
-                    .iter()
-                    .any(|server| !server.is_hidden() && is_faulty(links, server.id, b))
-                || couriers.iter().any(|on| (on.from == a && on.to == b) || (on.from == b && on.to == a));
-            if is_seen && !a.is_client() {
-                link(html, (a, place(a, servers)), (b, place(b, servers)), links, live, &mut taken);
-            }
-        }
-    }
-    overlay.circle(html, servers);
-    put!(html, "</g><g class=\"nodes\">");
-    for mark in nodes {
-        let id = mark.id;
-        let state = if selected == Some(id) { " selected" } else { "" };
-        let state = [state, if acted == Some(id) { " acted" } else { "" }];
-        let fault = fault(scheduler.clock(id), scheduler.now());
-        // A hidden node's name is drawn on its curtain instead.
-        let name = if mark.is_hidden() { String::new() } else { names.of(id) };
-        taken.extend(node(html, (mark, &name), place(id, servers), state, &fault, live));
-    }
-    put!(html, "</g><g class=\"messages\" aria-hidden=\"true\">");
-    for mark in nodes {
-        let at = place(mark.id, servers);
-        taken.push(caption_spot(mark, at));
-        taken.push(Spot { at, wide: 190, high: 170 });
-        if !mark.log.is_empty() {
-            taken.push(Spot { at: Point { x: at.x, y: at.y + radius(mark.id) + 130 }, wide: 300, high: 60 });
-        }
-    }
-    let is_passing = overlay.passing.is_some();
-    for courier in couriers.iter().filter(|_| !is_passing) {
-        let spot = stop(courier, place(courier.from, servers), place(courier.to, servers), &taken);
-        // Omit a message that would overlap the callout, which happens only if there is no room elsewhere.
-        if !callout_spots.iter().any(|other| spot.touches(*other)) {
-            message(html, courier, spot, live);
-            taken.push(spot);
-        }
-    }
-    put!(html, "</g>");
-    for mark in nodes.iter().filter(|mark| mark.is_hidden()) {
-        curtain(html, &names.of(mark.id), place(mark.id, servers));
-    }
-    overlay.draw(html, servers, nodes);
-    put!(html, "<line class=\"slash\"/></svg>");
+/// A small flag next to a node.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Pennant {
+    /// The node that the flag marks.
+    pub node: NodeId,
+    /// The CSS class, which determines the color: `mine`, `right`, or `wrong`.
+    pub class: &'static str,
+    /// A label of one or two words.
+    pub text: &'static str,
 }
 
-fn is_faulty(links: &Links, a: NodeId, b: NodeId) -> bool {
-    [links.get(a, b), links.get(b, a)].iter().any(|link| !link.up || link.has_fault())
+/// A callout that describes the latest event.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Callout {
+    /// The node at which the event occurred; `None` for a network event.
+    pub node: Option<NodeId>,
+    /// The text of the callout.
+    pub text: String,
+    /// The sender and appearance of the message that caused the event, if any.
+    pub cause: Option<(NodeId, MessageMark)>,
 }
 
-/// Draws the curtain that hides a node, the ends of its links, and the messages next to it.
-fn curtain(html: &mut Html, name: &str, at: Point) {
-    const HALF: i64 = 740;
-    put!(
-        html,
-        "<g class=\"curtain\" transform=\"translate({} {})\"><rect x=\"-74\" y=\"-74\" width=\"148\" height=\"148\"/>\
-         <path d=\"M-55 -74v148M-35 -74v148M-15 -74v148M15 -74v148M35 -74v148M55 -74v148\"/><text y=\"6\">{}</text></g>",
-        Tenths(at.x.clamp(HALF, WIDTH * 10 - HALF)),
-        Tenths(at.y),
-        name
-    );
+/// The annotations that a picture shows over the cluster.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Overlay {
+    /// Flags for the reader's predictions and their outcomes.
+    pub pennants: Vec<Pennant>,
+    /// The nodes whose state shows that a mission is complete.
+    pub evidence: Vec<NodeId>,
+    /// The callout for the latest event.
+    pub speech: Option<Callout>,
+    /// The duration being fast-forwarded, in milliseconds. Messages aren't drawn during a fast-forward.
+    pub passing: Option<u64>,
+    /// Whether the reader is choosing a server.
+    pub is_choosing: bool,
 }
+
+impl Overlay {
+    /// No annotations.
+    pub const NONE: Self =
+        Self { pennants: Vec::new(), evidence: Vec::new(), speech: None, passing: None, is_choosing: false };
+}
+
+#[doc(hidden)]
+#[deprecated = "renamed to `Callout`"]
+pub type Speech = Callout;
 
 /// Returns a short label for a clock's rate or offset, or an empty string if the clock is correct.
 pub fn fault(clock: Clock, now: Tick) -> String {
@@ -232,7 +144,6 @@ pub struct Cut {
 /// Finds the nodes and links that the line between `ends` separates. The ends are in SVG user units.
 pub fn cut(roster: Roster, ends: [Point; 2]) -> Cut {
     let servers = roster.ids().filter(|id| !id.is_client()).count();
-    let ends = ends.map(|end| Point { x: end.x * 10, y: end.y * 10 });
     cut_between(roster, ends, &|id| Some(place(id, servers)))
 }
 
@@ -262,320 +173,19 @@ pub(crate) fn cut_between(
     cut
 }
 
-/// Returns the radius of a node's highlight. The lower bound keeps the touch target as large as a fingertip on the
-/// narrowest phone.
-fn halo(radius: i64) -> i64 {
-    (radius + 110).max(330)
-}
-
 /// The maximum length of a caption, in characters. It is lower for clients, which are closer to each other and to the edge.
 pub fn caption_letters_max(id: NodeId) -> i64 {
     if id.is_client() { 12 } else { 24 }
 }
 
-fn radius(id: NodeId) -> i64 {
-    if id.is_client() { CLIENT_RADIUS } else { NODE_RADIUS }
-}
-
-/// Returns the position of a node. Servers are on the ring, and clients are outside it, aligned with the gaps between
-/// servers. The first client uses the gap between a server captioned above and a server captioned below.
-fn place(id: NodeId, servers: usize) -> Point {
-    // An odd number of servers leaves the bottom of the ring empty, so shift the ring down slightly.
-    let low = on_ring(servers / 2, servers, CENTER, RADIUS).y;
-    let center = Point { x: CENTER.x, y: CENTER.y + (CENTER.y + RADIUS.1 - low) / 2 };
+/// The position of a node. Servers are on an ellipse, and clients in the corners and at the sides.
+pub(crate) fn place(id: NodeId, servers: usize) -> Point {
+    const CLIENTS: [(i64, i64); 6] = [(-1, 1), (1, 1), (-1, -1), (1, -1), (-1, 0), (1, 0)];
     if !id.is_client() {
-        return on_ring(id.index(), servers, center, RADIUS);
+        return on_ring(id.index(), servers, CENTER, (126, 116));
     }
-    let ring = client_ring(servers);
-    // With a single server, the clients go to the left, the right, and the bottom.
-    if servers == 1 {
-        return on_ring([3, 1, 2][id.index() % 3], 4, CENTER, ring);
-    }
-    // Two servers leave only two gaps, so the third client needs a separate position.
-    if servers == 2 && id.index() % 3 == 2 {
-        let outside = on_ring(3, 8, center, ring);
-        return Point { y: outside.y.min(HEIGHT * 10 - CLIENT_FOOT), ..outside };
-    }
-    let left = servers * 3 / 4 * 2 + 1;
-    let turn = match id.index() % 3 {
-        0 => left,
-        1 => servers * 2 - left,
-        _ if left + 1 == servers * 2 => 3,
-        _ => servers * 2 - 1,
-    };
-    let outside = on_ring(turn, servers * 2, center, ring);
-    Point { y: outside.y.min(HEIGHT * 10 - CLIENT_FOOT), ..outside }
-}
-
-fn line(html: &mut Html, class: &str, from: Point, to: Point) {
-    put!(
-        html,
-        "<line class=\"{}\" x1=\"{}\" y1=\"{}\" x2=\"{}\" y2=\"{}\"/>",
-        class,
-        Tenths(from.x),
-        Tenths(from.y),
-        Tenths(to.x),
-        Tenths(to.y)
-    );
-}
-
-/// Draws a link. The half next to each node represents the direction in which that node sends.
-fn link(
-    html: &mut Html,
-    (a, from): (NodeId, Point),
-    (b, to): (NodeId, Point),
-    links: &Links,
-    live: bool,
-    taken: &mut Vec<Spot>,
-) {
-    let class = if b.is_client() { "link thin" } else { "link" };
-    put!(html, "<g class=\"{}\" data-key=\"{}{}\"", class, a, b);
-    if live {
-        put!(html, " data-do=\"link:{}:{}\">", a.code(), b.code());
-        line(html, "touch", from, to);
-    } else {
-        put!(html, ">");
-    }
-    half(html, from, to, links.get(a, b), taken);
-    half(html, to, from, links.get(b, a), taken);
-    put!(html, "</g>");
-}
-
-/// Draws one direction of a link. A fault appears as a line pattern and a label.
-fn half(html: &mut Html, near: Point, far: Point, link: &Link, taken: &mut Vec<Spot>) {
-    let middle = near.towards(far, 500);
-    if !link.up {
-        line(html, "wire cut", near, middle);
-        let gate = near.step(far, NODE_RADIUS + 190);
-        return line(html, "gate", gate.beside(far, near, 80), gate.beside(far, near, -80));
-    }
-    let mut faults = LinkFault::ALL.into_iter().filter(|fault| link.has(*fault));
-    let Some(first) = faults.next() else { return line(html, "wire", near, middle) };
-    put!(html, "<g class=\"trouble {}\">", first.name());
-    line(html, "wire", near, middle);
-    let more = faults.count();
-    let label = if more == 0 { first.name().to_owned() } else { format!("{} +{more}", first.name()) };
-    let length = (near.distance(far) / 2 - 150).min(NODE_RADIUS + 400);
-    // Move the label toward the sender until there is room.
-    let spot = |step: i64| tag_spot(near.step(far, length - step * 50).beside(far, near, 85), &label);
-    let is_free = |step: &i64| !taken.iter().any(|other| spot(*step).touches(*other));
-    let place = spot((0..8).find(is_free).unwrap_or(0));
-    tag(html, place, &label);
-    taken.push(place);
-    put!(html, "</g>");
-}
-
-fn tag_spot(at: Point, label: &str) -> Spot {
-    Spot { at, wide: letters(label) * 31 + 45, high: 80 }
-}
-
-/// Draws a fault label on its own background.
-fn tag(html: &mut Html, Spot { at, wide, .. }: Spot, label: &str) {
-    put!(
-        html,
-        "<g class=\"fault\" transform=\"translate({} {})\"><rect x=\"{}\" y=\"-8\" width=\"{}\" height=\"16\" \
-         rx=\"3\"/><text y=\"4\">{}</text></g>",
-        Tenths(at.x),
-        Tenths(at.y),
-        Tenths(-wide),
-        Tenths(wide * 2),
-        label
-    );
-}
-
-/// Draws a node with its name, and returns the area of its fault label, if it has one.
-fn node(
-    html: &mut Html,
-    (mark, name): (&NodeMark, &str),
-    at: Point,
-    state: [&str; 2],
-    fault: &str,
-    live: bool,
-) -> Option<Spot> {
-    put!(
-        html,
-        "<g class=\"node {}{}{}\" transform=\"translate({} {})\" data-key=\"{}\"",
-        mark.class,
-        state[0],
-        state[1],
-        Tenths(at.x),
-        Tenths(at.y),
-        mark.id
-    );
-    if live {
-        put!(
-            html,
-            " role=\"button\" tabindex=\"0\" aria-pressed=\"{}\" aria-label=\"{}{}{}{}\" data-do=\"select:{}\"",
-            !state[0].is_empty(),
-            mark.words,
-            if fault.is_empty() { "" } else { ", clock " },
-            fault,
-            if mark.unsynced { ", unsynced writes" } else { "" },
-            mark.id.code()
-        );
-    }
-    let radius = radius(mark.id);
-    put!(
-        html,
-        "><circle class=\"halo\" r=\"{}\"/><circle class=\"disc\" r=\"{}\"/>",
-        Tenths(halo(radius)),
-        Tenths(radius)
-    );
-    if let Some(timer) = mark.timer {
-        // `pathLength` would allow thousandths directly, but HTML validators accept it only on paths.
-        let timer_radius = radius + 55;
-        let left = i64::try_from(timer.min(1_000)).unwrap_or(1_000);
-        put!(
-            html,
-            "<circle class=\"track\" r=\"{}\"/>\
-             <circle class=\"timer\" r=\"{}\" stroke-dasharray=\"{} 2000\" transform=\"rotate(-90)\"/>",
-            Tenths(timer_radius),
-            Tenths(timer_radius),
-            Tenths(left * timer_radius * CIRCLE_MILLIRADIANS / 1_000_000)
-        );
-    }
-    let caption = caption_spot(mark, at).at;
-    put!(html, "<text class=\"name\" y=\"{}\"", if mark.inside.is_empty() { 6 } else { 1 });
-    // Five characters fit in a server's circle; longer names are scaled down.
-    let percent = radius * 19 / 10 / letters(name).max(1);
-    if percent < 100 {
-        put!(html, " transform=\"scale({})\"", format!("0.{percent:02}"));
-    }
-    put!(
-        html,
-        ">{}</text><text class=\"inside\" y=\"17\">{}</text><text class=\"caption\" x=\"{}\" y=\"{}\">{}</text>",
-        name,
-        mark.inside,
-        Tenths(caption.x - at.x),
-        Tenths(caption.y - at.y + 45),
-        mark.caption
-    );
-    if !mark.log.is_empty() {
-        nodes::blocks(html, &mark.log, (0, (radius + 90) / 10));
-    }
-    let mut spot = None;
-    if !fault.is_empty() || mark.unsynced {
-        let label = match (fault, mark.unsynced) {
-            (_, false) => format!("◷ {fault}"),
-            ("", true) => "unsynced".to_owned(),
-            (_, true) => format!("◷ {fault}, unsynced"),
-        };
-        // Place the label on the side opposite the caption.
-        let y = if is_above(at) { radius + 70 } else { -radius - 70 };
-        tag(html, tag_spot(Point { x: 0, y }, &label), &label);
-        spot = Some(tag_spot(Point { x: at.x, y: at.y + y }, &label));
-    }
-    put!(html, "</g>");
-    spot
-}
-
-/// A bounding box, given by its center and half of its width and height.
-#[derive(Debug, Clone, Copy)]
-struct Spot {
-    at: Point,
-    wide: i64,
-    high: i64,
-}
-
-impl Spot {
-    fn touches(self, other: Self) -> bool {
-        (self.at.x - other.at.x).abs() < self.wide + other.wide
-            && (self.at.y - other.at.y).abs() < self.high + other.high
-    }
-}
-
-/// Whether a node's caption is above it. Captions go on the outside of the ring, where no messages pass.
-fn is_above(at: Point) -> bool {
-    at.y < CENTER.y
-}
-
-fn caption_spot(mark: &NodeMark, at: Point) -> Spot {
-    // The log is drawn directly below the node.
-    let log = if mark.log.is_empty() || is_above(at) { 0 } else { LOG_HEIGHT };
-    let clear = halo(radius(mark.id)) + 80 + log;
-    let wide = letters(&mark.caption) * 48 + 20;
-    let outward = if is_above(at) && !mark.id.is_client() { (at.x - CENTER.x) / 8 } else { 0 };
-    let y = if is_above(at) { at.y - clear } else { at.y + clear };
-    Spot { at: Point { x: (at.x + outward).clamp(wide, WIDTH * 10 - wide), y }, wide, high: 65 }
-}
-
-/// Returns the area for a message in flight, clear of its sender and recipient. A message between servers keeps to the
-/// right of its link, so that opposing messages don't touch. To avoid the areas in `taken`, the message is moved along
-/// its path or, failing that, sideways.
-fn stop(courier: &MovingMessage, from: Point, to: Point, taken: &[Spot]) -> Spot {
-    let label = &*courier.mark.label;
-    let (wide, high) = if label.is_empty() { (40, 40) } else { (letters(label) * 33 + 55, 90) };
-    let (dx, dy) = ((to.x - from.x).abs(), (to.y - from.y).abs());
-    let distance = from.distance(to).max(1);
-    let along = (wide * dx + high * dy) / distance;
-    let is_of_client = courier.from.is_client() || courier.to.is_client();
-    let across = if is_of_client { 0 } else { (wide * dy + high * dx) / distance + 15 };
-    let room = distance * 4 / 10;
-    let start = from.step(to, (radius(courier.from) + 240 + along).min(room)).beside(to, from, across);
-    let end = to.step(from, (radius(courier.to) + 110 + along).min(room)).beside(to, from, across);
-    let progress = i64::try_from(courier.progress.min(1_000)).unwrap_or(1_000);
-    let spot = |progress: i64, aside: i64| Spot {
-        at: start.towards(end, progress.clamp(0, 1_000)).beside(to, from, aside),
-        wide,
-        high,
-    };
-    // If the message's path has no room, try parallel paths.
-    for aside in [0, 190, 380, -190, 570, -380, 760] {
-        for step in 0..=40 {
-            for place in [spot(progress - step * 25, aside), spot(progress + step * 25, aside)] {
-                let is_inside = (wide..=WIDTH * 10 - wide).contains(&place.at.x)
-                    && (high..=HEIGHT * 10 - high).contains(&place.at.y);
-                if is_inside && !taken.iter().any(|other| place.touches(*other)) {
-                    return place;
-                }
-            }
-        }
-    }
-    spot(progress, 0)
-}
-
-/// Draws a message as a pill with its label, or as a dot if it has no label.
-fn pill(html: &mut Html, mark: &MessageMark, Spot { at, wide, .. }: Spot) {
-    put!(
-        html,
-        "<g class=\"message {}\" transform=\"translate({} {})\">",
-        mark.class,
-        Tenths(at.x),
-        Tenths(at.y)
-    );
-    body(html, mark, wide);
-}
-
-fn message(html: &mut Html, courier: &MovingMessage, Spot { at, wide, .. }: Spot, live: bool) {
-    put!(
-        html,
-        "<g class=\"message {}\" transform=\"translate({} {})\" data-key=\"{}\"",
-        courier.mark.class,
-        Tenths(at.x),
-        Tenths(at.y),
-        courier.id
-    );
-    if live {
-        put!(html, " data-do=\"message:{}\"><circle class=\"touch\" r=\"14\"/>", courier.id);
-    } else {
-        put!(html, ">");
-    }
-    body(html, &courier.mark, wide);
-}
-
-/// Draws the visible part of a message and closes its group.
-fn body(html: &mut Html, mark: &MessageMark, wide: i64) {
-    if mark.label.is_empty() {
-        put!(html, "<circle r=\"4\"/></g>");
-        return;
-    }
-    put!(
-        html,
-        "<rect x=\"{}\" y=\"-9\" width=\"{}\" height=\"18\" rx=\"9\"/><text y=\"4\">{}</text></g>",
-        Tenths(-wide),
-        Tenths(wide * 2),
-        mark.label
-    );
+    let (x, y) = CLIENTS[id.index() % CLIENTS.len()];
+    CENTER.offset(x * 182, y * 140)
 }
 
 #[cfg(test)]
@@ -593,7 +203,7 @@ mod tests {
     #[test]
     fn a_line_from_edge_to_edge_separates_the_cluster_in_two() {
         // The line separates the two bottom servers from the others.
-        let cut = through((0, 290), (420, 225));
+        let cut = through((0, 240), (420, 225));
         let roster = roster();
         let apart = |id: NodeId| cut.sides[roster.position(id)] != cut.sides[0];
         assert!(cut.is_whole);
@@ -605,48 +215,22 @@ mod tests {
 
     #[test]
     fn a_short_line_crosses_single_links_and_one_beside_them_none() {
-        let cut = through((210, 290), (210, 350));
+        let cut = through((210, 280), (210, 298));
         assert!(!cut.is_whole);
         assert_eq!(cut.crossed, [(NodeId(2), NodeId(3))]);
         let beside = through((0, 0), (20, 40));
         assert!(beside.crossed.is_empty() && !beside.is_whole);
     }
 
-    /// The distance that a client must keep from the edge of the picture: the full radius of its highlight with two
-    /// servers, and part of that radius with more.
-    const HALO: [i64; 2] = [330, 220];
-
     #[test]
     fn nodes_do_not_overlap() {
-        for servers in 2..=9 {
-            let roster = Roster { servers, clients: 3 };
-            let ids: Vec<NodeId> = roster.ids().collect();
-            let halo = HALO[usize::from(servers > 2)];
-            for (rank, a) in ids.iter().enumerate() {
-                let at = place(*a, usize::from(servers));
-                assert!(
-                    (halo..=WIDTH * 10 - halo).contains(&at.x) && (450..=HEIGHT * 10 - 420).contains(&at.y),
-                    "{a} of {servers} is off the picture"
-                );
-                for b in &ids[rank + 1..] {
-                    let gap = at.distance(place(*b, usize::from(servers)));
-                    assert!(gap > radius(*a) + radius(*b) + 30, "{a} and {b} of {servers} are {gap} apart");
-                }
+        for servers in 1..=9 {
+            let ids = Roster { servers, clients: 6 }.ids();
+            let places: Vec<Point> = ids.map(|id| place(id, usize::from(servers))).collect();
+            for (rank, at) in places.iter().enumerate() {
+                assert!((24..=WIDTH - 24).contains(&at.x) && (24..=HEIGHT - 24).contains(&at.y), "{at:?}");
+                assert!(places[..rank].iter().all(|other| at.distance(*other) > 50), "{rank} of {servers}");
             }
-        }
-    }
-
-    #[test]
-    fn messages_on_one_link_do_not_overlap() {
-        let (from, to) = (place(NodeId(0), 5), place(NodeId(1), 5));
-        let mark = MessageMark { class: "ask", label: "vote?".to_owned() };
-        let courier =
-            |id| MovingMessage { id, from: NodeId(0), to: NodeId(1), progress: 500, mark: mark.clone() };
-        let mut taken = Vec::new();
-        for id in 0..3 {
-            let spot = stop(&courier(id), from, to, &taken);
-            assert!(taken.iter().all(|other| !spot.touches(*other)), "message {id}");
-            taken.push(spot);
         }
     }
 

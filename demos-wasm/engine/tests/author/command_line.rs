@@ -19,7 +19,7 @@ fn every_command_works_without_naming_the_only_demo() {
             0,
             r#"{"event":1,"at_ms":0,"node":"S1","happening":"start","sentence":"S1 requests payment \"1\"."}"#,
         ),
-        ("svg --at 3", 0, ".demo-scene "),
+        ("svg --at 3", 0, ".demo-drawing "),
         ("picture", 0, "<svg xmlns="),
         ("hunt --seeds 20", 0, "nothing broke in 20 schedules"),
         ("hunt --off dedupe", 1, "At most once is broken"),

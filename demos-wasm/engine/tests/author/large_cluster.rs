@@ -172,5 +172,8 @@ fn the_default_scene_is_a_drawing_unless_the_demo_has_its_own_picture() {
 
     let default = picture(&running(MINIMAL, 3), Arrangement::Wide);
     assert!(default.contains("demo-drawing") && default.contains(">regional warehouse<"), "{default}");
-    assert!(picture(&running(&Entry::<Custom>::NEW, 3), Arrangement::Wide).contains("demo-ring"));
+    assert!(
+        picture(&running(&Entry::<Custom>::NEW, 3), Arrangement::Wide)
+            .contains("demo-drawing narrow stacked")
+    );
 }

@@ -22,7 +22,7 @@ impl Drawing {
             return Vec::new();
         }
         let is_guided =
-            stage.cluster.cues() > 0 && log.interventions.iter().all(|it| it.what != Intervention::TakeOver);
+            stage.cluster.has_cues() && log.interventions.iter().all(|it| it.what != Intervention::TakeOver);
         let mut messages = self.messages.clone();
         for action in log.interventions.iter().rev().take(8).filter(|_| !is_guided) {
             if let Intervention::Drop(id) = action.what

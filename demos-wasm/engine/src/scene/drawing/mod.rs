@@ -54,6 +54,7 @@ mod peers;
 mod render;
 mod routing;
 mod silhouette;
+mod stacked;
 #[cfg(test)]
 mod tests;
 mod token;
@@ -120,6 +121,7 @@ enum Backdrop {
 #[derive(Debug, Clone)]
 pub struct Drawing {
     metrics: Metrics,
+    width: i64,
     height: i64,
     colors: &'static [(NodeId, Color)],
     /// The step of the latest network repair or node restart. Messages lost before that step are no longer shown.
@@ -146,6 +148,7 @@ impl Drawing {
         let metrics = Metrics { arrangement: log.arrangement, names };
         Self {
             metrics,
+            width: log.arrangement.width(),
             height: metrics.pick(400, 420),
             colors,
             repaired: log.latest_repair(),
@@ -183,7 +186,7 @@ impl Drawing {
 
     /// The whole area of the drawing.
     pub fn bounds(&self) -> Rect {
-        Rect::new(0, 0, self.arrangement().width(), self.height)
+        Rect::new(0, 0, self.width, self.height)
     }
 
     /// A node's color from [`Demo::COLORS`](crate::figure::Demo::COLORS), or [`Color::Ink`].

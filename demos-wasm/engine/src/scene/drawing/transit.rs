@@ -39,12 +39,17 @@ pub struct Transit<'a, M> {
 impl<'a, M: 'static> Transit<'a, M> {
     /// The message with this ID, if it has been sent.
     pub(crate) fn of(log: &EventLog<'a>, id: MessageId) -> Option<Self> {
+        Self::carrying(log, id, log.content(id)?.downcast_ref()?)
+    }
+
+    /// The message with this ID, with `message` in place of its content.
+    pub(crate) fn carrying(log: &EventLog<'a>, id: MessageId, message: &'a M) -> Option<Self> {
         let (record, fate) = log.message(id)?;
         Some(Self {
             id,
             from: record.from,
             to: record.to,
-            message: log.content(id)?.downcast_ref()?,
+            message,
             fate,
             sent_step: record.sent_by,
             sent_at: record.sent_at,

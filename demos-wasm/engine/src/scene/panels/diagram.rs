@@ -1,8 +1,8 @@
 //! Boxes, labels and arrows at given coordinates, for structures that no other panel covers.
 
-use super::canvas::{Canvas, Layer, Rect};
-use super::{Align, Item, Text, Tone};
-use crate::view::geometry::Point;
+use super::{Item, Sheet, scaled};
+use crate::scene::drawing::{Icon, Line, Point, Token};
+use crate::scene::{Align, Color, Text, Tone};
 
 #[derive(Debug, Clone)]
 enum Shape {
@@ -12,7 +12,7 @@ enum Shape {
     Cross(Point),
 }
 
-/// A free-form drawing, such as a tree or a queue. `x` runs from 0 to [`WIDTH`](super::WIDTH), and `y` from 0 to the diagram's height.
+/// A free-form drawing, such as a tree or a queue. `x` runs from 0 to [`WIDTH`](crate::scene::WIDTH), and `y` from 0 to the diagram's height.
 #[derive(Debug, Clone)]
 pub struct Diagram {
     height: i64,
@@ -21,7 +21,7 @@ pub struct Diagram {
 }
 
 fn point((x, y): (i64, i64)) -> Point {
-    Point { x, y }
+    Point { x: scaled(x), y: scaled(y) }
 }
 
 impl Diagram {
@@ -74,35 +74,25 @@ impl Diagram {
         &self.description
     }
 
-    pub(super) fn draw(&self, canvas: &mut Canvas<'_>, top: i64) -> i64 {
-        let moved = |at: &Point| Point { x: at.x, y: at.y + top };
-        for shape in &self.shapes {
-            match shape {
+    pub(super) fn draw(&self, sheet: &mut Sheet<'_>, top: i64) -> i64 {
+        for (index, shape) in self.shapes.iter().enumerate() {
+            let (token, at) = match shape {
                 Shape::Item { center, width, item } => {
-                    let width = width.unwrap_or_else(|| item.natural_width(canvas));
-                    item.draw(
-                        canvas,
-                        Rect::around(moved(center), width, item.height(canvas, width)),
-                        Align::Center,
-                    );
+                    let token = item.token(sheet, width.map_or_else(|| item.natural_width(sheet), scaled), 0);
+                    (token.key(format!("{top} {index}")), center)
                 }
-                Shape::Text { at, align, text } => {
-                    canvas.text(Layer::Front, text, (at.x, moved(at).y - text.line_height() / 2), *align);
-                }
+                Shape::Text { at, align, text } => (text.style(Token::text(&text.words)).align(*align), at),
+                Shape::Cross(at) => (Token::icon(Icon::CROSS).color(Color::Red), at),
                 Shape::Line { from, to, bend, tone, is_dashed, has_head } => {
-                    let (from, to) = (moved(from), moved(to));
-                    let control = Point { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 + 2 * bend };
-                    let class = format!("stroke{}{}", if *is_dashed { " dashed" } else { "" }, tone.class());
-                    let data =
-                        format!("M{} {}Q{} {} {} {}", from.x, from.y, control.x, control.y, to.x, to.y);
-                    canvas.path(Layer::Back, &class, &data);
-                    if *has_head {
-                        canvas.arrowhead(Layer::Back, *tone, control, to);
-                    }
+                    let line = Line::new(from.offset(0, top), to.offset(0, top)).color(tone.color());
+                    let line = line.bend(scaled(if to.x < from.x { -bend } else { *bend }));
+                    let line = if *is_dashed { line.dashed() } else { line };
+                    sheet.drawing.line(if *has_head { line.arrow() } else { line });
+                    continue;
                 }
-                Shape::Cross(at) => canvas.cross(moved(at)),
-            }
+            };
+            sheet.drawing.put(token, at.offset(0, top));
         }
-        self.height
+        top + scaled(self.height)
     }
 }

@@ -1,16 +1,14 @@
 //! A message sequence chart: time runs downward, and each message or event has a row of its own.
 
-use super::canvas::{Canvas, Layer, Rect, Stage, TAG_HEIGHT};
-use super::log::Fate;
-use super::text::LINE;
-use super::{Align, INNER, MARGIN, Text, Tone, units};
+use super::{INNER, MARGIN, PANEL_GAP, Sheet};
 use crate::order::in_order;
+use crate::scene::drawing::{Fate, Icon, Line, Point, Rect, Style, Token, Transit};
+use crate::scene::{Color, Stage, Text, Tone, units};
 use crate::sim::history::MessageRecord;
 use crate::sim::{Intervention, MessageId, MessageMark, NodeId};
-use crate::view::geometry::Point;
 
-const ROW: i64 = 24;
-const HEADER: i64 = 26;
+const ROW: i64 = 28;
+const HEADER: i64 = 30;
 /// The maximum number of recent messages that the chart examines.
 const MESSAGES_MAX: usize = 500;
 
@@ -129,75 +127,50 @@ impl Sequence {
         rows.split_off(rows.len().saturating_sub(self.rows))
     }
 
-    pub(super) fn draw(&self, canvas: &mut Canvas<'_>, top: i64) -> i64 {
-        let stage = canvas.stage;
+    pub(super) fn draw(&self, sheet: &mut Sheet<'_>, top: i64) -> i64 {
         let start = top + if self.has_header { HEADER } else { 0 };
         let bottom = start + units(self.rows) * ROW;
         let width = INNER / units(self.nodes.len().max(1)) - 8;
         for (&node, x) in self.nodes.iter().filter_map(|node| Some((node, self.x(*node)?))) {
             if self.has_header {
-                let title = Text::new(stage.title(node)).bold();
-                canvas.node_label(
-                    Some(node),
-                    &title,
-                    Rect::new(x - width / 2, top, width, HEADER - 2),
-                    Align::Center,
-                );
+                let title = Text::new(sheet.stage.title(node)).bold();
+                let width = width.min(sheet.width(&title) + 24);
+                sheet.heading(Some(node), &title, Rect::new(x - width / 2, top + 2, width, HEADER - 4));
             }
-            let from = if self.has_header { start } else { top - super::PANEL_GAP };
-            canvas.path(Layer::Back, "wire", &format!("M{x} {from}V{bottom}"));
+            let from = if self.has_header { start } else { top - PANEL_GAP };
+            sheet.drawing.line(Line::new((x, from), (x, bottom)).faint());
         }
-        for (index, row) in (0..).zip(self.visible(stage)) {
-            let y = start + index * ROW;
+        for (index, row) in (0..).zip(self.visible(sheet.stage)) {
+            let y = start + index * ROW + ROW / 2;
             match row {
-                Row::Message(id, flight, fate) => self.draw_message(canvas, y, (id, flight, fate)),
+                Row::Message(id, flight, fate) => self.draw_message(sheet, y + 9, (id, flight, fate)),
                 Row::Note(node, text) => {
-                    let center = Point {
-                        x: node.and_then(|node| self.x(node)).unwrap_or(MARGIN + INNER / 2),
-                        y: y + ROW / 2,
-                    };
                     if node.is_none() {
-                        canvas.hatch(Layer::Back, text.tone, Rect::around(center, INNER, 6));
+                        sheet.drawing.region(
+                            Rect::new(MARGIN, y - 3, INNER, 6),
+                            text.tone.color(),
+                            Style::Hatched,
+                        );
                     }
-                    let rect = Rect::around(center, canvas.tag_size(&text).0, TAG_HEIGHT).inside_scene();
-                    canvas.tag("tag", &text, rect, None);
+                    let x = node.and_then(|node| self.x(node)).unwrap_or(MARGIN + INNER / 2);
+                    sheet.centered(text.style(Token::chip(&text.words)).style(Style::Outline), (x, y));
                 }
             }
         }
-        bottom - top
+        bottom
     }
 
     fn draw_message(
         &self,
-        canvas: &mut Canvas<'_>,
+        sheet: &mut Sheet<'_>,
         y: i64,
         (id, flight, fate): (MessageId, &MessageRecord, Fate),
     ) {
         let (Some(from), Some(to)) = (self.x(flight.from), self.x(flight.to)) else { return };
-        let [from, to] = [from, to].map(|x| Point { x, y: y + LINE + 3 });
-        let tone = if fate == Fate::Lost { Tone::Bad } else { Tone::of_message(flight.mark.class) };
-        let class = format!("stroke{}", tone.class());
-        match fate {
-            Fate::Delivered => {
-                canvas.line(Layer::Back, &class, from, to);
-                canvas.arrowhead(Layer::Back, tone, from, to);
-            }
-            Fate::InFlight(progress) => {
-                canvas.line(Layer::Back, &format!("{class} dashed faint"), from, to);
-                canvas.line(Layer::Back, &class, from, from.towards(to, progress));
-                canvas.dot(tone, from.towards(to, progress), id);
-            }
-            Fate::Lost => {
-                let end = to.step(from, 16);
-                canvas.line(Layer::Back, "stroke dashed bad", from, end);
-                canvas.cross(end);
-            }
-        }
-        let text = Text::new(label(flight, fate)).tone(tone).bold();
-        let middle = Point { x: (from.x + to.x) / 2, y: y + LINE / 2 };
-        let rect = Rect::around(middle, canvas.named(&text).width() + 6, LINE).inside_scene();
-        let message = matches!(fate, Fate::InFlight(_)).then_some(id);
-        canvas.tag("message plain", &text, Rect { y: rect.y - 1, ..rect }, message);
+        let [from, to] = [from, to].map(|x| Point { x, y });
+        let end = if fate == Fate::Lost { to.step(from, 16) } else { to };
+        let color = draw_arrow(sheet, (id, flight, fate), [from, end]);
+        sheet.centered(Token::text(label(flight, fate)).bold().color(color), (from.x.midpoint(to.x), y - 11));
     }
 
     pub(super) fn describe(&self, stage: &Stage<'_>, sentences: &mut Vec<String>) {
@@ -218,4 +191,28 @@ fn label(flight: &MessageRecord, fate: Fate) -> String {
         Fate::InFlight(_) | Fate::Delivered => "",
     };
     format!("{prefix}{}", flight.mark.label)
+}
+
+/// Draws a message between two points, and returns its color.
+pub(super) fn draw_arrow(
+    sheet: &mut Sheet<'_>,
+    (id, flight, fate): (MessageId, &MessageRecord, Fate),
+    [from, to]: [Point; 2],
+) -> Color {
+    let color = if fate == Fate::Lost { Color::Red } else { Tone::of_message(flight.mark.class).color() };
+    let line = Line::new(from, to).color(color);
+    sheet.drawing.line(match fate {
+        Fate::Delivered if flight.mark.label.is_empty() => line.faint(),
+        Fate::Delivered => line.arrow(),
+        Fate::InFlight(_) => line.faint().dashed(),
+        Fate::Lost => line.dashed(),
+    });
+    if fate == Fate::Lost {
+        sheet.drawing.put(Token::icon(Icon::CROSS).color(color).scaled(70), to);
+    } else if let Some(transit) =
+        Transit::carrying(&sheet.stage.log, id, &()).filter(|_| fate != Fate::Delivered)
+    {
+        sheet.drawing.message_between(&transit, None, from, to);
+    }
+    color
 }

@@ -1,21 +1,19 @@
 //! Intervals, events and messages against a horizontal time axis.
 
-use super::canvas::{Canvas, Layer, Rect};
-use super::log::Fate;
-use super::text::LINE;
-use super::{Align, INNER, MARGIN, OutageKind, Text, Tone, duration, join};
+use super::sequence::draw_arrow;
+use super::{INNER, LINE, MARGIN, Sheet};
+use crate::scene::drawing::{Fate, Icon, Line, Point, Rect, Style, Token};
+use crate::scene::{Color, OutageKind, Text, Tone, duration, join};
 use crate::sim::{MessageMark, NodeId};
-use crate::view::geometry::Point;
 
-const BAR: i64 = 18;
-const PLOT: i64 = 60;
+const BAR: i64 = 20;
+const PLOT: i64 = 64;
 /// The room below a track's line, for labels.
-const BELOW: i64 = 28;
+const BELOW: i64 = 36;
 /// The maximum number of recent messages that the timeline examines.
 const MESSAGES_MAX: usize = 300;
 
-/// One row of a [`Timeline`]. Times are in milliseconds. A track is 55 units high by default, 37 without bars, and 97
-/// with a plot.
+/// One row of a [`Timeline`]. Times are in milliseconds.
 #[derive(Debug, Clone, Default)]
 pub struct Track {
     node: Option<NodeId>,
@@ -97,8 +95,8 @@ struct Axis {
     from: u64,
     to: u64,
     left: i64,
-    /// The top and the bottom of the area in which labels may float.
-    rows: (i64, i64),
+    /// The top of the panel.
+    top: i64,
 }
 
 impl Axis {
@@ -112,28 +110,16 @@ impl Axis {
         to >= self.from && from <= self.to
     }
 
-    /// Draws a tag near a point, if there is room.
-    fn label(self, canvas: &mut Canvas<'_>, class: &str, text: &Text, at: Point) {
-        let size = canvas.tag_size(text);
-        let side = size.0 / 2 + 7;
-        let offsets = [
-            (0, 0),
-            (0, 17),
-            (-side, 0),
-            (side, 0),
-            (-side / 2, 17),
-            (side / 2, 17),
-            (-side, 17),
-            (side, 17),
-            (0, -18),
-            (-side, -18),
-            (side, -18),
-        ];
-        let mut spots = offsets
-            .into_iter()
-            .map(|(x, y)| Point { x: (at.x + x).max(self.left + size.0 / 2), y: at.y + y });
-        if let Some(rect) = canvas.find_room(size, self.rows, &mut spots).filter(|_| !text.is_empty()) {
-            canvas.tag(class, text, rect, None);
+    /// Draws a label near a point, if there is room.
+    fn label(self, sheet: &mut Sheet<'_>, text: &Text, (x, y): (i64, i64)) {
+        let half = sheet.width(text) / 2;
+        let near = |dy: i64| {
+            [0, -half - 7, half + 7].map(|dx| Point { x: (x + dx).max(self.left + half), y: y + dy })
+        };
+        let spots: Vec<Point> =
+            [0, 18, -18].into_iter().filter(|dy| y + dy >= self.top + 8).flat_map(near).collect();
+        if !text.is_empty() {
+            sheet.drawing.try_label(text.style(Token::text(&text.words)), &spots);
         }
     }
 }
@@ -183,100 +169,78 @@ impl Timeline {
         Self { pause_label, ..self }
     }
 
-    pub(super) fn draw(&self, canvas: &mut Canvas<'_>, top: i64) -> i64 {
+    pub(super) fn draw(&self, sheet: &mut Sheet<'_>, top: i64) -> i64 {
         let label_width =
-            self.tracks.iter().map(|track| canvas.named(&track.label).width()).max().unwrap_or(0).min(64);
-        let mut bottom = top + LINE + 4;
-        let mut lines = Vec::new();
+            self.tracks.iter().map(|track| sheet.width(&track.label) + 10).max().unwrap_or(0).min(84);
+        let (start, mut lines) = (top + LINE + 4, Vec::new());
+        let mut bottom = start;
         for track in &self.tracks {
             lines.push(bottom + track.above());
             bottom += track.above() + BELOW;
         }
-        let axis = Axis { from: self.from, to: self.to, left: MARGIN + label_width + 8, rows: (top, bottom) };
-        draw_axis(canvas, axis);
+        sheet.drawing.extend_to(bottom + LINE + 6);
+        let axis = Axis { from: self.from, to: self.to, left: MARGIN + label_width + 8, top };
+        for (track, &y) in self.tracks.iter().zip(&lines) {
+            sheet.heading(track.node, &track.label, Rect::new(MARGIN, y - 13, label_width, 26));
+        }
+        draw_axis(sheet, axis, (start, bottom));
         for (from, to, label) in self.spans.iter().rev().filter(|(from, to, _)| axis.shows(*from, *to)) {
-            let rect = Rect::new(
-                axis.x(*from),
-                top + LINE + 2,
-                axis.x(*to) - axis.x(*from),
-                bottom - top - LINE - 2,
-            );
-            canvas.rect(Layer::Back, &format!("shade{}", label.tone.class()), rect, 0);
-            let edges = format!("M{} {}V{bottom}m{} 0V{}", rect.x, rect.y, rect.width, rect.y);
-            canvas.path(Layer::Back, &format!("stroke dashed{}", label.tone.class()), &edges);
-            axis.label(canvas, "tag plain", label, Point { x: rect.center().x, y: top + 9 });
+            let (left, right, color) = (axis.x(*from), axis.x(*to), label.tone.color());
+            sheet.drawing.region(Rect::new(left, start, right - left, bottom - start), color, Style::Soft);
+            [left, right]
+                .into_iter()
+                .for_each(|x| sheet.drawing.line(Line::new((x, start), (x, bottom)).dashed().color(color)));
+            axis.label(sheet, label, (left.midpoint(right), top + 9));
         }
         for (track, &y) in self.tracks.iter().zip(&lines) {
-            canvas.node_label(
-                track.node,
-                &track.label,
-                Rect::new(MARGIN, y - 20, label_width, 32),
-                Align::Start,
-            );
-            self.draw_track(canvas, axis, track, y);
+            self.draw_track(sheet, axis, track, y);
         }
-        for (track, &y) in self.tracks.iter().zip(&lines) {
-            for (at, label) in track.marks.iter().rev().filter(|(at, _)| axis.shows(*at, *at)) {
-                axis.label(canvas, "tag plain", &label.clone().bold(), Point { x: axis.x(*at), y: y + 17 });
-            }
-        }
-        self.draw_messages(canvas, axis, &lines);
-        bottom + LINE + 2 - top
+        self.draw_messages(sheet, axis, &lines);
+        bottom + LINE + 4
     }
 
-    fn draw_track(&self, canvas: &mut Canvas<'_>, axis: Axis, track: &Track, y: i64) {
-        let stage = canvas.stage;
-        let now = stage.log.now();
-        canvas.path(Layer::Back, "wire", &format!("M{} {y}H{}", axis.left, MARGIN + INNER));
+    fn draw_track(&self, sheet: &mut Sheet<'_>, axis: Axis, track: &Track, y: i64) {
+        let (stage, now) = (sheet.stage, sheet.stage.log.now());
+        sheet.drawing.line(Line::new((axis.left, y), (MARGIN + INNER, y)).faint());
+        let marks = || track.marks.iter().rev().filter(|(at, _)| axis.shows(*at, *at));
+        for (at, label) in marks() {
+            let mark = if label.tone == Tone::Bad {
+                Token::icon(Icon::CROSS).scaled(70)
+            } else {
+                Token::icon(Icon::DOT).scaled(50)
+            };
+            sheet.drawing.put(mark.color(label.tone.color()), (axis.x(*at), y));
+        }
         for (from, to, label) in track.bars.iter().rev().filter(|(from, to, _)| axis.shows(*from, *to)) {
             let whole = Rect::new(axis.x(*from), y - BAR - 9, axis.x(*to) - axis.x(*from), BAR);
             let past = Rect { width: axis.x(now.clamp(*from, *to.max(from))) - whole.x, ..whole };
-            canvas.rect(Layer::Back, &format!("stroke dashed{}", label.tone.class()), whole, 4);
-            canvas.rect(Layer::Back, &format!("bar{}", label.tone.class()), past, 4);
-            let width = canvas.named(label).width();
-            if width + 6 <= whole.width && canvas.is_free(Rect::new(whole.x + 4, whole.y + 2, width, BAR - 4))
-            {
-                canvas.text(Layer::Front, label, (whole.x + 4, whole.y + 1), Align::Start);
-            } else {
-                // Reserve the area of a short bar, so that the label goes beside the bar instead of hiding it.
-                canvas.reserve(whole);
-                axis.label(canvas, "tag plain", label, Point { x: whole.center().x, y: whole.center().y });
-            }
+            sheet.drawing.region(whole, label.tone.color(), Style::Dashed);
+            sheet.drawing.region(past, label.tone.color(), Style::Outline);
+            axis.label(
+                sheet,
+                label,
+                (whole.center().x.min(whole.x + sheet.width(label) / 2 + 6), whole.center().y),
+            );
         }
         if let Some(plot) = &track.plot {
-            plot.draw(canvas, axis, y - 9);
+            plot.draw(sheet, axis, y - 9);
         }
+        marks().for_each(|(at, label)| axis.label(sheet, &label.clone().bold(), (axis.x(*at), y + 18)));
         let outages =
             track.node.filter(|node| stage.hidden != Some(*node)).map(|node| stage.log.outages(node));
         for outage in outages.iter().flatten().rev() {
             let (from, to) = (outage.from.0, outage.to.map_or(now, |to| to.0));
             if axis.shows(from, to) {
-                let (words, tone) = match outage.kind {
-                    OutageKind::Crashed => ("crashed", Tone::Bad),
-                    OutageKind::Paused => (self.pause_label, Tone::Warn),
-                };
-                let rect = Rect::new(axis.x(from), y - 6, (axis.x(to) - axis.x(from)).max(3), 12);
-                canvas.hatch(Layer::Back, tone, rect);
-                axis.label(
-                    canvas,
-                    "tag",
-                    &Text::new(words).tone(tone).bold(),
-                    Point { x: rect.center().x, y: y + 2 },
-                );
-            }
-        }
-        for (at, label) in track.marks.iter().filter(|(at, _)| axis.shows(*at, *at)) {
-            let center = Point { x: axis.x(*at), y };
-            if label.tone == Tone::Bad {
-                canvas.cross(center);
-            } else {
-                canvas.circle(Layer::Main, &format!("dot{}", label.tone.class()), center, 3);
+                let band = Rect::new(axis.x(from), y - 6, (axis.x(to) - axis.x(from)).max(3), 12);
+                sheet.drawing.region(band, Color::Gray, Style::Hatched);
+                let words = if outage.kind == OutageKind::Paused { self.pause_label } else { "crashed" };
+                axis.label(sheet, &Text::new(words).bold(), (band.center().x, y));
             }
         }
     }
 
-    fn draw_messages(&self, canvas: &mut Canvas<'_>, axis: Axis, lines: &[i64]) {
-        let stage = canvas.stage;
+    fn draw_messages(&self, sheet: &mut Sheet<'_>, axis: Axis, lines: &[i64]) {
+        let stage = sheet.stage;
         let line =
             |node| self.tracks.iter().position(|track| track.node == Some(node)).map(|index| lines[index]);
         for (id, flight, fate) in stage.log.messages().take(MESSAGES_MAX) {
@@ -289,31 +253,20 @@ impl Timeline {
             {
                 continue;
             }
-            let tone = if fate == Fate::Lost { Tone::Bad } else { Tone::of_message(flight.mark.class) };
+            // The record of a message in flight may already hold its later fate.
+            let arrival = stage.log.scheduler.journey(id).map_or(flight.ends_at, |(_, at)| at);
             let start = Point { x: axis.x(flight.sent_at.0), y: from };
-            let (time, progress) = match fate {
-                Fate::InFlight(progress) => (stage.log.now(), progress),
-                Fate::Delivered => (flight.ends_at.0, 1_000),
-                Fate::Lost => (flight.ends_at.0, 600),
+            let end = Point {
+                x: axis.x(arrival.0),
+                y: if fate == Fate::Lost { from + (to - from) * 6 / 10 } else { to },
             };
-            let end = Point { x: axis.x(time), y: from + (to - from) * progress / 1_000 };
-            let (dashed, faint) = (fate == Fate::Lost, flight.mark.label.is_empty());
-            let class = format!(
-                "stroke{}{}{}",
-                if dashed { " dashed" } else { "" },
-                if faint { " faint" } else { "" },
-                tone.class()
+            draw_arrow(sheet, (id, flight, fate), [start, end]);
+            let tone = if fate == Fate::Lost { Tone::Bad } else { Tone::of_message(flight.mark.class) };
+            axis.label(
+                sheet,
+                &Text::new(&flight.mark.label).tone(tone),
+                (start.x.midpoint(end.x), from.min(to) + 18),
             );
-            canvas.line(Layer::Back, &class, start, end);
-            match fate {
-                Fate::InFlight(_) => canvas.dot(tone, end, id),
-                Fate::Delivered if faint => {}
-                Fate::Delivered => canvas.arrowhead(Layer::Back, tone, start, end),
-                Fate::Lost if canvas.is_free(Rect::around(end, 10, 10)) => canvas.cross(end),
-                Fate::Lost => {}
-            }
-            let near = Point { x: start.towards(end, 500).x, y: if to > from { from + 18 } else { to + 18 } };
-            axis.label(canvas, "tag", &Text::new(&flight.mark.label).tone(tone), near);
         }
     }
 
@@ -335,39 +288,36 @@ impl Timeline {
 }
 
 impl Plot {
-    fn draw(&self, canvas: &mut Canvas<'_>, axis: Axis, baseline: i64) {
+    fn draw(&self, sheet: &mut Sheet<'_>, axis: Axis, baseline: i64) {
         let y = |value: u64| {
             baseline - i64::try_from(value.min(self.max) * PLOT.unsigned_abs() / self.max).unwrap_or(0)
         };
-        let (threshold, label) = &self.threshold;
-        let data = format!("M{} {}H{}", axis.left, y(*threshold), MARGIN + INNER);
-        canvas.path(Layer::Back, &format!("stroke dashed{}", label.tone.class()), &data);
-        axis.label(canvas, "tag plain", label, Point { x: axis.left, y: y(*threshold) - 10 });
+        let (threshold, label) = (y(self.threshold.0), &self.threshold.1);
+        sheet.drawing.line(
+            Line::new((axis.left, threshold), (MARGIN + INNER, threshold)).dashed().color(label.tone.color()),
+        );
+        axis.label(sheet, label, (axis.left, threshold - 10));
         let visible = self.points.iter().filter(|(time, _)| axis.shows(*time, *time));
-        let points = join(visible.map(|(time, value)| format!("{} {}", axis.x(*time), y(*value))), "L");
-        if !points.is_empty() {
-            canvas.path(Layer::Back, "stroke info", &format!("M{points}"));
+        let mut points = visible.map(|(time, value)| (axis.x(*time), y(*value)));
+        if let Some(first) = points.next() {
+            sheet.drawing.line(points.fold(Line::new(first, first), Line::then).color(Color::Blue));
         }
     }
 }
 
 /// Draws up to five time labels at round values below the tracks, and a line at the current time.
-fn draw_axis(canvas: &mut Canvas<'_>, axis: Axis) {
+fn draw_axis(sheet: &mut Sheet<'_>, axis: Axis, (top, bottom): (i64, i64)) {
     const STEPS: [u64; 16] = [
         10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 60_000, 120_000, 300_000, 600_000,
         3_600_000,
     ];
     let span = axis.to - axis.from;
     let step = STEPS.into_iter().find(|step| span / step < 5).unwrap_or(span);
-    let (top, bottom) = (axis.rows.0 + LINE + 2, axis.rows.1);
     for time in (axis.from.div_ceil(step)..=axis.to / step).map(|count| count * step) {
-        let text = Text::muted(if step < 1_000 { format!("{time} ms") } else { duration(time) });
-        let rect = Rect::around(Point { x: axis.x(time), y: bottom + 10 }, text.width(), LINE).inside_scene();
-        canvas.path(Layer::Back, "rule", &format!("M{} {top}V{}", axis.x(time), bottom + 2));
-        if canvas.is_free(rect) {
-            canvas.text(Layer::Main, &text, (rect.x, rect.y), Align::Start);
-        }
+        let (x, words) = (axis.x(time), if step < 1_000 { format!("{time} ms") } else { duration(time) });
+        sheet.drawing.line(Line::new((x, top), (x, bottom + 2)).faint().dashed());
+        sheet.drawing.try_label(Token::note(words), &[Point { x, y: bottom + 11 }]);
     }
-    let now = axis.x(canvas.stage.log.now());
-    canvas.path(Layer::Back, "stroke faint muted", &format!("M{now} {top}V{bottom}"));
+    let now = axis.x(sheet.stage.log.now());
+    sheet.drawing.line(Line::new((now, top), (now, bottom)).faint().color(Color::Ink));
 }

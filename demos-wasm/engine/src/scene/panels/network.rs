@@ -1,13 +1,8 @@
 //! Nodes as cards, with the links and messages between them.
 
-mod ring;
-mod tiers;
-mod traffic;
-mod walls;
-
-use super::canvas::{Canvas, Rect, Stage};
-use super::log::Fate;
-use super::{Card, Text};
+use super::{Card, INNER, LINE, MARGIN, Sheet, scaled};
+use crate::scene::drawing::{Fate, Line, Part, Rect, Transit, Wire};
+use crate::scene::{Stage, Text, join, units};
 use crate::sim::NodeId;
 
 /// The number of recent messages whose links are drawn.
@@ -27,14 +22,6 @@ pub struct Network {
     tier_gap: i64,
     kept_messages: usize,
     shows_messages: bool,
-}
-
-/// The position at which a node was drawn.
-#[derive(Debug, Clone, Copy)]
-struct Placed {
-    node: NodeId,
-    rect: Rect,
-    tier: usize,
 }
 
 impl Default for Network {
@@ -58,7 +45,7 @@ impl Network {
     }
 
     /// Arranges nodes as discs on an ellipse with this vertical radius (typically about 80), clockwise from the top.
-    /// Each disc shows its card's title, badge, timer, and up to two lines of text.
+    /// Each disc shows its card's title and timer, and its badge and lines of text as far as there is room.
     pub fn ring(cards: impl IntoIterator<Item = Card>, radius: i64) -> Self {
         Self { ring_radius: Some(radius), kept_messages: 0, ..Self::new() }.tier(cards)
     }
@@ -124,7 +111,8 @@ impl Network {
     fn pairs(&self, stage: &Stage<'_>) -> Vec<(NodeId, NodeId)> {
         let recent =
             stage.log.messages().take(RECENT_MESSAGES).map(|(_, flight, _)| (flight.from, flight.to));
-        let in_flight = stage.cluster.flights().into_iter().map(|(_, from, to)| (from, to));
+        let in_flight = stage.log.scheduler.journeys().filter_map(|(id, _)| stage.log.message(id));
+        let in_flight = in_flight.map(|(flight, _)| (flight.from, flight.to));
         // All nodes on a ring are peers, so include every cut link between them. A partition is then visible before it
         // has blocked any message.
         let peers = self.tiers.first().filter(|_| self.ring_radius.is_some());
@@ -144,19 +132,54 @@ impl Network {
         pairs
     }
 
-    pub(super) fn draw(&self, canvas: &mut Canvas<'_>, top: i64) -> i64 {
-        let pairs = self.pairs(canvas.stage);
-        let (placed, bottom) = tiers::draw(self, canvas, &pairs, top);
-        let traffic = traffic::Traffic { network: self, placed: &placed, pairs: &pairs, rows: (top, bottom) };
-        traffic.draw(canvas);
-        tiers::draw_brackets(&self.brackets, canvas, &placed, bottom) - top
+    pub(super) fn draw(&self, sheet: &mut Sheet<'_>, top: i64) -> i64 {
+        let (pairs, log) = (self.pairs(sheet.stage), sheet.stage.log);
+        let (mut y, mut arcs) = (top, Vec::new());
+        for (tier, cards) in self.tiers.iter().enumerate() {
+            let mut below = 0;
+            if let Some(radius) = self.ring_radius.filter(|_| tier == 0) {
+                let ring = Part::ring(cards.iter().map(|card| card.disc(sheet)), 0).padding(50, 64);
+                y = sheet.append(ring.min_size((0, scaled(2 * radius) + 160)), y);
+            } else {
+                let slot = |node| cards.iter().position(|card| card.node == Some(node));
+                let depth = |&(a, b): &(NodeId, NodeId)| {
+                    Some((a, b, 14 + 18 * units(slot(a)?.abs_diff(slot(b)?).min(3))))
+                };
+                let within: Vec<_> = pairs.iter().filter_map(depth).collect();
+                let band = within.iter().map(|(.., depth)| depth + 14).max().unwrap_or(0);
+                // Arcs bend away from the other tiers and from the brackets.
+                let is_upward = tier == 0 && (self.tiers.len() > 1 || !self.brackets.is_empty());
+                below = if is_upward { 0 } else { band };
+                y = draw_tier(cards, sheet, y + (band - below).max(if tier == 0 { 8 } else { 0 }));
+                arcs.extend(
+                    within.into_iter().map(|(a, b, depth)| (a, b, if is_upward { -depth } else { depth })),
+                );
+            }
+            // A tier ends with a line for its captions, which messages can use too.
+            let gap = if tier + 1 < self.tiers.len() { scaled(self.tier_gap) + 8 } else { 0 };
+            y += (gap.max(below) - LINE - 4).max(0);
+        }
+        for (a, b) in pairs.iter().copied() {
+            let depth = arcs.iter().find(|arc| (arc.0, arc.1) == (a, b)).map(|arc| arc.2);
+            let areas = sheet.drawing.area(a).zip(sheet.drawing.area(b));
+            sheet.drawing.wire(
+                depth.zip(areas).map_or(Wire::new(a, b), |(depth, areas)| arc(Wire::new(a, b), areas, depth)),
+            );
+        }
+        let messages = log.recent_messages(log.scheduler.journeys().map(|(id, _)| id).collect()).into_iter();
+        let messages = messages.filter_map(|id| Transit::carrying(&log, id, &log.message(id)?.0.mark));
+        let messages = messages.filter(|it| pairs.contains(&(it.from.min(it.to), it.from.max(it.to))));
+        sheet.drawing.traffic(messages, self.kept_messages, |it| {
+            it.message.payload().filter(|_| !it.message.label.is_empty())
+        });
+        self.brackets.iter().fold(y, |y, (nodes, label)| draw_bracket(nodes, label, sheet, y))
     }
 
     pub(super) fn describe(&self, stage: &Stage<'_>, sentences: &mut Vec<String>) {
         sentences.extend(self.tiers.iter().flatten().map(|card| card.spoken(stage)));
         let pairs = self.pairs(stage).into_iter();
         let broken = pairs.filter(|&(a, b)| !stage.hides(a, b) && !stage.log.is_connected(a, b));
-        let broken = super::join(broken.map(|(a, b)| format!("{a} and {b}")), "; ");
+        let broken = join(broken.map(|(a, b)| format!("{a} and {b}")), "; ");
         if !broken.is_empty() {
             sentences.push(format!("Partitioned: {broken}"));
         }
@@ -171,8 +194,51 @@ impl Network {
             sentences.push(format!(
                 "{}: {}",
                 label.spoken(),
-                super::join(nodes.iter().map(NodeId::to_string), ", ")
+                join(nodes.iter().map(NodeId::to_string), ", ")
             ));
         }
     }
+}
+
+/// Draws cards side by side, with equal heights.
+fn draw_tier(cards: &[Card], sheet: &mut Sheet<'_>, top: i64) -> i64 {
+    // Two cards leave room for a wall between them.
+    let gap = if cards.len() == 2 { 26 } else { 8 };
+    let weights: i64 = cards.iter().map(|card| 1 + card.extra_weight).sum();
+    let (mut x, mut height, mut cells) = (MARGIN, 0, Vec::new());
+    for card in cards {
+        let slot = (INNER - gap * (units(cards.len()) - 1)) * (1 + card.extra_weight) / weights;
+        let width = card.max_width.map_or(slot, |max| scaled(max).min(slot));
+        let part = card.part(sheet, width);
+        height = height.max(sheet.drawing.size_within(width, &part).1);
+        cells.push((x + (slot - width) / 2, width, part));
+        x += slot + gap;
+    }
+    for (x, width, part) in cells {
+        sheet.drawing.arrange_in(Rect::new(x, top, width, height), part);
+    }
+    top + height
+}
+
+/// Leads a wire between two cards of one tier below them, or above them if `depth` is negative.
+fn arc(wire: Wire, (a, b): (Rect, Rect), depth: i64) -> Wire {
+    let direction = (b.x - a.x).signum();
+    let end = |card: Rect, side: i64| {
+        (card.center().x + side * card.width / 4, if depth < 0 { card.y - 3 } else { card.bottom() + 3 })
+    };
+    wire.ends(end(a, direction), end(b, -direction)).bend(depth * direction)
+}
+
+/// Draws a line below each member of a group, a dashed line that joins them, and the group's label.
+fn draw_bracket(nodes: &[NodeId], label: &Text, sheet: &mut Sheet<'_>, top: i64) -> i64 {
+    let members: Vec<Rect> = nodes.iter().filter_map(|node| sheet.drawing.area(*node)).collect();
+    let line = |area: Rect| Line::new((area.x, top + 6), (area.right(), top + 6)).color(label.tone.color());
+    let token = sheet.text(label, INNER);
+    let (_, height) = sheet.drawing.size_of(&token);
+    if let Some(all) = members.iter().copied().reduce(Rect::union) {
+        sheet.drawing.line(line(all).dashed());
+        members.into_iter().for_each(|member| sheet.drawing.line(line(member).thick()));
+        sheet.centered(token, (all.center().x, top + 11 + height / 2));
+    }
+    top + 12 + height
 }

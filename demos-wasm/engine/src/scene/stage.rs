@@ -1,0 +1,104 @@
+//! The context in which a scene is drawn.
+
+use super::{EventLog, join};
+use crate::put;
+use crate::sim::{CommandId, NodeId};
+use crate::view::{Html, RenderContext, ring};
+
+/// What a scene needs to know about the nodes, besides their protocol's state.
+pub(crate) trait Nodes {
+    fn is_up(&self, node: NodeId) -> bool;
+    fn has_unsynced_writes(&self, node: NodeId) -> bool;
+    /// Whether the run's scenario has scripted steps.
+    fn has_cues(&self) -> bool {
+        false
+    }
+    /// Whether a node accepts this request now.
+    fn accepts(&self, _node: NodeId, _request: CommandId) -> bool {
+        false
+    }
+}
+
+/// The context for drawing a scene: the run's event log, its cluster, and the view settings.
+pub(crate) struct Stage<'a> {
+    pub(crate) log: EventLog<'a>,
+    pub(crate) cluster: &'a dyn Nodes,
+    pub(crate) view: RenderContext<'a>,
+    /// The node whose state is hidden from readers. Nothing that is drawn may reveal the state of this node or its
+    /// links.
+    pub(crate) hidden: Option<NodeId>,
+}
+
+impl Stage<'_> {
+    pub(super) fn name(&self, text: &str) -> String {
+        self.view.names.put(text.to_owned())
+    }
+
+    /// A node's display name, as a heading.
+    pub(super) fn title(&self, node: NodeId) -> String {
+        crate::names::capital(self.view.names.of(node))
+    }
+
+    pub(super) fn hides(&self, a: NodeId, b: NodeId) -> bool {
+        self.hidden.is_some_and(|hidden| hidden == a || hidden == b)
+    }
+
+    /// Returns `crashed`, `paused`, or an empty string for a running or hidden node.
+    pub(super) fn outage(&self, node: NodeId) -> &'static str {
+        if self.hidden == Some(node) {
+            ""
+        } else if !self.cluster.is_up(node) {
+            "crashed"
+        } else if self.log.scheduler.is_paused(node) {
+            "paused"
+        } else {
+            ""
+        }
+    }
+
+    /// Writes the attribute that the page uses to match an element between frames. Writes nothing for a static preview.
+    pub(super) fn key(&self, html: &mut Html, key: &dyn std::fmt::Display) {
+        if self.view.live {
+            put!(html, " data-key=\"{}\"", key);
+        }
+    }
+
+    /// Opens the SVG group of a selectable node. `class` is appended to the CSS class `node`, and `words` is the label
+    /// for screen readers. The caller closes the group with `</g>`.
+    pub(super) fn open_node(&self, html: &mut Html, node: NodeId, class: &str, words: &str) {
+        let view = &self.view;
+        let is_selected = view.selected == Some(node);
+        let states = [
+            (is_selected, " selected"),
+            (view.acted == Some(node) && self.hidden != Some(node), " acted"),
+            (view.overlay.evidence.contains(&node), " evidence"),
+            (node.is_client(), " client"),
+        ];
+        let states: String = states.iter().filter(|(is_set, _)| *is_set).map(|(_, class)| *class).collect();
+        let class = join([format!("node{class}{states}"), self.outage(node).to_owned()], " ");
+        put!(html, "<g class=\"{}\"", class);
+        self.key(html, &node);
+        if view.live {
+            put!(
+                html,
+                " role=\"button\" tabindex=\"0\" aria-pressed=\"{}\" aria-label=\"{}\" data-do=\"select:{}\"",
+                is_selected,
+                words,
+                node.code()
+            );
+        }
+        put!(html, ">");
+    }
+
+    /// A short description of a node's faults.
+    pub(super) fn status(&self, node: NodeId) -> String {
+        let outage = self.outage(node);
+        if self.hidden == Some(node) || !outage.is_empty() {
+            return outage.to_owned();
+        }
+        let clock = ring::fault(self.log.scheduler.clock(node), self.log.scheduler.now());
+        let clock = if clock.is_empty() { clock } else { format!("clock {clock}") };
+        let unsynced = if self.cluster.has_unsynced_writes(node) { "unsynced" } else { "" };
+        join([clock, unsynced.to_owned()], ", ")
+    }
+}
