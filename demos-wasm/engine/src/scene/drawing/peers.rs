@@ -3,11 +3,10 @@
 use super::grid::Grid;
 use super::painter::Painter;
 use super::token_layout::Inherited;
-use super::{Actor, Drawing, Point, Rect, Silhouette, Token, Wire};
+use super::{Actor, Drawing, Part, Point, Rect, Silhouette, Token, Wire};
 use crate::scene::text::text_width;
-use crate::scene::units;
+
 use crate::sim::NodeId;
-use crate::view::geometry::sine;
 
 /// The maximum number of peers on a ring.
 const RING_MAX: usize = 9;
@@ -45,31 +44,25 @@ impl Drawing {
     }
 
     fn ring(&mut self, area: Rect, peers: Vec<Actor>) {
-        let count = units(peers.len());
-        let diameter = self.pick(68, 48).min(area.width.min(area.height) / if count > 6 { 7 } else { 5 });
-        let margin = self.pick((130, 30), (26, 44));
-        let radius = (
-            (area.width / 2 - diameter / 2 - margin.0).min(area.height * 3 / 4),
-            area.height / 2 - diameter / 2 - margin.1,
-        );
+        let diameter =
+            self.pick(68, 48).min(area.width.min(area.height) / if peers.len() > 6 { 7 } else { 5 });
+        // The margins leave room for the captions.
+        let margin = self.pick((122, 22), (18, 36));
+        let width = (area.width - 2 * margin.0).min(area.height * 3 / 2 + diameter);
+        let ring = Rect::around(area.center(), width, area.height - 2 * margin.1);
         // If there are only two peers, place them along the area's longer side.
-        let first = if count == 2 && area.width > area.height { 2_700 } else { 0 };
-        // With an odd number of peers, none is at the very bottom of the ring, so shift the ring down to center it
-        // visually.
-        let lowest = -sine(first + count / 2 * 3_600 / count.max(1) + 900);
-        let center =
-            area.center().offset(0, if first == 0 { radius.1 * (10_000 - lowest) / 20_000 } else { 0 });
+        let degrees = if peers.len() == 2 && area.width > area.height { 270 } else { 0 };
         let ids: Vec<NodeId> = peers.iter().map(|peer| peer.node).collect();
-        for (index, mut peer) in (0..).zip(peers) {
-            let angle = first + index * 3_600 / count;
-            peer.center =
-                center.offset(radius.0 * sine(angle) / 10_000, -radius.1 * sine(angle + 900) / 10_000);
-            peer.placement = Placement::Ring(center);
-            let name = self.metrics.named(&peer.name.clone().unwrap_or_else(|| peer.node.to_string()));
-            peer.has_name_inside &= text_width(&name, true, self.metrics.font(120)) + 6 <= diameter;
+        let (metrics, is_arranged) = (self.metrics, self.is_arranged);
+        let sized = peers.into_iter().map(|mut peer| {
+            let name = metrics.named(&peer.name.clone().unwrap_or_else(|| peer.node.to_string()));
+            peer.has_name_inside &= text_width(&name, true, metrics.font(120)) + 6 <= diameter;
             let side = if peer.silhouette == Silhouette::Disc { diameter } else { diameter * 5 / 6 };
-            self.actor(peer.size((side, side)));
-        }
+            peer.size((side, side))
+        });
+        self.arrange_in(ring, Part::ring(sized, degrees));
+        // Only a demo's own use of containers makes the conformance suite strict.
+        self.is_arranged = is_arranged;
         let servers = ids.iter().filter(|id| !id.is_client()).count();
         for (index, &a) in ids.iter().enumerate() {
             for &b in ids[..index].iter().filter(|b| !a.is_client() || !b.is_client()) {
