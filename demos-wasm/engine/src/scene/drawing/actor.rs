@@ -320,8 +320,16 @@ impl Painter<'_> {
         } else {
             2
         };
-        let corner = Point { x: body.right() - inset, y: body.y + inset };
+
         let size = if is_small { body.width * 45 / 100 } else { self.metrics.pick(26, 20) };
+        let mut corner = Point { x: body.right() - inset, y: body.y + inset };
+        // Keep the badge off the caption.
+        match actor.side.unwrap_or(Side::Below) {
+            _ if actor.placement != Placement::Manual || actor.silhouette == Silhouette::Disc => {}
+            Side::Above => corner = Point { x: body.right() + 2, y: body.y + size / 2 - 3 },
+            Side::Right => corner.x = body.x + inset,
+            Side::Below | Side::Left => {}
+        }
         match outage {
             "crashed" => self.badge(Icon::CROSS, Color::Ink, corner, size),
             "paused" => self.badge(Icon::PAUSE, Color::Ink, corner, size),

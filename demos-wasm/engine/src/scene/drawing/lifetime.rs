@@ -12,6 +12,13 @@ const LOSS_LIFETIME: u64 = 3_000;
 /// The number of recent steps that can supersede a message. In free play, an older message has expired.
 const STEPS_MAX: usize = 400;
 
+impl Stage<'_> {
+    /// Whether the run follows its scenario, without any action by the reader.
+    pub(super) fn is_guided(&self) -> bool {
+        self.cluster.has_cues() && self.log.interventions.iter().all(|it| it.what != Intervention::TakeOver)
+    }
+}
+
 impl Drawing {
     /// The messages to paint, with those in flight first: the demo's messages that haven't expired, and those that the
     /// reader has just dropped.
@@ -21,8 +28,7 @@ impl Drawing {
         if stage.view.overlay.passing.is_some() {
             return Vec::new();
         }
-        let is_guided =
-            stage.cluster.has_cues() && log.interventions.iter().all(|it| it.what != Intervention::TakeOver);
+        let is_guided = stage.is_guided();
         let mut messages = self.messages.clone();
         for action in log.interventions.iter().rev().take(8).filter(|_| !is_guided) {
             if let Intervention::Drop(id) = action.what
@@ -60,9 +66,12 @@ impl Drawing {
         if is_superseded || if lost { self.repaired > Some(step) } else { stage.is_blocked(from, to) } {
             return true;
         }
-        let has_moved_on = !lost
-            && (log.interventions.last().is_some_and(|action| action.step > step)
-                || important.any(|record| record.at > end.at && record.node == Some(to)));
+        let actions = log.interventions.iter().rev().take_while(|action| action.step > step).count();
+        let has_moved_on = if lost {
+            actions > 1
+        } else {
+            actions > 0 || important.any(|record| record.at > end.at && record.node == Some(to))
+        };
         let lifetime = if lost { LOSS_LIFETIME } else { DELIVERY_LIFETIME };
         !is_guided && (has_moved_on || later.len() > STEPS_MAX || log.now() >= end.at.0 + lifetime)
     }

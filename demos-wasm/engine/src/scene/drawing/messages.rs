@@ -77,24 +77,17 @@ impl<'a> Traffic<'a> {
         let mut traffic = Self { drawing, trails, drawn, payloads, dots };
         journeys.iter().for_each(|journey| traffic.message(painter, journey));
         // The copies of a broadcast share one label.
-        let mut written = vec![String::new()];
+        let (mut written, is_guided) = (vec![""], painter.stage.is_guided());
         for &(message, color, rect) in &traffic.payloads {
-            let (labels, color) = labels(message, color);
-            for label in labels {
-                let count = painter.labels.len();
-                if written.contains(&label) {
-                    break;
-                }
-                painter.floating_label(&label, color, &|width, height| {
-                    let (dx, dy) = ((rect.width + width) / 2 + 6, (rect.height + height) / 2 + 5);
+            let ((label, color), count) = (label(message, color, is_guided), painter.labels.len());
+            if !written.contains(&label) {
+                painter.floating_label(label, color, &|width, height| {
+                    let (dx, dy) = ((rect.width + width) / 2 + 5, (rect.height + height) / 2 + 4);
                     [(0, -dy), (0, dy), (dx, 0), (-dx, 0)]
                         .map(|(dx, dy)| rect.center().offset(dx, dy))
                         .to_vec()
                 });
-                if painter.labels.len() > count {
-                    written.push(label);
-                    break;
-                }
+                written.extend((painter.labels.len() > count).then_some(label));
             }
         }
         traffic
@@ -128,7 +121,7 @@ impl<'a> Traffic<'a> {
                 painter.labels.iter().map(|(area, _)| area).chain(self.payloads.iter().map(|it| &it.2));
             painter.bounds.grown(-radius).contains(*at) && !areas.any(|area| area.grown(radius).contains(*at))
         };
-        [0, 14, -14, 28, -28].into_iter().find_map(|offset| {
+        [0, 14, -14, 28, -28, 42, -42].into_iter().find_map(|offset| {
             let nearby = (0..20).flat_map(|step| [progress - step * 30, progress + step * 30]);
             nearby.filter(|at| (0..=end).contains(at)).map(|at| path.beside(at, offset)).find(is_clear)
         })
@@ -206,7 +199,7 @@ impl<'a> Traffic<'a> {
             put!(painter.html, "</g>");
         });
         painter.obstacles.push(rect.grown(2));
-        painter.obstacles.extend(has_badge(&shown).then(|| badge_area(rect)));
+
         self.payloads.push((message, color, rect.grown(if is_lost { 3 } else { 0 })));
     }
 
@@ -250,17 +243,15 @@ impl<'a> Traffic<'a> {
     }
 }
 
-/// The labels for a message, in order of preference, and their color.
-fn labels(message: &Message, color: Color) -> (Vec<String>, Color) {
-    let own = message.payload.as_ref().map(|token| token.message_label.clone()).unwrap_or_default();
-    let word = |word: &str| vec![word.to_owned()];
+/// A message's label and its color. A guided run names a delivered message, because its narration refers to it.
+fn label(message: &Message, color: Color, is_guided: bool) -> (&str, Color) {
+    let own = message.payload.as_ref().map_or("", |token| &token.message_label);
     match message.fate {
-        Fate::Lost => (word("lost"), Color::Red),
-        _ if message.is_delayed => (word("delayed"), Color::Gray),
-        _ if message.is_duplicate => (word("duplicate"), Color::Gray),
-        Fate::Delivered if message.ends.is_none() && own.is_empty() => (word("delivered"), Color::Gray),
-        Fate::Delivered if message.ends.is_none() => (vec![format!("{own} (delivered)"), own], Color::Gray),
-        _ => (vec![own], color),
+        Fate::Lost => ("lost", Color::Red),
+        _ if message.is_delayed => ("delayed", Color::Gray),
+        _ if message.is_duplicate => ("duplicate", Color::Gray),
+        Fate::Delivered if message.ends.is_none() => (if is_guided { own } else { "delivered" }, Color::Gray),
+        _ => (own, color),
     }
 }
 

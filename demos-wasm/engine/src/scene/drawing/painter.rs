@@ -30,6 +30,8 @@ pub(super) struct Painter<'a> {
     pub(super) origin: Point,
     /// The areas that messages and floating labels avoid.
     pub(super) obstacles: Vec<Rect>,
+    /// The badges, which messages and floating labels also avoid.
+    pub(super) badges: Vec<Rect>,
     /// The lines and arrowheads that floating labels avoid if they can.
     pub(super) strokes: Vec<Route>,
     pub(super) labels: Vec<(Rect, String)>,
@@ -49,7 +51,8 @@ impl Painter<'_> {
 
     /// Whether an area is inside the drawing and overlaps no obstacle.
     pub(super) fn is_free(&self, rect: Rect) -> bool {
-        self.bounds.encloses(rect) && !self.obstacles.iter().any(|obstacle| obstacle.overlaps(rect))
+        self.bounds.encloses(rect)
+            && !self.obstacles.iter().chain(&self.badges).any(|obstacle| obstacle.overlaps(rect))
     }
 
     /// Writes one line of text, centered on `center`.

@@ -55,14 +55,14 @@ pub(super) fn walls(drawing: &Drawing, painter: &Painter<'_>, links: &mut [Link]
 /// that messages in the other direction can pass it.
 pub(super) fn short(painter: &Painter<'_>, path: &Path, is_one_way: bool, others: &[&Path]) -> Wall {
     let candidate = |(reach, progress): (i64, i64)| {
-        let offsets = if is_one_way { [reach * 3 / 2, -3] } else { [reach, -reach] };
+        let offsets = if is_one_way { [reach + 8, -3] } else { [reach, -reach] };
         Wall::new(offsets.map(|offset| path.beside(progress, offset)).to_vec(), painter.metrics.pick(5, 4))
     };
     let cost = |wall: &Wall| {
         let crossed = others.iter().filter(|other| other.segments().any(|it| wall.is_near(it))).count();
         3 * (wall.collisions(painter) + usize::from(!painter.bounds.encloses(wall.bounds))) + crossed
     };
-    let reaches = painter.metrics.pick([16, 9], [12, 7]);
+    let reaches = painter.metrics.pick([26, 17, 9], [19, 13, 7]);
     let spots =
         reaches.into_iter().flat_map(|it| [500, 400, 600, 300, 700, 200, 800, 100, 900].map(|at| (it, at)));
     cheapest(spots.map(candidate), cost).unwrap_or_else(|| candidate((reaches[0], 500)))
@@ -231,9 +231,9 @@ impl Plan<'_> {
     /// One closed wall around `members`, and around their captions if there is room. Returns `None` if it would also
     /// enclose another actor, or separate other actors that are wired together.
     fn enclosure(&self, members: &[&Actor]) -> Option<Wall> {
-        let (painter, half) = (self.painter, self.painter.metrics.pick(4, 3));
+        let painter = self.painter;
         let is_member = |node: NodeId| members.iter().any(|actor| actor.node == node);
-        let candidate = |(has_captions, padding): (bool, i64)| {
+        let candidate = |(has_captions, padding, half): (bool, i64, i64)| {
             let captions = painter.captions.iter().filter(|(node, _)| has_captions && is_member(*node));
             let corners = members.iter().flat_map(|actor| contour(actor));
             let hull = convex_hull(corners.chain(captions.flat_map(|(_, area)| area.corners())).collect());
@@ -246,8 +246,15 @@ impl Plan<'_> {
             (is_alone || !others.any(includes))
                 .then(|| Wall::new(around(&hull, padding, painter.bounds.grown(-half - 1)), half))
         };
-        let (loose, tight) = painter.metrics.pick((15, 10), (11, 8));
-        let shapes = [(true, loose), (true, tight), (false, loose), (false, tight)];
+        let (loose, tight, half) = painter.metrics.pick((15, 10, 4), (11, 8, 3));
+        // The last shape fits between the headings of a table.
+        let shapes = [
+            (true, loose, half),
+            (true, tight, half),
+            (false, loose, half),
+            (false, tight, half),
+            (false, 4, 2),
+        ];
         let wall = cheapest(shapes.into_iter().filter_map(candidate), |wall| wall.collisions(painter))?;
         let is_spread = members.iter().any(|a| {
             members.len() > 1 && !members.iter().any(|b| a.node != b.node && self.are_neighbors(a, b))

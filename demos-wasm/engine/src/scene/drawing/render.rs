@@ -24,6 +24,7 @@ impl Drawing {
             html: Html::new(),
             origin: ORIGIN,
             obstacles: Vec::new(),
+            badges: Vec::new(),
             strokes: Vec::new(),
             labels: Vec::new(),
             things: Vec::new(),

@@ -219,6 +219,7 @@ impl Painter<'_> {
         let at =
             Point { x: at.x.min(inside.right()).max(inside.x), y: at.y.min(inside.bottom()).max(inside.y) };
         let center = at.offset(-origin.x, -origin.y);
+        self.badges.push(Rect::around(at, size - 4, size - 4));
         self.geometry.area(AreaKind::Badge, Rect::around(at, size, size), || icon.name.to_owned());
         self.circle("solid rim", color, center, size / 2 + 1);
         self.icon(icon, "on", color, center, size * 2 / 3);
