@@ -5,10 +5,9 @@ use crate::scene::drawing::{Point, Rect};
 
 pub(super) type Segment = [Point; 2];
 
-/// Whether two lines have a point in common.
+/// Whether two lines cross.
 pub(super) fn cross(one: &[Segment], other: &[Segment]) -> bool {
-    let side =
-        |[a, b]: Segment, at: Point| ((b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x)).signum();
+    let side = |[a, b]: Segment, at: Point| ((b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x)) > 0;
     let straddles = |line: Segment, [a, b]: Segment| side(line, a) != side(line, b);
     one.iter().any(|&a| other.iter().any(|&b| straddles(a, b) && straddles(b, a)))
 }
