@@ -48,12 +48,6 @@ fn play_and_edit_scaffold(site: &Starter) {
         // Use `innerText`, because `textContent` would include the hidden sentences that reserve space for the
         // narration.
         browser.until(&format!("{FIGURE}.innerText.includes('S2 holds token 2, so only S2')")).await;
-        // A button on a node's card must send its request without selecting the node.
-        let pass = "document.querySelector('.demo-drawing [data-do=\"request:2:pass\"]')";
-        browser.until(pass).await;
-        browser.script(&format!("{pass}.focus()")).await;
-        browser.press(" ").await;
-        browser.until("document.querySelector('.player[data-phase=free]:not(:has(.selected))')").await;
         browser.expect_no_complaint("while playing").await;
 
         site.edit(SCENE, "\"no token\"", "\"first edit\"");
@@ -76,5 +70,15 @@ fn play_and_edit_scaffold(site: &Starter) {
         assert_eq!(browser.script(&format!("return {FIGURE}.id")).await, "token-ring-2");
         browser.script("location.hash = 'demo:token-ring:seed=4321'").await;
         browser.until("location.hash.startsWith('#demo:token-ring-2:seed=4321')").await;
+
+        // A button on a node's card must send its request without selecting the node.
+        let cards = "world.ids().map(|id| Card::node(id).button(crate::PASS, \"Pass\"))";
+        site.edit(SCENE, "drawing.into()", &format!("Scene::new().with(Network::new().tier({cards}))"));
+        server.wait_for("rebuilt");
+        let pass = "document.querySelector('figure[data-live=true] svg [data-do=\"request:1:pass\"]')";
+        browser.until(pass).await;
+        browser.script(&format!("{pass}.focus()")).await;
+        browser.press(" ").await;
+        browser.until("document.querySelector('.player[data-phase=free]:not(:has(.selected))')").await;
     });
 }

@@ -7,7 +7,8 @@ mod tests;
 use crate::figure::{Cue, Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, ScenarioOf, Values};
 use crate::lesson::{Choices, Judgement, Question};
 use crate::options;
-use crate::scene::{Card, Item, Network, Scene, Text, Tone};
+use crate::scene::drawing::{self, Actor, Icon, Part, Silhouette, parts};
+use crate::scene::{Color, Scene};
 use crate::sim::{self, Action, Change, CommandId, Intervention, NodeId, World};
 use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use node::{Message, Node};
@@ -94,23 +95,32 @@ impl Demo for Token {
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
         let holders = holders(moment.world);
-        let card = |id: NodeId| {
-            let token = if holders.contains(&id) {
-                Item::new("holds the token").tone(Tone::Good).filled()
+        let token = |number| drawing::Token::chip(format!("token {number}")).color(Color::Gold);
+        let server = |id: NodeId| {
+            let (actor, last) = (Actor::of(id, Silhouette::Server), moment.world.node(id).process.passed);
+            if holders.contains(&id) {
+                actor.icon(Icon::LOCK).status("holds the token").holding(token(last))
             } else {
-                Item::new("no token").tone(Tone::Muted).dashed()
-            };
-            let last = moment.world.node(id).process.passed;
-            Card::node(id).item(token).row("last token", last.to_string()).button(PASS, "Pass")
+                actor.holding(drawing::Token::note("no token"))
+            }
         };
-        let ids = [S1, S2, S3];
         let outcome = match holders[..] {
-            [] if moment.world.flights().is_empty() => Text::new("The token is lost.").tone(Tone::Bad),
-            [] => Text::new("The token is in flight."),
-            [holder] => Text::new(format!("Only {holder} may write.")),
-            _ => Text::new("More than one server may write.").tone(Tone::Bad),
+            [] if moment.world.flights().is_empty() => {
+                drawing::Token::text("The token is lost.").color(Color::Red)
+            }
+            [] => "The token is in flight.".into(),
+            [holder] => format!("Only {holder} may write.").into(),
+            _ => drawing::Token::text("More than one server may write.").color(Color::Red),
         };
-        Scene::new().with(Network::new().tier(ids.map(card)).link_all(&ids, &ids)).conclusion(outcome)
+        let mut drawing = moment.drawing();
+        let ring = Part::ring([S1, S2, S3].map(server), 0).padding(drawing.pick(160, 12), 36);
+        drawing.arrange(Part::column(parts![ring.grow(1), Part::headline(outcome)]));
+        [(S1, S2), (S2, S3), (S3, S1)].into_iter().for_each(|link| drawing.wire(link));
+        drawing.traffic(moment.messages(), 0, |transit| {
+            let Message::Token(number) = *transit.message;
+            Some(token(number))
+        });
+        drawing.into()
     }
 
     fn view(node: &sim::Node<Node>) -> NodeView {

@@ -59,7 +59,7 @@ fn a_guided_run_expands_names_and_fields() {
         "{}",
         static_preview.story
     );
-    assert!(static_preview.summary.starts_with("Stock: holds the token"), "{}", static_preview.summary);
+    assert!(static_preview.summary.starts_with("Stock, holds the token"), "{}", static_preview.summary);
 }
 
 #[test]
