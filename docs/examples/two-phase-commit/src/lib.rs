@@ -6,7 +6,6 @@ mod properties;
 mod scene;
 
 use demos_engine::prelude::*;
-use demos_engine::scene::Color;
 
 use node::{CHECKOUT, Message, Node, PAYMENT, STOCK, State};
 
@@ -93,12 +92,8 @@ impl Demo for TwoPhaseCommitDemo {
     /// Records when a node starts the order, takes its lock, or reaches a decision.
     fn facts(&self, world: &World<Node>, (): &(), _: Action, change: &Change<Node>) -> Vec<Fact> {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
-        match world.node(id).process.state().filter(|state| before.state() != Some(*state)) {
-            Some(State::Started) => vec![Fact::new("started", id)],
-            Some(State::Prepared) => vec![Fact::new("locked", id)],
-            Some(State::Committed | State::Aborted) => vec![Fact::new("decided", id)],
-            None => Vec::new(),
-        }
+        let state = world.node(id).process.state().filter(|state| before.state() != Some(*state));
+        state.map(|state| Fact::event(id, state)).into_iter().collect()
     }
 
     fn view(node: &demos_engine::sim::Node<Node>) -> NodeView {
