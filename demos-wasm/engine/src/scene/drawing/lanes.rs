@@ -1,6 +1,6 @@
 //! Lanes: a time axis for each node, with intervals and events on it.
 
-use super::{Align, Color, Drawing, Line, Point, Rect, Side, Style, Token};
+use super::{Align, Backdrop, Color, Drawing, Line, Point, Rect, Side, Style, Token};
 use crate::scene::{EventLog, OutageKind, units};
 use crate::sim::{Intervention, NodeId};
 
@@ -15,6 +15,8 @@ pub struct Lanes {
     start: u64,
     span: u64,
     now: u64,
+    /// The height of a bar, which is that of its label.
+    thickness: i64,
 }
 
 impl Drawing {
@@ -33,7 +35,14 @@ impl Drawing {
         let indent = names.iter().map(|name| self.size_of(name).0).max().unwrap_or(0) + 8;
         let plot = Rect::new(area.x + indent, area.y, area.width - indent, area.height);
         let start = start.max(log.now().saturating_sub(span * 86 / 100));
-        let lanes = Lanes { plot, nodes: nodes.to_vec(), start, span: span.max(1), now: log.now() };
+        let lanes = Lanes {
+            plot,
+            nodes: nodes.to_vec(),
+            start,
+            span: span.max(1),
+            now: log.now(),
+            thickness: self.pick(26, 22),
+        };
         for (name, node) in names.into_iter().zip(nodes) {
             let y = lanes.y(*node);
             self.put(name, (plot.x - 8, y));
@@ -64,8 +73,7 @@ impl Lanes {
     pub fn interval(&self, node: NodeId, from: u64, to: Option<u64>) -> Option<Rect> {
         let end = self.point(node, to.unwrap_or(self.now))?;
         let left = self.point(node, from).map_or(self.plot.x, |start| start.x);
-        let thickness = (self.pitch() * 2 / 5).min(26);
-        Some(Rect::new(left, end.y - thickness / 2, (end.x - left).max(6), thickness))
+        Some(Rect::new(left, end.y - self.thickness / 2, (end.x - left).max(6), self.thickness))
     }
 
     /// Draws a bar over an [interval](Self::interval), with `label` in it or else beside it.
@@ -95,8 +103,8 @@ impl Lanes {
         drawing.label_at(label, &[0, width / 3, -width / 3].map(|dx| above.offset(dx, 0)));
     }
 
-    /// Draws crashes and pauses as bands, and marks the times at which the network failed and healed. Call this before
-    /// [`bar`](Self::bar), so that the bands are behind the bars.
+    /// Draws crashes and pauses as bands, and marks the times at which the network failed and healed. Call this after
+    /// [`bar`](Self::bar), so that the labels avoid the bars.
     pub fn faults(&self, drawing: &mut Drawing, log: &EventLog<'_>) {
         for &node in &self.nodes {
             for outage in log.outages(node) {
@@ -104,15 +112,22 @@ impl Lanes {
                     continue;
                 };
                 let band = Rect::new(bar.x, bar.y - 5, bar.width, bar.height + 10);
-                drawing.region(band, Color::Gray, Style::Hatched);
+                drawing.backdrops.insert(0, Backdrop::Region(band, Color::Gray, Style::Hatched));
                 let label =
                     Token::text(if outage.kind == OutageKind::Paused { "paused" } else { "crashed" }).bold();
                 let width = drawing.size_of(&label).0;
                 // The label prefers the end of the band, because a bar often covers the beginning.
                 let insets = [band.width / 4, width / 2 + 2, band.width / 2].into_iter();
                 let inside = insets.filter(|inset| 2 * inset >= width && band.width > width);
-                let centers: Vec<Point> =
-                    inside.map(|inset| (band.right() - inset, band.center().y).into()).collect();
+                let is_on_bar = |at: &Point| {
+                    let area = Rect::around(*at, width, 2);
+                    drawing
+                        .backdrops
+                        .iter()
+                        .any(|it| matches!(it, Backdrop::Region(bar, _, Style::Solid) if bar.overlaps(area)))
+                };
+                let centers = inside.map(|inset| Point { x: band.right() - inset, ..band.center() });
+                let centers: Vec<Point> = centers.filter(|at| !is_on_bar(at)).collect();
                 if drawing.label_at(label.clone(), &centers).is_none() {
                     self.caption(drawing, label, band);
                 }
@@ -125,12 +140,22 @@ impl Lanes {
                 Intervention::Heal | Intervention::Mend(..) => "healed",
                 _ => continue,
             };
-            let Some(Point { x, .. }) = self.point(NodeId(0), event.at.0) else { break };
-            let top = Point { x, y: self.plot.y };
-            if let Some(area) = drawing.label_at(Token::note(label), &[top]) {
-                drawing.line(Line::new((x, area.bottom()), (x, self.plot.bottom())).dashed().faint());
-            }
+            self.instant(drawing, event.at.0, label);
         }
+    }
+
+    /// Marks an instant on all lanes with a labeled vertical line.
+    pub fn instant(&self, drawing: &mut Drawing, time: u64, label: &str) {
+        let Some(Point { x, .. }) = self.point(NodeId(0), time) else { return };
+        if let Some(area) = drawing.label_at(Token::note(label), &[Point { x, y: self.plot.y }]) {
+            drawing.line(Line::new((x, area.bottom()), (x, self.plot.bottom())).dashed().faint());
+        }
+    }
+
+    /// The visible area of an interval, across all lanes.
+    pub fn band(&self, from: u64, to: Option<u64>) -> Option<Rect> {
+        let interval = self.interval(NodeId(0), from, to)?;
+        Some(Rect::new(interval.x, self.plot.y + 12, interval.width, self.plot.height - 12))
     }
 
     /// Writes “time” at the end of the first lane, if there is room.

@@ -41,6 +41,8 @@ pub(crate) mod geometry;
 mod grid;
 mod icon;
 mod lanes;
+#[cfg(test)]
+mod layout_tests;
 mod lifetime;
 mod line;
 mod measure;
@@ -145,13 +147,20 @@ pub struct Drawing {
 
 impl Drawing {
     pub(crate) fn new(log: &EventLog<'_>, names: Names, colors: &'static [(NodeId, Color)]) -> Self {
-        let metrics = Metrics { arrangement: log.arrangement, names };
+        Self {
+            colors,
+            repaired: log.latest_repair(),
+            ..Self::empty(Metrics { arrangement: log.arrangement, names })
+        }
+    }
+
+    fn empty(metrics: Metrics) -> Self {
         Self {
             metrics,
             width: log.arrangement.width(),
             height: metrics.pick(400, 420),
-            colors,
-            repaired: log.latest_repair(),
+            colors: &[],
+            repaired: None,
             actors: Vec::new(),
             wires: Vec::new(),
             walls: Vec::new(),
