@@ -1,112 +1,43 @@
-//! Draws the servers, with a crown on each leader, and a timeline that shows when each server acted as leader.
+//! Draws the servers, with a crown on each leader, beside a timeline that shows when each server acted as leader.
 
-use super::node::{Algorithm, Message, Node, Role, holder};
-use super::{LeaderElection, believers, describe_leaders};
-use crate::demos::lock::intervals::{Interval, intervals};
-use crate::demos::lock::lanes::Lanes;
+use super::node::{Algorithm, Message, Role, holder};
+use super::{LeaderElection, believers, describe_leaders, history};
 use crate::figure::Moment;
-use crate::order::in_order;
+use crate::scene::Scene;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
+    Actor, Align, Color, Drawing, Fate, Icon, Line, Part, Point, Side, Silhouette, Style, Token, Transit,
+    Wire, parts,
 };
-use crate::scene::{Align, EventLog, Fact, Scene};
-use crate::sim::{Action, Change, NodeId, TimerId, World};
-use crate::view::geometry::on_ring;
+use crate::sim::{NodeId, TimerId};
 
 type View<'a> = Moment<'a, LeaderElection>;
 
 /// The time without a heartbeat, in milliseconds, after which a follower is considered to have missed one.
 const SILENCE: u64 = 130;
 
-/// The kind of fact recorded when a server starts or stops acting as leader. The fact's text is empty if the server
-/// stopped.
-const LEADS: &str = "leads";
-/// The kind of fact that tracks split brain. It is recorded at every change of leadership, and its text is empty unless
-/// several servers now act as leader.
-const SPLIT: &str = "split";
-/// The kind of fact recorded when the lease expires in the store.
-const EXPIRED: &str = "expired";
-/// The kind of fact recorded when a server gets a new lease while it is still acting as leader.
-const REGAINED: &str = "regained";
-/// The kind of fact recorded when a timeout causes a server to start an election.
-const ELECTION: &str = "election";
-
-pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) -> Vec<Fact> {
-    let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
-    let (after, leaders) = (&world.node(id).process, believers(world));
-    let is_timeout = matches!(action, Action::Fire(..));
-    let was_leader = before.role == Role::Leads && !matches!(action, Action::Restart(_) | Action::Wipe(_));
-    let is_leader = leaders.contains(&id);
-    let mut facts = Vec::new();
-    if was_leader != is_leader {
-        facts.push(Fact::new(LEADS, id).with_text(if is_leader { "leader" } else { "" }));
-        facts.push(Fact::new(SPLIT, id).with_text(if leaders.len() > 1 { "split brain" } else { "" }));
-    }
-    if was_leader && is_leader && before.lease != after.lease {
-        facts.push(Fact::new(REGAINED, id));
-    }
-    if is_timeout && holder(&before.store).is_some() {
-        facts.push(Fact::new(EXPIRED, id));
-    }
-    if is_timeout && (after.role == Role::Asks || (before.role, after.role) == (Role::Follows, Role::Halts)) {
-        facts.push(Fact::new(ELECTION, id));
-    }
-    facts
-}
-
 pub(super) fn draw(demo: &LeaderElection, moment: &View<'_>) -> Scene {
     let mut drawing = moment.drawing().with_height(420, 440);
     let servers: Vec<NodeId> = NodeId::all(demo.servers).collect();
     let leaders = believers(moment.world);
     drawing.describe(describe_leaders(&leaders));
-    for &id in &servers {
-        server(&mut drawing, demo, moment, id);
-        match demo.algorithm {
-            Algorithm::Bully => servers[..id.index()].iter().for_each(|&other| drawing.wire((other, id))),
-            Algorithm::Ring => drawing.wire((id, NodeId((id.0 + 1) % demo.servers))),
-            Algorithm::Lease => {
-                let is_holder = leaders.contains(&id) && leader_color(moment, id) == Color::Teal;
-                drawing.wire(Wire::new(id, NodeId(demo.servers)).quiet(!leaders.is_empty() && !is_holder));
-            }
-        }
-    }
-    let rule = match demo.algorithm {
-        Algorithm::Bully => "Bully:\nhighest wins",
-        Algorithm::Ring => "Ring:\nhighest wins",
-        Algorithm::Lease => "",
-    };
-    drawing.put(Token::note(rule).align(Align::Start), drawing.pick((14, 30), (4, 20)));
-    if demo.algorithm == Algorithm::Lease {
-        store(&mut drawing, moment, NodeId(demo.servers));
-        shared_data(&mut drawing, demo, moment);
-    }
-    if demo.algorithm == Algorithm::Bully {
-        for &leader in &leaders {
-            let follows = |id: &NodeId| {
-                moment.world.is_up(*id)
-                    && moment.world.node(*id).process.leader == Some(leader)
-                    && moment.log.is_connected(*id, leader)
-            };
-            let followers = servers.iter().copied().filter(|id| *id == leader || follows(id));
-            drawing.outline(
-                &followers.collect::<Vec<_>>(),
-                leader_color(moment, leader),
-                drawing.pick(12, 8),
-            );
-        }
-    }
-    history(&mut drawing, demo, moment);
-    let headline = match leaders.len() {
+    let headline = Part::headline(match leaders.len() {
         0 => Token::text("no leader"),
         1 => Token::text("1 leader").color(Color::Teal),
         count => Token::text(format!("{count} leaders")).color(Color::Red),
+    });
+    let lanes = if demo.algorithm == Algorithm::Lease {
+        with_lease(&mut drawing, moment, &servers, headline);
+        2
+    } else {
+        with_election(&mut drawing, demo.algorithm, moment, &servers, headline);
+        drawing.pick(3, 2)
     };
-    let (wide, narrow) =
-        if demo.algorithm == Algorithm::Lease { ((780, 28), (62, 274)) } else { ((705, 36), (310, 18)) };
-    drawing.headline(headline, drawing.pick(wide, narrow));
+    if let Some(area) = drawing.area("history") {
+        history::draw(&mut drawing, area, &servers, lanes, moment);
+    }
 
     // Keep drawing a delivered message only if it explains the servers' current roles.
-    let last_change = moment.log.facts_of(LEADS).next_back().map(|fact| fact.step);
+    let last_change = history::latest_change(&moment.log, None);
     let is_current = |transit: &Transit<'_, Message>| match (transit.fate, transit.message) {
         (Fate::Delivered, _) if !moment.log.is_connected(transit.from, transit.to) => false,
         (Fate::Delivered, Message::Leads) => {
@@ -161,32 +92,13 @@ fn payload(moment: &View<'_>, transit: &Transit<'_, Message>) -> Token {
     }
 }
 
-fn position(drawing: &Drawing, demo: &LeaderElection, id: NodeId) -> Point {
-    if demo.algorithm == Algorithm::Lease {
-        let spread = |length: i64| length * i64::from(id.0) / i64::from(demo.servers - 1);
-        let margin = if demo.servers == 3 { 48 } else { 32 };
-        return drawing.pick((372, margin + spread(2 * (144 - margin))), (48 + spread(264), 166)).into();
-    }
-    let (center, radius) = match demo.servers {
-        3 => drawing.pick(((245, 246), (200, 160)), ((180, 168), (148, 110))),
-        _ => drawing.pick(((245, 212), (180, 140)), ((180, 144), (134, 92))),
-    };
-    on_ring(id.index(), demo.servers.into(), center.into(), radius)
-}
-
-fn server(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>, id: NodeId) {
-    let (server, at) = (&moment.world.node(id).process, position(drawing, demo, id));
-    let is_lease = demo.algorithm == Algorithm::Lease;
-    let (size, side) = if is_lease {
-        (if demo.servers == 3 { drawing.pick(80, 52) } else { 44 }, drawing.pick(Side::Right, Side::Below))
-    } else {
-        let size = if demo.servers == 3 { drawing.pick(88, 56) } else { drawing.pick(66, 44) };
-        (size, if at.y < drawing.pick(200, 130) { Side::Above } else { Side::Below })
-    };
-    let actor = Actor::new(id, Silhouette::Disc, at).size((size, size)).caption(side);
+fn server(moment: &View<'_>, id: NodeId, size: i64) -> Actor {
+    let server = &moment.world.node(id).process;
+    let is_lease = server.algorithm == Algorithm::Lease;
+    let actor = Actor::of(id, Silhouette::Disc).size((size, size));
     let timeout = moment.log.countdown(id, TimerId(0)).filter(|(left, total)| total - left > SILENCE);
     let color = leader_color(moment, id);
-    drawing.actor(match (server.role, server.leader) {
+    match (server.role, server.leader) {
         (Role::Leads, _) => {
             actor.color(color).filled(true).icon(Icon::CROWN).status(Token::text("leader").bold())
         }
@@ -195,28 +107,109 @@ fn server(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>, id: N
         (_, Some(_)) if is_lease => actor.faded(true).status(Token::note("standby")),
         (_, Some(leader)) => actor.status(format!("follows {leader}")),
         (_, None) => actor.status("waiting"),
-    });
+    }
 }
 
-/// Draws the data that the lease protects, with an arrow from each server that believes it may write the data. The page's lines
-/// are in the colors of the leaders that are running.
-fn shared_data(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) {
-    let (leaders, center) = (believers(moment.world), Point::from(drawing.pick((780, 144), (180, 278))));
-    let is_paused = |id: NodeId| moment.log.outages(id).last().is_some_and(|outage| outage.to.is_none());
+/// Draws servers that elect a leader among themselves.
+fn with_election(
+    drawing: &mut Drawing,
+    algorithm: Algorithm,
+    moment: &View<'_>,
+    servers: &[NodeId],
+    headline: Part,
+) {
+    let size = if servers.len() == 3 { drawing.pick(88, 56) } else { drawing.pick(66, 44) };
+    let ring =
+        Part::ring(servers.iter().map(|id| server(moment, *id, size)), 0).padding(drawing.pick(20, 8), 30);
+    let rule = Token::note(if algorithm == Algorithm::Bully {
+        "Bully:\nhighest wins"
+    } else {
+        "Ring:\nhighest wins"
+    });
+    let rule = Part::from(rule.align(Align::Start)).align(Align::Start, Align::Start);
+    let history = Part::space().named("history");
+    drawing.arrange(if drawing.pick(true, false) {
+        let side = Part::column([headline, history.grow(1)]).gap(32).padding(0, 24);
+        Part::row([Part::stack([ring, rule]).grow(4), side.grow(3)]).gap(64)
+    } else {
+        let cluster = Part::stack([ring, rule, headline.align(Align::End, Align::Start)]);
+        Part::column([cluster.grow(8), history.grow(3)]).gap(20)
+    });
+    for (index, &id) in servers.iter().enumerate() {
+        match algorithm {
+            Algorithm::Ring => drawing.wire((id, servers[(index + 1) % servers.len()])),
+            Algorithm::Bully | Algorithm::Lease => {
+                servers[..index].iter().for_each(|&other| drawing.wire((other, id)))
+            }
+        }
+    }
+    for leader in believers(moment.world).into_iter().filter(|_| algorithm == Algorithm::Bully) {
+        let follows = |id: NodeId| {
+            moment.world.is_up(id)
+                && moment.world.node(id).process.leader == Some(leader)
+                && moment.log.is_connected(id, leader)
+        };
+        let group: Vec<NodeId> = servers.iter().copied().filter(|id| *id == leader || follows(*id)).collect();
+        drawing.outline(&group, leader_color(moment, leader), drawing.pick(12, 8));
+    }
+}
+
+/// Draws servers between the store that grants the lease and the data that it protects. Each server that believes it
+/// may write the data has an arrow to it.
+fn with_lease(drawing: &mut Drawing, moment: &View<'_>, servers: &[NodeId], headline: Part) {
+    let (store_id, leaders) = (NodeId(servers[servers.len() - 1].0 + 1), believers(moment.world));
+    let size = if servers.len() == 3 { drawing.pick(76, 52) } else { drawing.pick(42, 44) };
+    let seat = |id: &NodeId| {
+        let actor = server(moment, *id, size).caption(drawing.pick(Side::Right, Side::Below));
+        Part::stack([actor]).named(id.to_string())
+    };
+    let seats = Part::cross_flow(servers.iter().map(seat)).evenly().gap(0);
+    let is_paused = |id: NodeId| moment.log.scheduler().is_paused(id);
     let writers: Vec<Color> =
         leaders.iter().filter(|id| !is_paused(**id)).map(|id| leader_color(moment, *id)).collect();
-    let (label, color) = if writers.len() > 1 {
-        (drawing.pick("conflicting writes", "conflicting\nwrites"), Color::Red)
-    } else {
-        ("shared data", Color::Gray)
-    };
-    let page = Token::icon(Icon::DOCUMENT).style(Style::Outline).color(color).scaled(drawing.pick(860, 380));
-    let area = drawing.put(page.key("shared data"), center);
-    drawing.put(
-        Token::text(label).bold().color(color),
-        drawing.pick((center.x, area.bottom() + 12), (area.right() + 42, center.y)),
+    let [page, label] = shared_data(drawing, &writers);
+    let data = Part::cross_flow([headline, page, label]).min_size((160, 0));
+    let data = if drawing.pick(true, false) { data } else { data.evenly() };
+    let top = Part::flow([
+        store(drawing, moment, store_id),
+        Part::space().grow(2),
+        seats,
+        Part::space().grow(drawing.pick(3, 1)),
+        data,
+    ]);
+    drawing.arrange(
+        Part::column([
+            top.gap(0).grow(1),
+            Part::space().named("history").min_size((0, drawing.pick(108, 96))),
+        ])
+        .gap(12),
     );
-    let (unit, height) = drawing.pick((12, 14), (4, 5));
+    for &id in servers {
+        let is_holder = leaders.contains(&id) && leader_color(moment, id) == Color::Teal;
+        drawing.wire(Wire::new(id, store_id).quiet(!leaders.is_empty() && !is_holder));
+    }
+    for id in leaders {
+        let (Some(seat), color) = (drawing.area(id.to_string()), leader_color(moment, id)) else { continue };
+        let lease =
+            moment.world.node(id).process.lease.map_or(String::new(), |lease| format!("lease {lease}"));
+        if color == Color::Red {
+            drawing.describe(format!("{id}’s {lease} has expired"));
+        }
+        let label = Token::text(if color == Color::Red { lease + " expired" } else { lease }).bold();
+        // A paused leader can't write until it resumes.
+        let arrow = if is_paused(id) { Line::connector().dashed() } else { Line::connector().thick() };
+        let from = Point::from(
+            drawing.pick((seat.right() + 4, seat.center().y), (seat.center().x, seat.bottom() + 2)),
+        );
+        drawing.connect(from, "data", arrow.color(color).arrow().label(label));
+    }
+}
+
+/// A page whose lines have the colors of the leaders that are writing, and its label.
+fn shared_data(drawing: &Drawing, writers: &[Color]) -> [Part; 2] {
+    let (label, color) =
+        if writers.len() > 1 { ("conflicting writes", Color::Red) } else { ("shared data", Color::Gray) };
+    let (unit, height) = drawing.pick((13, 16), (5, 5));
     let line = |(row, split): (usize, i64)| {
         let part = |index: usize, length| {
             let color = writers.iter().cycle().nth(row + index).copied().unwrap_or(Color::Gray);
@@ -224,42 +217,19 @@ fn shared_data(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) 
         };
         Token::row([part(0, split), part(1, 8 - split)]).gap(unit / 3)
     };
-    let lines = Token::column([5, 2, 6, 3].into_iter().enumerate().map(line)).gap(unit - 1);
-    drawing.put(lines, center.offset(0, 3 * unit / 2));
-    for &id in &leaders {
-        let (at, color) = (position(drawing, demo, id), leader_color(moment, id));
-        let from = drawing.pick(at.offset(116, 0), at.offset(0, 54));
-        let to = drawing.pick(
-            (area.x + 26, center.y + (at.y - center.y) * 2 / 3),
-            (center.x + (at.x - center.x) / 6, area.y),
-        );
-        // Use a dashed arrow for a paused leader, which can't write until it resumes.
-        let arrow = Line::new(from, to).color(color).arrow();
-        drawing.line(if is_paused(id) { arrow.dashed() } else { arrow.thick() });
-        let Some(lease) = moment.world.node(id).process.lease else { continue };
-        let mut label = format!("lease {lease}");
-        if color == Color::Red {
-            drawing.describe(format!("{id}’s lease {lease} has expired"));
-            label += " expired";
-        }
-        if drawing.pick(true, false) {
-            drawing.hold(
-                id,
-                Token::chip(label).color(color).key(format!("lease {lease}")),
-                from.towards(to.into(), 460),
-            );
-        }
-    }
+    let page = Token::column([5, 2, 6, 3, 4].into_iter().enumerate().map(line)).gap(unit - 1).framed();
+    let page = page.color(color).min_size(11 * unit, 14 * unit);
+    parts![Part::from(page).named("data"), Part::paragraph(Token::text(label).bold().color(color))]
 }
 
-fn store(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) {
-    let actor = Actor::new(id, Silhouette::Store, drawing.pick((100, 144), (180, 48)));
-    let actor = actor.size(drawing.pick((172, 176), (150, 76))).short_name("Lease store");
-    let center = drawing.actor(actor.caption(drawing.pick(Side::Below, Side::Right))).center();
+fn store(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) -> Part {
+    let actor =
+        Actor::of(id, Silhouette::Store).size(drawing.pick((172, 176), (150, 76))).short_name("Lease store");
+    let actor = actor.caption(drawing.pick(Side::Below, Side::Right));
     let Some((holder, lease)) = holder(&moment.world.node(id).process.store) else {
-        drawing.hold(id, Token::chip("no holder").style(Style::Dashed).color(Color::Gray), center);
-        return;
+        return actor.holding(Token::chip("no holder").style(Style::Dashed).color(Color::Gray));
     };
+    drawing.describe(format!("The store has granted lease {lease} to {holder}"));
     let (left, total) = moment.log.countdown(id, TimerId(0)).unwrap_or_default();
     let parts = [
         Token::gauge(left, total, drawing.pick(holder.to_string(), String::new()))
@@ -267,99 +237,5 @@ fn store(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) {
         Token::chip(drawing.pick(format!("lease {lease}"), format!("lease {lease}: {holder}"))),
     ];
     let record = drawing.pick(Token::column(parts.clone()), Token::row(parts));
-    drawing.hold(id, record.gap(8).color(Color::Teal).key(format!("lease {lease}")), center.offset(0, -2));
-    drawing.describe(format!("The store has granted lease {lease} to {holder}"));
-}
-
-/// Draws a timeline of the leaders, with the faults and timeouts that caused each change. Only the most recent leaders
-/// get a lane.
-fn history(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) {
-    let log = &moment.log;
-    let (extent, rows, top, bottom): (_, &[i64], _, _) = if demo.algorithm == Algorithm::Lease {
-        drawing.pick(((52, 864), &[332, 380], 316, 396), ((36, 346), &[362, 406], 346, 420))
-    } else {
-        drawing.pick(((540, 850), &[140, 230, 326], 100, 374), ((30, 354), &[360, 406], 334, 434))
-    };
-    let last_led = |id: &NodeId| log.facts_of(LEADS).rfind(|fact| fact.node == *id).map(|fact| fact.step);
-    let by_recency = in_order(NodeId::all(demo.servers), |id| (last_led(id), *id));
-    let recent =
-        NodeId::all(demo.servers).filter(|id| by_recency[by_recency.len() - rows.len()..].contains(id));
-    let mut lanes = Lanes::new(extent, drawing.pick(28, 22), 0, log.now());
-    let mut split_labels = Vec::new();
-    for split in intervals(log.facts_of(SPLIT)) {
-        drawing.describe(format!("Split brain began at {} ms", split.from));
-        // The lease algorithm needs no shaded region, because the expiry mark and the two crowns already show the split
-        // brain.
-        let bar = lanes.interval(0, split.from, split.to).filter(|_| demo.algorithm != Algorithm::Lease);
-        if let Some(bar) = bar {
-            drawing.region(Rect::new(bar.x, top, bar.width, bottom - top), Color::Red, Style::Soft);
-            split_labels.push(bar);
-        }
-    }
-    lanes.network_faults(drawing, log, (top, bottom));
-    for expiry in log.facts_of(EXPIRED) {
-        lanes.instant(drawing, expiry.at.0, "lease expires", (top, bottom));
-    }
-    for bar in split_labels {
-        let label = Token::text("split brain").bold().color(Color::Red);
-        let x = bar.center().x;
-        [(x, top - 10), (x + 40, top - 10), (x, top + 10)]
-            .into_iter()
-            .any(|at| lanes.label(drawing, label.clone(), at));
-    }
-    for (id, &y) in recent.zip(rows) {
-        lanes.label(drawing, Token::text(id.to_string()).bold(), (extent.0 - 18, y));
-        drawing.line(Line::new((extent.0, y), (extent.1, y)).faint().arrow());
-        lanes.outages(drawing, log, id, y, drawing.pick(26, 21));
-        for period in intervals(log.facts_of(LEADS).filter(|fact| fact.node == id)) {
-            let Some(rect) = term(drawing, &mut lanes, log, &period, y) else { continue };
-            if period.to.is_none() {
-                let crown =
-                    Token::icon(Icon::CROWN).color(leader_color(moment, id)).scaled(drawing.pick(130, 100));
-                lanes.label(drawing, crown, (rect.right() + drawing.pick(22, 15), y));
-            }
-        }
-        for election in log.facts_of(ELECTION).filter(|fact| fact.node == id) {
-            let Some(x) = lanes.x(election.at.0) else { continue };
-            if lanes.label(drawing, Token::badge(Icon::CLOCK), (x, y)) {
-                lanes.label(drawing, Token::note("timeout"), drawing.pick((x, y - 26), (x - 38, y)));
-            }
-        }
-    }
-    lanes.label(drawing, Token::note("time"), (extent.1 - 16, rows[0] - 18));
-}
-
-/// Draws a server's term as leader as a timeline bar. The bar continues through a pause, because a paused server keeps
-/// its role, and is red wherever the lease had expired. Returns the bar's area, or `None` if the bar is out of view.
-fn term(
-    drawing: &mut Drawing,
-    lanes: &mut Lanes,
-    log: &EventLog<'_>,
-    term: &Interval<'_>,
-    y: i64,
-) -> Option<Rect> {
-    let bar = |lanes: &Lanes, from, to| lanes.interval(y, from, to);
-    let whole = bar(lanes, term.from, term.to)?;
-    let mut parts = Vec::new();
-    let (mut since, mut is_valid) = (term.from, true);
-    let during = |fact: &&Fact| fact.step > term.fact.step && term.to.is_none_or(|to| fact.at.0 < to);
-    for fact in log.facts().iter().filter(during) {
-        let is_change = if is_valid {
-            fact.kind == EXPIRED
-        } else {
-            fact.kind == REGAINED && fact.node == term.fact.node
-        };
-        if is_change {
-            parts.push((bar(lanes, since, Some(fact.at.0)), is_valid));
-            (since, is_valid) = (fact.at.0, !is_valid);
-        }
-    }
-    parts.push((bar(lanes, since, term.to), is_valid));
-    for (rect, is_valid) in parts {
-        let (color, label) = if is_valid { (Color::Teal, "leader") } else { (Color::Red, "stale leader") };
-        if let Some(rect) = rect {
-            lanes.bar(drawing, rect, color, label);
-        }
-    }
-    Some(whole)
+    actor.holding(record.gap(8).color(Color::Teal).key(format!("lease {lease}")))
 }

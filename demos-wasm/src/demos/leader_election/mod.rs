@@ -7,6 +7,7 @@
 //! Not modeled: repairing the ring after a crash, and a replicated store.
 
 mod drawing;
+mod history;
 pub mod node;
 mod scenarios;
 #[cfg(test)]
@@ -222,7 +223,7 @@ impl Demo for LeaderElection {
         action: Action,
         change: &Change<Node>,
     ) -> Vec<Fact> {
-        drawing::facts(world, action, change)
+        history::facts(world, action, change)
     }
 
     fn view(node: &Place<Node>) -> NodeView {

@@ -113,31 +113,21 @@ impl Picture<'_> {
         let (service, storage) = (self.lock_service(), self.storage());
         let [left, right] = CLIENTS.map(|id| self.client(id));
         let [left_lock, right_lock] = CLIENTS.map(|id| self.padlock(id));
-        let history = Part::space().named("history").min_size((0, self.drawing.pick(124, 100)));
+        let history = Part::space().named("history").min_size((0, self.drawing.pick(124, 92)));
+        let [left_lock, right_lock] = [left_lock, right_lock].map(|it| it.align(Align::Center, Align::End));
+        let top = Part::row([left_lock, service.align(Align::Center, Align::Start).grow(1), right_lock]);
+        let top = top.min_size((0, self.drawing.pick(88, 84)));
         let rows = if self.drawing.pick(true, false) {
-            let [left_lock, right_lock] =
-                [left_lock, right_lock].map(|it| it.align(Align::Center, Align::End));
-            let top = Part::row([left_lock, service.align(Align::Center, Align::Start).grow(1), right_lock]);
-            vec![top.min_size((0, 88)), Part::row([left, storage, right]).grow(1), history]
+            vec![top, Part::row([left, storage, right]).grow(1), history]
         } else {
-            let locks = parts![
-                left_lock.align(Align::Start, Align::Start),
-                Part::space(),
-                right_lock.align(Align::End, Align::Start)
-            ];
-            vec![
-                Part::row([left, service.grow(1), right]).gap(0),
-                Part::row(locks).gap(0).grow(1),
-                storage,
-                history,
-            ]
+            vec![top, Part::row([left, Part::space(), right]), storage.grow(1), history]
         };
         self.drawing.arrange(Part::grid(rows));
     }
 
     fn lock_service(&mut self) -> Part {
         let drawing = &mut self.drawing;
-        let actor = Actor::of(LOCK, Silhouette::Server).size(drawing.pick((150, 68), (90, 62)));
+        let actor = Actor::of(LOCK, Silhouette::Server).size(drawing.pick((150, 68), (104, 58)));
         let actor = actor.caption(drawing.pick(Side::Right, Side::Below));
         let Some((client, _)) = self.holder else {
             drawing.describe("The lock is free");
@@ -190,9 +180,9 @@ impl Picture<'_> {
             let text = Token::text(format!("highest token {}", file.seen)).bold();
             Part::from(Token::row([Token::icon(Icon::SHIELD).scaled(75), text]).key("highest"))
         });
-        let actor = Actor::of(FILE, Silhouette::Store).size(drawing.pick((250, 164), (200, 108)));
+        let actor = Actor::of(FILE, Silhouette::Store).size(drawing.pick((250, 164), (196, 104)));
         let contents = Part::column(highest.into_iter().chain([Part::row(contents).gap(6)])).gap(10);
-        actor.caption(Side::Right).holding(contents)
+        drawing.pick(actor.clone().without_caption(), actor.caption(Side::Right)).holding(contents)
     }
 
     /// A client, with its copy of the file from the time that it reads the file until its write is over.
@@ -224,8 +214,8 @@ impl Picture<'_> {
                     .framed()
                     .key("file")
             });
-        let actor = Actor::of(id, Silhouette::Laptop).size(self.drawing.pick((144, 100), (100, 84)));
-        actor.caption(self.drawing.pick(Side::Below, Side::Above)).status(status).holding(card)
+        let actor = Actor::of(id, Silhouette::Laptop).size(self.drawing.pick((144, 100), (88, 80)));
+        actor.status(status).holding(card)
     }
 
     /// A client's padlock. The client keeps it until its release reaches the lock service.
@@ -249,6 +239,7 @@ impl Picture<'_> {
     /// Draws the outcome of the latest write on the link that it took.
     fn latest_write(&mut self) {
         let Some(Write { client, token, outcome }) = self.write else { return };
+        let is_connected = self.moment.log.is_connected(client, FILE);
         let (label, color) = match outcome {
             Outcome::Saved => ("saved".to_owned(), self.drawing.color_of(client)),
             Outcome::Erased(_) if self.holder == Some((client, token)) => {
@@ -268,6 +259,8 @@ impl Picture<'_> {
             Outcome::Erased(_) => line.thick().arrow(),
             Outcome::Rejected(_) => line.dashed().thick().ending(Token::icon(Icon::SHIELD).scaled(130)),
         };
-        self.drawing.connect(client, FILE, line);
+        if is_connected {
+            self.drawing.connect(client, FILE, line);
+        }
     }
 }

@@ -34,7 +34,6 @@ pub(super) fn draw(drawing: &mut Drawing, area: Rect, rules: Rules, moment: &Mom
         };
         lanes.mark(drawing, (it.node, it.at.0), Token::badge(icon).color(color), label);
     }
-    lanes.faults(drawing, log);
     let mut end = None;
     for it in events {
         match it.event {
@@ -58,5 +57,6 @@ pub(super) fn draw(drawing: &mut Drawing, area: Rect, rules: Rules, moment: &Mom
             _ => {}
         }
     }
+    lanes.faults(drawing, log);
     lanes.name_axis(drawing);
 }

@@ -10,8 +10,6 @@
 mod drawing;
 mod facts;
 mod history;
-pub(crate) mod intervals;
-pub(crate) mod lanes;
 pub mod node;
 pub(crate) mod products;
 mod scenarios;
