@@ -6,8 +6,13 @@ use super::requests::Request;
 use super::{ANN, BEN, Cap};
 use crate::figure::Moment;
 use crate::scene::Scene;
-use crate::scene::drawing::{Actor, Color, Drawing, Fate, Icon, Side, Silhouette, Token, Transit, Wire};
-use crate::sim::NodeId;
+use crate::scene::drawing::{
+    Actor, Align, Color, Drawing, Fate, Icon, Part, Side, Silhouette, Token, Transit, Wire, parts,
+};
+use crate::sim::{Intervention, NodeId};
+
+/// The time for which a completed request keeps its outline and its messages, in milliseconds.
+const OUTLINE_TIME: u64 = 1_000;
 
 /// The data needed to draw the demo at one instant.
 struct View<'a, 'b> {
@@ -19,25 +24,15 @@ struct View<'a, 'b> {
 pub(super) fn draw(demo: &Cap, moment: &Moment<'_, Cap>) -> Scene {
     let view = View { moment, servers: demo.servers, requests: Request::all(&moment.log) };
     let mut drawing = moment.drawing().with_height(420, 440);
-    for id in moment.world.servers() {
-        view.server(&mut drawing, id);
-    }
+    view.layout(&mut drawing);
     let homes = [ANN, BEN].map(|client| beside(client, demo.servers));
-    for (client, home) in [ANN, BEN].into_iter().zip(homes) {
-        view.client(&mut drawing, client);
-        drawing.wire((client, home));
-        view.quorum(&mut drawing, client, home);
-    }
+    [ANN, BEN].into_iter().zip(homes).for_each(|link| drawing.wire(link));
     for a in moment.world.servers() {
         for b in moment.world.servers().filter(|b| a < *b) {
             drawing.wire(Wire::new(a, b).quiet(!homes.contains(&a) || !moment.log.is_connected(a, b)));
         }
     }
-    let [from, to] = match demo.servers {
-        1 => drawing.pick([(620, 50), (620, 370)], [(200, 160), (340, 250)]),
-        _ => drawing.pick([(452, 56), (452, 364)], [(186, 160), (186, 400)]),
-    };
-    drawing.suggest_wall(from, to);
+    [ANN, BEN].into_iter().zip(homes).for_each(|(client, home)| view.quorum(&mut drawing, client, home));
     view.messages(&mut drawing);
     drawing.into()
 }
@@ -70,39 +65,42 @@ impl View<'_, '_> {
         self.requests.iter().rev().filter(move |request| request.client == client)
     }
 
-    fn server(&self, drawing: &mut Drawing, id: NodeId) {
-        let (wide, narrow) = match (self.servers, id.0) {
-            (1, _) => ((400, 200), (130, 290)),
-            (3, 0) => ((280, 104), (66, 200)),
-            (3, 1) => ((620, 196), (298, 268)),
-            (3, _) => ((280, 292), (66, 340)),
-            (_, 0) => ((300, 72), (76, 190)),
-            (_, 1) => ((604, 110), (296, 200)),
-            (_, 2) => ((604, 290), (296, 330)),
-            (_, 3) => ((216, 236), (48, 282)),
-            _ => ((340, 310), (130, 350)),
+    fn layout(&self, drawing: &mut Drawing) {
+        // Clockwise from Ben's server, so that each side of the guided runs' partition is together.
+        let (order, degrees): (&[u8], _) = match self.servers {
+            1 => (&[0], 0),
+            3 => (&[1, 2, 0], 90),
+            _ => (&[1, 2, 4, 3, 0], 54),
         };
-        let (size, scale) = match self.servers {
-            5 => (drawing.pick((108, 84), (78, 64)), 115),
-            _ => (drawing.pick((120, 96), (92, 76)), 130),
-        };
-        let side = if id.0 == 0 { Side::Above } else { Side::Below };
-        let inside = drawing
-            .actor(Actor::new(id, Silhouette::Store, drawing.pick(wide, narrow)).size(size).caption(side));
-        let price = self.moment.world.node(id).disk.version.price;
-        drawing.hold(id, self.price(drawing, price).scaled(scale), inside.center());
-        drawing.describe(format!("{id} stores €{price}"));
+        let servers: Vec<Part> = order.iter().map(|id| self.server(drawing, NodeId(*id))).collect();
+        let ring = Part::ring(servers, degrees).padding(drawing.pick(0, 12), 44).grow(1);
+        let [ann, ben] = [ANN, BEN].map(|id| {
+            let actor = Actor::of(id, Silhouette::Person).caption(Side::Above);
+            let card = Part::column(self.request(drawing, id)).gap(4).align(Align::Center, Align::Start);
+            parts![actor, card.grow(1)]
+        });
+        drawing.arrange(if drawing.pick(true, false) {
+            let [ann, ben] = [ann, ben].map(|it| Part::column(it).gap(16).padding(0, 36).min_size((136, 0)));
+            Part::row([ann, ring, ben]).gap(56)
+        } else {
+            let clients = Part::row(ann.into_iter().chain(ben.into_iter().rev())).gap(0);
+            Part::column([clients.min_size((0, 112)), ring])
+        });
     }
 
-    /// Draws a client with its latest request and the result.
-    fn client(&self, drawing: &mut Drawing, id: NodeId) {
-        let (center, card) = match id {
-            ANN => drawing.pick(((84, 104), (84, 150)), ((30, 60), (120, 6))),
-            _ => drawing.pick(((796, 104), (790, 150)), ((330, 60), (240, 6))),
+    fn server(&self, drawing: &mut Drawing, id: NodeId) -> Part {
+        let (size, scale) = match self.servers {
+            5 => (drawing.pick((108, 84), (78, 60)), 115),
+            _ => (drawing.pick((120, 96), (92, 76)), 130),
         };
-        let actor = Actor::new(id, Silhouette::Person, center).size(drawing.pick((52, 56), (42, 44)));
-        drawing.actor(actor.caption(Side::Above));
-        let Some(request) = self.latest(id).next() else { return };
+        let price = self.moment.world.node(id).disk.version.price;
+        drawing.describe(format!("{id} stores €{price}"));
+        Actor::of(id, Silhouette::Store).size(size).holding(self.price(drawing, price).scaled(scale))
+    }
+
+    /// A client's latest request and its result.
+    fn request(&self, drawing: &mut Drawing, id: NodeId) -> Vec<Part> {
+        let Some(request) = self.latest(id).next() else { return Vec::new() };
         let is_stale = request.is_stale(&self.requests);
         let result = match request.answer {
             None => Token::icon(Icon::CLOCK).scaled(drawing.pick(170, 150)),
@@ -120,21 +118,29 @@ impl View<'_, '_> {
         let result =
             if harm.is_some() && request.answer.is_none() { result.color(Color::Red) } else { result };
         let token = Token::column([title, result.highlighted(harm.is_some())]).gap(drawing.pick(10, 6));
-        let height = drawing.size_of(&token).1;
-        let mut bottom = drawing
-            .hold(id, token.faded(self.is_background(request)).key("request"), (card.0, card.1 + height / 2))
-            .bottom();
         drawing.describe(format!("{id}’s {}: {}", request_label(request.ask), result_label(request.answer)));
-        if let Some(harm) = harm {
-            bottom = drawing
-                .headline(Token::text(harm).color(Color::Red), (card.0, bottom + drawing.pick(20, 13)))
-                .bottom();
-        }
+        let mut parts = vec![Part::from(token.faded(self.is_background(request)).key("request")).held_by(id)];
+        parts.extend(harm.map(|harm| Part::headline(Token::text(harm).color(Color::Red))));
         let earlier = self.latest(id).nth(1).filter(|earlier| earlier.number > 0 && earlier.answer.is_some());
         if let Some(earlier) = earlier.filter(|_| harm.is_none() || drawing.pick(true, false)) {
             let text = format!("earlier\n{}: {}", request_label(earlier.ask), result_label(earlier.answer));
-            drawing.put(Token::note(text), (card.0, bottom + drawing.pick(36, 20)));
+            parts.push(Part::from(Token::note(text)).padding(0, 8));
         }
+        parts
+    }
+
+    /// Whether a request still explains the picture: the network hasn't changed since it completed, and it is recent
+    /// or the other client is waiting.
+    fn is_current(&self, request: &Request) -> bool {
+        let log = &self.moment.log;
+        let mut later = log.interventions().iter().rev().take_while(|event| event.at.0 > request.end());
+        let is_waiting = |client| {
+            self.latest(client)
+                .next()
+                .is_some_and(|it| it.answer.is_none() && it.number == request.number + 1)
+        };
+        later.all(|event| matches!(event.what, Intervention::Request(..)))
+            && (request.end() + OUTLINE_TIME > log.now() || is_waiting(ANN) || is_waiting(BEN))
     }
 
     /// Whether a request is a client's completed initial read, and a later request has been made.
@@ -154,11 +160,10 @@ impl View<'_, '_> {
     /// Outlines the servers that a client's latest request has reached, and labels the outline with their count and
     /// whether they form a majority.
     fn quorum(&self, drawing: &mut Drawing, client: NodeId, home: NodeId) {
-        let request = self.latest(client).next().filter(|request| request.number > 0 && self.servers > 1);
-        let Some((mut members, is_late)) = request.and_then(|request| request.progress(self.moment, home))
-        else {
+        let Some(request) = self.latest(client).next().filter(|it| it.number > 0 && self.servers > 1) else {
             return;
         };
+        let Some((mut members, is_late)) = request.progress(self.moment, home) else { return };
         if members.is_empty() {
             members.push(home);
         }
@@ -171,19 +176,14 @@ impl View<'_, '_> {
             }
             false => ("local copy".to_owned(), drawing.color_of(client)),
         };
-        drawing.outline(
-            &members,
-            color,
-            if client == ANN { drawing.pick(12, 6) } else { drawing.pick(16, 10) },
-        );
         let text = format!("{count} of {}: {verdict}", self.servers);
         drawing.describe(format!("{client}’s request reached {text}"));
-        let at = match (client, self.servers) {
-            (ANN, _) => drawing.pick((280, 380), (84, 420)),
-            (_, 3) => drawing.pick((620, 284), (280, 344)),
-            _ => drawing.pick((604, 392), (280, 420)),
-        };
-        drawing.put(Token::text(text).bold().color(color), at);
+        let padding = if client == ANN { drawing.pick(12, 6) } else { drawing.pick(18, 11) };
+        if let Some(outline) =
+            self.is_current(request).then(|| drawing.outline(&members, color, padding)).flatten()
+        {
+            drawing.label(Token::text(text).bold().color(color), outline, Side::Below);
+        }
     }
 
     fn payload(&self, drawing: &Drawing, transit: &Transit<'_, Message>) -> Option<Token> {
@@ -209,7 +209,8 @@ impl View<'_, '_> {
                 | Message::Stored((client, _)) => client,
             };
             let Some(request) = self.latest(client).next() else { continue };
-            let is_old = transit.sent_step < request.began || self.is_background(request);
+            let is_old =
+                transit.sent_step < request.began || self.is_background(request) || !self.is_current(request);
             let link = (client, transit.from.min(transit.to), transit.from.max(transit.to));
             let token = self.payload(drawing, &transit);
             let is_cut = !self.moment.log.is_connected(transit.from, transit.to);

@@ -1,19 +1,19 @@
 //! Logs the clients' requests and responses as facts, and reconstructs the requests from the event log for the drawing.
 
 use super::Cap;
-use super::node::{Answer, Ask, Message, Node, Price};
+use super::node::{Answer, Ask, Message, Node};
 use crate::figure::Moment;
 use crate::scene::{EventLog, Fact};
 use crate::sim::{Change, NodeId, World};
 
-/// The kind of fact logged when a client sends a request. The fact's number is the price to write, or 0 for a read.
-const REQUESTED: &str = "requested";
-/// The kind of fact logged when a client receives a response. The first number is the price of an acknowledged write,
-/// and the second is the price that a read returned. A number that doesn't apply is 0.
-const RESPONDED: &str = "responded";
-/// The kind of fact logged when a server completes a client's request. The fact's numbers are the IDs of the servers
-/// that had responded.
-const CONSULTED: &str = "consulted";
+/// A step of a client's request.
+#[derive(PartialEq, Eq)]
+enum Event {
+    Requested(Ask),
+    /// The client's server completed the request, after it had heard from these servers.
+    Consulted(Vec<NodeId>),
+    Responded(Answer),
+}
 
 pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Option<Fact> {
     let (id, before) = (change.node?, change.before.as_ref()?);
@@ -25,18 +25,11 @@ pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Option<Fact> 
             servers = pending.responders();
             servers.extend(change.envelope.as_ref().map(|envelope| envelope.from));
         }
-        return Some(
-            servers.into_iter().fold(Fact::new(CONSULTED, response.to), |fact, id| fact.with_number(id.0)),
-        );
+        return Some(Fact::event(response.to, Event::Consulted(servers)));
     };
-    let written = if let Ask::Set(price) = ask { price } else { 0 };
     match change.replies.first() {
-        Some(Answer::Done) => Some(Fact::new(RESPONDED, id).with_number(written)),
-        Some(Answer::Price(price)) => Some(Fact::new(RESPONDED, id).with_number(0_u32).with_number(*price)),
-        Some(Answer::Refused) => Some(Fact::new(RESPONDED, id)),
-        None => {
-            (node.disk.numbers != before.disk.numbers).then(|| Fact::new(REQUESTED, id).with_number(written))
-        }
+        Some(answer) => Some(Fact::event(id, Event::Responded(*answer))),
+        None => (node.disk.numbers != before.disk.numbers).then(|| Fact::event(id, Event::Requested(ask))),
     }
 }
 
@@ -59,18 +52,17 @@ pub(super) struct Request {
 impl Request {
     /// All requests so far, oldest first.
     pub(super) fn all(log: &EventLog<'_>) -> Vec<Self> {
-        let price = |number: u64| Price::try_from(number).ok().filter(|price| *price > 0);
         let (mut requests, mut count) = (Vec::<Self>::new(), 0);
-        for fact in log.facts() {
+        for fact in log.events::<Event>() {
             let latest = requests.iter_mut().rfind(|request| request.client == fact.node);
-            match (fact.kind, latest) {
-                (REQUESTED, latest) => {
+            match (fact.event, latest) {
+                (Event::Requested(ask), latest) => {
                     count += usize::from(latest.is_some());
                     let number = if latest.is_some() { count } else { 0 };
                     requests.push(Self {
                         client: fact.node,
                         number,
-                        ask: price(fact.number(0)).map_or(Ask::Price, Ask::Set),
+                        ask: *ask,
                         answer: None,
                         elapsed: log.now().saturating_sub(fact.at.0),
                         consulted: None,
@@ -79,20 +71,20 @@ impl Request {
                         sent_at: fact.at.0,
                     });
                 }
-                (RESPONDED, Some(request)) => {
-                    let otherwise = if fact.number(0) > 0 { Answer::Done } else { Answer::Refused };
-                    request.answer = Some(price(fact.number(1)).map_or(otherwise, Answer::Price));
+                (Event::Responded(answer), Some(request)) => {
+                    request.answer = Some(*answer);
                     (request.ended, request.elapsed) = (Some(fact.step), fact.at.0 - request.sent_at);
                 }
-                (CONSULTED, Some(request)) => {
-                    request.consulted = Some(
-                        fact.numbers.iter().filter_map(|id| (*id).try_into().ok()).map(NodeId).collect(),
-                    );
-                }
+                (Event::Consulted(servers), Some(request)) => request.consulted = Some(servers.clone()),
                 _ => {}
             }
         }
         requests
+    }
+
+    /// The time at which the client received the response, or the current time while it waits, in milliseconds.
+    pub(super) fn end(&self) -> u64 {
+        self.sent_at + self.elapsed
     }
 
     /// Whether the request is a read that returned a price that an acknowledged write had already replaced.
