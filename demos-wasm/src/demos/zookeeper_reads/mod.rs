@@ -13,6 +13,7 @@
 //!   clients use heartbeats.
 
 mod drawing;
+mod history;
 pub mod node;
 mod scenarios;
 #[cfg(test)]
@@ -188,7 +189,7 @@ impl Demo for ZooKeeperReads {
     }
 
     fn facts(&self, world: &World<Node>, truth: &Truth, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        drawing::facts(world, truth, change).into_iter().collect()
+        history::facts(world, truth, change).into_iter().collect()
     }
 
     fn view(node: &Place<Node>) -> NodeView {
