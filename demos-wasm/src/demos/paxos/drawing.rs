@@ -256,12 +256,10 @@ impl Picture<'_> {
     fn majorities(&mut self, history: &History) {
         if self.is_latest(history) {
             let (members, tone) = (self.majority(|id| history.is_counted(id)), color(history.wanted));
-            self.outline(
-                history,
-                Phase::Promise,
-                &members,
-                (Token::text("majority").bold().color(tone), tone),
-            );
+            let shared =
+                members.iter().find(|id| self.is_in_both(**id)).filter(|_| self.drawing.pick(false, true));
+            let words = shared.map_or("majority".to_owned(), |id| format!("{id}\nin both"));
+            self.outline(history, Phase::Promise, &members, (Token::text(words).bold().color(tone), tone));
         }
         if let Some(decision) = self.decision(history) {
             let members = self.majority(|id| history.accepted(id).is_some());
@@ -359,15 +357,14 @@ impl Picture<'_> {
         if !self.is_latest(earlier) && earlier.accepted(id) == Some(value) {
             let (from, to) = (mark(earlier, Phase::Accept, id), mark(history, Phase::Promise, id));
             self.drawing.connect(from, to, Line::connector().color(tone).thick().arrow());
-            if self.is_in_both(id) && !self.is_dense {
+            // A phone has no room between the columns, so the label of the later majority says this instead.
+            if self.is_in_both(id) && !self.is_dense && self.drawing.pick(true, false) {
                 let between = self.response(earlier, Phase::Accept, id).union(self.response(
                     history,
                     Phase::Promise,
                     id,
                 ));
-                let anchor = self.drawing.pick(Rect::around(between.center(), 0, 6), between);
-                let label = Token::text(self.drawing.pick("in both\nmajorities", "in both majorities"));
-                self.drawing.label(label.bold(), anchor, Side::Above);
+                self.drawing.label(Token::text("in both\nmajorities").bold(), between.center(), Side::Above);
             }
         }
         if let Some(proposed) = history.proposed().filter(|_| history.is_counted(id)) {
@@ -382,10 +379,12 @@ impl Picture<'_> {
             } else {
                 path.dashed()
             });
-            let verb = if proposed == value { "reports" } else { "ignores" };
-            let label = Token::text(format!("{verb}{}{}", self.drawing.pick(" ", "\n"), name(value)));
-            let top = self.area(history, Phase::Promise, self.servers[0]).y;
-            self.drawing.label(label.bold().color(tone), Point { x, y: top + 10 }, Side::Left);
+            if self.drawing.pick(true, false) {
+                let verb = if proposed == value { "reports" } else { "ignores" };
+                let label = Token::text(format!("{verb} {}", name(value))).bold().color(tone);
+                let y = self.area(history, Phase::Promise, self.servers[0]).y + 4;
+                self.drawing.label(label, Point { x, y }, Side::Left);
+            }
         }
     }
 

@@ -154,7 +154,7 @@ fn the_drawing_traces_the_chosen_value_through_both_ballots() {
     let run = crate::player::pace::guided(crate::demos::find_run("paxos").unwrap(), &settings).unwrap();
     let mut html = crate::view::Html::new();
     run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
-    for label in ["ballot 1", "chosen", "in both", "reports", "ballot 2", "chosen again"] {
+    for label in ["ballot 1", "chosen", "in both", "reports Ann", "ballot 2", "chosen again"] {
         assert!(html.as_str().contains(&format!(">{label}<")), "{label}");
     }
 }
