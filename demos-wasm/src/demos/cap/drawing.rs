@@ -24,6 +24,9 @@ struct View<'a, 'b> {
 pub(super) fn draw(demo: &Cap, moment: &Moment<'_, Cap>) -> Scene {
     let view = View { moment, servers: demo.servers, requests: Request::all(&moment.log) };
     let mut drawing = moment.drawing().with_height(420, 440);
+    for id in moment.world.servers() {
+        drawing.describe(format!("{id} stores €{}", moment.world.node(id).disk.version.price));
+    }
     view.layout(&mut drawing);
     let homes = [ANN, BEN].map(|client| beside(client, demo.servers));
     [ANN, BEN].into_iter().zip(homes).for_each(|link| drawing.wire(link));
@@ -88,13 +91,12 @@ impl View<'_, '_> {
         });
     }
 
-    fn server(&self, drawing: &mut Drawing, id: NodeId) -> Part {
+    fn server(&self, drawing: &Drawing, id: NodeId) -> Part {
         let (size, scale) = match self.servers {
             5 => (drawing.pick((108, 84), (78, 60)), 115),
             _ => (drawing.pick((120, 96), (92, 76)), 130),
         };
         let price = self.moment.world.node(id).disk.version.price;
-        drawing.describe(format!("{id} stores €{price}"));
         Actor::of(id, Silhouette::Store).size(size).holding(self.price(drawing, price).scaled(scale))
     }
 
