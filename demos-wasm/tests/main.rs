@@ -36,3 +36,4 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn selected() -> impl Iterator<Item = demos::editor::DemoEntry> {
     demos::conformance::selected(demos::figure::REGISTRY).into_iter()
 }
+mod free_play;
