@@ -157,7 +157,7 @@ impl Drawing {
     fn empty(metrics: Metrics) -> Self {
         Self {
             metrics,
-            width: log.arrangement.width(),
+            width: metrics.arrangement.width(),
             height: metrics.pick(400, 420),
             colors: &[],
             repaired: None,
