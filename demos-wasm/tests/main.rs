@@ -21,6 +21,7 @@ mod picture_style;
 mod player;
 mod scenes;
 mod shiviz;
+mod showcase;
 mod side_by_side;
 #[cfg(feature = "comparisons")]
 mod stateright;

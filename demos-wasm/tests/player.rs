@@ -256,21 +256,6 @@ fn every_option_and_choice_has_a_label_and_the_lab_shows_it() {
 }
 
 #[test]
-fn the_key_opens_on_request_and_is_not_in_the_static_preview() {
-    let mut player = election();
-    assert!(
-        text(&player, "bar").contains("data-do=\"legend\"") && !text(&player, "tools").contains("symbols")
-    );
-    player.handle("legend", "");
-    for meaning in ["Common symbols", "Crashed node", "Lost message", "Quorum"] {
-        assert!(text(&player, "tools").contains(meaning), "{meaning}");
-    }
-    let entry = demos::figure::find("raft-election").unwrap();
-    let preview = demos::player::preview(entry, &Settings::default(), None, None, None).unwrap();
-    assert!(!preview.stage.contains(">Key<"));
-}
-
-#[test]
 fn a_partition_is_one_wall() {
     let last_frame = |id| {
         let mut player = Player::new(find_run(id).unwrap(), "f", Settings::default(), None).unwrap();
@@ -461,6 +446,32 @@ fn free_play_marks_an_old_caption_and_describes_the_step_at_which_it_is_paused()
         story.contains("data-past") && story.contains(&format!("\"latest\">{}", step.sentence)),
         "{story}"
     );
+}
+
+#[test]
+fn a_comparison_says_that_it_has_two_runs() {
+    let mut player = free_play("lock");
+    player.handle("compare:fencing", "");
+    assert!(text(&player, "tools").contains("Two runs, with different “Fencing tokens”"));
+}
+
+#[test]
+fn every_main_request_has_a_button_with_some_value_of_the_main_option() {
+    for figure in selected().filter_map(|entry| entry.run()).filter(|it| !it.main_requests().is_empty()) {
+        let mut player = free_play(figure.info().id);
+        let mut offered = toolbar(&player);
+        if let Some(spec) = figure.options().iter().find(|spec| Some(spec.name) == figure.main_option())
+            && let OptionKind::Choice { values } = spec.kind
+        {
+            for value in values {
+                player.handle(&format!("vary:{}", spec.name), value);
+                offered.extend(toolbar(&player));
+            }
+        }
+        for request in figure.main_requests() {
+            assert!(offered.contains(&format!("tool:ask:{request}")), "{}: {request}", figure.info().id);
+        }
+    }
 }
 
 #[test]

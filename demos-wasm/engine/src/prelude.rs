@@ -9,7 +9,7 @@ pub use crate::figure::{
 pub use crate::hint::{Fault, Hint};
 pub use crate::lesson::{
     Choice, Choices, Cue, FaultTool, Judgement, Mission, MissionStatus, Now, Pace, Question, Scenario,
-    Solution,
+    Showcase, Solution,
 };
 pub use crate::model::{Bounds, Model};
 pub use crate::scene::{

@@ -466,6 +466,8 @@ function demoWatchArrangement(root) {
   };
   // Redrawing inside the observer's callback would resize what it observes.
   new ResizeObserver(() => requestAnimationFrame(check)).observe(root.querySelector(":scope > .picture"));
+  // A showcase that was out of view continues when it hears from the page.
+  if (root.dataset.phase === "showcase") new IntersectionObserver(() => root.dispatchEvent(new Event("arrange"))).observe(root);
 }
 
 // For editors and earlier packs. On a phone the words and the controls are below the picture, and the playback bar stays at the bottom of the window. This scrolls

@@ -153,6 +153,19 @@ pub struct Settings {
     pub options: Vec<(String, Value)>,
 }
 
+impl Settings {
+    /// These settings with an option set to another value.
+    pub(crate) fn with_option(&self, name: &str, value: Value) -> Self {
+        let others = self.options.iter().filter(|(other, _)| other != name).cloned();
+        Self { options: others.chain([(name.to_owned(), value)]).collect(), ..self.clone() }
+    }
+
+    /// These settings with another scenario.
+    pub(crate) fn with_scenario(&self, id: &str) -> Self {
+        Self { scenario: Some(id.to_owned()), ..self.clone() }
+    }
+}
+
 /// An invalid setting. `Display` describes the problem, and [`SettingsError::hint`] suggests a fix.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SettingsError {

@@ -21,7 +21,7 @@ use crate::view::{Html, RenderContext};
 
 pub use crate::invariant::{Invariant, InvariantInfo, Judge};
 pub use crate::lesson::{Cue, Now, Scenario, ScenarioInfo, ScenarioText};
-use crate::lesson::{FaultTool, Mission, MissionInfo, Pace, Question};
+use crate::lesson::{FaultTool, Mission, MissionInfo, Pace, Question, Showcase};
 pub use crate::liveness::Liveness;
 pub use crate::run::Typing;
 pub(crate) use crate::settings::names;
@@ -359,6 +359,11 @@ pub trait Demo: Sized + Clone + 'static {
     /// [`Demo::describe`] instead.
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
         default_scene::scene(self, moment)
+    }
+    /// Builds the scene, the text, and the main button for a page that embeds the demo with `showcase = true`. By default,
+    /// such a page shows the usual scene and the latest event.
+    fn showcase(&self, _moment: &Moment<'_, Self>) -> Option<Showcase> {
+        None
     }
     /// Returns the entries that a step adds to the event log, for scenes that show past events. `world` and `ghost`
     /// hold the state after the step.

@@ -5,9 +5,11 @@
 
 mod fault_tool;
 mod pace;
+mod showcase;
 
 pub use fault_tool::FaultTool;
 pub use pace::Pace;
+pub use showcase::Showcase;
 
 use crate::sim::cluster::Progress;
 use crate::sim::history::Record;

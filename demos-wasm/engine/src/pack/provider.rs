@@ -31,6 +31,8 @@ pub struct Manifest {
     /// Whether the demo's pack supports the [`inspect`] operation. False for editors and for packs built with an
     /// earlier engine.
     pub has_inspection: bool,
+    /// Whether the demo's player supports `showcase = true`. False for editors and for packs built with an earlier engine.
+    pub has_showcase: bool,
     /// The demo's options.
     pub options: Vec<OptionManifest>,
     /// The demo's guided runs. The first is the default.
@@ -179,6 +181,7 @@ pub fn manifest(entry: DemoEntry) -> Manifest {
         is_editor: entry.sheet().is_some(),
         has_free_play: entry.run().is_some(),
         has_inspection: entry.run().is_some(),
+        has_showcase: entry.run().is_some(),
         options: entry.options().iter().map(option_manifest).collect(),
         scenarios: scenarios.collect(),
         missions: entry.missions().iter().map(|mission| titled(mission.id, mission.title)).collect(),

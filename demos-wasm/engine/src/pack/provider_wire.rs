@@ -124,6 +124,7 @@ impl Message for Vec<Manifest> {
             writer.put("source", &demo.source).put("editor", &demo.is_editor.to_string());
             writer.put("free-play", &demo.has_free_play.to_string());
             writer.put("inspection", &demo.has_inspection.to_string());
+            writer.put("showcase", &demo.has_showcase.to_string());
             for option in &demo.options {
                 write_option(&mut writer, option);
             }
@@ -183,6 +184,7 @@ fn read_manifest_field(demo: &mut Manifest, name: &str, value: &str) -> Result<(
         "editor" => demo.is_editor = parsed(name, value)?,
         "free-play" => demo.has_free_play = parsed(name, value)?,
         "inspection" => demo.has_inspection = parsed(name, value)?,
+        "showcase" => demo.has_showcase = parsed(name, value)?,
         "option" => demo.options.push(OptionManifest { name: text, ..OptionManifest::default() }),
         "option.unit" => last(&mut demo.options, name)?.unit = text,
         "option.summary" => last(&mut demo.options, name)?.summary = text,

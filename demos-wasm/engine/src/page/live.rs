@@ -20,6 +20,8 @@ pub struct LiveDemo<H> {
     last_frame: Option<u64>,
     frames: u32,
     is_frame_due: bool,
+    /// Whether the demo started by itself, and has had neither a frame nor input from the reader.
+    is_autoplaying: bool,
 }
 
 impl<H: Host> LiveDemo<H> {
@@ -38,7 +40,8 @@ impl<H: Host> LiveDemo<H> {
             widget.restore(&fragment);
         }
         let element_id = facts.element_id.into();
-        Self { host, widget, element_id, last_frame: None, frames: 0, is_frame_due: false }
+        let is_autoplaying = widget.is_playing();
+        Self { host, widget, element_id, last_frame: None, frames: 0, is_frame_due: false, is_autoplaying }
     }
 
     /// Returns a mutable reference to the host, through which the demo accesses the page.
@@ -51,6 +54,7 @@ impl<H: Host> LiveDemo<H> {
     pub fn start(&mut self, hash: &str) {
         self.show(true);
         self.restore(hash);
+        self.keep_playing();
         self.host.set_figure_attribute("data-live", "true");
     }
 
@@ -69,6 +73,7 @@ impl<H: Host> LiveDemo<H> {
                     Arrangement::Narrow
                 });
                 self.show(false);
+                self.keep_playing();
             }
             "key" => {
                 let Some(request) = self.widget.key(value) else { return false };
@@ -90,6 +95,9 @@ impl<H: Host> LiveDemo<H> {
         self.frames = self.frames.wrapping_add(1);
         if self.frames.is_multiple_of(FRAMES_PER_VISIBILITY_CHECK) && !self.host.is_visible() {
             return self.pause_offscreen();
+        }
+        if std::mem::take(&mut self.is_autoplaying) && self.host.prefers_reduced_motion() {
+            self.widget.handle("wait", "");
         }
         let before = self.widget.position();
         let elapsed = elapsed.min(FRAME_TIME_MAX);
@@ -127,6 +135,10 @@ impl<H: Host> LiveDemo<H> {
 
     fn pause_offscreen(&mut self) {
         self.last_frame = None;
+        // A showcase only stops asking for frames. The page sends `arrangement` when it is in view again.
+        if self.widget.phase() == Some("showcase") {
+            return;
+        }
         if self.widget.is_playing() {
             self.widget.handle("play", "");
             self.show(true);
@@ -163,6 +175,7 @@ impl<H: Host> LiveDemo<H> {
     /// Redraws all regions. Then requests an animation frame if the demo is playing or searching, and updates the URL
     /// otherwise.
     fn refresh(&mut self) {
+        self.is_autoplaying = false;
         self.show(true);
         if self.widget.is_busy() {
             self.request_frame();
@@ -191,6 +204,12 @@ impl<H: Host> LiveDemo<H> {
             self.host.set_figure_attribute("data-position", &self.widget.position().to_string());
         }
         self.host.set_figure_attribute("data-time", &self.widget.cursor().to_string());
+    }
+
+    fn keep_playing(&mut self) {
+        if self.widget.is_playing() {
+            self.request_frame();
+        }
     }
 
     fn request_frame(&mut self) {

@@ -6,6 +6,7 @@ use super::refusals::{isolation_warning, refusal};
 use super::runs::has_actions;
 use super::tools::Tool;
 use crate::figure::Typing;
+use crate::lesson::FaultTool;
 use crate::scene::Arrangement;
 use crate::sim::{CommandId, Groups, Intervention, MessageId, NodeId, Partition, Tick};
 use crate::view::geometry::Point;
@@ -25,13 +26,18 @@ impl Player {
     /// Returns `None` if the value is invalid.
     pub(super) fn act(&mut self, action: Action, value: &str) -> Option<()> {
         match action {
-            Action::CrashOrRestart(id) if id.index() < self.run.nodes() => self.crash_or_restart(id),
+            Action::CrashOrRestart(id) if id.index() < self.run.nodes() => {
+                self.apply_to_node(Tool::Fault(FaultTool::Crash), id)
+            }
             Action::CrashOrRestart(_) => {}
             Action::Isolate(id) => self.isolate(id),
             Action::PartitionGroups => self.partition(self.input.groups),
             Action::CutLink(a, b) => self.both_ways(Intervention::Cut, a, b),
             Action::RestoreLink(a, b) => self.both_ways(Intervention::Mend, a, b),
             Action::Slash => self.slash(line(value)?),
+            Action::Suggested => {
+                self.run.showcase()?.action?.1.into_iter().for_each(|what| self.intervene(what))
+            }
             Action::Request(id, request) => self.request(id, request),
             Action::Send(id) => self.request(id, CommandId::read(value)?),
             Action::Rate(id) => self.intervene(Intervention::Rate(id, value.parse().ok()?)),
@@ -70,10 +76,6 @@ impl Player {
             self.input.event = None;
         }
         is_applied
-    }
-
-    pub(super) fn crash_or_restart(&mut self, id: NodeId) {
-        self.intervene(if self.run.is_up(id) { Intervention::Crash(id) } else { Intervention::Restart(id) });
     }
 
     pub(super) fn isolate(&mut self, id: NodeId) {

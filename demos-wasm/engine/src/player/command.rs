@@ -97,6 +97,8 @@ commands! {
         "mend-both" => RestoreLink(a: NodeId, b: NodeId),
         /// Cuts the links that a line crosses. The value has its endpoints in picture coordinates, as `x y x y`.
         "slash" => Slash,
+        /// Applies the interventions that a showcase suggests.
+        "suggested" => Suggested,
         "request" => Request(node: NodeId, request: CommandId),
         /// Sends the request in the value.
         "send" => Send(node: NodeId),
@@ -129,6 +131,8 @@ commands! {
         /// Searches for a counterexample with this rule disabled, or for a stall if the rule is empty.
         "find" => Find(rule: &'a str),
         "stop" => StopSearch,
+        /// Continues a showcase as free play.
+        "all-controls" => AllControls,
         "share" => Share,
         "challenge" => Challenge,
         "download" => Download,
@@ -178,6 +182,7 @@ commands! {
         "more" => More,
         "lab" => Lab,
         "help" => Help,
+        /// Has no effect, because drawings have no legend.
         "legend" => Legend,
         /// The routine events in the timeline.
         "routine" => Routine,

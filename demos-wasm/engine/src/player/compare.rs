@@ -128,10 +128,8 @@ impl Comparison {
         value: Value,
     ) -> Result<Self, SettingsError> {
         let ahead = figure.open(settings)?;
-        let mut settings = settings.clone();
-        settings.options.retain(|(name, _)| name != option.name);
-        settings.options.push((option.name.to_owned(), value));
-        let other = Follower { run: figure.open(&settings)?, followed: Vec::new(), same: 0 };
+        let run = figure.open(&settings.with_option(option.name, value))?;
+        let other = Follower { run, followed: Vec::new(), same: 0 };
         let agreed = opened_at(&ahead);
         Ok(Self {
             option,

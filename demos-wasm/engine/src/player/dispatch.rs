@@ -1,6 +1,7 @@
 //! Executes commands, and maps keys to them.
 
 use super::command::{Action, Command, General, Open, Select, Toggle, Transport, Word};
+use super::mode::FreePlay;
 use super::{PageRequest, Player, Selection};
 use crate::lesson::Choice;
 use crate::sim::{CommandId, Intervention, NodeId};
@@ -9,7 +10,10 @@ impl Player {
     /// Executes a command. `value` is the value of the form field that sent it, if any. An invalid command only shows a
     /// notice.
     pub fn handle(&mut self, command: &str, value: &str) -> PageRequest {
-        let request = Command::parse(command).and_then(|command| self.execute(command, value));
+        let request = Command::parse(command).and_then(|command| match self.mode.translate(command) {
+            Some(command) => self.execute(command, value),
+            None => Some(PageRequest::None),
+        });
         if request.is_none() && !command.is_empty() {
             self.say(&format!("The player doesn’t understand the command “{command}”."));
         }
@@ -38,7 +42,7 @@ impl Player {
             "i" => Action::Isolate(selected?).into(),
             _ => Action::PickNode(NodeId::parse_word(key).filter(|id| id.index() < self.run.nodes())?).into(),
         };
-        self.execute(command, "")
+        self.execute(self.mode.translate(command)?, "")
     }
 
     /// Returns `None` if the value is invalid.
@@ -73,10 +77,9 @@ impl Player {
             Command::Toggle(Toggle::More) => self.panels.more ^= true,
             Command::Toggle(Toggle::Lab) => self.panels.lab ^= true,
             Command::Toggle(Toggle::Help) => self.panels.help ^= true,
-            Command::Toggle(Toggle::Legend) => self.panels.legend ^= true,
+            Command::Toggle(Toggle::Legend) => {}
             Command::Toggle(Toggle::Routine) => self.timeline.shows_routine ^= true,
             Command::General(General::Undo) => self.undo(),
-            Command::General(General::Redo) => return None,
             Command::General(General::Find(rule)) => {
                 if rule.is_empty() {
                     self.find_stall("")
@@ -85,10 +88,16 @@ impl Player {
                 }
                 return Some(PageRequest::Look);
             }
+            Command::General(General::AllControls) if self.run.is_showcase => {
+                self.mode = Box::new(FreePlay { guided: Some(self.settings.clone()) });
+                self.run.is_showcase = false;
+                return Some(PageRequest::Look);
+            }
             Command::General(General::StopSearch) => self.stop_search(),
             Command::General(General::Share) => return Some(self.page.share(self.state().is_some())),
             Command::General(General::Challenge) => return Some(PageRequest::CopyChallenge),
             Command::General(General::Download) => return Some(PageRequest::Download),
+            Command::General(General::Redo | General::AllControls) => return None,
         }
         Some(PageRequest::None)
     }

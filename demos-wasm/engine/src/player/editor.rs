@@ -90,13 +90,9 @@ impl EditorPlayer {
     /// Opens the drawing that the settings specify, with the edits in a link's fields if there are any. Returns `false`,
     /// and shows a notice, if either is invalid.
     fn reopen(&mut self, settings: Settings, edits: Option<&str>) -> bool {
-        let (place, opening, values) = match prepare(self.sheet, &settings) {
-            Ok(prepared) => prepared,
-            Err(problem) => {
-                self.page.notice = problem.notice();
-                return false;
-            }
-        };
+        let prepared =
+            prepare(self.sheet, &settings).inspect_err(|problem| self.page.notice = problem.notice());
+        let Ok((place, opening, values)) = prepared else { return false };
         let mut paper = self.sheet.open(place, settings.seed, &values);
         if edits.is_some_and(|state| !paper.restore(&|name| field(state, name).map(str::to_owned))) {
             self.page.say("The diagram in this link is damaged and can’t be opened.");
@@ -109,7 +105,7 @@ impl EditorPlayer {
     }
 
     fn execute(&mut self, text: &str, value: &str) -> PageRequest {
-        let example = |id: &str| Settings { scenario: Some(id.to_owned()), ..Settings::default() };
+        let example = |id: &str| Settings::default().with_scenario(id);
         match Command::parse(text) {
             Some(Command::General(General::Undo)) => {
                 self.page.say(self.paper.undo().as_deref().unwrap_or("There is nothing to undo."));

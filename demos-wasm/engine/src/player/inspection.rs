@@ -1,7 +1,7 @@
 //! Plays a demo with a page's settings, and checks for nondeterminism and layout problems.
 
+use super::Player;
 use super::outline::{pauses, play_to_end};
-use super::{COMPARISON_KEY, Player};
 use crate::figure::{Figure, Settings, SettingsError};
 use crate::run::DemoRun;
 use crate::scene::Arrangement;
@@ -34,17 +34,15 @@ pub(crate) fn inspect(
     if let Some(saved) = saved {
         player.restore(&format!("run::{saved}"));
     }
-    let mut settings = player.settings.clone();
-    settings.options.retain(|(name, _)| name != COMPARISON_KEY);
-    let first = inspect_run(figure, &settings, player.run.interventions())?;
+    let settings = &player.settings;
+    let first = inspect_run(figure, settings, player.run.interventions())?;
     let Some(comparison) = player.comparison.as_ref().filter(|_| first == Inspection::default()) else {
         return Ok(first);
     };
     let option = comparison.option;
     let value = option.kind.value(comparison.second_run().values().get(option.name));
     let context = format!("with `{} = {value}`", option.name);
-    settings.options.retain(|(name, _)| name != option.name);
-    settings.options.push((option.name.to_owned(), value));
+    let settings = settings.with_option(option.name, value);
     let Inspection { nondeterminism, layout } = inspect_run(figure, &settings, &[])?;
     let in_context = |problem: String| format!("{context}, {problem}");
     Ok(Inspection { nondeterminism: nondeterminism.map(in_context), layout: layout.map(in_context) })

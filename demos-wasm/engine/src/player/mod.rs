@@ -27,6 +27,8 @@ mod widget;
 pub use compare::{COMPARISON_KEY, comparison};
 pub use inspection::Inspection;
 pub(crate) use inspection::inspect;
+#[doc(hidden)]
+pub use mode::SHOWCASE_KEY;
 pub(crate) use preview::thumbnail;
 pub use preview::{Preview, preview};
 pub use regions::{Place, REGIONS, Region};
@@ -101,7 +103,6 @@ struct Panels {
     more: bool,
     lab: bool,
     help: bool,
-    legend: bool,
 }
 
 /// The interactive player for one simulation on a page.
@@ -138,7 +139,10 @@ impl Player {
         settings: Settings,
         predict: Option<&str>,
     ) -> Result<Self, SettingsError> {
-        let (settings, comparison) = compare::split_comparison(settings);
+        let (mut settings, comparison) = compare::split_comparison(settings);
+        let is_key =
+            |name: &str| name == SHOWCASE_KEY && figure.options().iter().all(|spec| spec.name != name);
+        let showcase = settings.options.extract_if(.., |(name, _)| is_key(name)).last();
         let comparison = comparison.map(|text| Comparison::read(figure, &settings, &text)).transpose()?;
         let run = figure.open(&settings)?;
         let mut player = Self {
@@ -157,6 +161,9 @@ impl Player {
             earlier_runs: Vec::new(),
         };
         player.playback.cursor = player.opening_cursor();
+        if showcase.is_some() {
+            player.start_showcase();
+        }
         if player.comparison.is_some() {
             player.synchronize();
         }
@@ -243,7 +250,7 @@ impl Player {
     }
 
     fn is_free(&self) -> bool {
-        self.phase() == Phase::Free
+        matches!(self.phase(), Phase::Free | Phase::Showcase)
     }
 
     /// Whether the reader, rather than a script, decides what happens.

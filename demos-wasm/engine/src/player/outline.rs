@@ -17,6 +17,9 @@ const STEPS_MAX: usize = 3_000;
 const LAST_ACTIONS_MAX: usize = 16;
 /// The number of request buttons, unless a mission needs more or the demo declares more.
 const REQUESTS_MAX: usize = 3;
+/// The limits of [`find_declared`]: the number of requests that it sends, and the steps that it plays after each.
+const TRIALS_MAX: usize = 16;
+const STEPS_PER_TRIAL: usize = 24;
 
 #[derive(Default)]
 pub(super) struct Outline {
@@ -51,6 +54,25 @@ fn add_offers(run: &DemoRun, offers: &mut Vec<Offer>) {
         match offers.iter_mut().find(|offer| offer.request == request) {
             Some(offer) => offer.count += 1,
             None => offers.push(Offer { request, label, count: 1 }),
+        }
+    }
+}
+
+/// Looks for declared requests that the guided run never offers, by sending the others: adding an item enables removing it.
+fn find_declared(run: &mut DemoRun, declared: &[&str], offers: &mut Vec<Offer>) {
+    let main = declared.iter().filter_map(|word| CommandId::read(word));
+    let requests: Vec<CommandId> =
+        main.chain(offers.iter().map(|offer| offer.request)).take(TRIALS_MAX).collect();
+    run.seek(run.opening());
+    for request in requests {
+        if declared.iter().all(|word| offers.iter().any(|offer| offer.request.as_str() == *word)) {
+            return;
+        }
+        if let Some(&id) = nodes_accepting(run, request).first() {
+            run.intervene(run.now(), Intervention::TakeOver);
+            run.intervene(run.now(), Intervention::Request(id, request));
+            run.seek(run.position() + STEPS_PER_TRIAL);
+            add_offers(run, offers);
         }
     }
 }
@@ -107,14 +129,7 @@ impl Outline {
             run.seek(position);
             add_offers(&run, &mut offers);
         }
-        // One main request may enable another, as adding an item enables removing it.
-        run.seek(run.opening());
-        for request in declared.iter().filter_map(|word| CommandId::read(word)) {
-            if let Some(&id) = nodes_accepting(&run, request).first() {
-                run.intervene(run.now(), Intervention::Request(id, request));
-                add_offers(&run, &mut offers);
-            }
-        }
+        find_declared(&mut run, declared, &mut offers);
         // A mission's task leaves no room for a second row of buttons.
         let room = if current.mission().is_some() { REQUESTS_MAX } else { declared.len().max(REQUESTS_MAX) };
         Some(Self { pauses, requests: main_requests(&offers, &needed, declared, room) })

@@ -327,6 +327,9 @@ impl Player {
         if !self.playback.is_playing {
             self.playback.director.beats.clear();
         }
+        if self.mode.is_exhausted(&self.run) && self.reopen(self.settings.clone()) {
+            self.start_showcase();
+        }
         self.synchronize();
     }
 
@@ -374,7 +377,8 @@ impl Player {
         }
         let score =
             Score { records: scout.records(), flights: scout.flights(), is_told: is_narrated, is_opening };
-        self.playback.director.beats = score.plan_at(self.figure.pace(), position, self.playback.cursor);
+        self.playback.director.beats =
+            score.plan_at(self.mode.pace(self.figure.pace()), position, self.playback.cursor);
         self.playback.director.beat = 0;
         self.playback.director.spent = 0;
         self.playback.director.scout = Some(scout);

@@ -131,6 +131,9 @@ fn stage(widget: &dyn Widget) -> String {
 
 /// Renders the question, the steps, and the conclusion as text.
 fn story(mut player: Player, predict: Option<&str>) -> Html {
+    if player.run.is_showcase {
+        player.reopen(player.settings.clone());
+    }
     let built_in = guided::question(&player).filter(|_| !player.mode.is_recorded());
     let question = predict.or(built_in.map(|question| question.text));
     let mut html = Html::new();

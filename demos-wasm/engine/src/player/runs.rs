@@ -3,7 +3,7 @@
 use std::mem::replace;
 
 use super::command::Open;
-use super::mode::{self, FreePlay, Mission, Mode};
+use super::mode::{self, FreePlay, Mission, Mode, Showcase};
 use super::playback::Director;
 use super::{PageRequest, Player, Selection};
 use crate::figure::{OptionKind, Settings, SettingsError, Value};
@@ -43,15 +43,11 @@ impl Player {
                 Ok(seed) => self.restart(seeded(seed)),
                 Err(_) => self.say("The seed must be an integer from 0 to 18446744073709551615."),
             },
-            Open::Scenario => {
-                _ = self.reopen(Settings { scenario: Some(value.to_owned()), ..self.settings.clone() })
-            }
+            Open::Scenario => _ = self.reopen(self.settings.with_scenario(value)),
             Open::Option(name) => self.restart(self.settings_with(name, value)),
             Open::Vary(name) => self.vary(self.settings_with(name, value)),
             // Start from the default settings, because a mission defines its own option values.
-            Open::Mission(id) => {
-                _ = self.reopen(Settings { scenario: Some(id.to_owned()), ..Settings::default() })
-            }
+            Open::Mission(id) => _ = self.reopen(Settings::default().with_scenario(id)),
             Open::Solution => self.show_solution(),
             Open::FreePlay => self.enter_free_play(),
             Open::RestartFreePlay => _ = self.restart_free_play(self.settings.clone()),
@@ -75,10 +71,7 @@ impl Player {
             (Some(OptionKind::Flag { .. }), _) => Value::Flag(value == "true"),
             _ => Value::Text(value.to_owned()),
         };
-        let mut settings = self.settings.clone();
-        settings.options.retain(|(key, _)| key != name);
-        settings.options.push((name.to_owned(), value));
-        settings
+        self.settings.with_option(name, value)
     }
 
     /// Starts free play at the scenario's opening, before any faults. If the current run is a mission, the default
@@ -95,7 +88,7 @@ impl Player {
     fn restart_free_play(&mut self, settings: Settings) -> bool {
         let superseded = self.figure.superseded_runs();
         let others = self.figure.scenarios().into_iter().filter(|other| !superseded.contains(&other.id));
-        let others = others.map(|other| Settings { scenario: Some(other.id.to_owned()), ..settings.clone() });
+        let others = others.map(|other| settings.with_scenario(other.id));
         let mut candidates = [settings.clone()].into_iter().chain(others);
         let playable = candidates.find(|candidate| self.figure.validate(candidate).is_ok());
         let (guided, is_paused) = (Some(self.guided_settings()), self.playback.is_paused);
@@ -107,11 +100,16 @@ impl Player {
     }
 
     /// Cancels the scenario's cues, and lets the cluster run in this mode.
-    pub(super) fn take_over(&mut self, mode: Box<dyn Mode>, is_paused: bool) {
+    fn take_over(&mut self, mode: Box<dyn Mode>, is_paused: bool) {
         self.run.intervene(Tick(self.playback.cursor / 1_000), Intervention::TakeOver);
         self.mode = mode;
         (self.input.selection, self.playback.is_paused) = (Selection::None, is_paused);
         self.resume();
+    }
+
+    pub(super) fn start_showcase(&mut self) {
+        self.run.is_showcase = true;
+        self.take_over(Box::new(Showcase), false);
     }
 
     fn guided_settings(&self) -> Settings {
@@ -166,17 +164,12 @@ impl Player {
 
     /// Opens a new run. Returns `false`, and shows a notice, if the settings are invalid.
     pub(super) fn reopen(&mut self, settings: Settings) -> bool {
-        match self.figure.open(&settings) {
-            Ok(run) => {
-                self.begin(run, settings);
-                self.playback.cursor = self.opening_cursor();
-                true
-            }
-            Err(problem) => {
-                self.refuse(&problem);
-                false
-            }
-        }
+        let Ok(run) = self.figure.open(&settings).inspect_err(|problem| self.refuse(problem)) else {
+            return false;
+        };
+        self.begin(run, settings);
+        self.playback.cursor = self.opening_cursor();
+        true
     }
 
     /// Makes `run` the current run, and resets the playback and input state. Every switch to another run uses this
@@ -212,6 +205,9 @@ impl Player {
 
     /// Adds a replaced run to the list of earlier runs if it has branches, or actions that the current run lacks.
     fn store(&mut self, previous: StoredRun) {
+        if previous.run.is_showcase {
+            return;
+        }
         let actions = previous.run.interventions();
         let is_continued =
             previous.settings == self.settings && self.run.interventions().starts_with(actions);

@@ -49,8 +49,7 @@ impl Player {
         let mut settings =
             if self.run.mission().is_some() { Settings::default() } else { self.settings.clone() };
         if !rule.is_empty() {
-            settings.options.retain(|(name, _)| name != rule);
-            settings.options.push((rule.to_owned(), Value::Flag(false)));
+            settings = settings.with_option(rule, Value::Flag(false));
         }
         self.playback.is_playing = false;
         match CounterexampleSearch::liveness(self.figure, settings, STALL_SEARCH) {

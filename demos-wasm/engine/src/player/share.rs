@@ -128,9 +128,10 @@ fn is_too_long(position: usize, interventions: &[TimedIntervention]) -> bool {
 
 impl Player {
     /// Encodes the demo, seed, options, interventions and position as a URL fragment without `#`. It uses only
-    /// characters that need no escaping. Empty if the run is too long for a link.
+    /// characters that need no escaping. Empty if the run is too long for a link, and in a showcase, which leaves the
+    /// page's URL alone.
     pub fn fragment(&self) -> String {
-        self.page.fragment(self.state())
+        self.page.fragment(self.state().filter(|_| !self.run.is_showcase))
     }
 
     /// A link to the start of the mission, as a URL fragment without `#`. It includes the reader's action counts but

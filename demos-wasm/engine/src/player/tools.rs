@@ -3,6 +3,7 @@
 use super::refusals::{nodes_accepting, wrong_node};
 use super::{Player, Selection};
 use crate::lesson::{Choice, FaultTool};
+use crate::run::DemoRun;
 use crate::sim::{CommandId, Intervention, MessageId, NodeId};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -36,7 +37,7 @@ pub(super) const FAULTS: [Fault; 8] = [
         tool: FaultTool::Partition,
         name: "cut",
         label: "Partition",
-        prompt: "Select a node to isolate, or drag across links to cut them.",
+        prompt: "Select a node to isolate, or draw a line between nodes.",
         icon: "M12 3v18M2 12h6m8 0h6",
     },
     Fault {
@@ -86,6 +87,21 @@ pub(super) const FAULTS: [Fault; 8] = [
 impl FaultTool {
     pub(super) fn info(self) -> &'static Fault {
         &FAULTS[self as usize]
+    }
+
+    /// The tool's effect on a node in its current state, and the label for that effect. There is no single intervention
+    /// for a partition or for the tools that act on messages.
+    pub(super) fn on_node(self, run: &DemoRun, id: NodeId) -> (Option<Intervention>, &'static str) {
+        let what = match self {
+            Self::Crash if !run.is_up(id) => return (Some(Intervention::Restart(id)), "Restart"),
+            Self::Pause if run.is_paused(id) => return (Some(Intervention::Resume(id)), "Resume node"),
+            Self::Crash => Some(Intervention::Crash(id)),
+            Self::Pause => Some(Intervention::Pause(id)),
+            Self::PowerFailure => Some(Intervention::PowerFailure(id)),
+            Self::Timeout => Some(Intervention::fire_timer(id, None)),
+            Self::Partition | Self::Drop | Self::Duplicate | Self::Delay => None,
+        };
+        (what, self.info().label)
     }
 
     /// The fault tool that causes an intervention, if there is one.
@@ -182,28 +198,22 @@ impl Player {
         self.apply_to_node(Tool::Request(request), id);
     }
 
-    fn apply_to_node(&mut self, tool: Tool, id: NodeId) {
-        let fault = match tool {
-            Tool::Fault(fault) => fault,
-            Tool::Request(request) => {
-                let able = nodes_accepting(&self.run, request);
-                if able.contains(&id) {
-                    return self.intervene(Intervention::Request(id, request));
-                }
-                self.input.tool = Some(tool).filter(|_| !able.is_empty());
-                return self.say(&wrong_node(&self.run, id, request));
+    pub(super) fn apply_to_node(&mut self, tool: Tool, id: NodeId) {
+        match tool {
+            Tool::Fault(FaultTool::Partition) if self.is_isolated(id) => self.intervene(Intervention::Heal),
+            Tool::Fault(FaultTool::Partition) => self.isolate(id),
+            Tool::Fault(fault) => match fault.on_node(&self.run, id).0 {
+                Some(what) => self.intervene(what),
+                // Keep the tool selected until the reader picks a message.
+                None => self.input.tool = Some(tool),
+            },
+            Tool::Request(request) if nodes_accepting(&self.run, request).contains(&id) => {
+                self.intervene(Intervention::Request(id, request));
             }
-        };
-        match fault {
-            FaultTool::Crash => self.crash_or_restart(id),
-            FaultTool::Partition if self.is_isolated(id) => self.intervene(Intervention::Heal),
-            FaultTool::Partition => self.isolate(id),
-            FaultTool::Pause if self.run.is_paused(id) => self.intervene(Intervention::Resume(id)),
-            FaultTool::Pause => self.intervene(Intervention::Pause(id)),
-            FaultTool::PowerFailure => self.intervene(Intervention::PowerFailure(id)),
-            FaultTool::Timeout => self.intervene(Intervention::fire_timer(id, None)),
-            // These tools apply only to messages, so keep the tool selected until the reader picks a message.
-            FaultTool::Drop | FaultTool::Duplicate | FaultTool::Delay => self.input.tool = Some(tool),
+            Tool::Request(request) => {
+                self.input.tool = Some(tool).filter(|_| !nodes_accepting(&self.run, request).is_empty());
+                self.say(&wrong_node(&self.run, id, request));
+            }
         }
     }
 

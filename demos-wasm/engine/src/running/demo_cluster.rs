@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::figure::{Demo, Frame, Moment, Now, Scenario, Typing, Values};
-use crate::lesson::{Choice, Judgement, Mission, MissionStatus, ScenarioText};
+use crate::lesson::{Choice, Judgement, Mission, MissionStatus, ScenarioText, Showcase};
 use crate::liveness::LivenessStatus;
 use crate::names::Names;
 use crate::narration;
@@ -397,6 +397,10 @@ impl<D: Demo> ClusterView for DemoCluster<D> {
 
     fn scene(&self, log: EventLog<'_>) -> Scene {
         self.demo.scene(&Moment { world: &self.world, ghost: &self.ghost, log })
+    }
+
+    fn showcase(&self, log: EventLog<'_>) -> Option<Showcase> {
+        self.demo.showcase(&Moment { world: &self.world, ghost: &self.ghost, log })
     }
 
     fn hidden(&self) -> Option<NodeId> {

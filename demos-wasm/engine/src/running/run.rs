@@ -6,7 +6,7 @@
 use std::hash::{Hash, Hasher};
 
 use crate::invariant::{InvariantInfo, violation_message};
-use crate::lesson::{Choice, Judgement, MissionInfo, MissionStatus, QuestionInfo, ScenarioText};
+use crate::lesson::{Choice, Judgement, MissionInfo, MissionStatus, QuestionInfo, ScenarioText, Showcase};
 use crate::liveness::LivenessStatus;
 use crate::names::Names;
 use crate::scene::{Arrangement, EventLog, Layout, Nodes, Scene, Stage};
@@ -85,6 +85,10 @@ pub trait ClusterView: Cluster {
     /// The demo's scene; empty if it draws a [picture](ClusterView::picture) instead.
     fn scene(&self, _log: EventLog<'_>) -> Scene {
         Scene::new()
+    }
+    /// The demo's showcase; `None` if it has none of its own.
+    fn showcase(&self, _log: EventLog<'_>) -> Option<Showcase> {
+        None
     }
     /// The node whose state is hidden from readers, if any.
     fn hidden(&self) -> Option<NodeId> {
@@ -267,7 +271,8 @@ impl DemoRun {
             cursor: view.cursor,
         };
         let cluster = self.cluster();
-        let scene = cluster.scene(log);
+        let showcase = self.is_showcase.then(|| cluster.showcase(log)).flatten();
+        let scene = showcase.map_or_else(|| cluster.scene(log), |showcase| showcase.scene);
         (!scene.is_empty()).then(|| (scene, Stage { log, cluster: self, view, hidden: cluster.hidden() }))
     }
 
@@ -290,6 +295,12 @@ impl DemoRun {
             problems.extend(found.into_iter().map(|problem| format!("{problem} ({})", arrangement.class())));
         }
         problems
+    }
+
+    /// The demo's showcase at the current position, if it has one.
+    pub(crate) fn showcase(&self) -> Option<Showcase> {
+        let view = self.context(self.now().0 * 1_000, None, false, &NO_OVERLAY);
+        self.cluster().showcase(self.staged(view, Arrangement::Wide)?.1.log)
     }
 
     /// Whether the demo defines the current scene, instead of using the default scene or a picture.

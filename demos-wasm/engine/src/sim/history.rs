@@ -120,6 +120,8 @@ pub struct History<C: ?Sized> {
     branches: Vec<Branch>,
     /// Whether steps are recorded without narration or appearance data.
     is_narration_disabled: bool,
+    /// Whether the run is drawn as its demo's showcase.
+    pub(crate) is_showcase: bool,
     /// The number of steps executed, including replayed ones.
     effort: u64,
 }
@@ -155,6 +157,7 @@ where
             interventions: Vec::new(),
             branches: Vec::new(),
             is_narration_disabled: false,
+            is_showcase: false,
             effort: 0,
         };
         history.update_opened_at();

@@ -16,7 +16,7 @@ use crate::explore::{Bounds, Fault, Hint, Model};
 use crate::figure::{
     Demo, Info, Invariant, Liveness, MissionOf, Moment, OptionLabel, OptionSpec, Scenario, ScenarioOf, Values,
 };
-use crate::lesson::Mission;
+use crate::lesson::{Mission, Showcase};
 use crate::narration;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node, NodeId, TimerId, World};
@@ -398,6 +398,10 @@ impl<S: Subject> Demo for RaftDemo<S> {
             Action::Wipe(id) => format!("{id}’s disk is wiped, which erases its term, vote, and log."),
             _ => narration::sentence(action, change, Self::describe_message),
         }
+    }
+
+    fn showcase(&self, moment: &Moment<'_, Self>) -> Option<Showcase> {
+        Some(super::showcase::showcase(moment.drawing(), moment.world, moment.log, moment.messages()))
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {

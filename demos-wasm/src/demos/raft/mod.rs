@@ -90,6 +90,7 @@ pub mod safety;
 mod scenarios;
 mod scene;
 pub mod server;
+mod showcase;
 pub mod snapshot;
 pub mod store;
 mod view;

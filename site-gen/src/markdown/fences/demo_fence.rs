@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use demos::figure::{Settings, SettingsError, Value};
 use demos::pack::provider::{Manifest, Request};
-use demos::player::COMPARISON_KEY;
 use demos::player::share::{Replay, SavedRun};
+use demos::player::{COMPARISON_KEY, SHOWCASE_KEY};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
@@ -18,7 +18,7 @@ pub struct DemoFence {
     /// The demo's ID in the registry.
     pub id: String,
     /// The demo's seed, scenario and options. The value of `compare` is stored among the options, under
-    /// [`COMPARISON_KEY`].
+    /// [`COMPARISON_KEY`], and so is `showcase`.
     pub settings: Settings,
     /// The ID of the demo's built-in question to ask the reader.
     pub ask: Option<String>,
@@ -52,10 +52,18 @@ impl DemoFence {
 
     /// Like [`DemoFence::asks`], but for the given demo, which may come from a pack.
     pub(crate) fn asks_in(&self, demo: &Demo) -> bool {
+        if self.is_showcase(demo) {
+            return false;
+        }
         let scenario = self.settings.scenario.as_deref();
         let played = demo.manifest().scenarios.iter().find(|known| scenario.is_none_or(|id| known.id == id));
         self.predict.is_some()
             || self.run.is_none() && played.is_some_and(|known| !known.questions.is_empty())
+    }
+
+    /// Whether the figure opens as a running showcase.
+    pub(crate) fn is_showcase(&self, demo: &Demo) -> bool {
+        self.settings.options.iter().any(|(name, _)| is_showcase_key(name, demo.manifest()))
     }
 
     /// The request for this fence's preview or duration.
@@ -80,6 +88,11 @@ pub(in crate::markdown) struct Fault {
 }
 
 const OWN_KEYS: &[&str] = &["id", "seed", "scenario", "ask", "predict", "caption", "run", "compare"];
+
+/// A demo's own option named `showcase` takes precedence over the key.
+fn is_showcase_key(name: &str, manifest: &Manifest) -> bool {
+    name == SHOWCASE_KEY && manifest.options.iter().all(|option| option.name != name)
+}
 
 /// Parses and validates a `demo` code block. Returns the demo's settings, or `None` if there is an error, together with
 /// all problems found.
@@ -160,6 +173,9 @@ impl Reader {
         }
         let comparison = validation.comparison.map(|value| (COMPARISON_KEY.to_owned(), Value::Text(value)));
         fence.settings.options.extend(comparison);
+        if self.showcase(table, manifest, &fence.settings) {
+            fence.settings.options.push((SHOWCASE_KEY.to_owned(), Value::Flag(true)));
+        }
         // Request a pack's preview and duration now, because this is the only place where a failure can be reported at
         // the code block. The pack caches the results.
         if self.is_valid() && !demo.is_built_in() {
@@ -181,6 +197,30 @@ impl Reader {
             return None;
         }
         Some(wanted)
+    }
+
+    /// Reads the `showcase` key, which opens the demo running and with few controls.
+    fn showcase(&mut self, table: &DeTable<'_>, manifest: &Manifest, settings: &Settings) -> bool {
+        let Some(value) = table.get(SHOWCASE_KEY).filter(|_| is_showcase_key(SHOWCASE_KEY, manifest)) else {
+            return false;
+        };
+        let is_mission = manifest.missions.iter().any(|it| Some(&it.id) == settings.scenario.as_ref());
+        let (message, hint) = match value.get_ref().as_bool() {
+            Some(false) => return false,
+            None => ("`showcase` must be `true` or `false`".to_owned(), "write `showcase = true`"),
+            _ if manifest.is_editor => {
+                (format!("`{}` is an editor, which can't be a showcase", manifest.id), "remove `showcase`")
+            }
+            _ if !manifest.has_showcase => {
+                (format!("the pack of `{}` is too old for `showcase`", manifest.id), "compile the pack again")
+            }
+            _ if is_mission || table.contains_key("compare") => {
+                ("a showcase can't have a mission or `compare`".to_owned(), "remove one of them")
+            }
+            _ => return true,
+        };
+        self.fault(Some(value.span()), message, Some(hint.to_owned()));
+        false
     }
 
     /// Reads the `ask` key, and selects the guided run that contains the question. If the fence names a scenario, the
@@ -255,11 +295,11 @@ impl Reader {
         let mut options = Vec::new();
         for (key, value) in table {
             let name: &str = key.get_ref();
-            if OWN_KEYS.contains(&name) {
+            if OWN_KEYS.contains(&name) || is_showcase_key(name, manifest) {
                 continue;
             }
             if !known().any(|option| option == name) {
-                let hint = suggestion(name, || OWN_KEYS.iter().copied().chain(known()));
+                let hint = suggestion(name, || OWN_KEYS.iter().copied().chain([SHOWCASE_KEY]).chain(known()));
                 self.fault(Some(key.span()), format!("`{}` has no option `{name}`", manifest.id), hint);
                 continue;
             }
@@ -374,6 +414,36 @@ mod tests {
             ("clocks", "nodes", "`clocks` has no runs to compare"),
         ] {
             let (demo, faults) = read(&format!("id = \"{id}\"\ncompare = \"{wanted}\""));
+            assert_eq!((demo, &*faults[0].message), (None, message));
+        }
+    }
+
+    #[test]
+    fn a_showcase_opens_running_and_asks_nothing() {
+        for (value, phase) in [(true, "showcase"), (false, "asking")] {
+            let demo = read(&format!("id = \"raft-election\"\nshowcase = {value}")).0.unwrap();
+            let preview =
+                Catalog::built_in().find(&demo.id).unwrap().provider().preview(&demo.request()).unwrap();
+            assert!(preview.stage.contains(&format!("data-phase=\"{phase}\"")));
+            assert_eq!(demo.asks(), !value);
+        }
+    }
+
+    #[test]
+    fn a_showcase_that_cannot_be_played_is_an_error() {
+        for (fence, message) in [
+            ("id = 'lock'\nshowcase = 1", "`showcase` must be `true` or `false`"),
+            ("id = 'clocks'\nshowcase = true", "`clocks` is an editor, which can't be a showcase"),
+            (
+                "id = 'lock'\nshowcase = true\ncompare = 'fencing'",
+                "a showcase can't have a mission or `compare`",
+            ),
+            (
+                "id = 'raft-election'\nshowcase = true\nscenario = 'two-leaders'",
+                "a showcase can't have a mission or `compare`",
+            ),
+        ] {
+            let (demo, faults) = read(fence);
             assert_eq!((demo, &*faults[0].message), (None, message));
         }
     }

@@ -45,6 +45,9 @@ impl Shared<'_> {
 /// The settings of a figure as a share link writes them, which always includes the scenario.
 fn run_settings(Figure { fence, demo, .. }: &Figure<'_>) -> String {
     let mut settings = fence.settings.clone();
+    if fence.is_showcase(demo) {
+        settings.options.retain(|(name, _)| name != demos::player::SHOWCASE_KEY);
+    }
     let first = || demo.manifest().scenarios.first().map(|scenario| scenario.id.clone());
     settings.scenario = settings.scenario.or_else(first);
     settings_text(&settings)

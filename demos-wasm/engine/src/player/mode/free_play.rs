@@ -49,7 +49,7 @@ impl Mode for FreePlay {
         put!(html, "</label>");
         if player.comparison.is_none() {
             let name = player.figure.compared_option(player.run.values()).unwrap_or(spec.name);
-            Button { class: "versus", key: "compare", ..Button::new(Compare::Option(name), "Compare") }
+            Button { class: "versus", key: "compare", ..Button::new(Compare::Option(name), "Compare runs") }
                 .write(html);
         }
     }

@@ -4,11 +4,13 @@ mod free_play;
 pub(super) mod guided;
 mod mission;
 mod recorded;
+mod showcase;
 
 use super::Player;
-use super::regions::story;
+use super::command::Command;
+use super::regions::{story, toolbar};
 use crate::figure::Settings;
-use crate::lesson::Choice;
+use crate::lesson::{Choice, Pace};
 use crate::run::DemoRun;
 use crate::view::Html;
 use crate::view::ring::Overlay;
@@ -16,6 +18,8 @@ pub(super) use free_play::{FREE_PLAY, FreePlay};
 use guided::Guided;
 pub(super) use mission::Mission;
 pub(super) use recorded::Recorded;
+pub use showcase::SHOWCASE_KEY;
+pub(super) use showcase::Showcase;
 
 pub(super) trait Mode {
     fn phase(&self, run: &DemoRun) -> Phase;
@@ -40,7 +44,19 @@ pub(super) trait Mode {
     fn is_recorded(&self) -> bool {
         false
     }
+    /// The pace of playback, given the demo's own.
+    fn pace(&self, own: Pace) -> Pace {
+        own
+    }
+    /// Whether the run has played for so long that it should start over.
+    fn is_exhausted(&self, _run: &DemoRun) -> bool {
+        false
+    }
 
+    /// The command to execute in place of this one, or `None` to ignore it.
+    fn translate<'a>(&self, command: Command<'a>) -> Option<Command<'a>> {
+        Some(command)
+    }
     /// Whether selecting a server answers the question.
     fn is_choosing(&self, _player: &Player) -> bool {
         false
@@ -67,6 +83,10 @@ pub(super) trait Mode {
     fn follow_up(&self, _player: &Player, _html: &mut Html) {}
     /// Writes the controls for the options that the reader needs.
     fn options(&self, _player: &Player, _html: &mut Html) {}
+    /// Writes the options, the toolbar, and the actions for the selection.
+    fn tools(&self, player: &Player, html: &mut Html) {
+        toolbar::tools(player, html);
+    }
     /// Writes the playback bar.
     fn bar(&self, player: &Player, html: &mut Html);
 }
@@ -88,6 +108,7 @@ pub(super) enum Phase {
     Free,
     Mission,
     Recorded,
+    Showcase,
 }
 
 impl Phase {
@@ -100,6 +121,7 @@ impl Phase {
             Self::Free => "free",
             Self::Mission => "mission",
             Self::Recorded => "recorded",
+            Self::Showcase => "showcase",
         }
     }
 }

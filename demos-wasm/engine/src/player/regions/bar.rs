@@ -46,11 +46,6 @@ impl Bar {
             let time = format!("{}.{:03} s", time / 1_000, time % 1_000);
             put!(html, "<span class=\"clock\" title=\"Simulated time\">{}</span>", time);
         }
-        if player.page.is_live {
-            let key =
-                Button { class: "ghost", title: "Key to the symbols", ..Button::new(Toggle::Legend, "Key") };
-            key.expanded(player.panels.legend).write(html);
-        }
         Button { class: "ghost compact", ..self.share }.write(html);
         Button { class: "mode", key: "mode", ..self.switch }.write(html);
         Button { class: "ghost", ..Button::new(Toggle::Lab, "Lab") }.expanded(is_lab).write(html);

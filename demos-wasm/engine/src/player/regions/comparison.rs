@@ -89,7 +89,7 @@ pub(super) fn controls(player: &Player, comparison: &Comparison, html: &mut Html
     let option = comparison.option;
     put!(
         html,
-        "<div class=\"sides\" role=\"group\" aria-label=\"Run to show\"><span><small>Comparing two runs</small> {}</span>",
+        "<div class=\"sides\" role=\"group\" aria-label=\"Run to show\"><span>Two runs, with different “{}”</span>",
         player.label(option.name)
     );
     let is_second = comparison.is_second_shown;

@@ -4,14 +4,13 @@ pub(super) mod bar;
 mod comparison;
 pub(super) mod controls;
 mod lab;
-mod legend;
 pub(super) mod lesson;
 mod messages;
 mod network;
 mod scene;
 mod selection;
 pub(super) mod story;
-mod toolbar;
+pub(super) mod toolbar;
 
 use super::Player;
 use crate::view::Html;
@@ -66,7 +65,7 @@ pub const REGIONS: &[Region] = &[
     Region::moving("compare", Place::Front, comparison::second_run),
     Region::new("bench", Place::Front, scene::panel),
     Region::new("story", Place::Strip, story::story),
-    Region::new("tools", Place::Strip, toolbar::tools),
+    Region::new("tools", Place::Strip, |player, html| player.presenter().tools(player, html)),
     Region::moving("bar", Place::Strip, |player, html| player.presenter().bar(player, html)),
     Region::new("timeline", Place::Lab, lab::timeline),
     Region::new("state", Place::Lab, |player, html| player.run.state(html)),

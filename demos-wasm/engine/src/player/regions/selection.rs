@@ -36,7 +36,7 @@ pub(super) fn actions(player: &Player, html: &mut Html) {
         Selection::Link(a, b) => link_actions(player, html, a, b),
         Selection::Message(message) => message_actions(player, html, message),
         Selection::None => {
-            put!(html, "<p class=\"hint\">Select a node, a link, or a message to act on it.</p>");
+            put!(html, "<p class=\"hint\">Select an item in the picture to act on it.</p>");
             for id in player.nodes() {
                 button(html, Action::PickNode(id), &id.to_string());
             }
@@ -82,26 +82,17 @@ fn node_actions(player: &Player, html: &mut Html, id: NodeId) {
     let (is_up, is_paused) = (player.run.is_up(id), player.run.is_paused(id));
     node_requests(player, html, id, is_up && !is_paused);
     let in_toolbar = if player.panels.lab { Vec::new() } else { offered_faults(player) };
-    let (crash, crash_label) =
-        if is_up { (Intervention::Crash(id), "Crash") } else { (Intervention::Restart(id), "Restart") };
-    let (pause, pause_label) = if is_paused {
-        (Intervention::Resume(id), "Resume node")
-    } else {
-        (Intervention::Pause(id), "Pause node")
-    };
-    for (tool, button, is_enabled) in [
-        (FaultTool::Crash, Button::new(crash, crash_label), true),
-        (FaultTool::PowerFailure, Button::new(Intervention::PowerFailure(id), "Power failure"), is_up),
-        (FaultTool::Pause, Button::new(pause, pause_label), is_up || is_paused),
-        (
-            FaultTool::Timeout,
-            Button::new(Intervention::fire_timer(id, None), "Force timeout"),
-            is_up && !is_paused,
-        ),
-        (FaultTool::Partition, Button::new(Action::Isolate(id), "Isolate"), true),
+    for (tool, is_enabled) in [
+        (FaultTool::Crash, true),
+        (FaultTool::PowerFailure, is_up),
+        (FaultTool::Pause, is_up || is_paused),
+        (FaultTool::Timeout, is_up && !is_paused),
+        (FaultTool::Partition, true),
     ] {
-        if !in_toolbar.contains(&tool) {
-            button.enabled(is_enabled).write(html);
+        match tool.on_node(&player.run, id) {
+            _ if in_toolbar.contains(&tool) => {}
+            (Some(what), label) => Button::new(what, label).enabled(is_enabled).write(html),
+            (None, _) => button(html, Action::Isolate(id), "Isolate"),
         }
     }
     // Clients can't be wiped: a client that forgot its serial numbers would get old responses to new requests.

@@ -207,10 +207,10 @@ fn counted(count: u64, what: &str) -> String {
 
 fn grouped(number: u64) -> String {
     if number < 1_000 {
-        return format!("{number}");
+        number.to_string()
+    } else {
+        format!("{},{:03}", grouped(number / 1_000), number % 1_000)
     }
-    let (rest, before) = (number % 1_000, grouped(number / 1_000));
-    format!("{before},{}{}{}", rest / 100, rest / 10 % 10, rest % 10)
 }
 
 #[cfg(test)]

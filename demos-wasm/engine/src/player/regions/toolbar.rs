@@ -2,7 +2,7 @@
 //! disabled, so no button ever moves.
 
 use super::controls::{Button, choice};
-use super::{comparison, legend, selection};
+use super::{comparison, selection};
 use crate::lesson::FaultTool;
 use crate::names::listed;
 use crate::player::command::{Action, Command, General, Toggle, Transport};
@@ -21,7 +21,7 @@ const HEAL: &str = "M12 5v14M5 12h14";
 const UNDO: &str = "M9 4L4 9l5 5M4 9h10a5 5 0 0 1 0 11h-3";
 const MORE: &str = "M4 12h1m6.5 0h1m6.5 0h1";
 
-pub(super) fn tools(player: &Player, html: &mut Html) {
+pub(in crate::player) fn tools(player: &Player, html: &mut Html) {
     options(player, html);
     if has_tools(player) {
         put!(html, "<p class=\"hint\" role=\"status\">{}</p>", hint(player));
@@ -31,7 +31,6 @@ pub(super) fn tools(player: &Player, html: &mut Html) {
         put!(html, "</div>");
         selection::actions(player, html);
     }
-    legend::legend(player, html);
 }
 
 /// Whether the tools are shown. In a guided run, they appear when the reader selects something.
@@ -78,7 +77,7 @@ fn hint(player: &Player) -> String {
         None if player.is_free() && !player.is_running() => "Paused. Arrange your faults, then select Play.",
         None => match player.selected_node() {
             Some(id) => return format!("The tools apply to {id}."),
-            None => "Choose a tool, or drag across links to cut them.",
+            None => "Choose a tool, or draw a line to separate nodes.",
         },
     }
     .to_owned()
@@ -152,11 +151,7 @@ fn faults(player: &Player, html: &mut Html) {
     put!(html, "<div class=\"faults\">");
     for fault in offered_faults(player) {
         let target = player.selected_node().filter(|_| !Tool::Fault(fault).targets_messages());
-        let label = match (fault, target) {
-            (FaultTool::Crash, Some(id)) if !player.run.is_up(id) => "Restart",
-            (FaultTool::Pause, Some(id)) if player.run.is_paused(id) => "Resume node",
-            _ => fault.info().label,
-        };
+        let label = target.map_or(fault.info().label, |id| fault.on_node(&player.run, id).1);
         let spoken = &target.map(|id| id.to_string()).unwrap_or_default();
         let button =
             Button { icon: fault.info().icon, spoken, ..Button::new(Action::PickFault(fault), label) };
