@@ -15,6 +15,9 @@ const WITHOUT_RULES: &str = "counterexamples/index.html";
 /// The home page, which opens with the Raft demo that these tests play.
 const PAGE: &str = "index.html";
 
+/// A link to that demo's guided run, which replaces the showcase with the whole player.
+const GUIDED_RUN: &str = "#demo:raft-election:seed=7;scenario=leader-crash";
+
 /// A lesson page with demos from several families, each of which has its own WebAssembly module.
 const MODULE: &str = "deeper/paxos-and-flp/index.html";
 
@@ -87,7 +90,7 @@ fn serve() -> Server {
 }
 
 fn page(server: &Server) -> String {
-    format!("{}{PAGE}", server.url())
+    format!("{}{PAGE}{GUIDED_RUN}", server.url())
 }
 
 /// Plays a run, cuts a link, crashes a server, and restores the run from its URL.
@@ -226,7 +229,8 @@ fn a_shared_url_and_a_reload_bring_back_the_same_state_from_disk() {
         let folder = TempDir::new().unwrap();
         let out = folder.path().join("book");
         book().write(&out).unwrap();
-        share_a_run(&browser, url::Url::from_file_path(out.join(PAGE)).unwrap().as_str()).await;
+        let page = url::Url::from_file_path(out.join(PAGE)).unwrap();
+        share_a_run(&browser, &format!("{page}{GUIDED_RUN}")).await;
     });
 }
 
@@ -234,7 +238,7 @@ fn a_shared_url_and_a_reload_bring_back_the_same_state_from_disk() {
 fn the_keyboard_alone_reaches_steps_plays_and_breaks_the_demo() {
     in_browser(|browser| async move {
         let server = serve();
-        browser.open(&page(&server)).await;
+        browser.open(&alone(&server, "raft-election")).await;
         let inside = "document.activeElement.closest('figure[data-demo] .demo-stage')";
         let key = |key: Key| char::from(key).to_string();
         // A static preview's controls are inert, so the demo can take the focus only after it nears the viewport and

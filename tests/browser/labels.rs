@@ -35,7 +35,7 @@ const VISIT_PAUSES: &str = r"
     press('[data-key=main]');
     for (let count = 0; count < 4; count++) await frame();
     check('verdict');
-  } else {
+  } else if (!find('[data-phase=showcase]')) {
     find('.demo-shell').dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
     const planned = Number(find('.step')?.textContent.match(/\d+$/) ?? 0);
     const slider = find('[data-do=seek]');

@@ -523,7 +523,7 @@ fn a_printed_demo_is_legible_and_has_no_controls() {
 
 /// A script that lists the ids of the visible demos that ask their built-in question.
 const KINDS: &str =
-    "return [...document.querySelectorAll('figure[data-demo]:not([data-predict], [data-settings*=\"do=\"])')]
+    "return [...document.querySelectorAll('figure[data-demo]:not([data-predict], [data-settings*=\"do=\"], [data-settings*=showcase])')]
   .filter((figure) => figure.checkVisibility()).map((figure) => figure.dataset.demo)";
 
 /// A script that answers the question of `figure`, then plays the run to its verdict, starting with half of the picture
@@ -600,7 +600,7 @@ fn on_a_phone_narration_never_hides_the_picture() {
             let kinds: BTreeSet<String> = serde_json::from_value(browser.script(KINDS).await).unwrap();
             for kind in kinds.iter().filter(|kind| left.remove(kind.as_str())) {
                 let figure = format!(
-                    "[...document.querySelectorAll('figure[data-demo={kind}]:not([data-predict], [data-settings*=\"do=\"])')]
+                    "[...document.querySelectorAll('figure[data-demo={kind}]:not([data-predict], [data-settings*=\"do=\"], [data-settings*=showcase])')]
                        .find((figure) => figure.checkVisibility())"
                 );
                 browser.script(&format!("{figure}.scrollIntoView({{ behavior: 'instant' }})")).await;

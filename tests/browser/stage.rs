@@ -135,3 +135,32 @@ fn tokens_slide_unless_the_reader_prefers_reduced_motion() {
         }
     });
 }
+
+#[test]
+fn the_home_page_opens_on_a_running_cluster_and_the_ways_into_the_book() {
+    for is_phone in [true, false] {
+        in_browser(|browser| async move {
+            let server = serve();
+            use_screen(&browser, is_phone).await;
+            browser.open(&format!("{}index.html", server.url())).await;
+            browser
+                .until(
+                    "document.querySelector('figure[data-live=true]') && document.fonts.status === 'loaded'",
+                )
+                .await;
+            let script = r#"
+              const selectors = ['.prose > p a[href*="module-5.1"]', '.prose > p a[href*="build-raft"]', '.picture', '.strip > .bar'];
+              const box = (selector) => document.querySelector(selector).getBoundingClientRect();
+              const unseen = selectors.filter((selector) => box(selector).bottom > innerHeight);
+              const [start, height] = [figure.dataset.time, figure.offsetHeight];
+              while (figure.dataset.time === start) await frames(1);
+              await press('suggested');
+              while (!figure.querySelector('.note').textContent.includes('is the new leader')) await frames(1);
+              await press('play');
+              return { unseen, growth: figure.offsetHeight - height, hash: location.hash }"#;
+            let result = browser.script_async(&format!("{HELPERS}{script}")).await;
+            assert_eq!(result, json!({ "unseen": [], "growth": 0, "hash": "" }), "on a phone: {is_phone}");
+            browser.expect_no_complaint("the home page").await;
+        });
+    }
+}
