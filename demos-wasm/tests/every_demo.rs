@@ -180,7 +180,7 @@ fn a_message_of_a_run_is_not_looked_for_in_another() {
     assert!(shell.region("tools").as_str().contains("no longer in flight"));
     shell.handle("reset", "");
     let offered = shell.region("tools").into_string();
-    assert!(offered.contains("Select a node"), "{offered}");
+    assert!(offered.contains("Select an item"), "{offered}");
 }
 
 #[test]
