@@ -10,9 +10,11 @@ import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { CHROMIUM } from '../chromium.mjs';
 
-const PICTURES = { Scene: '.picture > svg:visible', Timeline: '.lab-timeline > svg[role]', Diagram: '.layers .drawing > svg' };
-/** Hides what an image omits, and shows all of a timeline. */
-const UNMARKED = '.timeline-marks, .halo, .handle, .lab-timeline > svg + svg, .fullscreen { visibility: hidden } .lab-timeline, .layers { width: max-content; max-width: none !important } * { overflow: visible !important }';
+const PICTURES = { Scene: '.picture > svg:visible', Timeline: '.lab-timeline svg', Diagram: '.layers .drawing > svg' };
+/** Hides what an image omits. */
+const UNMARKED = '.timeline-marks, .halo, .handle, .fullscreen { visibility: hidden }';
+/** Shows all of a timeline. */
+const UNSCROLLED = '* { overflow: visible !important }';
 const CASES = [
   ['raft-log', 'Scene', 'light', 1440],
   ['lock', 'Scene', 'dark', 390],
@@ -70,11 +72,17 @@ for (const [demo, subject, colorScheme, width] of CASES) {
       const sheet = new CSSStyleSheet();
       sheet.replaceSync(rules);
       document.adoptedStyleSheets = [sheet];
-    }, subject === 'Timeline' ? UNMARKED : UNMARKED.split('}')[0] + '}');
+    }, subject === 'Timeline' ? UNMARKED + UNSCROLLED : UNMARKED);
+    // A scene is saved in the arrangement that it has outside the Lab.
+    if (subject === 'Scene') await tab.click('[data-do=lab]');
+    if (subject === 'Scene') await tab.waitForSelector(`.picture > .${width > 1000 ? 'wide' : 'narrow'}`);
     if (subject === 'Timeline') await tab.setViewportSize({ width: 5000, height: 900 });
-    const clip = await tab.locator(PICTURES[subject]).evaluate((picture) => {
-      const box = picture.viewBox.baseVal;
-      const [near, far] = [0, 1].map((end) => new DOMPoint(box.x + end * box.width, box.y + end * box.height).matrixTransform(picture.getScreenCTM()));
+    const clip = await tab.locator(PICTURES[subject]).evaluateAll((pictures) => {
+      const [near, far] = [pictures[0], pictures.at(-1)].map((picture, end) => {
+        const box = picture.viewBox.baseVal;
+        for (let parent = picture; parent; parent = parent.parentElement) parent.scrollLeft = 0;
+        return new DOMPoint(box.x + end * box.width, box.y + end * box.height).matrixTransform(picture.getScreenCTM());
+      });
       return { x: near.x + scrollX, y: near.y + scrollY, width: far.x - near.x, height: far.y - near.y };
     });
     const screenshot = await tab.screenshot({ clip, fullPage: true });

@@ -4,7 +4,7 @@
 /** The pictures that each button saves. The layers of a diagram overlap. */
 const IMAGE_SUBJECTS = new Map([
   ["Scene", ".demo-shell > :is(.picture, .compare) svg:not(svg svg, button svg)"],
-  ["Timeline", ".lab-timeline > svg[role]"],
+  ["Timeline", ".lab-timeline svg"],
   ["Diagram", ".layers svg:not(svg svg, button svg)"],
 ]);
 /** The elements that exist only for interaction. */
@@ -123,11 +123,12 @@ function imageBackground(element, palette) {
 /**
  * Combines overlapping `svg` elements into one that stands alone, in the units of the widest.
  * @param {SVGSVGElement[]} layers
+ * @param {boolean} isAligned Whether the layers have the same coordinates, however they are scrolled.
  */
-function imageOf(layers) {
+function imageOf(layers, isAligned) {
   const palette = imagePalette();
   const main = layers.reduce((wide, layer) => (layer.clientWidth > wide.clientWidth ? layer : wide));
-  const screen = (/** @type {SVGSVGElement} */ layer) => DOMMatrix.fromMatrix(layer.getScreenCTM() ?? undefined);
+  const screen = (/** @type {SVGSVGElement} */ layer) => DOMMatrix.fromMatrix((!isAligned && layer.getScreenCTM()) || undefined);
   const groups = layers.map((layer) => {
     // A token that is still sliding or fading in is saved where it belongs.
     for (const animation of layer.getAnimations({ subtree: true })) animation.cancel();
@@ -169,14 +170,43 @@ async function imageAsPng({ text, width, height }) {
 /**
  * @param {HTMLElement} figure
  * @param {string} subject
- * @param {string} format
  */
-async function saveImage(figure, subject, format) {
+function imageOfSubject(figure, subject) {
   const all = /** @type {SVGSVGElement[]} */ ([...figure.querySelectorAll(IMAGE_SUBJECTS.get(subject) ?? "")]);
   const visible = all.filter((layer) => layer.checkVisibility({ visibilityProperty: true }) && layer.clientWidth > 0);
   if (visible.length === 0) throw new Error("this demo has no such picture");
   // Of a comparison, the first run on the screen is saved.
-  const image = imageOf(subject === "Diagram" ? visible : visible.slice(0, 1));
+  return imageOf(subject === "Scene" ? visible.slice(0, 1) : visible, subject === "Timeline");
+}
+
+/**
+ * Copies the scene in the arrangement that it has outside the Lab, where it is usually wide, as a slide is.
+ * @param {HTMLElement} figure
+ */
+function imageOfScene(figure) {
+  const root = figure.querySelector(".demo-shell");
+  const picture = root?.querySelector(":scope > .picture");
+  if (!root || !(picture instanceof HTMLElement)) return imageOfSubject(figure, "Scene");
+  const resize = (/** @type {string} */ width) => {
+    picture.style.minWidth = width;
+    root.dispatchEvent(new Event("arrange"));
+  };
+  // Both changes happen before the next paint, so the reader sees neither.
+  resize(`${root.clientWidth}px`);
+  try {
+    return imageOfSubject(figure, "Scene");
+  } finally {
+    resize("");
+  }
+}
+
+/**
+ * @param {HTMLElement} figure
+ * @param {string} subject
+ * @param {string} format
+ */
+async function saveImage(figure, subject, format) {
+  const image = subject === "Scene" ? imageOfScene(figure) : imageOfSubject(figure, subject);
   const file = format === "PNG" ? await imageAsPng(image) : new Blob([image.text], { type: "image/svg+xml" });
   const link = document.createElement("a");
   link.href = URL.createObjectURL(file);

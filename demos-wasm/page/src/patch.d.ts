@@ -15,3 +15,6 @@ declare function demoDownload(name: string, text: string): void;
 declare function demoIsCalm(): boolean;
 declare function demoArrangement(root: Element): string;
 declare function demoIsSeen(root: Element): boolean;
+
+// Written by `site-gen`, for timeline.js.
+declare const TIMELINE_STYLE: string;

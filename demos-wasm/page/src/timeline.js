@@ -1,4 +1,18 @@
-// Scrolls the Lab's timeline to keep the current step in view.
+// Styles the Lab's timeline, and scrolls it to keep the current step in view.
+
+/// <reference path="patch.d.ts" />
+/* global TIMELINE_STYLE -- the text of both timeline.css files, which `site-gen` adds */
+
+/** @type {CSSStyleSheet | undefined} */
+let timelineSheet;
+
+/** Adds the timeline's rules to the page. The site's policy forbids a `style` element, but not a constructed sheet. */
+function styleTimeline() {
+  if (timelineSheet) return;
+  timelineSheet = new CSSStyleSheet();
+  timelineSheet.replaceSync(TIMELINE_STYLE);
+  document.adoptedStyleSheets = [...document.adoptedStyleSheets, timelineSheet];
+}
 
 /**
  * Follows the current step whenever it changes. In between, the reader can scroll freely.
@@ -6,17 +20,17 @@
  */
 // eslint-disable-next-line no-unused-vars -- called by take-over.js
 function followTimeline(figure) {
+  styleTimeline();
   const region = figure.querySelector(".lab > .timeline");
   if (!region) return;
   let isDue = false;
   const follow = () => {
     isDue = false;
-    const [box, current] = [".lab-timeline", ".timeline-current"].map((part) => region.querySelector(part));
+    const [box, current] = [".lab-timeline > div", ".timeline-current"].map((part) => region.querySelector(part));
     if (!box || !current) return;
     const [view, step] = [box, current].map((part) => part.getBoundingClientRect());
-    const left = box.lastElementChild?.getBoundingClientRect().right ?? view.left;
     // Scrolling by a large part of the view leaves the timeline still for the next several steps.
-    if (step.left < left || step.right > view.right) box.scrollLeft += step.left - (left + view.right * 2) / 3;
+    if (step.left < view.left || step.right > view.right) box.scrollLeft += step.left - (view.left + view.right * 2) / 3;
   };
   const request = () => {
     // Measuring at once would force a layout in the middle of the frame's other updates.

@@ -8,8 +8,8 @@ use crate::site::source::{Theme, is_built_in};
 use crate::{BuildOptions, DemoMode, Error, Progress};
 
 const STYLE: &str = "exercise.css";
-/// The timeline's style sheet, which is appended to [`STYLE`] as well as to `demo.css`.
-const TIMELINE_STYLE: &str = "demo-timeline.css";
+/// The timeline's style sheet, which is appended to [`STYLE`].
+const TIMELINE_STYLE: &str = "timeline.css";
 const SCRIPT: &str = "exercise.js";
 
 /// The theme's scripts that are concatenated into one file, in order. They cannot be ES modules, because browsers don't
@@ -49,6 +49,9 @@ pub(crate) fn add(
         theme.statics.remove(STYLE);
     }
     let timeline_style = theme.statics.get(TIMELINE_STYLE).cloned().unwrap_or_default();
+    if is_built_in(TIMELINE_STYLE, &timeline_style) {
+        theme.statics.remove(TIMELINE_STYLE);
+    }
     if !is_used {
         let own = parts.into_iter().filter(|(name, bytes)| !is_built_in(name, bytes));
         theme.statics.extend(own.map(|(name, bytes)| (name.to_owned(), bytes)));

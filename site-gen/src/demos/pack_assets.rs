@@ -21,6 +21,10 @@ pub(super) const RUNTIME: &str = include_str!(concat!(env!("INCLUDE_ROOT"), "/de
 /// bindings of the built-in demos also include this script.
 pub(super) const TAKE_OVER: &str = concat!(
     include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/motion.js")),
+    "const TIMELINE_STYLE = `\n",
+    include_str!(concat!(env!("INCLUDE_ROOT"), "/static/timeline.css")),
+    include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/timeline.css")),
+    "`;\n",
     include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/timeline.js")),
     include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/image.js")),
     include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/take-over.js")),

@@ -11,7 +11,7 @@ use crate::site::{relative_url, source};
 pub type AssetUrls = BTreeMap<String, String>;
 
 /// Style sheets that are appended to `demo.css`, so that a page with a demo needs only one request for its styles.
-const DEMO_SHEET_PARTS: [&str; 3] = ["drawing.css", "clocks.css", "demo-timeline.css"];
+const DEMO_SHEET_PARTS: [&str; 2] = ["drawing.css", "clocks.css"];
 
 /// Adds static files to the output. Comments are stripped from style sheets and built-in scripts, and URLs in style
 /// sheets are rewritten to the hashed names.

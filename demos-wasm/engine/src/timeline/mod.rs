@@ -1,7 +1,7 @@
 //! Draws a run as a space-time diagram in SVG: one lane per node, and one column per step, in causal order rather than to scale.
 //!
 //! The input may come from a reader's code, so [`draw`] validates every index, and bounds and escapes all text. The styles are in
-//! `static/demo-timeline.css`. A page can rely on this structure:
+//! `static/timeline.css`. A page can rely on this structure:
 //!
 //! - `<svg class="timeline" data-arrangement="wide">` has a natural size, and should scroll inside its container.
 //! - Each step is a `<g class="timeline-step" data-step="INDEX">`. Add the class `is-selected` to highlight it.
@@ -151,7 +151,8 @@ pub fn draw(timeline: &Timeline, arrangement: Arrangement) -> Result<String, Str
     validate(timeline)?;
     let plan = plan::Plan::new(timeline, arrangement);
     let layout = layout::Layout::new(&plan);
-    Ok(svg::write(&plan, &layout, &[]) + &svg::names(&plan, &layout) + "</svg>")
+    let tag = svg::open(arrangement, (0, layout.size.time), layout.size.across, svg::LABEL);
+    Ok(tag + &svg::write(&plan, &layout, &[]) + &svg::names(&plan, &layout) + "</svg>")
 }
 
 fn validate(Timeline { lanes, steps, messages }: &Timeline) -> Result<(), String> {

@@ -9,8 +9,8 @@ use super::plan::Plan;
 use super::{Arrangement, svg};
 use crate::names::Names;
 use crate::put;
-use crate::view::Html;
 use crate::view::diagram::{Diagram, concurrent, relations};
+use crate::view::{Flag, Html};
 
 /// The marks that are drawn over a timeline. They change without a new layout.
 pub(crate) struct Marks<'a> {
@@ -22,10 +22,8 @@ pub(crate) struct Marks<'a> {
     pub is_live: bool,
 }
 
-/// The parts of a run that a timeline leaves out, and the names of its lanes.
-pub(crate) struct Margins {
-    /// An `svg` element with the names, which can stay in view while the timeline scrolls.
-    pub names: Html,
+/// The parts of a run that a timeline leaves out.
+pub(crate) struct Omitted {
     pub folded: usize,
     /// The index of the nearest step on the previous page, and on the next.
     pub neighbors: [Option<usize>; 2],
@@ -48,28 +46,21 @@ struct Drawn {
 }
 
 impl RunView {
-    /// Writes an `svg` element with the page of the run that contains the current step.
-    pub(crate) fn draw(&self, run: &Recording<'_>, marks: &Marks<'_>, html: &mut Html) -> Margins {
+    /// Writes the page of the run that contains the current step. The lanes' names are beside a part that scrolls.
+    pub(crate) fn draw(&self, run: &Recording<'_>, marks: &Marks<'_>, html: &mut Html) -> Omitted {
         let excerpt = Excerpt::new(run, marks.position, self.shows_routine, marks.is_live);
-        let Excerpt { folded, neighbors, .. } = excerpt;
+        let omitted = Omitted { folded: excerpt.folded, neighbors: excerpt.neighbors };
         let is_current = |drawn: &Drawn| {
             drawn.excerpt.origins == excerpt.origins && drawn.excerpt.timeline == excerpt.timeline
         };
         let drawn = self.drawn.take().filter(is_current).unwrap_or_else(|| Drawn::new(excerpt));
-        html.write(format_args!("{}", drawn.body));
-        drawn.mark(marks, html);
-        html.write(format_args!("{}</svg>", drawn.names));
-
-        let mut names = Html::new();
-        put!(
-            names,
-            "<svg class=\"timeline\" width=\"{}\" height=\"{}\" aria-hidden=\"true\">",
-            drawn.header,
-            drawn.size.across
-        );
-        names.write(format_args!("{}</svg>", drawn.names));
+        let names = svg::open(Arrangement::Wide, (0, drawn.header), drawn.size.across, "Nodes");
+        html.write(format_args!("<div class=\"lab-timeline\">{names}{}</svg>", drawn.names));
+        put!(html, "<div role=\"group\" aria-label=\"Timeline\"{}>", Flag("tabindex=0", marks.is_live));
+        drawn.write(drawn.header, marks, html);
+        put!(html, "</svg></div></div>");
         self.drawn.replace(Some(drawn));
-        Margins { names, folded, neighbors }
+        omitted
     }
 }
 
@@ -80,7 +71,9 @@ impl Diagram<'_> {
         let run =
             Recording { roster, records, flights, interventions: &[], names: Names::default(), hidden: None };
         let concurrent = concurrent(&relations(records, flights, selected));
-        RunView::default().draw(&run, &Marks { position, concurrent: &concurrent, is_live: live }, html);
+        let drawn = Drawn::new(Excerpt::new(&run, position, false, live));
+        drawn.write(0, &Marks { position, concurrent: &concurrent, is_live: live }, html);
+        html.write(format_args!("{}</svg>", drawn.names));
     }
 }
 
@@ -100,7 +93,10 @@ impl Drawn {
         }
     }
 
-    fn mark(&self, marks: &Marks<'_>, html: &mut Html) {
+    /// Writes the picture from the position `start` on, without the names and the closing tag.
+    fn write(&self, start: i64, marks: &Marks<'_>, html: &mut Html) {
+        let tag = svg::open(Arrangement::Wide, (start, self.size.time), self.size.across, svg::LABEL);
+        html.write(format_args!("{tag}{}", self.body));
         let origins = &self.excerpt.origins;
         let taken = origins.partition_point(|origin| origin.index < marks.position);
         let last = taken.checked_sub(1);

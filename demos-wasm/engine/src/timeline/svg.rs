@@ -13,6 +13,7 @@ macro_rules! put {
     ($svg:expr, $($format:tt)*) => {{ let _ = write!($svg.text, $($format)*); }};
 }
 
+pub(super) const LABEL: &str = "Timeline of the run";
 const CROSS: &str = "m-4-4l8 8m0-8l-8 8";
 
 struct Svg<'a> {
@@ -32,19 +33,21 @@ pub(super) struct Origin {
     pub sentence: String,
 }
 
-/// Writes everything but the lanes' names and the closing tag. `origins` is empty, or has an entry for each step.
+/// The opening tag of a picture that shows this range of the time axis.
+pub(super) fn open(arrangement: Arrangement, (start, end): (i64, i64), across: i64, label: &str) -> String {
+    let (name, (x, y), (width, height)) = match arrangement {
+        Arrangement::Wide => ("wide", (start, 0), (end - start, across)),
+        Arrangement::Narrow => ("narrow", (0, start), (across, end - start)),
+    };
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"timeline\" data-arrangement=\"{name}\" role=\"img\" \
+         aria-label=\"{label}\" width=\"{width}\" height=\"{height}\" viewBox=\"{x} {y} {width} {height}\">"
+    )
+}
+
+/// Writes everything but the lanes' names. `origins` is empty, or has an entry for each step.
 pub(super) fn write(plan: &Plan, layout: &Layout, origins: &[Origin]) -> String {
     let mut svg = Svg { plan, layout, origins, text: String::new() };
-    let (width, height) = svg.screen(layout.size);
-    let arrangement = if plan.arrangement == Arrangement::Wide { "wide" } else { "narrow" };
-    put!(
-        svg,
-        r#"<svg xmlns="http://www.w3.org/2000/svg" class="timeline" data-arrangement="{arrangement}" role="img" "#
-    );
-    put!(
-        svg,
-        r#"aria-label="Timeline of the run" width="{width}" height="{height}" viewBox="0 0 {width} {height}">"#
-    );
     svg.lanes();
     for (wire, &curve) in plan.wires.iter().zip(&layout.curves) {
         svg.wire(wire, curve);

@@ -21,24 +21,18 @@ pub(super) fn timeline(player: &Player, html: &mut Html) {
     let recording = Recording { roster: run.roster(), records, flights, interventions, names, hidden };
     let concurrent = concurrent(&relations(records, flights, player.input.event));
     let marks = Marks { position: run.position(), concurrent: &concurrent, is_live };
+    let omitted = player.timeline.draw(&recording, &marks, html);
     put!(
         html,
-        "<div class=\"lab-timeline\" role=\"group\" aria-label=\"Timeline\"{}>",
-        Flag("tabindex=0", is_live)
-    );
-    let margins = player.timeline.draw(&recording, &marks, html);
-    html.add(&margins.names);
-    put!(
-        html,
-        "</div><p class=\"lab-timeline-tools\"><label><input type=\"checkbox\" data-do=\"{}\"{}> Show routine events",
+        "<p class=\"lab-timeline-tools\"><label><input type=\"checkbox\" data-do=\"{}\"{}> Show routine events",
         Command::from(Toggle::Routine),
         Flag("checked", player.timeline.shows_routine),
     );
     if !player.timeline.shows_routine && hidden.is_none() {
-        put!(html, " <small>({} folded)</small>", margins.folded);
+        put!(html, " <small>({} folded)</small>", omitted.folded);
     }
     put!(html, "</label>");
-    for (step, label) in margins.neighbors.into_iter().zip(["Earlier events", "Later events"]) {
+    for (step, label) in omitted.neighbors.into_iter().zip(["Earlier events", "Later events"]) {
         if let Some(step) = step {
             Button { key: label, ..Button::new(Transport::GoTo(step + 1), label) }.write(html);
         }
