@@ -71,7 +71,7 @@ for (const [demo, subject, colorScheme, width] of CASES) {
     await tab.evaluate((rules) => {
       const sheet = new CSSStyleSheet();
       sheet.replaceSync(rules);
-      document.adoptedStyleSheets = [sheet];
+      document.adoptedStyleSheets.push(sheet);
     }, subject === 'Timeline' ? UNMARKED + UNSCROLLED : UNMARKED);
     // A scene is saved in the arrangement that it has outside the Lab.
     if (subject === 'Scene') await tab.click('[data-do=lab]');

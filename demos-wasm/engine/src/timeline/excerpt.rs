@@ -73,7 +73,10 @@ impl Excerpt {
             neighbors: [earlier.last().copied(), later.first().copied()],
             ..Self::default()
         };
-        let lane = |id: NodeId| Lane { name: capital(run.names.of(id)), is_client: id.is_client() };
+        let lane = |id: NodeId| Lane {
+            name: capital(run.names.of(id)) + if run.hidden == Some(id) { " (hidden)" } else { "" },
+            is_client: id.is_client(),
+        };
         excerpt.timeline.lanes = run.roster.ids().map(lane).collect();
         for &index in &steps {
             let step = excerpt.step(run, index);
