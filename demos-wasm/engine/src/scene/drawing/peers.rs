@@ -93,8 +93,9 @@ impl Drawing {
 }
 
 impl Painter<'_> {
-    /// Paints as many lines of a caption as fit beside a peer on a ring, preferably on the outside.
-    pub(super) fn ring_caption(&mut self, actor: &Actor) {
+    /// Paints as many lines of a caption as fit beside a peer on a ring, preferably on the outside and off the
+    /// `regions`.
+    pub(super) fn ring_caption(&mut self, actor: &Actor, regions: &[Rect]) {
         let Placement::Ring(center) = actor.placement else { return };
         let (extent, mut lines) = (actor.body().grown(8), self.caption_lines(actor));
         let (across, down) = (actor.center.x - center.x, actor.center.y - center.y);
@@ -108,12 +109,15 @@ impl Painter<'_> {
             let caption = Token::column(lines.iter().cloned()).gap(0);
             let (width, height) = self.metrics.size(&caption, 100);
             let (dx, dy) = ((extent.width + width) / 2 + 4, (extent.height + height) / 2 + 1);
-            let mut rects = sides.into_iter().map(|(x, y)| {
+            let rects = sides.into_iter().map(|(x, y)| {
                 let at = actor.center.offset(x * dx, y * dy);
                 let x = at.x.min(self.bounds.width - width / 2 - 3).max(width / 2 + 3);
                 Rect::around(Point { x, ..at }, width, height)
             });
-            if let Some(rect) = rects.find(|rect| self.is_free(*rect) && !rect.overlaps(extent)) {
+            let mut free = rects.filter(|rect| self.is_free(*rect) && !rect.overlaps(extent));
+            let is_clear =
+                |rect: &Rect| regions.iter().all(|it| it.contains(actor.center) || !it.overlaps(*rect));
+            if let Some(rect) = free.clone().find(is_clear).or_else(|| free.next()) {
                 self.token(
                     &caption,
                     rect.center(),

@@ -38,10 +38,13 @@ impl Drawing {
         };
         let actors =
             painter.layer(|painter| self.actors.iter().for_each(|actor| paint_actor(painter, actor)));
+        let region =
+            |shape: &Backdrop| if let Backdrop::Region(area, ..) = shape { Some(*area) } else { None };
+        let regions: Vec<Rect> = self.backdrops.iter().filter_map(region).collect();
         let tokens = painter.layer(|painter| {
             self.tokens.iter().for_each(|placed| self.paint_token(painter, placed));
             for actor in &self.actors {
-                note_caption(painter, actor, &|painter| painter.ring_caption(actor));
+                note_caption(painter, actor, &|painter| painter.ring_caption(actor, &regions));
             }
         });
         let backdrops = painter.layer(|painter| shapes(painter, false));
