@@ -270,6 +270,8 @@ fn a_past_message_expires() {
         ("request:1:hi,play:3000,pass", Look::Delivered, 0),
         ("request:1:hi,play:3000,crash:1", Look::Delivered, 0),
         ("isolate:2,request:1:hi,pass", Look::Lost, 1),
+        ("request:1:hi,drop:0", Look::Lost, 1),
+        ("request:1:hi,drop:0,request:1:hi", Look::Lost, 0),
         ("isolate:2,request:1:hi,heal", Look::Lost, 0),
         ("isolate:2,request:1:hi,pass,pass,pass", Look::Lost, 0),
     ] {

@@ -38,9 +38,20 @@ impl Drawing {
                 messages.push(Message::lost(id, record.from, record.to));
             }
         }
+        // In free play, a loss is also out of date once the sender has tried again.
+        let is_retried = |lost: &Message| {
+            let step = log.message(lost.id).and_then(|(record, _)| record.ended_by);
+            self.messages.iter().any(|it| {
+                (it.from, it.to) == (lost.from, lost.to)
+                    && it.payload.is_some()
+                    && it.fate != Fate::Lost
+                    && log.message(it.id).is_some_and(|(record, _)| Some(record.sent_by) > step)
+            })
+        };
         messages.retain(|message| match message.fate {
             Fate::InFlight(_) => true,
             Fate::Lost if stage.hides(message.from, message.to) => false,
+            Fate::Lost if !is_guided && message.ends.is_none() && is_retried(message) => false,
             // In a diagram, the position shows when a message was sent.
             _ => message.ends.is_some() || !self.has_expired(stage, message.id, is_guided),
         });

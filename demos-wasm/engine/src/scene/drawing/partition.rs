@@ -48,6 +48,11 @@ pub(super) fn walls(drawing: &Drawing, painter: &Painter<'_>, links: &mut [Link]
         walls.push(wall);
         links[index].is_visible = true;
     }
+    // Many different labels would bury the picture.
+    let is_one_way = |wall: &&mut Wall| wall.label.contains('→');
+    if walls.iter_mut().filter(is_one_way).count() > 2 {
+        walls.iter_mut().filter(is_one_way).for_each(|wall| "one-way cuts".clone_into(&mut wall.label));
+    }
     walls
 }
 

@@ -119,7 +119,7 @@ impl Drawing {
     ///
     /// A message that has arrived or was lost expires when a later important message takes the same way, and when its link is
     /// cut or repaired. In free play, a delivery also expires after a second, or when the reader or the receiver acts
-    /// again, and a loss expires after three seconds or two more actions.
+    /// again, and a loss expires after three seconds, two more actions, or a retry.
     pub fn message<M>(&mut self, transit: &Transit<'_, M>, payload: Option<Token>) {
         self.add_message(transit, payload, None);
     }
