@@ -1,16 +1,16 @@
 //! Draws the Kubernetes demo, showing the pods that the API server lists beside the pods that actually run on the
 //! nodes.
 
-use super::history::{self, HEARTBEAT, NOTIFIED};
+use super::history::{self, Event};
 use super::node::{API, CONTROLLER, GRACE, Health, MACHINES, Message, Objects, Pod, PodName};
 use super::truth::{doubled, running};
 use super::{Kubernetes, listed};
 use crate::figure::Moment;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
+    Actor, Color, Drawing, Fate, Icon, Part, Side, Silhouette, Style, Token, Transit, parts,
 };
 use crate::scene::{Scene, duration};
-use crate::sim::{MessageId, NodeId};
+use crate::sim::NodeId;
 
 type View<'a> = Moment<'a, Kubernetes>;
 
@@ -23,28 +23,18 @@ const EXCLAMATION: Icon = Icon::stroked("warning", "M12 4v10M12 20v.01");
 
 pub(super) fn draw(moment: &View<'_>) -> Scene {
     let mut drawing = moment.drawing().with_height(420, 440);
-    controller(&mut drawing, moment);
-    api_server(&mut drawing, moment);
-    let centers = drawing.pick([(774, 98), (774, 322)], [(82, 328), (278, 328)]);
-    for (id, center) in MACHINES.into_iter().zip(centers) {
-        worker(&mut drawing, moment, id, center);
-    }
-    drawing.wire((CONTROLLER, API));
-    let ends = drawing.pick(
-        [[(487, 166), (669, 102)], [(487, 254), (669, 318)]],
-        [[(214, 176), (44, 268)], [(296, 178), (296, 268)]],
-    );
-    for (id, [from, to]) in MACHINES.into_iter().zip(ends) {
-        drawing.wire(Wire::new(API, id).ends(from, to));
-    }
-    for [from, to] in drawing.pick(
-        vec![[(584, 56), (584, 196)], [(584, 224), (584, 364)]],
-        vec![[(98, 194), (134, 260)], [(256, 232), (336, 232)]],
-    ) {
-        drawing.suggest_wall(from, to);
-    }
+    let (controller, api) = (controller(&mut drawing, moment), api_server(&mut drawing, moment));
+    let [first, second] = MACHINES.map(|id| worker(&mut drawing, moment, id));
+    let (outcome, gap) = (Part::from(outcome(&drawing, moment)).min_size((0, 32)), || Part::space().grow(1));
+    drawing.arrange(if drawing.pick(true, false) {
+        let workers = Part::column([first.grow(1), outcome, second.grow(1)]).gap(0);
+        Part::row([controller, Part::space().grow(3), api, Part::space().grow(5), workers])
+    } else {
+        Part::column([Part::row([controller, gap(), api]), gap(), Part::row([first, gap(), second]), outcome])
+            .gap(0)
+    });
+    [CONTROLLER].into_iter().chain(MACHINES).for_each(|id| drawing.wire((id, API)));
     messages(&mut drawing, moment);
-    outcome(&mut drawing, moment);
     history::describe(&mut drawing, &moment.log);
     drawing.into()
 }
@@ -72,28 +62,20 @@ fn pod(drawing: &Drawing, moment: &View<'_>, name: PodName, node: NodeId, scale:
     hexagon(label).min_size(width, height).color(drawing.color_of(node)).key(number)
 }
 
-/// Places as many tokens side by side as fit, and shows the number of omitted tokens.
-fn hold_row(drawing: &mut Drawing, id: NodeId, mut tokens: Vec<Token>, area: Rect) {
-    let width = |drawing: &Drawing, tokens: &[Token]| drawing.size_of(&Token::row(tokens.to_vec()).gap(8)).0;
-    let mut hidden = 0;
-    while tokens.len() > 2 && width(drawing, &tokens) > area.width {
-        tokens.truncate(tokens.len() - if hidden == 0 { 1 } else { 2 });
-        hidden += 1;
-        tokens.push(Token::note(format!("+{hidden}")));
-    }
-    let mut x = area.center().x - width(drawing, &tokens) / 2;
-    for token in tokens {
-        let (width, _) = drawing.size_of(&token);
-        drawing.hold(id, token, (x + width / 2, area.center().y));
-        x += width + 8;
-    }
+/// A row of pods, which counts those that don't fit.
+fn pod_list(pods: impl IntoIterator<Item = Token>) -> Part {
+    Part::recent(pods, |count| Token::note(format!("{count}\nmore"))).gap(6)
 }
 
 /// Returns the node with the most overdue heartbeat, if any, and the length of its silence in milliseconds.
 fn silence(moment: &View<'_>) -> Option<(NodeId, u64)> {
     let controller = &moment.world.node(CONTROLLER).process;
     let silent = |id: NodeId| {
-        let last = moment.log.facts_of(HEARTBEAT).rfind(|fact| fact.node == id).map_or(0, |fact| fact.at.0);
+        let last = moment
+            .log
+            .events::<Event>()
+            .rfind(|it| it.node == id && *it.event == Event::Heartbeat)
+            .map_or(0, |it| it.at.0);
         (id, moment.log.now().saturating_sub(last))
     };
     let is_overdue =
@@ -111,16 +93,11 @@ fn clock(time: u64) -> String {
 
 /// Draws the controller. If a node's heartbeat is overdue, the controller shows how long the node has been silent.
 /// Otherwise, it shows the observed and desired pod counts.
-fn controller(drawing: &mut Drawing, moment: &View<'_>) {
+fn controller(drawing: &mut Drawing, moment: &View<'_>) -> Part {
     let node = &moment.world.node(CONTROLLER).process;
     let is_informed = node.has_read && moment.world.is_up(CONTROLLER);
     let is_stale = is_informed && node.objects.wanted != stored(moment).wanted;
-    let mut actor = Actor::new(CONTROLLER, Silhouette::Server, drawing.pick((74, 210), (50, 90)))
-        .size(drawing.pick((136, 172), (94, 124)));
-    if is_stale {
-        actor = actor.status("stale cache");
-    }
-    let inside = drawing.actor(actor);
+    let actor = Actor::of(CONTROLLER, Silhouette::Server).size(drawing.pick((136, 172), (100, 124)));
     let (wanted, seen) = (node.objects.wanted, node.objects.live());
     let content = if !is_informed {
         Token::note("no cache")
@@ -144,7 +121,7 @@ fn controller(drawing: &mut Drawing, moment: &View<'_>) {
         let pods = Token::row(pods).min_size(0, drawing.size_of(&hexagon()).1);
         Token::column(goal.into_iter().chain([pods, count])).key("cache")
     };
-    drawing.hold(CONTROLLER, content, inside.center());
+    actor.status(if is_stale { "stale cache" } else { "" }).holding(content)
 }
 
 /// Returns a pod's status according to the API server.
@@ -158,16 +135,10 @@ fn status(objects: &Objects, pod: &Pod) -> &'static str {
     }
 }
 
-fn api_server(drawing: &mut Drawing, moment: &View<'_>) {
+fn api_server(drawing: &mut Drawing, moment: &View<'_>) -> Part {
     let objects = stored(moment);
-    let inside = drawing.actor(
-        Actor::new(API, Silhouette::Store, drawing.pick((366, 210), (260, 90)))
-            .size(drawing.pick((232, 256), (180, 164))),
-    );
-    let top = Point { y: inside.y + drawing.pick(36, 20), ..inside.center() };
     let wanted = format!("wants {}", objects.wanted);
     let title = Token::text(format!("{wanted} pod{}", if objects.wanted == 1 { "" } else { "s" }));
-    drawing.hold(API, title.bold().scaled(drawing.pick(180, 160)), top);
     let missing = objects.wanted.saturating_sub(objects.pods.len().max(objects.live().len()));
     let scale = if objects.pods.len() + missing > 2 { 90 } else { drawing.pick(145, 125) };
     let mut records = Vec::new();
@@ -186,20 +157,16 @@ fn api_server(drawing: &mut Drawing, moment: &View<'_>) {
         let slot = Token::emblem(Icon::HEXAGON, "pod").style(Style::Dashed).color(Color::Gray).scaled(scale);
         Token::column([slot, Token::note("missing")]).key(format!("missing {index}"))
     }));
-    let area =
-        Rect::new(inside.x - 4, top.y + 12, inside.width + 8, inside.bottom() - top.y - drawing.pick(24, 18));
-    hold_row(drawing, API, records, area);
     let pods =
         objects.pods.iter().map(|(name, pod)| format!("{name} {} on {}", status(objects, pod), pod.machine));
     drawing.describe(format!("The API server {}", listed([wanted].into_iter().chain(pods))));
+    let contents =
+        Part::column(parts![title.bold().scaled(drawing.pick(180, 150)), pod_list(records)]).gap(16);
+    Actor::of(API, Silhouette::Store).size(drawing.pick((240, 256), (176, 156))).holding(contents)
 }
 
 /// Draws a worker node with the pods that are actually running on it.
-fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, center: (i64, i64)) {
-    let side = if id == MACHINES[0] { drawing.pick(Side::Above, Side::Below) } else { Side::Below };
-    let inside = drawing.actor(
-        Actor::new(id, Silhouette::Server, center).size(drawing.pick((200, 144), (156, 110))).caption(side),
-    );
+fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) -> Part {
     let names: Vec<PodName> =
         running(moment.world).into_iter().filter(|(node, _)| *node == id).map(|(_, name)| name).collect();
     let objects = stored(moment);
@@ -217,10 +184,14 @@ fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, center: (i64, i6
         let token = pod(drawing, moment, *name, id, scale);
         if state(name) == UNWANTED { token.with_badge(EXCLAMATION, Color::Red) } else { token }
     };
-    let tokens = names.iter().map(token).collect();
-    hold_row(drawing, id, tokens, inside);
+    let tokens: Vec<Token> = names.iter().map(token).collect();
     let pods = listed(names.iter().map(|name| format!("{name} ({})", state(name))));
     drawing.describe(format!("On {id}: {}", if names.is_empty() { "no pods" } else { &pods }));
+    let side = if id == MACHINES[0] { drawing.pick(Side::Above, Side::Below) } else { Side::Below };
+    Actor::of(id, Silhouette::Server)
+        .size(drawing.pick((200, 144), (146, 110)))
+        .caption(side)
+        .holding(pod_list(tokens))
 }
 
 /// Returns the token that depicts a message's content, or `None` for routine traffic.
@@ -268,12 +239,11 @@ fn payload(drawing: &Drawing, moment: &View<'_>, transit: &Transit<'_, Message>)
 fn messages(drawing: &mut Drawing, moment: &View<'_>) {
     let mut links = Vec::new();
     for id in [CONTROLLER, MACHINES[0], MACHINES[1]] {
-        let latest = moment.log.facts_of(NOTIFIED).rfind(|fact| fact.node == id);
-        let Some(transit) =
-            latest.and_then(|fact| moment.message(MessageId(fact.number(0).try_into().ok()?)))
-        else {
-            continue;
-        };
+        let latest = moment.log.events().rev().find_map(|it| match *it.event {
+            Event::Notified(message) if it.node == id => moment.message(message),
+            _ => None,
+        });
+        let Some(transit) = latest else { continue };
         let cached = moment.world.node(id).process.objects.revision;
         let is_lacking = matches!(transit.message, Message::News(news) if news.revision > cached);
         if let Some(token) =
@@ -301,8 +271,8 @@ fn messages(drawing: &mut Drawing, moment: &View<'_>) {
     }
 }
 
-/// Draws a headline between the nodes if the number of running pods is wrong or no pod receives traffic.
-fn outcome(drawing: &mut Drawing, moment: &View<'_>) {
+/// A headline, if the number of running pods is wrong or no pod receives traffic.
+fn outcome(drawing: &Drawing, moment: &View<'_>) -> Option<Part> {
     let (objects, pods) = (stored(moment), running(moment.world));
     let (text, color) = match doubled(moment.world) {
         Some(name) => (format!("pod {} twice", name.0), Color::Red),
@@ -311,12 +281,7 @@ fn outcome(drawing: &mut Drawing, moment: &View<'_>) {
         None if pods.len() < objects.wanted => {
             (format!("{} of {} running", pods.len(), objects.wanted), Color::Ink)
         }
-        None => return,
+        None => return None,
     };
-    let token = Token::text(text).color(color).scaled(drawing.pick(132, 110));
-    drawing.headline(token, drawing.pick((774, 210), (180, 420)));
-    if pods.len() > objects.wanted {
-        let nodes = drawing.pick(Rect::new(666, 16, 214, 388), Rect::new(0, 267, 360, 171));
-        drawing.region(nodes, Color::Red, Style::Soft);
-    }
+    Some(Part::headline(Token::text(text).color(color).scaled(drawing.pick(125, 110))))
 }

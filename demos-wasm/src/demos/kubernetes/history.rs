@@ -4,23 +4,25 @@ use super::node::{API, CONTROLLER, Command, Message, Node, Objects};
 use super::truth::Truth;
 use crate::scene::drawing::Drawing;
 use crate::scene::{EventLog, Fact};
-use crate::sim::{Action, Change, Intervention, NodeId, World};
+use crate::sim::{Action, Change, Intervention, MessageId, NodeId, World};
 
-/// The kind of fact recorded when the controller receives a node's heartbeat.
-pub(super) const HEARTBEAT: &str = "heartbeat";
-/// The kind of fact recorded when the API server sends a watch event to a node. The fact's number is the message's ID.
-pub(super) const NOTIFIED: &str = "notified";
-/// The kind of fact recorded for an entry in the list of recent events. The fact's text is the entry's label.
-const EVENT: &str = "event";
+#[derive(PartialEq, Eq)]
+pub(super) enum Event {
+    /// The controller received the node's heartbeat.
+    Heartbeat,
+    /// The API server sent this watch event to the node.
+    Notified(MessageId),
+    /// An entry in the list of recent events.
+    Listed(String),
+}
 
 pub(super) fn facts(world: &World<Node>, truth: &Truth, action: Action, change: &Change<Node>) -> Vec<Fact> {
     let events = change.sent.iter().filter(|sent| matches!(sent.message, Message::News(_)));
-    let mut facts: Vec<Fact> =
-        events.map(|sent| Fact::new(NOTIFIED, sent.to).with_number(sent.id.0)).collect();
+    let mut facts: Vec<Fact> = events.map(|sent| Fact::event(sent.to, Event::Notified(sent.id))).collect();
     let mut event = label(world, truth, action, change);
     if let Some(envelope) = &change.envelope {
         match (&envelope.message, change.node) {
-            (Message::Heard(node), Some(_)) => facts.push(Fact::new(HEARTBEAT, *node)),
+            (Message::Heard(node), Some(_)) => facts.push(Fact::event(*node, Event::Heartbeat)),
             (Message::News(objects), None)
                 if envelope.to == CONTROLLER
                     && objects.wanted != world.node(CONTROLLER).process.objects.wanted =>
@@ -31,7 +33,7 @@ pub(super) fn facts(world: &World<Node>, truth: &Truth, action: Action, change: 
         }
     }
     if let Some((node, text)) = event {
-        facts.push(Fact::new(EVENT, node).with_text(text));
+        facts.push(Fact::event(node, Event::Listed(text)));
     }
     facts
 }
@@ -79,8 +81,11 @@ fn controller_update(before: &Objects, after: &Objects) -> Option<(NodeId, Strin
 /// Lists the latest events for screen readers, oldest first.
 pub(super) fn describe(drawing: &mut Drawing, log: &EventLog<'_>) {
     let count = drawing.pick(6, 4);
-    let facts = log.facts_of(EVENT).rev().filter(|fact| !fact.text.is_empty()).take(count);
-    let mut events: Vec<(usize, &str)> = facts.map(|fact| (fact.step, &*fact.text)).collect();
+    let listed = log.events().rev().filter_map(|it| match it.event {
+        Event::Listed(label) if !label.is_empty() => Some((it.step, label.as_str())),
+        _ => None,
+    });
+    let mut events: Vec<(usize, &str)> = listed.take(count).collect();
     let faults = log.interventions().iter().rev().filter_map(|event| {
         let label = match event.what {
             Intervention::Partition(_) | Intervention::Cut(..) => "partition",
