@@ -2,15 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use super::facts::{self, ACKNOWLEDGED, OVERWRITTEN, PROMOTED, READ_RETURNED, READ_SENT, STORED};
+use super::facts::{Event, Kind};
 use super::node::{Message, Order, Way, told};
 use super::{ANN, BEN, Replication, holders, leaders, products};
 use crate::figure::Moment;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Line, Point, Side, Silhouette, Style, Token, Transit, Wire,
+    Actor, Align, Color, Drawing, Fate, Icon, Line, Part, Side, Silhouette, Style, Token, Transit, Wire,
+    parts,
 };
-use crate::scene::{Fact, Scene};
-use crate::sim::{MessageId, NodeId, TimerId};
+use crate::scene::{Logged, Scene};
+use crate::sim::{NodeId, TimerId};
 
 /// The number of orders shown per replica.
 const SLOTS: usize = 3;
@@ -40,18 +41,11 @@ pub(super) fn draw(way: Way, moment: &Moment<'_, Replication>) -> Scene {
     view.missing = missing.or_else(|| view.unknown_to(view.new_leader()?));
 
     let mut drawing = moment.drawing().with_height(420, 440);
-    world.servers().for_each(|id| view.replica(&mut drawing, id));
-    [ANN, BEN].into_iter().for_each(|id| view.client(&mut drawing, id));
+    view.layout(&mut drawing);
     view.wires(&mut drawing);
     view.steps_to_loss(&mut drawing);
-    match view.copy_timer() {
-        Some((leader, timer)) => drawing.hold(leader, timer, drawing.pick((592, 210), (180, 290))),
-        None => drawing.put(Token::note(mode(way)), drawing.pick((412, 122), (180, 428))),
-    };
     view.messages(&mut drawing);
-    if let Some((words, color)) = view.outcome() {
-        drawing.headline(Token::text(words).color(color), drawing.pick((786, 210), (196, 102)));
-    }
+    view.lost.first().inspect(|_| drawing.require("outcome"));
     drawing.into()
 }
 
@@ -63,17 +57,6 @@ fn mode(way: Way) -> &'static str {
         Way::SeveralLeaders => "multi-leader",
         Way::Leaderless => "leaderless",
     }
-}
-
-fn position(drawing: &Drawing, node: NodeId) -> Point {
-    let (wide, narrow) = match node {
-        BEN => ((128, 112), (30, 56)),
-        ANN => ((128, 308), (330, 56)),
-        NodeId(0) => ((412, 210), (180, 184)),
-        NodeId(1) => ((770, 98), (73, 366)),
-        _ => ((770, 322), (287, 366)),
-    };
-    drawing.pick(wide, narrow).into()
 }
 
 /// Returns the card that represents an order at a replica or a client.
@@ -89,10 +72,10 @@ fn parcel(order: Order) -> Token {
     Token::icon(products::icon(order.number)).framed().color(color).key(products::label(order.number))
 }
 
-/// Returns the icon for several orders in flight, which shows the last order and a count of the others.
+/// Returns the icon for several orders in flight, which shows the last order and their number.
 fn parcels(orders: &[Order]) -> Option<Token> {
     let (last, others) = orders.split_last()?;
-    let count = Token::text(format!("+{}", others.len()));
+    let count = Token::note(format!("of {}", orders.len()));
     Some(if others.is_empty() { parcel(*last) } else { Token::row([parcel(*last), count]) })
 }
 
@@ -101,13 +84,25 @@ impl<'a> View<'a, '_> {
         self.moment.world.node(id).disk.orders()
     }
 
-    fn latest(&self, kind: &'static str, node: NodeId) -> Option<&'a Fact> {
-        self.moment.log.facts_of(kind).rfind(|fact| fact.node == node)
+    fn events(&self, kind: Kind) -> impl DoubleEndedIterator<Item = Logged<'a, Event>> + use<'a> {
+        self.moment.log.events::<Event>().filter(move |it| it.event.kind == kind)
     }
 
-    /// Returns the message whose arrival `fact` records.
-    fn cause(&self, fact: &Fact) -> Option<Transit<'a, Message>> {
-        self.moment.message(MessageId(u32::try_from(fact.number(0)).ok()?))
+    fn latest(&self, kind: Kind, node: NodeId) -> Option<Logged<'a, Event>> {
+        self.events(kind).rfind(|it| it.node == node)
+    }
+
+    /// The events of this kind that concern `order`.
+    fn about(
+        &self,
+        kind: Kind,
+        order: Order,
+    ) -> impl DoubleEndedIterator<Item = Logged<'a, Event>> + use<'a> {
+        self.events(kind).filter(move |it| it.event.orders.contains(&order))
+    }
+
+    fn cause(&self, logged: Logged<'a, Event>) -> Option<Transit<'a, Message>> {
+        self.moment.message(logged.event.cause?)
     }
 
     /// Returns a client's latest unacknowledged order, and the number of times that the client has sent it.
@@ -118,16 +113,15 @@ impl<'a> View<'a, '_> {
 
     /// Returns an acknowledged order of this client that was missing from the client's latest read, if any.
     fn missed(&self, client: NodeId) -> Option<Order> {
-        let sent = self.latest(READ_SENT, client)?;
-        let returned = self.latest(READ_RETURNED, client).filter(|fact| fact.step > sent.step)?;
-        let number = sent.numbers.iter().find(|number| !facts::orders(returned).contains(number))?;
-        Some(Order { number: u32::try_from(*number).ok()?, by: client })
+        let sent = self.latest(Kind::ReadSent, client)?;
+        let returned = self.latest(Kind::ReadReturned, client).filter(|fact| fact.step > sent.step)?;
+        sent.event.orders.iter().copied().find(|order| !returned.event.orders.contains(order))
     }
 
     fn is_new_leader(&self, id: NodeId) -> bool {
         self.way.has_leader()
             && self.leaders == [id]
-            && self.moment.log.facts_of(PROMOTED).any(|fact| fact.node != id)
+            && self.events(Kind::Promoted).any(|fact| fact.node != id)
     }
 
     fn new_leader(&self) -> Option<NodeId> {
@@ -147,23 +141,53 @@ impl<'a> View<'a, '_> {
             _ if self.leaders.contains(&id) => "leader",
             _ if node.up && node.process.copies.is_some() => "stale leader",
             _ if node.up && node.process.is_candidate() => "taking over",
-            _ if self.latest(PROMOTED, id).is_none() => "follower",
+            _ if self.latest(Kind::Promoted, id).is_none() => "follower",
             _ if node.up && !self.moment.log.outages(id).is_empty() => "restarted",
             _ => "old leader",
         }
     }
 
-    fn replica(&self, drawing: &mut Drawing, id: NodeId) {
+    fn layout(&self, drawing: &mut Drawing) {
+        let [first, second, third] = [0, 1, 2].map(|id| self.replica(drawing, NodeId(id)));
+        let [ann, ben] = [ANN, BEN].map(|id| self.client(drawing, id));
+        let outcome = self
+            .outcome()
+            .map(|(words, color)| Part::headline(Token::text(words).color(color)).named("outcome"));
+        let (outcome, gap) = (Part::from(outcome).min_size((0, 28)), || Part::space().grow(1));
+        let mode = Part::from(self.copy_timer().unwrap_or(Token::note(mode(self.way)))).min_size((0, 24));
+        drawing.arrange(if drawing.pick(true, false) {
+            let clients = Part::column([ben, ann].map(|it| Part::row(it.into_iter().rev()))).evenly();
+            let middle =
+                Part::column([outcome.grow(1), first, mode.align(Align::Center, Align::Start).grow(1)]);
+            Part::row([
+                clients,
+                gap(),
+                middle.min_size((210, 0)),
+                gap(),
+                Part::column([second, gap(), third]),
+            ])
+        } else {
+            let clients = Part::row(ben.into_iter().chain([gap()]).chain(ann.into_iter().rev()));
+            let followers = Part::row([second, gap(), third]);
+            Part::column([clients.min_size((0, 76)), outcome, first, gap(), followers, mode]).gap(0)
+        });
+    }
+
+    fn replica(&self, drawing: &mut Drawing, id: NodeId) -> Part {
         let is_leader = self.way != Way::Leaderless && self.leaders.contains(&id);
         let side = if id.0 == drawing.pick(1, 0) { Side::Above } else { Side::Below };
         let role = self.role(id);
-        let mut actor = Actor::new(id, Silhouette::Store, position(drawing, id))
-            .size(drawing.pick((196, 140), (128, 92)))
+        let caption = match self.log(id).iter().filter(|order| !self.slots.contains(order)).count() {
+            0 => role.to_owned(),
+            older => format!("{role}, {older} older"),
+        };
+        let mut actor = Actor::of(id, Silhouette::Store)
+            .size(drawing.pick((204, 140), (140, 92)))
             .caption(side)
             .status(if matches!(role, "follower" | "peer") {
-                Token::note(role)
+                Token::note(caption)
             } else {
-                Token::text(role).bold()
+                Token::text(caption).bold()
             });
         if is_leader {
             actor = actor.color(Color::Teal).filled(true);
@@ -171,29 +195,16 @@ impl<'a> View<'a, '_> {
         if is_leader || role == "stale leader" {
             actor = actor.icon(Icon::CROWN);
         }
-        let inside = drawing.actor(actor);
-        let (pitch, scale) =
-            drawing.pick(if self.slots.len() < SLOTS { (82, 130) } else { (60, 112) }, (41, 100));
-        let left = (1 - i64::try_from(self.slots.len()).unwrap_or(0)) * pitch / 2;
-        for (index, &order) in (0..).zip(&self.slots) {
-            let (token, at) =
-                (self.slot(drawing, id, order, scale), inside.center().offset(left + index * pitch, -2));
-            // A missing order keeps its color on a crashed replica, which may have the only copy.
-            if self.missing == Some(order) && self.log(id).contains(&order) && !self.moment.world.is_up(id) {
-                drawing.put(token, at);
-            } else {
-                drawing.hold(id, token, at);
-            }
-        }
-        let hidden = self.log(id).iter().filter(|order| !self.slots.contains(order)).count();
-        if hidden > 0 {
-            let (dx, dy) = drawing.pick(
-                (if id == NodeId(0) { 116 } else { -116 }, 62),
-                (if id == NodeId(2) { -80 } else { 80 }, 30),
-            );
-            drawing.hold(id, Token::note(format!("+{hidden}")), position(drawing, id).offset(dx, dy));
-        }
         drawing.describe(format!("{id} ({role}) has {}", told(self.log(id))));
+        let scale = drawing.pick(if self.slots.len() < SLOTS { 130 } else { 108 }, 100);
+        let slot = |order: &Order| {
+            let slot = Part::from(self.slot(drawing, id, *order, scale));
+            // A missing order keeps its color on a crashed replica, which may have the only copy.
+            let is_only_copy =
+                self.missing == Some(*order) && self.log(id).contains(order) && !self.moment.world.is_up(id);
+            if is_only_copy { slot.annotation() } else { slot }
+        };
+        actor.holding(Part::row(self.slots.iter().map(slot)).gap(5))
     }
 
     /// Returns the card for an order at a replica, or an empty slot if the replica lacks the order.
@@ -202,8 +213,7 @@ impl<'a> View<'a, '_> {
         if self.log(id).contains(&order) {
             return card;
         }
-        let mut overwritten = self.moment.log.facts_of(OVERWRITTEN);
-        if overwritten.any(|fact| fact.node == id && facts::orders(fact).contains(&order.number.into())) {
+        if self.about(Kind::Overwritten, order).any(|it| it.node == id) {
             return card.style(Style::Dashed).struck();
         }
         let (width, height) = drawing.size_of(&card);
@@ -216,65 +226,53 @@ impl<'a> View<'a, '_> {
         gap.style(Style::Dashed).highlighted(is_harmful).key(format!("gap {}", order.number))
     }
 
-    fn client(&self, drawing: &mut Drawing, id: NodeId) {
-        let center = position(drawing, id);
+    /// A client, and its latest order.
+    fn client(&self, drawing: &mut Drawing, id: NodeId) -> [Part; 2] {
         let acknowledged = self.moment.ghost.confirmed.iter().rfind(|order| order.by == id);
-        let actor = Actor::new(id, Silhouette::Person, center).size(drawing.pick((68, 74), (42, 44)));
-        drawing.actor(actor.caption(Side::Above));
+        let actor =
+            Actor::of(id, Silhouette::Person).size(drawing.pick((68, 74), (42, 44))).caption(Side::Above);
+        let place = |card: Option<Token>| Part::from(card).held_by(id).min_size((64, 0));
         let (order, state) = match (self.pending(id), acknowledged) {
             (Some((order, _)), _) => (order, "not acknowledged yet"),
             (None, Some(order)) if self.lost.contains(order) => (*order, "acknowledged but lost"),
             (None, Some(order)) => (*order, "acknowledged"),
-            (None, None) => return,
+            (None, None) => return parts![actor, place(None)],
         };
-        let (dx, dy) = drawing.pick((-80, 0), (if id == BEN { 68 } else { -68 }, -18));
-        let (card, at) = (card(drawing, order).scaled(drawing.pick(130, 100)), center.offset(dx, dy));
-        if let Some((_, attempts)) = self.pending(id) {
-            let area = drawing.hold(id, card.style(Style::Dashed), at);
-            let label = Token::note(if attempts > 1 { "retrying" } else { "waiting" }).bold();
-            drawing.hold(id, label, (at.x, area.bottom() + drawing.pick(16, 11)));
-        } else {
-            drawing.hold(id, card.with_badge(Icon::CHECK, Color::Green), at);
-        }
+        let card = card(drawing, order).scaled(drawing.pick(130, 100));
+        let card = place(Some(match self.pending(id) {
+            Some((_, attempts)) => {
+                let label = Token::note(if attempts > 1 { "retrying" } else { "waiting" }).bold();
+                Token::column([card.style(Style::Dashed), label]).key(products::label(order.number))
+            }
+            None => card.with_badge(Icon::CHECK, Color::Green),
+        }));
         drawing.describe(format!("{id}’s order {} is {state}", order.number));
+        parts![actor, card]
     }
 
+    /// Shows the links to the leader, or every replica's links if there is none.
     fn wires(&self, drawing: &mut Drawing) {
         let is_idle = |id| self.missing.is_some() || self.way.has_leader() && !self.leaders.contains(&id);
         for (a, b) in [(0, 1), (0, 2), (1, 2)].map(|(a, b)| (NodeId(a), NodeId(b))) {
-            let wire = Wire::new(a, b).quiet(is_idle(a) && is_idle(b));
-            // The wire between the right-hand replicas leaves room for the headline.
-            drawing.wire(if a == NodeId(1) && drawing.pick(true, false) {
-                wire.ends((684, 166), (684, 254))
-            } else {
-                wire
-            });
+            drawing.wire(Wire::new(a, b).quiet(is_idle(a) && is_idle(b)));
         }
-        for (client, near, far, bends) in [
-            (BEN, NodeId(1), NodeId(2), drawing.pick((-30, 130), (0, 84))),
-            (ANN, NodeId(2), NodeId(1), drawing.pick((40, -130), (0, -84))),
-        ] {
-            drawing.wire(Wire::new(client, NodeId(0)).quiet(self.missing.is_none() && is_idle(NodeId(0))));
-            drawing.wire(
-                Wire::new(client, near).bend(bends.0).quiet(is_idle(near) || drawing.pick(true, false)),
-            );
-            drawing.wire(Wire::new(client, far).bend(bends.1).quiet(true));
+        for client in [ANN, BEN] {
+            for id in self.moment.world.servers() {
+                drawing.wire(Wire::new(client, id).quiet(id != NodeId(0) || is_idle(id)));
+            }
         }
     }
 
     /// Draws the steps by which an order went missing: its acknowledgment, the copy that never arrived, and the
     /// overwrite.
     fn steps_to_loss(&self, drawing: &mut Drawing) {
-        let Some(order) = self.missing else { return };
-        let facts = |kind| {
-            self.moment
-                .log
-                .facts_of(kind)
-                .filter(move |fact| facts::orders(fact).contains(&order.number.into()))
+        // The steps explain the loss until the reader moves on.
+        let Some(order) = self.missing.filter(|order| self.slots.last() == Some(order)) else { return };
+        let Some(acknowledgment) = self.about(Kind::Acknowledged, order).find_map(|it| self.cause(it)) else {
+            return;
         };
-        let Some(acknowledgment) = facts(ACKNOWLEDGED).find_map(|fact| self.cause(fact)) else { return };
         drawing.message(&acknowledgment, Some(Token::chip("1. OK").color(Color::Green)));
-        let overwrite = facts(OVERWRITTEN).filter_map(|fact| self.cause(fact)).next_back();
+        let overwrite = self.about(Kind::Overwritten, order).rev().find_map(|it| self.cause(it));
         if let Some(transit) = &overwrite {
             drawing
                 .message(transit, Some(Token::chip("3. overwrite").color(Color::Teal).style(Style::Outline)));
@@ -285,27 +283,18 @@ impl<'a> View<'a, '_> {
         };
         let has_room =
             |id: &NodeId| !is_in_flight(*id) && overwrite.as_ref().is_none_or(|transit| transit.from != *id);
-        let lacking = self.moment.world.servers().filter(|id| !facts(STORED).any(|fact| fact.node == *id));
-        let from = position(drawing, acknowledgment.from);
-        for (index, id) in lacking.filter(has_room).enumerate() {
-            let to = position(drawing, id);
-            let [start, stop, end] = [300, 500, 700].map(|share| from.towards(to, share));
-            drawing.line(Line::new(start, stop).color(Color::Red).dashed());
-            drawing.line(Line::new(stop, end).faint().dashed().arrow());
-            drawing.put(Token::badge(Icon::CROSS).color(Color::Red).scaled(drawing.pick(130, 100)), stop);
-            let (dx, dy) = drawing.pick(
-                if from.x == to.x { (-130, 0) } else { (-8, if stop.y < 210 { -42 } else { 42 }) },
-                if from.y == to.y { (0, -30) } else { (if stop.x < 180 { -48 } else { 48 }, -10) },
-            );
-            if index == 0 {
-                let label = Token::text(drawing.pick("2. not copied", "2. not\ncopied"));
-                drawing.put(label.bold().color(Color::Red), stop.offset(dx, dy));
-            }
+        let from = acknowledgment.from;
+        let is_lacking = |id: &NodeId| self.about(Kind::Stored, order).all(|it| it.node != *id);
+        let lacking = self.moment.world.servers().filter(is_lacking).filter(has_room);
+        for (index, id) in lacking.filter(|id| self.moment.log.is_connected(from, *id)).enumerate() {
+            let line = Line::connector().color(Color::Red).dashed().ending(Token::badge(Icon::CROSS));
+            let label = Token::text(drawing.pick("2. not copied", "2. not\ncopied")).bold();
+            drawing.connect(from, id, if index == 0 { line.label(label) } else { line });
         }
     }
 
-    /// An asynchronous leader, with the time until it sends an order that no follower has yet.
-    fn copy_timer(&self) -> Option<(NodeId, Token)> {
+    /// The time until an asynchronous leader sends an order that no follower has yet.
+    fn copy_timer(&self) -> Option<Token> {
         let (Way::Asynchronous, &[leader]) = (self.way, &self.leaders[..]) else { return None };
         let order =
             self.log(leader).last().filter(|order| holders(self.moment.world, **order).count() == 1)?;
@@ -317,10 +306,10 @@ impl<'a> View<'a, '_> {
             .any(|flight| matches!(&flight.message, Message::Copy(_, log, _) if log.contains(order)));
         let (left, total) =
             self.moment.log.countdown(leader, TimerId(0)).filter(|_| !is_sent && self.missing.is_none())?;
-        Some((
-            leader,
-            Token::column([Token::gauge(left, total, "").scaled(130), Token::text("next copy")]).gap(0),
-        ))
+        Some(
+            Token::row([Token::gauge(left, total, ""), Token::text("time until the next copy")])
+                .color(Color::Teal),
+        )
     }
 
     /// Draws the messages in flight, the latest response to a client, and the copies of the newest order.
@@ -337,9 +326,9 @@ impl<'a> View<'a, '_> {
         };
         drawing.traffic(self.moment.messages().filter(is_current), 0, |transit| self.payload(transit));
         let Some(&newest) = self.slots.last() else { return };
-        let has_newest = |fact: &&Fact| facts::orders(fact).contains(&newest.number.into());
+        let has_newest = |it: &Logged<'_, Event>| it.event.orders.contains(&newest);
         for id in self.moment.world.servers() {
-            let cause = self.latest(STORED, id).filter(has_newest).and_then(|fact| self.cause(fact));
+            let cause = self.latest(Kind::Stored, id).filter(has_newest).and_then(|fact| self.cause(fact));
             let cause = cause.filter(|transit| self.moment.log.is_connected(transit.from, id));
             if let Some(transit) =
                 cause.filter(|transit| !transit.from.is_client() && !self.lost.contains(&newest))
@@ -351,13 +340,13 @@ impl<'a> View<'a, '_> {
         for id in [ANN, BEN].into_iter().filter(|id| self.pending(*id).is_none()) {
             // In leaderless mode, an order needs responses from a majority, so no single response is drawn as the
             // acknowledgment.
-            let acknowledgment = self.latest(ACKNOWLEDGED, id).filter(|fact| {
+            let acknowledgment = self.latest(Kind::Acknowledged, id).filter(|fact| {
                 has_newest(fact) && self.way != Way::Leaderless && self.missing != Some(newest)
             });
-            let began =
-                [READ_SENT, ACKNOWLEDGED].map(|kind| self.latest(kind, id).map_or(0, |fact| fact.step));
+            let began = [Kind::ReadSent, Kind::Acknowledged]
+                .map(|kind| self.latest(kind, id).map_or(0, |fact| fact.step));
             let read =
-                self.latest(READ_RETURNED, id).filter(|fact| began.iter().all(|step| fact.step > *step));
+                self.latest(Kind::ReadReturned, id).filter(|fact| began.iter().all(|step| fact.step > *step));
             for transit in acknowledgment.into_iter().chain(read).filter_map(|fact| self.cause(fact)) {
                 drawing.message(&transit, self.payload(&transit));
             }

@@ -5,7 +5,6 @@ use super::part::{Direction, Kind, Part, Size};
 use super::peers::Placement;
 use super::{Actor, Align, Drawing, Line, Point, Rect, Role, Token};
 use crate::scene::units;
-use crate::sim::NodeId;
 use crate::view::geometry::sine;
 
 /// The offset at which something begins if it leaves `slack` of its space unused.
@@ -40,7 +39,7 @@ fn cells(area: Rect, direction: Direction, lengths: &[i64], gap: i64, align: (Al
 /// What a part inherits from its containers.
 #[derive(Debug, Clone, Copy, Default)]
 struct Context<'a> {
-    owner: Option<NodeId>,
+    role: Option<Role>,
     /// The column widths and the gap of the grid that the part is a row of.
     columns: Option<(&'a [i64], i64)>,
     /// The center of the ring that the part is on.
@@ -82,8 +81,8 @@ impl Drawing {
         }
         let (x, y) = part.padding;
         let area = Rect::new(outer.x + x, outer.y + y, outer.width - 2 * x, outer.height - 2 * y);
-        let context = Context { owner: part.owner.or(context.owner), ..context };
-        let role = context.owner.map_or(Role::Annotation, Role::Held);
+        let context = Context { role: part.role.or(context.role), ..context };
+        let role = context.role.unwrap_or(Role::Annotation);
         let own = match &part.kind {
             Kind::Token(token) => self.token_in(area, token.clone(), part.align, role),
             Kind::Headline(token) => self.token_in(area, token.clone(), part.align, Role::Headline),
@@ -129,7 +128,7 @@ impl Drawing {
     }
 
     fn children(&mut self, part: &Part, area: Rect, outer: Context<'_>) {
-        let (metrics, context) = (self.metrics, Context { owner: outer.owner, ..Context::default() });
+        let (metrics, context) = (self.metrics, Context { role: outer.role, ..Context::default() });
         match part.kind {
             Kind::Sequence(Direction::Down) | Kind::Grid => {
                 let heights: Vec<Demand> =

@@ -1,6 +1,6 @@
 //! Parts: the tree of containers, actors, and tokens from which a drawing is laid out.
 
-use super::{Actor, Align, Color, Style, Token};
+use super::{Actor, Align, Color, Role, Style, Token};
 use crate::sim::NodeId;
 
 /// A width and a height.
@@ -51,7 +51,8 @@ pub struct Part {
     pub(super) align: (Align, Align),
     pub(super) backdrop: Option<(Color, Style)>,
     pub(super) name: Option<String>,
-    pub(super) owner: Option<NodeId>,
+    /// The role of the part's tokens, unless they inherit it.
+    pub(super) role: Option<Role>,
     pub(super) fills_cell: bool,
     pub(super) is_lane: bool,
     pub(super) is_essential: bool,
@@ -77,7 +78,7 @@ impl Part {
             align: (Align::Center, Align::Center),
             backdrop: None,
             name: None,
-            owner: None,
+            role: None,
             fills_cell: false,
             is_lane: false,
             is_essential: false,
@@ -220,7 +221,13 @@ impl Part {
     /// Marks the tokens in this part as data of `node`; see [`Drawing::hold`](super::Drawing::hold).
     #[must_use]
     pub fn held_by(self, node: NodeId) -> Self {
-        Self { owner: Some(node), ..self }
+        Self { role: Some(Role::Held(node)), ..self }
+    }
+
+    /// Marks the tokens in this part as annotations, which keep their look inside an actor that is down.
+    #[must_use]
+    pub fn annotation(self) -> Self {
+        Self { role: Some(Role::Annotation), ..self }
     }
 
     /// Keeps the part in a list of [recent](Self::recent) parts, however old it is, if `condition` holds.
