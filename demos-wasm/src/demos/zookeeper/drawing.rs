@@ -5,23 +5,25 @@ use super::truth::{Deletion, holders};
 use super::{BELL, ZooKeeper, status};
 use crate::figure::{Demo, Moment};
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
+    Actor, Align, Color, Drawing, Fate, Icon, Line, Part, Point, Rect, Silhouette, Style, Token, Transit,
+    Wire, parts,
 };
 use crate::scene::{Fact, Scene};
 use crate::sim::{Change, NodeId};
 
-/// The kind of history entry (`Fact`) that records the creation of a client's znode.
-const CREATED: &str = "created";
+/// The event of a client's znode being created.
+#[derive(PartialEq, Eq)]
+struct Created;
+
 /// The maximum number of clients whose full names fit in one row.
 const ROOMY: usize = 5;
-const ASLEEP: Icon = Icon::stroked("asleep", "M2 13h8l-8 9h8M14 3h7l-7 8h7");
 
 pub(super) fn facts(change: &Change<Node>) -> Vec<Fact> {
     let created = change.sent.iter().filter(|sent| matches!(sent.message, Message::Created(..)));
-    created.map(|sent| Fact::new(CREATED, sent.to)).collect()
+    created.map(|sent| Fact::event(sent.to, Created)).collect()
 }
 
-/// The simulation state and the layout measurements needed to draw one frame.
+/// The simulation state needed to draw one frame.
 struct View<'a, 'b> {
     moment: &'b Moment<'a, ZooKeeper>,
     server: &'a Server,
@@ -30,17 +32,13 @@ struct View<'a, 'b> {
     clients: Vec<NodeId>,
     /// The znodes in queue order, with their owners.
     queue: Vec<(&'a str, Option<NodeId>)>,
-    body: Rect,
-    /// The bounding box of the leftmost client's znode.
-    first: Rect,
-    pitch: i64,
 }
 
 pub(super) fn draw(rules: Rules, moment: &Moment<'_, ZooKeeper>) -> Scene {
     let Some(server) = moment.world.node(SERVER).process.server() else { return Scene::new() };
     let mut drawing = moment.drawing().with_height(420, 440);
     let mut clients = Vec::new();
-    for id in moment.log.facts_of(CREATED).map(|fact| fact.node).chain(moment.world.ids()) {
+    for id in moment.log.events::<Created>().map(|fact| fact.node).chain(moment.world.ids()) {
         if id != SERVER && !clients.contains(&id) {
             clients.push(id);
         }
@@ -48,31 +46,9 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, ZooKeeper>) -> Scene {
     let children = server.tree.children(QUEUE).into_iter();
     let queue =
         children.map(|child| (child.key.as_str(), child.value.as_deref().and_then(NodeId::read))).collect();
-    let body = drawing.pick(Rect::new(10, 24, 860, 196), Rect::new(3, 20, 354, 176));
-    let pitch = (body.width - 8) / i64::try_from(clients.len().max(1)).unwrap_or(1);
-    let (width, height) = drawing.pick(((pitch - 18).min(100), 72), ((pitch - 8).min(48), 50));
-    let first = Rect::new(
-        body.x + 4 + (pitch - width) / 2,
-        body.bottom() - height - drawing.pick(28, 24),
-        width,
-        height,
-    );
-    let view =
-        View { moment, server, deletion: moment.ghost.deletion.as_ref(), clients, queue, body, first, pitch };
-
-    let actor = Actor::new(SERVER, Silhouette::Server, body.center()).size((body.width, body.height));
-    drawing.actor(actor.caption(Side::Above));
-    if !rules.predecessor {
-        drawing.hold(
-            SERVER,
-            Token::chip("the whole queue").style(Style::Outline).min_size(body.width - 16, 0),
-            view.parent(),
-        );
-    }
-    for (index, &id) in view.clients.iter().enumerate() {
-        view.znodes(&mut drawing, id);
-        view.client(&mut drawing, id, index);
-    }
+    let view = View { moment, server, deletion: moment.ghost.deletion.as_ref(), clients, queue };
+    view.layout(&mut drawing, rules);
+    view.clients.iter().for_each(|id| view.connect(&mut drawing, *id));
     view.watches(&mut drawing);
     let is_current = |transit: &Transit<'_, Message>| match (transit.message, transit.fate) {
         (message, Fate::Lost) => *message == Message::Event,
@@ -82,27 +58,47 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, ZooKeeper>) -> Scene {
         _ => true,
     };
     drawing.traffic(moment.messages().filter(is_current), 0, |transit| view.payload(transit));
-    if let Some((words, color)) = view.outcome() {
-        drawing.headline(Token::text(words).color(color), drawing.pick((790, 39), (304, 33)));
-    }
     drawing.into()
 }
 
-impl View<'_, '_> {
-    /// Returns the bounding box of a client's znode.
-    fn slot(&self, id: NodeId) -> Rect {
-        let index =
-            self.clients.iter().position(|client| *client == id).and_then(|index| i64::try_from(index).ok());
-        Rect::around(
-            self.first.center().offset(self.pitch * index.unwrap_or(0), 0),
-            self.first.width,
-            self.first.height,
-        )
-    }
+/// The name of the part that shows a client's znode.
+fn slot(id: NodeId) -> String {
+    format!("znode {id}")
+}
 
-    /// Returns the position at which the queue's parent znode is drawn.
-    fn parent(&self) -> Point {
-        (self.body.center().x, self.body.y + 47).into()
+impl View<'_, '_> {
+    fn layout(&self, drawing: &mut Drawing, rules: Rules) {
+        let parent = (!rules.predecessor).then(|| {
+            let width = drawing.bounds().width * 9 / 10 - 12;
+            Part::from(Token::chip("the whole queue").style(Style::Outline).min_size(width, 0)).named("queue")
+        });
+        let znodes: Vec<Part> = self.clients.iter().map(|id| self.znode(drawing, *id)).collect();
+        let queue = parts![
+            Part::from(parent).align(Align::Center, Align::Start).grow(1),
+            Part::row(znodes).evenly().gap(0)
+        ];
+        let server =
+            Actor::of(SERVER, Silhouette::Server).without_caption().holding(Part::column(queue).gap(0));
+        let is_staggered = drawing.pick(false, self.clients.len() > ROOMY);
+        let client = |(index, id): (usize, &NodeId)| {
+            let actor = Part::from(self.client(drawing, *id, is_staggered));
+            let vertical = if is_staggered && index % 2 == 0 { Align::Start } else { Align::End };
+            (actor.align(Align::Center, vertical), *id)
+        };
+        let clients: Vec<(Part, NodeId)> = self.clients.iter().enumerate().map(client).collect();
+        let outcome = self.outcome().map(|(words, color)| Part::headline(Token::text(words).color(color)));
+        let rows = [
+            Part::from(outcome).min_size((0, 28)),
+            server.fill().grow(1),
+            Part::space().named("clients").grow(1),
+        ];
+        drawing.arrange(Part::column(rows).gap(0));
+        // Each client is placed on its own, because staggered captions are wider than their columns.
+        let Some(area) = drawing.area("clients") else { return };
+        for (client, id) in clients {
+            let x = drawing.area(slot(id)).map_or(0, |znode| znode.center().x);
+            drawing.arrange_in(Rect::new(x - 40, area.y + 60, 80, area.height - 60), client);
+        }
     }
 
     fn owner(&self, path: &str) -> Option<NodeId> {
@@ -123,14 +119,16 @@ impl View<'_, '_> {
         (left < TIMEOUT * 3 / 5 || !self.moment.world.is_up(id)).then_some(left)
     }
 
-    /// Draws a client's first znode in the queue. If the client has none but owned the most recently deleted znode,
-    /// draws that znode crossed out.
-    fn znodes(&self, drawing: &mut Drawing, id: NodeId) {
-        let (slot, is_roomy) = (self.slot(id), drawing.pick(true, self.clients.len() <= ROOMY));
+    /// A client's first znode in the queue, above a note. If the client has none but owned the most recently deleted
+    /// znode, that znode is crossed out.
+    fn znode(&self, drawing: &mut Drawing, id: NodeId) -> Part {
+        let is_roomy = self.clients.len() <= ROOMY;
+        let (width, height) =
+            if is_roomy { drawing.pick((100, 72), (48, 50)) } else { drawing.pick((84, 72), (32, 50)) };
         let card = |drawing: &Drawing, path: &str, picture: Token| {
             let name = Token::text(drawing.pick(znode(path), number(path).to_string())).bold();
             let face = Token::column([picture.scaled(drawing.pick(140, 100)), name]).gap(0);
-            face.framed().min_size(slot.width, slot.height).color(drawing.color_of(id)).key(znode(path))
+            face.framed().min_size(width, height).color(drawing.color_of(id)).key(znode(path))
         };
         let mut own = self.queue.iter().enumerate().filter(|(_, (_, owner))| *owner == Some(id));
         let (token, note) = match (own.next(), own.count(), self.deletion) {
@@ -139,14 +137,14 @@ impl View<'_, '_> {
                 let icon = Token::icon(if index == 0 { Icon::LOCK } else { Icon::DOCUMENT });
                 let token = card(drawing, path, icon).highlighted(index == 0);
                 let note = match self.expiry(id) {
-                    _ if others > 0 => Token::text(format!("+{others}")).bold().color(Color::Red),
+                    _ if others > 0 => Token::text(format!("1 of {}", others + 1)).bold().color(Color::Red),
                     Some(left) => Token::row([
                         Token::gauge(left, TIMEOUT, "").scaled(80),
                         Token::note(drawing.pick("session", "")),
                     ]),
                     None => Token::note(if index == 0 { "first" } else { "" }),
                 };
-                (token, note)
+                (Some(token), note)
             }
             (None, _, Some(deletion)) if deletion.owner == Some(id) => {
                 let cause = if deletion.is_expired { "expired" } else { "deleted" };
@@ -154,16 +152,12 @@ impl View<'_, '_> {
                 let token = card(drawing, &deletion.znode, Token::icon(Icon::CROSS))
                     .style(Style::Dashed)
                     .color(Color::Gray);
-                (token, Token::text(if is_roomy { cause } else { "gone" }).bold())
+                (Some(token), Token::text(if drawing.pick(true, is_roomy) { cause } else { "gone" }).bold())
             }
-            _ => return,
+            _ => (None, Token::note("")),
         };
-        drawing.hold(SERVER, token, slot.center());
-        drawing.hold(
-            SERVER,
-            note.key(format!("note {id}")),
-            (slot.center().x, slot.bottom() + drawing.pick(13, 12)),
-        );
+        let card = Part::stack(token).min_size((width, height)).named(slot(id));
+        Part::column([card, Part::from(note.key(format!("note {id}"))).min_size((0, 20))]).gap(5)
     }
 
     /// Draws each watch as an arrow to the watched znode. The arrow is reversed once the watch has fired.
@@ -190,19 +184,20 @@ impl View<'_, '_> {
 
     /// Draws a client's watch on the znode of `target`, or on the whole queue if `target` is `None`.
     fn watch(&self, drawing: &mut Drawing, id: NodeId, target: Option<NodeId>, has_fired: bool) {
-        let top = |id| Point { y: self.first.y - 6, ..self.slot(id).center() };
-        let (from, to, rise) = match target {
-            None => (top(id), Point { x: top(id).x, y: self.parent().y + drawing.pick(17, 14) }, 0),
-            Some(target) => {
-                let inset =
-                    if top(target).x > top(id).x { self.first.width / 4 } else { -self.first.width / 4 };
-                let is_far = (top(target).x - top(id).x).abs() > self.pitch;
-                (
-                    top(id).offset(inset, 0),
-                    top(target).offset(-inset, 0),
-                    if is_far { drawing.pick(44, 52) } else { 24 },
-                )
+        let top = |id| drawing.area(slot(id)).map(|area| Point { y: area.y - 6, ..area.center() });
+        let (Some(own), Some(first), Some(second)) = (top(id), top(self.clients[0]), top(self.clients[1]))
+        else {
+            return;
+        };
+        let pitch = second.x - first.x;
+        let (from, to, rise) = match (target.and_then(top), drawing.area("queue")) {
+            (Some(target), _) => {
+                let inset = (target.x - own.x).signum() * pitch / 7;
+                let rise = if (target.x - own.x).abs() > pitch * 3 / 2 { 46 } else { 22 };
+                (own.offset(inset, 0), target.offset(-inset, 0), rise)
             }
+            (None, Some(queue)) => (own, Point { y: queue.bottom() + 3, ..own }, 0),
+            (None, None) => return,
         };
         let (tail, head) = if has_fired { (to, from) } else { (from, to) };
         let color = drawing.color_of(id);
@@ -212,81 +207,51 @@ impl View<'_, '_> {
             .arrow()
             .above_actors();
         drawing.line(if has_fired { line.thick() } else { line });
-        let middle =
-            from.towards(to, 500).offset(if target.is_some() { 0 } else { drawing.pick(22, 15) }, -rise);
-        let mark = Token::badge(if has_fired { BELL } else { Icon::EYE }).color(color).scaled(
-            if has_fired && rise > 0 {
-                145
-            } else if rise > 0 {
-                115
-            } else {
-                90
-            },
-        );
-        drawing.hold(SERVER, mark.key(format!("watch {id} {has_fired}")), middle);
-        if rise == 24 && drawing.pick(true, self.clients.len() <= ROOMY) {
-            let label = Token::text(if has_fired { "fired" } else { "watch" }).color(color);
-            drawing.hold(
-                SERVER,
-                label.key(format!("label {id} {has_fired}")),
-                middle.offset(0, drawing.pick(30, -23)),
-            );
+        let mark = Token::badge(if has_fired { BELL } else { Icon::EYE }).color(color);
+        let mark = mark.scaled(if has_fired && rise > 0 { 125 } else { 95 });
+        let label =
+            (rise == 22 && pitch > 60).then(|| Token::text(if has_fired { "fired" } else { "watch" }));
+        let parts = label.into_iter().chain([mark]);
+        let mark =
+            if drawing.pick(true, false) { Token::row(parts.rev()) } else { Token::column(parts).gap(0) };
+        let (width, height) = drawing.size_of(&mark);
+        let (dx, dy) = if rise == 0 { (width / 2 + 6, 0) } else { (0, -rise - height / 2 - 2) };
+        if rise < 46 {
+            let at = from.towards(to, 500).offset(dx, dy);
+            drawing.hold(SERVER, mark.color(color).key(format!("watch {id} {has_fired}")), at);
         }
     }
 
-    fn client(&self, drawing: &mut Drawing, id: NodeId, index: usize) {
-        let Some(client) = self.moment.world.node(id).process.till() else { return };
-        let is_crowded = self.clients.len() > ROOMY;
-        let x = self.slot(id).center().x;
-        let center = Point {
-            x,
-            y: drawing.pick(344, if is_crowded { 290 + 88 * i64::from(index % 2 == 1) } else { 356 }),
-        };
-        let is_up = self.moment.world.is_up(id);
-        let is_holder = is_up && client.phase == Phase::Holds;
-        let is_stale = is_holder && self.server.tree.get(&client.place).is_none();
-        let is_waiting = matches!(client.phase, Phase::Waits(_));
-        let is_woken = self.was_woken(id) && is_up;
-        let state = match status(client) {
-            _ if is_stale => Token::text(drawing.pick("stale holder", "stale")).bold().color(Color::Red),
-            _ if is_holder => Token::text("holder").bold(),
-            _ if client.is_disconnected => Token::text("offline"),
-            status => Token::text(status),
-        };
-        let size = drawing.pick((56, 60), if is_crowded { (30, 32) } else { (42, 44) });
-        drawing.actor(
-            Actor::new(id, Silhouette::Person, center)
-                .size(size)
-                .status(state)
-                .faded(is_waiting && !is_woken),
-        );
-        let ends: [Point; 2] = [(x, self.body.bottom() + 4).into(), center.offset(0, -size.1 / 2 - 5)];
-        drawing.wire(Wire::new(SERVER, id).ends(ends[0], ends[1]));
-
-        let corner = center.offset(size.0 * 3 / 5 + drawing.pick(6, -2), -size.1 / 3);
-        if is_holder {
-            let lock = Token::icon(Icon::LOCK).scaled(drawing.pick(170, 120));
-            // The lock goes in the left corner because the right corner is reserved for the pause indicator.
-            let left = Point { x: (2 * x - corner.x).max(12), ..corner };
-            drawing.hold(id, if is_stale { lock.color(Color::Red) } else { lock }, left);
-            drawing.describe(format!(
-                "{id} {}",
-                if is_stale { "believes that it holds the lock" } else { "holds the lock" }
-            ));
-        } else if is_waiting && is_up {
-            drawing.hold(id, Token::icon(ASLEEP).color(Color::Gray), corner);
+    fn client(&self, drawing: &mut Drawing, id: NodeId, is_small: bool) -> Actor {
+        let actor = Actor::of(id, Silhouette::Person);
+        let actor = if is_small { actor.size((30, 32)) } else { actor };
+        let Some(client) = self.moment.world.node(id).process.till() else { return actor };
+        let is_holder = self.moment.world.is_up(id) && client.phase == Phase::Holds;
+        if is_holder && self.server.tree.get(&client.place).is_none() {
+            drawing.describe(format!("{id} believes that it holds the lock"));
+            return actor
+                .icon(Icon::LOCK)
+                .status(Token::text(drawing.pick("stale holder", "stale")).bold().color(Color::Red));
         }
-        // Keep showing a delivered watch notification as an arrow to the woken client.
-        let mut events =
-            self.moment.messages().filter(|transit| transit.to == id && *transit.message == Message::Event);
-        let is_busy = self
-            .moment
-            .world
-            .flights()
-            .iter()
-            .any(|flight| flight.from == id && matches!(flight.message, Message::Watch(..)));
+        if is_holder {
+            drawing.describe(format!("{id} holds the lock"));
+            return actor.icon(Icon::LOCK).status(Token::text("holder").bold());
+        }
+        let is_asleep = matches!(client.phase, Phase::Waits(_)) && !self.was_woken(id);
+        actor.faded(is_asleep).status(if client.is_disconnected { "offline" } else { status(client) })
+    }
+
+    /// Draws a client's link below its znode, and the notification that woke the client.
+    fn connect(&self, drawing: &mut Drawing, id: NodeId) {
+        let Some((server, client)) = drawing.area(SERVER).zip(drawing.area(id)) else { return };
+        let x = client.center().x;
+        drawing.wire(Wire::new(SERVER, id).ends((x, server.bottom() + 4), (x, client.y - 5)));
+        let event =
+            self.moment.messages().find(|transit| transit.to == id && *transit.message == Message::Event);
+        let mut flights = self.moment.world.flights().iter();
+        let is_busy = flights.any(|flight| flight.from == id && matches!(flight.message, Message::Watch(..)));
         if let Some(event) =
-            events.next().filter(|event| is_woken && !is_busy && event.fate == Fate::Delivered)
+            event.filter(|event| self.was_woken(id) && !is_busy && event.fate == Fate::Delivered)
         {
             drawing.message(&event, self.payload(&event).map(|bell| bell.message_label("woken")));
         }
