@@ -239,13 +239,21 @@ impl Picture<'_> {
     /// Draws the outcome of the latest write on the link that it took.
     fn latest_write(&mut self) {
         let Some(Write { client, token, outcome }) = self.write else { return };
+        // A loss takes two writes, so the one that was erased is shown too.
+        if let Outcome::Erased(Order { till, .. }) = outcome
+            && till != client
+            && self.moment.log.is_connected(till, FILE)
+        {
+            let line = Line::connector().color(self.drawing.color_of(till)).arrow();
+            self.drawing.connect(till, FILE, line.label(Token::text("1. saved").bold()));
+        }
         let is_connected = self.moment.log.is_connected(client, FILE);
         let (label, color) = match outcome {
             Outcome::Saved => ("saved".to_owned(), self.drawing.color_of(client)),
             Outcome::Erased(_) if self.holder == Some((client, token)) => {
-                ("overwrote".to_owned(), Color::Red)
+                ("2. overwrote".to_owned(), Color::Red)
             }
-            Outcome::Erased(_) => ("late write".to_owned(), Color::Red),
+            Outcome::Erased(_) => ("2. late write".to_owned(), Color::Red),
             Outcome::Rejected(highest) => {
                 self.drawing.describe(format!(
                     "Storage rejected the write from {client}: token {token} is lower than {highest}"
