@@ -42,8 +42,8 @@ struct Context<'a> {
     role: Option<Role>,
     /// The column widths and the gap of the grid that the part is a row of.
     columns: Option<(&'a [i64], i64)>,
-    /// The center of the ring that the part is on.
-    ring: Option<Point>,
+    /// The placement of an actor, if the part is on a ring.
+    ring: Option<Placement>,
 }
 
 impl Drawing {
@@ -107,8 +107,8 @@ impl Drawing {
     }
 
     /// Adds an actor, and returns its body. The body is aligned in `area`, and moves only as far as its caption requires.
-    fn actor_in(&mut self, area: Rect, mut actor: Actor, part: &Part, ring: Option<Point>) -> Rect {
-        actor.placement = ring.map_or(Placement::Manual, Placement::Ring);
+    fn actor_in(&mut self, area: Rect, mut actor: Actor, part: &Part, ring: Option<Placement>) -> Rect {
+        actor.placement = ring.unwrap_or(Placement::Manual);
         let (body, footprint) = (actor.body(), actor.footprint(self.metrics));
         let room = Rect::new(
             area.x + body.x - footprint.x,
@@ -181,7 +181,7 @@ impl Drawing {
                     self.packed(&line.iter().collect::<Vec<_>>(), cell, Direction::Across, part, context);
                 }
             }
-            Kind::Ring(degrees) => self.ring_of(&part.children, area, degrees, context),
+            Kind::Ring(degrees) => self.ring_of(part, area, degrees, context),
             _ => part.children.iter().for_each(|child| self.part(child, area, context)),
         }
     }
@@ -202,8 +202,10 @@ impl Drawing {
         }
     }
 
-    /// Places `parts` on the largest ellipse that keeps them inside `area`.
-    fn ring_of(&mut self, parts: &[Part], area: Rect, degrees: i64, context: Context<'_>) {
+    /// Places the parts of `ring` on the largest ellipse that keeps them inside `area`.
+    fn ring_of(&mut self, ring: &Part, area: Rect, degrees: i64, context: Context<'_>) {
+        let (parts, margin) = (&ring.children, ring.padding.0 + self.pick(12, 7));
+        let span = ring.fills_cell.then(|| (area.x - margin, area.right() + margin));
         // An actor's caption is placed later, so only its body counts.
         let size_of = |part: &Part| match &part.kind {
             Kind::Actor(actor) => (actor.extent().width, actor.extent().height),
@@ -220,7 +222,7 @@ impl Drawing {
         };
         let x = stretch(|point| point.0, area.x + size.0 / 2, area.width - size.0);
         let y = stretch(|point| point.1, area.y + size.1 / 2, area.height - size.1);
-        let context = Context { ring: Some(Point { x: x(0), y: y(0) }), ..context };
+        let context = Context { ring: Some(Placement::Ring(Point { x: x(0), y: y(0) }, span)), ..context };
         for (part, point) in parts.iter().zip(&points) {
             self.part(part, Rect::around(Point { x: x(point.0), y: y(point.1) }, size.0, size.1), context);
         }

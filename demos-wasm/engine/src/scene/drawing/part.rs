@@ -200,7 +200,7 @@ impl Part {
         Self { backdrop: Some((color, style)), padding, ..self }
     }
 
-    /// Stretches an actor or a frame to fill its cell.
+    /// Stretches an actor or a frame to fill its cell. Keeps the captions of a ring out of the cells beside it.
     #[must_use]
     pub fn fill(self) -> Self {
         Self { fills_cell: true, ..self }

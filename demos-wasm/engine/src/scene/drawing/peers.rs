@@ -19,8 +19,9 @@ const WIRED_MAX: usize = 5;
 pub(super) enum Placement {
     /// The demo positions the actor and leaves room for the caption.
     Manual,
-    /// The actor is on a ring with this center. The caption goes wherever there is room.
-    Ring(Point),
+    /// The actor is on a ring with this center. The caption goes wherever there is room, between these
+    /// x coordinates if there are any.
+    Ring(Point, Option<(i64, i64)>),
     /// The actor is in a grid. The legend replaces the caption.
     Grid,
 }
@@ -96,7 +97,8 @@ impl Painter<'_> {
     /// Paints as many lines of a caption as fit beside a peer on a ring, preferably on the outside and off the
     /// `regions`.
     pub(super) fn ring_caption(&mut self, actor: &Actor, regions: &[Rect]) {
-        let Placement::Ring(center) = actor.placement else { return };
+        let Placement::Ring(center, span) = actor.placement else { return };
+        let (left, right) = span.unwrap_or((0, self.bounds.width));
         let (extent, mut lines) = (actor.body().grown(8), self.caption_lines(actor));
         let (across, down) = (actor.center.x - center.x, actor.center.y - center.y);
         let (x, y) = (if across < 0 { -1 } else { 1 }, if down < 0 { -1 } else { 1 });
@@ -111,7 +113,7 @@ impl Painter<'_> {
             let (dx, dy) = ((extent.width + width) / 2 + 4, (extent.height + height) / 2 + 1);
             let rects = sides.into_iter().map(|(x, y)| {
                 let at = actor.center.offset(x * dx, y * dy);
-                let x = at.x.min(self.bounds.width - width / 2 - 3).max(width / 2 + 3);
+                let x = at.x.min(right - width / 2 - 3).max(left + width / 2 + 3);
                 Rect::around(Point { x, ..at }, width, height)
             });
             let mut free = rects.filter(|rect| self.is_free(*rect) && !rect.overlaps(extent));

@@ -23,7 +23,7 @@ impl Drawing {
 
     /// Adds an actor with this body. Its caption goes wherever there is room, preferably away from `center`.
     pub(in crate::scene) fn place_actor(&mut self, mut actor: Actor, body: Rect, center: Point) {
-        (actor.center, actor.placement) = (body.center(), Placement::Ring(center));
+        (actor.center, actor.placement) = (body.center(), Placement::Ring(center, None));
         self.actor(actor.size((body.width, body.height)));
     }
 
