@@ -1,40 +1,48 @@
-//! The facts that the etcd demo records in the event log, from which the drawing reconstructs earlier writes and watch
-//! events.
+//! Records the writes and the watch responses that the drawing depends on.
 
 use super::node::{Message, Node, SHOP, STORE};
 use crate::parts::store::Revision;
 use crate::scene::Fact;
 use crate::sim::{Change, World};
 
-/// The kind of fact logged when the store handles a client's write. Its numbers are the price and the new revision,
-/// which is 0 if the write was rejected.
-pub(super) const WRITE: &str = "write";
-/// The kind of fact logged when the shop receives watch events. Its numbers are the first and last revisions.
-pub(super) const EVENTS: &str = "events";
-/// The kind of fact logged when the shop receives a list of all keys. Its number is the store's revision at the time of
-/// the list.
-pub(super) const LISTED: &str = "listed";
-/// The kind of fact logged when the shop's watch fails because its start revision was compacted.
-pub(super) const FAILED: &str = "failed";
+/// A client's write, which etcd has handled.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Write {
+    pub(super) price: u32,
+    /// The revision that the write created, or `None` if it was rejected.
+    pub(super) revision: Option<Revision>,
+}
+
+/// A response that the shop has accepted.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum Response {
+    /// The watch events from the first to the last of these revisions.
+    Events(Revision, Revision),
+    /// All keys at this revision.
+    List(Revision),
+    /// The watch failed, because its start revision was compacted.
+    Compacted,
+}
 
 pub(super) fn of(world: &World<Node>, change: &Change<Node>) -> Option<Fact> {
     let (envelope, before) = (change.envelope.as_ref()?, change.before.as_ref()?);
     if let Message::Set(price, _) = envelope.message {
         let [before, after] =
             [before.server()?, world.node(STORE).process.server()?].map(|server| server.store.revision());
-        let created = if after > before { after } else { Revision::NONE };
-        return Some(Fact::new(WRITE, envelope.from).with_number(price).with_number(created.0));
+        return Some(Fact::event(
+            envelope.from,
+            Write { price, revision: (after > before).then_some(after) },
+        ));
     }
-    // Log nothing if the shop ignored the message, as it does with responses to superseded requests.
+    // The shop ignores responses to superseded requests.
     if before.shop()?.next == world.node(SHOP).process.shop()?.next {
         return None;
     }
-    match &envelope.message {
-        Message::News(_, events, last) => {
-            Some(Fact::new(EVENTS, SHOP).with_number(events.first()?.revision.0).with_number(last.0))
-        }
-        Message::All(_, revision) => Some(Fact::new(LISTED, SHOP).with_number(revision.0)),
-        Message::Compacted(_) => Some(Fact::new(FAILED, SHOP)),
-        _ => None,
-    }
+    let response = match &envelope.message {
+        Message::News(_, events, last) => Response::Events(events.first()?.revision, *last),
+        Message::All(_, revision) => Response::List(*revision),
+        Message::Compacted(_) => Response::Compacted,
+        _ => return None,
+    };
+    Some(Fact::event(SHOP, response))
 }

@@ -23,7 +23,7 @@ pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
 use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
-use crate::lesson::Mission;
+use crate::lesson::{FaultTool, Mission};
 use crate::options;
 use crate::parts::store::{Store, Version};
 use crate::scene::{Color, Fact, Scene};
@@ -115,6 +115,9 @@ impl Demo for Etcd {
     const COLORS: &'static [(NodeId, Color)] =
         &[(DESKS[0], Color::Gold), (DESKS[1], Color::Blue), (SHOP, Color::Purple)];
     const MAIN_OPTION: Option<&'static str> = Some(Options::resume.name);
+    const MAIN_REQUESTS: &'static [&'static str] = &["raise", "open", "compact"];
+    const MAIN_FAULTS: &'static [FaultTool] =
+        &[FaultTool::Crash, FaultTool::Partition, FaultTool::Pause, FaultTool::Drop];
     const MODEL: Model = Model {
         options: &[],
         bounds: Bounds {

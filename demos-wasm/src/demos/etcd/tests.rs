@@ -85,7 +85,7 @@ fn a_pause_shows_the_shop_behind_the_partition() {
         }
     }
     let is_behind = |scene: &String| {
-        ["A partition separates", "shows €11", "2 behind"].iter().all(|words| scene.contains(words))
+        ["A partition separates", "shows €11", "2 changes behind"].iter().all(|words| scene.contains(words))
     };
     assert!(pauses.iter().any(is_behind), "{pauses:#?}");
 }
