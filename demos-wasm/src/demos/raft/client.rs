@@ -48,7 +48,7 @@ impl Client {
             Event::Timeout(Timer::Retry) => self.retry_next_server(out),
             Event::Receive { message: Message::Response { serial, outcome }, .. } => {
                 if self.requests.waits_for(serial) {
-                    explain!(routine, out, "receives its response: {}", told(outcome));
+                    explain!(routine, out, "receives the response: {}", told(outcome));
                     self.end(outcome, out);
                 }
             }
@@ -76,7 +76,7 @@ impl Client {
 
     fn begin(&mut self, operation: Operation, out: &mut Out) {
         if self.requests.pending().is_some() {
-            explain!(routine, out, "is still waiting for the response to its previous request");
+            explain!(routine, out, "is still waiting for the response to the previous request");
             out.reply(Reply::Busy);
             return;
         }
@@ -86,7 +86,7 @@ impl Client {
 
     fn send_request(&mut self, out: &mut Out) {
         let Some((serial, operation)) = self.requests.next_try() else { return };
-        explain!(routine, out, "sends {} its {operation}", self.leader);
+        explain!(routine, out, "sends {} a {operation}", self.leader);
         out.send(self.leader, Message::Request { serial, operation });
         out.set_timer(Timer::Retry, self.config.retry_after.clone());
     }
@@ -99,7 +99,7 @@ impl Client {
             self.leader = NodeId((self.leader.0 + 1) % self.config.servers);
             self.send_request(out);
         } else if self.requests.pending().is_some() {
-            explain!(routine, out, "gives up without knowing whether its request took effect");
+            explain!(routine, out, "gives up without knowing whether the request took effect");
             self.end(Outcome::Unknown, out);
         }
     }

@@ -278,7 +278,7 @@ impl Subject for Membership {
     const SCENARIOS: &'static [ScenarioOf<Raft>] = scenarios::MEMBERSHIP;
     const MAIN_OPTION: Option<&'static str> = Some(options::CHANGE.name);
     // The empty ID is that of a write.
-    const MAIN_REQUESTS: &'static [&'static str] = &["", "add-S4", "remove-S3"];
+    const MAIN_REQUESTS: &'static [&'static str] = &["", "add-S4", "add-S5", "remove-S3"];
     const MISSIONS: &'static [MissionOf<Raft>] = scenarios::MEMBERSHIP_MISSIONS;
     const INVARIANTS: &'static [Invariant<Member, GhostState>] = invariants::WITH_QUORUMS;
     const MODEL: Model = Model { options: &[options::NODES.is(5), options::MEMBERS.is(3)], bounds: BOUNDS };
@@ -395,6 +395,10 @@ impl<S: Subject> Demo for RaftDemo<S> {
             Action::Crash(id) if !id.is_client() => {
                 format!("{id} crashes. Its term, vote, and log survive on disk.")
             }
+            Action::Crash(id) => format!("{id} crashes and forgets any pending request."),
+            Action::PowerFailure(id) if id.is_client() => {
+                format!("{id} loses power and forgets any pending request.")
+            }
             Action::Wipe(id) => format!("{id}’s disk is wiped, which erases its term, vote, and log."),
             _ => narration::sentence(action, change, Self::describe_message),
         }
@@ -411,7 +415,7 @@ impl<S: Subject> Demo for RaftDemo<S> {
             0 => scene::Focus::Elections,
             _ => scene::Focus::Clients,
         };
-        let cluster = scene::Cluster { world: moment.world, ghost: moment.ghost, events: moment.log, focus };
+        let cluster = scene::Cluster::new(moment.world, moment.ghost, moment.log, focus);
         scene::draw(moment.drawing(), cluster, moment.messages())
     }
 

@@ -243,9 +243,14 @@ pub(super) const LEADER_CRASH: ScenarioOf<Raft> = Scenario {
             act: nothing,
             say: |now| {
                 let candidate = almost_elected(now).unwrap_or(NodeId(0));
+                let cause = if server(now, candidate).config.additions.pre_vote {
+                    "and a majority granted it a pre-vote. It then started"
+                } else {
+                    "so it started"
+                };
                 format!(
-                    "{candidate}’s timer ran out, so it started term {} and requested votes. It needs one \
-                     more for a majority.",
+                    "{candidate}’s timer ran out, {cause} term {} and requested votes. It needs one more \
+                     for a majority.",
                     server(now, candidate).term()
                 )
             },
@@ -374,8 +379,9 @@ pub(super) const REJOIN: ScenarioOf<Raft> = Scenario {
                 let leader = first_leader(now);
                 if server(now, leader).is_leader() {
                     format!(
-                        "{leader} is still the leader. Servers that have recently heard from a leader deny \
-                         pre-votes."
+                        "{leader} is still the leader. {} never won a pre-vote, so it has no higher term to \
+                         disrupt the cluster with.",
+                        isolated(now)
                     )
                 } else {
                     format!(

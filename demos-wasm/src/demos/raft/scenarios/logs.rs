@@ -542,8 +542,8 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
             when: |now| response_count(now) >= 2,
             act: |_| vec![Intervention::Request(C2, asks::READ)],
             say: |_| {
-                "The new value is committed and acknowledged. Now C2 reads x from S1, the only server that \
-                 it can reach."
+                "The new value is committed and acknowledged. Now C2 reads x from S1, the only server on \
+                 that side of the partition."
                     .to_owned()
             },
         },
@@ -571,7 +571,7 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
             say: |now| match last_response(now, C2) {
                 Some(Outcome::Saw(value)) if now.ghost.breaches().is_empty() => {
                     format!(
-                        "C2 reads x={} from the new leader. C2 had to wait, but it never saw a stale value.",
+                        "C2 reads x={} from the new leader. C2 had to wait, but never saw a stale value.",
                         value.0
                     )
                 }
@@ -662,17 +662,19 @@ pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
         Cue {
             when: |now| matches!(last_response(now, C2), Some(Outcome::Saw(_))) && now.since_cue() > 20,
             act: nothing,
-            say: |now| match last_response(now, C2) {
+            say: |now| {
+                match last_response(now, C2) {
                 Some(Outcome::Saw(value)) if now.ghost.breaches().is_empty() => {
                     format!(
-                        "C2 reads x={}, the value that it wrote. The retry is in the log, but it was not \
+                        "C2 reads x={}, the latest write. The retry is in the log, but it was not \
                          applied again.",
                         value.0
                     )
                 }
-                _ => "C2 reads the value that C1 wrote, not its own. The retry was applied a second time \
+                _ => "C2 reads the value that C1 wrote, not the latest one. The retry was applied a second time \
                       and overwrote a later write, which violates linearizability."
                     .to_owned(),
+            }
             },
         },
     ],

@@ -1,9 +1,7 @@
 //! Describes the drawing for screen readers.
 
-use super::members::Group;
 use super::tally::Tally;
-use super::{Cluster, facts, ring, tokens};
-use crate::demos::raft::figures::ELECTION;
+use super::{Cluster, Event, View, members, ring, tokens};
 use crate::demos::raft::invariants::breach;
 use crate::demos::raft::log::count;
 use crate::demos::raft::server::Server;
@@ -11,11 +9,18 @@ use crate::names::capital;
 use crate::scene::drawing::Drawing;
 use crate::scene::duration;
 
-pub(super) fn describe(drawing: &mut Drawing, cluster: Cluster<'_>, groups: &[Group]) {
+pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
+    if members::is_contest(cluster) {
+        drawing.describe(if cluster.leader().is_some() {
+            "Only one candidate has won, because the majorities overlap"
+        } else {
+            "Two candidates use different configurations"
+        });
+    }
     for server in cluster.running() {
         let role = ring::role_name(cluster, server);
-        let tally = Tally::of(cluster, server).map(|tally| format!(", {}", tally.label()));
-        let timer = cluster.events.countdown(server.id, ELECTION).filter(|_| cluster.is_about_votes());
+        let tally = Tally::of(cluster, server).map(|it| format!(", {} {}", it.count(), it.unit()));
+        let timer = ring::timer(cluster, server).filter(|_| cluster.view == View::Votes);
         let timer = timer.map(|(left, _)| format!(", {} left", duration(left)));
         let details: String = [tally, timer, log(server)].into_iter().flatten().collect();
         drawing.describe(format!("{}: {role} in term {}{details}", server.id, server.term()));
@@ -28,18 +33,17 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: Cluster<'_>, groups: &[Gr
             drawing.describe(format!("{id} requested {request}: {status}"));
         }
     }
-    for group in groups {
-        drawing.describe(format!(
-            "The {} is {}, with a majority of {}",
-            group.title(),
-            group.voters,
-            group.size()
-        ));
+    for group in &cluster.groups {
+        let (title, voters) = (format!("{} configuration", group.name), group.voters);
+        let size = format!("{} of {}", group.majority(), voters.count());
+        drawing.describe(format!("The {} is {voters}, with a majority of {size}", title.trim_start()));
     }
-    for kind in [facts::DELETED, facts::REJECTED] {
-        if let Some(fact) = cluster.since_last_append(kind).next() {
-            drawing.describe(format!("{} {kind} {}", fact.node, fact.text));
-        }
+    if let Some(sentence) = cluster.recent().find_map(|it| match it.event {
+        Event::Deleted(_, entry) => Some(format!("{} deleted {entry}", it.node)),
+        Event::Rejected(change) => Some(format!("{} rejected {change}", it.node)),
+        _ => None,
+    }) {
+        drawing.describe(sentence);
     }
     if let Some(evidence) =
         cluster.ghost.breaches().first().and_then(|it| breach(cluster.ghost, it.property()))

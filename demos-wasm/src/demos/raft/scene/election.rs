@@ -1,149 +1,199 @@
-//! Draws the three stages of an election as bands beside the ring: the heartbeats, the election timers, and the votes.
+//! The stages of an election as bands beside the ring: the heartbeats, the election timers, and the votes. A last band
+//! shows the write that the election must preserve.
 
-use super::causes::Causes;
-use super::phrase::Phrase;
+use super::headline::Headline;
 use super::tally::{Kind, Tally};
-use super::{Cluster, facts, ring, tokens, units};
+use super::{Cluster, Event, ring, tokens};
 use crate::demos::raft::server::Server;
-use crate::scene::drawing::{Align, Color, Drawing, Icon, Point, Rect, Style, Token};
+use crate::demos::raft::view::label;
+use crate::scene::drawing::{Align, Color, Drawing, Icon, Part, Style, Token};
 
 /// The number of heartbeat intervals that the first band shows.
 const BEATS: u64 = 5;
 
-pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>) {
-    let causes = Causes::of(cluster);
-    let bands = drawing
-        .pick([132, 260].map(|y| Rect::new(556, y, 316, 86)), [310, 360].map(|y| Rect::new(62, y, 294, 44)));
-    // The stages are numbered while they explain an election.
-    let step = |number: u8| causes.first.map(|_| format!("{number}. ")).unwrap_or_default();
-    if drawing.pick(true, false) {
-        heartbeats(drawing, cluster, &causes, &step(1));
-    }
-    timers(drawing, cluster, &causes, bands[0], &step(2));
-    votes(drawing, cluster, bands[1], &step(3));
-    Phrase::of_election(cluster).line(
-        drawing,
-        drawing.pick((714, 386), (180, 424)).into(),
-        drawing.pick(125, 100),
-    );
+struct Election<'a> {
+    drawing: &'a Drawing,
+    cluster: &'a Cluster<'a>,
+    tally: Option<Tally<'a>>,
+    /// The leading candidate, or the server that has just won, if its timer was the first to expire.
+    first: Option<&'a Server>,
+    /// The leader whose heartbeats the first band shows, even if they have stopped.
+    leader: Option<&'a Server>,
 }
 
-/// Draws a band with its title: above it in a wide drawing, and as one `word` before it in a narrow one.
-fn band(drawing: &mut Drawing, area: Rect, (color, style): (Color, Style), title: String, word: &str) {
-    drawing.region(area, color, style);
-    let color = if color == Color::Gray { Color::Ink } else { color };
-    let text = drawing.pick(Token::text(title).scaled(112), Token::text(word));
-    let at = drawing.pick((area.x + 2, area.y - 17), (4, area.center().y));
-    drawing.put(text.bold().color(color).align(Align::Start), at);
-}
-
-/// Returns the center of one of a band's `count` columns.
-fn column(area: Rect, place: i64, count: i64) -> Point {
-    Point { x: area.x + 4 + (area.width - 8) * (2 * place + 1) / (2 * count), y: area.center().y }
-}
-
-/// Draws one heart for each recent heartbeat interval. It is dashed if no leader was running to send it.
-fn heartbeats(drawing: &mut Drawing, cluster: Cluster<'_>, causes: &Causes<'_>, step: &str) {
-    let Some(interval) = cluster.servers().next().map(|it| it.config.heartbeat_interval.max(1)) else {
-        return;
-    };
-    let intervals_since = |time: u64| cluster.events.now().saturating_sub(time) / interval + 1;
-    let (title, sent) = match (causes.silent, cluster.leader().filter(|_| causes.first.is_none())) {
-        (Some(id), _) => {
-            let missed = cluster.events.outages(id).last().map_or(0, |it| intervals_since(it.from.0));
-            (format!("{step}{id}’s heartbeats stop"), BEATS - missed.min(3))
-        }
-        (None, Some(leader)) => {
-            let elected = cluster.events.facts_of(facts::ELECTED).rfind(|it| it.node == leader.id);
-            (format!("{} sends heartbeats", leader.id), elected.map_or(0, |it| intervals_since(it.at.0)))
-        }
-        (None, None) => (format!("{step}no heartbeats arrive"), 0),
-    };
-    let area = Rect::new(556, 38, 316, 52);
-    band(drawing, area, (Color::Gray, Style::Soft), title, "");
-    for beat in 0..BEATS {
-        let heart = tokens::heartbeat().scaled(130);
-        let heart = if beat < sent { heart } else { heart.color(Color::Gray).style(Style::Dashed) };
-        drawing.put(heart, column(Rect::new(area.x, area.y, 240, area.height), units(beat), units(BEATS)));
-    }
-    drawing.put(Token::note("time →"), (area.right() - 40, area.center().y));
-}
-
-/// Draws each server's election timer as on the ring, or else the reason why it isn't running.
-fn timers(drawing: &mut Drawing, cluster: Cluster<'_>, causes: &Causes<'_>, area: Rect, step: &str) {
-    let (title, color) = causes.first.map_or(("election timers".to_owned(), Color::Gray), |it| {
-        (format!("{step}{} times out first", it.id), tokens::term_color(it.term()))
+pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>) -> Part {
+    let tally = Tally::focal(cluster).filter(Tally::is_election);
+    let candidate = tally.filter(|it| it.kind == Kind::Votes && (it.is_fresh || !it.has_succeeded));
+    let first = candidate.map(|it| it.server).filter(|server| {
+        let this_term = cluster.events().take(64).filter(|it| *it.event == Event::TimedOut(server.term()));
+        let timeouts: Vec<_> = this_term.collect();
+        let is_tied = matches!(timeouts[..], [.., second, first] if second.at == first.at);
+        timeouts.last().is_some_and(|it| it.node == server.id) && !is_tied && !cluster.is_split()
     });
-    band(drawing, area, (color, Style::Soft), title, "timers");
-    let count = units(cluster.servers().count());
-    let scale = drawing.pick(190, 160).min(drawing.pick(1_000, 1_150) / count);
-    for (server, place) in cluster.servers().zip(0..) {
-        let token = match ring::timer(cluster, server) {
-            _ if !cluster.world.is_up(server.id) => Token::icon(Icon::MINUS).color(Color::Gray).scaled(60),
-            _ if causes.first.is_some_and(|it| it.id == server.id) => tokens::timeout(server.term()),
-            Some((left, total)) => {
-                Token::gauge(left, total, "").color(ring::color(cluster, server)).scaled(88)
-            }
-            None if server.is_leader() => {
-                Token::icon(Icon::CROWN).color(ring::color(cluster, server)).scaled(80)
-            }
-            None => Token::icon(Icon::MINUS).color(Color::Gray).scaled(60),
-        };
-        let at = column(area, place, count);
-        drawing.put(token.scaled(scale), at.offset(0, drawing.pick(-11, 0)));
-        drawing.put(name(cluster, server), at.offset(0, drawing.pick(27, -33)));
-    }
+    let mut leaders =
+        cluster.ghost.leaders().iter().rev().filter(|it| first.is_none_or(|first| it.term < first.term()));
+    let leader = leaders.next().and_then(|it| cluster.server(it.id)).filter(|it| it.is_leader());
+    let election = Election { drawing, cluster, tally, first, leader };
+    let heading = drawing
+        .pick(election.heartbeats(), election.labeled("", election.slots(|it| name(cluster, it).into())));
+    let headline =
+        Part::from(Headline::of(cluster).map(|it| it.line(drawing))).min_size((0, drawing.pick(42, 24)));
+    let bands = [heading, election.timers(), election.votes()].into_iter().chain(election.write());
+    Part::column(bands.chain([headline])).gap(drawing.pick(10, 5))
 }
 
-fn name(cluster: Cluster<'_>, server: &Server) -> Token {
+fn name(cluster: &Cluster<'_>, server: &Server) -> Token {
     Token::text(server.id.to_string()).bold().faded(!cluster.world.is_up(server.id))
 }
 
-/// Draws a slot for each server's vote. The band turns green once the candidate has won.
-fn votes(drawing: &mut Drawing, cluster: Cluster<'_>, area: Rect, step: &str) {
-    let tally = Tally::focal(cluster).filter(|it| matches!(it.kind, Kind::Votes | Kind::PreVotes));
-    let is_won = tally.as_ref().is_some_and(Tally::has_succeeded) && cluster.ghost.breaches().is_empty();
-    let is_poll = tally.as_ref().is_some_and(|it| it.kind == Kind::PreVotes);
-    let title = match &tally {
-        Some(it) if is_won => format!("{step}a majority votes for {}", it.server.id),
-        Some(it) if !cluster.is_split() => {
-            format!("{step}{}votes for {}", if is_poll { "pre-" } else { "" }, it.server.id)
-        }
-        _ => "votes".to_owned(),
-    };
-    let paint = if is_won { (Color::Green, Style::Outline) } else { (Color::Gray, Style::Soft) };
-    band(drawing, area, paint, title, if is_poll { "pre-\nvotes" } else { "votes" });
-    let count = units(cluster.servers().count());
-    let scale = drawing.pick(175, 160).min(drawing.pick(1_000, 1_150) / count);
-    for (server, place) in cluster.servers().zip(0..) {
-        let at = column(area, place, count).offset(0, drawing.pick(-11, 0));
-        match &tally {
-            Some(tally) => drawing.hold(tally.server.id, ballot(cluster, tally, server, scale), at),
-            None => drawing.put(blank(server, scale), at),
-        };
-        if drawing.pick(true, false) {
-            drawing.put(name(cluster, server), at.offset(0, 38));
-        }
+impl Election<'_> {
+    /// Whether the bands explain an election, which they don't while an earlier leader still sends heartbeats.
+    fn is_explained(&self) -> bool {
+        self.first.is_some() && self.leader.is_none_or(|it| self.cluster.silent_since(it.id).is_some())
     }
-}
 
-fn blank(server: &Server, scale: i64) -> Token {
-    let blank = Token::icon(tokens::BLANK_BALLOT).color(Color::Gray).style(Style::Dashed);
-    blank.scaled(scale).key(format!("slot {}", server.id))
-}
+    /// Numbers a band's title while the bands explain an election.
+    fn step(&self, number: u8, title: impl Into<String>) -> String {
+        if self.is_explained() { format!("{number}. {}", title.into()) } else { title.into() }
+    }
 
-/// Returns a server's slot. It holds the vote that the candidate has received, or the name of the rival that got it.
-fn ballot(cluster: Cluster<'_>, tally: &Tally<'_>, server: &Server, scale: i64) -> Token {
-    let is_split = cluster.is_split();
-    let is_same_election = tally.kind == Kind::Votes && server.term() == tally.server.term();
-    let rival =
-        server.persistent.voted_for.filter(|it| is_same_election && (is_split || *it != tally.server.id));
-    match rival {
-        _ if tally.members.has(server.id) && !is_split => tally.token(server.id).scaled(scale),
-        Some(rival) => Token::chip(rival.to_string())
-            .color(tokens::term_color(server.term()))
-            .style(Style::Outline)
-            .key(format!("rival {}", server.id)),
-        None => blank(server, scale),
+    /// Puts a title above a band in a wide drawing, and before it in a narrow one.
+    fn labeled(&self, title: impl Into<Token>, band: Part) -> Part {
+        let title = Part::from(title.into().bold().scaled(self.drawing.pick(112, 100)));
+        let title = title.align(Align::Start, Align::Center).min_size((46, 0));
+        Part::cross_flow([title, band.grow(self.drawing.pick(0, 1))]).gap(4)
+    }
+
+    fn band(&self, (title, word): (String, &str), (color, style): (Color, Style), slots: Part) -> Part {
+        let title = Token::text(self.drawing.pick(title, word.to_owned()));
+        let title = title.color(if color == Color::Gray { Color::Ink } else { color });
+        self.labeled(title, slots.framed(color, style).fill())
+    }
+
+    /// A row with one slot for each server.
+    fn slots(&self, slot: impl Fn(&Server) -> Part) -> Part {
+        Part::row(self.cluster.servers().map(slot)).evenly().gap(0).padding(4, 4)
+    }
+
+    /// A row of large tokens, each above its server's name in a wide drawing.
+    fn named_slots(&self, token: impl Fn(&Server, i64) -> Part) -> Part {
+        let scale = self.drawing.pick(175, 150).min(1_050 / self.cluster.size());
+        self.slots(|server| {
+            let slot = token(server, scale).min_size((0, self.drawing.pick(44, 32)));
+            let name = self.drawing.pick(Some(name(self.cluster, server).into()), None);
+            Part::column([slot].into_iter().chain(name)).gap(2)
+        })
+    }
+
+    /// A heart for each recent round of heartbeats, and a dashed one for each interval without one.
+    fn heartbeats(&self) -> Part {
+        let (title, sent, missed) =
+            match self.leader.and_then(|it| Some((it, u64::from(it.leader()?.round.0)))) {
+                None if self.tally.is_some_and(|it| it.has_succeeded) => {
+                    ("no heartbeats arrived".to_owned(), 0, BEATS)
+                }
+                None => ("no heartbeats arrive".to_owned(), 0, BEATS),
+                Some((leader, rounds)) => match self.cluster.silent_since(leader.id) {
+                    None => (format!("{} sends heartbeats", leader.id), rounds.min(BEATS), 0),
+                    Some(since) => {
+                        let intervals = self.cluster.log.now().saturating_sub(since)
+                            / leader.config.heartbeat_interval.max(1);
+                        let missed = (intervals + 1).min(3);
+                        (format!("{}’s heartbeats stop", leader.id), rounds.min(BEATS - missed), missed)
+                    }
+                },
+            };
+        let heart = |beat| {
+            let heart = tokens::heartbeat().scaled(130);
+            let heart = if beat < sent { heart } else { heart.color(Color::Gray).style(Style::Dashed) };
+            Part::from((beat < sent + missed).then_some(heart)).min_size((0, 32)).grow(1)
+        };
+        let hearts = Part::row((0..BEATS).map(heart).chain([Token::note("time →").into()])).padding(12, 6);
+        self.band((self.step(1, title), ""), (Color::Gray, Style::Soft), hearts)
+    }
+
+    /// Each server's election timer as on the ring, or else the reason why it isn't running.
+    fn timers(&self) -> Part {
+        let cluster = self.cluster;
+        let (title, color) = self.first.map_or(("election timers".to_owned(), Color::Gray), |it| {
+            let title = format!("{} times out{}", it.id, if self.is_explained() { " first" } else { "" });
+            (self.step(2, title), tokens::term_color(it.term()))
+        });
+        let slots = self.named_slots(|server, scale| {
+            let (own, is_up) = (ring::color(cluster, server), cluster.world.is_up(server.id));
+            let token = match ring::timer(cluster, server).filter(|_| is_up) {
+                _ if self.first.is_some_and(|it| it.id == server.id) => {
+                    Token::badge(Icon::CLOCK).color(color)
+                }
+                Some((left, total)) => Token::gauge(left, total, "").color(own).scaled(92),
+                None if is_up && server.is_leader() => Token::icon(Icon::CROWN).color(own).scaled(85),
+                None => Token::icon(Icon::MINUS).color(Color::Gray).scaled(60),
+            };
+            token.scaled(scale).into()
+        });
+        self.band((title, "timers"), (color, Style::Soft), slots)
+    }
+
+    /// A slot for each server's vote. The band is green while the winner's victory is recent.
+    fn votes(&self) -> Part {
+        let cluster = self.cluster;
+        let is_past = self.tally.is_some_and(|it| !it.is_recent(cluster));
+        let is_won =
+            !is_past && self.tally.is_some_and(|it| it.has_succeeded) && cluster.ghost.breaches().is_empty();
+        let title = match self.tally.filter(|_| !cluster.is_split()) {
+            Some(it) if is_past => format!("votes that elected {}", it.server.id),
+            Some(it) if is_won => self.step(3, format!("a majority votes for {}", it.server.id)),
+            Some(it) => self.step(3, format!("{} for {}", it.unit(), it.server.id)),
+            None => "votes".to_owned(),
+        };
+        let word =
+            if self.tally.is_some_and(|it| it.kind == Kind::PreVotes) { "pre-\nvotes" } else { "votes" };
+        let slots = self.named_slots(|server, scale| {
+            let blank = Token::icon(tokens::BLANK_BALLOT).color(Color::Gray).style(Style::Dashed);
+            let blank = blank.scaled(scale).key(format!("slot {}", server.id));
+            let Some(tally) = self.tally else { return blank.into() };
+            Part::from(self.ballot(&tally, server, scale).unwrap_or(blank).faded(is_past))
+                .held_by(tally.server.id)
+        });
+        self.band(
+            (title, word),
+            if is_won { (Color::Green, Style::Outline) } else { (Color::Gray, Style::Soft) },
+            slots,
+        )
+    }
+
+    /// The vote that the candidate has received from a server, the rival that got it, or the server's refusal.
+    fn ballot(&self, tally: &Tally<'_>, server: &Server, scale: i64) -> Option<Token> {
+        let (cluster, candidate) = (self.cluster, tally.server);
+        let is_split = cluster.is_split();
+        if tally.members.has(server.id) && !is_split {
+            let is_binding = tally.kind == Kind::Votes;
+            let vote = if is_binding {
+                tokens::vote(cluster, server.id, candidate)
+            } else {
+                tokens::pre_vote(server.id)
+            };
+            return Some(vote.scaled(scale));
+        }
+        let is_same_election = tally.kind == Kind::Votes && server.term() == candidate.term();
+        if let Some(rival) =
+            server.persistent.voted_for.filter(|it| is_same_election && (is_split || *it != candidate.id))
+        {
+            let words = Token::text(format!("for\n{rival}")).bold().color(tokens::term_color(server.term()));
+            return Some(words.key(format!("rival {}", server.id)));
+        }
+        let own = cluster.events().filter(|it| it.node == candidate.id);
+        let mut attempt = own.take_while(|it| !matches!(it.event, Event::TimedOut(_) | Event::SteppedDown));
+        let denial =
+            Token::chip("no").color(Color::Gray).style(Style::Outline).key(format!("denial {}", server.id));
+        attempt.any(|it| *it.event == Event::Denied(server.id)).then_some(denial)
+    }
+
+    /// The only write, which every server stores.
+    fn write(&self) -> Option<Part> {
+        let entry = self.cluster.writes().next()?;
+        let chip = Token::chip(label(entry)).color(tokens::term_color(entry.term)).scaled(94);
+        let slots = self.slots(|server| Part::from(chip.clone()).held_by(server.id));
+        Some(self.band(("committed in every log".to_owned(), "log"), (Color::Gray, Style::Soft), slots))
     }
 }

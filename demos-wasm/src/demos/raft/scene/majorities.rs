@@ -1,147 +1,152 @@
-//! Draws each configuration as a band with one slot for each voter, in line with the servers. A slot is filled once that
-//! voter's vote or acknowledgment has been counted.
+//! Each configuration as a band with one slot for each voter. A slot is filled once that voter's vote or acknowledgment
+//! has been counted.
 
-use super::members::Group;
-use super::rivals::Election;
-use super::row::Row;
+use super::members::{self, Group};
 use super::tally::{Kind, Tally};
-use super::tokens;
+use super::{Cluster, logs, tokens};
 use crate::demos::raft::configuration::Servers;
-use crate::demos::raft::server::Server;
-use crate::scene::drawing::{Align, Color, Drawing, Icon, Point, Rect, Style, Token};
+use crate::scene::drawing::{Align, Color, Drawing, Icon, Rect, Style, Token};
 use crate::sim::NodeId;
 
 /// The progress of one configuration toward a majority.
-struct Band<'a> {
+pub(super) struct Band<'a> {
+    cluster: &'a Cluster<'a>,
     group: &'a Group,
     /// The election or commit that is being counted, if any.
-    tally: Option<&'a Tally<'a>>,
-    /// The band's y coordinate in a wide drawing, and its x coordinate in a narrow one.
-    across: i64,
+    tally: Option<Tally<'a>>,
 }
 
-pub(super) fn draw(drawing: &mut Drawing, election: &Election<'_>, row: &Row, groups: &[Group]) {
-    let cluster = election.cluster;
-    for server in cluster.running().filter(|it| election.is_deciding(it)) {
-        let at = row.at(server.id);
-        let area = drawing.pick(Rect::new(at.x - 52, 4, 104, 408), Rect::new(46, at.y - 26, 313, 52));
-        drawing.region(area, Color::Ink, Style::Soft);
-        if drawing.pick(true, false) {
-            drawing.put(Token::text("shared").bold(), (at.x, 20));
-        }
-    }
-    let copies = Tally::focal(cluster).filter(|it| it.kind == Kind::Copies);
-    // In a contest, the bands also take the place of the logs and the headline.
-    let wide = if election.is_contest { [240, 352] } else { [246, 328] };
-    let positions =
-        if groups.len() > 1 { drawing.pick(wide, [288, 336]) } else { [drawing.pick(280, 314); 2] };
-    for (group, across) in groups.iter().zip(positions) {
-        let uses_group = |it: &&Tally<'_>| group.disjoint.is_none() && uses(it.server, group);
-        let tally =
-            election.candidates.iter().chain(&copies).filter(uses_group).max_by_key(|it| it.members.count());
-        Band { group, tally, across }.draw(drawing, election, row);
+pub(super) fn bands<'a>(cluster: &'a Cluster<'a>) -> Vec<Band<'a>> {
+    let focal = Tally::focal(cluster);
+    // A rival with the same configuration as the focal server would only replace its count.
+    let mut tallies = members::candidates(cluster);
+    tallies.retain(|it| focal.is_none_or(|focal| it.server.configuration != focal.server.configuration));
+    tallies.extend(focal);
+    let band = |group: &'a Group| {
+        let own = tallies.iter().copied().filter(|it| group.is_used_by(it.server));
+        let tally = Tally::joint_commit(cluster).or_else(|| own.max_by_key(|it| it.members.count()));
+        Band { cluster, group, tally: tally.filter(|_| group.disjoint.is_none()) }
+    };
+    cluster.groups.iter().map(band).collect()
+}
+
+/// Outlines the bands in the table of logs.
+pub(super) fn outline_columns(drawing: &mut Drawing, cluster: &Cluster<'_>) {
+    let order: Vec<NodeId> = cluster.world.servers().collect();
+    for band in bands(cluster) {
+        band.outline(drawing, &order, (2, 0));
     }
 }
 
 impl Band<'_> {
-    fn draw(&self, drawing: &mut Drawing, election: &Election<'_>, row: &Row) {
-        let group = self.group;
-        let counted = group.disjoint.or(self.tally.map(|it| it.counted(election.cluster).and(group.voters)));
-        let slot = |at: Point| drawing.pick(Point { y: self.across, ..at }, Point { x: self.across, ..at });
-        let (width, height) = drawing.pick((96, if election.is_contest { 84 } else { 72 }), (38, 36));
-        let area = |at| Rect::around(slot(at), width, height);
-        let runs: Vec<Rect> =
-            row.runs(group.voters).into_iter().map(|(a, b)| area(a).union(area(b))).collect();
-        let slots: Vec<_> = group.voters.iter().map(|id| (id, slot(row.at(id)))).collect();
-        for run in &runs {
-            drawing.region(*run, group.color, Style::Outline);
-        }
-        for (id, at) in slots {
-            drawing.put(self.slot(election, counted, id, drawing.pick(190, 115)), at);
-        }
-        if let Some(extent) = runs.into_iter().reduce(Rect::union) {
-            self.labels(drawing, election, extent, counted);
-        }
+    /// The name of the band's [cells](logs::cell).
+    pub(super) fn name(&self) -> String {
+        format!("{} voters", self.group.name).trim_start().to_owned()
     }
 
-    /// Returns a voter's slot, which shows only its name if nothing is being counted.
-    fn slot(&self, election: &Election<'_>, counted: Option<Servers>, id: NodeId, scale: i64) -> Token {
-        let (color, name) = (self.group.color, &self.group.name);
-        let Some(counted) = counted else {
-            return Token::text(id.to_string()).bold().color(color).scaled(scale.min(125));
+    fn text(&self, text: impl Into<String>) -> Token {
+        Token::text(text).bold().color(self.group.color)
+    }
+
+    pub(super) fn heading(&self) -> Token {
+        self.text(if self.group.name.is_empty() { "voters" } else { &self.group.name })
+    }
+
+    fn counted(&self) -> Option<Servers> {
+        self.group.disjoint.or(self.tally.map(|it| it.members.and(self.group.voters)))
+    }
+
+    /// A voter's slot, which shows only its name if nothing is being counted.
+    pub(super) fn slot(&self, id: NodeId, scale: i64) -> Option<Token> {
+        let (cluster, color) = (self.cluster, self.group.color);
+        let voter = cluster.server(id).filter(|_| self.group.voters.has(id))?;
+        let Some(counted) = self.counted() else {
+            return Some(self.text(id.to_string()).scaled(scale.min(125)));
         };
-        let votes = self.tally.filter(|it| it.kind == Kind::Votes);
-        let has_refused = election.cluster.server(id).zip(votes).is_some_and(|(voter, tally)| {
-            election.is_deciding(voter)
-                && voter.term() == tally.server.term()
-                && voter.persistent.voted_for.is_some_and(|it| it != tally.server.id)
+        let candidate = self.tally.filter(Tally::is_election).map(|it| it.server);
+        let has_refused = candidate.is_some_and(|candidate| {
+            members::is_deciding(cluster, voter)
+                && voter.term() == candidate.term()
+                && voter.persistent.voted_for.is_some_and(|it| it != candidate.id)
         });
-        let token = match (counted.has(id), votes) {
-            (true, Some(tally)) => election.ballot(tally, id),
-            (true, None) if self.group.disjoint.is_some() => Token::icon(Icon::DOT).color(color),
-            (true, None) => Token::badge(Icon::CHECK).color(color).key(format!("{name} ack {id}")),
+        let token = match (counted.has(id), candidate) {
+            (true, Some(candidate)) => tokens::vote(cluster, id, candidate).color(color),
+            (true, None) if self.group.disjoint.is_some() => Token::icon(Icon::DOT),
+            (true, None) => Token::badge(Icon::CHECK),
             (false, Some(_)) if has_refused => {
-                return Token::badge(Icon::CROSS).color(Color::Ink).scaled(scale * 3 / 4);
+                return Some(Token::badge(Icon::CROSS).color(Color::Ink).scaled(scale * 4 / 5));
             }
-            (false, Some(_)) => Token::icon(tokens::BLANK_BALLOT).color(color).style(Style::Dashed),
-            (false, None) => Token::icon(Icon::DOT).color(color).style(Style::Dashed),
+            (false, Some(_)) => Token::icon(tokens::BLANK_BALLOT).style(Style::Dashed),
+            (false, None) => Token::icon(Icon::DOT).style(Style::Dashed),
         };
-        token.scaled(scale)
+        Some(token.color(color).scaled(scale).key(format!("{} {id} {}", self.name(), counted.has(id))))
     }
 
-    /// Returns the count, such as `2 of 3`, with its meaning and its color. There is no count if nothing is counted.
-    fn verdict(&self, election: &Election<'_>, counted: Option<Servers>) -> (Option<String>, String, Color) {
-        let (group, voters) = (self.group, self.group.voters.count());
-        let needed = voters / 2 + 1;
-        let Some(count) = counted.map(Servers::count) else {
-            let is_replaced = election.cluster.leader().is_some_and(|it| !uses(it, group));
-            let words = if is_replaced { "replaced".to_owned() } else { format!("majority: {needed}") };
-            return (None, words, group.color);
-        };
-        let is_decided = election.candidates.iter().any(Tally::has_succeeded);
-        let (words, color) = match self.tally.filter(|it| it.kind == Kind::Votes) {
-            Some(it) if it.has_succeeded() => (format!("{} elected", it.server.id), Color::Green),
-            Some(_) if is_decided => ("no majority".to_owned(), group.color),
-            _ if group.disjoint.is_some() => ("could decide".to_owned(), group.color),
-            _ if count < needed => (format!("needs {needed}"), group.color),
-            _ => ("a majority".to_owned(), group.color),
-        };
-        (Some(format!("{count} of {voters}")), words, color)
-    }
-
-    /// Draws the configuration's name before the band, and the count after it.
-    fn labels(&self, drawing: &mut Drawing, election: &Election<'_>, band: Rect, counted: Option<Servers>) {
-        let (group, center) = (self.group, band.center());
-        let (count, words, color) = self.verdict(election, counted);
-        let count = count.map(|it| Token::text(it).bold().color(color));
-        let title = |text: &str| Token::text(text.trim_start()).bold().color(group.color);
-        if drawing.pick(false, true) {
-            drawing.put(
-                title(if group.name.is_empty() { "voters" } else { &group.name }),
-                (center.x, band.y - 10),
-            );
-            if let Some(count) = count {
-                drawing.put(count, (center.x, band.bottom() + 10));
-            }
-            return;
+    /// Outlines each run of voters that are neighbors in `order`, inset from their cells. Returns the extent of all runs.
+    pub(super) fn outline(
+        &self,
+        drawing: &mut Drawing,
+        order: &[NodeId],
+        (dx, dy): (i64, i64),
+    ) -> Option<Rect> {
+        let mut extent: Option<Rect> = None;
+        for run in order.split(|id| !self.group.voters.has(*id)) {
+            let cells = run.iter().filter_map(|id| drawing.area(logs::cell(*id, self.name())));
+            let Some(Rect { x, y, width, height, .. }) = cells.reduce(Rect::union) else { continue };
+            let area = Rect::new(x + dx, y + dy, width - 2 * dx, height - 2 * dy);
+            drawing.region(area, self.group.color, Style::Outline);
+            extent = Some(extent.map_or(area, |it| it.union(area)));
         }
-        let name = match self.tally.filter(|it| it.kind == Kind::Votes && band.x > 110) {
-            Some(it) => {
-                let question = Token::text(format!("elect {}?", it.server.id)).color(group.color);
-                let name = title(&format!("{} voters", group.name)).scaled(120);
-                Token::column([name, question.scaled(110)]).gap(0).align_parts(Align::End)
-            }
-            None => title(&format!("{}\nvoters", group.name)).scaled(120),
-        };
-        drawing.put(name.align(Align::End), (band.x - 12, center.y));
-        let words = Token::text(words).bold().color(color).scaled(105);
-        let lines = Token::column(count.map(|it| it.scaled(170)).into_iter().chain([words]));
-        drawing
-            .put(lines.gap(0).align_parts(Align::Start).align(Align::Start), (band.right() + 14, center.y));
+        extent
     }
-}
 
-/// Returns whether a server counts majorities of this group's voters.
-fn uses(server: &Server, group: &Group) -> bool {
-    [server.configuration.voters, server.configuration.outgoing].contains(&group.voters)
+    /// The count, such as `2 of 3`, if anything is counted.
+    fn count(&self) -> Option<String> {
+        self.counted().map(|it| format!("{} of {}", it.count(), self.group.voters.count()))
+    }
+
+    /// What the count means for the decision.
+    fn outcome(&self) -> (String, Color) {
+        let (group, needed, leader) = (self.group, self.group.majority(), self.cluster.leader());
+        let words = match (self.counted(), self.tally.filter(|it| it.kind == Kind::Votes)) {
+            (None, _) if leader.is_some_and(|it| !group.is_used_by(it)) => "replaced".to_owned(),
+            (None, _) => format!("majority: {needed}"),
+            (_, Some(it)) if it.has_succeeded => return (format!("{} elected", it.server.id), Color::Green),
+            (_, Some(it)) if leader.is_some_and(|leader| leader.term() == it.server.term()) => {
+                "no majority".to_owned()
+            }
+            _ if group.disjoint.is_some() => "could decide".to_owned(),
+            (Some(counted), _) if counted.count() < needed => format!("needs {needed}"),
+            _ => "a majority".to_owned(),
+        };
+        (words, group.color)
+    }
+
+    /// The label before a band in the row of servers.
+    pub(super) fn title(&self) -> Token {
+        let title = self.text(self.name().replace(' ', "\n")).scaled(120);
+        let question =
+            self.tally.filter(Tally::is_election).map(|it| Token::text(format!("elect {}?", it.server.id)));
+        Token::column([title].into_iter().chain(question))
+            .gap(0)
+            .align_parts(Align::End)
+            .color(self.group.color)
+    }
+
+    /// The label after a band in the row of servers.
+    pub(super) fn verdict(&self) -> Token {
+        let (words, color) = self.outcome();
+        let count = self.count().map(|it| Token::text(it).bold().scaled(165));
+        let unit = self.tally.filter(|it| it.kind != Kind::Votes).map(|it| Token::text(it.unit()).scaled(94));
+        let lines = count.into_iter().chain(unit).chain([Token::text(words).bold()]);
+        Token::column(lines).gap(0).align_parts(Align::Start).color(color)
+    }
+
+    /// The band's name and verdict on one line.
+    pub(super) fn summary(&self) -> Token {
+        let name = if self.group.name.is_empty() { "voters" } else { &self.group.name };
+        let count = self.count().map(|it| it + ", ").unwrap_or_default();
+        Token::text(format!("{name}: {count}{}", self.outcome().0.replace(':', " is")))
+            .color(self.group.color)
+    }
 }

@@ -1,9 +1,8 @@
-//! Determines the configurations that a membership scene shows.
+//! Determines the configurations that a membership scene shows, and the candidates that use them.
 
-use super::phrase::Phrase;
-use super::{Cluster, Focus, facts, tokens};
+use super::tally::{Kind, Tally};
+use super::{Cluster, Event, Focus, RECENT, set};
 use crate::demos::raft::configuration::{Configuration, Servers};
-use crate::demos::raft::log::Payload;
 use crate::demos::raft::safety::{Breach, Property};
 use crate::demos::raft::server::{Role, Server};
 use crate::scene::drawing::Color;
@@ -20,49 +19,48 @@ pub(super) struct Group {
 }
 
 impl Group {
-    /// Returns a label such as `old configuration`.
-    pub(super) fn title(&self) -> String {
-        format!("{} configuration", self.name).trim_start().to_owned()
+    pub(super) fn majority(&self) -> u32 {
+        self.voters.count() / 2 + 1
     }
 
-    /// Formats the size of a majority, such as `2 of 3`.
-    pub(super) fn size(&self) -> String {
-        format!("{} of {}", self.voters.count() / 2 + 1, self.voters.count())
+    /// Whether a server counts majorities of this group's voters.
+    pub(super) fn is_used_by(&self, server: &Server) -> bool {
+        [server.configuration.voters, server.configuration.outgoing].contains(&self.voters)
     }
 }
 
-/// Returns the configurations before and after the latest change that the leader or a candidate knows of, or else the
-/// two configurations whose majorities don't overlap.
-pub(super) fn groups(cluster: Cluster<'_>) -> Vec<Group> {
+/// The configurations before and after the latest change that the leader or a candidate knows of, or else the two
+/// configurations whose majorities don't overlap. The old one is omitted once the change is complete and no longer recent.
+pub(super) fn groups(cluster: &Cluster<'_>) -> Vec<Group> {
     if let Some(groups) = disjoint_quorums(cluster) {
         return groups.into();
     }
+    let newest =
+        || cluster.servers().max_by_key(|server| (server.log().last_term(), server.log().last_index()));
+
     let candidates = cluster.running().filter(|it| matches!(it.role, Role::Candidate { .. }));
-    let Some(server) = candidates.chain(reference(cluster)).max_by_key(|it| it.configuration_index) else {
-        return Vec::new();
-    };
+    let latest = candidates.chain(cluster.leader().or_else(newest)).max_by_key(|it| it.configuration_index);
+    let Some(server) = latest else { return Vec::new() };
     let group = |name: &str, voters, color| Group { name: name.to_owned(), voters, disjoint: None, color };
     let (configuration, new) = (server.configuration, server.configuration.voters);
+    let mut changes = cluster.events().take_while(|it| it.at.0 + RECENT > cluster.log.now());
+    let is_current = changes.any(|it| matches!(it.event, Event::Configured(_)))
+        || cluster.ghost.committed().len() < server.configuration_index.0 as usize
+        || cluster.running().any(|it| new.has(it.id) && it.configuration.voters != new);
     let old = if configuration.is_joint() { Some(configuration.outgoing) } else { previous_voters(server) };
-    match old {
+    match old.filter(|_| is_current || configuration.is_joint()) {
         Some(old) => vec![group("old", old, Color::Gold), group("new", new, Color::Purple)],
         None => vec![group("", new, Color::Gold)],
     }
 }
 
-/// Returns the color of the configuration with these voters, which is gray unless the scene shows its majority.
-pub(super) fn color(groups: &[Group], voters: Servers) -> Color {
-    groups.iter().rfind(|group| group.voters == voters).map_or(Color::Gray, |group| group.color)
+/// The color of a configuration. It is black for a joint one, and gray if the scene doesn't show its voters.
+pub(super) fn color(cluster: &Cluster<'_>, configuration: Configuration) -> Color {
+    let group = cluster.groups.iter().rfind(|group| group.voters == configuration.voters);
+    if configuration.is_joint() { Color::Ink } else { group.map_or(Color::Gray, |group| group.color) }
 }
 
-/// Returns the leader or, if there is none, the server with the most up-to-date log.
-pub(super) fn reference(cluster: Cluster<'_>) -> Option<&Server> {
-    let newest =
-        || cluster.servers().max_by_key(|server| (server.log().last_term(), server.log().last_index()));
-    cluster.leader().or_else(newest)
-}
-
-/// Returns the previous set of voters, if the change that replaced it is still in the server's log.
+/// The previous set of voters, if the change that replaced it is still in the server's log.
 fn previous_voters(server: &Server) -> Option<Servers> {
     let mut index = server.configuration_index;
     while index > server.log().base_index() {
@@ -78,15 +76,14 @@ fn previous_voters(server: &Server) -> Option<Servers> {
     None
 }
 
-/// Returns two quorums that have no server in common, if the quorum overlap invariant was violated.
-fn disjoint_quorums(cluster: Cluster<'_>) -> Option<[Group; 2]> {
+/// Two quorums that have no server in common, if the quorum overlap invariant was violated.
+fn disjoint_quorums(cluster: &Cluster<'_>) -> Option<[Group; 2]> {
     let Breach::Apart { one, other } = cluster.ghost.breach(Property::QuorumsOverlap)? else { return None };
     let initial = cluster.servers().next()?.config.first_configuration;
     let history = |id: NodeId| {
-        let changes = cluster.events.facts_of(facts::CONFIGURED).rev().filter(move |fact| fact.node == id);
-        let changes = changes.map(|fact| Configuration {
-            outgoing: facts::servers_in(fact, 1),
-            ..Configuration::of(facts::servers_in(fact, 0))
+        let changes = cluster.events().filter_map(move |it| match *it.event {
+            Event::Configured(configuration) if it.node == id => Some(configuration),
+            _ => None,
         });
         changes.chain([initial])
     };
@@ -96,7 +93,7 @@ fn disjoint_quorums(cluster: Cluster<'_>) -> Option<[Group; 2]> {
         disjoint: Some(configuration.electors().and(counted)),
         color,
     };
-    let all = cluster.world.servers().fold(Servers::NONE, Servers::with);
+    let all = set(cluster.world.servers());
     history(one).flat_map(|a| history(other).map(move |b| (a, b))).find_map(|(a, b)| {
         let mut sides = (0..=all.0).rev().map(Servers).filter(|side| side.has(one) && !side.has(other));
         let side = sides.find(|&side| a.decides(side) && b.decides(all.except(side)))?;
@@ -107,9 +104,8 @@ fn disjoint_quorums(cluster: Cluster<'_>) -> Option<[Group; 2]> {
     })
 }
 
-/// Returns whether the server still considers itself a member although the leader has committed a later configuration
-/// without it.
-pub(super) fn is_removed(cluster: Cluster<'_>, server: &Server) -> bool {
+/// Whether the server still considers itself a member although the leader has committed a later configuration without it.
+pub(super) fn is_removed(cluster: &Cluster<'_>, server: &Server) -> bool {
     cluster.leader().is_some_and(|leader| {
         let (index, committed) = leader.configuration_up_to(leader.commit_index);
         server.configuration.members().except(committed.members()).has(server.id)
@@ -117,26 +113,36 @@ pub(super) fn is_removed(cluster: Cluster<'_>, server: &Server) -> bool {
     })
 }
 
-/// Describes the membership change that the leader has just rejected, if any.
-pub(super) fn rejection(cluster: Cluster<'_>) -> Option<Phrase> {
-    let is_leader = |id| cluster.leader().is_some_and(|it| it.id == id);
-    let fact = cluster.since_last_append(facts::REJECTED).next().filter(|it| is_leader(it.node))?;
-    (cluster.focus == Focus::Membership).then(|| Phrase::new(&fact.text, "rejected", Color::Red))
+/// The candidates of the latest term with their votes, including a recent winner.
+pub(super) fn candidates<'a>(cluster: &Cluster<'a>) -> Vec<Tally<'a>> {
+    let term = cluster.running().map(Server::term).max();
+    let latest = cluster.running().filter(|server| Some(server.term()) == term);
+    latest.filter_map(|server| Tally::of(cluster, server)).filter(|it| it.kind == Kind::Votes).collect()
 }
 
-/// Describes the outcome of the latest membership change. Returns `None` once a write follows the change.
-pub(super) fn outcome(cluster: Cluster<'_>) -> Option<Phrase> {
-    let server = reference(cluster).filter(|_| cluster.focus == Focus::Membership)?;
-    let index = server.configuration_index;
-    let entry = server.log().get(index)?;
-    let mut later = server.log().entries().iter().skip(index.since(server.log().base_index()));
-    if later.any(|it| it.payload != Payload::NoOp) {
-        return None;
-    }
-    let (detail, color) = match (cluster.is_committed(index, entry), server.configuration.is_joint()) {
-        (true, _) => ("committed", Color::Green),
-        (false, true) => ("needs both majorities", Color::Ink),
-        (false, false) => ("not committed", Color::Ink),
-    };
-    Some(Phrase::new(tokens::entry_label(server, index, entry), detail, color))
+/// Whether candidates with different configurations compete. One that started after the other had won doesn't.
+pub(super) fn is_contest(cluster: &Cluster<'_>) -> bool {
+    cluster.focus == Focus::Membership
+        && cluster.ghost.breaches().is_empty()
+        && (cluster.leader().is_none()
+            || !cluster
+                .recent()
+                .take_while(|it| !matches!(it.event, Event::Elected(..)))
+                .any(|it| matches!(it.event, Event::TimedOut(_))))
+        && candidates(cluster).windows(2).any(|it| it[0].server.configuration != it[1].server.configuration)
+}
+
+/// Whether candidates with different configurations compete for this server's vote.
+pub(super) fn is_deciding(cluster: &Cluster<'_>, server: &Server) -> bool {
+    cluster.world.is_up(server.id)
+        && is_contest(cluster)
+        && candidates(cluster).iter().all(|it| can_vote(server, it.server))
+}
+
+/// Whether the server is a follower among the candidate's voters, and its log is no more recent than the candidate's.
+pub(super) fn can_vote(server: &Server, candidate: &Server) -> bool {
+    let end = |it: &Server| (it.log().last_term(), it.log().last_index());
+    matches!(server.role, Role::Follower { .. })
+        && candidate.configuration.electors().has(server.id)
+        && end(candidate) >= end(server)
 }

@@ -1,8 +1,7 @@
-//! Draws the servers, the clients, and the wires between them.
+//! The servers, the clients, and the wires between them.
 
-use super::seats::{Seats, Shape};
-use super::tally::{Kind as TallyKind, Tally};
-use super::{Cluster, Focus, facts, members, tokens};
+use super::tally::Tally;
+use super::{Cluster, Event, Focus, View, members, tokens};
 use crate::check::linearizability::{Kind, Outcome};
 use crate::demos::raft::figures::ELECTION;
 use crate::demos::raft::log::Term;
@@ -12,242 +11,247 @@ use crate::demos::raft::safety::{Breach, Property};
 use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::store::Operation;
 use crate::demos::raft::view::{operation_label, outcome_label, role};
-use crate::scene::drawing::{Actor, Color, Drawing, Icon, Line, Side, Silhouette, Style, Token, Wire};
+use crate::scene::drawing::{Actor, Color, Drawing, Icon, Part, Side, Silhouette, Style, Token, Wire};
 use crate::sim::NodeId;
 use crate::sim::world::place_of;
 
-pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
-    for id in cluster.world.ids() {
-        let actor = match cluster.server(id) {
-            Some(it) => server(drawing, cluster, seats, it),
-            None => client(cluster, seats, id).caption(seats.of(id).caption),
-        };
-        drawing.actor(actor);
-    }
-    wires(drawing, cluster);
-    for server in cluster.servers() {
-        if cluster.world.is_up(server.id) {
-            trace(drawing, cluster, seats, server);
-        } else if server.is_leader()
-            && seats.disc > 40
-            && (cluster.focus == Focus::Elections
-                || cluster.leader().is_none() && !cluster.is_deposed(server))
-        {
-            let crown = Token::badge(Icon::CROWN).color(Color::Gray).scaled(110);
-            drawing.put(crown, seats.corner(server.id));
-            if seats.shape == Shape::Pentagon {
-                let seat = seats.of(server.id);
-                let (dx, dy) = match seat.caption {
-                    Side::Above => (0, -77),
-                    Side::Below => (0, -60),
-                    _ => (-96, 0),
-                };
-                drawing.put(Token::text("old leader").bold().color(Color::Gray), seat.at.offset(dx, dy));
-            }
-        }
-    }
+/// Whether the ring has so many nodes that captions must be short.
+fn is_crowded(cluster: &Cluster<'_>) -> bool {
+    cluster.world.nodes().len() > 6
 }
 
-/// Returns a short name for the server's role, such as `old leader`.
-pub(super) fn role_name(cluster: Cluster<'_>, server: &Server) -> &'static str {
+/// All nodes on a ring, so that no link passes through a third node.
+pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>) -> Part {
+    let disc = match cluster.world.nodes().len() {
+        ..=5 if cluster.focus == Focus::Elections => drawing.pick(72, 48),
+        ..=5 => drawing.pick(62, 44),
+        6 => drawing.pick(56, 38),
+        7 => drawing.pick(54, 34),
+        _ => drawing.pick(46, 30),
+    };
+    let actor = |id| match cluster.server(id) {
+        Some(it) => server(drawing, cluster, it, disc),
+        None => client(cluster, id, disc * 4 / 5),
+    };
+    // On a phone, the first server's caption fits beside it only in a small ring.
+    let (horizontal, vertical) =
+        drawing.pick((20, 24), if cluster.world.nodes().len() > 5 { (30, 20) } else { (20, 2) });
+    Part::ring(cluster.world.ids().map(actor), 0).padding(horizontal, vertical).fill()
+}
+
+/// A short name for the server's role, such as `old leader`. A server is joining if only the leader knows that it is a member.
+pub(super) fn role_name(cluster: &Cluster<'_>, server: &Server) -> &'static str {
+    let is_member = |of: &Server| of.configuration.members().has(server.id);
     match server.role {
         Role::Leader(_) if cluster.is_deposed(server) => "old leader",
         Role::Follower { .. } if members::is_removed(cluster, server) => "removed",
-        Role::Follower { .. } if !server.configuration.members().has(server.id) => "standby",
+        Role::Follower { .. } if !is_member(server) && cluster.leader().is_some_and(is_member) => "joining",
+        Role::Follower { .. } if !is_member(server) && was_member(server) => "removed",
+        Role::Follower { .. } if !is_member(server) => "standby",
         _ => role(server).1,
     }
 }
 
-pub(super) fn role_color(cluster: Cluster<'_>, server: &Server) -> Color {
+/// Whether the configuration before a server's current one included it.
+fn was_member(server: &Server) -> bool {
+    server.configuration_index > server.log().base_index()
+        && server.configuration_up_to(server.configuration_index.previous()).1.members().has(server.id)
+}
+
+/// Whether the server is one of two leaders of the same term.
+pub(super) fn has_rival(cluster: &Cluster<'_>, server: &Server) -> bool {
     let breach = cluster.ghost.breach(Property::ElectionSafety);
-    let has_rival = matches!(breach, Some(Breach::TwoLeaders { term, .. }) if term == server.term());
+    server.is_leader() && matches!(breach, Some(Breach::TwoLeaders { term, .. }) if term == server.term())
+}
+
+pub(super) fn role_color(cluster: &Cluster<'_>, server: &Server) -> Color {
     match server.role {
         _ if !cluster.world.is_up(server.id) => Color::Gray,
-        Role::Leader(_) if has_rival => Color::Red,
+        Role::Leader(_) if has_rival(cluster, server) => Color::Red,
         Role::Leader(_) if cluster.is_deposed(server) => Color::Gray,
         Role::Leader(_) => Color::Teal,
-        Role::Candidate { .. } => tokens::term_color(server.term()),
+        Role::Candidate { .. } => tokens::candidate_color(cluster, server),
         Role::Follower { .. } | Role::PreCandidate { .. } => Color::Ink,
     }
 }
 
-/// Returns the time left on a server's election timer and the maximum election timeout. Every timer arc is scaled to
-/// the same maximum, so the shortest arc expires first.
-pub(super) fn timer(cluster: Cluster<'_>, server: &Server) -> Option<(u64, u64)> {
-    let (left, _) = cluster.events.countdown(server.id, ELECTION)?;
+/// The time left on a server's election timer, and the maximum election timeout. All arcs are scaled to the same
+/// maximum, so the shortest arc expires first.
+pub(super) fn timer(cluster: &Cluster<'_>, server: &Server) -> Option<(u64, u64)> {
+    let (left, _) = cluster.log.countdown(server.id, ELECTION)?;
     Some((left, *server.config.election_timeout.end()))
 }
 
-/// Returns the color of a server and its timer. While the scene shows votes, a follower has the color of its term, and
-/// the follower that will time out first has the color of the next term.
-pub(super) fn color(cluster: Cluster<'_>, server: &Server) -> Color {
-    let (own, color) = (timer(cluster, server), role_color(cluster, server));
-    if color != Color::Ink || own.is_none() || !cluster.is_about_votes() {
-        return color;
-    }
-    let is_next = is_waiting(cluster) && own == cluster.running().filter_map(|it| timer(cluster, it)).min();
-    tokens::term_color(Term(server.term().0 + u32::from(is_next)))
+/// Whether all running servers are followers, which wait for an election timer to expire.
+fn is_waiting(cluster: &Cluster<'_>) -> bool {
+    cluster.running().all(|it| matches!(it.role, Role::Follower { .. }))
 }
 
-fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Actor {
-    let (seat, is_up) = (seats.of(server.id), cluster.world.is_up(server.id));
-    // Show timers whenever there is no leader, and always in the election demo.
-    let is_timed = cluster.focus == Focus::Elections || cluster.leader().is_none();
-    let timer = timer(cluster, server).filter(|_| is_timed);
+/// The color of a server and its timer. A follower has the color of its configuration in a membership scene, and that of
+/// its term beside the votes, where the follower that will time out first has the color of the next term.
+pub(super) fn color(cluster: &Cluster<'_>, server: &Server) -> Color {
+    let (own, color) = (timer(cluster, server), role_color(cluster, server));
+    match cluster.focus {
+        _ if color != Color::Ink || members::is_deciding(cluster, server) => color,
+        Focus::Membership if is_outsider(cluster, server) => Color::Gray,
+        Focus::Membership => members::color(cluster, server.configuration),
+        _ if cluster.view == View::Votes && own.is_some() => {
+            let is_next =
+                is_waiting(cluster) && own == cluster.running().filter_map(|it| timer(cluster, it)).min();
+            tokens::term_color(Term(server.term().0 + u32::from(is_next)))
+        }
+        _ => color,
+    }
+}
+
+/// Whether a server is a follower without a vote.
+fn is_outsider(cluster: &Cluster<'_>, server: &Server) -> bool {
+    matches!(role_name(cluster, server), "removed" | "joining" | "standby" | "learner")
+}
+
+pub(super) fn server(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, disc: i64) -> Actor {
+    let is_timed = match cluster.focus {
+        Focus::Elections => true,
+        Focus::Membership => is_waiting(cluster),
+        Focus::Clients | Focus::Terms => cluster.leader().is_none(),
+    };
+    let (timer, color) = (timer(cluster, server).filter(|_| is_timed), color(cluster, server));
     let is_follower = matches!(server.role, Role::Follower { .. });
-    let color = color(cluster, server);
-    let color = if color == Color::Ink && timer.is_some() { Color::Gray } else { color };
-    // A leader has no timer arc around it, so its disc can be larger.
-    let size = seats.disc + if server.is_leader() && is_up { drawing.pick(12, 8) } else { 0 };
-    let actor = Actor::new(server.id, Silhouette::Disc, seat.at)
-        .size((size, size))
-        .color(color)
-        .filled(
-            server.is_leader() || matches!(server.role, Role::Candidate { .. }) && cluster.is_about_votes(),
-        )
-        // Fade the disc, so that its outline doesn't compete with the timer arc.
-        .faded(is_follower && timer.is_some())
+    let actor = Actor::of(server.id, Silhouette::Disc)
+        .size((disc, disc))
+        .color(if color == Color::Ink && timer.is_some() { Color::Gray } else { color })
+        .filled(server.is_leader() || matches!(server.role, Role::Candidate { .. }))
+        .dashed(is_outsider(cluster, server))
+        // A pale disc doesn't compete with its timer arc.
+        .faded(is_follower && timer.is_some() || matches!(role_name(cluster, server), "removed" | "standby"))
         .timer(timer);
     let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
-    let mut words = caption(cluster, seats, server);
-    // On a phone, a caption has no room for a long role name and the term.
-    let is_long = seat.caption == Side::Above && role_name(cluster, server) != "leader";
-    if drawing.pick(false, words.len() > 1 && is_long) {
-        words.remove(0);
+    let mut lines = caption(cluster, server);
+    if lines.is_empty() && timer.is_some() && server.id.0 == 0 && cluster.focus == Focus::Elections {
+        lines.extend(drawing.pick(Some(Token::note("election timer")), None));
     }
-    // A second line beside the top server would reach the wire to its neighbor.
-    let is_beside = drawing.pick(seat.caption == Side::Right, false);
-    let is_row = (seat.caption == Side::Below || is_beside) && !seats.is_crowded
-        || seats.shape == Shape::Pentagon
-        || seats.shape == Shape::Hexagon && server.id.0 == 0;
-    if words.len() > 1 && is_row {
-        words = vec![Token::row(words).gap(6)];
+    let is_on_top = server.id.0 == 0 && cluster.world.nodes().len() > 5;
+    if lines.len() > 1 && (is_on_top || drawing.pick(!is_crowded(cluster), false)) {
+        lines = vec![Token::row(lines).gap(6)];
+    } else if lines.len() > 1 && cluster.world.nodes().len() > drawing.pick(8, 6) {
+        // There is room for one line, and the crown already marks a leader.
+        lines.remove(usize::from(role_name(cluster, server) != "leader" || server.holds_lease()));
     }
-    // The top server has room to name the arcs.
-    if words.is_empty() && timer.is_some() && is_up && is_beside && seats.shape == Shape::Pentagon {
-        words.push(Token::note("election timer"));
-    }
-    words.into_iter().fold(actor.caption(seat.caption), Actor::status)
+    lines.into_iter().fold(actor, Actor::status)
 }
 
-/// Returns whether the scene shows an election in which all running servers are followers, waiting for an election
-/// timer to expire.
-fn is_waiting(cluster: Cluster<'_>) -> bool {
-    cluster.is_about_votes() && cluster.running().all(|it| matches!(it.role, Role::Follower { .. }))
-}
-
-/// Returns the caption for a server, such as its role and term. An ordinary follower has no caption.
-fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
+/// A server's role and term. An ordinary follower has no caption.
+fn caption(cluster: &Cluster<'_>, server: &Server) -> Vec<Token> {
     let term = Token::text(format!("term {}", server.term())).color(tokens::term_color(server.term()));
-    let name = role_name(cluster, server);
-    let role = Token::text(name).bold();
-    match server.role {
-        Role::Follower { .. } if is_waiting(cluster) => Vec::new(),
-        Role::Follower { .. } => {
-            let mut latest = cluster.events.facts().iter().rev().take_while(|it| it.kind != facts::ELECTED);
-            if !seats.is_crowded && latest.any(|it| it.kind == facts::STEPPED_DOWN && it.node == server.id) {
-                let is_beside = seats.of(server.id).caption == Side::Right;
-                return vec![Token::text(if is_beside { "stepped\ndown" } else { "stepped down" }).bold()];
-            }
+    let (name, word) = (role_name(cluster, server), |text: &str| Token::text(text).bold());
+    let mut since_election = cluster.recent().take_while(|it| !matches!(it.event, Event::Elected(..)));
+    match name {
+        "follower" if since_election.any(|it| *it.event == Event::SteppedDown && it.node == server.id) => {
+            vec![word("stepped down").color(Color::Ink)]
+        }
+        "follower" if members::is_deciding(cluster, server) => vec![word("one vote")],
+        "follower" if cluster.focus == Focus::Membership => {
+            Vec::from_iter(configuration(cluster, server).map(word))
+        }
+        "follower" => {
             let is_alone = cluster.servers().all(|it| it.id == server.id || it.term() != server.term());
-            if is_alone { vec![term] } else { Vec::new() }
+            Vec::from_iter((is_alone && !is_waiting(cluster)).then_some(term))
         }
         _ if cluster.is_split() => Vec::new(),
-        _ if server.holds_lease() && seats.is_crowded => vec![lease(cluster, server)],
         _ if server.holds_lease() => vec![lease(cluster, server), term],
-        _ if seats.is_crowded && !(seats.shape == Shape::Hexagon && name == "leader") => vec![term],
-        Role::PreCandidate { .. } => vec![role],
-        _ => vec![role, term],
+        _ if cluster.focus == Focus::Membership || name == "pre-candidate" => vec![word(name)],
+        _ => vec![word(name), term],
     }
 }
 
-/// Draws the network links. A link is visible if a client, leader or candidate uses it. In a small cluster with no
-/// leader or candidate, all links between running members are visible.
-fn wires(drawing: &mut Drawing, cluster: Cluster<'_>) {
-    let is_active = |server: &Server| !matches!(server.role, Role::Follower { .. });
-    let is_idle = cluster.servers().count() <= 5 && !cluster.servers().any(is_active);
-    // The arrows of the votes that have just won an election stand out more without the other links.
-    let is_won = cluster.is_about_votes() && Tally::focal(cluster).is_some_and(|it| it.is_fresh(cluster));
-    let uses = |from: NodeId, to: NodeId| match &cluster.world.node(from).process {
-        Member::Client(client) => client.leader == to && client.requests.serial() > 0,
+/// Names the configuration that a follower uses, while the voters disagree about it.
+fn configuration(cluster: &Cluster<'_>, server: &Server) -> Option<&'static str> {
+    let [old, new] = &cluster.groups[..] else {
+        return cluster.groups.iter().all(|it| !it.is_used_by(server)).then_some("other config");
+    };
+    let is_agreed =
+        cluster.running().all(|it| is_outsider(cluster, it) || it.configuration == server.configuration);
+    match (old.is_used_by(server), new.is_used_by(server)) {
+        _ if old.disjoint.is_some() => None,
+        (true, true) => Some("uses both"),
+        (false, true) if !old.voters.has(server.id) => Some("added"),
+        _ if is_agreed => None,
+        (true, false) => Some("uses old"),
+        (false, true) => Some("uses new"),
+        (false, false) => Some("other config"),
+    }
+}
+
+/// Adds the network links, and marks a crashed leader until its successor is established. A link is visible if a waiting
+/// client, a leader, or the leading candidate uses it. In a small cluster of followers, all links are visible.
+pub(super) fn connect(drawing: &mut Drawing, cluster: &Cluster<'_>) {
+    let (world, tally) = (cluster.world, Tally::focal(cluster));
+    let is_idle = cluster.size() <= 5
+        && cluster.focus == Focus::Elections
+        && (is_waiting(cluster) || cluster.is_split());
+    // The votes that have just won an election stand out more without the other links.
+    let is_hidden =
+        cluster.view == View::Row || cluster.view == View::Votes && tally.is_some_and(|it| it.is_fresh);
+    let uses = |from: NodeId, to: NodeId| match &world.node(from).process {
+        _ if is_hidden => false,
+        Member::Client(client) => client.leader == to && client.requests.pending().is_some(),
         Member::Server(server) => {
-            (is_idle || is_active(server))
-                && cluster.world.is_up(from)
-                && cluster.world.is_up(to)
-                && server.configuration.members().has(to)
+            let is_leading = cluster.leader().is_some_and(|it| it.id == from);
+            let is_active =
+                server.is_leader() || !cluster.is_split() && tally.is_some_and(|it| it.server.id == from);
+            let is_serving = is_active && cluster.log.is_connected(from, to);
+            (is_idle || is_leading || is_serving) && server.configuration.members().has(to)
         }
     };
-    for a in cluster.world.servers() {
-        for b in cluster.world.ids().filter(|b| *b > a) {
-            drawing.wire(Wire::new(a, b).quiet(is_won || !uses(a, b) && !uses(b, a)));
+    for a in world.servers().filter(|a| world.is_up(*a)) {
+        for b in world.ids().filter(|b| *b > a && world.is_up(*b)) {
+            drawing.wire(Wire::new(a, b).quiet(!uses(a, b) && !uses(b, a)));
         }
+    }
+    let is_vacant = cluster.leader().is_none() || tally.is_some_and(|it| it.is_election() && it.is_fresh);
+    let mut leaders =
+        cluster.ghost.leaders().iter().rev().filter(|it| cluster.leader().is_none_or(|now| now.id != it.id));
+    if let Some(old) = leaders.next().and_then(|it| cluster.server(it.id))
+        && is_vacant
+        && old.is_leader()
+        && !world.is_up(old.id)
+        && cluster.focus != Focus::Membership
+        && !is_crowded(cluster)
+        && let Some(body) = drawing.area(old.id)
+    {
+        let words = Token::row([Token::icon(Icon::CROWN).scaled(75), Token::text("was leader").bold()]);
+        let side = if body.center().y < drawing.pick(100, 60) { Side::Left } else { Side::Above };
+        drawing.label(words.color(Color::Gray), body.grown(8), side);
     }
 }
 
-/// Draws the votes or acknowledgments that a server has received as arrows that converge on it.
-fn trace(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Server) {
-    let Some(tally) = Tally::of(cluster, server) else {
-        return;
-    };
-    let is_election = tally.kind == TallyKind::Votes;
-    let is_current = tally.is_fresh(cluster) || is_election && !tally.has_succeeded();
-    let is_rival = is_election && role_color(cluster, server) == Color::Red;
-    if !is_rival && (!is_current || cluster.is_deposed(server) || !cluster.ghost.breaches().is_empty()) {
-        return;
-    }
-    let (to, scale) = (seats.of(server.id).at, tokens::scale(cluster));
-    let color = if is_election { tokens::term_color(server.term()) } else { Color::Green };
-    for member in tally.members.without(server.id).iter() {
-        if !cluster.events.is_connected(member, server.id) {
-            continue;
-        }
-        let (from, margin) = (seats.of(member).at, seats.disc / 2 + drawing.pick(12, 10));
-        let (start, tip) = (from.step(to, margin), to.step(from, margin + 2));
-        let token = tally.token(member).scaled(scale).key(format!("trace {member} {}", server.id));
-        let gap = drawing.size_of(&token).0 / 2 + 3;
-        if start.distance(tip) < 2 * gap + 8 {
-            drawing.line(Line::new(start, tip).color(color).arrow());
-            continue;
-        }
-        let at = start.towards(tip, 440);
-        let line = |from, to| if is_election { Line::new(from, to).thick() } else { Line::new(from, to) };
-        drawing.line(line(start, at.step(start, gap)).color(color));
-        drawing.line(line(at.step(tip, gap), tip).color(color).arrow());
-        drawing.put(token, at);
-    }
-}
-
-fn lease(cluster: Cluster<'_>, server: &Server) -> Token {
+fn lease(cluster: &Cluster<'_>, server: &Server) -> Token {
     let timers = server.leader().into_iter().flat_map(|it| it.leases.0).zip([Timer::Lease, Timer::NextLease]);
     let confirmed = timers.filter(|(round, _)| round.is_some_and(|round| round <= server.confirmed_round()));
     let countdowns =
-        confirmed.filter_map(|(_, timer)| cluster.events.countdown(server.id, place_of::<Member>(timer)));
+        confirmed.filter_map(|(_, timer)| cluster.log.countdown(server.id, place_of::<Member>(timer)));
     let (left, total) = countdowns.max().unwrap_or_default();
     Token::row([Token::gauge(left, total, "").scaled(85), Token::text("lease").bold()])
 }
 
-fn client(cluster: Cluster<'_>, seats: &Seats, id: NodeId) -> Actor {
-    let size = seats.disc * 80 / 100;
-    let actor = Actor::new(id, Silhouette::Person, seats.of(id).at).size((size, size));
+fn client(cluster: &Cluster<'_>, id: NodeId, size: i64) -> Actor {
+    let actor = Actor::of(id, Silhouette::Person).size((size, size));
     let Some((request, status, color)) = latest_request(cluster, id) else { return actor.faded(true) };
     let status = Token::text(status).bold().color(color);
-    // Omit the request if space is tight. Also omit it if there is only one client, because the request is then already
-    // clear from the messages and logs.
-    if seats.is_crowded || seats.count() == cluster.servers().count() + 1 {
+    if cluster.world.nodes().len() > 5 {
         return actor.status(status);
     }
-    let request = Token::chip(request).style(Style::Outline);
-    actor.status(Token::row([request, status]))
+    actor.status(Token::row([Token::chip(request).style(Style::Outline), status]))
 }
 
-/// Returns a client's latest request, the request's status, and the color of that status.
-pub(super) fn latest_request(cluster: Cluster<'_>, id: NodeId) -> Option<(String, String, Color)> {
+/// A client's latest request, the request's status, and the color of that status.
+pub(super) fn latest_request(cluster: &Cluster<'_>, id: NodeId) -> Option<(String, String, Color)> {
     let client = cluster.world.node(id).process.client()?;
     let mut operations = cluster.ghost.operations().operations().iter().enumerate();
     let (number, latest) = operations.rfind(|(_, operation)| operation.process == u32::from(id.0))?;
-    let response = cluster.events.facts_of(facts::RESPONSE).rfind(|fact| fact.node == id);
+    let answer = cluster.events().find(|it| it.node == id);
     let mut in_flight = cluster.world.flights().iter().filter(|flight| flight.to == id);
-    let is_lost = response.is_some_and(|fact| fact.number(0) == u64::from(client.requests.serial()))
+    let is_lost = answer.is_some_and(|it| *it.event == Event::Answered(client.requests.serial()))
         && !in_flight.any(|it| matches!(it.message, Message::Response { .. }));
     let is_stale = latest.kind == Kind::Read
         && cluster.ghost.breach(Property::Linearizability) == Some(Breach::Unexplained { operation: number });

@@ -1,151 +1,102 @@
-//! Draws a membership change: the servers in a row, with their logs, beside a band for each configuration.
+//! A membership change in a small cluster: the servers in a row, above their logs and a band for each configuration.
 
-use super::members::{self, Group};
-use super::phrase::Phrase;
-use super::rivals::Election;
-use super::{Cluster, description, majorities, ring, strip, traffic, units};
-use crate::demos::raft::config::Transition;
-use crate::demos::raft::configuration::Servers;
-use crate::demos::raft::figures::ELECTION;
-use crate::demos::raft::message::Message;
-use crate::demos::raft::server::{Role, Server};
-use crate::scene::drawing::{Actor, Color, Drawing, Icon, Point, Side, Silhouette, Token, Transit, Wire};
+use super::headline::Headline;
+use super::{Cluster, logs, majorities, members, ring, tokens};
+use crate::demos::raft::log::{LogIndex, Payload, count};
+use crate::demos::raft::server::Server;
+use crate::scene::drawing::{Align, Color, Drawing, Part, Side, Style, Token, parts};
 use crate::sim::NodeId;
 
-/// The positions of the servers: a row in a wide drawing, and a column in a narrow one.
-pub(super) struct Row {
-    /// The servers in the order in which they are drawn.
-    pub(super) order: Vec<NodeId>,
-    /// The distance between neighbors.
-    pub(super) pitch: i64,
-    first: Point,
-    is_wide: bool,
-}
+/// The maximum number of log entries that are drawn.
+const WINDOW: u32 = 6;
 
-impl Row {
-    /// Places S1 between the other original servers and the later ones, because the guided runs keep it in both
-    /// configurations, which then cover neighboring positions.
-    pub(super) fn new(drawing: &Drawing, cluster: Cluster<'_>) -> Self {
-        let mut order: Vec<NodeId> = cluster.world.servers().collect();
-        let count = units(order.len());
-        order[..if count > 3 { 3 } else { 2 }].rotate_left(1);
-        let pitch = drawing.pick((580 / (count - 1).max(1)).min(176), (380 / count).min(100));
-        let reach = pitch * (count - 1) / 2;
-        let first = drawing.pick((if count > 4 { 414 } else { 440 } - reach, 86), (76, 204 - reach)).into();
-        Self { order, pitch, first, is_wide: drawing.pick(true, false) }
-    }
-
-    fn place(&self, id: NodeId) -> i64 {
-        units(self.order.iter().position(|it| *it == id).unwrap_or_default())
-    }
-
-    /// Returns the center of a server.
-    pub(super) fn at(&self, id: NodeId) -> Point {
-        let along = self.pitch * self.place(id);
-        if self.is_wide { self.first.offset(along, 0) } else { self.first.offset(0, along) }
-    }
-
-    /// Returns the first and last position of each run of neighbors among these servers.
-    pub(super) fn runs(&self, servers: Servers) -> Vec<(Point, Point)> {
-        let runs = self.order.split(|id| !servers.has(*id));
-        runs.filter_map(|run| Some((self.at(*run.first()?), self.at(*run.last()?)))).collect()
-    }
-
-    fn disc(&self) -> i64 {
-        if self.is_wide { (self.pitch / 2).min(76) } else { (self.pitch - 20).min(44) }
-    }
-
-    /// Returns the wire between two servers, which bends around the servers between them.
-    fn wire(&self, a: NodeId, b: NodeId) -> Wire {
-        let (wire, apart) = (Wire::new(a, b).quiet(true), self.place(b) - self.place(a));
-        let edge = -self.disc() / 2 - 4;
-        let (dx, dy, bend) = match self.is_wide {
-            true if apart.abs() == 1 => return wire,
-            true => (0, edge, -26 * apart.signum()),
-            false => (edge, 0, (16 * apart).clamp(-40, 40)),
-        };
-        wire.ends(self.at(a).offset(dx, dy), self.at(b).offset(dx, dy)).bend(bend)
-    }
-}
-
-/// Draws the whole scene, including its messages and its description.
-pub(super) fn draw<'a>(
-    drawing: &mut Drawing,
-    cluster: Cluster<'a>,
-    messages: impl Iterator<Item = Transit<'a, Message>>,
-) {
-    let (row, groups) = (Row::new(drawing, cluster), members::groups(cluster));
-    let election = Election::of(cluster, &groups);
-    for server in cluster.servers().filter(|it| !is_absent(cluster, it)) {
-        drawing.actor(actor(drawing, &row, &groups, server, &election));
-        // In an election, a log matters only for its configuration, which the server's color shows.
-        if !election.is_contest {
-            strip::draw(drawing, cluster, &row, &groups, server);
-        }
-        for other in cluster.world.servers().filter(|other| *other > server.id) {
-            drawing.wire(row.wire(server.id, other));
-        }
-    }
-    // A partition between neighbors in the row is a straight wall.
-    for pair in row.order.windows(2).filter(|it| !cluster.events.is_connected(it[0], it[1])) {
-        let middle = row.at(pair[0]).towards(row.at(pair[1]), 500);
-        let [from, to] =
-            drawing.pick([(0, -78), (0, 48)], [(-72, 0), (28, 0)]).map(|(x, y)| middle.offset(x, y));
-        drawing.suggest_wall(from, to);
-    }
-    majorities::draw(drawing, &election, &row, &groups);
-    if election.is_contest {
-        drawing.describe(election.summary());
-    } else if let Some(phrase) = Phrase::of(cluster) {
-        phrase.line(drawing, drawing.pick((440, 402), (180, 424)).into(), drawing.pick(115, 100));
-    }
-    let others: Vec<_> = messages.filter(|it| !election.trace(drawing, it)).collect();
-    traffic::draw(drawing, cluster, others.into_iter());
-    description::describe(drawing, cluster, &groups);
-}
-
-/// Returns whether the server is a spare that has taken no part in the run, and is therefore not drawn.
-fn is_absent(cluster: Cluster<'_>, server: &Server) -> bool {
-    let is_spare = server.id.0 > 3 && server.config.transition == Transition::SingleServer;
-    is_spare && role(cluster, server) == "standby" && !cluster.events.is_involved(server.id)
-}
-
-/// Returns the name of a server's role. A server is joining if only the leader knows that it is a member.
-fn role(cluster: Cluster<'_>, server: &Server) -> &'static str {
-    let is_invited = cluster.leader().is_some_and(|it| it.configuration.members().has(server.id));
-    match ring::role_name(cluster, server) {
-        "standby" if is_invited => "joining",
-        name => name,
-    }
-}
-
-/// Returns a server in the color of the configuration that it uses.
-fn actor(drawing: &Drawing, row: &Row, groups: &[Group], server: &Server, election: &Election<'_>) -> Actor {
-    let (cluster, is_deciding) = (election.cluster, election.is_deciding(server));
-    let role = role(cluster, server);
-    let is_idle = matches!(role, "removed" | "standby");
-    let color = match server.role {
-        Role::Leader(_) => ring::role_color(cluster, server),
-        _ if is_deciding => Color::Ink,
-        _ if is_idle || !server.configuration.electors().has(server.id) => Color::Gray,
-        _ => members::color(groups, server.configuration.voters),
+pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>) {
+    // S1 stands between the other original servers and the later ones, because the guided runs keep it in both
+    // configurations, which then cover neighboring positions.
+    let mut servers: Vec<&Server> = cluster.servers().collect();
+    servers[..if cluster.size() > 3 { 3 } else { 2 }].rotate_left(1);
+    let row = |height: i64, slot: &dyn Fn(&Server) -> Part| {
+        let cells = servers.iter().map(|server| slot(server).min_size((0, height)));
+        Part::row(parts![
+            Part::space().min_size((72, 0)),
+            Part::row(cells).evenly().gap(0).grow(1),
+            Part::space().min_size((108, 0))
+        ])
+        .gap(0)
     };
-    let is_timed = cluster.running().all(|it| matches!(it.role, Role::Follower { .. }));
-    let actor = Actor::new(server.id, Silhouette::Disc, row.at(server.id))
-        .size((row.disc(), row.disc()))
-        .color(color)
-        .filled(!matches!(server.role, Role::Follower { .. }))
-        .dashed(is_idle || !server.configuration.electors().has(server.id))
-        .faded(is_idle)
-        .timer(cluster.events.countdown(server.id, ELECTION).filter(|_| is_timed))
-        .caption(drawing.pick(Side::Below, Side::Right));
-    let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
-    match role {
-        "follower" if !server.config.first_configuration.voters.has(server.id) => {
-            actor.icon(Icon::PLUS).status(Token::text("added").bold().color(color))
+    let (is_contest, bands) = (members::is_contest(cluster), majorities::bands(cluster));
+    let disc = if cluster.size() > 4 { 62 } else { 74 };
+    let actors = row(0, &|server| ring::server(drawing, cluster, server, disc).into()).padding(0, 4);
+    // In a contest, a log matters only for its configuration, which the server's color shows.
+    let strips = row(48, &|server| {
+        Part::from((!is_contest).then(|| strip(cluster, server))).named(logs::cell(server.id, "log"))
+    });
+    let slots = bands.iter().map(|band| {
+        row(74, &|server| Part::stack(band.slot(server.id, 190)).named(logs::cell(server.id, band.name())))
+    });
+    let headline = Part::from(Headline::of(cluster).filter(|_| !is_contest).map(|it| it.line(drawing)));
+    // The space above the servers is for the messages that pass between distant ones.
+    let rows = parts![
+        Part::space().min_size((0, 40)),
+        actors,
+        strips,
+        Part::column(slots).gap(if is_contest { 22 } else { 8 }).grow(1),
+        headline.min_size((0, 42))
+    ];
+    drawing.arrange(Part::column(rows).gap(0));
+
+    let order: Vec<NodeId> = servers.iter().map(|server| server.id).collect();
+    let inset = (660 / cluster.size() - 100) / 2;
+    for band in &bands {
+        if let Some(extent) = band.outline(drawing, &order, (inset, 2)) {
+            let (center, area) = (extent.center().y, extent.grown(12));
+            drawing.put(band.title().align(Align::End), (area.x, center));
+            drawing.put(band.verdict().align(Align::Start), (area.right(), center));
         }
-        "follower" if !is_deciding => actor,
-        "follower" => actor.status(Token::text("one vote").bold().color(Color::Ink)),
-        _ => actor.status(Token::text(role).bold().color(color)),
     }
+    for server in servers.iter().filter(|it| members::is_deciding(cluster, it)) {
+        let cells = bands.iter().filter_map(|band| drawing.area(logs::cell(server.id, band.name())));
+        if let Some(body) = drawing.area(server.id) {
+            let bottom = cells.map(|it| it.bottom()).max().unwrap_or(body.bottom());
+            let mut column = body.grown(14);
+            (column.y, column.height) = (column.y - 24, bottom + 32 - column.y);
+            drawing.region(column, Color::Ink, Style::Soft);
+            drawing.label(Token::text("shared").bold(), body.grown(6), Side::Above);
+        }
+    }
+    if let Some(first) =
+        drawing.area(logs::cell(order[0], "log")).filter(|_| !is_contest && cluster.last_index().0 > 0)
+    {
+        drawing.put(Token::note("log").align(Align::End), (first.x + inset - 20, first.y + 12));
+    }
+}
+
+/// The end of a server's log as small squares, in which configuration entries are colored. A note names the leader's
+/// configuration entry, or says what the squares omit.
+fn strip(cluster: &Cluster<'_>, server: &Server) -> Part {
+    let (log, last) = (server.log(), server.log().last_index().0);
+    let square = |index| Some(tokens::square(cluster, LogIndex(index), log.get(LogIndex(index))?));
+    let name =
+        log.get(server.configuration_index).filter(|_| cluster.leader().is_none_or(|it| it.id == server.id));
+    let (squares, note) = match (tokens::snapshot(cluster, server), name) {
+        (Some(snapshot), _) => {
+            let rest = log.entries().len();
+            (vec![snapshot.scaled(90)], (rest > 0).then(|| Token::note(format!("and {}", count(rest)))))
+        }
+        _ if last == 0 => (Vec::from_iter((cluster.last_index().0 > 0).then(|| Token::note("empty"))), None),
+        _ if last > WINDOW => {
+            let squares = [Token::note("…")].into_iter().chain((last + 2 - WINDOW..=last).filter_map(square));
+            (squares.collect(), Some(Token::note(count(last as usize))))
+        }
+        (None, name) => {
+            let name = name.and_then(|entry| {
+                let Payload::Configuration(configuration) = entry.payload else { return None };
+                let text = Token::text(tokens::entry_label(server, server.configuration_index, entry));
+                Some(text.bold().color(members::color(cluster, configuration)))
+            });
+            ((1..=last).filter_map(square).collect(), name)
+        }
+    };
+    let squares = Part::row(squares).gap(3).min_size((0, 26)).held_by(server.id);
+    Part::column(parts![squares, note]).gap(0).align(Align::Center, Align::Start)
 }

@@ -1,153 +1,163 @@
 //! The votes or acknowledgments that a candidate or leader has collected toward a majority.
 
-use super::{Cluster, Focus, facts, tokens};
+use super::{Cluster, Event, Focus, View, set};
+use crate::check::linearizability;
 use crate::demos::raft::configuration::Servers;
+use crate::demos::raft::log::Payload;
 use crate::demos::raft::server::{Progress, Role, Server};
-use crate::scene::drawing::Token;
 use crate::sim::NodeId;
 
-/// The kind of response that a server is collecting.
+/// What a tally counts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
     PreVotes,
     Votes,
     /// Acknowledgments of the leader's last entry.
+    Acknowledgments,
+    /// Copies of the leader's last entry, after it was committed.
     Copies,
     /// Responses to the heartbeats that confirm leadership for a pending read.
-    Heartbeats,
+    Confirmations,
 }
 
+#[derive(Clone, Copy)]
 pub(super) struct Tally<'a> {
     pub(super) server: &'a Server,
     pub(super) kind: Kind,
-    /// The voters that the server has heard from, including itself.
+    /// The voters that are counted, which may include the server itself.
     pub(super) members: Servers,
+    /// Whether the candidate was elected or the entry is committed. A majority alone doesn't commit an entry from an
+    /// earlier term.
+    pub(super) has_succeeded: bool,
+    /// Whether the success is [fresh](Cluster::is_fresh).
+    pub(super) is_fresh: bool,
 }
 
-/// Returns the voters whose replication progress meets `condition`, counting the leader itself if it is a voter.
+/// The leader and the servers whose replication progress meets `condition`.
 pub(super) fn confirmed_by(server: &Server, condition: impl Fn(&Progress) -> bool) -> Servers {
-    let has_confirmed = |id: &NodeId| {
-        *id == server.id || server.leader().is_some_and(|it| condition(&it.progress[id.index()]))
-    };
-    server.configuration.electors().iter().filter(has_confirmed).fold(Servers::NONE, Servers::with)
+    let progress = server.leader().into_iter().flat_map(|it| it.progress.iter().zip(0..));
+    set(progress.filter(|(it, _)| condition(it)).map(|(_, id)| NodeId(id))).with(server.id)
 }
 
 impl<'a> Tally<'a> {
-    /// Returns the votes or acknowledgments that a server is currently collecting, or else those of its latest election
-    /// or commit. Returns `None` for a follower, or if there is nothing to show.
-    pub(super) fn of(cluster: Cluster<'_>, server: &'a Server) -> Option<Self> {
-        let tally = |kind, members| Some(Self { server, kind, members });
+    fn open(server: &'a Server, kind: Kind, members: Servers) -> Self {
+        let members = members.and(server.configuration.electors());
+        Self { server, kind, members, has_succeeded: false, is_fresh: false }
+    }
+
+    /// What a server is collecting, or else what it collected for its latest election or commit. `None` for a follower,
+    /// or if there is nothing to show.
+    pub(super) fn of(cluster: &Cluster<'_>, server: &'a Server) -> Option<Self> {
         let leader = match &server.role {
             Role::Follower { .. } => return None,
-            Role::PreCandidate { votes } => return tally(Kind::PreVotes, *votes),
-            Role::Candidate { votes } => return tally(Kind::Votes, *votes),
+            Role::PreCandidate { votes } => return Some(Self::open(server, Kind::PreVotes, *votes)),
+            Role::Candidate { votes } => return Some(Self::open(server, Kind::Votes, *votes)),
             Role::Leader(leader) => leader,
         };
-        if let Some(read) = leader.reads.first() {
-            return tally(Kind::Heartbeats, confirmed_by(server, |it| it.round >= read.round));
+        let requests = cluster.world.nodes().iter().filter_map(|it| it.process.client()?.requests.pending());
+        let is_awaited = { requests }.any(|it| it.kind == linearizability::Kind::Read);
+        if let Some(read) = leader.reads.first().filter(|_| is_awaited) {
+            let members = confirmed_by(server, |it| it.round >= read.round);
+            return Some(Self::open(server, Kind::Confirmations, members));
         }
-        let latest = |kind| {
-            let fact = cluster.events.facts_of(kind).rfind(|fact| fact.node == server.id)?;
-            (facts::term_in(fact) == server.term()).then(|| facts::servers_in(fact, 1))
-        };
+        if cluster.view == View::Votes {
+            return Self::election(cluster, server);
+        }
+        Self::replication(cluster, server, server.log().last_index() >= leader.first_index).or_else(|| {
+            // Beside the logs, a past election matters only while it is recent and they differ.
+            let last = server.log().last_index();
+            let is_level = cluster.last_index() == last
+                && i64::from(cluster.holders(server, last).count()) == cluster.size();
+            let is_subject = cluster.focus == Focus::Elections || server.term().0 > 1 && !is_level;
+            Self::election(cluster, server).filter(|it| is_subject && it.is_recent(cluster))
+        })
+    }
+
+    fn election(cluster: &Cluster<'_>, server: &'a Server) -> Option<Self> {
+        cluster.events().find_map(|it| match *it.event {
+            Event::Elected(term, voters) if (it.node, term) == (server.id, server.term()) => Some(Self {
+                has_succeeded: true,
+                is_fresh: cluster.is_fresh(it),
+                ..Self::open(server, Kind::Votes, voters)
+            }),
+            _ => None,
+        })
+    }
+
+    /// The progress of the leader's last entry. An entry from an earlier term is counted only while it is uncommitted.
+    fn replication(cluster: &Cluster<'_>, server: &'a Server, is_own: bool) -> Option<Self> {
         let last = server.log().last_index();
-        let copies = confirmed_by(server, |it| it.match_index >= last);
-        let is_replicating = last >= leader.first_index || copies.count() > 1 && last > server.commit_index;
-        let commit = latest(facts::COMMITTED);
-        if cluster.is_about_votes() || !is_replicating && commit.is_none() {
-            // Show an election's votes only until the next write. Outside the election demo, don't show the votes of
-            // the first term at all, nor those of an election that affects no client and no entry.
-            let is_recent = cluster.since_last_append(facts::ELECTED).next().is_some();
-            let is_prelude = cluster.focus == Focus::Clients
-                && cluster.ghost.operations().operations().iter().all(|it| it.returned.is_some())
-                && cluster.holders(server, last).count() as usize == cluster.servers().count()
-                && cluster.last_index() == last
-                && (cluster.world.ids().all(|id| cluster.events.is_connected(id, server.id))
-                    || cluster.is_cut_since_election());
-            let is_subject =
-                is_recent && (cluster.focus == Focus::Elections || server.term().0 > 1 && !is_prelude);
-            return tally(Kind::Votes, latest(facts::ELECTED).filter(|_| is_subject)?);
+        let acknowledged =
+            Self::open(server, Kind::Acknowledgments, confirmed_by(server, |it| it.match_index >= last));
+        if server.log().get(last).is_some_and(|entry| !cluster.is_committed(last, entry)) {
+            return (is_own || acknowledged.members.count() > 1).then_some(acknowledged);
         }
-        match commit {
-            Some(majority) if last == server.commit_index => tally(Kind::Copies, majority),
-            _ => tally(Kind::Copies, copies),
-        }
+        let commit = cluster.events().take_while(|it| cluster.is_fresh(*it)).find_map(|it| match *it.event {
+            Event::Committed { index, holders, .. } if (it.node, index) == (server.id, last) => Some(holders),
+            _ => None,
+        });
+        let tally = match commit.filter(|_| cluster.focus == Focus::Clients) {
+            Some(holders) => Self::open(server, Kind::Acknowledgments, holders),
+            None => Self::open(server, Kind::Copies, cluster.holders(server, last)),
+        };
+        (is_own || commit.is_some()).then_some(Self {
+            has_succeeded: true,
+            is_fresh: commit.is_some(),
+            ..tally
+        })
     }
 
-    /// Returns the tally that the scene emphasizes: that of a pending read if there is one, and otherwise the leading
-    /// tally of the latest term.
-    pub(super) fn focal(cluster: Cluster<'a>) -> Option<Self> {
-        let rank = |server: &&Server| {
-            let is_reading = server.leader().is_some_and(|leader| !leader.reads.is_empty());
-            let is_polling = matches!(server.role, Role::PreCandidate { .. });
-            let term = server.term().0 + u32::from(is_polling);
-            let count = Tally::of(cluster, server).map(|it| it.members.count());
-            (is_reading, term, server.is_leader(), !is_polling, count)
-        };
+    /// The acknowledgments that have just committed a joint configuration, which the leader replaced in the same step.
+    pub(super) fn joint_commit(cluster: &Cluster<'a>) -> Option<Self> {
+        let server = cluster.leader()?;
+        let mut fresh = cluster.events().take_while(|it| cluster.is_fresh(*it));
+        let (index, members) = fresh.find_map(|it| match *it.event {
+            Event::Committed { term, index, holders } if term == server.term() => Some((index, holders)),
+            _ => None,
+        })?;
+        matches!(server.log().get(index)?.payload, Payload::Configuration(it) if it.is_joint()).then_some(
+            Self { server, kind: Kind::Acknowledgments, members, has_succeeded: true, is_fresh: true },
+        )
+    }
+
+    /// The tally that the scene emphasizes: that of a pending read, or else the leading tally of the latest term. Beside
+    /// the logs, a leader that can commit outranks a candidate that can't reach its followers.
+    pub(super) fn focal(cluster: &Cluster<'a>) -> Option<Self> {
         let active = cluster.running().filter(|server| !matches!(server.role, Role::Follower { .. }));
-        Self::of(cluster, active.max_by_key(rank)?)
+        let ranked = active.filter_map(|server| {
+            let tally = Self::of(cluster, server);
+            let is_reading = tally.is_some_and(|it| it.kind == Kind::Confirmations);
+            let is_polling = matches!(server.role, Role::PreCandidate { .. });
+            let is_serving = cluster.view != View::Votes && cluster.is_healthy_leader(server);
+            let (term, count) = (server.term().0 + u32::from(is_polling), tally.map(|it| it.members.count()));
+            let rank = (is_reading, is_serving, term, server.is_leader(), !is_polling, count);
+            (is_reading || !server.is_leader() || !cluster.is_deposed(server)).then_some((rank, tally))
+        });
+        ranked.max_by_key(|(rank, _)| *rank)?.1
     }
 
-    /// Returns whether the election or commit succeeded within the last half of a heartbeat interval. Until the next
-    /// heartbeats are due, the links have room to show the responses.
-    pub(super) fn is_fresh(&self, cluster: Cluster<'_>) -> bool {
-        let kind = if self.kind == Kind::Votes { facts::ELECTED } else { facts::COMMITTED };
-        let fact = cluster.events.facts_of(kind).rfind(|fact| fact.node == self.server.id);
-        let limit = self.server.config.heartbeat_interval / 2;
-        self.has_succeeded() && fact.is_some_and(|it| cluster.events.now().saturating_sub(it.at.0) <= limit)
+    /// Whether an election is in progress or was won [recently](Cluster::recent).
+    pub(super) fn is_recent(&self, cluster: &Cluster<'_>) -> bool {
+        !self.has_succeeded || cluster.recent().any(|it| matches!(it.event, Event::Elected(..)))
     }
 
-    /// Returns whether this tally counts votes for the server whose election timer expired first in this term.
-    pub(super) fn timed_out_first(&self, cluster: Cluster<'_>) -> bool {
-        let mut timeouts = cluster.events.facts_of(facts::TIMED_OUT);
-        let first = timeouts.find(|fact| facts::term_in(fact) == self.server.term());
-        self.kind == Kind::Votes && first.is_some_and(|fact| fact.node == self.server.id)
+    pub(super) fn is_election(&self) -> bool {
+        matches!(self.kind, Kind::Votes | Kind::PreVotes)
     }
 
-    /// Returns the servers to include in the displayed count. For a committed entry, these are all voters that store
-    /// it, except while the scene shows the acknowledgments of a client's write. Otherwise, they are the servers that
-    /// have responded.
-    pub(super) fn counted(&self, cluster: Cluster<'_>) -> Servers {
-        let is_traced = cluster.focus == Focus::Clients && self.is_fresh(cluster);
-        if self.kind == Kind::Copies && self.has_succeeded() && !is_traced {
-            cluster.holders(self.server, self.server.log().last_index()).and(self.voters())
-        } else {
-            self.members
-        }
+    /// The count, such as `2 of 5`.
+    pub(super) fn count(&self) -> String {
+        format!("{} of {}", self.members.count(), self.server.configuration.electors().count())
     }
 
-    /// Returns all servers that are eligible to count toward the tally.
-    pub(super) fn voters(&self) -> Servers {
-        self.server.configuration.electors().or(self.members)
-    }
-
-    /// Returns whether the candidate has been elected or the entry has been committed. A majority alone doesn't commit
-    /// an entry from an earlier term.
-    pub(super) fn has_succeeded(&self) -> bool {
+    /// The words that follow the count, and say what it counts.
+    pub(super) fn unit(&self) -> &'static str {
         match self.kind {
-            Kind::Votes => self.server.is_leader(),
-            Kind::Copies => self.server.commit_index == self.server.log().last_index(),
-            Kind::PreVotes | Kind::Heartbeats => false,
-        }
-    }
-
-    /// Returns a label such as `2 of 5 votes`.
-    pub(super) fn label(&self) -> String {
-        let noun = match self.kind {
-            Kind::PreVotes => return "pre-votes".to_owned(),
+            Kind::PreVotes => "pre-votes",
             Kind::Votes => "votes",
-            Kind::Copies | Kind::Heartbeats => "confirmed",
-        };
-        format!("{} of {} {noun}", self.members.count(), self.voters().count())
-    }
-
-    /// Returns the icon that represents a member's vote or acknowledgment.
-    pub(super) fn token(&self, member: NodeId) -> Token {
-        match self.kind {
-            Kind::PreVotes => tokens::pre_vote(member),
-            Kind::Votes => tokens::vote(member, self.server.term()),
-            Kind::Copies => tokens::acknowledgment(member).scaled(92),
-            Kind::Heartbeats => tokens::heartbeat().key(format!("heartbeat {member}")),
+            Kind::Acknowledgments => "acknowledged",
+            Kind::Copies => "store the entry",
+            Kind::Confirmations => "confirmed",
         }
     }
 }

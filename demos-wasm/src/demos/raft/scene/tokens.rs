@@ -1,11 +1,10 @@
 //! Icons and labels for votes, acknowledgments and log entries. Each looks the same in flight as it does at a server.
 
-use super::{Cluster, Focus};
+use super::{Cluster, Event, Focus, View, members};
 use crate::demos::raft::asks::X;
 use crate::demos::raft::configuration::Servers;
 use crate::demos::raft::log::{Entry, LogIndex, Payload, Term};
 use crate::demos::raft::server::Server;
-use crate::demos::raft::snapshot::Snapshot;
 use crate::demos::raft::view::label;
 use crate::scene::drawing::{Color, Icon, Style, Token};
 use crate::sim::NodeId;
@@ -24,64 +23,72 @@ pub(super) fn term_color(term: Term) -> Color {
     }
 }
 
-/// Returns the scale of the vote and acknowledgment icons, in percent.
-pub(super) fn scale(cluster: Cluster<'_>) -> i64 {
-    match cluster.focus {
-        _ if cluster.world.nodes().len() > 5 => 100,
-        Focus::Elections => 130,
-        _ => 110,
+/// The color of a candidate and its votes: that of its configuration in a membership scene, and otherwise that of its term.
+pub(super) fn candidate_color(cluster: &Cluster<'_>, candidate: &Server) -> Color {
+    if cluster.focus == Focus::Membership {
+        members::color(cluster, candidate.configuration)
+    } else {
+        term_color(candidate.term())
     }
 }
 
-/// Returns the clock badge that marks the server whose election timer expired first.
-pub(super) fn timeout(term: Term) -> Token {
-    Token::badge(Icon::CLOCK).color(term_color(term))
+pub(super) fn vote(cluster: &Cluster<'_>, voter: NodeId, candidate: &Server) -> Token {
+    Token::icon(BALLOT)
+        .color(candidate_color(cluster, candidate))
+        .key(format!("vote {voter} {}", candidate.term()))
 }
 
-pub(super) fn vote(voter: NodeId, term: Term) -> Token {
-    Token::icon(BALLOT).color(term_color(term)).key(format!("vote {voter} {term}"))
-}
-
-/// Returns the icon for a pre-vote. It is drawn as an outline, because a pre-vote is not binding.
+/// A pre-vote is an outline, because it is not binding.
 pub(super) fn pre_vote(voter: NodeId) -> Token {
     Token::icon(BALLOT).color(Color::Gray).style(Style::Outline).key(format!("pre-vote {voter}"))
-}
-
-pub(super) fn acknowledgment(follower: NodeId) -> Token {
-    Token::badge(Icon::CHECK).color(Color::Green).key(format!("ack {follower}"))
 }
 
 pub(super) fn heartbeat() -> Token {
     Token::icon(Icon::HEART).color(Color::Teal)
 }
 
-pub(super) fn snapshot(snapshot: &Snapshot) -> Token {
-    Token::chip(format!("snapshot x={}", snapshot.store.value(X).0)).color(Color::Gray).key("snapshot")
+/// A server's snapshot, which glows if the server has just installed it.
+pub(super) fn snapshot(cluster: &Cluster<'_>, server: &Server) -> Option<Token> {
+    let value = server.log().snapshot()?.store.value(X).0;
+    let is_new = cluster.recent().any(|it| *it.event == Event::Installed && it.node == server.id);
+    let is_roomy = cluster.view == View::Row || cluster.size() <= 3;
+    let text = if is_roomy { format!("snapshot x={value}") } else { "snapshot".to_owned() };
+    Some(Token::chip(text).color(Color::Gray).key("snapshot").highlighted(is_new))
 }
 
-/// Returns the labeled box for a log entry that `server` stores or sends.
-pub(super) fn entry(cluster: Cluster<'_>, server: &Server, index: LogIndex, entry: &Entry) -> Token {
+/// The labeled box for a log entry that `server` stores or sends.
+pub(super) fn entry(cluster: &Cluster<'_>, server: &Server, index: LogIndex, entry: &Entry) -> Token {
     let text = if cluster.focus == Focus::Terms {
         entry.term.to_string()
     } else {
         entry_label(server, index, entry)
     };
-    labeled_entry(cluster, text, index, entry)
+    styled(cluster, Token::chip(text), index, entry)
 }
 
-pub(super) fn labeled_entry(cluster: Cluster<'_>, text: String, index: LogIndex, entry: &Entry) -> Token {
-    Token::chip(text)
-        .color(term_color(entry.term))
-        .style(entry_style(cluster, index, entry))
-        .key(format!("entry {index} {}", entry.term))
+/// A log entry without its label.
+pub(super) fn square(cluster: &Cluster<'_>, index: LogIndex, entry: &Entry) -> Token {
+    styled(cluster, Token::block(17, 20), index, entry)
 }
 
-pub(super) fn entry_style(cluster: Cluster<'_>, index: LogIndex, entry: &Entry) -> Style {
-    match cluster.focus {
-        _ if cluster.is_committed(index, entry) => Style::Solid,
+/// Gives a token the color and the style of a log entry.
+pub(super) fn styled(cluster: &Cluster<'_>, token: Token, index: LogIndex, entry: &Entry) -> Token {
+    let style = if cluster.is_committed(index, entry) {
+        Style::Solid
+    } else if cluster.focus == Focus::Terms || cluster.view == View::Row {
         // Dashes would blur entries that are this small.
-        Focus::Terms | Focus::Membership => Style::Outline,
-        _ => Style::Dashed,
+        Style::Outline
+    } else {
+        Style::Dashed
+    };
+    token.color(entry_color(cluster, entry)).style(style).key(format!("entry {index} {}", entry.term))
+}
+
+pub(super) fn entry_color(cluster: &Cluster<'_>, entry: &Entry) -> Color {
+    match entry.payload {
+        _ if cluster.focus != Focus::Membership => term_color(entry.term),
+        Payload::Configuration(configuration) => members::color(cluster, configuration),
+        _ => Color::Gray,
     }
 }
 
@@ -93,7 +100,7 @@ pub(super) fn entry_label(server: &Server, index: LogIndex, entry: &Entry) -> St
     if new.is_joint() {
         "old+new".to_owned()
     } else if old.is_joint() {
-        "new".to_owned()
+        "new only".to_owned()
     } else if let Some(id) = first(new.voters.except(old.voters)) {
         format!("{} {id}", if old.learners.has(id) { "promote" } else { "add" })
     } else if let Some(id) = first(old.members().except(new.members())) {

@@ -1,210 +1,302 @@
-//! Draws the payload of each message. Routine messages are drawn as dots, and only while no other message is in flight.
+//! Selects the messages to show, and their payloads. Routine messages are dots, and appear only while nothing else moves.
 
 use super::tally::{Kind, Tally};
-use super::{Cluster, Focus, facts, members, ring, tokens};
+use super::{Cluster, Event, Focus, View, members, ring, tokens};
 use crate::check::linearizability::Outcome;
-use crate::demos::raft::log::{Payload, count};
+use crate::demos::raft::log::count;
 use crate::demos::raft::message::{Agreement, Entries, Message};
 use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::view::{operation_label, outcome_label};
 use crate::scene::drawing::{Color, Drawing, Fate, Icon, Style, Token, Transit};
 use crate::sim::LinkFault;
 
+type Sent<'a> = Transit<'a, Message>;
+
+struct Traffic<'a> {
+    cluster: &'a Cluster<'a>,
+    focal: Option<Tally<'a>>,
+    is_contest: bool,
+    /// Whether the links are too short for labeled entries and for messages that have ended.
+    is_tight: bool,
+    /// The size of the icons, in percent.
+    scale: i64,
+}
+
 pub(super) fn draw<'a>(
     drawing: &mut Drawing,
-    cluster: Cluster<'a>,
-    messages: impl Iterator<Item = Transit<'a, Message>>,
+    cluster: &Cluster<'a>,
+    messages: impl Iterator<Item = Sent<'a>>,
 ) {
-    let messages: Vec<_> = messages.collect();
-    let is_flying = |transit: &&Transit<'_, Message>| matches!(transit.fate, Fate::InFlight(_));
-    let is_busy =
-        messages.iter().filter(is_flying).any(|it| !it.is_delayed && payload(cluster, it).is_some())
-            || Tally::focal(cluster).is_some_and(|tally| tally.is_fresh(cluster));
-    // Hide most delivered messages, because the tallies and the logs show their effects. Messages to a crashed server
-    // need no extra mark.
-    let is_shown = |transit: &Transit<'_, Message>| {
+    let scale = if cluster.world.nodes().len() > 5 { 100 } else { drawing.pick(125, 110) };
+    let is_tight = cluster.world.nodes().len() > drawing.pick(8, 6);
+    let traffic = Traffic {
+        cluster,
+        focal: Tally::focal(cluster),
+        is_contest: members::is_contest(cluster),
+        is_tight,
+        scale,
+    };
+    let (flying, ended): (Vec<_>, Vec<_>) = messages.partition(|it| matches!(it.fate, Fate::InFlight(_)));
+    let (mut shown, mut routine) = (Vec::<&Sent<'_>>::new(), Vec::new());
+    // A burst or a series of retransmissions is shown as its first message with the most entries.
+    for transit in &flying {
+        let is_wasted = !cluster.world.is_up(transit.to) && !transit.from.is_client();
+        match shown.iter_mut().find(|it| is_same_stream(it, transit)) {
+            _ if transit.is_delayed || transit.is_duplicate => shown.push(transit),
+            _ if is_wasted => {}
+            _ if traffic.payload(transit).is_none() => routine.push(transit),
+            Some(first) if entry_count(transit) > entry_count(first) => *first = transit,
+            Some(_) => {}
+            None => shown.push(transit),
+        }
+    }
+    let is_busy = shown.iter().any(|it| !it.is_delayed) || traffic.focal.is_some_and(|it| it.is_fresh);
+    for transit in routine.into_iter().filter(|it| !is_busy && traffic.is_dot(it)) {
+        if !shown.iter().any(|it| is_same_stream(it, transit)) {
+            shown.push(transit);
+        }
+    }
+    let mut links: Vec<_> = shown.iter().map(|it| (it.from.min(it.to), it.from.max(it.to))).collect();
+    for transit in &shown {
+        drawing.message(transit, traffic.payload(transit));
+    }
+    let mut others = Vec::new();
+    for transit in ended {
+        let link = (transit.from.min(transit.to), transit.from.max(transit.to));
+        match traffic.counted(&transit) {
+            _ if links.contains(&link) => {}
+            Some(token) => {
+                links.push(link);
+                drawing.message(&transit, Some(token));
+            }
+            None => others.push(transit),
+        }
+    }
+    let is_free = |it: &Sent<'_>| !links.contains(&(it.from.min(it.to), it.from.max(it.to)));
+    drawing.traffic(others.into_iter().filter(|it| is_free(it) && traffic.explains(it)), 1, |it| {
+        traffic.payload(it)
+    });
+}
+
+fn is_same_stream(a: &Sent<'_>, b: &Sent<'_>) -> bool {
+    (a.from, a.to) == (b.from, b.to)
+        && !a.is_delayed
+        && std::mem::discriminant(a.message) == std::mem::discriminant(b.message)
+}
+
+fn entry_count(transit: &Sent<'_>) -> usize {
+    if let Message::AppendEntries(sent) = transit.message { sent.entries.len() } else { 0 }
+}
+
+fn refusal(label: &str) -> Token {
+    Token::badge(Icon::CROSS).color(Color::Gray).scaled(90).message_label(label)
+}
+
+impl Traffic<'_> {
+    /// Whether a routine message is shown. Replies aren't, and on a slow link, dots would pile up behind its label.
+    fn is_dot(&self, transit: &Sent<'_>) -> bool {
+        let is_reply =
+            matches!(transit.message, Message::Appended { .. } | Message::Vote { granted: false, .. });
+        let is_slow = self.cluster.log.scheduler().links().get(transit.from, transit.to).has(LinkFault::Slow);
+        !is_reply && !is_slow && transit.fate != Fate::InFlight(0)
+    }
+
+    /// Whether a delivery or a loss explains the current state. A message to a crashed server needs no mark.
+    fn explains(&self, transit: &Sent<'_>) -> bool {
+        let world = self.cluster.world;
         let client = if transit.from.is_client() { transit.from } else { transit.to };
-        let requests = cluster.world.node(client).process.client().map(|it| &it.requests);
+        let requests = world.node(client).process.client().map(|it| &it.requests);
         match (transit.fate, transit.message) {
-            (Fate::InFlight(_), Message::AppendEntries(_))
-                if cluster.focus == Focus::Clients
-                    && !cluster.world.is_up(transit.to)
-                    && !transit.is_delayed =>
-            {
-                false
-            }
-            (Fate::InFlight(_), _) if transit.is_delayed || payload(cluster, transit).is_some() => true,
-            (Fate::InFlight(progress), message) => {
-                let is_reply =
-                    matches!(message, Message::Appended { .. } | Message::Vote { granted: false, .. });
-                // Hide heartbeats on a slow link, where they would pile up behind the link's label.
-                let is_slow =
-                    cluster.events.scheduler().links().get(transit.from, transit.to).has(LinkFault::Slow);
-                !is_busy && !is_reply && !is_slow && progress > 0
-            }
             (Fate::Delivered, Message::InstallSnapshot { .. }) => true,
-            (Fate::Delivered, Message::Request { serial, .. } | Message::Response { serial, .. }) => {
+            (Fate::Delivered, Message::Request { serial, .. }) if !self.is_tight => {
+                requests.is_some_and(|it| it.waits_for(*serial))
+                    && self.cluster.server(transit.to).is_some_and(Server::is_leader)
+                    && !self
+                        .cluster
+                        .recent()
+                        .any(|it| it.node == client && *it.event == Event::Answered(*serial))
+            }
+            (Fate::Delivered, Message::Response { serial, .. }) => {
                 requests.is_some_and(|it| it.serial() == *serial)
-                    && cluster.events.is_connected(transit.from, transit.to)
+            }
+            // Servers retry for as long as a link is cut, and its wall already explains most of those losses.
+            (Fate::Lost, message)
+                if requests.is_none() && !self.cluster.log.is_connected(transit.from, transit.to) =>
+            {
+                let is_read = self.focal.is_some_and(|it| it.kind == Kind::Confirmations);
+                let is_up = world.is_up(transit.to) && world.is_up(transit.from);
+                is_up
+                    && !self.is_tight
+                    && match message {
+                        Message::AppendEntries(sent) => is_read || !sent.entries.is_empty(),
+                        Message::RequestVote { .. } | Message::RequestPreVote { .. } => false,
+                        _ => true,
+                    }
             }
             (Fate::Lost, _) => {
-                cluster.world.is_up(transit.to)
-                    && cluster.world.is_up(transit.from)
+                world.is_up(transit.to)
+                    && world.is_up(transit.from)
                     && requests.is_none_or(|it| it.pending().is_some())
             }
             _ => false,
         }
-    };
-    drawing.traffic(messages.into_iter().filter(is_shown), 1, |transit| payload(cluster, transit));
-}
+    }
 
-fn refusal(label: &str) -> Token {
-    Token::badge(Icon::CROSS).color(Color::Gray).scaled(85).message_label(label)
-}
+    /// The token for a delivered response that an open election counts, or that has just won an election or a commit.
+    fn counted(&self, transit: &Sent<'_>) -> Option<Token> {
+        let cluster = self.cluster;
+        let server = cluster.server(transit.to).filter(|it| {
+            transit.fate == Fate::Delivered
+                && cluster.world.is_up(it.id)
+                && it.term() == transit.message.term()
+        })?;
+        let focal = self.focal.filter(|it| it.server.id == server.id && it.members.has(transit.from));
+        let is_decisive = self.is_contest || ring::has_rival(cluster, server);
+        match transit.message {
+            Message::Vote { granted: true, .. } => {
+                let is_current =
+                    focal.is_some_and(|it| it.kind == Kind::Votes && (it.is_fresh || !it.has_succeeded));
+                (is_decisive || is_current && cluster.focus != Focus::Membership)
+                    .then(|| self.vote(transit, server))
+            }
+            Message::Vote { .. } => (self.is_contest
+                && members::is_deciding(cluster, cluster.server(transit.from)?))
+            .then(|| refusal("denied")),
+            Message::Appended { agreement: Agreement::Matches(index), .. } => {
+                let is_subject = matches!(cluster.focus, Focus::Clients | Focus::Elections)
+                    && cluster.ghost.breaches().is_empty();
+                let is_current = focal.is_some_and(|it| it.is_fresh && !it.is_election());
+                (is_subject && is_current && !self.is_tight && *index == server.commit_index)
+                    .then(|| self.acknowledgment(transit))
+            }
+            _ => None,
+        }
+    }
 
-fn payload(cluster: Cluster<'_>, transit: &Transit<'_, Message>) -> Option<Token> {
-    match transit.message {
-        Message::Request { operation, .. } => {
-            Some(Token::chip(operation_label(*operation)).color(Color::Ink).style(Style::Outline))
+    fn vote(&self, transit: &Sent<'_>, candidate: &Server) -> Token {
+        tokens::vote(self.cluster, transit.from, candidate).scaled(self.scale).message_label("vote")
+    }
+
+    fn acknowledgment(&self, transit: &Sent<'_>) -> Token {
+        let badge = Token::badge(Icon::CHECK).color(Color::Green).scaled(self.scale.min(110));
+        badge.key(format!("ack {}", transit.from)).message_label("ack")
+    }
+
+    fn payload(&self, transit: &Sent<'_>) -> Option<Token> {
+        match transit.message {
+            Message::Request { operation, .. } => {
+                Some(Token::chip(operation_label(*operation)).color(Color::Ink).style(Style::Outline))
+            }
+            Message::Response { outcome, .. } => {
+                let color = match ring::latest_request(self.cluster, transit.to) {
+                    Some((.., color)) if transit.fate == Fate::Delivered => color,
+                    _ if matches!(outcome, Outcome::Mismatch | Outcome::Failed) => Color::Ink,
+                    _ => Color::Green,
+                };
+                Some(Token::chip(outcome_label(*outcome)).color(color))
+            }
+            Message::Redirect { .. } => Some(refusal("not leader")),
+            Message::TimeoutNow { .. } => Some(Token::icon(Icon::CROWN).message_label("take over")),
+            Message::InstallSnapshot { .. } => {
+                Some(Token::chip("snapshot").color(Color::Gray).key("snapshot"))
+            }
+            Message::AppendEntries(sent) => self.entries(transit, sent),
+            Message::Appended { agreement, .. } => self.response(transit, *agreement),
+            Message::RequestVote { .. }
+            | Message::RequestPreVote { .. }
+            | Message::Vote { .. }
+            | Message::PreVote { .. } => self.election(transit),
         }
-        Message::Response { outcome, .. } => {
-            let color = match ring::latest_request(cluster, transit.to) {
-                Some((.., color)) if transit.fate == Fate::Delivered => color,
-                _ if matches!(outcome, Outcome::Mismatch | Outcome::Failed) => Color::Ink,
-                _ => Color::Green,
-            };
-            Some(Token::chip(outcome_label(*outcome)).color(color))
-        }
-        Message::Redirect { .. } => Some(refusal("not leader")),
-        Message::TimeoutNow { .. } => Some(Token::icon(Icon::CROWN).message_label("take over")),
-        Message::InstallSnapshot { snapshot, .. } => Some(tokens::snapshot(snapshot)),
-        Message::AppendEntries(sent) => entries(cluster, transit, sent),
-        Message::Appended { term, agreement, .. } => {
-            let receiver = cluster.server(transit.to)?;
-            let known = receiver.leader()?.progress[transit.from.index()].match_index;
-            match agreement {
-                _ if *term > receiver.term() => {
-                    Some(Token::chip(format!("term {term}")).color(tokens::term_color(*term)))
-                }
-                // Hide this acknowledgment, because the link still shows the snapshot that is being acknowledged.
-                _ if cluster.events.facts_of(facts::INSTALLED).any(|fact| fact.step == transit.sent_step) => {
-                    None
-                }
-                Agreement::Matches(index) => (*index > known.max(receiver.commit_index)
-                    && !cluster.is_about_votes())
-                .then(|| tokens::acknowledgment(transit.from).message_label("stored")),
-                Agreement::Conflicts { .. } => Some(refusal("mismatch")),
+    }
+
+    /// The token for a response to `AppendEntries`, unless later events have overtaken it.
+    fn response(&self, transit: &Sent<'_>, agreement: Agreement) -> Option<Token> {
+        let (cluster, term) = (self.cluster, transit.message.term());
+        let leader = cluster.server(transit.to)?;
+        let (known, last) =
+            (leader.leader()?.progress[transit.from.index()].match_index, leader.log().last_index());
+        match agreement {
+            _ if term > leader.term() => {
+                Some(Token::chip(format!("term {term}")).color(tokens::term_color(term)))
+            }
+            // The link still shows the snapshot that is being acknowledged.
+            _ if cluster.recent().any(|it| *it.event == Event::Installed && it.step == transit.sent_step) => {
+                None
+            }
+            Agreement::Matches(index) => {
+                let is_news = index > known
+                    && leader.log().get(index).is_some_and(|it| !cluster.is_committed(index, it));
+                (is_news && cluster.view != View::Votes).then(|| self.acknowledgment(transit))
+            }
+            Agreement::Conflicts { .. } => {
+                (!cluster.holders(leader, last).has(transit.from)).then(|| refusal("mismatch"))
             }
         }
-        Message::RequestVote { .. }
-        | Message::RequestPreVote { .. }
-        | Message::Vote { .. }
-        | Message::PreVote { .. } => election(cluster, transit),
     }
-}
 
-fn election(cluster: Cluster<'_>, transit: &Transit<'_, Message>) -> Option<Token> {
-    let term = transit.message.term();
-    let is_open = |id| {
+    fn election(&self, transit: &Sent<'_>) -> Option<Token> {
+        let (cluster, term) = (self.cluster, transit.message.term());
+        let is_request =
+            matches!(transit.message, Message::RequestVote { .. } | Message::RequestPreVote { .. });
+        let (candidate, voter) =
+            if is_request { (transit.from, transit.to) } else { (transit.to, transit.from) };
+        let (candidate, voter) = (cluster.server(candidate)?, cluster.server(voter)?);
         // Of a rival's messages, only the votes get an icon, because the others would crowd the leading candidate.
-        let is_decided = cluster.leader().is_some_and(|leader| leader.term() == term)
-            || cluster.is_about_votes()
-                && Tally::focal(cluster).is_some_and(|it| {
-                    it.server.id != id
-                        && it.server.term() == term
-                        && it.kind == Kind::Votes
-                        && it.members.count() > 1
-                });
-        cluster.server(id).is_some_and(|server| match server.role {
-            Role::Candidate { .. } => server.term() == term && (!is_decided || transit.message.grants()),
-            Role::PreCandidate { .. } => true,
+        let is_behind =
+            self.focal.is_some_and(|it| it.server.id != candidate.id && it.server.term() >= candidate.term());
+        let is_shown = match candidate.role {
+            // During a split vote, every link carries a message, and their icons would hide the servers.
+            _ if cluster.is_split() && cluster.running().count() > 3 => false,
+            _ if self.is_contest => candidate.term() == term && members::can_vote(voter, candidate),
+            Role::Candidate { .. } => candidate.term() == term && (!is_behind || transit.message.grants()),
+            Role::PreCandidate { .. } => !is_behind || self.focal.is_some_and(|it| it.server.is_leader()),
             Role::Follower { .. } | Role::Leader(_) => false,
+        };
+        let question = |color, label| {
+            Token::badge(Icon::QUESTION).scaled(self.scale.min(115)).color(color).message_label(label)
+        };
+        is_shown.then(|| match transit.message {
+            Message::RequestVote { .. } => question(tokens::candidate_color(cluster, candidate), "vote?"),
+            Message::RequestPreVote { .. } => question(Color::Gray, "pre-vote?"),
+            Message::Vote { granted: true, .. } => self.vote(transit, candidate),
+            Message::PreVote { granted: true, .. } => tokens::pre_vote(voter.id).message_label("pre-vote"),
+            _ => refusal("denied"),
         })
-    };
-    let question = |color, label| {
-        Token::badge(Icon::QUESTION).scaled(tokens::scale(cluster).min(115)).color(color).message_label(label)
-    };
-    match transit.message {
-        // During a split vote, every link carries a message, and their icons would hide the servers.
-        _ if cluster.is_split() && cluster.running().count() > 3 => None,
-        Message::RequestVote { .. } => {
-            is_open(transit.from).then(|| question(tokens::term_color(term), "vote?"))
-        }
-        Message::RequestPreVote { .. } => is_open(transit.from).then(|| question(Color::Gray, "pre-vote?")),
-        _ if !is_open(transit.to) => None,
-        Message::Vote { granted: true, .. } => {
-            Some(tokens::vote(transit.from, term).scaled(tokens::scale(cluster)).message_label("vote"))
-        }
-        Message::PreVote { granted: true, .. } => {
-            Some(tokens::pre_vote(transit.from).message_label("pre-vote"))
-        }
-        _ => Some(refusal("denied")),
     }
-}
 
-/// Returns the graphic for an `AppendEntries` request: its last entry, preceded by thin bars for the earlier entries. A
-/// request without entries is drawn as a heartbeat. Returns `None` if the request has nothing new to show.
-fn entries(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sent: &Entries) -> Option<Token> {
-    let (sender, receiver) = (cluster.server(transit.from)?, cluster.server(transit.to)?);
-    let Some(last) = sent.entries.last() else { return heartbeat(cluster, transit, sender) };
-    let index = sent.prev_log_index.plus(sent.entries.len());
-    let is_doomed = cluster.focus == Focus::Membership
-        && receiver.log().last_index() < sent.prev_log_index
-        && sent.leader_commit >= index;
-    let is_flying = matches!(transit.fate, Fate::InFlight(_)) && !transit.is_duplicate;
-    let ahead = cluster.world.flights().iter().take_while(|flight| is_flying && flight.id != transit.id);
-    // Count the entries that an earlier message on the same link already shows, to avoid drawing them twice.
-    let shown = ahead.filter_map(|flight| match &flight.message {
-        Message::AppendEntries(other) if (flight.from, flight.to) == (transit.from, transit.to) => {
-            sent.entries.starts_with(&other.entries).then_some(other.entries.len())
+    /// The last entry of an `AppendEntries` request, with a thin bar if others precede it. `None` if the receiver has it.
+    fn entries(&self, transit: &Sent<'_>, sent: &Entries) -> Option<Token> {
+        let cluster = self.cluster;
+        let (sender, receiver) = (cluster.server(transit.from)?, cluster.server(transit.to)?);
+        let Some(last) = sent.entries.last() else { return self.heartbeat(transit, sender) };
+        let index = sent.prev_log_index.plus(sent.entries.len());
+        if receiver.log().get(index) == Some(last) || index <= receiver.log().base_index() {
+            return None;
         }
-        _ => None,
-    });
-    let new = sent.entries.len() - shown.max().unwrap_or(0);
-    // Hide this message if a longer message on the same link shows the same entries.
-    let is_longer =
-        |other: &Entries| other.entries.len() > sent.entries.len() && other.entries.ends_with(&sent.entries);
-    let is_covered = is_flying
-        && cluster.world.flights().iter().any(|flight| {
-            (flight.from, flight.to) == (transit.from, transit.to)
-                && matches!(&flight.message, Message::AppendEntries(other) if is_longer(other))
-        });
-    if is_doomed
-        || is_covered
-        || new == 0
-        || receiver.log().get(index) == Some(last)
-        || index <= receiver.log().base_index()
-    {
-        return None;
+        let token = if cluster.focus == Focus::Membership || self.is_tight && cluster.focus != Focus::Terms {
+            tokens::square(cluster, index, last)
+        } else {
+            tokens::entry(cluster, sender, index, last)
+        };
+        let earlier = tokens::styled(cluster, Token::block(7, 14), index, last);
+        Some(match sent.entries.len() {
+            1 => token,
+            all => Token::row([earlier, token])
+                .gap(2)
+                .color(tokens::entry_color(cluster, last))
+                .message_label(count(all)),
+        })
     }
-    let color = match last.payload {
-        _ if cluster.focus != Focus::Membership => tokens::term_color(last.term),
-        Payload::Configuration(it) => members::color(&members::groups(cluster), it.voters),
-        _ => Color::Gray,
-    };
-    // The membership demo draws entries without their text.
-    let token = if cluster.focus == Focus::Membership {
-        Token::block(18, 18).color(color).style(tokens::entry_style(cluster, index, last))
-    } else {
-        tokens::entry(cluster, sender, index, last)
-    };
-    let earlier =
-        Token::block(7, 14).style(tokens::entry_style(cluster, sent.prev_log_index.next(), &sent.entries[0]));
-    Some(match new - 1 {
-        0 => token,
-        more => Token::row(std::iter::repeat_n(earlier, more.min(3)).chain([token]))
-            .gap(2)
-            .color(color)
-            .message_label(count(more + 1)),
-    })
-}
 
-/// Returns the icon for a heartbeat if it confirms a read or the scene shows an election. A new leader's first
-/// heartbeats get no icon in an election scene, because they would hide the votes.
-fn heartbeat(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sender: &Server) -> Option<Token> {
-    let elected = cluster.events.facts_of(facts::ELECTED).next_back();
-    let is_first = elected.is_some_and(|fact| fact.step == transit.sent_step);
-    let confirms_read = cluster.focus == Focus::Clients && !sender.leader()?.reads.is_empty();
-    (confirms_read || cluster.is_about_votes() && !is_first && cluster.ghost.breaches().is_empty())
-        .then(|| tokens::heartbeat().scaled(tokens::scale(cluster) * 4 / 5).message_label("heartbeat"))
+    /// The icon for a heartbeat that confirms a read or belongs to an election scene. A new leader's first heartbeats get
+    /// none there, because they would hide the votes.
+    fn heartbeat(&self, transit: &Sent<'_>, sender: &Server) -> Option<Token> {
+        let cluster = self.cluster;
+        let is_first =
+            cluster.recent().any(|it| matches!(it.event, Event::Elected(..)) && it.step == transit.sent_step);
+        let confirms_read =
+            self.focal.is_some_and(|it| it.kind == Kind::Confirmations && it.server.id == sender.id);
+        (confirms_read || cluster.view == View::Votes && !is_first && cluster.ghost.breaches().is_empty())
+            .then(|| tokens::heartbeat().scaled(self.scale * 5 / 6).message_label("heartbeat"))
+    }
 }

@@ -4,6 +4,7 @@ mod adversary;
 mod clients;
 mod elections;
 mod figures;
+mod free_play;
 mod ghost;
 mod hints;
 mod liveness;

@@ -1,7 +1,7 @@
 //! Tests that the drawings show the cause and outcome of each guided run, and stay legible with any options.
 
 use crate::demos::find_run;
-use crate::demos::raft::asks;
+
 use crate::player::{Player, pace, parse_settings};
 use crate::run::DemoRun;
 use crate::scene::Arrangement;
@@ -9,7 +9,7 @@ use crate::sim::{Groups, Intervention, NodeId, Rng, Weight};
 use crate::view::Html;
 
 /// Plays a guided run to the first pause whose narration contains `words`, or to its last pause if `words` is empty.
-fn pause(demo: &str, settings: &str, words: &str) -> DemoRun {
+pub(super) fn pause(demo: &str, settings: &str, words: &str) -> DemoRun {
     let settings = parse_settings(&format!("scenario={settings}"));
     let mut run = pace::guided(find_run(demo).unwrap(), &settings).unwrap();
     let mut pauses =
@@ -21,14 +21,14 @@ fn pause(demo: &str, settings: &str, words: &str) -> DemoRun {
     run
 }
 
-fn svg(run: &DemoRun, milliseconds_later: u64) -> String {
+pub(super) fn svg(run: &DemoRun, milliseconds_later: u64) -> String {
     let mut html = Html::new();
     run.static_picture(Arrangement::Wide, (run.now().0 + milliseconds_later) * 1_000, &mut html);
     html.as_str().to_owned()
 }
 
 /// Returns the drawing's visible labels, separated by `|`.
-fn labels(run: &DemoRun) -> String {
+pub(super) fn labels(run: &DemoRun) -> String {
     let svg = svg(run, 0);
     let texts = svg.split("<text").skip(1).filter_map(|rest| rest.split(['>', '<']).nth(1));
     format!("|{}|", texts.collect::<Vec<_>>().join("|"))
@@ -55,9 +55,9 @@ fn the_last_frame_of_an_election_keeps_its_cause() {
     assert_endings(
         "raft-election",
         &[
-            ("leader-crash;seed=7", "leader, term 2, 3 of 5|S5 elected"),
+            ("leader-crash;seed=7", "leader, term 2, 3 of 5|votes elect S5"),
             ("split-vote", "split vote|in term 4"),
-            ("partition", "deleted, x=2, x=3, stepped down, 5 of 5|committed"),
+            ("partition", "deleted, x=2, x=3, stepped down, 5 of 5|store the entry|committed"),
             ("figure-8", "deleted, x=2, term 3"),
             ("figure-8;commit-rule=false", "commit missing"),
         ],
@@ -69,7 +69,7 @@ fn the_last_frame_shows_what_clients_saw() {
     assert_endings(
         "raft-log",
         &[
-            ("write", "OK, 3 of 3|committed"),
+            ("write", "OK, 3 of 3|store the entry|committed"),
             ("figure-7", "deleted, −8"),
             ("stale-read", "value 2"),
             ("stale-read;read-confirmation=false", "stale: 1, wrong result"),
@@ -95,8 +95,8 @@ fn membership_shows_the_old_and_the_new_majority() {
         &[
             ("learner", "promote S4, old|voters|replaced, new|voters, a majority"),
             ("rivals;seed=2", "shared, one vote, denied, 2 of 3|S2 elected, 2 of 4|no majority"),
-            ("rivals;seed=1", "shared, one vote, old voters|elect S2?|1 of 3|no majority, 3 of 4|S1 elected"),
-            ("joint", "new, committed, removed, old|voters|replaced"),
+            ("rivals;seed=1", "shared, one vote, old|voters|elect S2?|1 of 3|no majority, 3 of 4|S1 elected"),
+            ("joint", "new only, committed, removed, old|voters|replaced"),
             (
                 "two-changes;membership-rule=false",
                 "no overlap, S1’s|voters|3 of 5|could decide, S2’s|voters|2 of 3",
@@ -107,7 +107,7 @@ fn membership_shows_the_old_and_the_new_majority() {
     let rejected = labels(&pause("raft-membership", "two-changes", "rejects the request"));
     assert!(rejected.contains("|remove S1|rejected|"), "{rejected}");
     let joint = labels(&pause("raft-membership", "joint", "appends the joint"));
-    assert_eq!(joint.matches("1 of 3|needs 2|").count(), 2, "{joint}");
+    assert_eq!(joint.matches("1 of 3|acknowledged|needs 2|").count(), 2, "{joint}");
     assert!(joint.contains("|needs both majorities|"), "{joint}");
 }
 
@@ -115,20 +115,20 @@ fn membership_shows_the_old_and_the_new_majority() {
 fn a_learner_stays_outside_the_voters_until_its_promotion() {
     let behind = labels(&pause("raft-membership", "learner", "everything that it has missed"));
     assert!(behind.contains("|voters|3 of 3|") && behind.contains("|joining|"), "{behind}");
-    assert!(!behind.contains("|S5|"), "the spare server is omitted: {behind}");
+    assert!(behind.contains("|S5|standby|"), "the run suggests adding the spare server: {behind}");
     let level = labels(&pause("raft-membership", "learner", "promotes it"));
-    assert!(level.contains("|1 of 4|needs 3|"), "{level}");
+    assert!(level.contains("|1 of 4|acknowledged|needs 3|"), "{level}");
     assert!(!level.contains("learner S4"), "a label under a follower would read as its role: {level}");
 }
 
 #[test]
-fn free_play_offers_to_add_the_spare_server_that_is_drawn() {
+fn free_play_offers_to_add_both_spare_servers() {
     let demo = "raft-membership";
     let mut player = Player::new(find_run(demo).unwrap(), demo, parse_settings(""), None).unwrap();
     player.handle("free-play", "");
     let tools = player.region("tools").into_string();
     let offered = ["Client write", "Add S4", "Add S5"].map(|label| tools.contains(&format!(">{label}<")));
-    assert_eq!(offered, [true, true, false], "{tools}");
+    assert_eq!(offered, [true; 3], "{tools}");
 }
 
 #[test]
@@ -136,7 +136,9 @@ fn a_write_commits_without_the_slow_and_the_crashed_server() {
     let run = pause("raft-log", "majority;seed=26", "only the leader knows");
     let text = labels(&run);
     assert!(
-        text.contains("|3 of 5|committed|") && text.contains("|slow|") && text.contains("|crashed|"),
+        text.contains("|3 of 5|acknowledged|committed|")
+            && text.contains("|slow|")
+            && text.contains("|crashed|"),
         "{text}"
     );
     assert!(!svg(&run, 0).contains("stroke-dasharray"), "no timers are drawn while there is a leader");
@@ -148,7 +150,7 @@ fn votes_fill_the_slots_and_the_narration_names_the_rival() {
     assert!(traveling.contains("|2 of 5|votes for S3|") && traveling.contains("|vote|"), "{traveling}");
     assert!(!traveling.contains("|vote?|"), "the rival's requests have no icons: {traveling}");
     let won = labels(&pause("raft-election", "election", "3 of 5 votes"));
-    assert!(won.contains("|3 of 5|S3 elected|"), "{won}");
+    assert!(won.contains("|3 of 5|votes elect S3|"), "{won}");
 }
 
 #[test]
@@ -163,9 +165,8 @@ fn an_election_shows_its_causes_in_order() {
 
 #[test]
 fn a_won_election_beside_the_logs_does_not_look_like_a_commit() {
-    let mut run = find_run("raft-log").unwrap().open(&parse_settings("scenario=majority;seed=26")).unwrap();
-    assert!(run.intervene(run.now(), Intervention::Request(NodeId::client(0), asks::WRITE)));
-    assert!(labels(&run).contains("|S1 elected|3 of 5 votes|"), "{}", labels(&run));
+    let run = pause("raft-log", "figure-8", "is elected for term 5");
+    assert!(labels(&run).contains("|S5 elected|3 of 5 votes|"), "{}", labels(&run));
 }
 
 #[test]
@@ -209,9 +210,12 @@ fn with_pre_vote_the_tally_shows_the_candidate_that_the_narration_names() {
 #[test]
 fn only_the_leader_knows_of_a_commit_at_first() {
     let stored = pause("raft-log", "write", "A follower stores");
-    assert!(labels(&stored).contains("|1 of 3|not committed|") && !labels(&stored).contains("|committed|"));
+    assert!(
+        labels(&stored).contains("|1 of 3|acknowledged|not committed|")
+            && !labels(&stored).contains("|committed|")
+    );
     let committed = pause("raft-log", "write", "only the leader knows");
-    assert!(labels(&committed).contains("|2 of 3|committed|"));
+    assert!(labels(&committed).contains("|2 of 3|acknowledged|committed|"));
     assert_eq!([stored, committed, pause("raft-log", "write", "")].each_ref().map(hollow_entries), [0, 2, 0]);
 }
 
@@ -254,7 +258,7 @@ fn logs_appear_only_when_they_matter_and_terms_are_not_repeated() {
     let won = labels(&pause("raft-election", "leader-crash;seed=7", "has won a majority"));
     assert!(!won.contains("|index|") && won.matches("|term ").count() == 1, "{won}");
     let kept = labels(&pause("raft-election", "figure-8", "does not commit it"));
-    assert!(kept.contains("|index|") && kept.contains("|3 of 5|but not committed|"), "{kept}");
+    assert!(kept.contains("|index|") && kept.contains("|3 of 5|acknowledged|but not committed|"), "{kept}");
 }
 
 fn problems(run: &DemoRun, context: &str) -> Vec<String> {

@@ -1,0 +1,95 @@
+//! Tests that the drawings stay true after a reader takes over.
+
+use super::scenes::{labels, pause};
+use crate::conformance::free_play::Trial;
+use crate::demos::find_run;
+
+/// Opens free play, and performs the comma-separated `actions`.
+fn play(demo: &str, settings: &str, actions: &str) -> Trial {
+    let mut trial = Trial::new(find_run(demo).unwrap(), settings, 0).unwrap();
+    actions.split(',').for_each(|action| trial.act(action));
+    trial
+}
+
+fn text(trial: &Trial) -> String {
+    assert_eq!(trial.problems(), []);
+    labels(trial.player.run())
+}
+
+#[test]
+fn a_partitioned_candidate_does_not_hide_the_heartbeats_of_a_healthy_leader() {
+    let text = labels(&pause("raft-election", "rejoin;seed=2", "one election after another"));
+    assert!(text.contains(" sends heartbeats|") && text.contains(" still leads|"), "{text}");
+    assert!(!text.contains("no heartbeats"), "{text}");
+}
+
+#[test]
+fn a_new_leader_has_one_heart_for_each_round() {
+    let run = pause("raft-election", "leader-crash;seed=7", "restarts as a follower");
+    let hearts = super::scenes::svg(&run, 0).matches("dashed").count();
+    let text = labels(&run);
+    assert!(text.contains(" sends heartbeats|"), "{text}");
+    assert!(hearts <= 2, "only the two missing votes are dashed, and no future heartbeat: {hearts}");
+}
+
+#[test]
+fn the_leader_crash_run_draws_the_write_that_it_asks_about() {
+    for words in ["has crashed", "has won", ""] {
+        let text = labels(&pause("raft-election", "leader-crash;seed=7", words));
+        assert_eq!(text.matches("|x=1").count(), 5, "{text}");
+    }
+}
+
+#[test]
+fn the_leader_crash_narration_mentions_the_pre_vote() {
+    let run = pause("raft-election", "leader-crash;seed=7;pre-vote=true", "timer ran out");
+    assert!(run.records()[run.position() - 1].note.as_ref().unwrap().contains("pre-vote"));
+}
+
+#[test]
+fn a_count_says_what_it_counts_and_screen_readers_hear_the_same() {
+    let stored = pause("raft-log", "figure-7", "A majority has stored");
+    assert!(labels(&stored).contains(" of 7|acknowledged|not committed|"), "{}", labels(&stored));
+    let matched = pause("raft-log", "figure-7", "");
+    assert!(labels(&matched).contains("|7 of 7|store the entry|"), "{}", labels(&matched));
+    assert!(matched.describe().contains("7 of 7 store the entry"), "{}", matched.describe());
+}
+
+#[test]
+fn no_mismatch_is_shown_once_the_logs_match() {
+    assert!(labels(&pause("raft-log", "figure-7", "A majority has stored")).contains("|mismatch|"));
+    assert!(!labels(&pause("raft-log", "figure-7", "")).contains("mismatch"));
+}
+
+#[test]
+fn the_joint_run_pauses_with_both_majorities() {
+    let text = labels(&pause("raft-membership", "joint", "A majority of each"));
+    assert_eq!(text.matches("|a majority|").count(), 2, "{text}");
+    assert!(text.contains("|uses both|"), "{text}");
+}
+
+#[test]
+fn a_long_log_is_folded_into_a_range_that_shows_where_a_lagging_log_ends() {
+    let writes = ["request:1:"; 14].join(",");
+    let text = text(&play("raft-log", "scenario=majority;seed=26", &format!("{writes},pass")));
+    assert!(text.contains("|1–") && text.contains("|to 2|") && text.contains("|16|"), "{text}");
+}
+
+#[test]
+fn a_wall_isolates_one_of_seven_servers_without_cutting_off_the_leader() {
+    let text = text(&play("raft-log", "scenario=figure-7", "pass,crash:2,isolate:5,step"));
+    assert!(text.contains("|partition|"), "{text}");
+}
+
+#[test]
+fn deleted_entries_and_a_step_down_expire() {
+    let mut run = pause("raft-election", "partition;seed=21", "");
+    assert!(labels(&run).contains("|deleted|") && labels(&run).contains("|stepped down|"));
+    let end = run.now().0 + 2_100;
+    while run.now().0 < end && run.forward() {}
+    assert!(
+        !labels(&run).contains("|deleted|") && !labels(&run).contains("|stepped down|"),
+        "{}",
+        labels(&run)
+    );
+}
