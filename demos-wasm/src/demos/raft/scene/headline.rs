@@ -50,7 +50,8 @@ impl Headline {
     /// Describes the leader's latest membership change until a write follows it, and then its latest write.
     fn change(cluster: &Cluster<'_>) -> Option<Self> {
         let server = cluster.leader().filter(|_| !members::is_contest(cluster))?;
-        if let Some(change) = cluster.recent().find_map(|it| match it.event {
+        let mut since_timeout = cluster.recent().take_while(|it| !matches!(it.event, Event::TimedOut(_)));
+        if let Some(change) = since_timeout.find_map(|it| match it.event {
             Event::Rejected(change) if it.node == server.id => Some(change),
             _ => None,
         }) {

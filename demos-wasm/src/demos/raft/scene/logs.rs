@@ -157,7 +157,8 @@ impl Table<'_> {
         }
         let headline = Headline::of(cluster);
         let beside = headline.as_ref().map(Headline::stack);
-        let beside = beside.filter(|it| drawing.size_within(panel_width, it).0 + 10 <= room - width(&logs));
+        let free = room - width(&logs) - if asides.is_empty() { 10 } else { 30 };
+        let beside = beside.filter(|it| drawing.size_within(panel_width, it).0 <= free);
         let below = headline.filter(|_| beside.is_none()).map(|it| it.line(drawing));
         let part = |column: &Column, is_held: bool| {
             let cells = cluster.servers().zip(&column.tokens).map(|(server, token)| {
