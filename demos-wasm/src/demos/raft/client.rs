@@ -1,6 +1,7 @@
 //! A client that sends one request at a time and retries it until it gets a response or gives up (dissertation chapter
 //! 6).
 
+use std::fmt;
 use std::rc::Rc;
 
 use super::config::Config;
@@ -59,9 +60,8 @@ impl Client {
                     && leader != from
                     && self.has_attempts_left()
                 {
-                    explain!(routine, out, "is redirected by {from}");
                     self.leader = leader;
-                    self.send_request(out);
+                    self.send_request(format_args!("is redirected by {from} and "), out);
                 }
             }
             // If a redirect names no leader, the client waits for its timeout. Server messages and timers don't apply
@@ -81,12 +81,13 @@ impl Client {
             return;
         }
         out.persist(Disk::Client(Session { serial: self.requests.begin(operation) }));
-        self.send_request(out);
+        self.send_request(format_args!(""), out);
     }
 
-    fn send_request(&mut self, out: &mut Out) {
+    /// Sends the pending request. `cause` begins the sentence that explains it.
+    fn send_request(&mut self, cause: fmt::Arguments<'_>, out: &mut Out) {
         let Some((serial, operation)) = self.requests.next_try() else { return };
-        explain!(routine, out, "sends {} a {operation}", self.leader);
+        explain!(routine, out, "{cause}sends {} a {operation}", self.leader);
         out.send(self.leader, Message::Request { serial, operation });
         out.set_timer(Timer::Retry, self.config.retry_after.clone());
     }
@@ -95,9 +96,8 @@ impl Client {
     /// without knowing whether the request has taken effect or ever will.
     fn retry_next_server(&mut self, out: &mut Out) {
         if self.has_attempts_left() {
-            explain!(routine, out, "times out");
             self.leader = NodeId((self.leader.0 + 1) % self.config.servers);
-            self.send_request(out);
+            self.send_request(format_args!("times out and "), out);
         } else if self.requests.pending().is_some() {
             explain!(routine, out, "gives up without knowing whether the request took effect");
             self.end(Outcome::Unknown, out);

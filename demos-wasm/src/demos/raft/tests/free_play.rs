@@ -82,6 +82,15 @@ fn a_wall_isolates_one_of_seven_servers_without_cutting_off_the_leader() {
 }
 
 #[test]
+fn the_narration_never_calls_a_named_client_it() {
+    let trial = play("raft-log", "scenario=write", "request:65:,pass,crash:65");
+    let sentences = trial.player.run().records().iter().map(|record| &record.sentence);
+    let own: Vec<_> = sentences.filter(|sentence| sentence.starts_with("Ann ")).collect();
+    assert!(own.len() >= 3, "{own:?}");
+    assert!(own.iter().all(|it| !it.contains(" its ") && !it.contains(". It ")), "{own:?}");
+}
+
+#[test]
 fn deleted_entries_and_a_step_down_expire() {
     let mut run = pause("raft-election", "partition;seed=21", "");
     assert!(labels(&run).contains("|deleted|") && labels(&run).contains("|stepped down|"));
