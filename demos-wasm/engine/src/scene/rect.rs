@@ -3,7 +3,7 @@
 use crate::view::geometry::Point;
 
 /// An area of a scene.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Rect {
     /// The left edge.

@@ -69,6 +69,18 @@ impl Drawing {
         (part.preferred.0.min(width).max(part.smallest.0), part.height_at(width, self.metrics))
     }
 
+    /// The first of `alternatives` that fits in `area`. List the most detailed one first.
+    pub fn first_fit(
+        &self,
+        area: Rect,
+        alternatives: impl IntoIterator<Item = impl Into<Part>>,
+    ) -> Option<Part> {
+        alternatives.into_iter().map(Into::into).find(|part| {
+            let (width, height) = self.size_within(area.width, part);
+            width <= area.width && height <= area.height
+        })
+    }
+
     fn part(&mut self, part: &Part, cell: Rect, context: Context<'_>) {
         let mut outer = cell;
         if part.backdrop.is_some() && !part.fills_cell && context.columns.is_none() {
