@@ -111,7 +111,9 @@ fn groups<'a>(drawing: &'a Drawing, stage: &Stage<'_>) -> Vec<Group<'a>> {
     let actors: Group<'a> = drawing.actors.iter().filter(|actor| stage.hidden != Some(actor.node)).collect();
     let mut groups = components(&actors);
     let (clients, servers): (Group<'a>, Group<'a>) = actors.iter().partition(|actor| actor.node.is_client());
-    if groups.len() == 1 && servers.len() > 2 {
+    // Two servers form a cluster only if they talk to each other.
+    let is_pair = matches!(servers[..], [a, b] if drawing.wires.iter().any(|it| !it.is_quiet && it.joins(a.node, b.node)));
+    if groups.len() == 1 && (servers.len() > 2 || is_pair) {
         groups = components(&servers);
         for client in clients {
             let mut reached = groups.iter_mut().filter(|group| group.iter().any(|it| reaches(client, it)));

@@ -153,6 +153,7 @@ impl Painter<'_> {
             }
             along -= a.distance(b);
         }
+        self.obstacles.extend(points.last().map(|end| Rect::around(*end, 2 * half + 2, 2 * half + 2)));
         self.path("stripes", Color::Ink, &stripes);
     }
 
