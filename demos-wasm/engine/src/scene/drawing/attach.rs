@@ -112,6 +112,13 @@ impl Drawing {
         let Some((from, to)) = self.area(from).zip(self.area(to)) else { return false };
         let mut obstacles = self.occupied();
         obstacles.retain(|it| ![from, to].iter().any(|end| end.encloses(*it) || it.encloses(*end)));
+        // The space for the caption of an actor at either end is usually empty.
+        let at_ends = self.actors.iter().filter(|it| [from, to].iter().any(|end| end.encloses(it.body())));
+        let captions: Vec<Rect> = at_ends
+            .filter(|it| it.has_name_inside && it.status.is_empty())
+            .filter_map(|it| it.caption_area(self.metrics))
+            .collect();
+        obstacles.retain(|it| !captions.contains(it));
         let route = |bend: i64| {
             let control = Route::bent(from.center(), to.center(), bend).control;
             let (start, end) = if bend == 0 { (to.center(), from.center()) } else { (control, control) };
