@@ -2,10 +2,13 @@
 //! but never erase a disk.
 
 use super::find_run;
+use crate::conformance::free_play::Trial;
 use crate::figure::Settings;
 use crate::player::parse_settings;
 use crate::run::DemoRun;
+use crate::scene::Arrangement;
 use crate::sim::{Groups, Intervention, NodeId, Rng};
+use crate::view::Html;
 
 /// The number of steps in a run.
 const STEPS: usize = 500;
@@ -59,4 +62,25 @@ fn intervention(run: &DemoRun, random: &mut Rng) -> Option<Intervention> {
             Intervention::Request(client, requests.get(draw(requests.len().max(1)))?.0)
         }
     })
+}
+
+/// Opens free play with `settings`, and performs actions such as `request:65:look,play:800,crash:2`.
+pub(super) fn free_play(demo: &str, settings: &str, actions: &str) -> Trial {
+    let mut trial = Trial::new(find_run(demo).unwrap(), settings, 0).unwrap();
+    actions.split(',').for_each(|action| trial.act(action));
+    trial
+}
+
+/// The SVG of the current picture, wide and narrow.
+pub(super) fn pictures(trial: &Trial) -> [String; 2] {
+    [Arrangement::Wide, Arrangement::Narrow].map(|arrangement| {
+        let mut html = Html::new();
+        trial.player.run().static_picture(arrangement, trial.player.cursor(), &mut html);
+        html.into_string()
+    })
+}
+
+/// Whether the current picture has a label or a token with exactly this text, in each of the two arrangements.
+pub(super) fn shows(trial: &Trial, text: &str) -> [bool; 2] {
+    pictures(trial).map(|picture| picture.contains(&format!(">{text}</text>")))
 }

@@ -4,57 +4,46 @@
 use super::clock::{PROCESSES, Vector};
 use super::ghost::{GhostState, Kind, name};
 use super::node::Message;
-use super::{ANN, BEN, CARA, COLORS, EVERYONE, VectorClocks, worksheet};
+use super::window::{SLOTS, Window};
+use super::{ANN, BEN, CARA, COLORS, EVERYONE, Ticked, VectorClocks, worksheet};
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
-    Actor, Align, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit,
-    Wire,
+    Actor, Align, Color, Drawing, Fate, Icon, Line, Part, Point, Rect, Side, Silhouette, Style, Token,
+    Transit, Wire, parts,
 };
-use crate::sim::{Intervention, NodeId, TimedIntervention};
+use crate::sim::{Intervention, NodeId};
 
-/// The number of visible steps on the time axis.
-const SLOTS: i64 = 7;
-/// The maximum number of messages that are drawn with their vector timestamps. Any further messages are drawn as dots.
-const PAYLOADS_MAX: usize = 3;
+/// The maximum number of messages that are drawn with their vector timestamps. Any further messages are dots.
+const PAYLOADS_MAX: usize = 2;
+
+struct Diagram<'a> {
+    drawing: Drawing,
+    moment: &'a Moment<'a, VectorClocks>,
+    ghost: &'a GhostState,
+    window: Window,
+}
 
 pub(super) fn draw(moment: &Moment<'_, VectorClocks>) -> Scene {
-    let ghost = moment.ghost;
-    let mut drawing = moment.drawing().with_height(420, 440);
-    let messages = undelivered(moment);
-    let mut diagram = Diagram { ghost, slots: slots(ghost), resent: resent(moment), first: 0 };
-    let arrivals = messages.iter().map(|(_, transit)| diagram.arrival(transit.to));
-    // A wall needs a slot after the last arrow that it must not cross.
-    let is_broken = moment.log.scheduler().links().any_broken();
-    let walls = [ANN, BEN].into_iter().filter_map(|lane| diagram.last_crossing(lane));
-    let walls = walls.filter(|_| is_broken).map(|slot| slot + 1);
-    let last = arrivals.chain(walls).chain(diagram.slots.last().copied()).max().unwrap_or(0);
-    diagram.first = (last + 1 - SLOTS).max(0);
-
-    for process in EVERYONE {
-        diagram.lane(&mut drawing, process);
-        drawing.describe(format!("{process}’s clock is {}", moment.world.node(process).disk.clock));
-    }
-    diagram.links(&mut drawing);
-    for (index, (send, transit)) in messages.iter().enumerate() {
-        let [from, to] = diagram.ends(&drawing, *send, transit.to, diagram.arrival(transit.to));
-        // No event is in the way yet, so a narrow drawing has room to reach the receiver's lane.
-        let to = drawing.pick(to, to.offset(50 * (to.x - from.x).signum(), 16));
-        // The payload starts a little way along the arrow, so that it stays clear of the event that sent it.
-        let start = from.towards(to, 150);
-        if index < PAYLOADS_MAX {
-            let color = drawing.color_of(transit.from);
-            drawing.line(Line::new(from, to).color(color).dashed());
-            let payload = vector(ghost.events[*send].timestamp).color(color).key(name(*send));
-            let label = if is_retransmission(moment, transit) { "resent" } else { "" };
-            let payload = payload.message_label(label);
-            drawing.message_between(transit, Some(payload), start, to);
-        } else if transit.fate != Fate::Lost {
-            drawing.message_between(transit, None, from, to);
+    let (drawing, ghost) = (moment.drawing().with_height(420, 440), moment.ghost);
+    let mut diagram = Diagram { drawing, moment, ghost, window: Window::new(ghost) };
+    let messages = diagram.undelivered();
+    diagram.layout(messages.iter().any(|(_, transit)| transit.fate == Fate::Lost));
+    EVERYONE.into_iter().for_each(|process| diagram.lane(process));
+    // Hide the arrows until the last entry has been compared, so that readers work from the vectors alone.
+    if ghost.comparison.is_none_or(|comparison| comparison.entries == PROCESSES) {
+        for receive in diagram.window.events().into_iter().rev() {
+            diagram.arrow(receive, messages.is_empty());
         }
     }
-    worksheet::draw(&mut drawing, moment);
-    drawing.into()
+    for (index, (send, transit)) in messages.iter().enumerate() {
+        diagram.message(
+            *send,
+            transit,
+            index < PAYLOADS_MAX && (transit.fate != Fate::Lost || messages.len() == 1),
+        );
+    }
+    diagram.drawing.into()
 }
 
 fn vector(vector: Vector) -> Token {
@@ -64,246 +53,185 @@ fn vector(vector: Vector) -> Token {
     Token::row(COLORS.into_iter().zip(vector.0).map(cell)).gap(2)
 }
 
-/// Returns the messages that are in flight or lost, each with the index of the event that sent it. Retransmissions of a
-/// message that is already listed or received are omitted.
-fn undelivered<'a>(moment: &Moment<'a, VectorClocks>) -> Vec<(usize, Transit<'a, Message>)> {
-    let mut messages: Vec<(usize, Transit<'a, Message>)> = Vec::new();
-    // A loss is drawn at the wall if there is one, which would blame a partition for an earlier loss.
-    let is_cut =
-        |it: &&TimedIntervention| matches!(it.what, Intervention::Cut(..) | Intervention::Partition(_));
-    let latest_cut = moment.log.interventions().iter().rfind(is_cut).map(|it| it.step);
-    let is_shown = |it: &Transit<'_, Message>| match it.fate {
-        Fate::Lost => it.ended_step >= latest_cut,
-        fate => fate != Fate::Delivered,
-    };
-    for transit in moment.messages().filter(is_shown) {
-        let Message::Data(number, _) = *transit.message else { continue };
-        let Some(send) = moment.ghost.send_of(number) else { continue };
-        let is_new = !moment.ghost.is_received(send) && messages.iter().all(|(shown, _)| *shown != send);
-        if is_new || (transit.is_duplicate && transit.fate != Fate::Lost) {
-            messages.push((send, transit));
-        }
-    }
-    messages
-}
-
-/// Returns whether a message is a retransmission: an earlier step sent the same data.
-fn is_retransmission(moment: &Moment<'_, VectorClocks>, transit: &Transit<'_, Message>) -> bool {
-    moment
-        .messages()
-        .any(|it| it.message == transit.message && it.sent_step < transit.sent_step && !transit.is_duplicate)
-}
-
-/// Returns the recent receive events whose message arrived only as a retransmission.
-fn resent(moment: &Moment<'_, VectorClocks>) -> Vec<usize> {
-    let delivered = || moment.messages().filter(|it| it.fate == Fate::Delivered);
-    let receipts = delivered().filter_map(|transit| {
-        let Message::Data(number, _) = *transit.message else { return None };
-        let is_first =
-            delivered().all(|it| it.message != transit.message || it.ended_step >= transit.ended_step);
-        let receipt = Kind::Receive(moment.ghost.send_of(number)?);
-        let event = moment.ghost.events.iter().rposition(|event| event.kind == receipt)?;
-        (is_first && is_retransmission(moment, &transit)).then_some(event)
-    });
-    receipts.collect()
-}
-
-/// The position of each event on the time axis. Every event has its own slot, so the events' names are in order.
-fn slots(ghost: &GhostState) -> Vec<i64> {
-    let mut slots: Vec<i64> = Vec::with_capacity(ghost.events.len());
-    for event in &ghost.events {
-        slots.push(next_slot(&slots, event.previous));
-    }
-    slots
-}
-
-/// The first free slot that leaves room after a process's `previous` event. Later events may have wider vectors.
-fn next_slot(slots: &[i64], previous: Option<usize>) -> i64 {
-    let room = if slots.len() < 10 { 2 } else { 3 };
-    let after_previous = previous.map_or(0, |previous| slots[previous] + room);
-    after_previous.max(slots.last().map_or(0, |last| last + 1))
-}
-
-/// Converts a position along the time axis and across the lanes to a point in the current layout.
-fn point(drawing: &Drawing, along: i64, across: i64) -> Point {
-    drawing.pick((along, across), (across, along)).into()
-}
-
-fn across(drawing: &Drawing, process: NodeId) -> i64 {
-    let lane = i64::from(process.0);
-    drawing.pick(78 + 128 * lane, 60 + 120 * lane)
-}
-
-struct Diagram<'a> {
-    ghost: &'a GhostState,
-    slots: Vec<i64>,
-    /// The receive events whose message arrived as a retransmission.
-    resent: Vec<usize>,
-    /// The index of the first visible slot on the time axis.
-    first: i64,
-}
-
-impl Diagram<'_> {
-    fn along(&self, drawing: &Drawing, slot: i64) -> i64 {
-        let slot = slot - self.first;
-        drawing.pick(140 + 70 * slot, 74 + 35 * slot)
-    }
-
-    /// Returns the slot in which process `to` would receive the message from event `send` if it arrived now.
-    fn arrival(&self, to: NodeId) -> i64 {
-        next_slot(&self.slots, self.ghost.latest(to))
-    }
-
-    /// Whether an event has scrolled out of the diagram.
-    fn is_hidden(&self, event: usize) -> bool {
-        self.slots[event] < self.first
-    }
-
-    /// Returns the endpoints of a message's arrow. If the send event is hidden, the arrow starts between the lanes,
-    /// because it would otherwise seem to come from a later event.
-    fn ends(&self, drawing: &Drawing, send: usize, to: NodeId, slot: i64) -> [Point; 2] {
-        let (start, end) = (across(drawing, self.ghost.events[send].process), across(drawing, to));
-        let side = (end - start).signum();
-        let [(ahead, out), (short, off)] = drawing.pick([(12, 27), (12, 29)], [(19, 14), (0, 56)]);
-        let arrival = self.along(drawing, slot) - short;
-        let (departure, start) = if self.is_hidden(send) {
-            (arrival - drawing.pick(40, 0), end - drawing.pick(64, 80) * side)
-        } else {
-            (self.along(drawing, self.slots[send]) + ahead, start + out * side)
+impl<'a> Diagram<'a> {
+    fn layout(&mut self, has_loss: bool) {
+        let drawing = &self.drawing;
+        let person = |id| {
+            Actor::of(id, Silhouette::Person)
+                .size(drawing.pick((40, 44), (30, 32)))
+                .caption(drawing.pick(Side::Below, Side::Right))
         };
-        [point(drawing, departure, start), point(drawing, arrival, end - off * side)]
+        let people = Part::cross_flow(EVERYONE.map(person)).evenly().gap(0).padding(0, drawing.pick(0, 6));
+        let lanes = Part::flow([people, Part::space().named("lanes").grow(1)]).gap(0).grow(1);
+        let notes = Part::from(Token::note(self.notes(has_loss))).min_size((0, drawing.pick(20, 16)));
+        let diagram = Part::column([lanes, notes]).gap(0).grow(1);
+        let layout =
+            Part::flow(parts![diagram, worksheet::panel(drawing, self.moment)]).gap(drawing.pick(12, 4));
+        self.drawing.arrange(layout);
+        worksheet::annotate(&mut self.drawing, self.moment);
+        for (a, b) in [(ANN, BEN), (BEN, CARA), (ANN, CARA)] {
+            self.drawing.wire(Wire::new(a, b).quiet(true));
+        }
     }
 
-    /// Returns the slot of the latest receive event whose arrow crosses the gap between `lane` and the next lane.
-    fn last_crossing(&self, lane: NodeId) -> Option<i64> {
-        let events = &self.ghost.events;
-        let is_before_gap = |event: usize| events[event].process <= lane;
-        let crosses = |&event: &usize| match events[event].kind {
-            Kind::Receive(send) => is_before_gap(send) != is_before_gap(event),
-            _ => false,
+    /// One line that explains losses, the latest heal, and omitted events.
+    fn notes(&self, has_loss: bool) -> String {
+        let loss = has_loss.then(|| "lost messages will be resent".to_owned());
+        let omitted = match self.ghost.events.len() - self.window.events().len() {
+            0 => None,
+            1 => Some("1 event not shown".to_owned()),
+            count => Some(format!("{count} events not shown")),
         };
-        (0..events.len()).rfind(crosses).map(|event| self.slots[event])
+        Vec::from_iter(loss.or_else(|| self.heal()).into_iter().chain(omitted)).join(" · ")
     }
 
-    /// Adds the links at the present end of the lanes. They are invisible, because messages are drawn across the lanes.
-    /// A partition is a wall between two lanes. It begins after the last message that was delivered across that gap,
-    /// which would otherwise seem to pass through it.
-    fn links(&self, drawing: &mut Drawing) {
-        for (a, b, bend) in [(ANN, BEN, 0), (BEN, CARA, 0), (ANN, CARA, drawing.pick(24, -14))] {
-            let [at_a, at_b] = [a, b].map(|it| point(drawing, drawing.pick(624, 300), across(drawing, it)));
-            drawing.wire(Wire::new(a, b).ends(at_a, at_b).bend(bend).quiet(true));
-        }
-        for lane in [ANN, BEN] {
-            let crossing = self.last_crossing(lane).filter(|&slot| slot >= self.first);
-            let start = crossing.map_or(8, |slot| self.along(drawing, slot) + drawing.pick(40, 20));
-            let between = across(drawing, lane) + drawing.pick(68, 52);
-            let [from, to] = [start, drawing.pick(644, 312)].map(|along| point(drawing, along, between));
-            drawing.suggest_wall(from, to);
+    /// Says when the network healed, until the first event after that has left the diagram.
+    fn heal(&self) -> Option<String> {
+        let log = &self.moment.log;
+        let is_heal = |what| matches!(what, Intervention::Heal | Intervention::Mend(..));
+        let heal = log.interventions().iter().rfind(|it| is_heal(it.what));
+        let heal = heal.filter(|_| !log.scheduler().links().any_broken())?;
+        match log.events::<Ticked>().position(|event| event.step > heal.step) {
+            Some(next) => self.window.slot(next).map(|_| format!("partition healed before {}", name(next))),
+            None => Some("partition healed".to_owned()),
         }
     }
 
-    fn lane(&self, drawing: &mut Drawing, process: NodeId) {
-        let (across, color) = (across(drawing, process), drawing.color_of(process));
-        let actor = Actor::new(process, Silhouette::Person, point(drawing, drawing.pick(36, 24), across));
-        let size = drawing.pick((40, 44), (32, 34));
-        drawing.actor(actor.size(size).caption(drawing.pick(Side::Below, Side::Right)));
-
-        let own = (0..self.ghost.events.len()).filter(|&event| self.ghost.events[event].process == process);
-        let (earlier, visible): (Vec<usize>, Vec<usize>) = own.partition(|&event| self.is_hidden(event));
-        let mut boxes = Vec::new();
-        // A lane without a visible event shows the process's current clock.
-        if visible.is_empty() {
-            let clock = earlier.last().map(|&event| self.ghost.events[event].timestamp).unwrap_or_default();
-            let token = vector(clock).framed().color(Color::Gray).faded(self.ghost.comparison.is_some());
-            let at = point(drawing, self.along(drawing, self.first), across);
-            boxes.push(drawing.hold(process, token.key("earlier"), at));
+    /// The latest copy of each message that hasn't been received, and any duplicates in flight, each with its send event.
+    fn undelivered(&self) -> Vec<(usize, Transit<'a, Message>)> {
+        let mut messages: Vec<(usize, Transit<'a, Message>)> = Vec::new();
+        for transit in self.moment.messages().filter(|it| it.fate != Fate::Delivered) {
+            let Message::Data(number, _) = *transit.message else { continue };
+            let Some(send) = self.ghost.send_of(number) else { continue };
+            let is_new = !self.ghost.is_received(send) && messages.iter().all(|(shown, _)| *shown != send);
+            if is_new || (transit.is_duplicate && transit.fate != Fate::Lost) {
+                messages.push((send, transit));
+            }
         }
-        boxes.extend(visible.into_iter().map(|event| self.event(drawing, event)));
+        messages.retain(|(send, _)| self.window.slot(*send).is_some());
+        // Several losses would cross each other's walls.
+        let latest_loss =
+            messages.iter().filter(|(_, it)| it.fate == Fate::Lost).map(|(send, _)| *send).max();
+        messages.retain(|(send, it)| it.fate != Fate::Lost || Some(*send) == latest_loss);
+        messages
+    }
 
-        // Draw the lane in segments between the event boxes, because a continuous line would show through a faded box.
-        let mut start = point(drawing, drawing.pick(62, 46), across);
+    /// Whether the message of event `send` was resent before its first copy that is in flight or has arrived.
+    fn is_resent(&self, send: usize) -> bool {
+        let Kind::Send(_, number) = self.ghost.events[send].kind else { return false };
+        let is_copy = |it: &Transit<'_, Message>| {
+            matches!(it.message, Message::Data(other, _) if *other == number) && it.fate != Fate::Lost
+        };
+        let first = self.moment.messages().filter(is_copy).map(|it| it.sent_step).min();
+        first.zip(self.moment.log.events::<Ticked>().nth(send)).is_some_and(|(step, sent)| step > sent.step)
+    }
+
+    /// The point on a process's lane that is `along` units from its start.
+    fn point(&self, process: NodeId, along: i64) -> Point {
+        let (lanes, actor) = (self.area("lanes"), self.drawing.area(process).unwrap_or_default().center());
+        self.drawing.pick((lanes.x + along, actor.y), (actor.x, lanes.y + along)).into()
+    }
+
+    fn area(&self, name: &str) -> Rect {
+        self.drawing.area(name).unwrap_or_default()
+    }
+
+    fn length(&self) -> i64 {
+        self.drawing.pick(self.area("lanes").width, self.area("lanes").height)
+    }
+
+    fn slot_center(&self, process: NodeId, slot: i64) -> Point {
+        let margin = self.drawing.pick(78, 24);
+        let along = margin + (self.length() - 2 * margin) * slot / (SLOTS - 1);
+        self.point(process, along.min(self.length() - 6))
+    }
+
+    /// Draws a process's events. A lane without any shows the process's clock.
+    fn lane(&mut self, process: NodeId) {
+        let (clock, color) = (self.moment.world.node(process).disk.clock, self.drawing.color_of(process));
+        self.drawing.describe(format!("{process}’s clock is {clock}"));
+        let own = self.window.events().into_iter().filter(|&it| self.ghost.events[it].process == process);
+        let mut boxes: Vec<Rect> = own.map(|event| self.event(event)).collect();
+        if boxes.is_empty() {
+            let token = vector(clock).framed().color(Color::Gray).key("clock");
+            boxes.push(self.drawing.hold(process, token, self.slot_center(process, 0)));
+        }
+        // The lane has a segment between each two boxes, because one line would show through a faded box.
+        let mut start = self.point(process, 0);
         for rect in boxes {
-            let [near, far] = drawing.pick([rect.x, rect.right()], [rect.y, rect.bottom()]);
-            drawing.line(Line::new(start, point(drawing, near, across)).color(color));
-            start = point(drawing, far, across);
+            let [near, far] = self.drawing.pick(
+                [rect.x, rect.right()].map(|x| Point { x, ..start }),
+                [rect.y, rect.bottom()].map(|y| Point { y, ..start }),
+            );
+            self.drawing.line(Line::new(start, near).color(color));
+            start = far;
         }
-        let end = point(drawing, drawing.pick(644, 312), across);
-        drawing.line(Line::new(start, end).color(color).arrow());
-        if process == ANN && drawing.pick(true, false) {
-            drawing.put(Token::note("time"), end.offset(-16, -36));
+        let end = self.point(process, self.length());
+        self.drawing.line(Line::new(start, end).color(color).arrow());
+        if process == ANN && self.drawing.pick(true, false) {
+            self.drawing.put(Token::note("time").align(Align::End), end.offset(0, -48));
         }
     }
 
-    /// Draws an event and returns its bounding box. For a receive event, also draws the arrow of the message.
-    fn event(&self, drawing: &mut Drawing, index: usize) -> Rect {
-        let (event, slot, comparison) = (self.ghost.events[index], self.slots[index], self.ghost.comparison);
+    /// Draws an event and returns its area.
+    fn event(&mut self, index: usize) -> Rect {
+        let (event, comparison) = (self.ghost.events[index], self.ghost.comparison);
         let is_latest = index + 1 == self.ghost.events.len();
         let is_focus = comparison.map_or(is_latest, |comparison| comparison.events.contains(&index));
-        let label = Token::text(name(index)).bold().color(Color::Ink).scaled(drawing.pick(110, 100));
-        let label = drawing.pick(true, index < 26).then_some(label);
-        let token =
-            Token::row(label.into_iter().chain([vector(event.timestamp)])).gap(drawing.pick(6, 3)).framed();
-        let mut token = token.highlighted(is_focus).key(name(index));
+        let label = Token::text(name(index)).bold().color(Color::Ink).scaled(self.drawing.pick(110, 100));
+        let token = Token::row([label, vector(event.timestamp)]).gap(self.drawing.pick(6, 3)).framed();
+        let mut token = token.highlighted(is_focus).faded(comparison.is_some() && !is_focus).key(name(index));
         if self.ghost.misordered.is_some_and(|[_, later]| later == index) {
             token = token.with_badge(Icon::CROSS, Color::Red);
         }
-        let is_faded = comparison.is_some() && !is_focus;
-        let at = point(drawing, self.along(drawing, slot), across(drawing, event.process));
-        let rect = drawing.hold(event.process, token.faded(is_faded), at);
-        if let Kind::Receive(send) = event.kind {
-            self.arrow(drawing, send, index);
+        let (width, height) = self.drawing.size_of(&token);
+        let at = self.slot_center(event.process, self.window.slot(index).unwrap_or(0));
+        let area = Rect::around(Point { x: at.x.max(width / 2 + 2), ..at }, width, height);
+        self.drawing.arrange_in(area, Part::from(token).held_by(event.process).named(name(index)));
+        if is_focus {
+            self.drawing.require(name(index));
         }
-        rect
+        area
     }
 
-    fn arrow(&self, drawing: &mut Drawing, send: usize, receive: usize) {
+    /// Joins a receive event to its send event. If the network `is_idle`, the latest arrow also shows its vector.
+    fn arrow(&mut self, receive: usize, is_idle: bool) {
+        let Kind::Receive(send) = self.ghost.events[receive].kind else { return };
         let (comparison, is_latest) = (self.ghost.comparison, receive + 1 == self.ghost.events.len());
-        // Hide the arrows until the last entry has been compared, so that readers work from the vectors alone.
-        if comparison.is_some_and(|comparison| comparison.entries < PROCESSES) {
+        let is_on_path =
+            |[a, b]: [usize; 2]| self.ghost.past(send)[a.min(b)] && self.ghost.past(a.max(b))[receive];
+        let mut line = Line::connector().arrow();
+        if comparison.map_or(is_latest, |comparison| is_on_path(comparison.events)) {
+            line = line.color(self.drawing.color_of(self.ghost.events[send].process)).thick();
+        }
+        let Some([from, to]) = self.drawing.area(name(send)).map(|it| [it, self.area(&name(receive))]) else {
             return;
+        };
+        let is_resent = self.is_resent(send);
+        let line = if is_resent { line.label(Token::text("resent").bold()) } else { line };
+        let (dx, dy) = (to.center().x - from.center().x, to.center().y - from.center().y);
+        if self.drawing.pick(false, dx.abs() < 2 * from.width && dy < 3 * from.height / 2) {
+            // The boxes almost touch, so the arrow starts below the first one.
+            let start = from.center().offset(0, from.height / 2 + 2);
+            self.drawing.connect(start, to.center().offset(-dx.signum() * (to.width / 2 + 5), 2), line);
+        } else {
+            self.drawing.connect(from, to, line);
         }
-        let [from, to] = self.ends(drawing, send, self.ghost.events[receive].process, self.slots[receive]);
-        let color = drawing.color_of(self.ghost.events[send].process);
-        let is_emphasized =
-            comparison.map_or(is_latest, |comparison| self.connects(comparison.events, send, receive));
-        let line = Line::new(from, to).arrow();
-        drawing.line(if is_emphasized { line.color(color).thick() } else { line });
-        self.label_arrow(drawing, [send, receive], [from, to]);
-        // The latest message's vector is beside its arrow, in the gap next to the receiver's lane.
-        let y = to.y - 35 * (to.y - from.y).signum();
-        let x = to.x + (from.x - to.x) * 35 / (to.y - from.y).abs().max(1) - 20;
-        if is_latest && comparison.is_none() && !self.is_hidden(send) && drawing.pick(x > 130, false) {
-            drawing.put(vector(self.ghost.events[send].timestamp).align(Align::End), (x, y));
+        if is_latest && is_idle && comparison.is_none() && !is_resent && self.drawing.pick(true, false) {
+            let beside = Rect::around(to.center().towards(from.center(), 64_000 / dy.abs()), 28, 0);
+            self.drawing.label(vector(self.ghost.events[send].timestamp), beside, Side::Left);
         }
     }
 
-    /// Labels an arrow whose send event is hidden, or whose message was resent.
-    fn label_arrow(&self, drawing: &mut Drawing, [send, receive]: [usize; 2], [from, to]: [Point; 2]) {
-        let (is_hidden, is_wide) = (self.is_hidden(send), drawing.pick(true, false));
-        let text = match (is_hidden, self.resent.contains(&receive)) {
-            // In a narrow drawing, the first row may also hold the clocks of the other lanes.
-            _ if !is_wide && self.slots[receive] == self.first => return,
-            (true, true) if is_wide => format!("from {}, resent", name(send)),
-            (true, _) => format!("from {}", name(send)),
-            (false, true) => "resent".to_owned(),
-            (false, false) => return,
-        };
-        let (dx, dy) = ((to.x - from.x).signum(), (to.y - from.y).signum());
-        // A centered label in the first slot would reach the caption below an actor.
-        let is_beside_caption = is_hidden && is_wide && self.slots[receive] == self.first;
-        let at = match (is_hidden, is_wide) {
-            _ if is_beside_caption => from.offset(-8, -12 * dy),
-            (true, true) => from.offset(0, -12 * dy),
-            (true, false) => from.offset(-26 * dx, 0),
-            (false, true) => from.step(to, 34).offset(44, 0),
-            (false, false) => to.offset(-30 * dx, 8),
-        };
-        let label = Token::text(text).bold().color(drawing.color_of(self.ghost.events[send].process));
-        drawing.put(if is_beside_caption { label.align(Align::Start) } else { label }, at);
-    }
-
-    /// Returns whether the message from event `send` to event `receive` is on a causal path between events `a` and `b`.
-    fn connects(&self, [a, b]: [usize; 2], send: usize, receive: usize) -> bool {
-        self.ghost.past(send)[a.min(b)] && self.ghost.past(a.max(b))[receive]
+    /// Draws a message from its send event to the place where it would be received now.
+    fn message(&mut self, send: usize, transit: &Transit<'_, Message>, has_payload: bool) {
+        let event = self.area(&name(send));
+        let to = self.slot_center(transit.to, self.window.next_slot(self.ghost, transit.to).min(SLOTS));
+        let (dx, dy) = ((to.x - event.center().x).signum(), (to.y - event.center().y).signum());
+        let from = self.drawing.pick((12, dy * (event.height / 2 + 4)), (dx * 20, event.height / 2 + 2));
+        let payload = vector(self.ghost.events[send].timestamp).color(self.drawing.color_of(transit.from));
+        let payload = payload.key(name(send)).message_label(if self.is_resent(send) { "resent" } else { "" });
+        let from = event.center().offset(from.0, from.1);
+        self.drawing.message_between(transit, has_payload.then_some(payload), from, to);
     }
 }

@@ -14,6 +14,7 @@ mod lessons;
 mod node;
 #[cfg(test)]
 mod tests;
+mod window;
 mod worksheet;
 
 use crate::figure::{
@@ -21,7 +22,7 @@ use crate::figure::{
 };
 use crate::model::{Bounds, Model};
 use crate::options;
-use crate::scene::{Color, Scene};
+use crate::scene::{Color, Fact, Scene};
 use crate::sim::{self, Action, Change, CommandId, NodeId, World};
 use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use clock::{PROCESSES, Vector};
@@ -54,6 +55,10 @@ const INVARIANTS: &[Invariant<Node, GhostState>] = &[Invariant::new(
     |_, ghost, _| ghost.violation(),
 )];
 
+/// Marks the step of an event in the event log.
+#[derive(PartialEq, Eq)]
+struct Ticked;
+
 const WORK: CommandId = CommandId::new("event");
 
 fn send(to: NodeId) -> CommandId {
@@ -85,7 +90,7 @@ impl Demo for VectorClocks {
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
     const LABELS: &'static [OptionLabel] = &[Options::max.label("Merge by maximum")];
     const MAIN_OPTION: Option<&'static str> = Some("max");
-    const MAIN_REQUESTS: &'static [&'static str] = &["event", "send-S2", "send-S3"];
+    const MAIN_REQUESTS: &'static [&'static str] = &["event", "send-S1", "send-S2", "send-S3"];
     const NAMES: &'static [(NodeId, &'static str)] = &[(ANN, "Ann"), (BEN, "Ben"), (CARA, "Cara")];
     const COLORS: &'static [(NodeId, Color)] = &[(ANN, COLORS[0]), (BEN, COLORS[1]), (CARA, COLORS[2])];
     const TIMERS_SHOWN: u8 = 0;
@@ -133,6 +138,10 @@ impl Demo for VectorClocks {
 
     fn observe(ghost: &mut GhostState, world: &World<Node>, _: Action, change: &Change<Node>) {
         ghost.observe(world, change);
+    }
+
+    fn facts(&self, _: &World<Node>, _: &GhostState, _: Action, change: &Change<Node>) -> Vec<Fact> {
+        Vec::from_iter(change.node.filter(|_| !change.replies.is_empty()).map(|id| Fact::event(id, Ticked)))
     }
 
     fn scenarios() -> &'static [ScenarioOf<Self>] {

@@ -2,6 +2,8 @@ use std::cmp::Ordering;
 
 use super::clock::Vector;
 use super::{ANN, BEN, CARA, VectorClocks, WORK, send};
+use crate::conformance::free_play::Trial;
+use crate::demos::walk::{self, pictures, shows};
 use crate::figure::{Entry, Figure};
 use crate::player::{pace, parse_settings};
 use crate::run::DemoRun;
@@ -56,7 +58,7 @@ fn events_are_drawn_in_the_order_of_their_names() {
     let mut html = crate::view::Html::new();
     run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
     let x = |name: char| -> i64 {
-        let before = html.as_str().split_once(&format!(">{name}</text>")).unwrap().0;
+        let before = html.as_str().rsplit_once(&format!(">{name}</text>")).unwrap().0;
         before.rsplit_once("translate(").unwrap().1.split(['p', ' ', ',']).next().unwrap().parse().unwrap()
     };
     let positions: Vec<i64> = ('a'..='g').map(x).collect();
@@ -118,55 +120,32 @@ fn a_message_that_arrives_after_a_loss_is_labeled_as_resent() {
     }
 }
 
-#[test]
-fn a_later_partition_is_not_shown_as_the_cause_of_a_loss() {
-    let mut run = free_play();
-    act(&mut run, Intervention::Request(ANN, send(BEN)));
-    act(&mut run, Intervention::Drop(MessageId(0)));
-    assert!(has_label(&run, "lost"));
-    act(&mut run, Intervention::Cut(ANN, BEN));
-    assert!(!has_label(&run, "lost"));
+fn play(actions: &str) -> Trial {
+    walk::free_play("vector-clocks", "scenario=merge", actions)
 }
 
 #[test]
-fn a_wall_begins_after_the_messages_that_were_delivered_across_it() {
-    use crate::scene::Arrangement::{Narrow, Wide};
-    for (arrangement, time_axis) in [(Wide, 0), (Narrow, 1)] {
-        for (receiver, messages) in [(BEN, 1), (CARA, 1), (BEN, 4)] {
-            let mut run = free_play();
-            for _ in 0..messages {
-                act(&mut run, Intervention::Request(ANN, send(receiver)));
-                run.seek(run.position() + 10);
-            }
-            act(&mut run, Intervention::Cut(ANN, BEN));
-            act(&mut run, Intervention::Cut(ANN, CARA));
-            let mut html = crate::view::Html::new();
-            run.static_picture(arrangement, run.now().0 * 1_000, &mut html);
-            let position = |text: &str| -> i64 {
-                text.split(|c: char| !c.is_ascii_digit())
-                    .filter_map(|it| it.parse().ok())
-                    .nth(time_axis)
-                    .unwrap()
-            };
-            let receipt = format!(">{}</text>", super::ghost::name(2 * messages - 1));
-            let receipt = html.as_str().split_once(&receipt).unwrap().0.rsplit_once("translate(").unwrap().1;
-            let walls: Vec<_> = html.as_str().split("class=\"wall\"").skip(1).collect();
-            assert_eq!(walls.len(), 1);
-            let wall = position(walls[0].split_once(" d=").unwrap().1);
-            assert!(wall > position(receipt), "{arrangement:?}: {wall} and {}", position(receipt));
-        }
-    }
+fn an_arrow_passes_no_other_event() {
+    let trial =
+        play("request:1:event,request:1:send-S2,request:1:send-S3,play:9000,request:2:send-S3,play:9000");
+    assert_eq!(trial.problems(), []);
+    assert_eq!(shows(&trial, "g"), [true; 2]);
 }
 
 #[test]
-fn an_arrow_names_its_send_event_once_that_has_scrolled_away() {
-    for (later_events, is_hidden) in [(0, false), (4, true)] {
-        let mut run = free_play();
-        act(&mut run, Intervention::Request(ANN, send(CARA)));
-        (0..later_events).for_each(|_| act(&mut run, Intervention::Request(ANN, WORK)));
-        run.seek(60);
-        assert_eq!(has_label(&run, "from a"), is_hidden);
-    }
+fn a_receipt_is_shown_with_its_send_event_however_old_that_is() {
+    let trial = play(&format!("request:1:send-S3,{}play:9000", "request:1:event,".repeat(8)));
+    assert!(trial.player.run().describe().contains("Cara’s clock is [1,0,1]"));
+    assert_eq!([shows(&trial, "a"), shows(&trial, "b")], [[true; 2], [false; 2]]);
+    assert!(pictures(&trial).iter().all(|picture| picture.contains("events not shown")));
+}
+
+#[test]
+fn a_loss_and_a_heal_are_explained() {
+    let mut trial = play("isolate:2,request:1:send-S2,play:1000");
+    assert_eq!(shows(&trial, "lost messages will be resent"), [true; 2]);
+    ["heal", "play:20000"].into_iter().for_each(|action| trial.act(action));
+    assert_eq!(shows(&trial, "partition healed before b"), [true; 2]);
 }
 
 #[test]
