@@ -157,6 +157,7 @@ impl Demo for Quorum {
     ];
     const COLORS: &'static [(NodeId, Color)] = &[(ANN, Color::Gold), (BEN, Color::Blue)];
     const MAIN_OPTION: Option<&'static str> = Some(Options::read_quorum.name);
+    const MAIN_REQUESTS: &'static [&'static str] = &["look", "office", "home"];
     const MODEL: Model = Model {
         options: &[Options::repair.named("first")],
         bounds: Bounds {

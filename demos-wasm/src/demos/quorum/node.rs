@@ -224,7 +224,7 @@ impl Node {
         self.told = None;
         match (unfinished, command.change) {
             (Some(open), _) => {
-                explain!(out, "abandons its unfinished write to order {}", open.order)
+                explain!(out, "abandons an unfinished write to order {}", open.order)
             }
             (None, None) => {
                 explain!(routine, out, "sends a read of order {} to all three replicas", command.order)

@@ -1,304 +1,332 @@
-//! Draws the replicas and their two clients, together with either the quorums of recent operations or the replicas'
-//! Merkle trees.
+//! Draws the replicas and their two clients, together with either the results and quorums of the latest operations or
+//! the replicas' Merkle trees.
 
-use super::node::{Entry, HELPER, Message, OWNERS, Rules};
-use super::operations::Logged;
+use super::node::{Entry, HELPER, Message, OWNERS, Operation, Rules};
+use super::operations::{Completed, current_order};
 use super::{ANN, BEN, Quorum, TreesShown, trees};
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
+    Actor, Color, Drawing, Fate, Icon, Line, Part, Side, Silhouette, Style, Token, Transit, Wire, parts,
 };
 use crate::sim::NodeId;
 
-type View<'a> = Moment<'a, Quorum>;
+/// The time for which a quorum stays outlined, in milliseconds.
+const OUTLINE_LIFETIME: u64 = 1_500;
 
-/// The number of operations whose quorums are outlined.
-const OUTLINES: usize = 2;
-
-/// The arrangement of the nodes, which depends only on the options.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Layout {
-    /// The layout for strict quorums, with the replicas between the two clients.
-    Strict,
-    /// The layout for sloppy quorums, with the fallback node on Ann's side of the network.
-    Sloppy,
-    /// A compact layout that leaves room for the Merkle trees.
-    Compact,
+/// An operation whose result is shown beside its client.
+struct Card<'a> {
+    operation: Completed<'a>,
+    /// Whether the operation's quorum is outlined.
+    is_current: bool,
 }
 
-impl Layout {
-    fn position(self, drawing: &Drawing, node: NodeId) -> Point {
-        let slot = i64::from(node.0);
-        let (wide, narrow) = match (node, self) {
-            (ANN, Self::Strict) => ((76, 200), (180, 30)),
-            (BEN, Self::Strict) => ((808, 200), (180, 410)),
-            (ANN, Self::Sloppy) => ((280, 60), (240, 30)),
-            (BEN, Self::Sloppy) => ((820, 270), (180, 410)),
-            (ANN, Self::Compact) => ((50, 200), (180, 26)),
-            (BEN, Self::Compact) => ((50, 50), (290, 26)),
-            (HELPER, Self::Compact) => ((72, 336), (52, 42)),
-            (HELPER, _) => ((88, 66), (60, 52)),
-            (_, Self::Strict) => ((410, 86 + 114 * slot), (68 + 112 * slot, 190)),
-            (_, Self::Sloppy) => ((520, [66, 224, 334][node.index()]), (64 + 116 * slot, 214)),
-            (_, Self::Compact) => ((330, 60 + 136 * slot), (52 + 128 * slot, 160)),
-        };
-        drawing.pick(wide, narrow).into()
-    }
+struct Picture<'a> {
+    drawing: Drawing,
+    moment: &'a Moment<'a, Quorum>,
+    rules: Rules,
+    /// The order whose address the replicas show.
+    order: u16,
+    /// At most two operations, oldest first.
+    cards: Vec<Card<'a>>,
 }
 
-pub(super) fn draw(demo: &Quorum, moment: &View<'_>) -> Scene {
-    let rules = demo.rules;
-    let layout = match (demo.trees, rules.strict) {
-        (TreesShown::Hidden, true) => Layout::Strict,
-        (TreesShown::Hidden, false) => Layout::Sloppy,
-        _ => Layout::Compact,
-    };
-    let mut operations = Logged::recent(&moment.log, OUTLINES + 1);
-    let order = operations.last().map_or(1, Logged::order);
-    operations.retain(|operation| {
-        !operation.is_initial() && operation.order() == order && operation.result().is_some()
-    });
-
-    let mut drawing = moment.drawing().with_height(400, 440);
-    let servers = if rules.strict { OWNERS.to_vec() } else { [&OWNERS[..], &[HELPER]].concat() };
-    servers.iter().for_each(|server| replica(&mut drawing, layout, moment, *server, order));
-    let has_result =
-        layout != Layout::Compact && operations.iter().any(|operation| operation.client() == BEN);
-    [ANN, BEN]
-        .into_iter()
-        .for_each(|id| client(&mut drawing, layout, rules, moment, id, has_result && id == BEN));
-    wires(&mut drawing, layout, operations.last());
-    if layout == Layout::Strict {
-        stored_writes(&mut drawing, moment);
-    }
-    if layout == Layout::Compact {
-        merkle_trees(&mut drawing, demo.trees, moment);
+pub(super) fn draw(demo: &Quorum, moment: &Moment<'_, Quorum>) -> Scene {
+    let (drawing, order) = (moment.drawing().with_height(400, 440), current_order(&moment.log));
+    let mut picture = Picture { drawing, moment, rules: demo.rules, order, cards: Vec::new() };
+    if demo.trees == TreesShown::Hidden {
+        picture.cards = picture.cards();
+        picture.layout();
     } else {
-        let shown = &operations[operations.len().saturating_sub(OUTLINES)..];
-        for index in 0..shown.len() {
-            quorum(&mut drawing, (layout, rules), &servers, shown, index);
-        }
+        picture.layout_with_trees(demo.trees);
     }
-    if !moment.ghost.lost(moment.world).is_empty() && layout == Layout::Strict {
-        drawing.headline(Token::text("write lost").color(Color::Red), drawing.pick((150, 50), (64, 30)));
-    }
-    // Hide read requests that have only just been sent, because they would cover the arrow of the previous result.
-    let is_early = |transit: &Transit<'_, Message>| {
-        !operations.is_empty()
-            && matches!((transit.message, transit.fate), (Message::Get(..), Fate::InFlight(0)))
-    };
-    let shown = || moment.messages().filter(|transit| is_current(moment, transit) && !is_early(transit));
-    // The engine labels only the first delayed message, so the others carry their own labels where there is room.
-    let labeled =
-        shown().find(|transit| transit.is_delayed && drawing.pick(true, false)).map(|transit| transit.id);
-    drawing.traffic(shown(), 0, |transit| match transit.message {
-        Message::Put(_, _, entry, _) if transit.is_delayed && labeled.is_some_and(|id| id != transit.id) => {
-            let parts = [value(*entry), Token::note("delayed").bold().color(Color::Gray)];
-            Some(Token::column(parts).gap(3).color(author_color(*entry)).key(entry.label()))
-        }
-        _ => payload(transit),
-    });
-    drawing.into()
+    picture.describe();
+    (0..picture.cards.len()).for_each(|index| picture.quorum(index));
+    picture.wires();
+    picture.labels();
+    picture.messages(demo.trees != TreesShown::Hidden);
+    picture.drawing.into()
 }
 
-/// Draws an arrow to each replica that Ann's latest write has reached.
-fn stored_writes(drawing: &mut Drawing, moment: &View<'_>) {
-    let (latest, mut reached) = (moment.world.node(ANN).process.disk.asked, Vec::new());
-    for transit in moment.messages().filter(|transit| transit.from == ANN) {
-        let Message::Put(number, ..) = transit.message else { continue };
-        if *number != latest || reached.contains(&transit.to) {
-            continue;
-        }
-        reached.push(transit.to);
-        if transit.fate == Fate::Delivered && moment.log.is_connected(ANN, transit.to) {
-            let [ann, replica] = [ANN, transit.to].map(|id| Layout::Strict.position(drawing, id));
-            let (from, to) =
-                (ann.step(replica, drawing.pick(38, 28)), replica.step(ann, drawing.pick(70, 50)));
-            drawing.line(Line::new(from, to).color(Color::Gold).arrow());
-        }
-    }
-}
-
-/// Declares the links. A quiet wire can't be selected, so those that a mission cuts stay visible until a read is stale.
-fn wires(drawing: &mut Drawing, layout: Layout, result: Option<&Logged<'_>>) {
-    for id in [ANN, BEN] {
-        let is_quiet = match layout {
-            Layout::Strict => id == BEN && result.is_some_and(|operation| operation.is_stale),
-            Layout::Sloppy => id == BEN && result.is_some(),
-            Layout::Compact => id == BEN,
-        };
-        OWNERS.into_iter().for_each(|replica| drawing.wire(Wire::new(id, replica).quiet(is_quiet)));
-    }
-    let [first, second, third] = OWNERS;
-    drawing.wire(Wire::new(first, second).quiet(true));
-    drawing.wire(Wire::new(second, third).quiet(true));
-    drawing.wire(Wire::new(first, third).bend(drawing.pick(-100, 64)).quiet(true));
-    drawing.wire((ANN, HELPER));
-    if layout == Layout::Sloppy {
-        drawing.suggest_wall(drawing.pick((200, 148), (122, 170)), drawing.pick((780, 148), (122, 330)));
-    }
-}
-
-/// Returns whether a message should be drawn. Read requests and responses are hidden once their operation's read phase
-/// has ended, because they would be distracting.
-fn is_current(moment: &View<'_>, transit: &Transit<'_, Message>) -> bool {
-    let (client, number) = match transit.message {
-        Message::Get(number, _) => (transit.from, number),
-        Message::Got(number, _) => (transit.to, number),
-        _ => return true,
-    };
-    let client = &moment.world.node(client).process;
-    let is_reading = client.operation.as_ref().is_some_and(|operation| operation.is_reading());
-    matches!(transit.fate, Fate::InFlight(_)) && is_reading && *number == client.disk.asked
-}
-
-/// Returns a label with an entry's address and version, in the color of the client that wrote the entry.
+/// An entry's address and version, in the color of the client that wrote it.
 fn value(entry: Entry) -> Token {
-    Token::chip(entry.label()).color(author_color(entry))
-}
-
-fn author_color(entry: Entry) -> Color {
-    match entry.change.1 {
+    Token::chip(entry.label()).color(match entry.change.1 {
         ANN => Color::Gold,
         BEN => Color::Blue,
         _ => Color::Gray,
-    }
+    })
 }
 
-fn payload(transit: &Transit<'_, Message>) -> Option<Token> {
-    match transit.message {
-        Message::Get(..) => Some(Token::badge(Icon::QUESTION)),
-        Message::Got(_, entry) | Message::Put(_, _, entry, _) => Some(value(*entry)),
-        Message::Stored(..) => Some(Token::badge(Icon::CHECK).color(Color::Green)),
-        Message::Differ(_, entries) => {
-            entries.first().map(|(_, entry)| value(*entry).message_label("repair"))
+impl Card<'_> {
+    fn client(&self) -> NodeId {
+        self.operation.end.node
+    }
+
+    fn name(&self) -> String {
+        format!("result {}", self.operation.end.step)
+    }
+
+    fn color(&self, drawing: &Drawing) -> Color {
+        match (self.operation.is_stale, self.is_current) {
+            (true, _) => Color::Red,
+            (false, true) => drawing.color_of(self.client()),
+            (false, false) => Color::Gray,
         }
-        Message::Compare(..) => None,
     }
 }
 
-fn replica(drawing: &mut Drawing, layout: Layout, moment: &View<'_>, id: NodeId, order: u16) {
-    let disk = &moment.world.node(id).disk;
-    let side = match (id, layout) {
-        (HELPER, Layout::Compact) => drawing.pick(Side::Right, Side::Below),
-        (HELPER, _) => Side::Below,
-        (_, Layout::Compact) => drawing.pick(Side::Below, Side::Above),
-        _ => drawing.pick(Side::Left, Side::Above),
-    };
-    let size = drawing.pick((120, 80), (88, 70));
-    let mut actor = Actor::new(id, Silhouette::Store, layout.position(drawing, id)).size(size).caption(side);
-    if let Some((owner, _)) = disk.hints.iter().find(|(_, hinted)| *hinted == order) {
-        actor = actor.status(Token::note(format!("for {owner}")));
-    }
-    let inside = drawing.actor(actor.dashed(id == HELPER));
-    if let Some(entry) = disk.entries.get(&order).copied().or((id != HELPER).then_some(Entry::FIRST)) {
-        drawing.hold(id, value(entry), inside.center());
-        drawing.describe(format!("{id} stores {}", entry.label()));
-    }
-}
-
-/// Draws a client with the progress of its operation. `has_result` is whether the client's previous result is drawn.
-fn client(
-    drawing: &mut Drawing,
-    layout: Layout,
-    rules: Rules,
-    moment: &View<'_>,
-    id: NodeId,
-    has_result: bool,
-) {
-    let node = &moment.world.node(id).process;
-    let side = match (id, layout) {
-        (ANN, Layout::Compact) => drawing.pick(Side::Below, Side::Left),
-        (BEN, Layout::Compact) => Side::Below,
-        _ => drawing.pick(Side::Below, Side::Right),
-    };
-    let mut actor = Actor::new(id, Silhouette::Person, layout.position(drawing, id)).caption(side);
-    if let Some(operation) = node.operation.as_ref().filter(|_| node.told.is_none()) {
-        let (verb, needed) =
-            if operation.is_reading() { ("read", rules.read) } else { ("write", rules.write) };
-        // A count of zero would seem to contradict the previous result.
-        if !has_result || operation.responses() > 0 {
-            actor = actor.status(format!("{verb}: {} of {needed}", operation.responses()));
-        }
-        drawing.describe(format!(
-            "{id} has {} of the {needed} responses that a {verb} needs",
-            operation.responses()
-        ));
-    }
-    drawing.actor(actor);
-}
-
-fn merkle_trees(drawing: &mut Drawing, shown: TreesShown, moment: &View<'_>) {
-    let (area, comparisons) =
-        (drawing.pick(Rect::new(452, 10, 418, 380), Rect::new(6, 214, 348, 224)), &moment.ghost.comparisons);
-    match comparisons.drawn.as_ref().filter(|_| shown == TreesShown::Below || !comparisons.is_past) {
-        Some(compared) => trees::compared(drawing, area, compared),
-        None => trees::outline(drawing, area),
-    }
-}
-
-/// Outlines the quorum of one completed operation in `shown`, and draws the operation's result.
-fn quorum(
-    drawing: &mut Drawing,
-    (layout, rules): (Layout, Rules),
-    servers: &[NodeId],
-    shown: &[Logged<'_>],
-    index: usize,
-) {
-    let operation = &shown[index];
-    let (client, is_write) = (operation.client(), operation.is_write());
-    let response = |id| if is_write { operation.stored(id) } else { operation.returned(id) };
-    let members = operation.quorum(if is_write { rules.write } else { rules.read });
-    let members: Vec<NodeId> = members.into_iter().filter(|id| servers.contains(id)).collect();
-    let color = if operation.is_stale { Color::Red } else { drawing.color_of(client) };
-    let Some(bounds) = drawing.outline(&members, color, drawing.pick([11, 22], [5, 10])[index]) else {
-        return;
-    };
-    let Some((version, newest)) = members.iter().filter_map(|id| response(*id)).max() else { return };
-    let names = members.iter().map(NodeId::to_string).collect::<Vec<_>>().join(" and ");
-    let verb = if is_write { "wrote" } else { "read" };
-    drawing.describe(format!(
-        "{client} {verb} {newest} with {names}{}",
-        if operation.is_stale { ", which is stale" } else { "" }
-    ));
-    if client != BEN {
-        return;
+impl<'a> Picture<'a> {
+    /// Selects the operations to show. The latest one is current until time passes or something else is done, and a
+    /// current read is shown with the operation before it. Any other result stays only until its client acts again.
+    fn cards(&self) -> Vec<Card<'a>> {
+        let log = &self.moment.log;
+        let latest: Vec<Completed<'a>> =
+            Completed::latest_first(log, self.rules, self.order).take(2).collect();
+        let Some(&Completed { end, is_write, is_stale, .. }) = latest.first() else { return Vec::new() };
+        let has_moved_on = log.interventions().iter().any(|it| it.step > end.step && it.at.0 < log.now());
+        let is_recent = |it: &Completed<'_>| log.now() < it.end.at.0 + OUTLINE_LIFETIME;
+        let is_current = !has_moved_on && is_recent(&latest[0]);
+        let cards = latest.into_iter().rev().filter_map(|operation| {
+            let (is_latest, client) = (operation.end.step == end.step, operation.end.node);
+            let has_slot = is_latest || self.rules.strict || client != ANN || end.node != ANN;
+            let is_compared = has_slot && !is_write && (is_stale || is_recent(&operation));
+            let is_current = is_current && (is_latest || is_compared);
+            let reply = self.moment.world.node(client).process.told.as_ref();
+            let is_last =
+                (is_latest || client != end.node) && reply.is_some_and(|it| it.command.order == self.order);
+            (is_current || is_last).then_some(Card { operation, is_current })
+        });
+        cards.collect()
     }
 
-    let is_pair = shown.iter().filter(|other| other.client() == BEN).count() == 2;
-    let noun = if is_write { "write" } else { "read" };
-    let (lane, label) = match (is_pair, index) {
-        (true, 0) => (-1, format!("first {noun}")),
-        (true, _) => (1, format!("second {noun}")),
-        (false, _) => (-i64::from(layout == Layout::Strict), noun.to_owned()),
-    };
-    let ben = layout.position(drawing, BEN);
-    let [from, to] = drawing
-        .pick(
-            [(bounds.right(), (bounds.center().y + ben.y) / 2 + 76 * lane), (ben.x - 40, ben.y + 16 * lane)],
-            [((bounds.center().x + ben.x) / 2 + 36 * lane, bounds.bottom()), (ben.x + 22 * lane, ben.y - 30)],
-        )
-        .map(Point::from);
-    drawing.line(Line::new(from, to).color(color).arrow());
-    // The newest reply is the result, and the replies that it beat are struck out below it.
-    let chip = |(version, text): (u64, &str)| {
-        Token::chip(text).color(if version == 1 { Color::Gray } else { Color::Gold })
-    };
-    let older = members.iter().filter_map(|id| response(*id)).filter(|(_, text)| *text != newest);
-    let losers = older.map(|reply| chip(reply).style(Style::Outline).struck().scaled(90));
-    let winner = chip((version, newest)).scaled(drawing.pick(130, 110));
-    let result = Token::column([winner].into_iter().chain(losers)).gap(3).framed().color(color);
-    let at = from.towards(to, 450);
-    let rect = drawing.put(result, at);
-    let label = Token::text(label).bold().color(color);
-    let side = if lane < 0 { -1 } else { 1 };
-    let beside = (at.x + side * (rect.width + drawing.size_of(&label).0.max(48) + 8) / 2, at.y - 10);
-    drawing.put(label, drawing.pick((at.x, rect.y - 14), beside));
-    if operation.is_stale {
-        drawing.headline(
-            Token::text("stale").color(Color::Red),
-            drawing.pick((at.x, rect.bottom() + 18), (beside.0, at.y + 12)),
+    /// Places the replicas between the clients. Each client has a slot for a result on either side.
+    fn layout(&mut self) {
+        let side = |id: NodeId, caption: Side| {
+            let mut own: Vec<&Card<'_>> = self.cards.iter().filter(|card| card.client() == id).collect();
+            if matches!(own[..], [a, b] if a.operation.members() > b.operation.members()) {
+                own.reverse();
+            }
+            let mut slots = own.iter().map(|card| self.card(card, own.len() > 1));
+            let client = self.client(id, self.drawing.pick(Side::Below, caption));
+            let parts = if id == ANN && !self.rules.strict {
+                let (fallback, card) = (self.replica(HELPER), slots.next());
+                let top = Part::row(parts![card.clone(), fallback.clone(), client.clone()]).evenly();
+                self.drawing.pick([top, Part::space(), Part::space()], parts![fallback, client, card])
+            } else {
+                let is_first =
+                    own.len() > 1 || own.iter().any(|it| it.operation.members().contains(&OWNERS[0]));
+                parts![is_first.then(|| slots.next()).flatten(), client, slots.next()]
+            };
+            let width = if id == ANN && !self.rules.strict { 410 } else { 170 };
+            let [first, middle, last] = parts;
+            Part::cross_flow([first.grow(4), middle.grow(self.drawing.pick(5, 3)), last.grow(4)])
+                .gap(0)
+                .min_size(self.drawing.pick((width, 0), (0, 104)))
+        };
+        let replicas = Part::cross_flow(OWNERS.map(|id| self.replica(id))).evenly().grow(1);
+        let layout = Part::flow([side(ANN, Side::Above), replicas, side(BEN, Side::Below)]);
+        self.drawing.arrange(layout);
+    }
+
+    fn layout_with_trees(&mut self, shown: TreesShown) {
+        let [ben, ann] = [BEN, ANN].map(|id| self.client(id, self.drawing.pick(Side::Below, Side::Above)));
+        let fallback = (!self.rules.strict).then(|| self.replica(HELPER));
+        let clients = Part::cross_flow(parts![ben, ann, fallback])
+            .evenly()
+            .min_size(self.drawing.pick((130, 0), (0, 84)));
+        let replicas = Part::cross_flow(OWNERS.map(|id| self.replica(id))).evenly();
+        let trees = Part::space().named("trees").min_size(self.drawing.pick((418, 0), (0, 204)));
+        self.drawing.arrange(
+            Part::flow([clients, Part::space().grow(1), replicas, trees]).gap(self.drawing.pick(20, 2)),
         );
+        let (area, comparisons) =
+            (self.drawing.area("trees").unwrap_or_default(), &self.moment.ghost.comparisons);
+        match comparisons.drawn.as_ref().filter(|_| shown == TreesShown::Below || !comparisons.is_past) {
+            Some(compared) => trees::compared(&mut self.drawing, area, compared),
+            None => trees::outline(&mut self.drawing, area),
+        }
+    }
+
+    fn entry(&self, id: NodeId) -> Option<Entry> {
+        self.moment
+            .world
+            .node(id)
+            .disk
+            .entries
+            .get(&self.order)
+            .copied()
+            .or((id != HELPER).then_some(Entry::FIRST))
+    }
+
+    fn replica(&self, id: NodeId) -> Part {
+        let mut actor = Actor::of(id, Silhouette::Store).size(self.drawing.pick((120, 80), (88, 68)));
+        let hints = &self.moment.world.node(id).disk.hints;
+        if let Some((owner, _)) = hints.iter().find(|(_, order)| *order == self.order) {
+            actor = actor.status(Token::note(format!("for {owner}")));
+        }
+        actor.dashed(id == HELPER).holding(self.entry(id).map(value))
+    }
+
+    /// The phase of a client's unfinished operation, and the numbers of responses that it has and needs.
+    fn progress(&self, id: NodeId) -> Option<(&'static str, usize, usize)> {
+        let node = &self.moment.world.node(id).process;
+        let operation = node.operation.as_ref().filter(|_| node.told.is_none())?;
+        let (phase, needed) = match (operation.command.change.is_some(), operation.is_reading()) {
+            (false, true) => ("read", self.rules.read),
+            (false, false) => ("repair", self.rules.write),
+            (true, true) => ("lookup", self.rules.read),
+            (true, false) => ("write", self.rules.write),
+        };
+        Some((phase, operation.responses(), needed))
+    }
+
+    fn client(&self, id: NodeId, caption: Side) -> Part {
+        let status = self.progress(id).map(|(phase, count, needed)| format!("{phase}: {count} of {needed}"));
+        status.into_iter().fold(Actor::of(id, Silhouette::Person).caption(caption), Actor::status).into()
+    }
+
+    /// An operation's result. The newest of the older replies that a read received is struck out below it.
+    fn card(&self, card: &Card<'_>, is_one_of_two: bool) -> Part {
+        let (operation, color) = (&card.operation, card.color(&self.drawing));
+        let noun = if operation.is_write { "write" } else { "read" };
+        let is_latest = self.cards.last().is_some_and(|it| it.name() == card.name());
+        let label = match (is_one_of_two, is_latest) {
+            (true, true) => format!("latest {noun}"),
+            (true, false) => format!("earlier {noun}"),
+            _ if card.is_current => format!("{}’s {noun}", card.client()),
+            _ => format!("last {noun}"),
+        };
+        let older =
+            operation.quorum.iter().map(|(_, entry)| *entry).filter(|entry| *entry != operation.result).max();
+        let older =
+            older.filter(|_| card.is_current).map(|it| value(it).style(Style::Outline).struck().scaled(90));
+        let result = value(operation.result).scaled(self.drawing.pick(125, 105));
+        let stale = operation.is_stale.then(|| Token::text("stale").bold().scaled(130));
+        let details = stale.or(older);
+        let lines = [Token::text(label).bold(), result].into_iter().chain(details);
+        Part::from(Token::column(lines).gap(3).framed().color(color)).named(card.name())
+    }
+
+    /// Outlines the quorum of a current operation, and joins it to the result.
+    fn quorum(&mut self, index: usize) {
+        let card = &self.cards[index];
+        let (members, color) = (card.operation.members(), card.color(&self.drawing));
+        self.drawing.require(card.name());
+        let Some(result) = self.drawing.area(card.name()).filter(|_| card.is_current) else { return };
+        let padding = self.drawing.pick([9, 16], [4, 8])[index];
+        self.drawing.outline(&members, color, padding);
+        // Beside the fallback node, a line to the result would cross Ann's wires.
+        let is_joined = self.rules.strict || card.client() != ANN;
+        let areas =
+            members.iter().filter(|id| is_joined && **id != HELPER).filter_map(|id| self.drawing.area(*id));
+        let distance = |to: i64, from: i64| (to - from).abs();
+        let nearest = areas.min_by_key(|it| {
+            distance(it.center().x, result.center().x) + distance(it.center().y, result.center().y)
+        });
+        if let Some(nearest) = nearest {
+            let line = Line::connector().color(color).thick();
+            self.drawing.connect(
+                nearest.grown(padding - 4),
+                card.name(),
+                if card.operation.is_write { line } else { line.arrow() },
+            );
+        }
+    }
+
+    fn wires(&mut self) {
+        let has_trees = self.drawing.area("trees").is_some();
+        for (index, replica) in OWNERS.into_iter().enumerate() {
+            self.drawing.wire((ANN, replica));
+            self.drawing.wire(Wire::new(BEN, replica).quiet(has_trees));
+            OWNERS[..index]
+                .iter()
+                .for_each(|other| self.drawing.wire(Wire::new(*other, replica).quiet(true)));
+        }
+        self.drawing.wire((ANN, HELPER));
+    }
+
+    /// Reports a lost write, and names the order once there is more than one.
+    fn labels(&mut self) {
+        let world = self.moment.world;
+        if !self.moment.ghost.lost(world).is_empty() {
+            let label = Token::text("write lost").bold().scaled(140).color(Color::Red);
+            OWNERS.into_iter().any(|id| self.drawing.label(label.clone(), id, Side::Above).is_some());
+            self.drawing.describe("Write lost");
+        }
+        if self.order != 1 || world.servers().any(|id| world.node(id).disk.entries.keys().any(|it| *it != 1))
+        {
+            let label = Token::text(format!("order {}", self.order)).bold();
+
+            let areas = OWNERS.map(|id| {
+                self.drawing
+                    .area(id)
+                    .unwrap_or_default()
+                    .grown(self.drawing.pick(if self.cards.is_empty() { 0 } else { 10 }, 16))
+            });
+            areas.into_iter().any(|area| self.drawing.label(label.clone(), area, Side::Above).is_some());
+        }
+    }
+
+    fn messages(&mut self, shows_hashes: bool) {
+        let (moment, order) = (self.moment, self.order);
+        // Whether a client's request with this number is unfinished, and if so whether it is still reading.
+        let phase = |client: NodeId, number: u32| {
+            let node = &moment.world.node(client).process;
+            let operation =
+                node.operation.as_ref().filter(|_| node.told.is_none() && number == node.disk.asked);
+            operation.filter(|_| moment.world.is_up(client)).map(Operation::is_reading)
+        };
+        // Messages that no longer affect their operation would only distract.
+        let is_shown = |it: &Transit<'_, Message>| match *it.message {
+            Message::Get(number, _) => phase(it.from, number) == Some(true) && it.fate != Fate::Lost,
+            Message::Got(number, _) => phase(it.to, number) == Some(true),
+            Message::Put(number, other, ..) if it.fate == Fate::Lost => {
+                other == order && phase(it.from, number).is_some()
+            }
+            Message::Stored(number, ..) => phase(it.to, number).is_some() || it.is_delayed,
+            Message::Compare(..) => shows_hashes || it.is_delayed,
+            Message::Put(..) | Message::Differ(..) => true,
+        };
+        for it in moment.messages().filter(|it| it.fate == Fate::Delivered) {
+            let is_answering =
+                moment.world.flights().iter().any(|reply| (reply.from, reply.to) == (it.to, it.from));
+            if !is_answering
+                && matches!(*it.message, Message::Put(number, ..) if phase(it.from, number).is_some())
+            {
+                self.drawing.message(&it, None);
+            }
+        }
+        self.drawing.traffic(moment.messages().filter(is_shown), 0, |transit| match transit.message {
+            Message::Get(..) => Some(Token::badge(Icon::QUESTION)),
+            Message::Put(_, other, entry, _) if *other != order => {
+                Some(value(*entry).message_label(format!("order {other}")))
+            }
+            Message::Put(0, _, entry, _) => Some(value(*entry).message_label("repair")),
+            Message::Got(_, entry) | Message::Put(_, _, entry, _) => Some(value(*entry)),
+            Message::Stored(..) => Some(Token::badge(Icon::CHECK).color(Color::Green)),
+            Message::Differ(_, entries) => entries
+                .iter()
+                .find(|(other, _)| *other == order)
+                .map(|(_, entry)| value(*entry).message_label("repair")),
+            Message::Compare(..) => None,
+        });
+    }
+
+    fn describe(&mut self) {
+        for id in self.moment.world.ids().filter(|id| *id != HELPER || !self.rules.strict) {
+            if let Some((phase, count, needed)) = self.progress(id) {
+                self.drawing
+                    .describe(format!("{id} has {count} of the {needed} responses that a {phase} needs"));
+            } else if let Some(entry) = self.entry(id).filter(|_| !id.is_client()) {
+                self.drawing.describe(format!("{id} stores {}", entry.label()));
+            }
+        }
+        for Card { operation, .. } in &self.cards {
+            let names = operation.members().iter().map(NodeId::to_string).collect::<Vec<_>>().join(" and ");
+            let verb = if operation.is_write { "wrote" } else { "read" };
+            let remark = if operation.is_stale { ", which is stale" } else { "" };
+            let (client, result) = (operation.end.node, operation.result.label());
+            self.drawing.describe(format!("{client} {verb} {result} with {names}{remark}"));
+        }
     }
 }

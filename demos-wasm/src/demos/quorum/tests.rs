@@ -7,7 +7,7 @@ use super::node::{Address, Entry, Message, Node, Rules};
 use super::seen::Seen;
 use crate::conformance::depth;
 use crate::demos::find_run;
-use crate::demos::walk::{broken, walk};
+use crate::demos::walk::{broken, free_play, pictures, shows, walk};
 use crate::lesson::Choice;
 use crate::player::{Player, pace, parse_settings};
 use crate::run::DemoRun;
@@ -161,6 +161,35 @@ fn the_scene_outlines_the_quorums_of_both_reads_and_marks_the_stale_one() {
     assert!(scene.contains("Ben read office v2 with Replica"), "{scene}");
     assert!(scene.contains("Ben read home v1 with Replica") && scene.contains("which is stale"), "{scene}");
     assert!(!guided("scenario=mended-first").describe().contains("stale"));
+}
+
+#[test]
+fn a_result_is_labeled_by_what_it_is_and_colored_by_its_writer() {
+    let trial = free_play("quorum", "", "play:3000,request:66:look,play:3000,request:66:office,play:20000");
+    assert_eq!(shows(&trial, "second write"), [false; 2]);
+    assert!(trial.player.run().describe().contains("Ben wrote office v2"));
+    for picture in pictures(&trial) {
+        let is_value = |tag: &&str| tag.contains(">office v2<");
+        assert!(
+            picture.split("<text").filter(is_value).all(|tag| tag
+                .split('>')
+                .next()
+                .unwrap()
+                .contains("c-blue"))
+        );
+    }
+}
+
+#[test]
+fn a_quorum_is_outlined_only_until_the_run_moves_on() {
+    let mut trial = free_play("quorum", "", "play:3000,request:65:office");
+    let is_outlined = |trial: &_| pictures(trial).map(|picture| picture.contains("class=\"group"));
+    while !trial.player.run().describe().contains("Ann wrote") {
+        trial.act("step");
+    }
+    assert_eq!(is_outlined(&trial), [true; 2]);
+    ["crash:1", "play:3000"].into_iter().for_each(|action| trial.act(action));
+    assert_eq!([is_outlined(&trial), shows(&trial, "last write")], [[false; 2], [true; 2]]);
 }
 
 /// Plays a guided run to its end and returns it.
