@@ -1,14 +1,11 @@
 //! Chooses the two versions that the drawing compares, and finds their place in the history of the cart.
 
 use super::drawing::{View, siblings};
-use super::ghost::{GhostState, Mark};
+use super::ghost::GhostState;
 use super::mechanism::{Mechanism, Siblings, Version};
 use super::node::Message;
 use super::vector::Order;
-use crate::sim::{Intervention, NodeId};
-
-/// The kind of the fact that records a request. The fact's number identifies the request's [`Mark`].
-pub(super) const REQUESTED: &str = "requested";
+use crate::sim::NodeId;
 
 /// The result of comparing two versions.
 #[derive(Clone, Copy)]
@@ -17,8 +14,8 @@ pub(super) enum Outcome<'a> {
     Pending,
     /// The second version is on this server, but some other server lacks one of the two.
     Unsynced(NodeId),
-    /// A server keeps both versions among these siblings.
-    Kept(&'a Siblings),
+    /// This server keeps both versions among these siblings.
+    Kept(NodeId, &'a Siblings),
     /// The second version has replaced the first on every server.
     Replaced,
     /// A server discarded the first version for the second, whose writer had not seen it.
@@ -80,9 +77,9 @@ pub(super) fn choose<'a>(
         Some(compare(Some(old), new, Outcome::Lost))
     });
     let kept = |is_wanted: &dyn Fn(&Version, &Version) -> bool| {
-        servers().find_map(|(_, stored)| {
+        servers().find_map(|(id, stored)| {
             let mut pairs = stored.versions.iter().flat_map(|a| stored.versions.iter().map(move |b| (a, b)));
-            pairs.find(|(a, b)| is_wanted(a, b)).map(|(a, b)| pair(a, b, Outcome::Kept(stored)))
+            pairs.find(|(a, b)| is_wanted(a, b)).map(|(a, b)| pair(a, b, Outcome::Kept(id, stored)))
         })
     };
     let conflict = (lost.or_else(|| kept(&|old, new| descends(ghost, new, old))))
@@ -111,22 +108,4 @@ pub(super) fn choose<'a>(
         None if is_everywhere => compare(parent, newest, Outcome::Replaced),
         None => compare(parent, newest, Outcome::Unsynced(holder(moment, newest)?)),
     })
-}
-
-/// Whether both versions were written while a partition separated their two servers, and it has since healed.
-pub(super) fn is_from_healed_partition(moment: &View<'_>, versions: [&Version; 2]) -> bool {
-    let [Some(a), Some(b)] = versions.map(|it| moment.ghost.trace.edit(it.mark)) else { return false };
-    let link = (a.server, b.server);
-    let is_cut_at = |mark: Mark| {
-        let step = moment.log.facts_of(REQUESTED).rfind(|fact| fact.numbers == [mark.number()])?.step;
-        let earlier = moment.log.interventions().iter().rev().filter(|event| event.step < step);
-        earlier.map(|event| event.what).find_map(|what| match what {
-            Intervention::Cut(from, to) if (from, to) == link => Some(true),
-            Intervention::Mend(from, to) if (from, to) == link => Some(false),
-            Intervention::Partition(groups) => Some(groups.of(link.0.0.into()) != groups.of(link.1.0.into())),
-            Intervention::Heal => Some(false),
-            _ => None,
-        })
-    };
-    moment.log.is_connected(a.server, b.server) && [a.mark, b.mark].map(is_cut_at) == [Some(true); 2]
 }

@@ -22,11 +22,6 @@ impl Mark {
     pub fn new(request: u32) -> Self {
         Self(request)
     }
-
-    /// The sequence number of the request, for use in a fact.
-    pub(super) fn number(self) -> u64 {
-        self.0.into()
-    }
 }
 
 /// A set of writes.

@@ -6,7 +6,7 @@
 //! - [`node`]: servers and clients (based on Dynamo: DeCandia and others, SOSP 2007, §4.4).
 //! - [`ghost`]: the causal history of every write, and the first violation of each of the three invariants.
 //! - `scenarios` and `missions`: the guided runs and the missions.
-//! - `drawing`: the scene, with its `tokens` and a `graph` of the two versions that `comparison` chooses. `notation`
+//! - `drawing`: the scene, with its `tokens` and a `graph` of the versions that `comparison` chooses. `notation`
 //!   formats vectors as text, and `trace` records past versions.
 //!
 //! `Dotted` maintains all invariants under any client or network behavior, as long as no disk loses data. `PerClient`
@@ -43,7 +43,7 @@ pub mod vector;
 use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::order::in_order;
-use crate::scene::{Color, Fact, Scene};
+use crate::scene::{Color, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use crate::{choices, options};
@@ -163,7 +163,8 @@ impl Demo for VersionVectors {
     const NAMES: &'static [(NodeId, &'static str)] = notation::NAMES;
     const COLORS: &'static [(NodeId, Color)] = tokens::COLORS;
     const MAIN_OPTION: Option<&'static str> = Some("mechanism");
-    const MAIN_REQUESTS: &'static [&'static str] = &["add-milk-S1", "add-bread-S2", "merge-S1"];
+    const MAIN_REQUESTS: &'static [&'static str] =
+        &["add-milk-S1", "add-bread-S2", "remove-milk-S1", "read-S1", "read-S2", "merge-S1"];
     const CARDS: bool = true;
     const CONTENTS_HEADING: &'static str = "The versions on each server and device";
 
@@ -226,13 +227,6 @@ impl Demo for VersionVectors {
 
     fn observe(ghost: &mut GhostState, world: &World<Node>, action: Action, change: &Change<Node>) {
         ghost.observe(world, action, change);
-    }
-
-    fn facts(&self, _: &World<Node>, _: &GhostState, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        let request = change.node.zip(change.command);
-        Vec::from_iter(
-            request.map(|(id, it)| Fact::new(comparison::REQUESTED, id).with_number(it.mark.number())),
-        )
     }
 
     fn scenarios() -> &'static [Scenario<Node, GhostState>] {

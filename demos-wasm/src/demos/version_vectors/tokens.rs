@@ -1,7 +1,8 @@
 //! The graphical tokens for cart items and vector entries, and the cards that combine them to show a version.
 
+use super::comparison::descends;
 use super::ghost::GhostState;
-use super::mechanism::{Cart, Item, Mechanism, Version};
+use super::mechanism::{Cart, Item, Mechanism, Siblings, Version};
 use super::notation;
 use super::vector::{Dot, VersionVector};
 use crate::scene::drawing::{Color, Icon, Style, Token};
@@ -58,22 +59,30 @@ impl Counter {
         }
     }
 
+    pub(super) fn is_zero(self) -> bool {
+        self.count == 0 && self.dot.is_none()
+    }
+
     pub(super) fn includes(self, other: Self) -> bool {
         other.count <= self.count && other.dot.is_none_or(|dot| dot <= self.count || self.dot == Some(dot))
     }
 
     /// Returns the entry as a chip, which is hollow if the count is 0.
     pub(super) fn token(self, has_name: bool) -> Token {
-        self.styled(has_name, if self.count == 0 { Style::Outline } else { Style::Solid })
+        self.styled(has_name, Style::Solid)
     }
 
-    /// Returns the entry as a chip in the given style, followed by a chip for its dot if it has one.
+    /// Returns the entry as a chip in the given style, such as `B:1`, or with a dot `B:1, B:3` or `only B:2`.
     pub(super) fn styled(self, has_name: bool, style: Style) -> Token {
         let Self { actor, count, dot } = self;
-        let text = if has_name { notation::dot(Dot { actor, counter: count }) } else { count.to_string() };
-        let cell = Token::chip(text).style(if count == 0 { Style::Outline } else { style });
-        let dot = dot.map(|dot| Token::chip(format!("dot {dot}")));
-        Token::row([cell].into_iter().chain(dot)).gap(2).color(color(actor))
+        let entry =
+            |counter| if has_name { notation::dot(Dot { actor, counter }) } else { counter.to_string() };
+        let text = match dot {
+            None => entry(count),
+            Some(dot) if count == 0 => format!("only {}", entry(dot)),
+            Some(dot) => format!("{}, {}", entry(count), entry(dot)),
+        };
+        Token::chip(text).style(if self.is_zero() { Style::Outline } else { style }).color(color(actor))
     }
 }
 
@@ -119,6 +128,12 @@ impl Tokens<'_> {
     /// Returns a vector as a row of counts without the actors' names.
     pub(super) fn vector(&self, vector: &VersionVector) -> Token {
         Token::row(self.counters(vector, None).into_iter().map(|counter| counter.token(false))).gap(3)
+    }
+
+    /// Marks the `card` of a version if one of its `siblings` should have replaced it.
+    pub(super) fn among(&self, siblings: &Siblings, version: &Version, card: Token) -> Token {
+        let is_outdated = siblings.versions.iter().any(|new| descends(self.ghost, new, version));
+        if is_outdated { card.color(Color::Red).style(Style::Dashed) } else { card }
     }
 
     /// Returns a small card with a version's items and a border in the color of the device that wrote it.

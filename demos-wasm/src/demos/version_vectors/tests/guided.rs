@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::super::VersionVectors;
 use crate::demos::text_snapshots::{Folds, compare, compare_notes, single_option_variants};
+use crate::demos::walk::{free_play, pictures, shows};
 use crate::figure::{Demo, Entry, Figure, Settings, Value};
 use crate::run::DemoRun;
 use crate::sim::{Intervention, NodeId};
@@ -119,7 +120,7 @@ fn the_last_frame_shows_the_cause_and_the_outcome() {
                 "Server A has 2 siblings: “milk” [A:1] and “bread” [B:1]",
                 "Server B has 2 siblings",
                 "Comparing “milk” with “bread”: 1 > 0 and 0 < 1",
-                "“milk” and “bread” both branched from “empty cart” during a partition",
+                "“milk” and “bread” both branched from “empty cart”",
                 "keep both",
             ][..],
         ),
@@ -181,6 +182,25 @@ fn a_dot_appears_only_where_a_plain_vector_would_claim_too_much() {
     assert!(!guided("ancestor-or-conflict", dotted(), 7).describe().contains("dot"));
     let scene = guided("lost-update", dotted(), 7).describe();
     assert!(scene.contains("“milk” [A:1] and “bread” [ ] plus the dot A:2"), "{scene}");
+}
+
+#[test]
+fn every_sibling_has_a_card() {
+    let writes = "request:65:add-milk-S1,request:66:add-bread-S2,play:9000,request:65:only-bread-S1,request:66:only-bread-S1";
+    let trial = free_play("version-vectors", "mechanism=dotted", &format!("play:3000,{writes},play:20000"));
+    assert_eq!(shows(&trial, "Server A has 4 siblings"), [true; 2]);
+    assert_eq!(trial.problems(), []);
+}
+
+#[test]
+fn a_dot_is_explained() {
+    let actions = "play:3000,request:65:add-milk-S2,request:66:add-bread-S2,play:20000";
+    let trial = free_play("version-vectors", "mechanism=dotted", actions);
+    assert_eq!(
+        [shows(&trial, "only B:2"), shows(&trial, "B:2 was written without seeing B:1")],
+        [[true; 2]; 2]
+    );
+    assert!(pictures(&trial).iter().all(|picture| !picture.contains(">dot 2<")));
 }
 
 #[test]
