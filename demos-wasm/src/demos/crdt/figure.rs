@@ -102,6 +102,10 @@ impl Demo for Crdt {
         (NodeId(4), Color::nth(4)),
     ];
     const MAIN_OPTION: Option<&'static str> = Some(Options::kind.name);
+    const MAIN_REQUESTS: &'static [&'static str] = &[
+        "more", "less", "add-a", "add-b", "add-c", "remove-a", "remove-b", "remove-c", "write-a", "write-b",
+        "write-c",
+    ];
     const SUPERSEDED_RUNS: &'static [&'static str] = &["duplicates"];
     const CARDS: bool = true;
     const CONTENTS_HEADING: &'static str = "The value and the internal state of each replica";

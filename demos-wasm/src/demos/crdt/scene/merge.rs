@@ -1,62 +1,67 @@
 //! The latest merge: what a replica had, what it received, and the result, side by side. Until there is a merge,
 //! its place shows the updates that each replica has made.
 
-use super::layout::Layout;
+use super::fit;
 use super::state::Picture;
-use crate::demos::crdt::kind::{Breach, Kind, Replication};
+use crate::demos::crdt::context::Context;
+use crate::demos::crdt::kind::{Breach, Effect, Kind, Replication};
 use crate::demos::crdt::payload::{Half, Of, Payload, Slot};
 use crate::demos::crdt::replica::Config;
 use crate::demos::crdt::trace::{Input, Merge};
 use crate::demos::crdt::words;
 use crate::demos::signs;
-use crate::scene::drawing::{Color, Drawing, Icon, Line, Rect, Style, Token};
+use crate::scene::drawing::{Color, Drawing, Icon, Line, Part, Rect, Style, Token, parts};
 use crate::sim::NodeId;
 
-/// Draws the merge as three cards, or as pairs of stacks for a grow-only counter on up to three replicas.
-pub(super) fn draw(drawing: &mut Drawing, picture: Picture<'_>, merge: &Merge, layout: &Layout) {
-    let (lines, is_broken) = rule(picture.config);
-    let (rule, panel, color) =
-        (lines.replace('\n', " "), layout.merge_panel, drawing.color_of(merge.replica));
-    drawing.region(panel, color, Style::Soft);
-    let name = Token::text(format!("{}:", merge.replica)).bold().color(color);
-    let title =
-        |text: String| Token::text(text).bold().color(if is_broken { Color::Red } else { Color::Ink });
-    let (pitch, top, size) = if panel.width > 400 {
-        let heading = Token::column([name, title(lines.to_owned())]);
-        drawing.put(heading.scaled(115), (panel.x + 86, panel.center().y - 8));
-        (186, panel.y + 12, (140, panel.height - 44))
-    } else {
-        drawing.put(Token::row([name, title(rule.clone())]), (panel.center().x, panel.y + 14));
-        (panel.width / 3 + 2, panel.y + 28, (panel.width / 3 - 20, panel.height - 52))
-    };
-    let card = |place: i64| Rect::new(panel.center().x + place * pitch - size.0 / 2, top, size.0, size.1);
-    let config = picture.config;
+/// Draws the merge as three cards, or as pairs of stacks for a grow-only counter on up to three replicas. `seen` is what
+/// its replica has seen. A panel that spans a wide drawing ends with a `headline`.
+pub(super) fn draw(
+    drawing: &mut Drawing,
+    picture: Picture<'_>,
+    (merge, seen): (&Merge, Option<&Context>),
+    headline: Option<Part>,
+) {
+    let (config, area) = (picture.config, drawing.area("panel").unwrap_or_default());
+    let ((lines, is_broken), color) = (rule(config), drawing.color_of(merge.replica));
+    let rule = lines.replace('\n', " ");
+    let verb = if matches!(merge.input, Input::LosingWrite(_)) { "wrote" } else { "merged" };
+    let name = Token::text(format!("{} {verb}:", merge.replica)).bold().color(color);
+    let title = |text: &str| Token::text(text).bold().color(if is_broken { Color::Red } else { Color::Ink });
+    let size = if headline.is_some() { (140, 112) } else { (96, area.height - drawing.pick(84, 50)) };
+    let card = Rect::new(0, 0, size.0, size.1);
     let has_pairs = picture.has_stacks() && config.rules.kind == Kind::GCounter && config.replicas <= 3;
-    if let (Input::State(_, received), true) = (&merge.input, has_pairs && !is_broken) {
-        for (place, id) in (-1..).zip(NodeId::all(config.replicas)) {
-            draw_pair(drawing, picture, card(place), (merge, received), id);
+    let cards = match &merge.input {
+        Input::State(_, received) if has_pairs && !is_broken => {
+            let pairs =
+                NodeId::all(config.replicas).map(|id| pair(drawing, picture, card, (merge, received), id));
+            Part::row(pairs.collect::<Vec<_>>()).gap(drawing.pick(24, 16))
         }
-    } else {
-        let cards = cards(picture.scaled(if config.replicas > 3 { 60 } else { 100 }), merge);
-        // In a small panel, a state that is wider than its card takes the room of the signs.
-        let has_signs =
-            cards.iter().all(|(state, ..)| drawing.size_of(&state.clone().scaled(70)).0 <= size.0);
-        for (place, (state, label, border)) in (-1..).zip(cards) {
-            draw_card(drawing, card(place), &state, border, label);
-            if place < 1 && has_signs {
-                let sign = if place < 0 {
-                    let adds =
-                        is_broken && picture.has_stacks() || matches!(merge.input, Input::Operation(..));
-                    Token::text(if adds { "+" } else { "vs" })
-                } else {
-                    Token::icon(Icon::ARROW)
-                };
-                let scale = if panel.width > 400 { 120 } else { 70 };
-                drawing.put(sign.scaled(scale), card(place).center().offset(pitch / 2, 0));
-            }
+        _ => {
+            let is_sum = is_broken && picture.has_stacks() || matches!(merge.input, Input::Operation(..));
+            let sign = |token: Token| {
+                Token::column([token.scaled(if headline.is_some() { 120 } else { 70 }), Token::text(" ")])
+            };
+            let [had, input, result] = cards(drawing, picture, card, (merge, seen));
+            let parts = parts![
+                had,
+                sign(Token::text(if is_sum { "+" } else { "vs" })),
+                input,
+                sign(Token::icon(Icon::ARROW)),
+                result
+            ];
+            Part::row(parts).gap(if headline.is_some() { 8 } else { 4 })
         }
-    }
-    let [before, after] = [&merge.before, &merge.after].map(|it| words::state(picture.config.rules.kind, it));
+    };
+    let contents = match headline {
+        Some(headline) => Part::row([
+            Part::from(Token::column([name, title(lines)]).scaled(115)).grow(1),
+            cards,
+            headline.grow(1),
+        ]),
+        None => Part::column([Part::wrap([name, title(&rule)]).gap(5), cards]).gap(6),
+    };
+    drawing.arrange_in(area, contents.padding(2, 2).framed(color, Style::Soft).fill());
+    let [before, after] = [&merge.before, &merge.after].map(|it| words::state(config.rules.kind, it));
     let input = if merge.is_duplicate { ", received a duplicate," } else { "" };
     drawing.describe(format!(
         "In the latest merge, {} had {before}{input} and now has {after}. The rule is: {rule}",
@@ -64,84 +69,115 @@ pub(super) fn draw(drawing: &mut Drawing, picture: Picture<'_>, merge: &Merge, l
     ));
 }
 
-/// Draws the two stacks that a merge compared for the entry of replica `id`, and marks the one that it kept.
-fn draw_pair(
+/// The two stacks that a merge compared for the entry of replica `id`, with a mark on the one that it kept.
+fn pair(
     drawing: &mut Drawing,
     picture: Picture<'_>,
-    area: Rect,
+    card: Rect,
     (merge, received): (&Merge, &Payload),
     id: NodeId,
-) {
+) -> Token {
     let (of, color) = (Of::Replica(id), Color::nth(id.index()));
     let [had, got] = [&merge.before, received].map(|state| state.count(Slot { half: Half::Added, of }));
-    let label = if merge.is_duplicate { "duplicate" } else { "received" };
-    let (center, offset) = (area.center(), drawing.pick(40, 26));
-    draw_card(drawing, area, &Token::icon(signs::horizontal(Some(had.cmp(&got)))).scaled(50), color, "");
-    for (state, label, side, is_kept) in
-        [(&merge.before, "had", -1, had >= got), (received, label, 1, got > had)]
-    {
-        let (stack, at) = (picture.stack(state, state, of).color(color), center.offset(side * offset, 0));
+    drawing.describe(format!("For {id}’s likes, the merge compared {had} with {got}"));
+    let stack = |state: &Payload, is_kept: bool| {
+        let stack = picture.stack(state, state, of);
         let stack = if is_kept && had.max(got) > 0 {
-            stack.framed().style(Style::Soft).color(color).with_badge(Icon::CHECK, Color::Green)
+            stack.framed().style(Style::Soft).with_badge(Icon::CHECK, Color::Green)
         } else {
             stack.faded(true)
         };
-        drawing.put(stack.scaled(drawing.pick(95, 100)), at);
-        let label = if is_kept { Token::text(label).bold() } else { Token::note(label) };
-        drawing.put(label, (at.x, area.bottom() + drawing.pick(16, 12)));
-    }
-    drawing.describe(format!("For {id}’s likes, the merge compared {had} with {got}"));
+        Token::row([stack.scaled(drawing.pick(88, 92))]).min_size(card.width * 3 / 8, 0)
+    };
+    let sign = Token::icon(signs::horizontal(Some(had.cmp(&got)))).color(Color::Ink).scaled(70);
+    let stacks = Token::row([stack(&merge.before, had >= got), sign, stack(received, got > had)]).gap(0);
+    let label =
+        |text, is_kept| if is_kept { Token::text(text).bold().color(Color::Ink) } else { Token::note(text) };
+    let labels = [
+        label("had", had >= got),
+        label(if merge.is_duplicate { "duplicate" } else { "received" }, got > had),
+    ];
+    let stacks = stacks.framed().color(color).min_size(card.width, card.height);
+    Token::column([stacks, Token::row(labels).gap(drawing.pick(28, 12))]).gap(3)
 }
 
-fn draw_card(drawing: &mut Drawing, card: Rect, content: &Token, color: Color, label: &str) {
-    let frame = Token::text("").framed().color(color).style(Style::Outline).min_size(card.width, card.height);
-    drawing.put(frame, card.center());
-    drawing.put(super::fit(drawing, content, card.grown(-6), 150), card.center());
-    if !label.is_empty() {
-        drawing.put(Token::text(label).bold(), (card.center().x, card.bottom() + drawing.pick(16, 12)));
-    }
+/// A card with the first of `contents` that fits, and a label below it.
+fn labeled(
+    drawing: &Drawing,
+    contents: impl IntoIterator<Item = Token>,
+    card: Rect,
+    (label, color): (&str, Color),
+) -> Token {
+    let contents = fit(drawing, contents, card.grown(-5), 150).unwrap_or_else(|| Token::note("…"));
+    // The frame is scaled down so that its padding leaves the whole card to the contents.
+    let frame = Token::row([contents]).scaled(200).framed().scaled(50).min_size(card.width, card.height);
+    Token::column([frame.color(color), Token::text(label).bold()]).gap(3)
 }
 
-/// The content, label, and border color of each card.
-fn cards(picture: Picture<'_>, merge: &Merge) -> [(Token, &'static str, Color); 3] {
+/// The state before the merge, its input, and its result.
+fn cards(
+    drawing: &Drawing,
+    picture: Picture<'_>,
+    card: Rect,
+    (merge, seen): (&Merge, Option<&Context>),
+) -> [Token; 3] {
+    let picture = picture.without_names();
+    let state = |picture: Picture<'_>, state| {
+        picture.states(state, None).chain([picture.value(state)]).collect::<Vec<_>>()
+    };
     let (input, label, border) = match &merge.input {
-        Input::State(from, state) => (picture.state(state, None), "received", Color::nth(from.index())),
+        Input::State(from, received) => (state(picture, received), "received", Color::nth(from.index())),
         Input::Operation(from, effect) => {
-            (picture.operation(*from, effect), "received", Color::nth(from.index()))
+            (vec![picture.operation(*from, effect)], "received", Color::nth(from.index()))
+        }
+        Input::LosingWrite(effect @ Effect::Raise(Slot { half: Half::Added, of: Of::Element(item) }, _))
+            if merge.before.has(*item, picture.config.rules.kind) =>
+        {
+            (vec![picture.operation(merge.replica, effect)], "added again", Color::nth(merge.replica.index()))
         }
         Input::LosingWrite(effect) => {
-            (picture.operation(merge.replica, effect).struck(), "new write", Color::Red)
+            (vec![picture.operation(merge.replica, effect).struck()], "new write", Color::Red)
         }
     };
     let own = Color::nth(merge.replica.index());
     let result = if merge.before == merge.after { "unchanged" } else { "merged" };
     [
-        (picture.state(&merge.before, None), "had", own),
-        (input, if merge.is_duplicate { "duplicate" } else { label }, border),
-        (picture.state(&merge.after, None), result, own),
+        labeled(drawing, state(picture, &merge.before), card, ("had", own)),
+        labeled(drawing, input, card, (if merge.is_duplicate { "duplicate" } else { label }, border)),
+        labeled(drawing, state(picture.seen_by(seen), &merge.after), card, (result, own)),
     ]
 }
 
-/// Draws a card with what a replica has done by itself.
-pub(super) fn own_updates(drawing: &mut Drawing, picture: Picture<'_>, id: NodeId, layout: &Layout) {
-    let (area, color) = (layout.below(id, picture.config.replicas), drawing.color_of(id));
-    let card = Rect::new(area.x, area.y, area.width, area.height - drawing.pick(34, 26));
-    let (x, update) = (card.center().x, picture.own_updates(id));
-    if layout.is_row() {
-        drawing.line(Line::new((x, card.y - 20), (x, card.y)).color(color));
-    } else {
-        drawing.put(Token::text(id.to_string()).bold().color(color), (x, card.y - 12));
+/// Draws a card with each replica's latest update. With a `headline`, the cards are directly below their devices.
+pub(super) fn own_updates(drawing: &mut Drawing, picture: Picture<'_>, headline: Option<Part>) {
+    let (area, count) = (drawing.area("panel").unwrap_or_default(), picture.config.replicas);
+    let card = Rect::new(0, 0, (area.width / i64::from(count) - 8).min(160), drawing.pick(84, 72));
+    let mut cards = Vec::new();
+    for id in NodeId::all(count) {
+        let color = drawing.color_of(id);
+        let token = if let Some((token, verb, object)) = picture.own_updates(id) {
+            drawing.describe(format!("{id} {verb} {object}"));
+            labeled(drawing, [token], card, (verb, color))
+        } else {
+            let note =
+                Token::note(if card.width > 96 { "no updates" } else { "none" }).framed().color(Color::Gray);
+            Token::column([note.style(Style::Dashed).min_size(card.width, card.height), Token::text(" ")])
+                .gap(3)
+        };
+        cards.push((id, token, color));
     }
-    if let Some((token, verb, object)) = update {
-        drawing.describe(format!("{id} {verb} {object}"));
-        draw_card(drawing, card, &token.color(color), color, verb);
-    } else {
-        let note = Token::note(if card.width > 90 { "no updates" } else { "none" });
-        drawing.put(
-            note.framed().color(Color::Gray).style(Style::Dashed).min_size(card.width, card.height),
-            card.center(),
-        );
+    let Some(headline) = headline else {
+        let named = cards.into_iter().map(|(id, token, color)| {
+            Token::column([Token::text(id.to_string()).bold().color(color), token])
+        });
+        return drawing.arrange_in(area, Part::row(named).evenly().gap(4));
+    };
+    for (id, token, color) in cards {
+        let x = drawing.area(id).unwrap_or_default().center().x;
+        let top = drawing.put(token, (x, area.center().y)).y;
+        drawing.line(Line::new((x, top - 18), (x, top)).color(color));
     }
+    drawing.arrange_in(Rect::new(area.x, 4, 200, 56), headline);
 }
 
 /// The name of the active merge rule, on up to two lines, and whether that rule is faulty.

@@ -2,7 +2,6 @@
 //! merge.
 
 mod items;
-mod layout;
 mod merge;
 mod outcome;
 mod state;
@@ -17,123 +16,176 @@ use super::trace::{Input, Merge};
 use super::words;
 use crate::figure::Moment;
 use crate::scene::Scene;
-use crate::scene::drawing::{Color, Drawing, Fate, Icon, Rect, Token, Transit};
+use crate::scene::drawing::{
+    Actor, Color, Drawing, Fate, Icon, Part, Rect, Side, Silhouette, Token, Transit, parts,
+};
 use crate::sim::NodeId;
-use layout::Layout;
 use state::Picture;
 
 type View<'a> = Moment<'a, Crdt>;
 
 /// The maximum number of messages that show their payloads. The others are drawn as dots.
 const PAYLOADS_MAX: usize = 2;
+/// The silhouettes of the laptop, the phone, the tablet, the desktop, and the watch.
+const DEVICES: [Silhouette; 5] =
+    [Silhouette::Laptop, Silhouette::Phone, Silhouette::Tablet, Silhouette::Laptop, Silhouette::Tablet];
 
 const DOWN: Icon = Icon::stroked("becomes", "M12 3v17M6 14l6 6 6-6");
 
 pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
     let mut drawing = moment.drawing().with_height(420, 440);
-    let layout = Layout::new(&drawing, config.replicas);
-    let picture = Picture::new(config, moment.ghost.records());
-    let merge = latest_merge(moment);
+    let (picture, merge) = (Picture::new(config, moment.ghost.records()), latest_merge(moment));
+    let is_row = drawing.pick(config.replicas <= 3, false);
+    let headline = Part::from(headline(&mut drawing, picture, moment, is_row));
+    let (headline, beside_merge) = if is_row { (Part::space(), Some(headline)) } else { (headline, None) };
+    layout(&mut drawing, moment, headline);
     for id in moment.world.ids() {
-        let mut actor = layout.actor(id);
-        let buffered = moment.world.node(id).process.broadcast().early.len();
-        if buffered > 0 {
-            actor = actor.status(format!("{buffered} buffered"));
+        show_state(&mut drawing, picture.seen_by(moment.ghost.seen(id)), moment, id);
+        (0..id.0).for_each(|other| drawing.wire((NodeId(other), id)));
+    }
+    match merge {
+        Some(merge) => {
+            merge::draw(&mut drawing, picture, (merge, moment.ghost.seen(merge.replica)), beside_merge)
         }
-        let screen = drawing.actor(actor);
-        show_state(&mut drawing, picture, moment, id, screen);
-        (0..id.0).for_each(|other| drawing.wire(layout.wire(NodeId(other), id)));
+        None => merge::own_updates(&mut drawing, picture, beside_merge),
     }
-    if let Some(merge) = merge {
-        merge::draw(&mut drawing, picture, merge, &layout);
-    } else {
-        moment.world.ids().for_each(|id| merge::own_updates(&mut drawing, picture, id, &layout));
-    }
-    let headline = layout.headline(merge.map(|merge| merge.replica));
-    if let Some(outcome) = outcome::of(config, moment).filter(|_| has_several_writers(moment)) {
-        drawing.headline(Token::text(outcome.label).color(outcome.color), headline);
-        drawing.describe(outcome.sentence);
-    } else if let Some(merge) = merge.filter(|merge| merge.is_duplicate) {
-        let (label, color) = if merge.before == merge.after {
-            ("no effect", Color::Green)
-        } else {
-            ("applied\ntwice", Color::Red)
-        };
-        drawing.headline(Token::text(label).color(color), headline);
-    } else if let Some(merge) = merge.filter(|_| picture.has_stacks() && layout.is_row()) {
-        let [before, after] = [&merge.before, &merge.after].map(|it| state::total(config.rules.kind, it));
-        let scale = if before.len() + after.len() > 4 { 110 } else { 190 };
-        drawing.put(Token::text(format!("{before} → {after}")).bold().scaled(scale), headline);
-    }
-    let picture = picture.scaled(drawing.pick(70, 66));
-    messages(&mut drawing, picture, moment, &layout);
+    messages(&mut drawing, picture, moment, is_row);
     drawing.into()
 }
 
-/// Draws the messages. Identical messages share one payload, and the cause of the latest merge remains as an arrow.
-fn messages(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, layout: &Layout) {
-    let cause = latest_merge(moment).and_then(|merge| match &merge.input {
-        Input::State(from, state) => Some((*from, merge.replica, state)),
-        Input::Operation(..) | Input::LosingWrite(_) => None,
-    });
-    let is_cause = |transit: &Transit<'_, Message>| match transit.message {
-        Message::State(state) | Message::Delta { delta: state, .. } => {
-            cause == Some((transit.from, transit.to, state))
+/// Places the devices, the headline, and an area for the panel.
+fn layout(drawing: &mut Drawing, moment: &View<'_>, headline: Part) {
+    let devices: Vec<Part> = moment.world.ids().map(|id| device(drawing, moment, id)).collect();
+    let (count, mut devices) = (devices.len(), devices.into_iter());
+    let (panel, gap) = (Part::space().named("panel"), || Part::space().grow(1));
+    if count > 3 {
+        let ring = Part::ring(devices, if count == 4 { -45 } else { -72 }).padding(0, drawing.pick(44, 26));
+        let panel =
+            Part::column([headline.min_size((0, 22)), panel.min_size(drawing.pick((340, 190), (0, 122)))]);
+        drawing.arrange(Part::flow([gap().named("ring"), panel.gap(2)]).gap(drawing.pick(16, 0)));
+        return drawing.arrange_in(drawing.area("ring").unwrap_or_default(), ring);
+    }
+    let [first, second, third] = [(); 3].map(|()| devices.next());
+    let devices = match (drawing.pick(true, false), third) {
+        (true, None) => Part::row(parts![first, second]).evenly(),
+        // The wire between the outer devices passes above the middle one.
+        (true, Some(third)) => Part::column([
+            gap(),
+            Part::row(parts![first, gap(), second, gap(), third]),
+            Part::space().min_size((0, 12)),
+        ]),
+        (false, None) => {
+            Part::column([Part::row(parts![first, gap(), second]).grow(1), headline.min_size((0, 44))])
         }
-        _ => false,
+        (false, Some(third)) => {
+            let below =
+                Part::stack(parts![second, Part::row([headline.grow(3), gap().grow(5)])]).padding(0, 8);
+            Part::column([Part::row(parts![first, gap(), third]), gap(), below]).gap(0)
+        }
     };
-    let is_about_size = picture.config.rules.kind == Kind::GSet;
-    let link_of = |it: &Transit<'_, Message>| (it.from.min(it.to), it.from.max(it.to));
-    // The merge panel also shows what was received, so a crowded drawing needs the payload only to show its size.
-    let cause = moment.messages().find(|it| it.fate == Fate::Delivered && is_cause(it));
-    let mut busy = Vec::new();
-    if let Some(mut cause) = cause {
-        // The merge panel says whether the receiver had already seen the message.
-        cause.is_duplicate = false;
-        // Smaller stacks fit between the top of the drawing and the phone.
-        let picture = if picture.has_stacks() { picture.scaled(56) } else { picture };
-        drawing.message(&cause, payload(picture, &cause).filter(|_| is_about_size || layout.is_row()));
-        busy.push(link_of(&cause));
-    }
-    // Each message that is drawn, with the number of its copies in flight.
-    let mut shown: Vec<(Transit<'_, Message>, usize)> = Vec::new();
-    for transit in moment.messages().filter(|it| matches!(it.fate, Fate::InFlight(_))) {
-        let twin = shown.iter_mut().find(|(it, _)| {
-            (it.from, it.to, it.message) == (transit.from, transit.to, transit.message) && !transit.is_delayed
-        });
-        match twin {
-            Some((_, copies)) => *copies += 1,
-            None => shown.push((transit, 1)),
-        }
-    }
-    for (transit, copies) in shown {
-        let link = link_of(&transit);
-        let is_news = is_about_size || !is_redundant(picture.config, moment, &transit);
-        let has_room = busy.len() < PAYLOADS_MAX && !busy.contains(&link);
-        let is_wanted = transit.is_delayed || has_room && is_news;
-        // A message that changes nothing would be a dot on top of the link's payload or arrow.
-        if !is_wanted && !is_news && busy.contains(&link) {
-            continue;
-        }
-        let token = payload(picture, &transit).filter(|_| is_wanted).map(|token| {
-            busy.push(link);
-            if copies > 1 { token.message_label(format!("×{copies}")) } else { token }
-        });
-        drawing.message(&transit, token);
-    }
-    let is_free = |it: &Transit<'_, Message>| !busy.contains(&link_of(it));
-    let ended = moment.messages().filter(|it| !matches!(it.fate, Fate::InFlight(_)) && is_free(it));
-    drawing.traffic(ended, 0, |transit| payload(picture, transit));
+    drawing.arrange(Part::column([devices.grow(1), panel.min_size((0, drawing.pick(156, 140)))]).gap(6));
 }
 
-/// Scales a token to the largest size that fits in `area`, from `largest` down to 70 percent.
-fn fit(drawing: &Drawing, token: &Token, area: Rect, largest: i64) -> Token {
-    let mut sizes = (8..=largest / 10).rev().map(|tenths| token.clone().scaled(10 * tenths));
-    let fits = |token: &Token| {
+fn device(drawing: &Drawing, moment: &View<'_>, id: NodeId) -> Part {
+    let (size, side) = match (moment.world.nodes().len(), id.0) {
+        (4.., _) => (drawing.pick((124, 96), (96, 66)), Side::Below),
+        (3, 1) => drawing.pick(((116, 140), Side::Below), ((88, 104), Side::Right)),
+        (_, 1) => (drawing.pick((116, 140), (88, 104)), Side::Below),
+        _ => (drawing.pick((192, 140), (120, 88)), Side::Below),
+    };
+    let buffered = moment.world.node(id).process.broadcast().early.len();
+    let status = (buffered > 0).then(|| format!("{buffered} buffered"));
+    let actor = Actor::of(id, DEVICES[id.index()]).size(size).caption(side);
+    status.into_iter().fold(actor, Actor::status).holding(Part::space().named(format!("screen {id}")))
+}
+
+/// The outcome so far, or else the effect of the latest merge.
+fn headline(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_row: bool) -> Option<Part> {
+    let (config, merge) = (picture.config, latest_merge(moment));
+    let (label, color) = match outcome::of(config, moment).filter(|_| has_several_writers(moment)) {
+        Some(outcome) => {
+            drawing.describe(outcome.sentence);
+            (outcome.label, outcome.color)
+        }
+        None if merge?.is_duplicate && merge?.before == merge?.after => ("no effect", Color::Green),
+        None if merge?.is_duplicate => ("applied\ntwice", Color::Red),
+        None => {
+            let [before, after] =
+                [&merge?.before, &merge?.after].map(|it| state::total(config.rules.kind, it));
+            let scale = if before.len() + after.len() > 4 { 110 } else { 190 };
+            let change = Token::text(format!("{before} → {after}")).bold().scaled(scale);
+            return (is_row && picture.has_stacks()).then(|| change.into());
+        }
+    };
+    let label = if config.replicas > 3 { label.replace('\n', " ") } else { label.to_owned() };
+    Some(Part::headline(Token::text(label).color(color)))
+}
+
+/// Draws the messages. Identical messages share one payload, and the cause of the latest merge is shown as delivered.
+fn messages(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_row: bool) {
+    let is_about_size = picture.config.rules.kind == Kind::GSet;
+    let is_same = |a: &Transit<'_, Message>, b: &Transit<'_, Message>| {
+        (a.from, a.to, a.message) == (b.from, b.to, b.message)
+    };
+    let in_flight: Vec<_> = moment.messages().filter(|it| matches!(it.fate, Fate::InFlight(_))).collect();
+    let mut busy = Vec::new();
+    let link = |it: &Transit<'_, Message>| (it.from.min(it.to), it.from.max(it.to));
+    for (index, transit) in in_flight.iter().enumerate() {
+        let is_news = is_about_size || !is_redundant(picture.config, moment, transit);
+        let has_room = busy.len() < PAYLOADS_MAX && !busy.contains(&link(transit));
+        let token =
+            (transit.is_delayed || is_news && has_room).then(|| payload(drawing, picture, transit)).flatten();
+        let copies = in_flight.iter().filter(|it| is_same(it, transit)).count();
+        busy.extend(token.as_ref().map(|_| link(transit)));
+        // A message that changes nothing would be a stray dot beside the one that was just merged.
+        let is_stray = !is_news && latest_merge(moment).is_some_and(|it| it.replica == transit.to);
+        if token.is_some() || !is_stray && !in_flight[..index].iter().any(|it| is_same(it, transit)) {
+            drawing.message(
+                transit,
+                token.map(|it| if copies > 1 { it.message_label(format!("{copies} copies")) } else { it }),
+            );
+        }
+    }
+    let mut ended = moment.messages().filter(|it| !busy.contains(&link(it)));
+    let is_cause = |it: &Transit<'_, Message>| match (latest_merge(moment), it.message) {
+        (
+            Some(Merge { replica, input: Input::State(from, input), .. }),
+            Message::State(state) | Message::Delta { delta: state, .. },
+        ) => (*from, *replica, input) == (it.from, it.to, state),
+        _ => false,
+    };
+    // A loss matters only while the receiver still lacks what was lost.
+    let is_news = |it: &Transit<'_, Message>| match it.message {
+        Message::Operation(operation) => {
+            moment.ghost.seen(it.to).is_some_and(|seen| !seen.contains(operation.dot))
+        }
+        Message::Acknowledge(_) | Message::Applied(_) => false,
+        _ => !is_redundant(picture.config, moment, it),
+    };
+    if let Some(mut it) =
+        ended.find(|it| it.fate == Fate::Lost && is_news(it) || it.fate == Fate::Delivered && is_cause(it))
+    {
+        // The merge panel says whether the receiver had already seen the message.
+        it.is_duplicate = false;
+        let token = payload(drawing, picture, &it).filter(|_| is_about_size || is_row);
+        drawing.message(&it, token);
+    }
+}
+
+/// The first of `tokens` that fits in `area` at a scale between 70 percent and `largest`.
+fn fit(
+    drawing: &Drawing,
+    tokens: impl IntoIterator<Item = Token>,
+    area: Rect,
+    largest: i64,
+) -> Option<Token> {
+    let mut sizes = tokens
+        .into_iter()
+        .flat_map(|it| (7..=largest / 10).rev().map(move |tenths| it.clone().scaled(10 * tenths)));
+    sizes.find(|token| {
         let (width, height) = drawing.size_of(token);
         width <= area.width && height <= area.height
-    };
-    sizes.find(fits).unwrap_or_else(|| token.clone().scaled(70))
+    })
 }
 
 /// Whether merges need an explanation, because several replicas have made updates or the first replica's value is
@@ -152,41 +204,37 @@ fn stored<'a>(moment: &View<'a>, id: NodeId) -> &'a Payload {
     &moment.world.node(id).disk.payload
 }
 
-/// Draws a replica's state on its device's screen, and highlights the parts that the latest step added.
-fn show_state(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, id: NodeId, screen: Rect) {
+/// Draws a replica's state on its device's screen, and highlights the parts that the latest merge added.
+fn show_state(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, id: NodeId) {
     let (kind, state) = (picture.config.rules.kind, stored(moment, id));
+    let screen = drawing.area(format!("screen {id}")).unwrap_or_default();
     let merge = latest_merge(moment).filter(|merge| merge.replica == id && merge.after == *state);
-    let before = merge.map(|merge| &merge.before);
-    let token = if matches!(kind, Kind::GCounter | Kind::PnCounter) {
-        let is_small = screen.height < 76;
-        let stacks = picture.scaled(if is_small { 80 } else { 100 }).state(state, before);
-        let now = state::total(kind, state);
-        // The previous total is shown only if the screen has room for it.
-        let old = before
-            .map(|it| state::total(kind, it))
-            .filter(|old| picture.config.replicas <= 3 && old.len() + now.len() < 4);
+    let before = merge.map(|merge| &merge.before).filter(|before| *before != state);
+    let mut alternatives: Vec<Token> = picture.states(state, before).collect();
+    if matches!(kind, Kind::GCounter | Kind::PnCounter) {
+        let old = before.map(|it| state::total(kind, it)).filter(|old| old.len() < 3);
         let change = |arrow: Icon, scale: i64| {
             let old = old
                 .iter()
                 .flat_map(move |old| [Token::text(old).bold().scaled(120), Token::icon(arrow).scaled(70)]);
-            old.map(|it| it.color(Color::Gray))
-                .chain([Token::text(&now).bold().color(Color::Ink).scaled(scale)])
+            let now = Token::text(state::total(kind, state)).bold().color(Color::Ink).scaled(scale);
+            old.map(|it| it.color(Color::Gray)).chain([now])
         };
-        let total = Token::column(change(DOWN, drawing.pick(220, 190))).gap(0);
-        let row = Token::row([stacks.clone(), total]).gap(screen.width / 14);
-        let has_room_for_row = drawing.size_of(&row.clone().scaled(70)).0 <= screen.width - 10;
-        if screen.width > screen.height * 6 / 5 && has_room_for_row {
-            row
-        } else {
-            Token::column([Token::row(change(Icon::ARROW, if is_small { 100 } else { 150 })), stacks]).gap(0)
-        }
-    } else {
-        picture.within(screen, drawing.pick(32, 26)).state(state, before)
-    };
-    let token = fit(drawing, &token, screen.grown(-5), 130);
-    // If the state is taller than the device's screen, move it down so that it stays inside the drawing.
-    let y = screen.center().y.max(drawing.size_of(&token).1 / 2 + 2);
-    drawing.hold(id, token.key(words::payload(state)), (screen.center().x, y));
+        let with_total = |stacks: &Token| {
+            let total = Token::column(change(DOWN, drawing.pick(220, 190))).gap(0);
+            let row = Token::row([stacks.clone(), total]).gap(screen.width / 14);
+            let column = Token::column([Token::row(change(Icon::ARROW, 150)), stacks.clone()]).gap(0);
+            (screen.width > screen.height * 6 / 5).then_some(row).into_iter().chain([column])
+        };
+        alternatives = alternatives.iter().flat_map(with_total).collect();
+    }
+    let key = words::payload(state);
+    drawing.require(&key);
+    if let Some(token) =
+        fit(drawing, alternatives.into_iter().chain([picture.value(state)]), screen.grown(-3), 130)
+    {
+        drawing.hold(id, token.key(key), screen.center());
+    }
     drawing.describe(format!(
         "{id} reads {}, and stores {}",
         words::reading(kind, state),
@@ -203,12 +251,15 @@ fn is_redundant(config: &Config, moment: &View<'_>, transit: &Transit<'_, Messag
 
 /// Returns a small token that shows a message's payload, or `None` for routine messages, such as empty states and most
 /// acknowledgments.
-fn payload(picture: Picture<'_>, transit: &Transit<'_, Message>) -> Option<Token> {
+fn payload(drawing: &Drawing, picture: Picture<'_>, transit: &Transit<'_, Message>) -> Option<Token> {
+    let (picture, area) = (picture.small(), Rect::new(0, 0, drawing.pick(96, 72), drawing.pick(66, 54)));
     let token = match transit.message {
         Message::State(state) | Message::Delta { delta: state, .. } if *state != Payload::default() => {
-            picture.state(state, None).framed().key(words::payload(state))
+            let name = if matches!(transit.message, Message::State(_)) { "state" } else { "delta" };
+            let contents = fit(drawing, picture.states(state, None).map(Token::framed), area, 70);
+            contents.unwrap_or_else(|| Token::chip(name)).key(words::payload(state))
         }
-        Message::Operation(operation) => picture.operation(transit.from, &operation.body).framed(),
+        Message::Operation(operation) => picture.operation(transit.from, &operation.body).framed().scaled(70),
         Message::Acknowledge(_) if picture.config.replication == Replication::Delta => {
             return Some(Token::badge(Icon::CHECK).color(Color::Green).scaled(80));
         }

@@ -14,12 +14,14 @@ pub(super) struct Outcome {
     pub(super) sentence: &'static str,
 }
 
-/// Returns the outcome so far. A lost later write is reported immediately; otherwise, the result is `None` until there
-/// are updates and every replica has seen them all.
+/// Returns the outcome so far. The loss of the latest write is reported immediately; otherwise, the result is `None`
+/// until there are updates and every replica has seen them all.
 pub(super) fn of(config: &Config, moment: &View<'_>) -> Option<Outcome> {
     let (world, ghost, kind) = (moment.world, moment.ghost, config.rules.kind);
     let harm = |label, sentence| Some(Outcome { label, color: Color::Red, sentence });
-    if kind == Kind::LwwRegister && ghost.lost_writes().any(|(_, was_later)| was_later) {
+    if kind == Kind::LwwRegister
+        && ghost.lost_writes().any(|(write, was_later)| was_later && Some(write) == ghost.records().last())
+    {
         return harm("later write\nlost", "The later write has the lower timestamp, so it is lost");
     }
     let has_all = |id| {

@@ -1,13 +1,15 @@
 //! Draws a replica's state as a token, which looks the same on a device's screen, in a message, and in the merge panel.
 
+use std::collections::BTreeSet;
+
 use super::items;
-use crate::demos::crdt::context::Dot;
+use crate::demos::crdt::context::{Context, Dot};
 use crate::demos::crdt::kind::{Breach, Effect, Kind, Replication, SHARED_TAG, Update};
 use crate::demos::crdt::meaning::Record;
 use crate::demos::crdt::payload::{Element, Half, Of, Payload, Slot, Stamp, Value, Weight};
 use crate::demos::crdt::replica::Config;
 use crate::demos::crdt::words;
-use crate::scene::drawing::{Align, Color, Icon, Rect, Style, Token};
+use crate::scene::drawing::{Align, Color, Icon, Style, Token};
 use crate::sim::NodeId;
 
 /// The maximum number of hearts in a stack. For a larger count, a number replaces the top heart.
@@ -17,20 +19,32 @@ const HEARTS_MAX: u32 = 3;
 #[derive(Clone, Copy)]
 pub(super) struct Picture<'a> {
     pub(super) config: &'a Config,
-    /// All updates so far, which are used to look up the element of a removed tag.
+    /// All updates so far, which are used to look up the element of a tag that is gone.
     records: &'a [Record],
-    scale: i64,
-    rows_max: usize,
+    /// The updates that the state's replica has seen, if they are known.
+    seen: Option<&'a Context>,
+    is_small: bool,
     shows_names: bool,
+    /// Whether to show tags that are gone and entries that lost.
+    shows_past: bool,
 }
 
 impl<'a> Picture<'a> {
     pub(super) fn new(config: &'a Config, records: &'a [Record]) -> Self {
-        Self { config, records, scale: 100, rows_max: 2, shows_names: false }
+        Self { config, records, seen: None, is_small: false, shows_names: true, shows_past: true }
     }
 
-    pub(super) fn scaled(self, scale: i64) -> Self {
-        Self { scale, ..self }
+    pub(super) fn seen_by(self, seen: Option<&'a Context>) -> Self {
+        Self { seen, ..self }
+    }
+
+    pub(super) fn without_names(self) -> Self {
+        Self { shows_names: false, ..self }
+    }
+
+    /// A renderer for messages.
+    pub(super) fn small(self) -> Self {
+        Self { is_small: true, ..self.without_names() }
     }
 
     /// Whether states are drawn with one stack of hearts for each replica.
@@ -40,34 +54,53 @@ impl<'a> Picture<'a> {
             && !self.config.rules.lacks(Breach::OneEntry)
     }
 
-    /// Returns a copy that draws only as much as fits in `area`, given the height of a row.
-    pub(super) fn within(self, area: Rect, row_height: i64) -> Self {
-        let rows_max = usize::try_from(area.height / row_height).unwrap_or(1).max(1);
-        Self { rows_max, shows_names: area.width >= 3 * row_height + 4, ..self }
+    /// Draws a state with less and less detail.
+    pub(super) fn states(self, state: &Payload, before: Option<&Payload>) -> impl Iterator<Item = Token> {
+        let brief = Self { shows_past: false, ..self.small() };
+        [self, self.without_names(), brief].into_iter().map(move |picture| picture.state(state, before))
+    }
+
+    /// Draws only the value that a state reads as.
+    pub(super) fn value(self, state: &Payload) -> Token {
+        let kind = self.config.rules.kind;
+        match state.value(kind) {
+            Value::Number(_) => Token::text(total(kind, state)).bold().scaled(150).color(Color::Ink),
+            Value::Elements(all) if kind.is_register() && all.len() > 1 => {
+                Token::text(format!("{} values", all.len()))
+            }
+            Value::Elements(all) => {
+                let element = |it: &Element| {
+                    let origin = self.records.iter().find(|record| added(record) == Some(*it));
+                    self.without_names()
+                        .element(*it, Style::Solid)
+                        .color(origin.map_or(Color::Gray, |it| color_of(it.dot)))
+                };
+                list(all.chunks(4).map(|row| Token::row(row.iter().map(element)).gap(1)).collect())
+            }
+        }
     }
 
     /// Draws a state, and highlights the parts that it has gained since `before`.
-    pub(super) fn state(self, state: &Payload, before: Option<&Payload>) -> Token {
+    fn state(self, state: &Payload, before: Option<&Payload>) -> Token {
         let before = before.unwrap_or(state);
-        let token = match self.config.rules.kind {
+        match self.config.rules.kind {
             Kind::GCounter | Kind::PnCounter => self.stacks(state, before),
             Kind::GSet => self.shelf(state, before),
-            Kind::OrSet | Kind::MvRegister => self.list(self.tags(state, before)),
+            Kind::OrSet | Kind::MvRegister => list(self.tags(state, before)),
             Kind::TwoPhaseSet | Kind::LwwSet | Kind::LwwRegister => {
                 let entry = |&(slot, weight): &(Slot, Weight)| {
                     self.slot(state, slot, weight).highlighted(before.slot(slot) != Some(weight))
                 };
-                self.list(state.slots().iter().map(entry).collect())
+                let is_shown =
+                    |(slot, _): &&(Slot, Weight)| self.shows_past || self.is_decisive(state, *slot);
+                list(state.slots().iter().filter(is_shown).map(entry).collect())
             }
-        };
-        token.scaled(self.scale)
+        }
     }
 
     /// Draws an operation that was issued by `origin`.
     pub(super) fn operation(self, origin: NodeId, effect: &Effect) -> Token {
-        let signed = |sign: &str, icon| {
-            Token::row([Token::text(sign).bold(), Token::icon(icon)]).gap(2).scaled(self.scale)
-        };
+        let signed = |sign: &str, icon| Token::row([Token::text(sign).bold(), Token::icon(icon)]).gap(2);
         match effect {
             Effect::Count(Half::Added) => signed("+1", Icon::HEART),
             Effect::Count(Half::Removed) => signed("−1", Icon::HEART),
@@ -84,8 +117,11 @@ impl<'a> Picture<'a> {
         let hearts = |sign| {
             Token::row([Token::text(format!("{sign}{count}")).bold().scaled(130), Token::icon(Icon::HEART)])
         };
-        let element =
-            |element| Self { shows_names: self.config.replicas <= 3, ..self }.element(element, Style::Solid);
+        let element = |element| match self.config.replicas {
+            ..=3 => self.element(element, Style::Solid),
+            _ if self.config.rules.kind.is_register() => Token::text(items::street(element)).bold(),
+            _ => Token::icon(items::icon(element)),
+        };
         let (times, name) = (format!("{count}×"), |element| words::name(self.config.rules.kind, element));
         Some(match latest {
             Update::Increment => (hearts('+'), "liked", times),
@@ -109,7 +145,7 @@ impl<'a> Picture<'a> {
     pub(super) fn stack(self, state: &Payload, before: &Payload, of: Of) -> Token {
         // At the small scale used for messages, reserve only the height of the tallest stack.
         let tallest = state.slots().iter().map(|(slot, _)| state.count(*slot)).max().unwrap_or(0);
-        let levels = if self.scale < 80 { tallest.clamp(1, HEARTS_MAX) } else { HEARTS_MAX };
+        let levels = if self.is_small { tallest.clamp(1, HEARTS_MAX) } else { HEARTS_MAX };
         let [added, removed] = [Half::Added, Half::Removed].map(|half| Slot { half, of });
         let (count, known) = (state.count(added), before.count(added));
         let level = |level: u32| match level {
@@ -117,7 +153,7 @@ impl<'a> Picture<'a> {
             _ if level <= count => Token::icon(Icon::HEART).highlighted(level > known),
             _ => Token::icon(Icon::filled("", "")),
         };
-        let base = Token::block(self.scale * 18 / 100, 3);
+        let base = Token::block(if self.is_small { 12 } else { 14 }, 3);
         let unlikes = state.count(removed);
         let text = if unlikes == 0 { String::new() } else { format!("−{}", capped(unlikes)) };
         let below = (self.config.rules.kind == Kind::PnCounter).then(|| Token::text(text).scaled(80));
@@ -126,48 +162,80 @@ impl<'a> Picture<'a> {
 
     /// Draws the items of a grow-only set in rows of three.
     fn shelf(self, state: &Payload, before: &Payload) -> Token {
-        let Value::Elements(elements) = state.value(Kind::GSet) else { return self.list(Vec::new()) };
+        let Value::Elements(elements) = state.value(Kind::GSet) else { return list(Vec::new()) };
         let item = |element: &Element| {
             let origin = self.records.iter().find(|record| record.request.update == Update::Add(*element));
             let color = origin.map_or(Color::Gray, |record| color_of(record.dot));
             Token::icon(items::icon(*element)).color(color).highlighted(!before.has(*element, Kind::GSet))
         };
-        let rows = elements.chunks(3).map(|row| Token::row(row.iter().map(item)));
-        Self { rows_max: self.rows_max.max(3), ..self }.list(rows.collect())
+        let rows = elements.chunks(3).map(|row| Token::row(row.iter().map(item)).gap(2));
+        list(rows.collect())
     }
 
-    /// Draws the tagged elements of an OR-Set or MV-register, followed by as many removed tags as fit.
+    /// Draws each element of an OR-Set or MV-register with its tags, followed by the latest tag of it that is gone. A
+    /// removed tag is struck out. A tag that a later addition replaced is only named.
     fn tags(self, state: &Payload, before: &Payload) -> Vec<Token> {
-        let entry = |(tag, element): (Dot, Element), style: Style| {
-            let initial: String = words::NAMES.of(tag.replica).chars().take(1).collect();
-            let name =
-                if tag.replica == SHARED_TAG { "tag".to_owned() } else { format!("{initial}{}", tag.number) };
-            Token::row([self.element(element, style), Token::chip(name).style(style).scaled(80)])
-                .color(color_of(tag))
+        let name = |tag: Dot| match tag.replica {
+            SHARED_TAG => "tag".to_owned(),
+            replica => {
+                format!("{}{}", words::NAMES.of(replica).chars().take(1).collect::<String>(), tag.number)
+            }
         };
-        let live = state
-            .dots()
-            .iter()
-            .map(|&dot| entry(dot, Style::Solid).highlighted(!before.dots().contains(&dot)));
-        let has_tags = !self.config.rules.lacks(Breach::NoTags);
-        let seen =
-            self.records.iter().rev().filter(|record| has_tags && state.context().contains(record.dot));
-        let removed = seen.filter_map(|record| match record.request.update {
-            Update::Add(element) | Update::Write(element) => Some((record.dot, element)),
-            Update::Increment | Update::Decrement | Update::Remove(_) => None,
-        });
-        let removed = removed
-            .filter(|dot| !state.dots().contains(dot))
-            .map(|dot| entry(dot, Style::Outline).struck().faded(true));
-        let mut entries: Vec<Token> = live.collect();
-        let room = self.rows_max.saturating_sub(entries.len());
-        entries.extend(removed.take(room));
-        entries
+        let entry = |element: Element, tags: &[Dot], style: Style| {
+            let chips =
+                tags.iter().map(|tag| Token::chip(name(*tag)).style(style).scaled(80).color(color_of(*tag)));
+            Token::row([self.element(element, style)].into_iter().chain(chips))
+                .gap(3)
+                .color(color_of(tags[0]))
+        };
+        let elements: BTreeSet<Element> =
+            self.records.iter().filter_map(added).chain(state.dots().iter().map(|it| it.1)).collect();
+        let (mut entries, mut removed) = (Vec::new(), Vec::new());
+        for element in elements {
+            let live: Vec<Dot> = state.dots().iter().filter(|it| it.1 == element).map(|it| it.0).collect();
+            if !live.is_empty() {
+                let is_new = live.iter().any(|tag| !before.dots().contains(&(*tag, element)));
+                entries.push(entry(element, &live, Style::Solid).highlighted(is_new));
+            }
+            let is_gone = |it: &&Record| {
+                added(it) == Some(element) && state.context().contains(it.dot) && !live.contains(&it.dot)
+            };
+            match self
+                .records
+                .iter()
+                .rfind(is_gone)
+                .filter(|_| self.shows_past && !self.config.rules.lacks(Breach::NoTags))
+            {
+                Some(gone) if self.is_replaced(gone, &live) => {
+                    entries.push(Token::note(format!("was {}", name(gone.dot))))
+                }
+                Some(gone) => removed.push(entry(element, &[gone.dot], Style::Outline).struck().faded(true)),
+                None => {}
+            }
+        }
+        [entries, removed].concat()
+    }
+
+    /// Whether one of the `live` tags of an element took the place of the tag of `old`, with no known removal of it.
+    fn is_replaced(self, old: &Record, live: &[Dot]) -> bool {
+        let successors =
+            || self.records.iter().filter(|it| live.contains(&it.dot) && it.past.contains(old.dot));
+        let is_known =
+            |dot| self.seen.into_iter().chain(successors().map(|it| &it.past)).any(|seen| seen.contains(dot));
+        let removes = |it: &Record| {
+            Some(it.request.update) == added(old).map(Update::Remove) && it.past.contains(old.dot)
+        };
+        successors().next().is_some() && !self.records.iter().any(|it| removes(it) && is_known(it.dot))
+    }
+
+    /// Whether an entry decides the value, rather than having lost to the opposite entry for its element.
+    fn is_decisive(self, state: &Payload, slot: Slot) -> bool {
+        let Of::Element(item) = slot.of else { return true };
+        state.has(item, self.config.rules.kind) == (slot.half == Half::Added)
     }
 
     /// Draws one entry of a two-phase set or of a last-writer-wins type.
     fn slot(self, state: &Payload, slot: Slot, weight: Weight) -> Token {
-        let kind = self.config.rules.kind;
         let stamp = match weight {
             Weight::Written(stamp, _) => Some(stamp),
             Weight::Present | Weight::Count(_) => None,
@@ -182,7 +250,7 @@ impl<'a> Picture<'a> {
                     Self { shows_names: self.shows_names && stamp.is_none(), ..self }.element(item, style);
                 let entry =
                     Token::row([sign, item_token].into_iter().chain(stamp.map(seconds))).gap(2).color(color);
-                if state.has(item, kind) == is_added { entry } else { entry.struck() }
+                if self.is_decisive(state, slot) { entry } else { entry.struck() }
             }
             (_, Weight::Written(stamp, address)) => {
                 let time = Token::row([Token::icon(Icon::CLOCK).scaled(70), seconds(stamp)]).gap(2);
@@ -199,18 +267,17 @@ impl<'a> Picture<'a> {
         let name = self.shows_names.then(|| Token::text(words::item(element)).bold().scaled(80));
         Token::row([Token::icon(items::icon(element)).style(style)].into_iter().chain(name)).gap(1)
     }
+}
 
-    /// Arranges as many entries as fit in a column.
-    fn list(self, mut entries: Vec<Token>) -> Token {
-        if entries.is_empty() {
-            return Token::note("empty");
-        }
-        if entries.len() > self.rows_max {
-            let shown = (self.rows_max - 1).max(1);
-            let hidden = entries.drain(shown..).count();
-            entries.push(Token::note(format!("+{hidden} more")));
-        }
-        Token::column(entries).gap(5)
+fn list(entries: Vec<Token>) -> Token {
+    if entries.is_empty() { Token::note("empty") } else { Token::column(entries).gap(3) }
+}
+
+/// The element that an update added or wrote.
+fn added(record: &Record) -> Option<Element> {
+    match record.request.update {
+        Update::Add(element) | Update::Write(element) => Some(element),
+        Update::Increment | Update::Decrement | Update::Remove(_) => None,
     }
 }
 

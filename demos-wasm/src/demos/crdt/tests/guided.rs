@@ -3,6 +3,7 @@
 use super::super::figure::Crdt;
 use super::super::{Breach, Kind, Replication};
 use crate::demos::text_snapshots::{Folds, compare, compare_notes, single_option_variants};
+use crate::demos::walk::{free_play, pictures, shows};
 use crate::figure::{Demo, Entry, Figure, OptionKind, Settings, Value};
 use crate::player::Player;
 use crate::run::DemoRun;
@@ -361,6 +362,24 @@ fn one_pause_shows_that_a_duplicate_has_no_effect() {
     }
     let scene = run.describe();
     assert!(scene.contains("received a duplicate") && scene.contains("No effect"), "{scene}");
+}
+
+#[test]
+fn only_a_removed_tag_is_struck_out() {
+    let mut trial = free_play("crdt", "type=or-set", "request:1:add-a,request:1:add-a");
+    let is_struck = |trial: &_| pictures(trial).map(|picture| picture.contains("class=\"strike"));
+    assert_eq!([is_struck(&trial), shows(&trial, "was L1")], [[false; 2], [true; 2]]);
+    trial.act("request:1:remove-a");
+    assert_eq!([is_struck(&trial), shows(&trial, "was L1")], [[true; 2], [false; 2]]);
+}
+
+#[test]
+fn a_full_cart_hides_no_item() {
+    let trial = free_play("crdt", "type=or-set", "request:1:add-a,request:1:add-b,request:1:add-c");
+    assert!(["L1", "L2", "L3"].iter().all(|tag| shows(&trial, tag)[0]));
+    // A phone has room for the items, but not for their tags.
+    assert!(pictures(&trial).iter().all(|picture| !picture.contains(" more</text>")));
+    assert_eq!(trial.problems(), []);
 }
 
 #[test]
