@@ -5,7 +5,7 @@
 
 use std::mem::discriminant;
 
-use super::document::{Algorithm, Edit, Element};
+use super::document::{Algorithm, Document, Edit, Element};
 use super::figure::CrdtText;
 use super::replica::{Message, Replica};
 use super::tie::Tie;
@@ -14,114 +14,118 @@ use super::words::{glyph, quote, undo};
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
-    Actor, Align, Color, Drawing, Fate, Line, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
+    Actor, Align, Color, Drawing, Fate, Part, Rect, Side, Silhouette, Style, Token, Transit, parts,
 };
 use crate::sim::{Intervention, NodeId};
 
 type View<'a> = Moment<'a, CrdtText>;
 
 const ANN: NodeId = NodeId(0);
-const BEN: NodeId = NodeId(1);
 /// The maximum number of characters that are shown between two editors, in each direction.
-const WORD_MAX: usize = 4;
+const WORD_MAX: usize = 3;
 /// The maximum number of characters shown of the text that the other algorithm would produce.
-const RIVAL_MAX: usize = 11;
+const RIVAL_MAX: usize = 10;
 
 pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
     let mut drawing = moment.drawing().with_height(350, 310);
-    let (palette, is_pair) = (Palette::new(initial_length(moment)), moment.world.nodes().len() == 2);
+    let palette = Palette::new(initial_length(moment));
     let documents: Vec<_> = moment.world.nodes().iter().map(|node| node.process.document()).collect();
-    let tie = Tie::latest(algorithm, &documents);
-    let rival = rival(algorithm, moment, palette);
-    let fork = tie.as_ref().filter(|tie| is_pair && rival.is_none() && tie.is_only_edit(&documents, palette));
-    let has_row = rival.is_some() || tie.as_ref().is_some_and(Tie::is_decided);
-    // Two editors with the same tree share one drawing of it.
-    let is_shared = is_pair
-        && moment.world.is_up(ANN)
-        && documents[0].elements(algorithm) == documents[1].elements(algorithm);
-    for id in moment.world.ids() {
-        let window = window(&drawing, is_pair, id);
-        let actor = Actor::new(id, Silhouette::Server, window.center()).size((window.width, window.height));
-        let side = drawing.pick(Side::Above, if is_pair { Side::Below } else { Side::Right });
-        let actor = actor.short_name(format!("{id} (ID {})", id.number()));
-        let inside = drawing.actor(actor.filled(true).caption(side));
-        let line = Rect::new(
-            inside.x,
-            inside.y,
-            inside.width,
-            if is_pair { inside.height } else { drawing.pick(44, 20) },
-        );
-        text(&mut drawing, &moment.world.node(id).process, palette, line);
-        let half = drawing.bounds().width / 2;
-        let (top, height) = drawing.pick((168, 130), (166, 110));
-        let height = height + if has_row { 0 } else { 32 };
-        let area = match (is_pair, is_shared) {
-            (false, _) => Rect::new(inside.x, line.bottom(), inside.width, inside.height - line.height),
-            (true, true) => Rect::new(2, top, 2 * half - 4, height),
-            (true, false) => Rect::new(
-                drawing.pick(8, 2) + (half - drawing.pick(0, 1)) * i64::from(id.0),
-                top,
-                half - drawing.pick(16, 2),
-                height,
-            ),
-        };
-        let elements = documents[id.index()].elements(algorithm);
-        if fork.is_none() && (id == ANN || !is_shared) {
-            tree::draw(&mut drawing, id, area, elements, (algorithm, palette), tie.as_ref().map(Tie::heads));
-        }
-        let tombstones = elements.iter().filter(|element| element.is_deleted).count();
-        let noun = if tombstones == 1 { "tombstone" } else { "tombstones" };
-        drawing.describe(format!(
-            "{id}’s tree reads “{}” and has {tombstones} {noun}",
-            quote(&documents[id.index()].text(algorithm), 60)
-        ));
+    let (tie, rival) = (Tie::latest(algorithm, &documents), rival(algorithm, moment, palette));
+    let is_fork =
+        |tie: &&Tie<'_>| documents.len() == 2 && rival.is_none() && tie.is_only_edit(&documents, palette);
+    let fork = tie.as_ref().filter(is_fork);
+    let footer = match (&rival, &tie) {
+        (Some((rival, _)), _) => Some(rival.clone().into()),
+        (None, Some(tie)) if fork.is_none() => tie.row(&drawing, palette),
+        _ => None,
+    };
+    let layout =
+        Part::column(parts![editors(&drawing, moment), Part::space().named("trees").grow(1), footer]);
+    drawing.arrange(layout.gap(drawing.pick(8, 6)));
+    let area = drawing.area("trees").unwrap_or_default();
+    match fork {
+        Some(tie) => tie.draw_fork(&mut drawing, palette, &documents, area),
+        None => trees(&mut drawing, area, moment, (algorithm, palette), tie.as_ref()),
     }
-    drawing.wire(Wire::new(ANN, BEN).quiet(is_pair));
-    if is_pair {
-        let [from, to] = drawing.pick([(440, 32), (440, 140)], [(180, 24), (180, 142)]);
-        drawing.suggest_wall(from, to);
-        [ANN, BEN].into_iter().for_each(|author| lane(&mut drawing, moment, palette, author));
-    } else {
-        drawing.wire((BEN, NodeId(2)));
-        let [from, to] = drawing.pick([(130, 262), (750, 262)], [(8, 46), (8, 262)]);
-        drawing.wire(Wire::new(ANN, NodeId(2)).ends(from, to).bend(drawing.pick(30, 0)));
-        drawing.traffic(moment.messages().filter(|transit| transit.fate != Fate::Lost), 0, |transit| {
-            payload(transit, palette)
-        });
+    for (id, document) in moment.world.ids().zip(&documents) {
+        let screen = drawing.area(format!("text {id}")).unwrap_or_default();
+        text(&mut drawing, &moment.world.node(id).process, palette, screen);
+        (0..id.0).for_each(|other| drawing.wire((NodeId(other), id)));
+        drawing.describe(describe(id, document, algorithm));
     }
-    let (footer, center) =
-        (Point::from(drawing.pick((440, 326), (180, 294))), drawing.pick((440, 250), (180, 232)));
-    let has_footer = drawing.pick(true, is_pair);
-    match (&tie, rival) {
-        (_, Some((rival, sentence))) => {
-            drawing.describe(sentence);
-            if has_footer {
-                drawing.put(rival, footer);
-            }
-        }
-        (Some(tie), None) if fork.is_some() => {
-            tie.draw_fork(&mut drawing, palette, &documents, center.into())
-        }
-        (Some(tie), None) if has_footer => tie.draw_row(&mut drawing, palette, footer),
-        _ => {}
+    moment.world.ids().for_each(|id| edits(&mut drawing, moment, palette, id));
+    if let Some(sentence) = rival.map(|(_, sentence)| sentence).or(tie.map(|tie| tie.describe())) {
+        drawing.describe(sentence);
     }
     drawing.into()
 }
 
-fn window(drawing: &Drawing, is_pair: bool, id: NodeId) -> Rect {
-    let index = i64::from(id.0);
-    if is_pair {
-        drawing.pick(Rect::new(16 + 584 * index, 30, 264, 112), Rect::new(2 + 192 * index, 2, 164, 62))
+/// The editors' windows. Two leave room for unsent edits, below them or on a phone beside them.
+fn editors(drawing: &Drawing, moment: &View<'_>) -> Part {
+    let size = if moment.world.nodes().len() == 2 {
+        drawing.pick((264, 100), (216, 56))
     } else {
-        drawing.pick(Rect::new(6 + 312 * index, 30, 244, 228), Rect::new(26, 2 + 108 * index, 270, 90))
+        drawing.pick((200, 84), (124, 56))
+    };
+    let mut windows = moment.world.ids().map(|id| {
+        let actor = Actor::of(id, Silhouette::Server)
+            .size(size)
+            .filled(true)
+            .short_name(format!("{id} (ID {})", id.number()));
+        let actor = drawing.pick(actor.clone().caption(Side::Above), actor.without_caption());
+        actor.holding(Part::space().named(format!("text {id}")))
+    });
+    let ([ann, ben, cleo], gap) = ([(); 3].map(|()| windows.next()), || Part::space().grow(1));
+    match (drawing.pick(true, false), cleo) {
+        (true, None) => Part::row(parts![ann, gap(), ben]).padding(4, 0).min_size((0, 164)),
+        (true, Some(cleo)) => Part::row(parts![ann, gap(), ben, gap(), cleo]).min_size((0, 164)),
+        (false, None) => {
+            Part::row([Part::column(parts![ann, gap(), ben]), gap()]).min_size((0, 186)).padding(0, 3)
+        }
+        (false, Some(cleo)) => Part::column(parts![Part::row(parts![ann, gap(), cleo]), gap(), ben])
+            .min_size((0, 182))
+            .padding(0, 6),
     }
+}
+
+/// Draws each distinct tree once. Trees that are not directly below their editors are labeled.
+fn trees(
+    drawing: &mut Drawing,
+    area: Rect,
+    moment: &View<'_>,
+    style: (Algorithm, Palette),
+    tie: Option<&Tie<'_>>,
+) {
+    let elements = |id: NodeId| moment.world.node(id).process.document().elements(style.0);
+    let alike =
+        |id: NodeId| moment.world.ids().filter(|other| elements(*other) == elements(id)).collect::<Vec<_>>();
+    let groups: Vec<Vec<NodeId>> = moment.world.ids().filter(|id| alike(*id)[0] == *id).map(alike).collect();
+    let cell = |group: &Vec<NodeId>| {
+        let names = group.iter().map(|id| Token::text(id.to_string()).bold().color(drawing.color_of(*id)));
+        let is_below_editor = drawing.pick(groups.len() == moment.world.nodes().len(), false);
+        let heading = (groups.len() > 1 && !is_below_editor).then(|| Token::row(names).gap(8));
+        Part::column(parts![heading, Part::space().named(format!("tree {}", group[0])).grow(1)]).gap(0)
+    };
+    let layout = Part::row(groups.iter().map(cell)).evenly().gap(drawing.pick(16, 0));
+    drawing.arrange_in(Rect::new(2, area.y, drawing.bounds().width - 4, area.height), layout);
+    for group in &groups {
+        let area = drawing.area(format!("tree {}", group[0])).unwrap_or_default();
+        let holder = group.iter().copied().find(|id| moment.world.is_up(*id)).unwrap_or(group[0]);
+        tree::draw(drawing, holder, area, elements(holder), style, tie.map(Tie::heads));
+    }
+}
+
+fn describe(id: NodeId, document: &Document, algorithm: Algorithm) -> String {
+    let tombstones = document.elements(algorithm).iter().filter(|element| element.is_deleted).count();
+    let noun = if tombstones == 1 { "tombstone" } else { "tombstones" };
+    format!("{id}’s tree reads “{}” and has {tombstones} {noun}", quote(&document.text(algorithm), 60))
 }
 
 /// Draws as much of an editor's text around its cursor as fits in `area`, in the colors of its authors.
 fn text(drawing: &mut Drawing, replica: &Replica, palette: Palette, area: Rect) {
     let visible: Vec<&Element> = replica.document().visible(replica.config().algorithm).collect();
     let (caret, font) =
-        (replica.caret().min(visible.len()), (area.height * 2 / 3).clamp(13, drawing.pick(34, 21)));
+        (replica.caret().min(visible.len()), (area.height * 4 / 5).clamp(13, drawing.pick(34, 21)));
     let runs = |elements: &[&Element]| -> Vec<Token> {
         let run = |run: &[&Element]| {
             let letters: String = run.iter().map(|element| element.inserted.letter).collect();
@@ -170,69 +174,53 @@ fn payload(transit: &Transit<'_, Message>, palette: Palette) -> Option<Token> {
     })
 }
 
-/// Draws an author's latest edits as one word: in flight, waiting for the link, or as an arrow once they have arrived.
-fn lane(drawing: &mut Drawing, moment: &View<'_>, palette: Palette, author: NodeId) {
-    let y = if author == ANN { drawing.pick(62, 99) } else { drawing.pick(112, 130) };
-    let inset = if author == ANN { 44 } else { 20 };
-    let mut ends = drawing.pick([(286, y), (594, y)], [(inset, y), (360 - inset, y)]).map(Point::from);
-    ends.rotate_left(author.index());
-    let ([from, to], color) = (ends, drawing.color_of(author));
-    let (mut edits, mut seen) = (Vec::<(u32, Transit<'_, Message>)>::new(), Vec::new());
-    for transit in moment.messages().filter(|transit| transit.from == author) {
-        match transit.message {
-            // A delayed message is drawn by itself, so that readers can release it.
-            _ if transit.is_delayed => drawing.message_between(&transit, None, from, to),
-            Message::Operation(operation)
-                if palette.color(operation.dot) == color && !seen.contains(&operation.dot) =>
-            {
-                seen.push(operation.dot);
-                if edits
-                    .first()
-                    .is_none_or(|(_, first)| discriminant(&first.fate) == discriminant(&transit.fate))
-                {
-                    edits.insert(
-                        edits.partition_point(|(number, _)| *number < operation.dot.number),
-                        (operation.dot.number, transit),
-                    );
-                }
+/// Draws the latest edits that an editor has sent to each peer as one word. Edits that a partition holds back wait beside
+/// the editor.
+fn edits(drawing: &mut Drawing, moment: &View<'_>, palette: Palette, author: NodeId) {
+    let mut waiting = None;
+    for peer in moment.world.ids().filter(|id| *id != author) {
+        let mut batch: Vec<(u32, Transit<'_, Message>)> = Vec::new();
+        for transit in moment.messages().filter(|it| (it.from, it.to) == (author, peer)) {
+            let Message::Operation(operation) = transit.message else { continue };
+            let is_applied = moment.world.node(peer).process.applied().contains(operation.dot);
+            let is_news = palette.color(operation.dot) == drawing.color_of(author)
+                && (transit.fate == Fate::Delivered || !is_applied);
+            let is_alike = |(number, it): &(u32, Transit<'_, Message>)| {
+                *number != operation.dot.number
+                    && discriminant(&it.fate) == discriminant(&transit.fate)
+                    && (it.fate != Fate::Delivered || it.sent_at == transit.sent_at)
+            };
+            if transit.is_delayed {
+                // A delayed message is drawn by itself, so that readers can release it.
+                drawing.message(&transit, payload(&transit, palette));
+            } else if is_news && batch.iter().all(is_alike) {
+                batch.insert(
+                    batch.partition_point(|(number, _)| *number < operation.dot.number),
+                    (operation.dot.number, transit),
+                );
             }
-            _ => {}
+        }
+        let length = batch.iter().rev().take(WORD_MAX).take_while(|(_, it)| letter(it).is_some()).count();
+        let (earlier, shown) = batch.split_at(batch.len().saturating_sub(length.max(1)));
+        let Some((_, last)) = shown.iter().max_by_key(|(_, it)| it.ended_step) else { continue };
+        let more = (!earlier.is_empty()).then(|| Token::note("…"));
+        let word =
+            Token::row(more.into_iter().chain(shown.iter().filter_map(|(_, it)| payload(it, palette))));
+        let word = word.gap(2).color(drawing.color_of(author));
+        if last.fate == Fate::Lost && !moment.log.is_connected(author, peer) {
+            waiting = Some(word);
+        } else if last.fate != Fate::Delivered || moment.world.nodes().len() == 2 {
+            drawing.message(last, Some(word));
+        }
+        let letters: String = shown.iter().filter_map(|(_, it)| letter(it)).map(glyph).collect();
+        if last.fate == Fate::Delivered && !letters.is_empty() && moment.world.nodes().len() == 2 {
+            drawing.describe(format!("{author} has sent “{}”", quote(&letters, WORD_MAX)));
         }
     }
-    let is_insertion = |transit: &Transit<'_, Message>| letter(transit).is_some();
-    let word = edits.iter().rev().take(WORD_MAX).take_while(|(_, it)| is_insertion(it)).count();
-    let edits = &edits[edits.len().saturating_sub(word.max(1))..];
-    // In a narrow drawing, a lane leaves and enters the editors from below.
-    let [exit, entry] = [from, to].map(|end| drawing.pick(end, Point { y: 66, ..end }));
-    let route = drawing.pick(Line::new(from, to), Line::new(exit, from).then(to).then(entry));
-    let Some((_, last)) = edits.last() else { return drawing.line(route.faint()) };
-    let word = Token::row(edits.iter().filter_map(|(_, it)| payload(it, palette))).gap(2).color(color);
-    let is_narrow = drawing.pick(false, true);
-    if is_narrow {
-        drawing.line(Line::new(exit, from).color(color));
-    }
-    match last.fate {
-        Fate::Lost => {
-            let wall = drawing.bounds().center().x + if author == ANN { -12 } else { 12 };
-            let word = drawing.hold(author, word.key("unsent"), from.towards(Point { x: wall, y }, 460));
-            let edges = if author == ANN { [word.x, word.right()] } else { [word.right(), word.x] };
-            drawing.line(Line::new(from, (edges[0], y)).color(color).dashed());
-            drawing.line(Line::new((edges[1], y), (wall, y)).color(color).dashed().arrow());
-        }
-        Fate::Delivered if is_narrow => {
-            drawing.line(route.color(color).arrow());
-            drawing.put(word, from.towards(to, 500));
-        }
-        _ => {
-            if is_narrow {
-                drawing.line(Line::new(to, entry).faint());
-            }
-            drawing.message_between(last, Some(word), from, to);
-        }
-    }
-    let letters: String = edits.iter().filter_map(|(_, it)| letter(it)).map(glyph).collect();
-    if last.fate == Fate::Delivered && !letters.is_empty() {
-        drawing.describe(format!("{author} has sent “{}”", quote(&letters, WORD_MAX)));
+    if let Some(word) = waiting {
+        let parts = [Token::note("waiting to sync"), word];
+        let label = drawing.pick(Token::row(parts.clone()), Token::column(parts));
+        drawing.label(label, author, drawing.pick(Side::Below, Side::Right));
     }
 }
 

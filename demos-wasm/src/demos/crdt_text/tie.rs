@@ -6,7 +6,7 @@ use super::document::{Algorithm, Document, Element, find};
 use super::tree::{self, Palette};
 use crate::demos::crdt::Dot;
 use crate::demos::signs;
-use crate::scene::drawing::{Align, Color, Drawing, Line, Point, Style, Token};
+use crate::scene::drawing::{Color, Drawing, Line, Part, Rect, Style, Token, parts};
 
 /// A branch of the tree: the first character that one editor inserted at the contested position, and the characters
 /// that continue from it.
@@ -54,7 +54,7 @@ impl<'a> Branch<'a> {
 
 impl<'a> Tie<'a> {
     /// Finds the latest tie in the editors' documents: two characters that different editors concurrently inserted at
-    /// the same position.
+    /// the same position. A decided tie is over once a character is inserted elsewhere.
     pub(super) fn latest(algorithm: Algorithm, documents: &[&'a Document]) -> Option<Self> {
         let own = |index: usize| {
             documents[index].elements(algorithm).iter().filter(move |it| it.id.replica.index() == index)
@@ -77,11 +77,9 @@ impl<'a> Tie<'a> {
             heads.reverse();
         }
         let branches = heads.map(|head| Branch::new(algorithm, documents, head));
-        Some(Self { algorithm, branches, is_decided: is_reversed.is_some() })
-    }
-
-    pub(super) fn is_decided(&self) -> bool {
-        self.is_decided
+        let tie = Self { algorithm, branches, is_decided: is_reversed.is_some() };
+        let newest = (0..documents.len()).flat_map(own).max_by_key(|it| it.inserted.time)?;
+        (!tie.is_decided || tie.has(newest)).then_some(tie)
     }
 
     /// Returns the IDs of the two characters that compete for the position, which are the first of each branch.
@@ -119,85 +117,71 @@ impl<'a> Tie<'a> {
             && elements.all(|it| !it.is_deleted && (self.has(it) || palette.color(it.id) == Color::Gray))
     }
 
-    /// Draws the two branches one above the other around `center`, between the characters that surround their position.
+    /// Draws the two branches one above the other, between the characters that surround their position.
     pub(super) fn draw_fork(
         &self,
         drawing: &mut Drawing,
         palette: Palette,
         documents: &[&Document],
-        center: Point,
+        area: Rect,
     ) {
-        let (values, rule) = self.criterion();
+        let ((values, rule), scale) = (self.criterion(), drawing.pick(140, 100));
         let elements = documents[self.heads()[0].replica.index()].elements(self.algorithm);
         let (before, rest) = elements.split_at(elements.iter().take_while(|it| !self.has(it)).count());
-        let tile = |element: &Element| tree::tile(element.inserted.letter).color(Color::Gray);
-        let context =
-            drawing.pick(3, if self.branches.iter().all(|it| it.characters.len() < 5) { 3 } else { 2 });
-        let before: Vec<Token> = before[before.len().saturating_sub(context)..].iter().map(tile).collect();
-        let after: Vec<Token> = rest.iter().filter(|it| !self.has(it)).take(context).map(tile).collect();
-        let (scale, reach, rise) = drawing.pick((140, 64, 48), (100, 22, 36));
-        let rows = [0, 1].map(|side| {
-            let branch = &self.branches[side];
+        let length =
+            drawing.pick(3, if self.branches.iter().all(|it| it.characters.len() < 4) { 3 } else { 2 });
+        let context = |elements: Vec<&Element>, name| {
+            let tiles = elements.iter().map(|it| tree::tile(it.inserted.letter).color(Color::Gray));
+            (!elements.is_empty()).then(|| Part::from(Token::row(tiles).gap(2).scaled(scale)).named(name))
+        };
+        let before = context(before.iter().skip(before.len().saturating_sub(length)).collect(), "before");
+        let after = context(rest.iter().filter(|it| !self.has(it)).take(length).collect(), "after");
+        let colors = self.heads().map(|head| palette.color(head));
+        let [first, second] = [0, 1].map(|side| {
             let value = Token::chip(&values[side]).style(Style::Outline);
-            Token::row([value, branch.word(palette, FORK_MAX)])
-                .color(palette.color(branch.head.id))
-                .scaled(scale)
+            let row = Token::row([value, self.branches[side].word(palette, FORK_MAX)]).color(colors[side]);
+            Part::from(row.scaled(scale)).named(format!("branch {side}"))
         });
-        let half = rows.iter().map(|row| drawing.size_of(row).0).max().unwrap_or(0) / 2 + 4;
-        let (start, end) = (center.offset(-half - reach, 0), center.offset(half + reach, 0));
-        for ((branch, row), (dy, rank)) in self.branches.iter().zip(rows).zip([(-1, "first"), (1, "second")])
-        {
-            let (color, y) = (palette.color(branch.head.id), center.y + dy * rise);
-            let row = drawing.put(row, (center.x, y));
-            drawing.line(Line::new(start, (start.x + reach * 2 / 3, y)).then((row.x - 4, y)).color(color));
-            if !after.is_empty() {
-                drawing
-                    .line(Line::new((row.right() + 4, y), (end.x - reach * 2 / 3, y)).then(end).color(color));
-            }
-            if self.is_decided {
-                drawing
-                    .put(Token::text(rank).bold().color(color), (center.x, y + dy * (row.height / 2 + 13)));
-            }
-        }
-        for (tiles, align, at) in [(before, Align::End, start), (after, Align::Start, end)] {
-            if !tiles.is_empty() {
-                drawing.put(Token::row(tiles).gap(2).scaled(scale).align(align), at);
+        let rank = |side: usize, text| {
+            Token::text(if self.is_decided { text } else { " " }).bold().color(colors[side])
+        };
+        let rule = Token::text(if self.is_decided { rule } else { "same position" }).bold().scaled(120);
+        let branches = Part::column(parts![rank(0, "first"), first, rule, second, rank(1, "second")]).gap(3);
+        drawing.arrange_in(area, Part::row(parts![before, branches, after]).gap(drawing.pick(64, 28)));
+        for (side, color) in colors.into_iter().enumerate() {
+            let row = drawing.area(format!("branch {side}")).unwrap_or_default();
+            let before = drawing.area("before").map(|it| (it.right(), it.center().y, row.x - 4));
+            let after = drawing.area("after").map(|it| (it.x, it.center().y, row.right() + 4));
+            for (x, y, edge) in before.into_iter().chain(after) {
+                let corner = (x + (edge - x).signum() * drawing.pick(40, 14), row.center().y);
+                drawing.line(Line::new((x, y), corner).then((edge, corner.1)).color(color));
             }
         }
-        drawing.put(
-            Token::text(if self.is_decided { rule } else { "same position" }).bold().scaled(120),
-            center,
-        );
-        self.describe(drawing, rule);
     }
 
-    /// Draws the two branches in one row, with the values that order them, once the tie is decided.
-    pub(super) fn draw_row(&self, drawing: &mut Drawing, palette: Palette, center: Point) {
+    /// The two branches in one row, with the values that order them, once the tie is decided.
+    pub(super) fn row(&self, drawing: &Drawing, palette: Palette) -> Option<Part> {
         let (values, rule) = self.criterion();
-        self.describe(drawing, rule);
-        if !self.is_decided {
-            return;
-        }
-        let sign = drawing.put(Token::icon(signs::horizontal(Some(self.order()))), center);
-        let sides = [(-1, Align::End), (1, Align::Start)];
-        for ((branch, value), (direction, align)) in self.branches.iter().zip(&values).zip(sides) {
-            let (color, gap) = (palette.color(branch.head.id), drawing.pick(14, 5));
-            let value = Token::chip(value).color(color).style(Style::Outline).align(align);
-            let value = drawing.put(value, center.offset(direction * (sign.width / 2 + gap), 0));
-            let word = branch.word(palette, drawing.pick(5, 3)).align(align);
-            drawing.put(word, value.center().offset(direction * (value.width / 2 + gap + 4), 0));
-        }
-        if drawing.pick(true, false) {
-            drawing.put(Token::note(rule).align(Align::Start), center.offset(280, 0));
-        }
+        let [first, second] = [0, 1].map(|side| {
+            let mut parts = [
+                self.branches[side].word(palette, drawing.pick(5, 2)),
+                Token::chip(&values[side]).style(Style::Outline),
+            ];
+            parts.rotate_left(side);
+            Token::row(parts).color(palette.color(self.heads()[side]))
+        });
+        let sign = Token::icon(signs::horizontal(Some(self.order())));
+        self.is_decided.then(|| Part::wrap([first, sign, second, Token::note(rule)]).gap(6))
     }
 
-    fn describe(&self, drawing: &mut Drawing, rule: &str) {
-        let [first, second] = self.heads().map(|head| head.replica);
-        drawing.describe(if self.is_decided {
-            format!("{first} and {second} inserted at the same position. {first}’s text comes first, by the rule “{rule}”")
+    pub(super) fn describe(&self) -> String {
+        let ([first, second], (_, rule)) = (self.heads().map(|head| head.replica), self.criterion());
+        if self.is_decided {
+            format!(
+                "{first} and {second} inserted at the same position. {first}’s text comes first, by the rule “{rule}”"
+            )
         } else {
             format!("{first} and {second} have inserted at the same position")
-        });
+        }
     }
 }

@@ -85,17 +85,24 @@ pub(super) fn draw(
     (algorithm, palette): (Algorithm, Palette),
     contested: Option<[Dot; 2]>,
 ) {
-    let is_alone = area.width > drawing.pick(800, 340);
+    let is_alone = area.width > drawing.pick(800, 300);
     let scale = match elements.len() {
         ..=5 if is_alone => drawing.pick(190, 160),
-        ..=5 if area.width > 400 => 150,
+        ..=5 if area.width > 400 && area.height > 120 => 150,
         _ => 100,
     };
     let tile_height = drawing.size_of(&tile('a').scaled(scale)).1;
     let pitch = tile_height * 9 / 8 + 1;
     let columns = usize::try_from(area.width / pitch).unwrap_or(1);
     // A tree that is cut off leaves room for a mark on each side.
-    let shown = window(elements, if elements.len() > columns { columns - 1 } else { columns });
+    let shown = window(
+        elements,
+        if elements.len() > columns {
+            usize::try_from((area.width - 32) / pitch).unwrap_or(1)
+        } else {
+            columns
+        },
+    );
     let parents = parents(elements, algorithm, palette);
     let parent = |index: usize| parents[index].filter(|(parent, _)| shown.contains(parent));
     let level = |index: usize| {
@@ -122,9 +129,12 @@ pub(super) fn draw(
         }
         drawing.hold(editor, if element.is_deleted { tile.style(Style::Dashed).struck() } else { tile }, at);
     }
-    for (is_cut, x) in [(shown.start > 0, area.x + 6), (shown.end < elements.len(), area.right() - 6)] {
+    for (is_cut, x) in [
+        (shown.start > 0, left - pitch / 2 - 8),
+        (shown.end < elements.len(), left + pitch * column(shown.end) - pitch / 2 + 8),
+    ] {
         if is_cut {
-            drawing.put(Token::note(if x < area.center().x { "‹" } else { "›" }), (x, area.center().y));
+            drawing.put(Token::note("…"), (x, top));
         }
     }
 }

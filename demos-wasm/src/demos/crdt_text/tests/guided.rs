@@ -4,6 +4,7 @@ use crate::demos::crdt_text::figure::CrdtText;
 use crate::demos::crdt_text::{Key, Stroke, edit};
 use crate::demos::find_run;
 use crate::demos::text_snapshots::{Folds, below, compare, compare_notes, single_option_variants};
+use crate::demos::walk::{free_play, shows};
 use crate::figure::{Demo, Settings, Value};
 use crate::player::Player;
 use crate::sim::{CommandId, Intervention, NodeId, Rng};
@@ -107,6 +108,14 @@ fn the_scene_shows_rga_only_where_it_would_interleave_the_words() {
     assert!(["Ann has sent “Ann”", "Ben has sent “Ben”"].iter().all(|it| forward.contains(it)), "{forward}");
     assert!(forward.contains("Ann’s text comes first, by the rule “lower ID first”"), "{forward}");
     assert!(backward.contains("With RGA:") && backward.contains("RGA interleaves the words"), "{backward}");
+}
+
+#[test]
+fn edits_wait_beside_an_offline_editor_until_they_are_delivered() {
+    let mut trial = free_play("crdt-text", "", "play:9000,isolate:2,write:2,play:2000");
+    assert_eq!(shows(&trial, "waiting to sync"), [true; 2]);
+    ["heal", "play:30000", "crash:2"].into_iter().for_each(|action| trial.act(action));
+    assert_eq!([shows(&trial, "waiting to sync"), shows(&trial, "delivered")], [[false; 2]; 2]);
 }
 
 #[test]
