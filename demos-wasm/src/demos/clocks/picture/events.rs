@@ -83,12 +83,9 @@ impl Drawing {
             None => put!(html, "<circle r=\"{}\"/>", self.radius()),
         }
         self.ring(html, event, is_chosen);
-        // Labels keep clear of a message that arrives from above.
-        let is_reached_from_above = self.diagram().messages().iter().any(|message| {
-            message.receive == event && self.ends(grid, *message).is_some_and(|(from, _)| from.y < y)
-        });
+        let is_reached_from_above = self.is_reached_from_above(grid, event);
         if let Some(caption) = caption {
-            let is_below = is_reached_from_above && self.labels().is_empty();
+            let is_below = self.has_caption_below(grid, event);
             put!(html, "<text class=\"inside\" dy=\".33em\">{}</text></g>", event);
             put!(
                 html,
@@ -107,6 +104,17 @@ impl Drawing {
             );
         }
         self.timestamps(html, grid, event, Point { x, y }, class);
+    }
+
+    /// Whether a message arrives from above, so that the event's labels must keep clear of it.
+    fn is_reached_from_above(&self, grid: &Grid, event: EventId) -> bool {
+        self.diagram().messages().iter().any(|message| {
+            message.receive == event && self.ends(grid, *message).is_some_and(|(from, to)| from.y < to.y)
+        })
+    }
+
+    pub(super) fn has_caption_below(&self, grid: &Grid, event: EventId) -> bool {
+        self.labels().is_empty() && self.is_reached_from_above(grid, event)
     }
 
     /// The radius of the events' markers.

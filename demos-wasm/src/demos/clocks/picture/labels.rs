@@ -11,7 +11,7 @@ use crate::view::Html;
 use crate::view::geometry::letters;
 
 /// An upper bound on the average width of a 12 px character in these labels, in tenths of a pixel.
-const LETTER: i64 = 66;
+pub(super) const LETTER: i64 = 66;
 
 impl Drawing {
     /// Returns the option indexes of the clocks whose timestamps appear below events. The list is empty while

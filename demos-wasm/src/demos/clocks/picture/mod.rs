@@ -11,6 +11,7 @@ mod labels;
 mod messages;
 mod overlay;
 mod relations;
+mod tags;
 
 use super::diagram::{EventId, LocalClock, ProcessId};
 use super::sheet::Drawing;

@@ -1,6 +1,7 @@
 //! The highlights that show how events are related: causal paths, concurrent pairs, and an event's past and future.
 
 use super::grid::Grid;
+use super::tags::Tags;
 use crate::demos::clocks::causality::{Hop, Relation, knows, path, relation};
 use crate::demos::clocks::diagram::{EventId, ProcessId};
 use crate::demos::clocks::sheet::Drawing;
@@ -14,9 +15,11 @@ impl Drawing {
     /// Highlights the causal relation between the two compared events and, if the example has one, between a second
     /// pair shown for contrast.
     pub(super) fn trail(&self, html: &mut Html, grid: &Grid) {
+        let mut tags = None;
         for (a, b) in self.compared().into_iter().chain(self.contrast()) {
+            let tags = tags.get_or_insert_with(|| Tags::new(self, grid));
             if relation(&self.stamps, a, b) != Relation::Concurrent {
-                self.causal_path(html, grid, a, b);
+                self.causal_path(html, grid, tags, a, b);
                 continue;
             }
             let is_later = self.point(grid, a).map(|at| at.x) > self.point(grid, b).map(|at| at.x);
@@ -25,12 +28,13 @@ impl Drawing {
             if self.first.is_some() {
                 highlight(html, grid, self.reach(grid, a));
             } else {
-                self.causal_past(html, grid, later);
+                self.causal_past(html, grid, tags, later);
             }
-            // Timestamps other than Lamport's are too wide to leave room for the “concurrent with” label.
-            if self.labels().iter().all(|clock| *clock == 1) {
-                self.label_concurrent(html, grid, earlier, later);
-            }
+            let Some(at) = self.point(grid, earlier) else { continue };
+            let starts = |width| {
+                [17, -12].into_iter().flat_map(|dy| [at.offset(18, dy), at.offset(-18 - width, dy)]).collect()
+            };
+            tags.write(html, "apart", &format!("concurrent with {later}"), &starts);
         }
     }
 
@@ -50,7 +54,7 @@ impl Drawing {
     }
 
     /// Highlights the path between two ordered events, and labels its first message.
-    fn causal_path(&self, html: &mut Html, grid: &Grid, a: EventId, b: EventId) {
+    fn causal_path(&self, html: &mut Html, grid: &Grid, tags: &mut Tags, a: EventId, b: EventId) {
         let (first, last) = if knows(&self.stamps, b, a) { (a, b) } else { (b, a) };
         let hops = path(self.diagram(), &self.stamps, first, last).into_iter();
         let segments: Vec<Segment> = hops
@@ -61,20 +65,16 @@ impl Drawing {
         let crossing = segments.iter().flatten().find(|(from, to)| from.y != to.y).copied();
         highlight(html, grid, segments);
         if let Some((from, to)) = crossing.filter(|_| self.labels().is_empty()) {
-            let Point { x, y } = from.towards(to, 380);
-            put!(
-                html,
-                "<text class=\"tag ordered\" x=\"{}\" y=\"{}\">{} before {}</text>",
-                x - 16,
-                y + 4,
-                first,
-                last
-            );
+            let beside = [380, 500, 620].map(|share| from.towards(to, share));
+            let starts = |width: i64| {
+                [-16 - width, 16].into_iter().flat_map(|dx| beside.map(|at| at.offset(dx, 4))).collect()
+            };
+            tags.write(html, "ordered", &format!("{first} before {last}"), &starts);
         }
     }
 
     /// Shades an event and everything that happened before it as one area.
-    fn causal_past(&self, html: &mut Html, grid: &Grid, event: EventId) {
+    fn causal_past(&self, html: &mut Html, grid: &Grid, tags: &mut Tags, event: EventId) {
         let mut corners = Vec::new();
         for (line, row) in self.diagram().lines().iter().zip(&grid.rows) {
             let Some((y, lane)) = row else { continue };
@@ -93,17 +93,8 @@ impl Drawing {
         }
         put!(html, "L{} {}H0Z\"/>", right, bottom);
         if self.labels().is_empty() && right > 0 {
-            put!(html, "<text class=\"tag past\" x=\"8\" y=\"{}\">{}’s past</text>", bottom - 8, event);
+            tags.write(html, "past", &format!("{event}’s past"), &|_| vec![Point { x: 8, y: bottom - 8 }]);
         }
-    }
-
-    /// Writes a “concurrent with” label next to the earlier of two concurrent events.
-    fn label_concurrent(&self, html: &mut Html, grid: &Grid, earlier: EventId, later: EventId) {
-        let Some(Point { x, y }) = self.point(grid, earlier) else { return };
-        let x = (x + 18).min(grid.width - 108);
-        // If timestamps occupy the space below the line, put the label above it.
-        let y = if self.labels().is_empty() { y + 17 } else { y - 8 };
-        put!(html, "<text class=\"tag apart\" x=\"{}\" y=\"{}\">concurrent with {}</text>", x, y, later);
     }
 
     /// Highlights the parts of a line that are in the selected event's causal past and future.

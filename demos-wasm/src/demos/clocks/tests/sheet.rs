@@ -759,3 +759,20 @@ fn the_first_example_contrasts_an_ordered_pair_with_a_concurrent_one() {
         }
     }
 }
+
+#[test]
+fn a_tag_does_not_cover_the_caption_of_another_event() {
+    let mut sheet = sheet("order");
+    // Events a and d are concurrent. The caption “views” is below e, the next event after d.
+    act(&mut *sheet, &["pick:3", "pick:0"]);
+    let text = part(&*sheet, "drawing");
+    let position = |label: &str| {
+        let tag = text.split_once(label)?.0.rsplit_once("<text")?.1;
+        let number = |name| tag.split_once(name)?.1.split('"').next()?.parse::<i64>().ok();
+        number(" x=\"").zip(number(" y=\""))
+    };
+    let (x, y) = position(">views<").unwrap();
+    let covers =
+        |(left, baseline): (i64, i64)| (left - 15..left + 120).contains(&x) && (baseline - y).abs() < 12;
+    assert!(!position(">concurrent with a<").is_some_and(covers));
+}
