@@ -80,10 +80,9 @@ impl Lanes {
     pub fn bar(&self, drawing: &mut Drawing, interval: Rect, color: Color, label: &str) {
         drawing.region(interval, color, Style::Solid);
         let chip = Token::chip(label).color(color).scaled(94);
-        let (width, height) = drawing.size_of(&chip);
-        let (slack, is_too_tall) = ((interval.width - width) / 2, height > interval.height + 4);
+        let slack = (interval.width - drawing.size_of(&chip).0) / 2;
         let centers = [0, slack / 2, -slack / 2, slack, -slack].map(|dx| interval.center().offset(dx, 0));
-        if !label.is_empty() && (slack < 0 || is_too_tall || drawing.label_at(chip, &centers).is_none()) {
+        if !label.is_empty() && (slack < 0 || drawing.label_at(chip, &centers).is_none()) {
             self.caption(drawing, Token::note(label).color(color), interval);
         }
     }

@@ -183,7 +183,8 @@ impl<'a> Traffic<'a> {
             token.clone()
         };
         let from = matches!(message.fate, Fate::InFlight(_)).then(|| self.source(message, token)).flatten();
-        let is_pale = message.fate == Fate::Delivered && message.ends.is_none();
+        let is_pale =
+            message.fate == Fate::Delivered && (message.ends.is_none() || !painter.stage.is_guided());
         painter.geometry.area(AreaKind::Payload(message.id, message.look()), rect, || token.spoken());
         self.group(painter, message, rect.center(), from, &|painter| {
             // Paint an opaque background, so that the link's line doesn't show through a payload that has gaps or is

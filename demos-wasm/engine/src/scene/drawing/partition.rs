@@ -147,7 +147,7 @@ impl Plan<'_> {
         if let [other] = others
             && let Some(wall) = (self.straight(other, largest, &cut))
                 .or_else(|| self.enclosure(other))
-                .or_else(|| self.enclosure(largest))
+                .or_else(|| self.enclosure(largest).filter(|wall| wall.collisions(self.painter) == 0))
         {
             return vec![wall];
         }
@@ -182,8 +182,13 @@ impl Plan<'_> {
             let axis = Axis { cos: sine(angle + 900), sin: sine(angle) };
             let low = near.iter().map(|actor| axis.across(actor.center) + axis.radius(actor)).max()? + half;
             let high = far.iter().map(|actor| axis.across(actor.center) - axis.radius(actor)).min()? - half;
+            // Between two large actors, the wall is nearly as long as they are.
+            let extent = |group: &[&Actor]| {
+                group.iter().map(|it| Axis { cos: axis.sin, sin: axis.cos }.radius(it)).max()
+            };
+            let long = (extent(near).min(extent(far))? * 85 / 100).max(metrics.pick(48, 34));
             for share in [500, 300, 700, 100, 900].into_iter().filter(|_| high - low >= 4) {
-                for overhang in metrics.pick([48, 20], [34, 14]) {
+                for overhang in metrics.pick([long, 48, 20], [long, 34, 14]) {
                     let slant = if angle % 900 == 0 { 0 } else { 60 };
                     let cost = slant + (share - 500_i64).abs() / 8 - overhang - (high - low).min(160) / 2;
                     if best.as_ref().is_some_and(|(lowest, _)| *lowest <= cost) {
