@@ -73,7 +73,6 @@ fn payload(message: Message) -> Token {
 fn history(drawing: &mut Drawing, moment: &View<'_>, area: Rect) {
     let (log, now) = (&moment.log, moment.log.now());
     let lanes = drawing.lanes(area, &[CHECKOUT, PAYMENT, STOCK], log, (0, (now * 6 / 5).max(300)));
-    lanes.faults(drawing, log);
     for locked in log.events::<State>().filter(|it| *it.event == State::Prepared) {
         let decided = log.events::<State>().find(|it| it.node == locked.node && it.step > locked.step);
         let (from, to) = (locked.at.0, decided.map_or(now, |it| it.at.0));
@@ -82,6 +81,7 @@ fn history(drawing: &mut Drawing, moment: &View<'_>, area: Rect) {
             lanes.bar(drawing, bar, color, &format!("locked for {}", duration(to - from)));
         }
     }
+    lanes.faults(drawing, log);
     lanes.name_axis(drawing);
 }
 
