@@ -1,13 +1,13 @@
 //! Draws the three servers above a timeline of the heartbeats that one server receives from another.
 
 use super::node::{BEAT, Detector, Message, Node};
-use super::timeline::Timeline;
+use super::timeline;
 use super::truth::TIMEOUTS;
 use super::{FailureDetector, PAYMENT, SHOP, STOCK};
 use crate::figure::{Demo, Moment};
 use crate::scene::Scene;
 use crate::scene::drawing::{
-    Actor, Align, Color, Drawing, Fate, Icon, Rect, Silhouette, Style, Token, Transit, Wire,
+    Actor, Align, Color, Drawing, Fate, Icon, Part, Rect, Side, Silhouette, Style, Token, Transit,
 };
 use crate::sim::{NodeId, World};
 
@@ -23,34 +23,28 @@ pub(super) fn draw(demo: &FailureDetector, moment: &View<'_>) -> Scene {
         || demo.rules.detector != Detector::Timeout
         || [watcher, peer].contains(&STOCK)
         || !moment.log.outages(STOCK).is_empty();
-    for id in [PAYMENT, STOCK, SHOP].into_iter().filter(|id| has_third || *id != STOCK) {
-        server(&mut drawing, moment, id, hidden);
-    }
-    let y = if has_third { drawing.pick(46, 38) } else { drawing.pick(84, 72) };
-    let (left, right) = drawing.pick((195, 655), (114, 243));
-    drawing.wire(Wire::new(PAYMENT, SHOP).ends((left, y), (right, y)));
-    drawing.wire((PAYMENT, STOCK));
-    drawing.wire((STOCK, SHOP));
-    // Suggest a short partition wall that crosses only the link between Payment and the shop, because a one-way
-    // partition is labeled with its link.
-    if moment.log.scheduler().links().get(SHOP, PAYMENT).up {
-        let x = drawing.pick(440, 190);
-        drawing.suggest_wall((x, y - 22), (x, y + 22));
-    }
-    messages(&mut drawing, moment, (watcher, peer), hidden, has_third);
-
     let has_chart = demo.rules.detector == Detector::Timeout && !demo.has_curtain;
-    let area = match has_chart {
-        true => drawing.pick(Rect::new(120, 216, 728, 92), Rect::new(10, 250, 342, 68)),
-        false => drawing.pick(Rect::new(120, 232, 728, 112), Rect::new(10, 256, 342, 120)),
-    };
-    Timeline { moment, watcher, peer, is_hidden: hidden == Some(peer), area }.draw(&mut drawing);
-    if has_chart {
-        trade_off(&mut drawing, demo, moment);
-    }
+    let [payment, shop] = [PAYMENT, SHOP].map(|id| server(&mut drawing, moment, id, hidden));
+    let stock = Part::from(has_third.then(|| server(&mut drawing, moment, STOCK, hidden)));
+    let servers = Part::row([
+        payment.align(Align::Start, Align::Start),
+        stock.align(Align::Center, Align::End),
+        shop.align(Align::End, Align::Start),
+    ]);
+    let chart = has_chart.then(|| trade_off(&mut drawing, demo, moment));
+    let rows = [
+        servers.evenly().padding(drawing.pick(16, 0), 8).min_size((0, drawing.pick(196, 208))),
+        Part::space().named("timeline").grow(1),
+    ];
+    drawing.arrange(Part::column(rows.into_iter().chain(chart)).gap(0));
+    [(PAYMENT, SHOP), (PAYMENT, STOCK), (STOCK, SHOP)].into_iter().for_each(|link| drawing.wire(link));
     if hidden.is_none() && suspects(moment.world, watcher, peer) {
         verdict(&mut drawing, moment, watcher, peer);
     }
+    if let Some(area) = drawing.area("timeline") {
+        timeline::draw(&mut drawing, moment, area, (watcher, peer), hidden.is_some());
+    }
+    messages(&mut drawing, moment, (watcher, peer), hidden, has_third);
     drawing.into()
 }
 
@@ -66,19 +60,15 @@ fn focus(world: &World<Node>, hidden: Option<NodeId>) -> (NodeId, NodeId) {
     pairs.next().filter(|_| hidden.is_none()).unwrap_or((SHOP, PAYMENT))
 }
 
-/// Draws a server with its state, and labels it with the peers that it suspects. The shop shows its timeout for
-/// Payment, and a hidden server shows nothing.
-fn server(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, hidden: Option<NodeId>) {
-    let large = drawing.pick((if id == SHOP { 186 } else { 156 }, 108), (102, 118));
-    let (center, size) = match id {
-        PAYMENT => (drawing.pick((110, 82), (59, 69)), large),
-        SHOP => (drawing.pick((754, 82), (299, 69)), large),
-        _ => (drawing.pick((436, 134), (178, 160)), drawing.pick((124, 62), (84, 50))),
-    };
-    let mut actor = Actor::new(id, Silhouette::Server, center).size(size);
+/// A server with its state, labeled with the peers that it suspects. The shop shows its timeout for Payment, and a
+/// hidden server shows nothing.
+fn server(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, hidden: Option<NodeId>) -> Part {
+    let size =
+        if id == STOCK { drawing.pick((124, 58), (84, 48)) } else { drawing.pick((186, 104), (102, 116)) };
+    let mut actor = Actor::of(id, Silhouette::Server).size(size);
     if hidden == Some(id) {
-        drawing.actor(actor);
-        return drawing.describe(format!("The state of {id} is hidden"));
+        drawing.describe(format!("The state of {id} is hidden"));
+        return actor.into();
     }
     let suspected: Vec<String> = moment
         .world
@@ -93,7 +83,7 @@ fn server(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, hidden: Option<N
             actor = actor.status(format!("suspects {}", if suspected.len() > 1 { "both" } else { first }));
         }
     }
-    let inside = drawing.actor(actor);
+
     let (icon, state) = match moment.world.is_up(id) {
         false => (Icon::CROSS, "crashed"),
         true if moment.log.scheduler().is_paused(id) => (Icon::PAUSE, "paused"),
@@ -110,8 +100,7 @@ fn server(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, hidden: Option<N
             } else {
                 "10+ s".to_owned()
             };
-            let timer =
-                Token::gauge(silence, node.timeout_for(PAYMENT), seconds).scaled(drawing.pick(108, 100));
+            let timer = Token::gauge(silence, node.timeout_for(PAYMENT), seconds);
             let text = Token::text(format!("{opinion}\n{PAYMENT}")).bold();
             let color = if opinion == "trusts" { Color::Gray } else { Color::Gold };
             if drawing.pick(true, false) {
@@ -124,7 +113,7 @@ fn server(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, hidden: Option<N
         _ if state == "running" => Token::column([Token::icon(icon).scaled(150), Token::text(state).bold()]),
         _ => Token::icon(icon).scaled(200),
     };
-    drawing.hold(id, content.key("state"), inside.center());
+    actor.holding(content.key("state"))
 }
 
 /// Draws the messages. On a hidden server's links, only messages already delivered to other servers are shown, because
@@ -143,9 +132,6 @@ fn messages(
             _ if hidden == Some(transit.to) || !has_third && !is_plotted(transit) => false,
             // Hide an unplotted heartbeat that has only just been sent, because its dot would overlap the sender.
             Fate::InFlight(0) if *transit.message == Message::Beat && !is_plotted(transit) => false,
-            Fate::Delivered if hidden.is_none() && !moment.log.is_connected(transit.from, transit.to) => {
-                false
-            }
             Fate::Delivered if *transit.message == Message::Beat => is_plotted(transit) && age < BEAT * 3 / 2,
             Fate::Delivered => age < 2 * BEAT,
             _ if hidden == Some(transit.from) => false,
@@ -163,8 +149,8 @@ fn messages(
     });
 }
 
-/// Draws the number of false alarms that each timeout would have raised in this run, across all links.
-fn trade_off(drawing: &mut Drawing, demo: &FailureDetector, moment: &View<'_>) {
+/// The number of false alarms that each timeout would have raised in this run, across all links.
+fn trade_off(drawing: &mut Drawing, demo: &FailureDetector, moment: &View<'_>) -> Part {
     let scheduler = moment.log.scheduler();
     // A paused server raises no alarms, so read its clock as 0 to make its timeouts appear unexpired.
     let clock = |id| if scheduler.is_paused(id) { 0 } else { scheduler.clock(id).read(scheduler.now()) };
@@ -175,22 +161,20 @@ fn trade_off(drawing: &mut Drawing, demo: &FailureDetector, moment: &View<'_>) {
     let spoken =
         alarms.iter().zip(TIMEOUTS).map(|(alarms, timeout)| format!("{alarms} with a {timeout} ms timeout"));
     drawing.describe(format!("False alarms by timeout: {}", spoken.collect::<Vec<_>>().join(", ")));
-    let (left, pitch, y) = drawing.pick((290, 110, 378), (106, 55, 400));
     let heading =
-        Token::note(drawing.pick("false alarms on all\nlinks, by timeout", "false alarms\nby timeout"))
-            .align(Align::End);
-    drawing.put(heading, (left - drawing.pick(60, 28), y + 12));
+        Token::note(drawing.pick("false alarms on all\nlinks, by timeout", "false alarms\nby timeout"));
     let most = i64::from(alarms.into_iter().fold(4, u16::max));
-    for ((index, alarms), timeout) in (0..).zip(alarms).zip(TIMEOUTS) {
-        let (x, height) = (left + pitch * index, (30 * i64::from(alarms) / most).max(2));
+    let bars = alarms.into_iter().zip(TIMEOUTS).map(|(alarms, timeout)| {
         let is_current = timeout == demo.rules.timeout;
         let color = if alarms > 0 { Color::Red } else { Color::Gray };
         let style = if is_current { Style::Solid } else { Style::Outline };
-        drawing.put(Token::block(20, height).color(color).style(style), (x - 12, y + 16 - height / 2));
-        drawing.put(Token::text(alarms.to_string()).bold().color(color).align(Align::Start), (x + 3, y + 7));
+        let bar = Token::block(16, (28 * i64::from(alarms) / most).max(2)).style(style);
+        let count = Token::row([bar, Token::text(alarms.to_string()).bold()]).color(color);
         let label = Token::note(format!("{timeout} ms"));
-        drawing.put(if is_current { label.bold().color(Color::Ink) } else { label }, (x, y + 28));
-    }
+        let label = if is_current { label.bold().color(Color::Ink) } else { label };
+        Token::column([count.align_parts(Align::End).min_size(0, 28), label]).gap(0)
+    });
+    Part::row([heading].into_iter().chain(bars)).gap(drawing.pick(48, 8))
 }
 
 /// Draws a label that shows whether the plotted suspicion is a real crash or a false alarm.
@@ -202,10 +186,11 @@ fn verdict(drawing: &mut Drawing, moment: &View<'_>, watcher: NodeId, peer: Node
         let link = if scheduler.links().get(peer, watcher).up { "" } else { ", but the link is down" };
         drawing.describe(format!("{peer} is running{link}"));
     }
-    let at = match watcher {
-        PAYMENT => drawing.pick((106, 176), (60, 172)),
-        SHOP => drawing.pick((754, 174), (298, 172)),
-        _ => drawing.pick((436, 70), (298, 172)),
-    };
-    drawing.headline(Token::text(text).color(color), at);
+    drawing.describe(text);
+    // The label goes beyond the watcher's caption.
+    let Some(body) = drawing.area(watcher) else { return };
+    let anchor = Rect::new(body.x, body.y, body.width, body.height + drawing.pick(22, 20));
+    let label = Token::text(text).bold().scaled(drawing.pick(140, 125)).color(color).key("verdict");
+    drawing.label(label, anchor, if watcher == STOCK { Side::Right } else { Side::Below });
+    drawing.require("verdict");
 }

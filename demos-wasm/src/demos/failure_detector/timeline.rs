@@ -3,281 +3,237 @@
 use super::FailureDetector;
 use super::node::{BEAT, Message, Node};
 use crate::figure::Moment;
-use crate::scene::drawing::{Align, Color, Drawing, Fate, Icon, Line, Rect, Style, Token};
-use crate::scene::{Fact, OutageKind, duration};
-use crate::sim::{Change, MessageId, NodeId, World};
+use crate::scene::drawing::{
+    Align, Color, Drawing, Fate, Icon, Lanes, Line, Point, Rect, Side, Style, Token,
+};
+use crate::scene::{Fact, duration};
+use crate::sim::{Change, Logged, MessageId, NodeId, World};
 
-/// The time span of the timeline, in milliseconds. Once the timeline starts to scroll, it shows `PAST` milliseconds
-/// before the current time.
+/// The time span of the timeline, in milliseconds.
 const SPAN: u64 = 1_700;
-const PAST: u64 = 1_450;
 
-// In each kind of fact below, the first number is the ID of the peer that the fact concerns.
+/// Something that a server did about one of its peers.
+#[derive(PartialEq, Eq)]
+struct Event {
+    peer: NodeId,
+    kind: Kind,
+}
 
-/// The kind of fact recorded when a server sends a heartbeat to a peer. The fact's numbers are the peer's ID and the
-/// message's ID.
-const SENT: &str = "sent";
-/// The kind of fact recorded when a server restarts its timer for a peer. The fact's numbers are the peer's ID and, if
-/// a message caused the restart, the IDs of the sender and the message.
-const HEARD: &str = "heard";
-/// The kind of fact recorded when a server begins to suspect a peer. The fact's first number is the peer's ID, and its
-/// second number is 1 if the peer was running.
-const SUSPECTED: &str = "suspected";
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Sent(MessageId),
+    /// The server restarted its timer for the peer, because of this message or because it started.
+    Heard(Option<MessageId>),
+    Suspected {
+        is_running: bool,
+    },
+}
 
 pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Vec<Fact> {
     let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
     let after = &world.node(id).process;
-    let about = |kind, peer: NodeId| Fact::new(kind, id).with_number(peer.0);
+    let fact = |peer, kind| Fact::event(id, Event { peer, kind });
     let beats = change.sent.iter().filter(|sent| sent.message == Message::Beat);
-    let mut facts: Vec<Fact> = beats.map(|sent| about(SENT, sent.to).with_number(sent.id.0)).collect();
+    let mut facts: Vec<Fact> = beats.map(|sent| fact(sent.to, Kind::Sent(sent.id))).collect();
     for peer in world.servers() {
         if before.heard_at(peer) != after.heard_at(peer) {
-            facts.push(match &change.envelope {
-                Some(envelope) => about(HEARD, peer).with_number(envelope.from.0).with_number(envelope.id.0),
-                None => about(HEARD, peer),
-            });
+            facts.push(fact(peer, Kind::Heard(change.envelope.as_ref().map(|envelope| envelope.id))));
         }
         if after.suspects().any(|other| other == peer) && before.suspects().all(|other| other != peer) {
-            facts.push(about(SUSPECTED, peer).with_number(world.is_up(peer)));
+            facts.push(fact(peer, Kind::Suspected { is_running: world.is_up(peer) }));
         }
     }
     facts
 }
 
-/// A timeline of the heartbeats that `peer` sends to `watcher`.
-pub(super) struct Timeline<'a, 'b> {
-    pub(super) moment: &'b Moment<'a, FailureDetector>,
-    pub(super) watcher: NodeId,
-    pub(super) peer: NodeId,
+struct Timeline<'a, 'b> {
+    moment: &'b Moment<'a, FailureDetector>,
+    lanes: Lanes,
+    watcher: NodeId,
+    peer: NodeId,
     /// Whether the peer's true state is hidden from the reader. If so, the timeline shows only the watcher's
     /// observations.
-    pub(super) is_hidden: bool,
-    /// The plot area. It spans the time axis horizontally, and extends from the peer's lane down to the watcher's lane.
-    pub(super) area: Rect,
+    is_hidden: bool,
+    heart: Token,
+}
+
+/// Draws the heartbeats that `peer` sends to `watcher`.
+pub(super) fn draw(
+    drawing: &mut Drawing,
+    moment: &Moment<'_, FailureDetector>,
+    area: Rect,
+    (watcher, peer): (NodeId, NodeId),
+    is_hidden: bool,
+) {
+    // A lane is low in its band, so move the bands up. That leaves room for the timeout below them.
+    let area =
+        Rect::new(area.x, area.y - area.height / 6, area.width, area.height * 7 / 6 - drawing.pick(30, 16));
+    let lanes = drawing.lanes(area, &[peer, watcher], &moment.log, (0, SPAN));
+    let heart = Token::icon(Icon::HEART).color(drawing.color_of(peer)).scaled(drawing.pick(95, 76));
+    let timeline = Timeline { moment, lanes, watcher, peer, is_hidden, heart };
+    for (id, verb) in [(peer, "sends"), (watcher, "receives")] {
+        let Some(lane) = timeline.lanes.interval(id, 0, None) else { continue };
+        let verb = Token::note(verb).color(drawing.color_of(id)).align(Align::End);
+        drawing.put(verb, (lane.x - 8, lane.center().y + drawing.pick(19, 16)));
+    }
+    let suspicion = timeline.suspicions(drawing);
+    timeline.received(drawing);
+    if is_hidden {
+        timeline.curtain(drawing, area);
+    } else {
+        timeline.sent(drawing);
+    }
+    let timeout = moment.world.is_up(watcher).then(|| timeline.silence(drawing)).flatten();
+    if let Some(((bar, color), timeout)) = suspicion.zip(timeout) {
+        let x = (bar.x + 14).max(timeout.right() + 8);
+        let label = Token::text("suspected").bold().color(color);
+        let width = drawing.size_of(&label).0;
+        drawing.label(label, Rect::new(x, bar.y, width, timeout.y - 3 - bar.y), Side::Below);
+    }
+    if !is_hidden {
+        timeline.lanes.faults(drawing, &moment.log);
+        timeline.lanes.name_axis(drawing);
+    }
 }
 
 impl<'a> Timeline<'a, '_> {
-    fn start(&self) -> u64 {
-        self.moment.log.now().saturating_sub(PAST)
+    /// What `node` did about `peer`, latest first.
+    fn events(&self, node: NodeId, peer: NodeId) -> impl Iterator<Item = Logged<'a, Event>> + use<'a> {
+        self.moment.log.events::<Event>().rev().filter(move |it| it.node == node && it.event.peer == peer)
     }
 
-    fn x(&self, at: u64) -> i64 {
-        let offset = at.saturating_sub(self.start()).min(SPAN) * self.area.width.unsigned_abs() / SPAN;
-        self.area.x + i64::try_from(offset).unwrap_or(0)
-    }
-
-    /// Returns the facts of the given kind that `node` recorded about `other`, latest first.
-    fn facts(
-        &self,
-        kind: &'static str,
-        node: NodeId,
-        other: NodeId,
-    ) -> impl Iterator<Item = &'a Fact> + use<'a> {
-        self.moment
-            .log
-            .facts_of(kind)
-            .rev()
-            .filter(move |fact| fact.node == node && fact.number(0) == u64::from(other.0))
-    }
-
-    /// Places a label as close to `x` as the drawing’s edges allow.
-    fn label(drawing: &mut Drawing, token: Token, (x, y): (i64, i64)) -> Rect {
-        let half = drawing.size_of(&token).0 / 2 + 4;
-        drawing.put(token, (x.max(drawing.pick(116, 0) + half).min(drawing.bounds().width - half), y))
-    }
-
-    pub(super) fn draw(&self, drawing: &mut Drawing) {
-        let area = self.area;
-        for (id, verb, y, shift) in
-            [(self.peer, "sends", area.y, -28), (self.watcher, "receives", area.bottom(), 46)]
-        {
-            drawing.line(Line::new((area.x, y), (area.right(), y)).faint().arrow());
-            let name = Token::text(format!("{id}{}{verb}", drawing.pick("\n", " ")))
-                .bold()
-                .color(drawing.color_of(id));
-            drawing.put(name.align(Align::Start), drawing.pick((32, y), (6, y + shift)));
-        }
-        drawing.put(Token::note("time").align(Align::End), (area.right(), area.y + drawing.pick(32, -28)));
-        self.received(drawing);
-        if self.is_hidden {
-            self.curtain(drawing);
-        } else {
-            self.sent(drawing);
-        }
-        self.silence(drawing);
+    /// The events that haven't scrolled out of view, with their positions.
+    fn visible(&self, node: NodeId, peer: NodeId) -> impl Iterator<Item = (Logged<'a, Event>, Point)> {
+        self.events(node, peer).map_while(move |it| Some((it, self.lanes.point(node, it.at.0)?)))
     }
 
     fn is_suspected(&self) -> bool {
-        self.moment.world.node(self.watcher).process.suspects().any(|id| id == self.peer)
+        let world = self.moment.world;
+        world.is_up(self.watcher) && world.node(self.watcher).process.suspects().any(|id| id == self.peer)
     }
 
-    fn heart(&self, drawing: &Drawing) -> Token {
-        Token::icon(Icon::HEART).color(drawing.color_of(self.peer)).scaled(drawing.pick(95, 80))
+    /// Draws a thin bar on the watcher's lane, and returns its area.
+    fn bar(&self, drawing: &mut Drawing, from: u64, to: u64, color: Color) -> Option<Rect> {
+        let interval = self.lanes.interval(self.watcher, from, Some(to))?;
+        let bar = Rect::around(interval.center(), interval.width, interval.height / 2);
+        drawing.region(bar, color, Style::Solid);
+        Some(interval)
     }
 
     /// Hides the peer's lane, and lists the causes that are consistent with the watcher's observations.
-    fn curtain(&self, drawing: &mut Drawing) {
-        let (area, half) = (self.area, drawing.pick(19, 16));
-        drawing.region(
-            Rect::new(area.x - 4, area.y - half, area.width + 8, 2 * half),
-            Color::Gray,
-            Style::Hatched,
-        );
+    fn curtain(&self, drawing: &mut Drawing, area: Rect) {
+        let Some(lane) = self.lanes.interval(self.peer, 0, None) else { return };
+        let curtain = Rect::new(lane.x, lane.y - 5, area.right() + 2 - lane.x, lane.height + 10);
+        drawing.region(curtain, Color::Gray, Style::Hatched);
         let guesses: &[&str] =
             if self.is_suspected() { &["crashed?", "paused?", "cut off?"] } else { &["hidden"] };
         let chips = guesses.iter().map(|guess| Token::chip(*guess).style(Style::Dashed));
-        drawing.put(
-            Token::row(chips).gap(drawing.pick(16, 6)),
-            (area.center().x + drawing.pick(60, 20), area.y),
-        );
+        drawing.put(Token::row(chips).gap(drawing.pick(16, 6)), curtain.center());
     }
 
-    /// Draws the peer's lane: its outages and the heartbeats that it sent, including any that haven't arrived.
+    /// Draws the heartbeats that the peer sent, with a dashed line for each that hasn't arrived.
     fn sent(&self, drawing: &mut Drawing) {
-        let (log, area) = (&self.moment.log, self.area);
-        for fact in self.facts(SENT, self.peer, self.watcher).take_while(|fact| fact.at.0 > self.start()) {
-            let x = self.x(fact.at.0);
-            drawing.put(self.heart(drawing).style(Style::Outline), (x, area.y));
-            let transit = fact.number(1).try_into().ok().and_then(|id| self.moment.message(MessageId(id)));
-            let (end, is_lost) = match transit.map(|transit| transit.fate) {
-                Some(Fate::Lost) => ((x + 4, area.y + area.height * 36 / 100), true),
+        let Some(present) = self.lanes.point(self.watcher, self.moment.log.now()) else { return };
+        for (sent, at) in self.visible(self.peer, self.watcher) {
+            let Kind::Sent(id) = sent.event.kind else { continue };
+            self.lanes.mark(drawing, (self.peer, sent.at.0), self.heart.clone().style(Style::Outline), "");
+            let start = at.offset(0, 10);
+            let end = match self.moment.message(id).map(|transit| transit.fate) {
                 Some(Fate::InFlight(share)) => {
-                    ((self.x(log.now()), area.y + 12 + (area.height - 30) * share / 1_000), false)
+                    Point { x: present.x, ..start.towards(present, share * 8 / 10) }
+                }
+                Some(Fate::Lost) => {
+                    let cross = drawing.put(Token::text("×").bold().color(Color::Red), start.offset(2, 20));
+                    start.offset(2, cross.y - start.y + 2)
                 }
                 _ => continue,
             };
-            drawing.line(Line::new((x, area.y + 10), end).faint().dashed());
-            let mark = if is_lost { Token::icon(Icon::CROSS).color(Color::Red) } else { self.heart(drawing) };
-            drawing.put(mark.scaled(72), end);
-        }
-        for outage in log.outages(self.peer) {
-            let (from, to) = (self.x(outage.from.0), self.x(outage.to.map_or(log.now(), |to| to.0)));
-            let (icon, word) = if outage.kind == OutageKind::Paused {
-                (Icon::PAUSE, "paused")
-            } else {
-                (Icon::CROSS, "crashed")
-            };
-            let label = Token::chip(word).style(Style::Outline);
-            if to > from {
-                drawing.line(Line::new((from, area.y), (to, area.y)).color(Color::Ink).thick());
-                drawing.put(Token::badge(icon), (from, area.y));
-            }
-            if to - from > drawing.size_of(&label).0 + 30 {
-                drawing.put(label, ((from + to) / 2, area.y));
-            }
+            drawing.line(Line::new(start, end).faint().dashed());
         }
     }
 
-    /// Draws the watcher's lane: the messages that arrived, and each suspicion from its start until the next arrival.
+    /// Draws the messages that the watcher received: the peer's heartbeats, and the replies that another server relayed.
     fn received(&self, drawing: &mut Drawing) {
-        let area = self.area;
-        let heard = || self.facts(HEARD, self.watcher, self.peer).take_while(|fact| fact.at.0 > self.start());
-        for fact in heard().filter(|fact| fact.numbers.len() > 1) {
-            let at = (self.x(fact.at.0), area.bottom());
-            let Some(transit) =
-                fact.number(2).try_into().ok().and_then(|id| self.moment.message(MessageId(id)))
-            else {
+        for (index, (heard, at)) in
+            self.visible(self.watcher, self.peer).filter(|(it, _)| is_heard(it)).enumerate()
+        {
+            let Kind::Heard(Some(id)) = heard.event.kind else { continue };
+            let Some(transit) = self.moment.message(id) else { continue };
+            let place = (self.watcher, heard.at.0);
+            if transit.from != self.peer {
+                let reply = Token::badge(Icon::CHECK).color(drawing.color_of(transit.from)).scaled(115);
+                let label = if index == 0 { format!("via {}", transit.from) } else { String::new() };
+                self.lanes.mark(drawing, place, reply, &label);
                 continue;
-            };
-            let color = drawing.color_of(transit.from);
-            if transit.from == self.peer {
-                let from = (self.x(transit.sent_at.0), area.y + 12);
-                drawing.line(Line::new(from, (at.0, at.1 - drawing.pick(18, 12))).faint().arrow());
-                drawing.put(self.heart(drawing), at);
-            } else {
-                drawing.put(Token::badge(Icon::CHECK).color(color).scaled(115), at);
             }
-        }
-        for suspicion in self.facts(SUSPECTED, self.watcher, self.peer).take(12) {
-            let cleared = self
-                .facts(HEARD, self.watcher, self.peer)
-                .take_while(|fact| fact.step > suspicion.step)
-                .last();
-            let (from, to) = (self.x(suspicion.at.0), self.x(cleared.map_or(0, |fact| fact.at.0)));
-            if to > from {
-                self.bar(drawing, (from, to), self.suspicion_color(suspicion));
+            self.lanes.mark(drawing, place, self.heart.clone(), "");
+            if let Some(from) = self.lanes.point(self.peer, transit.sent_at.0) {
+                drawing.line(
+                    Line::new(from.offset(0, 14), at.offset(0, drawing.pick(-18, -13))).faint().arrow(),
+                );
             }
         }
     }
 
-    fn suspicion_color(&self, suspicion: &Fact) -> Color {
-        if !self.is_hidden && suspicion.number(1) == 1 { Color::Red } else { Color::Gold }
-    }
-
-    fn bar(&self, drawing: &mut Drawing, (from, to): (i64, i64), color: Color) {
-        let half = drawing.pick(7, 6);
-        drawing.region(
-            Rect::new(from, self.area.bottom() - half, (to - from).max(0), 2 * half),
-            color,
-            Style::Solid,
-        );
-    }
-
-    /// Draws the time since the watcher last heard from the peer as a bar, and marks the timeout for comparison.
-    fn silence(&self, drawing: &mut Drawing) {
-        let (log, y) = (&self.moment.log, self.area.bottom());
-        if !self.moment.world.is_up(self.watcher) {
-            return;
+    /// Draws the current silence as a gray bar, and each suspicion as a colored bar until the next message.
+    /// Returns the bar and the color of the current suspicion.
+    fn suspicions(&self, drawing: &mut Drawing) -> Option<(Rect, Color)> {
+        let now = self.moment.log.now();
+        if self.moment.world.is_up(self.watcher) {
+            self.bar(drawing, self.last_heard(), now, Color::Gray);
         }
-        let heard = self.facts(HEARD, self.watcher, self.peer).next();
-        let last = heard.map_or(0, |fact| fact.at.0);
-        let timeout = log
-            .scheduler()
-            .clock(self.watcher)
-            .real(self.moment.world.node(self.watcher).process.timeout_for(self.peer));
-        let (from, now, deadline) = (self.x(last), self.x(log.now()), self.x(last + timeout));
-        self.bar(drawing, (from, now), Color::Gray);
-        let silence = log.now().saturating_sub(last);
+        // The walk goes back in time, so a suspicion ends at the message that was seen last.
+        let (mut end, mut is_current, mut current) = (None, self.is_suspected(), None);
+        for event in self.events(self.watcher, self.peer).take(200) {
+            match event.event.kind {
+                Kind::Heard(_) => end = Some(event.at.0),
+                Kind::Suspected { is_running } => {
+                    let color = if is_running && !self.is_hidden { Color::Red } else { Color::Gold };
+                    let end = if is_current { Some(now) } else { end };
+                    let bar = end.and_then(|end| self.bar(drawing, event.at.0, end, color));
+                    if std::mem::take(&mut is_current) {
+                        let badge = Token::badge(Icon::QUESTION).color(color).scaled(125);
+                        self.lanes.mark(drawing, (self.watcher, event.at.0), badge, "");
+                        current = bar.zip(Some(color));
+                    }
+                }
+                Kind::Sent(_) => {}
+            }
+        }
+        current
+    }
+
+    fn last_heard(&self) -> u64 {
+        self.events(self.watcher, self.peer).find(is_heard).map_or(0, |heard| heard.at.0)
+    }
+
+    /// Labels the time since the watcher last heard from the peer, and marks the timeout for comparison. Returns the area of
+    /// the timeout's label.
+    fn silence(&self, drawing: &mut Drawing) -> Option<Rect> {
+        let Self { moment, watcher, peer, .. } = *self;
+        let (last, clock) = (self.last_heard(), moment.log.scheduler().clock(watcher));
+        let timeout = clock.real(moment.world.node(watcher).process.timeout_for(peer));
+        let silence = moment.log.now().saturating_sub(last);
         drawing.describe(format!(
-            "{} last heard from {} {} ago, and its timeout is {timeout} ms",
-            self.watcher,
-            self.peer,
+            "{watcher} last heard from {peer} {} ago, and its timeout is {timeout} ms",
             duration(silence)
         ));
-        let above = y - drawing.pick(28, 22);
-        if silence > BEAT * 3 / 2 {
-            let has_room = drawing.bounds().width - from > drawing.pick(160, 130);
-            let label =
-                Token::text(format!("{}{}", if has_room { "silent for " } else { "" }, duration(silence)))
-                    .color(Color::Gray);
-            let half = drawing.size_of(&label).0 / 2;
-            Self::label(drawing, label, (((from + now) / 2).max(from + half + 10), above));
-        } else if let Some(relay) =
-            heard.filter(|fact| fact.numbers.len() > 1 && fact.number(1) != fact.number(0))
-        {
-            let relay = NodeId(relay.number(1).try_into().unwrap_or(0));
-            Self::label(
-                drawing,
-                Token::text(format!("via {relay}")).bold().color(drawing.color_of(relay)),
-                (from, above),
-            );
+        if let Some(bar) = self.lanes.interval(watcher, last, None).filter(|_| silence > BEAT * 3 / 2) {
+            let label = Token::note(format!("silent for {}", duration(silence)));
+            let width = bar.width.max(drawing.size_of(&label).0 + 16);
+            drawing.label(label, Rect::new(bar.x, bar.y - 3, width, bar.height), Side::Above);
         }
-        let (below, tick) = (y + drawing.pick(24, 17), drawing.pick(8, 6));
-        if deadline > from {
-            drawing.line(
-                Line::new((from, below - tick), (from, below))
-                    .then((deadline, below))
-                    .then((deadline, below - tick))
-                    .color(Color::Ink),
-            );
-        }
+        let span = self.lanes.interval(watcher, last, Some(last + timeout))?;
+        let (top, y) = (span.bottom() + 2, span.bottom() + drawing.pick(10, 6));
+        let bracket = Line::new((span.x, top), (span.x, y)).then((span.right(), y)).then((span.right(), top));
+        drawing.line(bracket.color(Color::Ink));
         let label = Token::text(format!("timeout {timeout} ms"));
-        let half = drawing.size_of(&label).0 / 2;
-        let taken = Self::label(
-            drawing,
-            label,
-            (((from + deadline) / 2).min(deadline - half), below + drawing.pick(14, 11)),
-        );
-        let suspicion = self.facts(SUSPECTED, self.watcher, self.peer).next();
-        if let Some(suspicion) = suspicion.filter(|_| self.is_suspected()) {
-            let (color, start) = (self.suspicion_color(suspicion), self.x(suspicion.at.0));
-            self.bar(drawing, (start, now), color);
-            drawing.put(Token::badge(Icon::QUESTION).color(color).scaled(130), (start, y));
-            let label = Token::text("suspected").bold().color(color).align(Align::Start);
-            let x = start.max(taken.right()) + 14;
-            if x + drawing.size_of(&label).0 < drawing.bounds().width {
-                drawing.put(label, (x, taken.center().y));
-            }
-        }
+        let width = span.width.max(drawing.size_of(&label).0);
+        let x = (span.right() - width).max(self.lanes.interval(watcher, 0, None)?.x);
+        drawing.label(label, Rect::new(x, span.y, width, y + 2 - span.y), Side::Below)
     }
+}
+
+fn is_heard(event: &Logged<'_, Event>) -> bool {
+    matches!(event.event.kind, Kind::Heard(_))
 }
