@@ -1,11 +1,10 @@
 //! Reconstructs the outcome of each request from the event log.
 
-use super::{CONFIRMED, CRASHED, FAILED, ORDERED, PROCESSED, QUEUED, RETRIED, View};
-use crate::demos::uncertain_call::node::{Buyer, Message, RequestId};
+use super::{Event, Stage, View};
+use crate::demos::uncertain_call::node::{Message, RequestId};
 use crate::demos::uncertain_call::truth::paid;
-use crate::scene::Fact;
+
 use crate::scene::drawing::{Fate, Transit};
-use crate::sim::MessageId;
 
 /// One request, and its response.
 pub(super) struct Attempt<'a> {
@@ -28,7 +27,7 @@ pub(super) enum Effect {
     None,
     Queued,
     /// The request caused a charge. The number is the customer's total number of charges.
-    Charged(u64),
+    Charged(usize),
     Recognized,
     /// A crash lost the request or its charge.
     Erased,
@@ -58,50 +57,58 @@ pub(super) fn all<'a>(moment: &View<'a>) -> Vec<Attempt<'a>> {
     let mut attempts: Vec<Attempt<'a>> = Vec::new();
     // Replay the payment service's queue, as indexes into `attempts`, to match each response to its request.
     let mut queue = Vec::new();
-    let message = |fact: &Fact| moment.message(MessageId(fact.number(1).try_into().ok()?));
-    for fact in moment.log.facts() {
-        let is_same_order = |attempt: &Attempt<'_>| u64::from(attempt.key.buyer.0) == fact.number(0);
+    for event in moment.log.events() {
+        let Event::Order(buyer, stage, id) = *event.event else {
+            queue.drain(..).for_each(|place: usize| attempts[place].effect = Effect::Erased);
+            continue;
+        };
         let mut number = 0;
-        if [RETRIED, CONFIRMED, FAILED].contains(&fact.kind)
+        if matches!(stage, Stage::Retried | Stage::Confirmed | Stage::Failed)
             && let Some(last) =
-                attempts.iter_mut().rfind(|attempt| is_same_order(attempt) && attempt.number > 0)
+                attempts.iter_mut().rfind(|attempt| attempt.key.buyer == buyer && attempt.number > 0)
         {
-            last.closed = Some((fact.step, fact.kind == CONFIRMED));
+            last.closed = Some((event.step, stage == Stage::Confirmed));
             number = last.number;
         }
-        match fact.kind {
-            ORDERED | RETRIED => {
-                attempts.extend(message(fact).and_then(|request| begin(request, number + 1)))
+        match stage {
+            Stage::Ordered | Stage::Retried => {
+                attempts.extend(moment.message(id).and_then(|it| begin(it, number + 1)))
             }
-            QUEUED => {
-                let known =
-                    attempts.iter().rposition(|attempt| u64::from(attempt.request.id.0) == fact.number(1));
+            Stage::Queued => {
+                let known = attempts.iter().rposition(|attempt| attempt.request.id == id);
                 let place = known.unwrap_or(attempts.len());
-                attempts
-                    .extend(message(fact).filter(|_| known.is_none()).and_then(|request| begin(request, 0)));
+                attempts.extend(moment.message(id).filter(|_| known.is_none()).and_then(|it| begin(it, 0)));
                 if let Some(attempt) = attempts.get_mut(place) {
                     attempt.effect = Effect::Queued;
                     queue.push(place);
                 }
             }
-            PROCESSED if !queue.is_empty() => {
+            Stage::Processed(charges) if !queue.is_empty() => {
                 let place = queue.remove(0);
                 let key = attempts[place].key;
                 for earlier in
-                    attempts.iter_mut().filter(|other| other.key == key && other.response.is_some())
+                    attempts.iter_mut().filter(|other| other.key.buyer == buyer && other.response.is_some())
                 {
-                    earlier.is_repeated |= fact.number(2) > 0;
+                    earlier.is_repeated |= charges > 0 && earlier.key == key;
+                    // A charge takes the place of an unsynced one that a power failure erased.
+                    if earlier.effect == Effect::Charged(charges) {
+                        earlier.effect = Effect::Erased;
+                    }
                 }
-                let attempt = &mut attempts[place];
-                attempt.response = message(fact);
-                attempt.effect =
-                    if fact.number(2) == 0 { Effect::Recognized } else { Effect::Charged(fact.number(2)) };
+                attempts[place].response = moment.message(id);
+                attempts[place].effect =
+                    if charges == 0 { Effect::Recognized } else { Effect::Charged(charges) };
             }
-            CRASHED => queue.drain(..).for_each(|place| attempts[place].effect = Effect::Erased),
             _ => {}
         }
     }
-    mark_lost_charges(moment, &mut attempts);
+    for attempt in &mut attempts {
+        let recorded =
+            || paid(moment.world).find(|(buyer, _)| *buyer == attempt.key.buyer).map_or(0, |it| it.1);
+        if matches!(attempt.effect, Effect::Charged(count) if count > recorded()) {
+            attempt.effect = Effect::Erased;
+        }
+    }
     attempts
 }
 
@@ -116,22 +123,4 @@ fn begin(request: Transit<'_, Message>, number: usize) -> Option<Attempt<'_>> {
         is_repeated: false,
         closed: None,
     })
-}
-
-/// Marks the unsynced charges that a power failure erased. A charge counts as erased if it is missing from the ledger
-/// or a later charge has taken its place.
-fn mark_lost_charges(moment: &View<'_>, attempts: &mut [Attempt<'_>]) {
-    let recorded = |buyer: Buyer| {
-        paid(moment.world).find(|(other, _)| *other == buyer).map_or(0, |(_, count)| count as u64)
-    };
-    for attempt in attempts {
-        let (Effect::Charged(count), Some(response)) = (attempt.effect, &attempt.response) else { continue };
-        let mut later =
-            moment.log.facts_of(PROCESSED).rev().take_while(|fact| fact.step > response.sent_step);
-        let is_replaced =
-            later.any(|fact| fact.number(0) == u64::from(attempt.key.buyer.0) && fact.number(2) == count);
-        if is_replaced || count > recorded(attempt.key.buyer) {
-            attempt.effect = Effect::Erased;
-        }
-    }
 }

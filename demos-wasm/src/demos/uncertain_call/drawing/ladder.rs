@@ -5,17 +5,18 @@ use super::attempts::{self, Attempt, Effect};
 use super::{LAMP, View, color, is_awaited, results, violation_summary};
 use crate::demos::uncertain_call::NAMED_CUSTOMERS_MAX;
 use crate::demos::uncertain_call::node::{
-    BUYER, Message, Node, PAYMENT, PRICE, RequestId, Rules, SHOP, Timer,
+    BUYER, Buyer, Message, Node, PAYMENT, PRICE, RequestId, Rules, SHOP, Timer,
 };
 use crate::demos::uncertain_call::truth::{paid, shop};
-use crate::scene::drawing::{Actor, Color, Drawing, Fate, Icon, Rect, Side, Silhouette, Style, Token, Wire};
+use crate::scene::drawing::{
+    Actor, Align, Color, Drawing, Fate, Icon, Part, Side, Silhouette, Style, Token, Wire, parts,
+};
+use crate::sim::NodeId;
 use crate::sim::world::place_of;
 
-/// The position and level of detail of the rows.
+/// The level of detail of the rows.
 struct Rows {
-    shop: Rect,
-    ledger: Rect,
-    height: i64,
+    count: usize,
     /// The size of messages, in percent.
     scale: i64,
     /// Whether each row is tall enough to show idempotency keys and large coins.
@@ -26,32 +27,27 @@ struct Rows {
 
 pub(super) fn draw(drawing: &mut Drawing, rules: Rules, moment: &View<'_>) {
     let is_single_order = rules.buyers == 1 && shop(moment.world).is_none_or(|shop| shop.orders() <= 1);
-    customer(drawing, moment, is_single_order);
-    let mut server = |id, wide, narrow| {
-        let body: Rect = drawing.pick(wide, narrow);
-        drawing.actor(Actor::new(id, Silhouette::Server, body.center()).size((body.width, body.height)))
-    };
-    let shop = server(SHOP, Rect::new(222, 12, 132, 312), Rect::new(2, 96, 92, 272));
-    let ledger = server(PAYMENT, Rect::new(622, 12, 244, 384), Rect::new(226, 96, 126, 322));
-    wires(drawing);
-
     let attempts = attempts::all(moment);
     let is_roomy = rules.buyers == 1;
-    let slots = if is_roomy { attempts.len().clamp(1, 3) } else { NAMED_CUSTOMERS_MAX };
-    let (earlier, shown) = attempts.split_at(attempts.len().saturating_sub(slots));
-    let height = shop.height / i64::try_from(slots).unwrap_or(1);
-    let scale = match slots {
+    let count = if is_roomy { attempts.len().clamp(1, 3) } else { NAMED_CUSTOMERS_MAX };
+    let (earlier, shown) = attempts.split_at(attempts.len().saturating_sub(count));
+    let scale = match count {
         1 => drawing.pick(150, 108),
         2 => drawing.pick(125, 108),
         _ => 90,
     };
-    let rows =
-        Rows { shop, ledger, height, scale, is_roomy, has_keys: rules.ids && is_roomy, is_single_order };
-    if !earlier.is_empty() {
-        drawing.put(Token::note(format!("+{} earlier", earlier.len())), drawing.pick((430, 16), (163, 106)));
+    let rows = Rows { count, scale, is_roomy, has_keys: rules.ids && is_roomy, is_single_order };
+    let mut cells = [(); 2].map(|()| vec![Part::space(); count]);
+    for (index, attempt) in shown.iter().enumerate() {
+        let (status, entry) = row(drawing, moment, &rows, attempt);
+        (cells[0][index], cells[1][index]) = (Part::stack([status]).named(format!("row {index}")), entry);
     }
-    for (index, attempt) in (0..).zip(shown) {
-        row(drawing, moment, &rows, attempt, shop.y + height * index + height / 2);
+    let earlier = (!earlier.is_empty()).then(|| Token::note(format!("{} earlier\nnot shown", earlier.len())));
+    layout(drawing, moment, &rows, cells, earlier);
+    drawing.wire((BUYER, SHOP));
+    drawing.wire(Wire::new(SHOP, PAYMENT).quiet(true));
+    for (index, attempt) in shown.iter().enumerate() {
+        exchange(drawing, moment, &rows, attempt, index);
     }
     // Draw duplicates and the messages of earlier attempts separately, because they have no row.
     for transit in
@@ -66,55 +62,70 @@ pub(super) fn draw(drawing: &mut Drawing, rules: Rules, moment: &View<'_>) {
         }
     }
     results(drawing, moment, 1);
-    total(drawing, moment, &rows);
 }
 
-fn wires(drawing: &mut Drawing) {
-    let [to_shop, across, to_payment] = drawing.pick(
-        [[(116, 96), (217, 96)], [(359, 180), (617, 180)], [(110, 388), (617, 388)]],
-        [[(158, 50), (50, 91)], [(101, 246), (221, 246)], [(202, 50), (300, 91)]],
-    );
-    drawing.wire(Wire::new(BUYER, SHOP).ends(to_shop[0], to_shop[1]));
-    drawing.wire(Wire::new(SHOP, PAYMENT).ends(across[0], across[1]).quiet(true));
-    drawing.wire(Wire::new(BUYER, PAYMENT).ends(to_payment[0], to_payment[1]).quiet(true));
-    for [from, to] in drawing.pick(
-        vec![
-            [(492, 30), (492, 410)],
-            [(492, 30), (492, 324)],
-            [(180, 40), (180, 410)],
-            [(180, 40), (180, 150)],
-        ],
-        vec![[(163, 124), (163, 368)], [(70, 70), (290, 70)], [(92, 50), (112, 90)], [(262, 54), (244, 88)]],
-    ) {
-        drawing.suggest_wall(from, to);
+/// Places the customer, and the shop and the payment service with their rows side by side.
+fn layout(
+    drawing: &mut Drawing,
+    moment: &View<'_>,
+    rows: &Rows,
+    cells: [Vec<Part>; 2],
+    earlier: Option<Token>,
+) {
+    let summary = violation_summary(moment);
+    let footers = [earlier.into(), total(drawing, moment, summary.is_some())];
+    let footer_size = (0, drawing.pick(66, 42));
+    let server = |id: NodeId, width| {
+        let actor = Actor::of(id, Silhouette::Server).size((width, 200));
+        actor.holding(Part::space().named(id.to_string())).fill()
+    };
+    let (shop, payment) = (server(SHOP, drawing.pick(132, 90)), server(PAYMENT, drawing.pick(244, 128)));
+    let servers = Part::row([shop, Part::space().grow(1), payment]).gap(0).padding(0, drawing.pick(10, 0));
+    let mut customer = customer(drawing, moment, rows.is_single_order);
+    if let Some(summary) = summary {
+        let headline =
+            Token::text(summary.replacen(' ', "\n", 1)).color(Color::Red).scaled(drawing.pick(110, 90));
+        customer.push(Part::headline(headline));
+    }
+    let customer = Part::cross_flow(customer).gap(12).align(Align::Start, Align::Start);
+    let customer =
+        customer.padding(drawing.pick(0, 24), drawing.pick(24, 4)).min_size((drawing.pick(130, 0), 0));
+    drawing.arrange(Part::flow([customer, servers.grow(1)]).gap(drawing.pick(76, 52)));
+    for ((id, cells), footer) in [SHOP, PAYMENT].into_iter().zip(cells).zip(footers) {
+        let Some(area) = drawing.area(id.to_string()) else { continue };
+        let contents = [Part::column(cells).gap(0).evenly().grow(1), footer.min_size(footer_size)];
+        drawing.arrange_in(area, Part::column(contents).gap(0).held_by(id));
     }
 }
 
-/// Draws the customer and the lamp that the customer ordered. The lamp has a dashed outline until an order is
-/// confirmed.
-fn customer(drawing: &mut Drawing, moment: &View<'_>, is_single_order: bool) {
+/// The customer and the lamp that the customer ordered. The lamp has a dashed outline until an order is confirmed.
+fn customer(drawing: &Drawing, moment: &View<'_>, is_single_order: bool) -> Vec<Part> {
     let tone = if is_single_order { Color::Gold } else { Color::Gray };
-    let actor = Actor::new(BUYER, Silhouette::Person, drawing.pick((70, 84), (180, 28)))
+    let actor = Actor::of(BUYER, Silhouette::Person)
         .size(drawing.pick((80, 86), (42, 44)))
         .color(tone)
         .short_name(if is_single_order { "Ann" } else { "Customers" })
-        .caption(drawing.pick(Side::Below, Side::Left));
-    drawing.actor(actor);
-    let Node::Buyer(purse) = &moment.world.node(BUYER).process else { return };
+        .caption(drawing.pick(Side::Below, Side::Right));
+    let Node::Buyer(purse) = &moment.world.node(BUYER).process else { return vec![actor.into()] };
     let style = if purse.lamps > 0 { Style::Solid } else { Style::Dashed };
-    let lamp = Token::icon(LAMP).style(style).scaled(drawing.pick(400, 230));
+    let lamp = Token::icon(LAMP).style(style).scaled(drawing.pick(400, 150));
     let label = match purse.lamps {
         _ if is_single_order => format!("€{PRICE} lamp"),
         1 => "1 lamp".to_owned(),
         count => format!("{count} lamps"),
     };
-    let parts = [lamp, Token::text(label).bold().scaled(drawing.pick(120, 100))];
-    let token = if drawing.pick(true, false) { Token::column(parts) } else { Token::row(parts) };
-    drawing.hold(BUYER, token.key("purchase"), drawing.pick((70, 262), (290, 28)));
+    let token = Token::column([lamp, Token::text(label).bold().scaled(drawing.pick(120, 100))]).gap(0);
+    parts![actor, Part::from(token.key("purchase")).held_by(BUYER)].into()
+}
+
+/// A customer's name, or for a customer who has only a number, an abbreviation that fits in a row.
+fn name(buyer: Buyer) -> String {
+    let name = buyer.to_string();
+    name.split_once(' ').map_or(name.clone(), |(_, number)| format!("#{number}"))
 }
 
 fn key(request: RequestId) -> String {
-    format!("{}-{}", request.buyer.to_string().to_ascii_lowercase().replace(' ', ""), request.copy)
+    format!("{}-{}", name(request.buyer).to_ascii_lowercase(), request.copy)
 }
 
 fn payload(rows: &Rows, message: Message) -> Token {
@@ -135,24 +146,32 @@ fn payload(rows: &Rows, message: Message) -> Token {
     }
 }
 
-fn row(drawing: &mut Drawing, moment: &View<'_>, rows: &Rows, attempt: &Attempt<'_>, y: i64) {
-    let (left, right) = (rows.shop.right() + 11, rows.ledger.x - 11);
-    let (outer, inner) =
-        (rows.height * 14 / 100 + (rows.height / 5).min(drawing.pick(40, 24)), rows.height * 14 / 100);
-    let request = payload(rows, *attempt.request.message);
-    drawing.message_between(&attempt.request, Some(request), (left, y - outer), (right, y - inner));
-    if let Some(response) = &attempt.response {
-        let token = payload(rows, *response.message);
-        drawing.message_between(response, Some(token), (right, y + inner), (left, y + outer));
+/// Draws an attempt's request and response, level with its row.
+fn exchange(drawing: &mut Drawing, moment: &View<'_>, rows: &Rows, attempt: &Attempt<'_>, index: usize) {
+    let areas = (drawing.area(format!("row {index}")), drawing.area(SHOP), drawing.area(PAYMENT));
+    let (Some(row), Some(shop), Some(ledger)) = areas else { return };
+    let (left, right, y) = (shop.right() + 6, ledger.x - 6, row.center().y);
+    let inner = row.height * 14 / 100;
+    let outer = inner + (row.height / 5).min(drawing.pick(40, 24));
+    let paths = [[(left, y - outer), (right, y - inner)], [(right, y + inner), (left, y + outer)]];
+    for (transit, [from, to]) in [&attempt.request].into_iter().chain(&attempt.response).zip(paths) {
+        // An old arrow through a wall would suggest that messages still get through.
+        if transit.fate != Fate::Delivered || moment.log.scheduler().links().get(transit.from, transit.to).up
+        {
+            drawing.message_between(transit, Some(payload(rows, *transit.message)), from, to);
+        }
     }
+}
 
+/// Describes an attempt, and returns its status at the shop and its entry in the ledger.
+fn row(drawing: &mut Drawing, moment: &View<'_>, rows: &Rows, attempt: &Attempt<'_>) -> (Token, Part) {
     let buyer = attempt.key.buyer;
     let title = match attempt.number {
         0 => "duplicate".to_owned(),
         1 if rows.is_single_order => "first try".to_owned(),
-        1 => buyer.to_string(),
+        1 => name(buyer),
         _ if rows.is_single_order => "retry".to_owned(),
-        _ => format!("{buyer} again"),
+        _ => format!("{} again", name(buyer)),
     };
     let (icon, status, tone) = match attempt.closed {
         Some((_, true)) => (Token::badge(Icon::CHECK), "paid", Color::Green),
@@ -170,35 +189,26 @@ fn row(drawing: &mut Drawing, moment: &View<'_>, rows: &Rows, attempt: &Attempt<
     let view = if attempt.number == 0 {
         Token::note("duplicate")
     } else if rows.is_roomy {
-        let icon = icon.scaled((rows.height * 14 / 10).min(280));
-        Token::column([heading.scaled(115), icon, Token::text(status)]).gap(if rows.height > 100 {
-            6
-        } else {
-            2
-        })
+        let (scale, gap) =
+            if rows.count < 3 { (if rows.count == 1 { 280 } else { 200 }, 6) } else { (125, 2) };
+        Token::column([heading.scaled(drawing.pick(115, 100)), icon.scaled(scale), Token::text(status)])
+            .gap(gap)
     } else {
         Token::column([heading, Token::row([icon.scaled(85), Token::text(status)])]).gap(0)
     };
-    let id = attempt.request.id.0;
-    drawing.hold(SHOP, view.color(tone).key(format!("try {id}")), (rows.shop.center().x, y));
-    let effect = entry(drawing, moment, rows, attempt, y);
+    let (entry, effect) = entry(drawing, moment, rows, attempt);
     let cause = attempt.cause().map(|cause| format!(" ({cause})")).unwrap_or_default();
     let key = if rows.has_keys { format!(" with key {}", key(attempt.key)) } else { String::new() };
     let name = if rows.is_single_order { format!("{buyer}’s {title}") } else { title };
     drawing.describe(format!("{name}{key}: {status}{cause}, {effect}"));
+    (view.color(tone).key(format!("try {}", attempt.request.id.0)), entry)
 }
 
-/// Draws a request's effect on the ledger, and returns a description of that effect.
-fn entry(
-    drawing: &mut Drawing,
-    moment: &View<'_>,
-    rows: &Rows,
-    attempt: &Attempt<'_>,
-    y: i64,
-) -> &'static str {
-    let scale = match rows.height {
+/// A request's effect on the ledger, and a description of that effect.
+fn entry(drawing: &Drawing, moment: &View<'_>, rows: &Rows, attempt: &Attempt<'_>) -> (Part, &'static str) {
+    let scale = match rows.count {
         _ if !rows.is_roomy => 90,
-        101.. => drawing.pick(210, if rows.has_keys { 120 } else { 200 }),
+        ..3 => drawing.pick(210, 120),
         _ => drawing.pick(155, 120),
     };
     let coin = |amount: usize| {
@@ -223,24 +233,11 @@ fn entry(
     } else if rows.has_keys && matches!(attempt.effect, Effect::Charged(_) | Effect::Recognized) {
         Some(stored_key(moment, attempt).scaled(drawing.pick(120, 100)))
     } else {
-        (coin.is_some() && (rows.has_keys || drawing.pick(true, false)))
-            .then(|| label(words).scaled(drawing.pick(115, 100)))
+        coin.is_some().then(|| label(words).scaled(drawing.pick(115, 100)))
     };
-    let (Rect { x, width, .. }, id) = (rows.ledger, attempt.request.id.0);
-    let is_alone = rows.is_roomy && !rows.has_keys && drawing.pick(false, true);
-    if let Some(coin) = coin {
-        let at = (x + width * if is_alone { 50 } else { drawing.pick(30, 23) } / 100, y);
-        if rows.is_roomy && tone != Color::Gray {
-            let glow = Token::icon(Icon::DOT).style(Style::Soft).color(tone);
-            let percent = drawing.size_of(&coin).0 * 118 / drawing.size_of(&glow).0;
-            drawing.hold(PAYMENT, glow.scaled(percent).key(format!("glow {id}")), at);
-        }
-        drawing.hold(PAYMENT, coin.key(format!("coin {id}")), at);
-    }
-    if let Some(note) = note {
-        drawing.hold(PAYMENT, note.key(format!("note {id}")), (x + width * drawing.pick(79, 76) / 100, y));
-    }
-    words
+    let id = attempt.request.id.0;
+    let coin = coin.map(|coin| coin.key(format!("coin {id}")));
+    (Part::row(parts![coin, note.map(|note| note.key(format!("note {id}")))]).gap(2).evenly(), words)
 }
 
 /// Returns the icon and label for a processed request's idempotency key. The key is struck out once the payment service
@@ -259,26 +256,13 @@ fn stored_key(moment: &View<'_>, attempt: &Attempt<'_>) -> Token {
     Token::column([Token::icon(Icon::KEY).scaled(130), name, Token::text(state)]).gap(0).color(tone)
 }
 
-/// Draws the total under the ledger, and any violation that the total reveals.
-fn total(drawing: &mut Drawing, moment: &View<'_>, rows: &Rows) {
+/// The total under the ledger, which is large and red after a billing error.
+fn total(drawing: &mut Drawing, moment: &View<'_>, is_wrong: bool) -> Part {
     let sum: usize = paid(moment.world).map(|(_, charges)| charges * PRICE).sum();
-    let summary = violation_summary(moment);
-    let tone = if summary.is_some() { Color::Red } else { Color::Ink };
-    let (x, top) = (rows.ledger.center().x, rows.shop.bottom() + 4);
-    drawing.put(Token::block(rows.ledger.width - 12, 2), (x, top));
-    let scale = if summary.is_some() { drawing.pick(310, 220) } else { 180 };
-    let amount = Token::text(format!("€{sum}")).bold().color(tone).scaled(scale);
-    let parts = [Token::note("total"), amount];
-    drawing.hold(
-        PAYMENT,
-        Token::row(parts).gap(drawing.pick(12, 5)).key("total"),
-        (x, (top + rows.ledger.bottom()) / 2 + 3),
-    );
     drawing.describe(format!("Payment has charged €{sum} in total"));
-    if let Some(summary) = summary {
-        drawing.headline(
-            Token::text(summary).color(Color::Red).scaled(115),
-            drawing.pick((494, 362), (118, 406)),
-        );
-    }
+    let (tone, scale) = if is_wrong { (Color::Red, drawing.pick(280, 200)) } else { (Color::Ink, 180) };
+    let amount = Token::text(format!("€{sum}")).bold().color(tone).scaled(scale);
+    let total = Token::row([Token::note("total"), amount]).gap(drawing.pick(12, 5)).key("total");
+    drawing.require("total");
+    Part::column(parts![Token::block(drawing.pick(220, 108), 2), Part::from(total).grow(1)]).gap(0)
 }

@@ -1,12 +1,12 @@
 //! Draws the demo for a large number of customers: the payment service's backlog, and a chart that compares the shop's
 //! request rate with the service's capacity.
 
-use super::{CONFIRMED, FAILED, ORDERED, RETRIED, View, is_awaited, results, violation_summary};
+use super::{Stage, View, is_awaited, results, stages, violation_summary};
 use crate::demos::uncertain_call::node::{BUYER, Message, NEXT_BUYER, PAYMENT, PROCESSING_TIME, SHOP};
 use crate::demos::uncertain_call::truth::{queue, shop};
 use crate::scene::OutageKind;
 use crate::scene::drawing::{
-    Actor, Align, Color, Drawing, Fate, Icon, Line, Rect, Side, Silhouette, Style, Token, Wire,
+    Actor, Align, Color, Drawing, Fate, Icon, Line, Part, Rect, Side, Silhouette, Style, Token, parts,
 };
 
 /// The time that one column of the chart covers, in milliseconds.
@@ -16,21 +16,23 @@ const COLUMNS: u64 = 18;
 const STACK_MAX: usize = 11;
 
 pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>) {
-    let customers = Actor::new(BUYER, Silhouette::Person, drawing.pick((60, 80), (56, 60)));
-    drawing.actor(
-        customers.color(Color::Gray).short_name("Customers").caption(drawing.pick(Side::Below, Side::Above)),
-    );
-    let inside = drawing.actor(
-        Actor::new(SHOP, Silhouette::Server, drawing.pick((270, 80), (52, 156)))
-            .size(drawing.pick((130, 96), (92, 56))),
-    );
+    let customers = Actor::of(BUYER, Silhouette::Person).color(Color::Gray).short_name("Customers");
+    let customers = Part::from(customers.caption(drawing.pick(Side::Below, Side::Above)));
     let waiting =
         shop(moment.world).filter(|_| moment.world.is_up(SHOP)).map_or(0, |shop| shop.waits_for().len());
-    drawing.hold(SHOP, Token::text(format!("{waiting} waiting")).key("waiting"), inside.center());
+    let shop = Actor::of(SHOP, Silhouette::Server).size(drawing.pick((130, 96), (92, 54)));
+    let shop = shop.holding(Token::text(format!("{waiting} waiting")).key("waiting"));
+    let payment = Actor::of(PAYMENT, Silhouette::Server).size(drawing.pick((384, 140), (176, 150)));
+    let payment = payment.holding(Part::space().named("backlog"));
+    let callers = Part::flow([customers, Part::space().grow(1), shop]).gap(0).grow(drawing.pick(3, 0));
+    let actors = Part::row([callers, Part::space().grow(1), payment]).padding(drawing.pick(12, 4), 8);
+    drawing.arrange(
+        Part::column([actors.min_size((0, drawing.pick(170, 206))), Part::space().named("chart").grow(1)])
+            .gap(0),
+    );
     backlog(drawing, moment);
     drawing.wire((BUYER, SHOP));
     drawing.wire((SHOP, PAYMENT));
-    drawing.wire(Wire::new(BUYER, PAYMENT).bend(drawing.pick(-66, 0)).quiet(true));
     let is_moving = |fate| matches!(fate, Fate::InFlight(_));
     drawing.traffic(
         moment.messages().filter(|transit| transit.to != BUYER && is_moving(transit.fate)),
@@ -47,50 +49,42 @@ pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>) {
 /// Draws the payment service with a dot for each request that it has yet to receive or process. Requests that the shop
 /// has given up on are hollow and red.
 fn backlog(drawing: &mut Drawing, moment: &View<'_>) {
-    let inside = drawing.actor(
-        Actor::new(PAYMENT, Silhouette::Server, drawing.pick((674, 84), (258, 90)))
-            .size(drawing.pick((384, 140), (188, 156))),
-    );
+    let Some(inside) = drawing.area("backlog") else { return };
     let unread = moment.world.flights().iter().filter_map(|flight| match flight.message {
         Message::Charge(request) => Some(request),
         _ => None,
     });
     let queued = queue(moment.world).iter().copied().filter(|_| moment.world.is_up(PAYMENT));
     let awaited: Vec<bool> = queued.chain(unread).map(|request| is_awaited(moment, request.buyer)).collect();
-    let (columns, rows, pitch) = drawing.pick((15, 3, 24), (10, 5, 17));
-    for (index, is_awaited) in (0..columns * rows).zip(&awaited) {
-        let dot = Token::icon(Icon::DOT).scaled(82);
-        let dot =
-            if *is_awaited { dot.color(Color::Gray) } else { dot.color(Color::Red).style(Style::Outline) };
-        let at = (
-            inside.x + pitch * (index % columns) + pitch * 3 / 4,
-            inside.y + pitch * (index / columns) + pitch * 3 / 4,
-        );
-        drawing.hold(PAYMENT, dot.key(format!("request {index}")), at);
-    }
+    let dots = awaited.iter().take(drawing.pick(45, 36)).enumerate().map(|(index, is_awaited)| {
+        let dot = Token::icon(Icon::DOT).scaled(82).key(format!("request {index}"));
+        if *is_awaited { dot.color(Color::Gray) } else { dot.color(Color::Red).style(Style::Outline) }
+    });
     let (count, late) = (awaited.len(), awaited.iter().filter(|is_awaited| !**is_awaited).count());
-    let mut parts = vec![Token::text(format!("backlog {count}")).bold()];
-    parts.extend((late > 0).then(|| Token::text(format!("{late} too late")).bold().color(Color::Red)));
-    drawing.hold(
-        PAYMENT,
-        Token::row(parts).gap(12).key("backlog"),
-        (inside.center().x, inside.bottom() - 13),
-    );
+    let mut words = vec![Token::text(format!("backlog {count}")).bold()];
+    words.extend((late > 0).then(|| Token::text(format!("{late} too late")).bold().color(Color::Red)));
+    let words =
+        if drawing.pick(true, false) { Token::row(words).gap(12) } else { Token::column(words).gap(0) };
+    let dots = Part::wrap(dots).gap(drawing.pick(5, 4)).align(Align::Start, Align::Start).grow(1);
+    drawing.arrange_in(inside, Part::column(parts![dots, words.key("backlog")]).gap(0).held_by(PAYMENT));
     drawing.describe(format!(
         "Payment has a backlog of {count} requests, and the shop no longer waits for {late} of them"
     ));
 }
 
-/// Counts the facts of the given kind that fall within the time span of one chart column.
-fn count(moment: &View<'_>, kind: &'static str, column: u64) -> usize {
-    let recent = moment.log.facts_of(kind).rev().take_while(|fact| fact.at.0 / COLUMN >= column);
-    recent.filter(|fact| fact.at.0 / COLUMN == column).count()
+/// Counts the orders that reached `stage` within the time span of one chart column.
+fn count(moment: &View<'_>, stage: Stage, column: u64) -> usize {
+    let recent = stages(moment).take_while(|(at, ..)| at / COLUMN >= column);
+    recent.filter(|it| it.0 / COLUMN == column && it.2 == stage).count()
 }
 
 fn chart(drawing: &mut Drawing, moment: &View<'_>) {
     let now = moment.log.now();
     let first = (now / COLUMN).saturating_sub(COLUMNS - 1);
-    let (left, pitch, base, unit) = drawing.pick((104, 42, 368, 15), (62, 16, 392, 15));
+    let Some(area) = drawing.area("chart") else { return };
+    let (left, pitch) = drawing.pick((104, 42), (62, 16));
+    // The results and the time axis are below the stacks, and a label is above them.
+    let (base, unit) = (area.bottom() - 42, (area.height - 64) / i64::try_from(STACK_MAX).unwrap_or(1));
     let right = left + pitch * i64::try_from(COLUMNS).unwrap_or(0);
     let x = |at: u64| {
         left + i64::try_from(at.saturating_sub(first * COLUMN) * pitch.unsigned_abs() / COLUMN).unwrap_or(0)
@@ -108,8 +102,8 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
         }
     }
     for column in first..=now / COLUMN {
-        let (orders, from) = (count(moment, ORDERED, column), x(column * COLUMN));
-        let stack = (0..orders + count(moment, RETRIED, column)).take(STACK_MAX);
+        let (orders, from) = (count(moment, Stage::Ordered, column), x(column * COLUMN));
+        let stack = (0..orders + count(moment, Stage::Retried, column)).take(STACK_MAX);
         for (level, index) in (1..).zip(stack) {
             let color = if index < orders { Color::Gold } else { Color::Purple };
             drawing.region(
@@ -118,7 +112,7 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
                 Style::Solid,
             );
         }
-        let result = match (count(moment, CONFIRMED, column), count(moment, FAILED, column)) {
+        let result = match (count(moment, Stage::Confirmed, column), count(moment, Stage::Failed, column)) {
             (0, 0) => continue,
             (confirmed, failed) if confirmed > failed => Token::badge(Icon::CHECK).color(Color::Green),
             _ => Token::badge(Icon::CROSS).color(Color::Red),
@@ -140,7 +134,7 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
     }
     if let Some(column) = (now / COLUMN).checked_sub(1) {
         let [orders, retries] =
-            [ORDERED, RETRIED].map(|kind| count(moment, kind, column) as u64 * 1_000 / COLUMN);
+            [Stage::Ordered, Stage::Retried].map(|kind| count(moment, kind, column) as u64 * 1_000 / COLUMN);
         drawing.describe(format!(
             "The shop sends {orders} orders and {retries} retries per second, and Payment can process {}",
             1_000 / PROCESSING_TIME

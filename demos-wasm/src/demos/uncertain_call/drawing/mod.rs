@@ -11,54 +11,66 @@ use super::{NAMED_CUSTOMERS_MAX, UncertainCall};
 use crate::figure::Moment;
 use crate::scene::drawing::{Color, Drawing, Fate, Icon, Token};
 use crate::scene::{Fact, Scene};
-use crate::sim::{Action, Change, World};
+use crate::sim::{Action, Change, MessageId, World};
 
 type View<'a> = Moment<'a, UncertainCall>;
 
 const LAMP: Icon = Icon::filled("lamp", "M7.5 1h9L21 13H3zM11 13h2v7h4.5v3h-11v-3H11z");
 
-// Except for `CRASHED`, the first two numbers of each kind of fact below are the customer's number and the message's
-// ID.
+/// A stage in the life of a customer's order.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Stage {
+    /// The shop sent the first request.
+    Ordered,
+    /// The shop timed out and sent another request.
+    Retried,
+    Confirmed,
+    Failed,
+    /// A request entered the payment service's queue.
+    Queued,
+    /// The payment service responded. The number is the customer's total number of charges, or 0 if the service
+    /// recognized the idempotency key.
+    Processed(usize),
+}
 
-/// The kind of fact recorded when the shop sends the first request for an order.
-const ORDERED: &str = "ordered";
-/// The kind of fact recorded when the shop times out and retries a request.
-const RETRIED: &str = "retried";
-/// The kind of fact recorded when the shop confirms an order.
-const CONFIRMED: &str = "confirmed";
-/// The kind of fact recorded when the shop gives up on an order.
-const FAILED: &str = "failed";
-/// The kind of fact recorded when a request enters the payment service's queue.
-const QUEUED: &str = "queued";
-/// The kind of fact recorded when the payment service processes a request and responds. The fact's third number is the
-/// customer's total number of charges, or 0 if the service recognized the idempotency key.
-const PROCESSED: &str = "processed";
-/// The kind of fact recorded when the payment service crashes and loses its queue.
-const CRASHED: &str = "crashed";
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Event {
+    /// An order reached a stage when this message was sent or received.
+    Order(Buyer, Stage, MessageId),
+    /// The payment service crashed and lost its queue.
+    Crashed,
+}
+
+/// The time, the customer, and the stage of each event of an order, latest first.
+fn stages<'a>(moment: &View<'a>) -> impl Iterator<Item = (u64, Buyer, Stage)> + use<'a> {
+    moment.log.events().rev().filter_map(|it| match *it.event {
+        Event::Order(buyer, stage, _) => Some((it.at.0, buyer, stage)),
+        Event::Crashed => None,
+    })
+}
 
 pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) -> Vec<Fact> {
     if matches!(action, Action::Crash(PAYMENT) | Action::PowerFailure(PAYMENT)) {
-        return vec![Fact::new(CRASHED, PAYMENT)];
+        return vec![Fact::event(PAYMENT, Event::Crashed)];
     }
     let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
     let is_charged = change.sent.iter().any(|sent| matches!(sent.message, Message::Taken(_)));
     let envelopes = change.envelope.iter().filter(|_| id == PAYMENT).chain(&change.sent);
     let facts = envelopes.filter_map(|envelope| {
-        let about = |kind, buyer: Buyer| Fact::new(kind, id).with_number(buyer.0).with_number(envelope.id.0);
-        Some(match (envelope.message, before) {
+        let (buyer, stage) = match (envelope.message, before) {
             (Message::Charge(request), Node::Shop(shop)) => {
-                about(if request.buyer.0 < shop.orders() { RETRIED } else { ORDERED }, request.buyer)
+                (request.buyer, if request.buyer.0 < shop.orders() { Stage::Retried } else { Stage::Ordered })
             }
-            (Message::Charge(request), _) => about(QUEUED, request.buyer),
+            (Message::Charge(request), _) => (request.buyer, Stage::Queued),
             (Message::Paid(buyer), _) => {
-                let Node::Payment(payment) = &world.node(PAYMENT).process else { return None };
-                let count = payment.ledger.paid.get(&buyer).filter(|_| is_charged);
-                about(PROCESSED, buyer).with_number(count.map_or(0, |count| *count as u64))
+                let count = paid(world).find(|(other, _)| *other == buyer && is_charged);
+                (buyer, Stage::Processed(count.map_or(0, |(_, count)| count)))
             }
-            (Message::Thanks(buyer), _) => about(CONFIRMED, buyer),
-            (Message::Sorry(buyer), _) => about(FAILED, buyer),
+            (Message::Thanks(buyer), _) => (buyer, Stage::Confirmed),
+            (Message::Sorry(buyer), _) => (buyer, Stage::Failed),
             (Message::Taken(_), _) => return None,
-        })
+        };
+        Some(Fact::event(id, Event::Order(buyer, stage, envelope.id)))
     });
     facts.collect()
 }
@@ -98,8 +110,8 @@ fn results(drawing: &mut Drawing, moment: &View<'_>, traces: usize) {
 
 /// Summarizes the worst billing error so far: a repeated charge, or a charge for an order that was reported as failed.
 fn violation_summary(moment: &View<'_>) -> Option<String> {
-    let failed: Vec<u64> = moment.log.facts_of(FAILED).map(|fact| fact.number(0)).collect();
-    let charged_anyway = paid(moment.world).filter(|(buyer, _)| failed.contains(&buyer.0.into())).count();
+    let failed: Vec<Buyer> = stages(moment).filter(|it| it.2 == Stage::Failed).map(|it| it.1).collect();
+    let charged_anyway = paid(moment.world).filter(|(buyer, _)| failed.contains(buyer)).count();
     match (paid(moment.world).map(|(_, charges)| charges).max()?, charged_anyway) {
         (2, _) => Some("charged twice".to_owned()),
         (charges @ 3.., _) => Some(format!("charged {charges} times")),
