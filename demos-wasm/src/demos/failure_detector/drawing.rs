@@ -9,7 +9,7 @@ use crate::scene::Scene;
 use crate::scene::drawing::{
     Actor, Align, Color, Drawing, Fate, Icon, Part, Rect, Side, Silhouette, Style, Token, Transit,
 };
-use crate::sim::{NodeId, World};
+use crate::sim::{Intervention, NodeId, World};
 
 type View<'a> = Moment<'a, FailureDetector>;
 
@@ -18,11 +18,16 @@ pub(super) fn draw(demo: &FailureDetector, moment: &View<'_>) -> Scene {
     let (watcher, peer) = focus(moment.world, hidden);
     let mut drawing = moment.drawing().with_height(420, 440);
     // In runs that hide Payment's state, omit Inventory unless it affects the outcome: when a detector other than the
-    // fixed timeout is used, or Inventory is part of the plotted pair or has had an outage.
+    // fixed timeout is used, or Inventory is part of the plotted pair or has had an outage. Also show it once the
+    // reader drops a message, or plays freely with nothing hidden.
     let has_third = !demo.has_curtain
         || demo.rules.detector != Detector::Timeout
         || [watcher, peer].contains(&STOCK)
-        || !moment.log.outages(STOCK).is_empty();
+        || !moment.log.outages(STOCK).is_empty()
+        || moment.log.interventions().iter().any(|action| match action.what {
+            Intervention::TakeOver => hidden.is_none(),
+            what => matches!(what, Intervention::Drop(_)),
+        });
     let has_chart = demo.rules.detector == Detector::Timeout && !demo.has_curtain;
     let [payment, shop] = [PAYMENT, SHOP].map(|id| server(&mut drawing, moment, id, hidden));
     let stock = Part::from(has_third.then(|| server(&mut drawing, moment, STOCK, hidden)));

@@ -84,7 +84,8 @@ pub(super) fn draw(
         timeline.sent(drawing);
     }
     let timeout = moment.world.is_up(watcher).then(|| timeline.silence(drawing)).flatten();
-    if let Some(((bar, color), timeout)) = suspicion.zip(timeout) {
+    if let Some((bar, color)) = suspicion {
+        let timeout = timeout.unwrap_or(Rect::new(bar.x, bar.bottom() + 3, 0, 0));
         let x = (bar.x + 14).max(timeout.right() + 8);
         let label = Token::text("suspected").bold().color(color);
         let width = drawing.size_of(&label).0;

@@ -5,7 +5,7 @@ use super::attempts::{self, Attempt, Effect};
 use super::{LAMP, View, color, is_awaited, results, violation_summary};
 use crate::demos::uncertain_call::NAMED_CUSTOMERS_MAX;
 use crate::demos::uncertain_call::node::{
-    BUYER, Buyer, Message, Node, PAYMENT, PRICE, RequestId, Rules, SHOP, Timer,
+    BUYER, Message, Node, PAYMENT, PRICE, RequestId, Rules, SHOP, Timer,
 };
 use crate::demos::uncertain_call::truth::{paid, shop};
 use crate::scene::drawing::{
@@ -82,9 +82,8 @@ fn layout(
     let (shop, payment) = (server(SHOP, drawing.pick(132, 90)), server(PAYMENT, drawing.pick(244, 128)));
     let servers = Part::row([shop, Part::space().grow(1), payment]).gap(0).padding(0, drawing.pick(10, 0));
     let mut customer = customer(drawing, moment, rows.is_single_order);
-    if let Some(summary) = summary {
-        let headline =
-            Token::text(summary.replacen(' ', "\n", 1)).color(Color::Red).scaled(drawing.pick(110, 90));
+    if let Some((start, end)) = summary.as_ref().and_then(|summary| summary.rsplit_once(' ')) {
+        let headline = Token::text(format!("{start}\n{end}")).color(Color::Red).scaled(drawing.pick(110, 90));
         customer.push(Part::headline(headline));
     }
     let customer = Part::cross_flow(customer).gap(12).align(Align::Start, Align::Start);
@@ -118,14 +117,8 @@ fn customer(drawing: &Drawing, moment: &View<'_>, is_single_order: bool) -> Vec<
     parts![actor, Part::from(token.key("purchase")).held_by(BUYER)].into()
 }
 
-/// A customer's name, or for a customer who has only a number, an abbreviation that fits in a row.
-fn name(buyer: Buyer) -> String {
-    let name = buyer.to_string();
-    name.split_once(' ').map_or(name.clone(), |(_, number)| format!("#{number}"))
-}
-
 fn key(request: RequestId) -> String {
-    format!("{}-{}", name(request.buyer).to_ascii_lowercase(), request.copy)
+    format!("{}-{}", request.buyer.to_string().to_ascii_lowercase().replace(' ', ""), request.copy)
 }
 
 fn payload(rows: &Rows, message: Message) -> Token {
@@ -158,7 +151,12 @@ fn exchange(drawing: &mut Drawing, moment: &View<'_>, rows: &Rows, attempt: &Att
         // An old arrow through a wall would suggest that messages still get through.
         if transit.fate != Fate::Delivered || moment.log.scheduler().links().get(transit.from, transit.to).up
         {
-            drawing.message_between(transit, Some(payload(rows, *transit.message)), from, to);
+            let mut token = payload(rows, *transit.message);
+            if transit.fate == Fate::Lost && rows.has_keys && transit.to == PAYMENT {
+                // Leave room for the cross, which would otherwise cover the end of the key.
+                token = Token::row([token, Token::text("").min_size(4, 0)]).color(color(attempt.key.buyer));
+            }
+            drawing.message_between(transit, Some(token), from, to);
         }
     }
 }
@@ -169,9 +167,9 @@ fn row(drawing: &mut Drawing, moment: &View<'_>, rows: &Rows, attempt: &Attempt<
     let title = match attempt.number {
         0 => "duplicate".to_owned(),
         1 if rows.is_single_order => "first try".to_owned(),
-        1 => name(buyer),
+        1 => buyer.to_string(),
         _ if rows.is_single_order => "retry".to_owned(),
-        _ => format!("{} again", name(buyer)),
+        _ => format!("{buyer} again"),
     };
     let (icon, status, tone) = match attempt.closed {
         Some((_, true)) => (Token::badge(Icon::CHECK), "paid", Color::Green),
