@@ -23,6 +23,7 @@ pub(crate) struct Project {
     /// The Markdown syntax that is enabled.
     pub(crate) dialect: Dialect,
     pub(crate) includes: IncludeRules,
+    pub(crate) code: CodeRules,
     pub(crate) pages: PageRules,
     pub(crate) navigation: NavigationRules,
     pub(crate) links: LinkPolicy,
@@ -127,6 +128,15 @@ pub(crate) struct Metadata {
     pub(crate) language: Option<String>,
     /// The declared languages, as a map from the name used in paths to the language tag.
     pub(crate) locales: BTreeMap<String, String>,
+}
+
+/// The project's settings for code blocks and tabs. `site.toml` takes precedence.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) struct CodeRules {
+    /// Whether code blocks have line numbers unless their fence turns them off.
+    pub(crate) line_numbers: bool,
+    /// Whether selecting a tab selects the tabs with the same label in all other groups.
+    pub(crate) linked_tabs: bool,
 }
 
 /// The project's settings for includes, variables, macros and shortcodes in pages.
