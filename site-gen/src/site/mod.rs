@@ -9,6 +9,7 @@ mod categories;
 pub(crate) mod config;
 pub(crate) mod exercises;
 mod folders;
+pub(crate) mod frame;
 pub(crate) mod history;
 pub(crate) mod host_files;
 mod inferred;

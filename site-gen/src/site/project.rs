@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use super::branding::Branding;
+use super::frame::Frame;
 use super::navigation::{Contents, Sidebar};
 use crate::base::values;
 use crate::markdown::{BodyVisibility, Concealment, Dialect, Syntax};
@@ -20,6 +21,8 @@ pub(crate) struct Project {
     pub(crate) metadata: Metadata,
     /// The other tool's branding. Each setting is moved into the configuration unless `site.toml` sets that key.
     pub(crate) branding: Branding,
+    /// The frame that the other tool gives its pages. `site.toml` takes precedence, key by key.
+    pub(crate) frame: Frame,
     /// The Markdown syntax that is enabled.
     pub(crate) dialect: Dialect,
     pub(crate) includes: IncludeRules,

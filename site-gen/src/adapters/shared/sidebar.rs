@@ -7,6 +7,7 @@ use crate::base::javascript::{self, Node};
 use crate::base::language::is_tag;
 use crate::base::path::{SourcePath, normal};
 use crate::markdown::title_of_name;
+use crate::site::frame::EntryStyle;
 use crate::site::navigation::{Sidebar, SidebarItem, SidebarLink, SourceFile};
 use crate::site::{NAME_MAX, plain_title};
 
@@ -171,7 +172,8 @@ impl<'a> Reader<'a> {
         let mut children = self.value(items.unwrap_or_default(), Context { is_topic: false, ..context });
         children.extend(folder.map(|folder| SidebarItem::Folder(normal("", folder))));
         let (label, children) = (label.map(plain_title), is_group.then_some(children));
-        vec![SidebarItem::Entry { link, label, translations: translations(object), children }]
+        let style = EntryStyle::default();
+        vec![SidebarItem::Entry { link, label, translations: translations(object), children, style }]
     }
 
     /// Reads an object that contains either sidebars, keyed by id or URL prefix, or categories, keyed by capitalized
@@ -199,6 +201,7 @@ impl<'a> Reader<'a> {
                     label: Some(key.to_owned()),
                     translations: Vec::new(),
                     children: Some(children),
+                    style: EntryStyle::default(),
                 }),
                 Some(heading) => items.push(SidebarItem::Part { heading, children }),
                 None => items.extend(children),

@@ -94,7 +94,7 @@ impl Contents {
     fn shown(
         &self,
         site: &Site,
-        Entry { is_folder, path, name, translations, indent }: &Entry,
+        Entry { is_folder, path, name, translations, indent, .. }: &Entry,
     ) -> Vec<Listed> {
         let added = |(page, name, depth): (_, &str, _)| Listed {
             page,

@@ -15,6 +15,7 @@ pub(crate) use listed::trail;
 pub(crate) use sidebar::{Sidebar, SidebarItem, SidebarLink};
 pub(super) use summary::take_contents;
 
+use super::frame::EntryStyle;
 use super::{NAME_MAX, Site, parent};
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
@@ -70,6 +71,7 @@ struct Entry {
     /// The entry's indentation level as written. An entry is nested under the nearest preceding entry with less
     /// indentation.
     indent: usize,
+    style: EntryStyle,
 }
 
 impl Contents {
@@ -100,14 +102,15 @@ impl Contents {
             }
         }
         let mut all = Self { unresolved, ..Self::whole() };
-        for (place, Entry { is_folder, path, name, translations, indent }) in self.entries.iter().enumerate()
-        {
+        for (place, entry) in self.entries.iter().enumerate() {
+            let Entry { is_folder, path, name, translations, indent, style } = entry;
             let has_more = self.entries.get(place + 1).is_some_and(|next| next.indent > *indent);
             if *is_folder {
                 all.add_folder(path.clone(), *indent);
             } else if has_more || !path.is_empty() {
                 all.add(path.clone(), name.clone(), *indent);
                 all.translate_last(translations.iter());
+                all.style_last(style.clone());
             }
             let page = SourcePath::new(path);
             if let Some((first, _)) = ends.get(page.folder()).filter(|(_, last)| !has_more && *last == place)
@@ -200,6 +203,13 @@ impl Contents {
         if let Some(last) = self.entries.last_mut() {
             last.translations
                 .extend(others.filter_map(|(tag, other)| translation(tag.as_ref(), other.as_ref())));
+        }
+    }
+
+    /// Sets how the last entry is presented.
+    pub(crate) fn style_last(&mut self, style: EntryStyle) {
+        if let Some(last) = self.entries.last_mut() {
+            last.style = style;
         }
     }
 

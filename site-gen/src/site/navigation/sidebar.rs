@@ -10,6 +10,7 @@ use crate::Diagnostic;
 use crate::base::path::normal;
 use crate::base::url::decoded;
 use crate::markdown::Document;
+use crate::site::frame::EntryStyle;
 use crate::site::links::without_numbers;
 
 /// All sidebars of a project, one after the other.
@@ -35,6 +36,7 @@ pub(crate) enum SidebarItem {
         translations: Vec<(String, String)>,
         /// The entries in the group, or `None` if the entry is not a group.
         children: Option<Vec<SidebarItem>>,
+        style: EntryStyle,
     },
     /// All pages of a folder that are not listed elsewhere.
     Folder(String),
@@ -137,7 +139,7 @@ impl<'a> Resolver<'a> {
                     let path = self.claim(link);
                     self.contents.add(path, None, indent);
                 }
-                SidebarItem::Entry { link, label, translations, children } => {
+                SidebarItem::Entry { link, label, translations, children, style } => {
                     // Each page is listed only once. If this page is listed elsewhere, a group keeps its label but
                     // loses the link.
                     let path = link.as_ref().map(|link| self.claim(link)).unwrap_or_default();
@@ -145,6 +147,7 @@ impl<'a> Resolver<'a> {
                     if is_shown {
                         self.contents.add(path, label.clone(), indent);
                         self.contents.translate_last(translations.iter().map(|(tag, label)| (tag, label)));
+                        self.contents.style_last(style.clone());
                     }
                     self.add_all(children.as_deref().unwrap_or_default(), indent + usize::from(is_shown));
                 }
