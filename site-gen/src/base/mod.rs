@@ -2,6 +2,7 @@
 
 pub(crate) mod allow_list;
 pub(crate) mod catalog;
+pub(crate) mod collation;
 pub(crate) mod color;
 pub(crate) mod css;
 pub(crate) mod date;

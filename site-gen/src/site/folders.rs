@@ -144,6 +144,7 @@ impl Site {
         let names = order::ordered(
             path,
             self.home(path),
+            self.homes.get(self.home(path)).unwrap_or(&config.language),
             &group,
             grouped,
             contents,

@@ -5,6 +5,7 @@ use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
 use super::Contents;
+use crate::base::collation::{Weight, sort_key};
 use crate::markdown::Document;
 use crate::site::folders::FolderContents;
 use crate::site::{join, links};
@@ -14,6 +15,7 @@ use crate::site::{join, links};
 pub(in crate::site) fn ordered(
     path: &str,
     home: &str,
+    language: &str,
     group: &FolderContents,
     grouped: &BTreeMap<String, FolderContents>,
     contents: &Contents,
@@ -51,7 +53,7 @@ pub(in crate::site) fn ordered(
         (Rank::of(name, explicit_order, either(&position), either(&listed)), name, name)
     });
     let mut ranked: Vec<_> = pages.chain(folders).collect();
-    ranked.sort_by(|left, right| left.0.compare(&right.0).then_with(|| natural(left.1, right.1)));
+    ranked.sort_by(|left, right| left.0.compare(&right.0).then_with(|| natural(left.1, right.1, language)));
     ranked.into_iter().map(|(.., name)| name.clone()).collect()
 }
 
@@ -141,15 +143,15 @@ fn linked_names(index: &Document) -> Vec<String> {
 }
 
 /// Compares names in natural order, so that `part-2` comes before `part-10`.
-fn natural(left: &str, right: &str) -> Ordering {
-    let key = |name: &str| -> Vec<(u64, String)> {
+fn natural(left: &str, right: &str, language: &str) -> Ordering {
+    let key = |name: &str| -> Vec<(u64, Vec<Weight>)> {
         let mut parts = Vec::new();
         let mut rest = name;
         while !rest.is_empty() {
             let letters = rest.find(|c: char| c.is_ascii_digit()).unwrap_or(rest.len());
             let digits =
                 rest[letters..].find(|c: char| !c.is_ascii_digit()).map_or(rest.len(), |end| letters + end);
-            parts.push((rest[letters..digits].parse().unwrap_or(0), rest[..letters].to_lowercase()));
+            parts.push((rest[letters..digits].parse().unwrap_or(0), sort_key(&rest[..letters], language)));
             rest = &rest[digits..];
         }
         parts
@@ -186,7 +188,7 @@ mod tests {
     #[test]
     fn names_with_numbers_sort_by_value() {
         let mut names = ["part-10", "part-2", "appendix", "part-2b", "Part-1"];
-        names.sort_by(|left, right| natural(left, right));
+        names.sort_by(|left, right| natural(left, right, "en"));
         assert_eq!(names, ["appendix", "Part-1", "part-2", "part-2b", "part-10"]);
     }
 }
