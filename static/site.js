@@ -74,7 +74,7 @@ globalThis.bookSay = (english, values = {}) => {
   const nav = document.getElementById('_nav');
   const reveal = () => {
     const here = nav?.querySelector('[aria-current="page"]');
-    if (here && nav.scrollHeight > nav.clientHeight) nav.scrollTop = here.offsetTop - nav.clientHeight / 3;
+    if (here && !nav.dataset.scrolls && nav.scrollHeight > nav.clientHeight) nav.scrollTop = here.offsetTop - nav.clientHeight / 3;
   };
   reveal();
   nav?.addEventListener('toggle', reveal);
@@ -204,7 +204,8 @@ globalThis.bookSay = (english, values = {}) => {
   addEventListener('pointerdown', (event) => (clicked = event.target));
   addEventListener('keydown', (event) => {
     if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    const rel = { ArrowLeft: 'prev', ArrowRight: 'next' }[event.key];
+    const [left, right] = root.dir === 'rtl' ? ['next', 'prev'] : ['prev', 'next'];
+    const rel = { ArrowLeft: left, ArrowRight: right }[event.key];
     const where = event.target.contains(clicked) ? clicked : event.target;
     if (!rel || where.closest(OWN_KEYS)) return;
     document.querySelector(`.neighbours a[rel="${rel}"]`)?.click();
