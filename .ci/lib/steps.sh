@@ -92,9 +92,10 @@ step_book() {
   diff -r "$scratch/book" "$scratch/again"
 }
 
-# Build the manual with --strict.
+# Build the manual with --strict, and check the reference layout in a browser.
 step_manual() {
   site_gen build --strict --demos none --config docs/site.toml --out "$scratch/manual"
+  node tests/html/frame.mjs "$target/debug/site-gen"
 }
 
 # Pack the unoptimized program as a release archive, check its layout, and play its starter site.

@@ -2,11 +2,12 @@
 
 use site_gen::{BuildOptions, Error, copy_template, template_names};
 
-const PURPOSES: [(&str, &str); 12] = [
+const PURPOSES: [(&str, &str); 13] = [
     ("404.html", "The \"not found\" page"),
     ("base.html", "The shared layout, including the header, navigation and footer"),
     ("brand-components.html", "The logo, favicon and links from site.toml"),
     ("demo.html", "The standalone page of an embedded demo"),
+    ("frame-components.html", "The tabs, the announcement and the version switcher"),
     ("head.html", "Extra elements for <head>; empty by default"),
     ("index.html", "The index page of a track or folder"),
     ("mark.html", "An inline logo before the site's name; empty by default"),

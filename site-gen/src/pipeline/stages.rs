@@ -105,6 +105,7 @@ pub(super) fn load_cached(
         config.wants_advice |= tree.pages.keys().any(|path| site::module_number(path.name()).is_some());
         diagnostics.append(&mut theme.problems);
         diagnostics.extend(branding::load(&mut config, options.root(), &folders.content, &mut theme));
+        diagnostics.extend(site::frame::fit_to_theme(&mut config, &theme));
         diagnostics.extend(lints::blocked_resource::check(&theme, &config, &theme_folders));
         requested.extend(site::exercises::load(&mut config, options, &mut diagnostics));
         dates = last_updated::dates(tree.pages.keys(), &folders.content, &config, &mut diagnostics);

@@ -17,6 +17,7 @@ mod outline;
 mod page;
 mod playground;
 pub(crate) mod search;
+mod sidebar;
 mod single_page;
 mod site_files;
 mod templates;
@@ -42,6 +43,7 @@ use crate::demos::{Bundle, LiveDemos};
 use crate::site::branding::{self, GENERATED_SHEET};
 use crate::site::cache::Cache;
 use crate::site::config::Config;
+use crate::site::frame::PageLayout;
 use crate::site::source::{Theme, is_built_in};
 use crate::site::{EMBEDDED, PageKind, Site};
 use crate::{Diagnostic, Output};
@@ -75,8 +77,7 @@ pub(crate) fn render(
     let destination = absolute.as_ref().map_or(destination, |absolute| absolute as &dyn Destination);
     let bundle = live.map(|live| &live.bundle);
     let mut output = Output::default();
-    let mut assets = assets::add(&theme.statics, &mut output);
-    assets::add_not_found_sheet(&config.brand_assets.styles, &mut assets, &mut output);
+    let mut assets = add_statics(site, config, theme, &mut output);
     add_words(site, theme, &mut output, &mut assets);
     assets.insert("search/index.js".to_owned(), search::INDEX.to_owned());
     let modules = bundle.into_iter().flat_map(|bundle| &bundle.files);
@@ -89,7 +90,7 @@ pub(crate) fn render(
         Err(templates) => return Mistakes { templates, content: taken },
     };
     let playgrounds = Playground::all(site, config);
-    let navigation = Navigation::new(site, &theme.words, &playgrounds);
+    let navigation = Navigation::new(site, config, &theme.words, &playgrounds);
     let tokens = tokens_of(theme);
     let shared = Shared {
         site,
@@ -121,12 +122,8 @@ pub(crate) fn render(
         guarded(page.file(), || {
             let key = shared.key(index, card(index), &surroundings);
             if is_respelled.contains(&index) || !destination.reuse(url, key) {
-                let nav = navigation.html(site, page, index);
-                let html = templates.render(
-                    template,
-                    &shared.page(index, card(index), &nav),
-                    site.language(page),
-                )?;
+                let html =
+                    templates.render(template, &shared.page(index, card(index)), site.language(page))?;
                 if is_respelled.contains(&index) {
                     let html = Bytes::from(site_files::for_any_spelling(&html, page));
                     destination.add(url, html.clone());
@@ -153,6 +150,16 @@ pub(crate) fn render(
     let mut mistakes = mistakes(rendered);
     mistakes.content.extend(taken);
     mistakes
+}
+
+/// Adds the theme's static files that the site uses, and returns their URLs.
+fn add_statics(site: &Site, config: &Config, theme: &Theme, output: &mut Output) -> assets::AssetUrls {
+    let mut urls = assets::add(&theme.statics, output);
+    page::remove_unused_assets(site, config, theme, &mut urls, output);
+    let layout = (config.frame.layout == PageLayout::Reference).then(|| page::REFERENCE_SHEET.to_owned());
+    let sheets: Vec<String> = layout.into_iter().chain(config.brand_assets.styles.clone()).collect();
+    assets::add_not_found_sheet(&sheets, &mut urls, output);
+    urls
 }
 
 /// Adds the author's files to the output. Returns an error for each file that has the URL of a generated file, because

@@ -1,4 +1,5 @@
-//! The navigation, which is rendered once per folder and completed for each page.
+//! The book layout's navigation, which is rendered once per folder and completed for each page. Sites that ask for a
+//! tree of groups get a [`Sidebar`] instead.
 //!
 //! A folder's navigation shows its ancestors, their siblings and its own pages; other folders stay collapsed. Pages in
 //! the same folder differ only in their relative links and in which entry is current, so the folder's HTML is stored as
@@ -16,11 +17,13 @@ use foldhash::HashMap;
 
 use super::page::name_key;
 use super::playground::{self, Playground};
+use super::sidebar::Sidebar;
 use super::text::escaped;
 use crate::base::hash::{Key, Parts};
 use crate::base::parallel;
 use crate::base::url::is_address;
 use crate::base::words::{Tables, say};
+use crate::site::config::Config;
 use crate::site::{Listed, Page, PageIndex, Site, numbered, relative_url, trail};
 
 /// The maximum number of pages in a navigation list. A longer list is split into chunks of this size, and each page
@@ -34,6 +37,8 @@ const OPEN_MAX: usize = 300;
 #[derive(Debug, Default)]
 pub(super) struct Navigation {
     folders: HashMap<String, Vec<Chunk>>,
+    /// The tree of each language, by the language's folder. Empty if the site uses plain lists.
+    sidebars: HashMap<String, Sidebar>,
     /// For each page, a hash of the properties that other pages can display, such as its title and URL.
     names: Vec<Key>,
     /// For each folder, a combined hash of its pages' entries in `names`.
@@ -75,8 +80,9 @@ enum Part {
 impl Navigation {
     /// Renders every folder's navigation.
     #[must_use]
-    pub(super) fn new(site: &Site, words: &Tables, playgrounds: &[Playground<'_>]) -> Self {
-        let folders = parallel::map(&site.folders, |(path, folder)| {
+    pub(super) fn new(site: &Site, config: &Config, words: &Tables, playgrounds: &[Playground<'_>]) -> Self {
+        let has_tree = config.frame.has_tree();
+        let folders = parallel::map(site.folders.iter().filter(|_| !has_tree), |(path, folder)| {
             let stretches = (0..folder.children.len().max(1)).step_by(LISTED_MAX).map(|own| {
                 let mut writer = Writer { site, words, folder: path, own, parts: Vec::new() };
                 writer.html("<ul>");
@@ -99,11 +105,18 @@ impl Navigation {
             let title = say(words.of(site.language(&site.pages[playground.home_page])), playground::TITLE);
             (playground.home.to_owned(), (playground.url(), title.to_owned()))
         });
+        let playgrounds: HashMap<_, _> = playgrounds.collect();
+        let homes = site.folders.iter().filter(|(path, _)| has_tree && site.home(path) == path.as_str());
+        let sidebars = homes.map(|(path, root)| {
+            let words = words.of(site.language(&site.pages[root.index]));
+            (path.clone(), Sidebar::new(site, config, words, root.index, playgrounds.get(path)))
+        });
         Self {
             folders: folders.into_iter().collect(),
+            sidebars: sidebars.collect(),
             beside: beside.collect(),
             names,
-            playgrounds: playgrounds.collect(),
+            playgrounds,
         }
     }
 
@@ -121,6 +134,9 @@ impl Navigation {
     /// Returns a hash that changes whenever the output of [`Self::html`] changes, but is cheaper to compute than the
     /// HTML.
     pub(super) fn key(&self, site: &Site, page: &Page, index: PageIndex) -> Key {
+        if let Some(sidebar) = self.sidebar(site, page) {
+            return sidebar.key(site, page, index);
+        }
         let mut parts = Parts::default();
         parts.add(&page.url);
         if let Some((url, title)) = self.playgrounds.get(site.home(&page.folder)) {
@@ -138,6 +154,9 @@ impl Navigation {
     /// order uses the position of the page that it belongs to.
     #[must_use]
     pub(super) fn html(&self, site: &Site, page: &Page, index: PageIndex) -> String {
+        if let Some(sidebar) = self.sidebar(site, page) {
+            return sidebar.html(site, page, index);
+        }
         let html = self.pages(site, page, index);
         let Some((url, title)) = self.playgrounds.get(site.home(&page.folder)) else { return html };
         let current = if page.url == *url { " aria-current=\"page\"" } else { "" };
@@ -147,6 +166,15 @@ impl Navigation {
             escaped(&relative_url(&page.url, url)),
             escaped(title)
         )
+    }
+
+    /// Renders the links of the tabs in the header. Empty if the site has no tabs.
+    pub(super) fn tabs(&self, site: &Site, page: &Page, index: PageIndex) -> String {
+        self.sidebar(site, page).map(|sidebar| sidebar.tabs(site, page, index)).unwrap_or_default()
+    }
+
+    fn sidebar(&self, site: &Site, page: &Page) -> Option<&Sidebar> {
+        self.sidebars.get(site.home(&page.folder))
     }
 
     /// Renders the navigation list of the author's pages, without the playground entry.
@@ -183,7 +211,7 @@ fn link_attributes(from: &Page, to: &Page) -> String {
 }
 
 /// Renders a page's label or title for its navigation entry, with any leading number in a separate element.
-fn title(page: &Page) -> String {
+pub(super) fn title(page: &Page) -> String {
     let title = page.label.as_ref().unwrap_or(&page.title);
     match numbered(title) {
         Some((number, name)) => format!(

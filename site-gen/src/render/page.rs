@@ -1,6 +1,8 @@
 //! The variables that templates receive, as listed in `templates/README.md`.
 
 mod brand;
+mod frame;
+mod home;
 mod listing;
 mod moved_content;
 mod playground;
@@ -13,6 +15,7 @@ use serde::Serialize;
 use tera::{Context, Value};
 
 pub(super) use self::brand::menu_destinations;
+pub(super) use self::frame::{REFERENCE_SHEET, remove_unused_assets};
 use super::assets::{AssetUrls, NOT_FOUND_SHEET};
 use super::body::{Sheet, original_anchors};
 use super::navigation::Navigation;
@@ -140,10 +143,12 @@ impl Shared<'_> {
 
     /// Returns the template context of a page. `card` is the file name of the page's social card image, if it has one.
     #[must_use]
-    pub(super) fn page(&self, index: PageIndex, card: Option<&str>, nav: &str) -> Context {
+    pub(super) fn page(&self, index: PageIndex, card: Option<&str>) -> Context {
         let page = &self.site.pages[index];
         let mut context = self.any(&page.url, &page.root(), self.site.language(page));
-        context.insert_value("page", self.page_values(page, card, &self.body(page)));
+        let body = self.body(page);
+        context.insert_value("page", self.page_values(page, card, &body));
+        self.insert_frame(&mut context, page, index, &body);
         context.insert("languages", &self.translations(page));
         let link = |index: PageIndex| self.link(page, index);
         let crumbs =
@@ -159,7 +164,6 @@ impl Shared<'_> {
         context.insert("questions", &self.offers(page));
         let whole = self.whole_url(page).map(|url| relative_url(&page.url, &url));
         context.insert("whole", &whole);
-        context.insert_value("nav", Value::safe_string(nav));
         context
     }
 
@@ -314,9 +318,15 @@ impl Shared<'_> {
     /// Renders the HTML that appears below a page's title and metadata.
     fn body(&self, page: &Page) -> String {
         let document = page.document.as_deref();
-        let mut html =
-            document.map(|document| self.sheet(page, document).html(&document.pieces())).unwrap_or_default();
-        if document.is_none_or(|document| document.lists_pages) {
+        let text = document.map(|document| {
+            let pieces = document.pieces();
+            let pieces = if frame::is_home(self.config, page) { home::decorated(&pieces) } else { pieces };
+            self.sheet(page, document).html(&pieces)
+        });
+        let mut html = text.unwrap_or_default();
+        let lists_children =
+            self.site.lists_children(page, &self.config.frame) && !self.child_pages(page).is_empty();
+        if document.is_none_or(|document| document.lists_pages) || lists_children {
             html += &self.listing(page);
         }
         html + &self.moved_content(page)
@@ -346,11 +356,10 @@ impl Shared<'_> {
             _ => escaped(&page.title),
         };
         let source = document.map_or("", |document| document.path.as_str());
-        let edit_url = self
-            .config
-            .edit_url
-            .as_ref()
-            .filter(|_| document.is_some() && !self.config.is_mounted_translation(source));
+        // An untranslated fallback page is a duplicate of the page that it was copied from.
+        let original = document.filter(|_| page.is_borrowed).and_then(|it| self.site.page_of(&it.path));
+        let original = original.map(|index| &self.site.pages[index]);
+        let canonical = site_files::canonical(self.config, original.unwrap_or(page));
         let extra = document.map(|document| &document.front_matter.extra);
         object(vec![
             ("title", Value::from(page.title.as_str())),
@@ -366,7 +375,11 @@ impl Shared<'_> {
             ("is_borrowed", Value::from(page.is_borrowed)),
             ("is_unlisted", Value::from(self.site.is_noindex(page))),
             ("is_outdated", Value::from(page.is_outdated)),
-            ("canonical", site_files::canonical(self.config, page).map_or_else(Value::none, Value::from)),
+            ("canonical", canonical.map_or_else(Value::none, Value::from)),
+            (
+                "original",
+                original.map_or_else(Value::none, |to| Value::from(relative_url(&page.url, &to.url))),
+            ),
             ("card", card.map_or_else(Value::none, Value::from)),
             ("html", Value::safe_string(html)),
             (
@@ -390,7 +403,7 @@ impl Shared<'_> {
                     .map_or_else(Value::none, |_| Value::from(relative_url(&page.url, &markdown::url(page)))),
             ),
             ("last_updated", self.site.last_updated(page).map_or_else(Value::none, Value::from)),
-            ("edit_url", edit_url.map_or_else(Value::none, |base| Value::from(format!("{base}{source}")))),
+            ("edit_url", self.edit_url(page).map_or_else(Value::none, Value::from)),
             ("metadata", Value::from(self.metadata(page, str::to_owned))),
             ("has_demo", Value::from(has_demo(page))),
             ("has_formula", Value::from(has_formula(page))),

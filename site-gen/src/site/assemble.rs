@@ -8,8 +8,8 @@ use super::config::Config;
 use super::navigation::take_contents;
 use super::publication::{Selection, Verdict};
 use super::{
-    Contents, Page, PageIndex, Site, Target, folders, languages, linked_files, links, missing_targets,
-    moved_content,
+    Contents, Folder, Page, PageIndex, Site, Target, folders, languages, linked_files, links,
+    missing_targets, moved_content,
 };
 use crate::Diagnostic;
 use crate::base::images::OUTSIDE;
@@ -113,6 +113,13 @@ impl Site {
         let is_listed =
             |page: &Page| has_sidebar || page.is_hidden() || contents.place(page.file()).is_some();
         self.in_navigation = (0..self.pages.len()).filter(|index| is_listed(&self.pages[*index])).collect();
+        // Readers find a folder's pages if its index lists them, or if the sidebar is a tree of the folders.
+        let is_tree = config.frame.has_tree() && self.listed.is_empty();
+        let lists_pages =
+            |folder: &&Folder| is_tree || self.lists_children(&self.pages[folder.index], &config.frame);
+        let children: Vec<_> =
+            self.folders.values().filter(lists_pages).flat_map(|it| it.children.clone()).collect();
+        self.in_navigation.extend(children);
         problems
     }
 

@@ -1,6 +1,7 @@
 //! Reads `site.toml`. An unknown key or an invalid value produces a diagnostic with its line number.
 
 mod branding;
+mod frame;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -9,6 +10,7 @@ use toml::de::{DeTable, DeValue};
 
 use super::Contents;
 use super::branding::{BrandAssets, Branding, Source};
+use super::frame::Frame;
 use super::pack_config::{EmitDemos, PackConfig, PackKeys};
 use super::project::Project;
 use super::url_style::UrlStyle;
@@ -44,7 +46,7 @@ pub struct Config {
     pub(crate) host_files: bool,
     /// Plain text at the foot of every page; may be empty.
     pub footer: String,
-    /// The URL prefix for editing a page's source, if any. The page's path is appended.
+    /// The URL prefix for editing a page's source, if any. The page's path is appended, or replaces `{path}`.
     pub edit_url: Option<String>,
     /// Whether each track gets a page with all of its modules.
     pub one_page: bool,
@@ -60,6 +62,10 @@ pub struct Config {
     pub(crate) branding_keys: BTreeMap<&'static str, Source>,
     /// The branding's files, once they have been read. This is not a key of `site.toml`.
     pub(crate) brand_assets: BrandAssets,
+    /// The layout, the sidebar's style, the announcement and the version switcher.
+    pub(crate) frame: Frame,
+    /// The keys of the frame that `site.toml` sets, with their locations.
+    pub(crate) frame_keys: BTreeMap<String, Source>,
     /// The external hosts that pages may load resources from.
     pub(crate) allow: AllowList,
     /// Whether each page is also published as Markdown, both individually and in `llms-full.txt`.
@@ -133,6 +139,8 @@ impl Default for Config {
             branding: Branding::default(),
             branding_keys: BTreeMap::new(),
             brand_assets: BrandAssets::default(),
+            frame: Frame::default(),
+            frame_keys: BTreeMap::new(),
             allow: AllowList::default(),
             markdown_copies: true,
             comments_in_copies: false,
@@ -166,6 +174,10 @@ const KEYS: &[&str] = &[
     "host_files",
     "footer",
     "edit_url",
+    "layout",
+    "navigation",
+    "announcement",
+    "versions",
     "logo",
     "favicon",
     "accent",
@@ -224,6 +236,7 @@ impl Config {
                 self.title
             },
             footer: self.branding.footer.take().filter(|_| self.footer.is_empty()).unwrap_or(self.footer),
+            frame: self.frame.or(std::mem::take(&mut project.frame), |key| self.frame_keys.contains_key(key)),
             wants_advice: !project.is_foreign(),
             has_language: self.has_language || language.is_some(),
             language: language.unwrap_or(self.language),
@@ -313,7 +326,7 @@ impl Reader<'_> {
                 config.exercises = super::exercises::read(self.file, self.text, value, &mut self.problems)
             }
             "rules" => self.rules(config, value),
-            _ if self.branding(config, key, value) => {}
+            _ if self.branding(config, key, value) || self.frame(config, key, value) => {}
             unknown => {
                 let problem = self.diagnostic(place, format!("unknown key `{unknown}`"));
                 let problem = problem.did_you_mean(unknown, KEYS.iter().copied());

@@ -3,6 +3,10 @@
 //! These settings come from `site.toml` or from an adapter. The default of each type is the book layout without extras.
 
 use super::branding::Source;
+use super::config::Config;
+use super::source::{Theme, is_built_in};
+use super::{Page, Site};
+use crate::Diagnostic;
 
 /// The frame of a site's pages.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -62,4 +66,72 @@ pub(crate) struct Announcement {
 pub(crate) struct Versions {
     /// The version or alias that readers should use. `None` means `latest`.
     pub(crate) default: Option<String>,
+}
+
+impl Frame {
+    /// Fills in the settings that `site.toml` lacks from another generator's frame. `is_set` returns whether
+    /// `site.toml` sets a given key.
+    pub(crate) fn or(self, mut inherited: Self, is_set: impl Fn(&str) -> bool) -> Self {
+        if is_set("layout") && self.layout == PageLayout::Book {
+            inherited.navigation = NavigationStyle::default();
+        }
+        let (own, other) = (self.navigation, inherited.navigation);
+        Self {
+            layout: if is_set("layout") { self.layout } else { inherited.layout },
+            navigation: NavigationStyle {
+                fold: own.fold.or(other.fold),
+                tabs: if is_set("navigation.tabs") { own.tabs } else { other.tabs },
+                open_levels: own.open_levels.or(other.open_levels),
+                list_children: if is_set("navigation.list_children") { own } else { other }.list_children,
+            },
+            announcement: if is_set("announcement") { self.announcement } else { inherited.announcement },
+            versions: if is_set("versions") { self.versions } else { inherited.versions },
+            edit_url: inherited.edit_url,
+        }
+    }
+
+    /// Whether the sidebar is a tree of groups, rather than the book layout's plain list.
+    pub(crate) fn has_tree(&self) -> bool {
+        let NavigationStyle { fold, tabs, open_levels, .. } = self.navigation;
+        self.layout == PageLayout::Reference || fold.is_some() || tabs || open_levels.is_some()
+    }
+
+    /// Whether readers can collapse the sidebar's groups.
+    pub(crate) fn folds(&self) -> bool {
+        self.has_tree() && self.navigation.fold != Some(false)
+    }
+}
+
+impl Site {
+    /// Whether a page asks to list its child pages below its text, or is the index of a section on a site where all do.
+    pub(crate) fn lists_children(&self, page: &Page, frame: &Frame) -> bool {
+        let is_section = page.is_index() && page.folder != self.home(&page.folder);
+        let by_default = frame.navigation.list_children && is_section && page.flag("no_list") != Some(true);
+        page.flag("list_children").unwrap_or(by_default)
+    }
+}
+
+/// Keeps the book layout for a site whose own `base.html` or `style.css` was written for it. Returns a warning if this
+/// overrides a key of `site.toml`.
+pub(crate) fn fit_to_theme(config: &mut Config, theme: &Theme) -> Option<Diagnostic> {
+    let mut own = theme.templates.iter().filter(|(name, _)| theme.has_own_template(name));
+    let is_ignored = theme.has_own_template("base.html") && !own.any(|(_, text)| text.contains("frame."));
+    let has_own_style = theme.statics.get("style.css").is_some_and(|css| !is_built_in("style.css", css));
+    let Config { frame, frame_keys, .. } = config;
+    let is_book = frame.layout == PageLayout::Book;
+    let mut keys = frame_keys.iter().filter(|(key, _)| match key.as_str() {
+        "layout" => !is_book,
+        key => key != "navigation.list_children",
+    });
+    let first = keys.next();
+    if is_ignored || has_own_style && first.is_none() {
+        let list_children = frame.navigation.list_children;
+        frame.layout = PageLayout::Book;
+        frame.navigation = NavigationStyle { list_children, ..NavigationStyle::default() };
+    }
+    let (key, source) = first.filter(|_| is_ignored)?;
+    let message = format!("`{key}` has no effect because the site's `base.html` does not use `frame`");
+    let warning = Diagnostic::warning("ignored-setting", &source.file, message)
+        .hint("rename your file, run `site-gen template base.html`, and apply your changes to the new copy");
+    Some(Diagnostic { place: source.place.clone(), ..warning })
 }

@@ -104,6 +104,8 @@ pub struct Site {
     pub(crate) url_style: url_style::UrlStyle,
     /// The author-defined navigation, by each language's root folder.
     listed: BTreeMap<String, Vec<Listed>>,
+    /// For each folder whose category file decides it, whether its group in the sidebar starts expanded.
+    open_folders: BTreeMap<String, bool>,
     /// The root folder of the default language.
     own_home: String,
     /// The folders that dead links point to and that contain files but no pages.

@@ -101,6 +101,16 @@ impl Page {
         })
     }
 
+    /// Returns the value of a front matter key that the parser leaves to later stages.
+    pub(crate) fn setting(&self, key: &str) -> Option<&serde_json::Value> {
+        self.document.as_ref()?.front_matter.extra.get(key)
+    }
+
+    /// Like [`Self::setting`], for a Boolean.
+    pub(crate) fn flag(&self, key: &str) -> Option<bool> {
+        self.setting(key)?.as_bool()
+    }
+
     /// Whether the page is its folder's index.
     #[must_use]
     pub fn is_index(&self) -> bool {

@@ -2,6 +2,7 @@
 
 mod adapters;
 mod allow;
+mod frame;
 mod keys;
 mod last_updated;
 mod template_command;

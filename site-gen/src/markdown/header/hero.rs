@@ -1,4 +1,4 @@
-//! Converts VitePress and Starlight home pages, which are defined in front matter, to Markdown.
+//! Converts the hero and the cards in the front matter of a home page to Markdown.
 
 use std::collections::BTreeMap;
 
@@ -39,7 +39,9 @@ pub(in crate::markdown) fn markdown(extra: &BTreeMap<String, Value>) -> String {
     if let Some(image) = hero.and_then(|hero| image_markup(hero, "image", HERO_WIDTH)) {
         text.push_str(&format!("{image}\n\n"));
     }
-    let features = extra.get("features").and_then(Value::as_array).into_iter().flatten();
+    // Other pages may have a key `cards` for their own templates.
+    let cards = extra.get("cards").filter(|_| extra.get("layout").is_some_and(|layout| layout == "home"));
+    let features = cards.or(extra.get("features")).and_then(Value::as_array).into_iter().flatten();
     for feature in features {
         let Some(title) = string_value(feature, "title") else { continue };
         let details =
@@ -70,7 +72,7 @@ fn string_value(value: &Value, key: &str) -> Option<String> {
 }
 
 /// Returns the markup for the image under `key`. The value may be a path, an emoji, HTML, or a table that contains one
-/// of these. A light variant is preferred to a dark one.
+/// of these. A table may have a `light` and a `dark` variant.
 fn image_markup(value: &Value, key: &str, width: usize) -> Option<String> {
     let outer = value.get(key)?;
     let table = outer.get("light").filter(|light| light.is_object()).unwrap_or(outer);
@@ -81,7 +83,14 @@ fn image_markup(value: &Value, key: &str, width: usize) -> Option<String> {
         return Some(source);
     }
     let alternative = string_value(table, "alt").or_else(|| string_value(outer, "alt")).unwrap_or_default();
-    Some(format!("![{alternative}](<{source}>){{ width={width} }}"))
+    let image =
+        |source: &str, scheme: &str| format!("![{alternative}](<{source}{scheme}>){{ width={width} }}");
+    let dark =
+        outer.get("dark").and_then(|dark| string_value(dark, "src")).or_else(|| string_value(outer, "dark"));
+    Some(match dark.filter(|dark| *dark != source) {
+        Some(dark) => image(&source, "#only-light") + &image(&dark, "#only-dark"),
+        None => image(&source, ""),
+    })
 }
 
 /// Returns the title of a home page.

@@ -6,7 +6,7 @@ use super::Shared;
 use crate::base::allow_list::with_scheme;
 use crate::base::words::say;
 use crate::site::branding::MenuLink;
-use crate::site::{Site, Target, relative_url};
+use crate::site::{Page, Site, Target, relative_url};
 
 /// The width available for links in the header, in characters. Links that don't fit go into a menu.
 const HEADER_WIDTH: usize = 56;
@@ -87,6 +87,14 @@ impl Shared<'_> {
             footer_links,
         }
     }
+
+    /// Returns the URL of a menu link on `page`.
+    pub(super) fn menu_url(&self, link: &MenuLink, page: &Page) -> String {
+        match destination(self.site, link, self.site.home(&page.folder)) {
+            Destination::Outside(url) => url,
+            Destination::Inside { path, fragment } => relative_url(&page.url, path) + &fragment,
+        }
+    }
 }
 
 #[derive(Debug)]
@@ -121,7 +129,7 @@ fn destination<'a>(site: &'a Site, link: &'a MenuLink, home: &str) -> Destinatio
 /// Describes the targets of the menu links in every language, for use in the pages' cache key.
 pub(in crate::render) fn menu_destinations(site: &Site) -> String {
     let homes = site.homes.keys().map(String::as_str).chain([""]);
-    let links = || site.menus.header.iter().chain(&site.menus.footer);
+    let links = || site.menus.links();
     let all = homes.flat_map(|home| links().map(move |link| (&link.label, destination(site, link, home))));
     format!("{:?}", all.collect::<Vec<_>>())
 }

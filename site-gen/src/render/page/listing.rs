@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::Shared;
 use crate::render::text::escaped;
-use crate::site::{Listed, Page, PageKind, relative_url};
+use crate::site::{Listed, Page, PageIndex, PageKind, relative_url};
 
 /// An entry of the template variable `children`.
 #[derive(Debug, Serialize)]
@@ -20,11 +20,27 @@ pub(super) struct Child<'a> {
 }
 
 impl Shared<'_> {
-    /// Returns the pages in an index page's folder, or an empty list if `page` is not an index page.
+    /// Returns the pages in an index page's folder. For another page that sets `list_children`, returns the pages
+    /// directly below it in the navigation.
+    pub(super) fn child_pages(&self, page: &Page) -> Vec<PageIndex> {
+        let site = self.site;
+        if page.is_index() {
+            return site.folders.get(&page.folder).map(|folder| folder.children.clone()).unwrap_or_default();
+        }
+        if page.flag("list_children") != Some(true) {
+            return Vec::new();
+        }
+        let is_other = |entry: &&Listed| entry.page.is_none_or(|index| site.pages[index].url != page.url);
+        let mut entries = site.listed(page).iter().skip_while(is_other);
+        let depth = entries.next().map_or(0, |own| own.depth + 1);
+        let below = entries.take_while(|entry| entry.depth >= depth);
+        below.filter(|entry| entry.depth == depth).filter_map(|entry| entry.page).collect()
+    }
+
+    /// Returns the template variable `children`.
     pub(super) fn children(&self, page: &Page) -> Vec<Child<'_>> {
-        let folder = self.site.folders.get(&page.folder).filter(|_| page.is_index());
-        let children = folder.into_iter().flat_map(|folder| &folder.children).map(|index| {
-            let child = &self.site.pages[*index];
+        let children = self.child_pages(page).into_iter().map(|index| {
+            let child = &self.site.pages[index];
             let document = child.document.as_ref();
             let metadata = document.into_iter().flat_map(|document| &document.metadata);
             Child {

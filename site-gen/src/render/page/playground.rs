@@ -58,8 +58,7 @@ impl Shared<'_> {
         for empty in ["children", "questions"] {
             context.insert_value(empty, Value::from(Vec::<Value>::new()));
         }
-        let nav = self.navigation.html(self.site, &page, playground.home_page);
-        context.insert_value("nav", Value::safe_string(&nav));
+        self.insert_frame(&mut context, &page, playground.home_page, "");
         templates.render("page.html", &context, &page.language)
     }
 

@@ -85,7 +85,7 @@ impl Shared<'_> {
         let ancestors = self.site.ancestors(track).into_iter().map(|index| self.link(&page, index));
         context.insert("breadcrumbs", &ancestors.chain([above]).collect::<Vec<_>>());
         context.insert_value("chapters", Value::from(chapters));
-        context.insert_value("nav", Value::safe_string(&self.navigation.html(self.site, &page, index)));
+        self.insert_frame(&mut context, &page, index, "");
         context
     }
 }

@@ -19,6 +19,8 @@ pub(crate) struct MenuLink {
 pub(crate) struct Menus {
     pub(crate) header: Vec<MenuLink>,
     pub(crate) footer: Vec<MenuLink>,
+    /// The announcement's link.
+    pub(crate) announcement: Option<MenuLink>,
     /// The diagnostics for links that were omitted. File names are relative to the working directory.
     pub(crate) problems: Vec<Diagnostic>,
 }
@@ -40,7 +42,11 @@ impl Menus {
         };
         let header = resolve_all("links", &config.branding.links);
         let footer = resolve_all("footer_links", &config.branding.footer_links);
-        Self { header, footer, problems }
+        let link = config.frame.announcement.as_ref().and_then(|it| {
+            Some(Link { label: it.text.clone(), url: it.url.clone()?, source: it.source.clone() })
+        });
+        let announcement = resolve_all("announcement", link.as_slice()).pop();
+        Self { header, footer, announcement, problems }
     }
 
     /// Returns the pages that the header and footer link to.
@@ -55,8 +61,12 @@ impl Menus {
             .filter_map(|target| if let Target::File(path) = target { Some(path.as_str()) } else { None })
     }
 
+    pub(crate) fn links(&self) -> impl Iterator<Item = &MenuLink> {
+        self.header.iter().chain(&self.footer).chain(&self.announcement)
+    }
+
     fn targets(&self) -> impl Iterator<Item = &Target> {
-        self.header.iter().chain(&self.footer).map(|link| &link.target)
+        self.links().map(|link| &link.target)
     }
 }
 

@@ -165,7 +165,7 @@ impl Reader<'_> {
         }
     }
 
-    fn string<'v>(&mut self, key: &str, value: &'v Value<'_>) -> Option<&'v str> {
+    pub(super) fn string<'v>(&mut self, key: &str, value: &'v Value<'_>) -> Option<&'v str> {
         let text = value.get_ref().as_str().map(str::trim).filter(|text| !text.is_empty());
         if text.is_none() {
             self.problem(value.span(), format!("expected a nonempty string for `{key}`"));
@@ -174,7 +174,7 @@ impl Reader<'_> {
     }
 
     /// Reports each key of `table` that is not in `known`. Returns `true` if it reported any.
-    fn reject_other_keys(&mut self, parent: &str, table: &DeTable<'_>, known: &[&str]) -> bool {
+    pub(super) fn reject_other_keys(&mut self, parent: &str, table: &DeTable<'_>, known: &[&str]) -> bool {
         let before = self.problems.len();
         for (key, _) in table {
             let name: &str = key.get_ref();
@@ -193,12 +193,12 @@ impl Reader<'_> {
         self.problems.len() > before
     }
 
-    fn invalid(&mut self, place: Range<usize>, message: String, hint: &str) {
+    pub(super) fn invalid(&mut self, place: Range<usize>, message: String, hint: &str) {
         let problem = self.diagnostic(place, message).hint(hint);
         self.problems.push(problem);
     }
 
-    fn source(&self, place: Range<usize>) -> Source {
+    pub(super) fn source(&self, place: Range<usize>) -> Source {
         Source { file: self.file.to_owned(), place: Some(Place::of(self.text, place)), is_inherited: false }
     }
 }

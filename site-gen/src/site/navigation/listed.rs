@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Contents, Entry, SIBLINGS_MAX, Translations};
 use crate::base::path::SourcePath;
 use crate::base::url::is_address;
+use crate::site::frame::EntryStyle;
 use crate::site::publication::Visibility;
 use crate::site::{PageIndex, Site, join};
 
@@ -25,8 +26,14 @@ pub struct Listed {
     pub is_added: bool,
     /// Whether the entry is a label that deliberately has no link.
     is_bare: bool,
+    /// Whether the entry is a heading that titles the entries after it.
+    pub(crate) is_part: bool,
+    pub(crate) style: EntryStyle,
     translations: Translations,
 }
+
+/// An entry that a folder contributes: its page, label and indentation, and whether its group starts expanded.
+type Added<'a> = (Option<PageIndex>, &'a str, usize, Option<bool>);
 
 impl Contents {
     /// Returns the navigation entries of each language, keyed by the language's root folder. A language without listed
@@ -94,9 +101,9 @@ impl Contents {
     fn shown(
         &self,
         site: &Site,
-        Entry { is_folder, path, name, translations, indent, .. }: &Entry,
+        Entry { is_folder, path, name, translations, indent, style, is_part }: &Entry,
     ) -> Vec<Listed> {
-        let added = |(page, name, depth): (_, &str, _)| Listed {
+        let added = |(page, name, depth, is_open): Added<'_>| Listed {
             page,
             name: name.to_owned(),
             address: None,
@@ -104,13 +111,15 @@ impl Contents {
             depth,
             is_added: true,
             is_bare: false,
+            is_part: false,
+            style: EntryStyle { is_open, badge: None },
             translations: Translations::new(),
         };
         let is_new = |index: &PageIndex| !self.has(site.pages[*index].file());
         if *is_folder {
             let index = site.folders.get(path).map(|folder| folder.index);
             let index = index.filter(|index| site.pages[*index].document.is_some()).filter(is_new);
-            return [(index, "", *indent)]
+            return [(index, "", *indent, None)]
                 .into_iter()
                 .chain(self.unlisted(site, path, *indent))
                 .map(added)
@@ -120,7 +129,7 @@ impl Contents {
         if let Some((path, folder)) = path.strip_suffix('/').and_then(|path| site.folders.get_key_value(path))
         {
             let name = name.as_ref().unwrap_or(&site.pages[folder.index].title);
-            let own = (Some(folder.index).filter(is_new), name.as_str(), *indent);
+            let own = (Some(folder.index).filter(is_new), name.as_str(), *indent, style.is_open);
             return [own].into_iter().chain(self.unlisted(site, path, indent + 1)).map(added).collect();
         }
         let url = is_address(path).then(|| path.clone()).or_else(|| listed_file(site, path));
@@ -138,17 +147,14 @@ impl Contents {
             depth: *indent,
             is_added: false,
             is_bare: self.has_bare_names && path.is_empty(),
+            is_part: *is_part,
+            style: style.clone(),
             translations: translations.clone(),
         }]
     }
 
-    /// Returns the pages under `folder` that the navigation doesn't already list, each with its label and indentation.
-    fn unlisted<'a>(
-        &self,
-        site: &'a Site,
-        folder: &str,
-        indent: usize,
-    ) -> Vec<(Option<PageIndex>, &'a str, usize)> {
+    /// Returns the pages under `folder` that the navigation doesn't already list.
+    fn unlisted<'a>(&self, site: &'a Site, folder: &str, indent: usize) -> Vec<Added<'a>> {
         let mut entries = Vec::new();
         let Some(folder) = site.folders.get(folder) else { return entries };
         let is_new = |index: &PageIndex| !self.has(site.pages[*index].file());
@@ -168,7 +174,8 @@ impl Contents {
                 .filter(is_new);
             below.retain(|(other, ..)| own.is_none() || *other != own);
             if own.is_some() || !below.is_empty() {
-                entries.push((own, page.title.as_str(), indent));
+                let is_open = site.starts_open(&page.folder).filter(|_| page.is_index());
+                entries.push((own, page.title.as_str(), indent, is_open));
                 entries.extend(below);
             }
         }

@@ -72,6 +72,8 @@ struct Entry {
     /// indentation.
     indent: usize,
     style: EntryStyle,
+    /// Whether the entry is a heading in a summary, which titles the entries after it.
+    is_part: bool,
 }
 
 impl Contents {
@@ -103,7 +105,7 @@ impl Contents {
         }
         let mut all = Self { unresolved, ..Self::whole() };
         for (place, entry) in self.entries.iter().enumerate() {
-            let Entry { is_folder, path, name, translations, indent, style } = entry;
+            let Entry { is_folder, path, name, translations, indent, style, .. } = entry;
             let has_more = self.entries.get(place + 1).is_some_and(|next| next.indent > *indent);
             if *is_folder {
                 all.add_folder(path.clone(), *indent);

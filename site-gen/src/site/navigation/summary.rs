@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use pulldown_cmark::{Event, Tag, TagEnd};
 
-use super::{Contents, sidebar_pages};
+use super::{Contents, Entry, sidebar_pages};
 use crate::base::path::normal;
 use crate::base::url::{decoded, is_address};
 use crate::markdown::{Document, Link, Piece};
@@ -76,7 +76,8 @@ impl Contents {
                 (Piece::Markdown(Event::Start(Tag::List(_))), _) => lists += 1,
                 (Piece::Markdown(Event::End(TagEnd::List(_))), _) => lists = lists.saturating_sub(1),
                 (Piece::HeadingStart(part), _) => {
-                    self.add(String::new(), Some(document.headings[*part].text.clone()), 0);
+                    let name = Some(document.headings[*part].text.clone());
+                    self.entries.push(Entry { name, is_part: true, ..Entry::default() });
                 }
                 (Piece::LinkStart(link), _) => open = Some((*link, String::new())),
                 (Piece::LinkEnd, Some((link, name))) => {

@@ -1,0 +1,185 @@
+//! The template variables `frame` and `nav`, and the front matter that changes the frame of a single page.
+
+use serde::Serialize;
+use serde_json::Value;
+use tera::Context;
+
+use super::{Shared, home};
+use crate::Output;
+use crate::base::url::is_address;
+use crate::render::assets::AssetUrls;
+use crate::site::config::Config;
+use crate::site::frame::PageLayout;
+use crate::site::source::{Theme, is_built_in};
+use crate::site::{Page, PageIndex, Site, relative_url};
+
+const TREE_SHEET: &str = "frame/sidebar.css";
+const TREE_SCRIPT: &str = "frame/sidebar.js";
+pub(in crate::render) const REFERENCE_SHEET: &str = "frame/reference.css";
+const HOME_SHEET: &str = "frame/home.css";
+const NO_SIDEBAR_SHEET: &str = "frame/no-sidebar.css";
+const NOTICES_SHEET: &str = "frame/notices.css";
+const VERSIONS_SCRIPT: &str = "frame/versions.js";
+
+#[derive(Serialize)]
+struct FrameValues<'a> {
+    layout: &'static str,
+    styles: Vec<String>,
+    sidebar_script: Option<String>,
+    /// The links of the tabs, as HTML.
+    tabs: String,
+    /// `image` or `text` on a home page.
+    hero: Option<&'static str>,
+    has_sidebar: bool,
+    has_outline: bool,
+    announcement: Option<Announcement<'a>>,
+    versions: Option<Versions<'a>>,
+}
+
+#[derive(Serialize)]
+struct Announcement<'a> {
+    text: &'a str,
+    url: Option<String>,
+}
+
+#[derive(Serialize)]
+struct Versions<'a> {
+    script: String,
+    default: &'a str,
+}
+
+impl Shared<'_> {
+    /// Adds `frame` and `nav` to the context of `page`, whose body is `html`. `index` is the page's position in the
+    /// reading order, or that of the page that it belongs to.
+    pub(super) fn insert_frame(&self, context: &mut Context, page: &Page, index: PageIndex, html: &str) {
+        let Shared { site, config, navigation, .. } = *self;
+        let frame = &config.frame;
+        let file = |name: &str| self.assets.get(name).map(|url| relative_url(&page.url, url));
+        let is_reference = frame.layout == PageLayout::Reference;
+        let is_home = is_home(config, page);
+        let needs_home_sheet = is_home || is_reference && html.contains("cards\"");
+        let sheets = [
+            (TREE_SHEET, frame.has_tree()),
+            (REFERENCE_SHEET, is_reference),
+            (HOME_SHEET, needs_home_sheet),
+            (NO_SIDEBAR_SHEET, !has_sidebar(config, page)),
+            (NOTICES_SHEET, has_notices(config)),
+        ];
+        let language = site.language(page);
+        let values = FrameValues {
+            layout: if is_reference { "reference" } else { "book" },
+            styles: sheets
+                .into_iter()
+                .filter(|(_, is_used)| *is_used)
+                .filter_map(|(name, _)| file(name))
+                .collect(),
+            sidebar_script: frame.has_tree().then(|| file(TREE_SCRIPT)).flatten(),
+            tabs: navigation.tabs(site, page, index),
+            hero: is_home.then(|| if html.contains(home::HERO_IMAGE) { "image" } else { "text" }),
+            has_sidebar: has_sidebar(config, page),
+            has_outline: !(is_home || is_reference && hides_outline(page)),
+            announcement: frame.announcement.as_ref().map(|it| Announcement {
+                text: crate::base::words::say(self.tables.of(language), &it.text),
+                url: site.menus.announcement.as_ref().map(|link| self.menu_url(link, page)),
+            }),
+            versions: frame.versions.as_ref().and_then(|it| {
+                Some(Versions {
+                    script: file(VERSIONS_SCRIPT)?,
+                    default: it.default.as_deref().unwrap_or("latest"),
+                })
+            }),
+        };
+        context.insert("frame", &values);
+        context.insert_value("nav", tera::Value::safe_string(&navigation.html(site, page, index)));
+    }
+
+    /// Returns the URL for editing the source of `page`.
+    pub(super) fn edit_url(&self, page: &Page) -> Option<String> {
+        let config = self.config;
+        let source = page.document.as_ref()?.path.as_str();
+        let foreign =
+            ["editUrl", "custom_edit_url", "editLink"].into_iter().filter(|_| config.project.has_tool());
+        match foreign.chain(["edit_url"]).find_map(|key| page.setting(key)) {
+            Some(Value::String(url)) if is_address(url) => return Some(url.clone()),
+            Some(Value::Bool(false) | Value::Null) => return None,
+            _ => {}
+        }
+        let pattern = config.edit_url.as_ref().or(config.frame.edit_url.as_ref());
+        let pattern = pattern.filter(|_| !config.is_mounted_translation(source))?;
+        let path = relative_url("", source);
+        Some(match pattern.split_once("{path}") {
+            Some((before, after)) => format!("{before}{path}{}", after.trim_end_matches('/')),
+            None => format!("{}/{path}", pattern.trim_end_matches('/')),
+        })
+    }
+}
+
+/// Removes the built-in files of the frame that the site doesn't use.
+pub(in crate::render) fn remove_unused_assets(
+    site: &Site,
+    config: &Config,
+    theme: &Theme,
+    urls: &mut AssetUrls,
+    output: &mut Output,
+) {
+    let frame = &config.frame;
+    let is_reference = frame.layout == PageLayout::Reference;
+    let files = [
+        (TREE_SHEET, frame.has_tree()),
+        (TREE_SCRIPT, frame.has_tree()),
+        (REFERENCE_SHEET, is_reference),
+        (HOME_SHEET, is_reference || site.pages.iter().any(|page| is_home(config, page))),
+        (NO_SIDEBAR_SHEET, site.pages.iter().any(|page| !has_sidebar(config, page))),
+        (NOTICES_SHEET, has_notices(config)),
+        (VERSIONS_SCRIPT, frame.versions.is_some()),
+    ];
+    for (name, is_used) in files {
+        if !is_used
+            && theme.statics.get(name).is_some_and(|bytes| is_built_in(name, bytes))
+            && let Some(url) = urls.remove(name)
+        {
+            output.files.remove(&url);
+        }
+    }
+}
+
+/// Whether a page starts with a hero and shows its lists as cards.
+pub(super) fn is_home(config: &Config, page: &Page) -> bool {
+    let is_reference = config.frame.layout == PageLayout::Reference;
+    let has_hero = ["hero", "features"].into_iter().any(|key| page.setting(key).is_some())
+        && !config.dialect.syntax().theme_front_matter;
+    // In Jekyll and Hugo, `layout: home` names a template of the original theme.
+    match config.project.has_tool() {
+        true => is_reference && (has_hero || is_set_to(page, "template", "splash")),
+        false => is_splash(page) || is_reference && has_hero,
+    }
+}
+
+/// Whether a home page asks for the whole width of the window.
+fn is_splash(page: &Page) -> bool {
+    is_set_to(page, "layout", "home") || is_set_to(page, "template", "splash")
+}
+
+fn has_notices(config: &Config) -> bool {
+    config.frame.announcement.is_some() || config.frame.versions.is_some()
+}
+
+fn has_sidebar(config: &Config, page: &Page) -> bool {
+    let hides_it = is_hidden(page, "navigation") || page.flag("sidebar") == Some(false);
+    !(is_splash(page) && is_home(config, page) || hides_it && config.frame.layout == PageLayout::Reference)
+}
+
+fn hides_outline(page: &Page) -> bool {
+    is_hidden(page, "toc")
+        || page.flag("hide_table_of_contents") == Some(true)
+        || ["aside", "outline", "tableOfContents"].into_iter().any(|key| page.flag(key) == Some(false))
+}
+
+/// Whether the list `hide` in a page's front matter names `part`.
+fn is_hidden(page: &Page, part: &str) -> bool {
+    page.setting("hide").and_then(Value::as_array).is_some_and(|parts| parts.iter().any(|it| it == part))
+}
+
+fn is_set_to(page: &Page, key: &str, value: &str) -> bool {
+    page.setting(key).and_then(Value::as_str) == Some(value)
+}

@@ -1,0 +1,204 @@
+// Builds small sites in the reference layout, and checks the frame around their pages in a browser: the sidebar, the
+// tabs, the version switcher, right-to-left keys and printing. It also runs axe-core, and fails on any layout shift.
+//
+//   node tests/html/frame.mjs PROGRAM [BUILD_ARGUMENTS...]
+
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { dirname, extname, join, resolve } from 'node:path';
+import { after, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { chromium } from 'playwright-core';
+import { CHROMIUM } from '../chromium.mjs';
+
+const WIDE = { viewport: { width: 1440, height: 900 }, colorScheme: 'light' };
+const NARROW = { viewport: { width: 390, height: 844 }, colorScheme: 'dark' };
+const TYPES = { '.html': 'text/html', '.css': 'text/css', '.js': 'text/javascript', '.svg': 'image/svg+xml' };
+const IMAGE = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 8 8"><circle cx="4" cy="4" r="4" fill="teal"/></svg>';
+const CONFIG = 'title = "Relay"\nlayout = "reference"\nversions = true\nannouncement = { text = "Version 2 is out", url = "guide/" }\n';
+const PAGES = {
+  'README.md': `---
+layout: home
+hero:
+  title: Relay
+  tagline: Messages that arrive.
+  image: { light: light.svg, dark: dark.svg, alt: Logo }
+  actions: [{ text: Begin, link: guide/ }, { text: API, link: api/ }]
+cards: [{ title: Fast, details: Very fast., link: guide/ }, { title: Small, details: Very small. }]
+---
+`,
+  'light.svg': IMAGE,
+  'dark.svg': IMAGE,
+  'guide/README.md': '# Guide\n\nRead these pages.\n',
+  'guide/basics/first.md': '---\nsidebar: { badge: New }\n---\n# First\n\n## Details\n\n| Key | Value |\n|---|---|\n| `a` | b |\n',
+  'guide/extras/second.md': '# Second\n',
+  'guide/last.md': '# Last\n',
+  'api/calls.md': '# Calls\n',
+};
+const VERSIONS = [
+  { version: 'dev', title: 'Secret', aliases: [], properties: { hidden: true } },
+  { version: '2.0', title: '2.0 <b>', aliases: ['latest'] },
+  { version: '1.0', title: '1.0', aliases: [] },
+];
+
+const [program, ...buildArguments] = process.argv.slice(2);
+const folder = await mkdtemp(join(tmpdir(), 'frame-'));
+const host = join(folder, 'host');
+
+/**
+ * Builds a site into the host's folder `name`.
+ * @param {string} name
+ * @param {string} config
+ * @param {Record<string, string>} pages
+ */
+async function build(name, config, pages) {
+  const source = join(folder, name);
+  for (const [path, text] of Object.entries(pages)) {
+    await mkdir(dirname(join(source, 'content', path)), { recursive: true });
+    await writeFile(join(source, 'content', path), text);
+  }
+  await writeFile(join(source, 'site.toml'), config);
+  const options = { cwd: source, env: { ...process.env, SITE_GEN_CACHE: '' }, stdio: ['ignore', 'ignore', 'inherit'] };
+  execFileSync(resolve(program), ['build', '--strict', '--demos', 'none', '--out', join(host, name), ...buildArguments], options);
+}
+
+await build('docs/1.0', `${CONFIG}navigation.open_levels = 0`, { ...PAGES, 'removed.md': '# Removed\n' });
+await build('docs/2.0', `${CONFIG}navigation = { tabs = true, list_children = true }`, PAGES);
+await build('arabic', `${CONFIG}language = "ar"`, PAGES);
+await cp(join(host, 'docs/2.0'), join(host, 'docs/latest'), { recursive: true });
+await writeFile(join(host, 'docs/versions.json'), JSON.stringify(VERSIONS));
+
+const server = createServer(async (request, response) => {
+  const path = new URL(request.url, 'http://localhost').pathname.replace(/\/$/, '/index.html');
+  const body = await readFile(join(host, path)).catch(() => null);
+  response.writeHead(body ? 200 : 404, { 'content-type': TYPES[extname(path)] ?? 'application/octet-stream' }).end(body ?? '');
+});
+await new Promise((listening) => server.listen(0, '127.0.0.1', listening));
+const served = (path) => `http://127.0.0.1:${server.address().port}/${path}`;
+const onDisk = (path) => pathToFileURL(join(host, path)).href;
+const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+const browser = await chromium.launch(CHROMIUM);
+after(async () => {
+  await browser.close();
+  server.close();
+  await rm(folder, { recursive: true });
+});
+
+/**
+ * Runs `check` on a page in a new browser profile, and fails on a script error or a violation of the page's policy.
+ * @param {string} url
+ * @param {object} options
+ * @param {(page: import('playwright-core').Page) => Promise<void>} check
+ */
+async function visit(url, options, check) {
+  const page = await browser.newPage(options);
+  const errors = [];
+  page.on('pageerror', (error) => errors.push(error.message));
+  page.on('console', (message) => message.text().includes('Content Security Policy') && errors.push(message.text()));
+  await page.goto(url);
+  await check(page);
+  await page.close();
+  assert.deepEqual(errors, []);
+}
+
+const entry = (page, name) => page.locator('#_nav a', { hasText: name });
+const toggle = (page, name) => page.click(`#_nav summary[aria-label="${name}"]`);
+const layoutShift = (page) => page.evaluate(async () => {
+  await new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted)));
+  const observer = new PerformanceObserver(() => {});
+  observer.observe({ type: 'layout-shift', buffered: true });
+  return observer.takeRecords().reduce((sum, shift) => sum + shift.value, 0);
+});
+
+test('groups fold without JavaScript', () =>
+  visit(onDisk('docs/1.0/guide/last/index.html'), { ...WIDE, javaScriptEnabled: false }, async (page) => {
+    assert.deepEqual([await entry(page, 'Last').isVisible(), await entry(page, 'Calls').isVisible()], [true, false]);
+    await toggle(page, 'Api');
+    assert.ok(await entry(page, 'Calls').isVisible());
+  }));
+
+test('the sidebar remembers its groups, but always opens the current path', () =>
+  visit(served('docs/1.0/removed/'), WIDE, async (page) => {
+    for (const name of ['Api', 'Guide', 'Guide']) await toggle(page, name);
+    await page.reload();
+    assert.deepEqual([await entry(page, 'Calls').isVisible(), await entry(page, 'Last').isVisible()], [true, false]);
+    await page.goto(served('docs/1.0/guide/last/'));
+    assert.ok(await entry(page, 'Last').isVisible());
+    assert.equal(await layoutShift(page), 0);
+  }));
+
+test('other sections are tabs on a wide screen, and entries in the drawer on a narrow one', () =>
+  visit(served('docs/2.0/guide/last/'), WIDE, async (page) => {
+    const shown = async () => [await page.isVisible('.site-tabs'), await entry(page, 'Api').isVisible()];
+    assert.deepEqual(await shown(), [true, false]);
+    await page.setViewportSize(NARROW.viewport);
+    await page.click('.menu-button');
+    assert.deepEqual(await shown(), [false, true]);
+  }));
+
+test('the switcher keeps the page, and only an old version has a notice', () =>
+  visit(served('docs/latest/guide/basics/first/#details'), WIDE, async (page) => {
+    await page.click('.site-header .version-button');
+    assert.deepEqual(await page.locator('#_versions a').allTextContents(), ['2.0 <b> latest', '1.0 ']);
+    assert.ok(await page.isHidden('.version-notice'));
+    await page.click('#_versions a:not([aria-current])');
+    await page.waitForURL(served('docs/1.0/guide/basics/first/#details'));
+    await page.click('.version-notice button');
+    await page.reload();
+    await page.waitForSelector('.site-header .version-button');
+    assert.ok(await page.isHidden('.version-notice'));
+  }));
+
+test('a page that the other version lacks leads to its home page', () =>
+  visit(served('docs/1.0/removed/'), NARROW, async (page) => {
+    await page.click('.version-notice a');
+    await page.waitForURL(served('docs/2.0/'));
+  }));
+
+test('the switcher is hidden from disk and without versions.json', async () => {
+  for (const url of [onDisk('docs/1.0/index.html'), served('arabic/')]) {
+    await visit(url, WIDE, async (page) => {
+      await page.waitForLoadState('networkidle');
+      assert.equal(await page.locator('.version-button:visible, .version-notice:visible').count(), 0);
+    });
+  }
+});
+
+test('on a right-to-left page, the left arrow key opens the next page', () =>
+  visit(onDisk('arabic/guide/extras/second/index.html'), WIDE, async (page) => {
+    await page.keyboard.press('ArrowLeft');
+    await page.waitForURL(onDisk('arabic/guide/last/index.html'));
+  }));
+
+test('printing shows the light variant of an image in the dark scheme', () =>
+  visit(served('arabic/'), WIDE, async (page) => {
+    const shown = () => page.locator('main img:visible').getAttribute('src');
+    await page.click('.theme label:has([value="dark"])');
+    assert.match(await shown(), /^dark/);
+    await page.emulateMedia({ media: 'print' });
+    assert.match(await shown(), /^light/);
+  }));
+
+test('pages are accessible, fit the screen, and do not shift', async () => {
+  for (const [path, options] of ['docs/2.0/', 'docs/2.0/guide/', 'docs/1.0/guide/basics/first/'].flatMap((it) => [[it, WIDE], [it, NARROW]])) {
+    await visit(served(path), options, async (page) => {
+      await page.waitForSelector('.version-button:not([hidden])', { state: 'attached' });
+      assert.equal(await layoutShift(page), 0, path);
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), options.viewport.width, path);
+      await page.evaluate(axe);
+      const violations = (selector) => page.evaluate(async (within) => {
+        const { violations } = await globalThis.axe.run(within);
+        return violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`);
+      }, selector);
+      assert.deepEqual(await violations('html'), [], path);
+      if (options === NARROW) await page.click('.menu-button');
+      assert.deepEqual(await violations('#_nav'), [], path);
+      await page.click('.version-button:visible');
+      assert.deepEqual(await violations('#_versions'), [], path);
+    });
+  }
+});
