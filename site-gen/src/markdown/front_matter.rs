@@ -146,10 +146,9 @@ pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<D
             let place = range.start + place.start..range.start + place.end;
             let colon = (mark == "---").then(|| colon_hint(text, place.start)).flatten();
             let problem = Diagnostic::error("front-matter", path.as_str(), message).at(text, place);
-            let problem = match colon {
-                Some(hint) => problem.hint(hint),
-                None => problem,
-            };
+            let general =
+                || "correct this line; a value that starts with punctuation needs quotes".to_owned();
+            let problem = problem.hint(colon.unwrap_or_else(general));
             let problem = crate::base::lookalikes::explain(problem, text);
             // Only warn if the front matter contains `{{`. The file is probably a template for new pages, and must not
             // fail the whole build.
@@ -157,6 +156,19 @@ pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<D
             let severity = if is_pattern { crate::Severity::Warning } else { problem.severity };
             (FrontMatter::default(), end, vec![Diagnostic { severity, ..problem }])
         }
+    }
+}
+
+/// Turns the errors in `front_matter` into warnings, unless it may be meant to keep the page from the public.
+pub(super) fn tolerate(front_matter: &str, problems: &mut [Diagnostic]) {
+    let text = front_matter.to_lowercase();
+    if !["draft", "password", "level:", "use_secret", "exclude", "template"]
+        .iter()
+        .any(|word| text.contains(word))
+    {
+        problems
+            .iter_mut()
+            .for_each(|problem| problem.severity = problem.severity.max(crate::Severity::Warning));
     }
 }
 

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use super::include_tag::{self, Tag};
 use super::shortcode::Shortcode;
 use crate::base::path::SourcePath;
 
@@ -38,8 +39,17 @@ pub(crate) struct Include<'a> {
     pub(super) part: &'a str,
     /// Whether the line produces a whole code block, not just the contents of one.
     pub(super) is_block: bool,
-    /// Whether numbers in `part` are slices, as in `--8<--`: `5` is line 5 to the end, and `1:2,5:6` is two ranges.
-    has_slices: bool,
+    syntax: PartSyntax,
+}
+
+/// How the part to include is written.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum PartSyntax {
+    Plain,
+    /// Numbers are slices, as in `--8<--`: `5` is line 5 to the end, and `1:2,5:6` is two ranges.
+    Slices,
+    /// The part is a list of options, such as `start="a" end="b"`.
+    Options,
 }
 
 /// The maximum number of line ranges in one include.
@@ -50,8 +60,8 @@ const MARKS: [(&str, &str); 3] =
     [("ANCHOR:", "ANCHOR_END:"), ("--8<-- [start:", "--8<-- [end:"), ("#region", "#endregion")];
 
 /// Every line that [`include()`] recognizes contains one of these strings.
-const INCLUDE_MARKERS: [&str; 10] =
-    ["block:", ") lines:", "import ", "@include:", "{%", "{{", "-8<-", "<<<", "{*", "{!"];
+const INCLUDE_MARKERS: [&str; 9] =
+    ["block:", ") lines:", "import ", "@include:", "{{", "-8<-", "<<<", "{*", "{!"];
 
 /// The lines that delimit a list of files in MkDocs' snippets and codeinclude extensions.
 pub(super) const LIST_DELIMITERS: [&str; 3] = ["--8<--", "<!--codeinclude-->", "<!--/codeinclude-->"];
@@ -66,7 +76,34 @@ pub(crate) fn includes(text: &str) -> impl Iterator<Item = Include<'_>> {
         is_list ^= is_edge(line);
         is_list && !is_edge(line)
     });
-    lines.chain(inside.filter_map(|line| listed(line.trim())))
+    let tags = memchr::memmem::find_iter(text.as_bytes(), "{%").filter_map(|at| Some(tagged(&text[at..])?.0));
+    lines.chain(tags).chain(inside.filter_map(|line| listed(line.trim())))
+}
+
+/// Parses the `{% include … %}` tag at the start of `text`, and returns it with its length in bytes.
+pub(super) fn tagged(text: &str) -> Option<(Include<'_>, usize)> {
+    let Tag { length, file, options } = Tag::at(text)?;
+    Some((Include { file, part: options, is_block: false, syntax: PartSyntax::Options }, length))
+}
+
+/// Parses a line that is one shortcode as an include, in case its template reads a file. The line itself stands for the
+/// file's name.
+pub(super) fn by_shortcode(line: &str) -> Option<Include<'_>> {
+    Shortcode::at(line).filter(|shortcode| shortcode.written == line)?;
+    Some(Include { file: line, part: "", is_block: false, syntax: PartSyntax::Plain })
+}
+
+/// Returns the lines of `text` that are one shortcode, each with the Markdown file that `file_of` finds for it. `file_of`
+/// receives the shortcode's name and a function that looks up its arguments.
+pub(crate) fn shortcode_includes<'a>(
+    text: &'a str,
+    file_of: impl Fn(&str, &dyn Fn(&str) -> Option<&'a str>) -> Option<&'a str>,
+) -> impl Iterator<Item = (&'a str, Include<'a>)> {
+    lines_with(text, "{{").map(str::trim).filter_map(move |line| {
+        let (include, shortcode) = (by_shortcode(line)?, Shortcode::at(line)?);
+        let file = file_of(shortcode.name, &|key| shortcode.argument(&[key]))?.trim_start_matches('/');
+        SourcePath::new(file).is_markdown().then_some((line, Include { file, ..include }))
+    })
 }
 
 /// Parses an entry in a list of included files.
@@ -102,7 +139,7 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
             file,
             part: "",
             is_block: !SourcePath::new(file).is_markdown(),
-            has_slices: false,
+            syntax: PartSyntax::Plain,
         });
     }
     // The codeinclude plugin's syntax: `[Title](x.java) inside_block:name`.
@@ -112,7 +149,12 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
             .iter()
             .any(|start| part.strip_prefix(start).is_some_and(|name| name.starts_with(char::is_alphanumeric)))
     {
-        return Some(Include { file, part: part.split(' ').next()?, is_block: true, has_slices: false });
+        return Some(Include {
+            file,
+            part: part.split(' ').next()?,
+            is_block: true,
+            syntax: PartSyntax::Plain,
+        });
     }
     if let Some(inside) = directive(line) {
         return preprocessed(inside.strip_suffix("}}").filter(|inside| !inside.contains("}}"))?);
@@ -127,32 +169,21 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
     } else if let Some(file) = inside("<!--", "-->") {
         let file = file.strip_prefix("@include:")?.trim().trim_start_matches("@/");
         if let Some((file, lines)) = file.strip_suffix('}').and_then(|file| file.split_once('{')) {
-            return Some(Include { file, part: lines, is_block: false, has_slices: false });
+            return Some(Include { file, part: lines, is_block: false, syntax: PartSyntax::Plain });
         }
         (file, false)
-    } else if let Some(file) = inside("{%", "%}") {
-        // Reject directives with options, which would include only part of the file.
-        (
-            file.strip_prefix("include-markdown ")
-                .or_else(|| file.strip_prefix("include "))?
-                .trim()
-                .strip_prefix(['"', '\''])?
-                .strip_suffix(['"', '\''])
-                .filter(|file| !file.contains('='))?,
-            false,
-        )
     } else if let Some(file) = inside("{*", "*}") {
         let part = file.find(" ln[").and_then(|at| file[at + 1..].split(']').next()).unwrap_or_default();
         return Some(Include {
             file: file.split(' ').next().filter(|file| !file.is_empty())?,
             part,
             is_block: true,
-            has_slices: false,
+            syntax: PartSyntax::Plain,
         });
     } else {
         let file = inside("{!", "!}")?.trim_start_matches('>').trim();
         if let Some((file, part)) = file.strip_suffix(']').and_then(|file| file.split_once('[')) {
-            return Some(Include { file, part, is_block: false, has_slices: false });
+            return Some(Include { file, part, is_block: false, syntax: PartSyntax::Plain });
         }
         (file, false)
     };
@@ -186,7 +217,7 @@ pub(crate) fn inline_directives(text: &str) -> impl Iterator<Item = (Range<usize
 }
 
 fn snippet(written: &str) -> Option<Include<'_>> {
-    Some(Include { has_slices: true, ..named(written, false)? })
+    Some(Include { syntax: PartSyntax::Slices, ..named(written, false)? })
 }
 
 /// Parses a file name, optionally followed by the name of a part.
@@ -196,7 +227,7 @@ fn named(written: &str, is_block: bool) -> Option<Include<'_>> {
         file,
         part,
         is_block,
-        has_slices: false,
+        syntax: PartSyntax::Plain,
     })
 }
 
@@ -224,14 +255,20 @@ pub(super) fn imported(written: &str) -> Option<Include<'_>> {
         file: file.trim_start_matches("@site").trim_start_matches('/'),
         part: "",
         is_block: raw.is_some(),
-        has_slices: false,
+        syntax: PartSyntax::Plain,
     })
 }
 
 impl Include<'_> {
     /// Returns the text that replaces the include directive, given the contents of the included file. Returns `None` if
     /// the requested part doesn't exist.
-    pub(super) fn text(&self, file: &str) -> Option<String> {
+    ///
+    /// `defaults` are the options for a tag that doesn't set them.
+    pub(super) fn text(&self, file: &str, defaults: &str) -> Option<String> {
+        if self.syntax == PartSyntax::Options {
+            let selected = include_tag::select(file, self.part, defaults)?;
+            return Include { part: "", syntax: PartSyntax::Plain, ..*self }.text(&selected, "");
+        }
         let lines: Vec<&str> = file.lines().collect();
         let chosen = self.slices(&lines, file.ends_with('\n')).or_else(|| self.stretches(&lines));
         let chosen = chosen.or_else(|| Some(self.chosen(&lines)?.to_vec()))?;
@@ -261,7 +298,7 @@ impl Include<'_> {
     ///
     /// Negative numbers count from the end. A trailing line break counts as starting an extra, empty line.
     fn slices<'t>(&self, lines: &[&'t str], ends_with_break: bool) -> Option<Vec<&'t str>> {
-        if !self.has_slices || self.part.split(',').count() > MAX_RANGES {
+        if self.syntax != PartSyntax::Slices || self.part.split(',').count() > MAX_RANGES {
             return None;
         }
         let total = lines.len() + usize::from(ends_with_break);
@@ -357,7 +394,7 @@ mod tests {
 
     #[test]
     fn a_part_is_selected_by_name_or_line_and_dedented() {
-        let text = |line: &str| include(line).unwrap().text(FILE).unwrap();
+        let text = |line: &str| include(line).unwrap().text(FILE, "").unwrap();
         assert_eq!(text("{{#include a/x.rs:main}}"), "fn main() {\n    run();\n}\n");
         assert_eq!(text("--8<-- \"a/x.rs:4:4\""), "run();\n");
         assert_eq!(text("  {{#rustdoc_include a/x.rs:4}}"), "run();\n");
@@ -372,7 +409,7 @@ mod tests {
 
     #[test]
     fn a_missing_part_does_not_include_the_whole_file() {
-        let part = |name: &str| include(&format!("--8<-- 'x.rs:{name}'")).unwrap().text(FILE);
+        let part = |name: &str| include(&format!("--8<-- 'x.rs:{name}'")).unwrap().text(FILE, "");
         assert_eq!((part("mai"), part("main-loop")), (None, None));
     }
 

@@ -31,6 +31,7 @@ use std::sync::{Arc, OnceLock};
 use pulldown_cmark::{Alignment, Event, Tag, TagEnd};
 use serde::{Deserialize, Serialize};
 
+pub(crate) use abbreviations::{ABBREVIATIONS, definition as abbreviation_definition};
 pub use body::words;
 pub(crate) use concealment::{Changes, Components, Concealment, TemplateLanguage, UNKNOWN};
 pub use demo_fence::DemoFence;
@@ -46,7 +47,9 @@ pub(crate) use hidden::{BodyVisibility, HIDING_SHORTCODES, has_noindex_tag, shor
 pub(crate) use hidden_lines::hidden_line_entries;
 pub(crate) use html::{PlainText, Request, is_safe_url, requests_in, rewrite_attributes};
 pub use include::Included;
+pub(crate) use include::shortcode_includes;
 pub(crate) use include::{DEFINITIONS, MACROS, folder_of, includes, inline_directives};
+pub(crate) use include_tag::TAG_DEFAULTS;
 pub(crate) use marks::MARKS;
 pub(crate) use original_ids::{IdStyle, dashed_slug};
 pub(crate) use question_ids::{QUESTION, QuestionId};
@@ -58,10 +61,10 @@ pub(crate) use widget_fence::{WIDGET, WidgetFence};
 
 use self::anchors::{original_ids, question_ids, slug};
 use self::fences::{demo_fence, exercise_fence, fence, hidden_lines, marked_lines, widget_fence};
-use self::foreign::{admonitions, shortcode, values};
+use self::foreign::{admonitions, include_tag, shortcode, values};
 use self::header::{duration, hero, metadata};
 use self::html::{embeds, raw_html};
-use self::inline::{attributes, emphasis, image_layout, literal_chars, marks};
+use self::inline::{abbreviations, attributes, emphasis, image_layout, literal_chars, marks};
 use self::packed::Packed;
 use self::tex::{equations, macros, math};
 use crate::base::catalog::Catalog;
@@ -439,13 +442,19 @@ pub(crate) fn parse_for_site(
     catalog: &Catalog,
 ) -> Document {
     let (front_matter, markdown_start, mut problems) = front_matter::split(path, text);
+    if options.dialect.syntax().lenient_front_matter {
+        front_matter::tolerate(&text[..markdown_start], &mut problems);
+    }
     let is_mdx = path.name().ends_with(".mdx") || prepare::imports(&text[markdown_start..]);
     // Hugo themes use the same front matter keys as a hero section, but with different meanings.
     let is_for_theme = options.dialect.syntax().theme_front_matter;
     let opening = if is_for_theme { String::new() } else { hero::markdown(&front_matter.extra) };
     // An empty index page lists its folder's pages, because a Hugo section page often has only a title.
     let is_empty = || opening.is_empty() && text[markdown_start..].trim().is_empty();
-    let lists_pages = path.is_index() && (is_empty() || text.lines().any(foreign::requests_page_list));
+    let lists_pages = match path.is_index() {
+        true => is_empty() || text.lines().any(foreign::requests_page_list),
+        false => asks_for_cards(text),
+    };
     let mut page = prepare::Prepared::of(text, is_mdx, lists_pages, options.dialect);
     page.front_matter = Some(&front_matter);
     let prepared = prepare::prepare(page, markdown_start, included, &opening);
@@ -517,6 +526,15 @@ pub(crate) fn parse_for_site(
         start: markdown_start,
         key: key(path, text, options, included, catalog),
     }
+}
+
+/// Whether a page has a `<DocCardList />` outside code.
+fn asks_for_cards(text: &str) -> bool {
+    let code = std::cell::LazyCell::new(|| prepare::code_ranges(text, 0));
+    memchr::memmem::find_iter(text.as_bytes(), "\n<DocCardList").take(DEPTH_MAX).any(|at| {
+        text[at + 1..].lines().next().is_some_and(foreign::requests_page_list)
+            && !code.iter().any(|code| code.contains(&(at + 1)))
+    })
 }
 
 /// Points the span of each link generated from a home page's front matter at the link's URL in that front matter.

@@ -27,4 +27,10 @@ pub struct Syntax {
     pub(crate) theme_front_matter: bool,
     /// `{{#name}}` is a directive for a preprocessor.
     pub(crate) preprocessor_directives: bool,
+    /// Invalid front matter doesn't stop the build.
+    pub(crate) lenient_front_matter: bool,
+    /// Liquid's tags for links and code, and kramdown's attributes for callouts and the table of contents.
+    pub(crate) liquid: bool,
+    /// Card components and shortcodes are displayed as cards rather than as plain text.
+    pub(crate) cards: bool,
 }

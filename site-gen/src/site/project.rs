@@ -125,6 +125,7 @@ impl Layout {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Metadata {
     pub(crate) title: Option<String>,
+    pub(crate) description: Option<String>,
     /// The name of the project's package or folder, used as a fallback for the site's title.
     pub(crate) project_name: Option<String>,
     /// The tag of the default language.
@@ -147,7 +148,7 @@ pub(crate) struct CodeRules {
 pub(crate) struct IncludeRules {
     /// Additional folders to search for included files.
     pub(crate) folders: Vec<String>,
-    /// Files whose link definitions apply to every page.
+    /// Files whose link definitions and abbreviations apply to every page.
     pub(crate) definitions: Vec<String>,
     /// The file with the TeX macros of all formulas. It need not exist.
     pub(crate) tex_macros: Option<PathBuf>,
@@ -157,10 +158,22 @@ pub(crate) struct IncludeRules {
     pub(crate) variables: Vec<Variables>,
     /// A map from the name of each custom shortcode that has constant output to that output.
     pub(crate) shortcodes: BTreeMap<String, String>,
+    /// For each custom shortcode that only includes a Markdown file, how it names that file.
+    pub(crate) shortcode_files: BTreeMap<String, ShortcodeFile>,
+    /// The options that apply to an `include-markdown` tag that doesn't set them, written as in such a tag.
+    pub(crate) tag_defaults: String,
     /// For each of the project's own shortcodes, the condition under which it shows the text between its tags.
     pub(crate) shortcode_bodies: BTreeMap<String, BodyVisibility>,
     /// The template language and components with which pages can hide text, if there are any.
     pub(crate) concealment: Option<Concealment>,
+}
+
+/// The Markdown file that a shortcode includes. Its path is relative to the project or to the content folder.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum ShortcodeFile {
+    Path(String),
+    /// The path is the argument with this key, which is empty for the first positional argument.
+    Argument(String),
 }
 
 /// A set of nested variables, which pages refer to by `prefix` followed by a dotted path into `values`.
@@ -238,6 +251,12 @@ pub(crate) struct NavigationRules {
     /// Whether navigation groups are named after their folders. If so, an index page's label names its entry inside the
     /// group rather than the group itself.
     pub(crate) groups_named_by_folder: bool,
+    /// Whether a folder takes the lowest `order` of the pages below it, rather than that of its index.
+    pub(crate) orders_folders_by_pages: bool,
+    /// Whether the number in a name such as `01-intro` is the position of a page or folder, and no part of its label.
+    pub(crate) strips_number_prefixes: bool,
+    /// Whether pages name their parent in the navigation with the front matter key `parent`.
+    pub(crate) nests_by_parent: bool,
 }
 
 /// The generator's rules for resolving links that are not plain file paths.

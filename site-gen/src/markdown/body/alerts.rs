@@ -86,6 +86,16 @@ impl Walker<'_> {
                 self.piece(Piece::TabTitleEnd);
                 vec![Piece::TabEnd, Piece::TabsEnd]
             }
+            ContainerKind::Cards | ContainerKind::Card => {
+                let class = if *kind == ContainerKind::Cards { "cards" } else { "card" };
+                self.piece(Piece::Html(format!("<div class=\"{class}\">")));
+                if !title.is_empty() {
+                    self.piece(Piece::Html("<p class=\"card-title\">".to_owned()));
+                    self.inline_fragment(title, title_at);
+                    self.piece(Piece::Html("</p>\n".to_owned()));
+                }
+                vec![Piece::Html("</div>\n".to_owned())]
+            }
             ContainerKind::CodeTabs | ContainerKind::Group => Vec::new(),
         }
     }

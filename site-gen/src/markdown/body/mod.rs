@@ -24,6 +24,7 @@ use self::events::{contents, events};
 use self::headings::title_events;
 use self::tables::table_label;
 pub use self::word_count::words;
+use super::abbreviations::{ABBREVIATIONS, Abbreviations};
 use super::equations::Labels;
 use super::foreign::GAP;
 use super::mapped_text::MappedText;
@@ -153,14 +154,15 @@ pub(super) struct Walker<'a> {
     links: usize,
     /// The labels of the footnotes seen so far, in lowercase.
     notes: HashSet<String>,
-    /// The offsets of `{% raw %}` and `{% endraw %}`, computed on first use.
-    raw_edges: OnceCell<Vec<usize>>,
+    prepared: &'a Prepared<'a>,
+    abbreviations: Abbreviations<'a>,
     /// The link definitions, by lowercase label, computed on first use.
     defined: OnceCell<HashMap<String, &'a str>>,
 }
 
 impl<'a> Walker<'a> {
     fn new(prepared: &'a Prepared<'a>, options: ParseOptions) -> Self {
+        let shared = prepared.values.and_then(|values| values.get(ABBREVIATIONS)).into_iter();
         Self {
             source: prepared.source,
             boxes: &prepared.boxes,
@@ -180,7 +182,10 @@ impl<'a> Walker<'a> {
             end_tags: OnceCell::new(),
             links: 0,
             notes: HashSet::default(),
-            raw_edges: OnceCell::new(),
+            prepared,
+            abbreviations: Abbreviations::new(
+                prepared.abbreviations.lines().chain(shared.flat_map(|it| it.lines())),
+            ),
             defined: OnceCell::new(),
         }
     }

@@ -68,12 +68,30 @@ impl Walker<'_> {
     fn text_with_urls(&mut self, text: &str, span: &Range<usize>) {
         let mut at = 0;
         for (range, url) in attributes::bare_urls(text) {
-            self.plain(&text[at..range.start]);
+            self.with_abbreviations(&text[at..range.start]);
             let link = self.link(&url, "", false, span);
             self.piece(Piece::LinkStart(link));
             // Typographic replacements must not change the dashes in a URL.
             self.piece(Piece::Address(text[range.clone()].to_owned()));
             self.piece(Piece::LinkEnd);
+            at = range.end;
+        }
+        self.with_abbreviations(&text[at..]);
+    }
+
+    /// Adds text, marking the page's abbreviations in it.
+    fn with_abbreviations(&mut self, text: &str) {
+        let mut at = 0;
+        for (range, meaning) in self.abbreviations.find(text) {
+            let title = meaning
+                .replace('&', "&amp;")
+                .replace('"', "&quot;")
+                .replace('<', "&lt;")
+                .replace('>', "&gt;");
+            self.plain(&text[at..range.start]);
+            self.piece(Piece::Html(format!("<abbr title=\"{title}\">")));
+            self.plain(&text[range.clone()]);
+            self.piece(Piece::Html("</abbr>".to_owned()));
             at = range.end;
         }
         self.plain(&text[at..]);
@@ -114,10 +132,6 @@ impl Walker<'_> {
 
     /// Whether an offset is between `{% raw %}` and `{% endraw %}`, where braces are literal.
     pub(super) fn is_raw(&self, at: usize) -> bool {
-        let edges = self.raw_edges.get_or_init(|| {
-            let starts = self.source.match_indices("{%").map(|(start, _)| start);
-            starts.filter(|start| foreign::raw_tag_length(&self.source[*start..]).is_some()).collect()
-        });
-        edges.partition_point(|edge| *edge <= at) % 2 == 1
+        self.source.get(at..).is_some_and(|rest| self.prepared.is_raw(rest))
     }
 }

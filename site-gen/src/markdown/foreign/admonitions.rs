@@ -26,6 +26,9 @@ pub(in crate::markdown) enum ContainerKind {
     SelectedTab,
     /// A container in which every code block is a tab.
     CodeTabs,
+    /// A grid of cards.
+    Cards,
+    Card,
     /// An invisible container whose content is rendered normally.
     Group,
 }
@@ -41,6 +44,8 @@ pub(in crate::markdown) enum End {
     Named(String),
     /// The container ends at the next tab or at the end of the tab group.
     NextTab,
+    /// The container ends at the next blank line.
+    BlankLine,
 }
 
 /// A line that opens a container.
@@ -69,7 +74,7 @@ pub(in crate::markdown) fn opening(line: &str) -> Option<Opening<'_>> {
 /// Whether a line is the closing delimiter that `end` describes.
 pub(in crate::markdown) fn closes(line: &str, end: &End) -> bool {
     match end {
-        End::Indented | End::NextTab => false,
+        End::Indented | End::NextTab | End::BlankLine => false,
         End::Line(fence) => {
             line.starts_with(fence) && line.trim_end().bytes().all(|byte| byte == fence.as_bytes()[0])
         }

@@ -2,6 +2,8 @@
 
 pub(super) mod admonitions;
 mod components;
+pub(super) mod include_tag;
+mod liquid;
 mod program;
 pub(super) mod shortcode;
 pub(super) mod values;
@@ -109,14 +111,14 @@ impl Found<'_> {
                 "paste the included content into the page",
             );
         }
-        // An include with options is not supported, and may span several lines.
+        // An include with an unknown option is not supported, and may span several lines.
         if content.starts_with("{%")
             && let Some((call, _)) =
                 self.text[..self.text.floor_char_boundary(MAX_TAG_BYTES)].split_once("%}")
             && call.split_whitespace().nth(1) == Some("include-markdown")
             && call.len() + "%}".len() >= line.trim_end().len()
         {
-            let hint = "remove the options, or paste the included content into the page";
+            let hint = "name one local file and remove options such as `exclude`, or paste the content into the page";
             return self.unsupported(0..call.len() + "%}".len(), "include-markdown", hint);
         }
         // A directive for an mdBook preprocessor may span several lines.

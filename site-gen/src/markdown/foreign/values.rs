@@ -65,9 +65,21 @@ impl Prepared<'_> {
 
     /// Resolves the reference at the start of `text`, if the page or its project defines the value.
     pub(in crate::markdown) fn substitution_at(&self, text: &str) -> Option<Substitution> {
+        let is_liquid = self.dialect.syntax().liquid;
+        let is_off =
+            || self.front_matter.is_some_and(|it| it.extra.get("render_with_liquid") == Some(&false.into()));
+        if is_liquid && (is_off() || self.is_raw(text)) {
+            return None;
+        }
+        if let Some((length, text)) = is_liquid.then(|| super::liquid::url(text)).flatten() {
+            return Some(Substitution { length, text, is_markup: false });
+        }
         let (wanted, length) = Wanted::at(text)?;
         let is_read = self.dialect.has_macros || text[2..].starts_with(['<', '%']);
         let own = match wanted {
+            Wanted::Value(name) if is_liquid && let Some(key) = name.strip_prefix("page.") => {
+                self.front_matter.and_then(|front_matter| front_matter.shown(key))
+            }
             Wanted::Value(name) => self.front_matter.and_then(|front_matter| front_matter.shown(name)),
             Wanted::Shortcode(_) => None,
         };

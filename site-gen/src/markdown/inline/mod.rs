@@ -1,5 +1,6 @@
 //! Extensions of the syntax within a paragraph.
 
+pub(super) mod abbreviations;
 pub(super) mod attributes;
 pub(super) mod emphasis;
 pub(super) mod image_layout;

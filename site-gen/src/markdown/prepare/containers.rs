@@ -52,6 +52,7 @@ impl<'a> Scanner<'a> {
     pub(super) fn open_container(&mut self, end: usize, prefix: &str, content: &str) -> bool {
         let Some(Opening { kind, title, end: ends }) = admonitions::opening(content)
             .or_else(|| self.next_tab(prefix, content))
+            .or_else(|| self.callout(content))
             .or_else(|| self.unknown_container(content))
         else {
             return false;
@@ -68,7 +69,8 @@ impl<'a> Scanner<'a> {
         let place = self.at + prefix.len()..self.at + prefix.len() + content.len();
         let (kind, end) =
             if ends == End::Line("///") { self.with_options(kind, end, prefix) } else { (kind, end) };
-        let has_visible_end = !matches!(kind, ContainerKind::Group | ContainerKind::CodeTabs);
+        let has_visible_end =
+            !matches!(kind, ContainerKind::Group | ContainerKind::CodeTabs) && ends != End::BlankLine;
         let title_at = place.start + content.rfind(title).unwrap_or(0);
         let is_untitled = matches!(kind, ContainerKind::Fold(..)) && title.is_empty();
         let (title, title_at, end) =
@@ -101,6 +103,27 @@ impl<'a> Scanner<'a> {
             pane: shortcode.map_or(Pane::Silent, |shortcode| shortcode.pane()),
         });
         true
+    }
+
+    /// Records a container without tabs whose start marker has been inserted. `place` is the range of its opening tag.
+    pub(super) fn push_container(&mut self, end: End, prefix: &str, place: Range<usize>) {
+        self.containers.open.push(Open {
+            end,
+            column: column(prefix).max(prefix.len()) + self.indentation(),
+            indent: prefix.len(),
+            has_visible_end: false,
+            place,
+            holds_tabs: false,
+            tabs: TabGroup::default(),
+            pane: Pane::Silent,
+        });
+    }
+
+    /// Closes the innermost container if a blank line ends it.
+    pub(super) fn close_at_blank_line(&mut self) {
+        if let Some(open) = self.containers.open.pop_if(|open| open.end == End::BlankLine) {
+            self.insert_end(&" ".repeat(open.indent));
+        }
     }
 
     /// Applies the enclosing group's settings to a tab: whether the tab is selected, and its label.
@@ -280,7 +303,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// Replaces the current line with a marker.
-    fn mark(&mut self, end: usize, prefix: &str, meaning: Marker) {
+    pub(super) fn mark(&mut self, end: usize, prefix: &str, meaning: Marker) {
         self.copy(self.at + prefix.len());
         let number = self.prepared.boxes.len();
         let words = self.prepared.source[self.at..end].trim_end().to_owned();
@@ -290,7 +313,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// Inserts an end marker that has no line of its own in the source.
-    fn insert_end(&mut self, prefix: &str) {
+    pub(super) fn insert_end(&mut self, prefix: &str) {
         let number = self.prepared.boxes.len();
         self.prepared.boxes.push((Marker::End, String::new()));
         self.insert(&format!("{}{MARK}{number}-->\n", continued(prefix)));
@@ -320,7 +343,7 @@ impl<'a> Scanner<'a> {
         while let Some(open) = self.containers.open.pop() {
             let prefix = " ".repeat(open.column.saturating_sub(self.indentation()));
             self.insert_end(&prefix);
-            if !matches!(open.end, End::Indented | End::NextTab) {
+            if !matches!(open.end, End::Indented | End::NextTab | End::BlankLine) {
                 let written = &self.prepared.source[open.place.clone()];
                 let problem = Problem::warning(
                     "unbalanced-tag",
@@ -331,7 +354,7 @@ impl<'a> Scanner<'a> {
                     End::Named(name) if written.starts_with('<') => format!("</{name}>"),
                     End::Named(name) => format!("{{{{< /{name} >}}}}"),
                     End::Line(fence) => (*fence).to_owned(),
-                    End::Indented | End::NextTab => String::new(),
+                    End::Indented | End::NextTab | End::BlankLine => String::new(),
                 };
                 // Every generator closes an unclosed container at the end of the page or list item. That is harmless
                 // unless the container absorbs a section.

@@ -8,10 +8,11 @@ use super::lines::continued;
 use super::scanner::{Scanner, State};
 use super::{Marker, Prepared};
 use crate::markdown::include::{
-    DEFINITIONS, Include, Included, LIST_DELIMITERS, folder_of, import, include, includes, listed,
+    DEFINITIONS, Include, Included, LIST_DELIMITERS, by_shortcode, folder_of, import, include, includes,
+    listed, tagged,
 };
 use crate::markdown::shortcode::Shortcode;
-use crate::markdown::{Problem, attributes};
+use crate::markdown::{Problem, TAG_DEFAULTS, attributes};
 
 /// The maximum number of bytes that includes may add to a page.
 const MAX_INSERTED_BYTES: usize = 1 << 20;
@@ -149,7 +150,11 @@ impl<'a> Scanner<'a> {
             self.at = end;
             return true;
         }
-        let asked = include(content)
+        let (tag, end) =
+            self.include_tag(self.at + prefix.len()).map_or((None, end), |(tag, end)| (Some(tag), end));
+        let asked = tag
+            .or_else(|| by_shortcode(content).filter(|asked| self.file(asked.file).is_some()))
+            .or_else(|| include(content))
             .or_else(|| self.includes.is_in_file_list.then_some(content).and_then(listed))
             .filter(|asked| import(content).is_none() && (self.state == State::Markdown || !asked.is_block))
             .filter(|asked| self.is_certain_include(content) || self.file(asked.file).is_some());
@@ -170,6 +175,15 @@ impl<'a> Scanner<'a> {
         }
         self.at = end;
         true
+    }
+
+    /// Parses the `{% include … %}` tag at offset `start`, if nothing follows it on its last line. Also returns the end of
+    /// that line.
+    fn include_tag(&self, start: usize) -> Option<(Include<'a>, usize)> {
+        let (include, length) = tagged(&self.prepared.source[start..])?;
+        let behind = self.prepared.source[start + length..].split_inclusive('\n').next().unwrap_or_default();
+        let is_example = self.prepared.is_raw(&self.prepared.source[start..]);
+        (behind.trim().is_empty() && !is_example).then_some((include, start + length + behind.len()))
     }
 
     /// Returns the text that replaces the include directive at `place`. If the include fails, reports the reason and
@@ -206,7 +220,8 @@ impl<'a> Scanner<'a> {
         }
         let budget = &mut self.includes.budget;
         budget.read += file.len().max(LINE_COST * memchr::memchr_iter(b'\n', file.as_bytes()).count());
-        let mut text = include.text(file).ok_or(Refusal::NoPart)?;
+        let defaults = self.includes.files.get(TAG_DEFAULTS).map_or("", String::as_str);
+        let mut text = include.text(file, defaults).ok_or(Refusal::NoPart)?;
         budget.inserted += text.len() + prefix.len() * text.lines().count();
         if budget.is_exceeded() {
             return Err(Refusal::OverLimit);
@@ -228,6 +243,7 @@ impl<'a> Scanner<'a> {
         match content {
             _ if content.starts_with("<!--") => is_text,
             _ if content.starts_with("{% include ") => is_text && self.prepared.dialect.has_macros,
+            _ if content.starts_with("{%") => is_text,
             _ => !content.starts_with('[') && Shortcode::at(content).is_none(),
         }
     }
@@ -272,6 +288,7 @@ impl<'a> Scanner<'a> {
         let prepared = inner.finish();
         (self.prepared.boxes, self.prepared.substituted_bytes) = (prepared.boxes, prepared.substituted_bytes);
         self.prepared.is_incomplete |= prepared.is_incomplete;
+        self.prepared.abbreviations += &prepared.abbreviations;
         let mut seen = HashSet::default();
         let omitted = prepared.problems.into_iter().filter(|problem| problem.rule == "unsupported");
         self.prepared.problems.extend(omitted.filter(|problem| seen.insert(problem.message.clone())).map(

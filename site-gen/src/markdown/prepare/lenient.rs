@@ -2,7 +2,7 @@
 
 use super::lines::{continued, is_definition};
 use super::scanner::Scanner;
-use crate::markdown::Problem;
+use crate::markdown::{Problem, abbreviations};
 
 impl Scanner<'_> {
     /// Converts a line that relies on another generator's lenient parsing to CommonMark. Returns `false` if the rest of
@@ -30,11 +30,12 @@ impl Scanner<'_> {
             return false;
         }
         if content.starts_with("*[") && content.contains("]:") {
-            let message = "abbreviation definitions are not supported and are omitted".to_owned();
-            let problem = Problem::warning("unsupported", self.at + prefix.len()..end, message);
-            self.prepared
-                .problems
-                .push(problem.hint("spell out the abbreviation where it is first used").note());
+            if abbreviations::definition(content).is_none() {
+                let message = "this abbreviation is omitted because it is empty or too long".to_owned();
+                let problem = Problem::warning("unsupported", self.at + prefix.len()..end, message);
+                self.prepared.problems.push(problem.hint("shorten its definition").note());
+            }
+            self.prepared.abbreviations.extend([content, "\n"]);
             self.at = end;
             return true;
         }

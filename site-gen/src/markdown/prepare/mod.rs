@@ -4,6 +4,7 @@
 //! become marker comments that `raw_html` turns back into structure, and their content loses its indentation. Fenced code
 //! and comments are left alone. Every offset in the result maps back to the source.
 
+mod cards;
 mod code_fences;
 mod containers;
 mod details;
@@ -13,6 +14,7 @@ mod inline_includes;
 mod layout;
 mod lenient;
 mod lines;
+mod liquid;
 mod mdx;
 mod scanner;
 mod shortcodes;
@@ -71,6 +73,10 @@ pub(super) struct Prepared<'a> {
     pub(super) last_ends: RefCell<BTreeMap<String, Option<usize>>>,
     /// The parts of the source that may hold hidden text, each with the text that is shown in its place.
     pub(super) hidden: Vec<(Range<usize>, String)>,
+    /// The offsets of `{% raw %}` and `{% endraw %}`, computed on first use.
+    pub(super) raw_edges: OnceCell<Vec<usize>>,
+    /// The lines that define abbreviations.
+    pub(super) abbreviations: String,
     /// The site's math macros.
     pub(super) macros: &'a str,
     /// The files that MDX imports, keyed by their imported names.
@@ -147,6 +153,21 @@ impl<'a> Prepared<'a> {
                 .collect()
         });
         ended.contains(name)
+    }
+
+    /// Whether `part`, a slice of the source, starts between `{% raw %}` and `{% endraw %}`, where braces are literal. Any
+    /// other text counts as raw if the page has such a block.
+    pub(super) fn is_raw(&self, part: &str) -> bool {
+        let edges = self.raw_edges.get_or_init(|| {
+            let starts = self.source.match_indices("{%").map(|(start, _)| start);
+            starts.filter(|start| super::foreign::raw_tag_length(&self.source[*start..]).is_some()).collect()
+        });
+        let at = part
+            .as_ptr()
+            .addr()
+            .checked_sub(self.source.as_ptr().addr())
+            .filter(|at| *at <= self.source.len());
+        at.map_or(!edges.is_empty(), |at| edges.partition_point(|edge| *edge <= at) % 2 == 1)
     }
 
     /// Whether the source has an end tag with this lowercase name.

@@ -131,6 +131,9 @@ impl<'a> Scanner<'a> {
     fn line(&mut self, end: usize) {
         let line = &self.prepared.source[self.at..end];
         if line.trim().is_empty() {
+            if self.state == State::Markdown {
+                self.close_at_blank_line();
+            }
             self.copy(end);
             (self.layout.last_was_blank, self.details.needs_blank_line, self.layout.is_in_html) =
                 (true, false, false);
@@ -213,6 +216,8 @@ impl<'a> Scanner<'a> {
             && (self.api_reference(end, prefix, content)
                 || self.lenient_line(end, prefix, content)
                 || self.code_shortcode(end, prefix, content)
+                || self.liquid_block(end, prefix, content)
+                || self.open_card(end, prefix)
                 || self.open_container(end, prefix, content)
                 || self.close_container(end, prefix, content))
         {

@@ -90,7 +90,7 @@ impl Scanner<'_> {
     }
 
     /// Inserts a fence, removing `margin` columns from each line of `code`.
-    fn insert_code(&mut self, prefix: &str, label: &str, code: &str, margin: usize) {
+    pub(super) fn insert_code(&mut self, prefix: &str, label: &str, code: &str, margin: usize) {
         let (mut filled, mut at) = (String::new(), 0);
         for (start, value) in self.prepared.substitutions_in(code) {
             filled.extend([&code[at..start], &value.text]);

@@ -12,13 +12,14 @@ use crate::base::images::{self, has_image_extension, outside_url, shared_files, 
 use crate::base::path::{SourcePath, is_hidden, linked_path};
 use crate::base::rules::RuleId;
 use crate::base::{guard, parallel, text};
+use crate::markdown::{ABBREVIATIONS, TAG_DEFAULTS, abbreviation_definition, shortcode_includes};
 use crate::markdown::{
     ALLOWED_HOSTS, Concealment, DEFINITIONS, HIDING_SHORTCODES, Included, MACROS, ParseOptions, Wanted,
     folder_of, hidden_line_entries, includes, inline_directives, link_definition, parse,
 };
 use crate::site::cascade::{Cascades, is_section};
 use crate::site::config::Config;
-use crate::site::project::{Layout, Mount, Project, mounted};
+use crate::site::project::{Layout, Mount, Project, ShortcodeFile, mounted};
 use crate::{Diagnostic, Severity};
 
 /// The maximum size of a file that a page can include, in bytes.
@@ -72,7 +73,10 @@ impl SourceTree {
         let Some(sandbox) = Sandbox::new(content, root, project) else { return Vec::new() };
         let macros =
             project.includes.tex_macros.as_ref().and_then(|file| sandbox.text(file)).map(|(_, text)| text);
-        let definitions = sandbox.link_definitions();
+        let appended = sandbox.appended_lines();
+        let definitions =
+            appended.iter().filter_map(|line| Some((link_definition(line)?.0, line.clone()))).collect();
+        let defaults = Some(&project.includes.tag_defaults).filter(|options| !options.is_empty());
         let declared = if project.pages.cascade.is_some() { self.declared_cascades() } else { Vec::new() };
         let cascades = Cascades::new(declared.iter().map(|(path, cascade)| (path, cascade)), config);
         let allowed = Some(config.allow.encode()).filter(|hosts| !hosts.is_empty());
@@ -82,8 +86,13 @@ impl SourceTree {
             let (mut included, brought) = sandbox.included(path, searched);
             let shown = sandbox.all_shown(path, searched, &included, &self.files);
             included.extend(sandbox.values(text, &included, |name| cascades.parameter(path, name)));
-            included
-                .extend(used_definitions(text, &definitions).map(|lines| (DEFINITIONS.to_owned(), lines)));
+            let texts = Vec::from_iter(std::iter::once(&**text).chain(included.values().map(String::as_str)));
+            let shared = [
+                (DEFINITIONS, used_definitions(&texts, &definitions)),
+                (ABBREVIATIONS, used_abbreviations(&texts, &appended)),
+            ];
+            included.extend(shared.into_iter().filter_map(|(key, lines)| Some((key.to_owned(), lines?))));
+            included.extend(defaults.map(|options| (TAG_DEFAULTS.to_owned(), options.clone())));
             included.extend(
                 macros.iter().filter(|_| text.contains('\\')).map(|text| (MACROS.to_owned(), text.clone())),
             );
@@ -157,18 +166,27 @@ fn visible_text(
 /// [`Sandbox::shown`] could find a file in it under some configuration.
 pub(super) fn has_references(text: &str) -> bool {
     includes(text).next().is_some()
+        || shortcode_includes(text, |_, _| Some("any.md")).next().is_some()
         || inline_directives(text).next().is_some()
         || images::named_in(text).chain(images::downloads_in(text)).next().is_some()
 }
 
-/// Returns the shared link definitions whose labels appear in `text`, one per line, or `None` if the text uses none.
-fn used_definitions(text: &str, definitions: &BTreeMap<String, String>) -> Option<String> {
-    let labels = text.split('[').take_while(|_| !definitions.is_empty());
+/// Returns the shared link definitions whose labels appear in `texts`, one per line, or `None` if they use none.
+fn used_definitions(texts: &[&str], definitions: &BTreeMap<String, String>) -> Option<String> {
+    let labels = texts.iter().flat_map(|text| text.split('[')).take_while(|_| !definitions.is_empty());
     let used: BTreeSet<_> = labels
         .filter_map(|rest| definitions.get(&rest.split_once(']')?.0.to_lowercase()))
         .map(String::as_str)
         .collect();
     (!used.is_empty()).then(|| Vec::from_iter(used).join("\n"))
+}
+
+/// Returns the `lines` that define an abbreviation that appears in `texts`, or `None` if there are none.
+fn used_abbreviations(texts: &[&str], lines: &[String]) -> Option<String> {
+    let is_used = |term: &str| texts.iter().any(|text| text.contains(term));
+    let used =
+        lines.iter().filter(|line| abbreviation_definition(line).is_some_and(|(term, _)| is_used(term)));
+    Some(Vec::from_iter(used.map(String::as_str)).join("\n")).filter(|lines| !lines.is_empty())
 }
 
 /// The part of the file system that pages may read. All paths are canonical.
@@ -198,15 +216,41 @@ impl<'a> Sandbox<'a> {
         })
     }
 
-    /// Reads the link definitions that apply to every page, and returns a map from each label to its source line.
-    fn link_definitions(&self) -> BTreeMap<String, String> {
-        let read = |name: &String| {
-            include_candidates(name, &self.content, &self.content, &self.site)
-                .find_map(|file| self.text(&file))
-        };
-        let files: Vec<_> = self.project.includes.definitions.iter().filter_map(read).collect();
-        let lines = files.iter().flat_map(|(_, text)| text.lines());
-        lines.filter_map(|line| Some((link_definition(line)?.0, line.to_owned()))).collect()
+    /// Reads the lines of the files that are appended to every page. Only their link definitions and abbreviations are used,
+    /// so a file with any other text, or a missing one, gets a note.
+    fn appended_lines(&self) -> Vec<String> {
+        let mut all = Vec::new();
+        for name in &self.project.includes.definitions {
+            let named = self.project.includes.folders.iter().map(|folder| self.site.join(folder).join(name));
+            let mut places = include_candidates(name, &self.content, &self.content, &self.site).chain(named);
+            let found = places.find_map(|file| self.text(&file));
+            let (file, text) = found.unwrap_or_else(|| (self.site.join(name), String::new()));
+            let is_other = |line: &&str| {
+                let is_comment = line.trim().starts_with("<!--") && line.trim().ends_with("-->");
+                !line.trim().is_empty()
+                    && !is_comment
+                    && link_definition(line).is_none()
+                    && abbreviation_definition(line).is_none()
+            };
+            let (path, other) = (self.path_of(&file), text.lines().find(is_other));
+            let note = |message| Diagnostic::warning("ignored-setting", path.as_str(), message).note();
+            let problem = match other.and_then(|line| Some(text.find(line)?..text.find(line)? + line.len())) {
+                Some(span) => Some(
+                    note("only the link definitions and abbreviations of this file are added to every page")
+                        .at(&text, span),
+                ),
+                None => (!file.is_file())
+                    .then(|| note("this file is not added to every page because it cannot be found")),
+            };
+            let mut problems = self.unreadable.lock().unwrap_or_else(PoisonError::into_inner);
+            problems.extend(problem.map(|problem| (problem.file.clone(), problem)));
+            // A definition in a comment must stay hidden.
+            let visible = text.split("<!--").enumerate().filter_map(|(index, part)| {
+                if index == 0 { Some(part) } else { Some(part.split_once("-->")?.1) }
+            });
+            all.extend(visible.collect::<String>().lines().map(str::to_owned));
+        }
+        all
     }
 
     /// Returns the values of the variables and shortcodes that a page or its includes use. Each value is collapsed to
@@ -279,12 +323,24 @@ impl<'a> Sandbox<'a> {
         let mut brought = Vec::new();
         let has_directives = self.project.dialect.syntax().preprocessor_directives;
         let (mut included, mut bytes, mut nested) = (Included::new(), 0, 0);
-        let home = self.project.layout.on_disk(&self.content, page.folder());
+        let home = self.project.layout.on_disk(&self.content, page.as_str()).with_file_name("");
         let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text))]);
         while let Some((scope, beside, text)) = waiting.pop_front() {
             let inline = inline_directives(if has_directives { &text } else { "" });
-            for include in includes(&text).chain(inline.map(|(_, include)| include)) {
-                let name = format!("{scope}{}", include.file);
+            let written = includes(&text)
+                .chain(inline.map(|(_, include)| include))
+                .map(|include| (include.file, include));
+            let files = &self.project.includes.shortcode_files;
+            let read = shortcode_includes(if files.is_empty() { "" } else { &text }, |name, argument| {
+                match files.get(name)? {
+                    ShortcodeFile::Path(path) => Some(path),
+                    ShortcodeFile::Argument(key) => argument(key),
+                }
+            });
+            for (key, include) in written.chain(read) {
+                let name = format!("{scope}{key}");
+                // A template reads from the project's folder first.
+                let exact = (key != include.file).then(|| self.site.join(include.file));
                 nested += usize::from(!scope.is_empty());
                 if included.contains_key(&name) || bytes > ALL_INCLUDED_MAX || nested > NESTED_MAX {
                     continue;
@@ -295,7 +351,10 @@ impl<'a> Sandbox<'a> {
                 });
                 let places =
                     include_candidates(&include.file.replace("\\_", "_"), &beside, &self.content, &self.site);
-                let places = mounted(&self.project.layout.aliases, include.file).chain(places);
+                let places = exact
+                    .into_iter()
+                    .chain(mounted(&self.project.layout.aliases, include.file))
+                    .chain(places);
                 let mut files = places
                     .chain(named)
                     .chain([home.join(include.file), self.root.join(include.file)])

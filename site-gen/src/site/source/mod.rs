@@ -82,6 +82,10 @@ impl SourceTree {
         let (mut files, mut folders) = (Vec::new(), 0);
         while let Some(entry) = walk.next() {
             match entry {
+                // A broken link fails before it can be filtered. Editors use such links as hidden lock files.
+                Err(problem)
+                    if problem.depth() > 0
+                        && problem.path().and_then(Path::file_name).is_some_and(is_hidden) => {}
                 Err(problem) => tree.problems.push(unwalkable(&root, &problem)),
                 Ok(entry)
                     if entry.path_is_symlink()

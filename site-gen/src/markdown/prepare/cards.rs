@@ -1,0 +1,95 @@
+//! Converts the cards of Starlight and of Hugo's themes, and the grids that hold them, to containers.
+
+use super::Marker;
+use super::lines::continued;
+use super::scanner::Scanner;
+use crate::markdown::admonitions::{ContainerKind, End};
+use crate::markdown::html::{self, Token};
+use crate::markdown::shortcode::Shortcode;
+use crate::markdown::{DEPTH_MAX, Problem, foreign};
+
+const GRIDS: [&str; 5] = ["CardGrid", "cards", "cardpane", "hextra/feature-grid", SECTION];
+
+/// A shortcode that is a grid only if a card follows it directly.
+const SECTION: &str = "blocks/section";
+const CARDS: [&str; 5] = ["Card", "LinkCard", "card", "hextra/feature-card", "blocks/feature"];
+
+/// The arguments that hold a card's title, link, description and image.
+const KEYS: [&[&str]; 4] =
+    [&["title", "header"], &["href", "link", "url"], &["description", "subtitle"], &["image", "img"]];
+
+/// The opening tag of a card or a grid.
+struct Tag<'a> {
+    name: &'a str,
+    length: usize,
+    has_body: bool,
+    /// The values for each of [`KEYS`].
+    values: [Option<String>; 4],
+}
+
+impl<'a> Scanner<'a> {
+    /// If the line opens a card or a grid, replaces its tag with a container and returns `true`.
+    pub(super) fn open_card(&mut self, end: usize, prefix: &str) -> bool {
+        let (source, start) = (self.prepared.source, self.at + prefix.len());
+        let is_enabled = self.prepared.dialect.syntax().cards && self.containers.open.len() < DEPTH_MAX;
+        let Some(tag) = is_enabled.then(|| self.card_tag(&source[start..])).flatten() else { return false };
+        let place = start..start + tag.length;
+        let line = source[place.end..].split_inclusive('\n').next().unwrap_or_default();
+        let end = if end > place.end || line.trim().is_empty() { place.end + line.len() } else { place.end };
+        if !source[place.end..end].trim().is_empty() {
+            return false;
+        }
+        let [title, link, description, image] = tag.values;
+        if image.is_some() {
+            let message = "the images of cards are not supported and are omitted".to_owned();
+            let problem = Problem::warning("unsupported", start..start + 1, message);
+            self.prepared.problems.push(problem.hint("define the card as a component of your own").note());
+        }
+        let title = match link.filter(|url| !url.is_empty()) {
+            Some(url) => format!("[{}](<{url}>)", title.as_ref().unwrap_or(&url)),
+            None => title.unwrap_or_default(),
+        };
+        let kind = if GRIDS.contains(&tag.name) { ContainerKind::Cards } else { ContainerKind::Card };
+        self.mark(end, prefix, Marker::Start { kind, title, title_at: start });
+        if let Some(description) = description {
+            self.insert(&format!("{}{description}\n\n", continued(prefix)));
+        }
+        if tag.has_body {
+            self.push_container(End::Named(tag.name.to_owned()), prefix, place);
+        } else {
+            self.insert_end(prefix);
+        }
+        true
+    }
+
+    /// Parses the tag at the start of `text`, if it opens a card or a grid and all its arguments are literal.
+    fn card_tag(&self, text: &'a str) -> Option<Tag<'a>> {
+        let is_known = |name: &&str| GRIDS.contains(name) || CARDS.contains(name);
+        let one_line = |value: &str| Vec::from_iter(value.split_whitespace()).join(" ");
+        if let Some(shortcode) = Shortcode::at(text) {
+            let name = Some(shortcode.name)
+                .filter(is_known)
+                .filter(|_| shortcode.argument(&["code", ""]).is_none())?;
+            let next = Shortcode::at(text[shortcode.written.len()..].trim_start());
+            if name == SECTION && !next.is_some_and(|next| CARDS.contains(&next.name)) {
+                return None;
+            }
+            let has_body = !shortcode.closes_itself() && self.prepared.has_end(name);
+            let values = KEYS.map(|keys| shortcode.argument(keys).map(one_line));
+            return Some(Tag { name, length: shortcode.written.len(), has_body, values });
+        }
+        let name =
+            text.strip_prefix('<')?.split(|c: char| !c.is_ascii_alphanumeric()).next().filter(is_known)?;
+        let written = &text[..foreign::component(text).filter(|_| name.starts_with(char::is_uppercase))?];
+        let tokens = html::tokens(written);
+        let [(Token::Open(tag), _)] = tokens.as_slice() else { return None };
+        let values = KEYS.map(|keys| keys.iter().find_map(|key| tag.attribute(key)).map(one_line));
+        let has_body = !written.ends_with("/>");
+        (!written.contains('{') && (has_body || values[0].is_some())).then_some(Tag {
+            name,
+            length: written.len(),
+            has_body,
+            values,
+        })
+    }
+}
