@@ -158,7 +158,9 @@ fn valid_configuration_and_files_of_other_programs_do_not_stop_the_build() {
         ("config.yml", "{{ template }}: [\n"),
         ("docs/index.md", "# Home\n"),
     ]);
-    assert!(site.text("index.html").contains("Ferry") && site.diagnostics.is_empty(), "{:?}", site.report());
+    assert!(site.text("index.html").contains("Ferry"));
+    let report = site.report();
+    assert!(report.len() == 1 && report[0].contains("ignored: `2020` (line 6), `x` (line 7);"), "{report:?}");
 }
 
 #[test]

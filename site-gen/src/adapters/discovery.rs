@@ -12,6 +12,7 @@ use crate::base::language;
 use crate::base::url::is_address;
 use crate::markdown::{Concealment, TemplateLanguage};
 use crate::site::config::Config;
+use crate::site::frame::PageLayout;
 use crate::site::project::Project;
 use crate::site::source::has_pages;
 use crate::{BuildOptions, Diagnostic, Severity};
@@ -154,6 +155,9 @@ fn load(
     project.metadata.language.take_if(|tag| !language::is_tag(tag) || tag.starts_with("en"));
     project.dialect.has_formulas |=
         project.includes.tex_macros.get_or_insert_with(|| site.folder.join("macros.tex")).exists();
+    if let Some(syntax) = &mut project.dialect.tool {
+        syntax.cards = project.frame.layout == PageLayout::Reference && !site.keeps_book_layout();
+    }
     if project.has_tool() {
         let plain = || Concealment::new(TemplateLanguage::None, serde_json::Value::Null);
         project.includes.concealment.get_or_insert_with(plain).keeps_invisible = site.config.trust_raw_html;
@@ -197,6 +201,7 @@ fn merge(mut first: Project, second: Project) -> Project {
     first.layout.watched.extend(layout.watched);
     first.layout.tool_templates = first.layout.tool_templates.or(layout.tool_templates);
     first.metadata.title = first.metadata.title.or(metadata.title);
+    first.metadata.description = first.metadata.description.or(metadata.description);
     first.metadata.language = first.metadata.language.or(metadata.language);
     first.metadata.locales.extend(metadata.locales);
     first.branding.fill_from(branding, |_| false);

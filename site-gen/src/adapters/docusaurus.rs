@@ -3,12 +3,15 @@
 
 mod branding;
 mod instances;
+mod keys;
 mod publisher;
+mod settings;
 
 use std::collections::BTreeMap;
 use std::path::Path;
 
 use serde_json::Value;
+use walkdir::{DirEntry, WalkDir};
 
 use self::instances::Configuration;
 use self::publisher::DocusaurusPublisher;
@@ -19,15 +22,16 @@ use super::shared::folders::{
 };
 use super::shared::publisher::{Generator, lost_urls};
 
+use super::shared::script_values::Js;
 use super::shared::scripts::{Script, Scripts, literal};
-use super::shared::sidebar::{Context, Format, Reader};
+use super::shared::sidebar::{BarItem, Context, Format, Reader};
 use super::shared::{base_path, components, generated, plugins};
 use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
 use crate::base::javascript;
 use crate::base::language;
+use crate::base::path::SourcePath;
 use crate::markdown::{Concealment, Syntax, TemplateLanguage, is_plain, title_of_name};
-use crate::site::navigation::Sidebar;
 use crate::site::plain_title;
 use crate::site::project::{Absence, Mount, Project};
 use crate::site::source::has_pages;
@@ -76,7 +80,8 @@ impl Adapter for Docusaurus {
         project.branding = branding::read(site, &scripts);
         project.dialect.has_components = true;
         project.pages.translations_are_mounted = true;
-        project.navigation.sidebar = sidebar(&scripts);
+        let audit = scripts.main().next().map(|main| settings::read(site, main, &mut project, diagnostics));
+        read_sidebar(site, &scripts, &mut project);
 
         let links = &mut project.links;
         links.routes.extend(scripts.text("baseUrl").as_deref().map(base_path));
@@ -101,6 +106,7 @@ impl Adapter for Docusaurus {
             );
             if !site.is_whole_folder() {
                 project.layout.translations = translations(site, &main.path, &project);
+                project.layout.mounts.extend(home_page(site, main));
                 report_unread_folders(site, &scripts, main, &mut project, diagnostics);
             } else if content_folder(&site.folder, &scripts).is_none() {
                 diagnostics.extend(content_outside(&site.root, &main.path, "../docs"));
@@ -108,7 +114,14 @@ impl Adapter for Docusaurus {
         }
         use_static_folder(site, &mut project);
         let generator = generator(site, &scripts, &mut project, diagnostics)?;
-        Some((project, Generator { sitemap: scripts.file_with_key("url"), ..generator }))
+        Some((
+            project,
+            Generator {
+                sitemap: scripts.file_with_key("url"),
+                audit: audit.unwrap_or_default(),
+                ..generator
+            },
+        ))
     }
 }
 
@@ -195,8 +208,25 @@ fn generator(
             config.evaluator.mention(key).map(|file| lost_urls(file.path.display().to_string(), &what)),
         );
     }
-    let publisher = DocusaurusPublisher::read(site, &config, &project.layout.translations, diagnostics);
+    let publisher = DocusaurusPublisher::read(site, &config, &project.layout, diagnostics);
     Some(Generator::new("Docusaurus", Vec::new(), publisher))
+}
+
+/// Returns the Markdown home page in `src/pages`, unless the content has one of its own or the pages plugin has options,
+/// which may exclude it.
+fn home_page(site: &Located<'_>, main: &Script) -> Option<Mount> {
+    let config = Configuration::read(&site.folder, main);
+    let presets = config.values.get("presets");
+    let has_default_pages = presets.items().any(|preset| {
+        matches!(preset, Js::List(parts) if parts.get(1).is_some_and(|it| it.get("pages") == Js::Undefined))
+    });
+    let mut own = site.content.read_dir().into_iter().flatten().flatten();
+    let has_index = own.any(|entry| SourcePath::new(entry.file_name().to_string_lossy()).is_index());
+    let name =
+        ["index.md", "index.mdx"].into_iter().find(|name| config.folder.has(&format!("src/pages/{name}")))?;
+    let source = config.folder.entry(&format!("src/pages/{name}"))?;
+    (has_default_pages && !has_index && !site.is_content_overridden)
+        .then(|| Mount { target: name.to_owned(), source })
 }
 
 /// Returns a mount for each language in `i18n/` that has translated pages.
@@ -241,6 +271,13 @@ fn report_unread_folders(
     }
     unread.retain(|name, _| {
         let folder = main.path.with_file_name(name);
+        let is_unread = |file: &DirEntry| {
+            SourcePath::new(file.file_name().to_string_lossy()).is_markdown()
+                && project.layout.mounts.iter().all(|mount| !file.path().ends_with(&mount.source))
+        };
+        if *name == "src/pages" && !WalkDir::new(&folder).into_iter().flatten().any(|file| is_unread(&file)) {
+            return false;
+        }
         !site.content.starts_with(&folder) && !folder.starts_with(&site.content) && has_pages(&folder)
     });
     let mut routes: Vec<String> = Vec::new();
@@ -273,7 +310,7 @@ fn version_routes(main: &Script) -> Vec<String> {
     names.chain(configured.map(str::to_owned)).collect()
 }
 
-fn sidebar(scripts: &Scripts) -> Option<Sidebar> {
+fn read_sidebar(site: &Located<'_>, scripts: &Scripts, project: &mut Project) {
     let labels: Vec<_> = scripts.0.iter().flat_map(navbar_labels).collect();
     let heading = |id: &str| {
         labels
@@ -282,11 +319,18 @@ fn sidebar(scripts: &Scripts) -> Option<Sidebar> {
             .map(|(_, label)| plain_title(label))
             .or_else(|| heading_from_id(id))
     };
+    let items =
+        scripts.main().flat_map(|main| javascript::objects(main.values("navbar").next().unwrap_or_default()));
+    let bar = items.filter_map(|item| {
+        let target = ["sidebarId", "docId", "to"].iter().find_map(|key| javascript::text(item, key))?;
+        Some(BarItem { label: javascript::text(item, "label")?, target })
+    });
     let mut reader = Reader::new(scripts, &SIDEBAR);
+    reader.bar = (!site.keeps_book_layout()).then(|| bar.collect());
     for (index, _) in scripts.0.iter().enumerate().filter(|(_, script)| !script.is_main()) {
         reader.add_export(Context::of_ids(index, &heading));
     }
-    reader.finish()
+    reader.apply(project);
 }
 
 /// Returns the labels of the navigation bar items, each keyed by the item's sidebar ID or by the last segment of its

@@ -1,8 +1,10 @@
 //! The adapter for Jekyll, which reads `_config.yml`, `_config.yaml` or `_config.toml`.
 
 mod entries;
+mod keys;
 mod layouts;
 mod publisher;
+mod theme;
 mod urls;
 
 use std::rc::Rc;
@@ -11,6 +13,7 @@ use serde_json::{Value, json};
 
 use self::layouts::Layouts;
 use self::publisher::JekyllPublisher;
+use super::shared::audit::Audit;
 use super::shared::files::{ConfigFile, Folder, Located};
 use super::shared::publisher::Generator;
 use super::shared::settings::{Settings, strings};
@@ -18,7 +21,7 @@ use super::shared::{generated, plugins};
 use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
 use crate::markdown::{Concealment, Syntax, TemplateLanguage, UNKNOWN};
-use crate::site::project::Project;
+use crate::site::project::{Project, Variables};
 
 /// The configuration files. Jekyll reads only the first one that exists.
 const FILES: [&str; 3] = ["_config.yml", "_config.yaml", "_config.toml"];
@@ -54,10 +57,17 @@ impl Adapter for Jekyll {
         let liquid = concealment(&settings, &others);
         let layouts = Layouts::read(site, &settings, liquid.clone());
         let publisher = JekyllPublisher::read(site, &settings, &others, layouts, diagnostics);
+        let mut project =
+            Project::for_tool(Syntax { liquid: publisher.reads_content(), ..Syntax::default() });
+        let mut audit = Audit::default();
         if publisher.reads_content() {
             diagnostics.extend(report_plugins(site, &settings, file));
+            theme::read(site, &settings, &mut project);
+            project.includes.variables.push(variables(&settings, &others));
+            project.links.routes.extend(settings.text(&["baseurl"]));
+            audit = Audit::new(&settings.files, &settings.values, &keys::SETTINGS, &keys::FRONT_MATTER)
+                .with_variables(&[""]);
         }
-        let mut project = Project::for_tool(Syntax::default());
         project.dialect.has_macros = true;
         project.includes.concealment = Some(liquid);
         // Hexo and Jupyter Book also have a `_config.yml`, but don't copy the files beside it.
@@ -67,7 +77,7 @@ impl Adapter for Jekyll {
         project.navigation.ignores_sidebar_pages = false;
         project.links.absent = generated(&["sitemap.xml"]);
         project.links.accepts_withheld_targets = true;
-        Some((project, Generator::new(NAME, Vec::new(), publisher)))
+        Some((project, Generator { audit, ..Generator::new(NAME, Vec::new(), publisher) }))
     }
 }
 
@@ -114,6 +124,18 @@ fn report_plugins(site: &Located<'_>, settings: &Settings, file: &ConfigFile) ->
         }
     }
     found
+}
+
+/// Returns the settings that pages can output, as in `{{ site.title }}`. A setting that another configuration file may
+/// override is left out.
+fn variables(settings: &Settings, others: &[Rc<ConfigFile>]) -> Variables {
+    let mut values = settings.values.as_object().cloned().unwrap_or_default();
+    for (key, _) in others.iter().flat_map(|file| file.table()) {
+        values.remove(&key);
+    }
+    // Any base URL will do, because links are resolved without it.
+    values.insert("baseurl".to_owned(), settings.text(&["baseurl"]).unwrap_or_default().into());
+    Variables { prefix: "site.", values: values.into() }
 }
 
 /// Returns the variables that Liquid conditions can use in a production build.

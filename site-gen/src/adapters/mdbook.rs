@@ -1,13 +1,16 @@
 //! The adapter for mdBook, which reads `book.toml`. `SUMMARY.md` decides which pages are published. Its navigation is
 //! handled elsewhere, because it is read for any kind of project.
 
+mod keys;
 mod summary;
 
 use std::path::Path;
 
 use self::summary::Summary;
+use super::shared::audit::Audit;
 use super::shared::branding::Collector;
 use super::shared::files::{ConfigFile, Folder, Located};
+use super::shared::frame::{ALL_LEVELS, content_path, unused_templates};
 use super::shared::publisher::{Context, Generator, Publisher, Source, Verdicts, each, lost_urls, page};
 use super::shared::settings::{Settings, strings};
 use super::shared::{base_path, generated, plugins};
@@ -17,6 +20,7 @@ use crate::base::path::{SourcePath, linked_path, normal};
 use crate::base::url::is_address;
 use crate::markdown::{Brackets, IdStyle, Syntax};
 use crate::site::branding::Branding;
+use crate::site::frame::Frame;
 use crate::site::project::{Project, Redirect};
 use crate::site::publication::Verdict;
 
@@ -46,10 +50,12 @@ impl Adapter for MdBook {
         let mut project = Project::for_tool(Syntax {
             tab_and_term_ids: true,
             preprocessor_directives: true,
+            lenient_front_matter: true,
             heading_ids: Some(IdStyle::Alphanumeric),
             ..Syntax::default()
         });
         project.metadata.title = settings.text(&["book.title", "title"]);
+        project.metadata.description = settings.text(&["book.description", "description"]);
         project.metadata.language = settings.text(&["book.language", "language"]);
 
         let has_mathjax = settings.get("output.html.mathjax-support").is_some_and(|value| *value == true);
@@ -79,7 +85,12 @@ impl Adapter for MdBook {
             diagnostics.push(lost_urls(file.path.display().to_string(), "`print.html` and its anchors"));
         }
         project.branding = branding(&site.folder, &settings);
-        Some((project, Generator::new("mdBook", Vec::new(), MdBookPublisher::of(&settings, summary))))
+        project.frame = frame(site, &settings);
+        diagnostics
+            .extend(site.folder.subfolder(&theme(&settings)).and_then(|it| unused_templates(&it, &["hbs"])));
+        let audit = Audit::new(&settings.files, &settings.values, &keys::SETTINGS, &keys::FRONT_MATTER);
+        let generator = Generator::new("mdBook", Vec::new(), MdBookPublisher::of(&settings, summary));
+        Some((project, Generator { audit, ..generator }))
     }
 }
 
@@ -148,10 +159,27 @@ fn preprocessors(site: &Located<'_>, settings: &Settings, file: &ConfigFile) -> 
     found
 }
 
+/// Reads the settings for folding the sidebar and for edit links.
+fn frame(site: &Located<'_>, settings: &Settings) -> Frame {
+    let mut frame = Frame::default();
+    let folds = settings.get("output.html.fold.enable").is_some_and(|value| *value == true);
+    let level = settings.get("output.html.fold.level").and_then(|level| level.as_u64()).unwrap_or(0);
+    frame.navigation.fold = Some(folds);
+    frame.navigation.open_levels = folds.then(|| usize::try_from(level).unwrap_or(ALL_LEVELS));
+    let path = normal(&content_path(site, &site.folder.path), "{path}");
+    let template = settings.text(&["output.html.edit-url-template"]).filter(|url| is_address(url));
+    frame.edit_url = template.map(|template| template.replace("{path}", &path));
+    frame
+}
+
+/// Returns the name of the folder that overrides the theme.
+fn theme(settings: &Settings) -> String {
+    settings.text(&["output.html.theme"]).unwrap_or_else(|| "theme".to_owned())
+}
+
 fn branding(folder: &Folder<'_>, settings: &Settings) -> Branding {
-    let theme = settings.text(&["output.html.theme"]).unwrap_or_else(|| "theme".to_owned());
     let mut found = Collector::of(settings);
-    found.favicon(None, &["favicon.svg", "favicon.png"], &[folder.join(&theme)]);
+    found.favicon(None, &["favicon.svg", "favicon.png"], &[folder.join(&theme(settings))]);
     found.repository(settings.text(&["output.html.git-repository-url"]).as_deref());
     found.styles(strings(settings.get("output.html.additional-css")), &[folder.join("")]);
     found.scripts(strings(settings.get("output.html.additional-js")));

@@ -72,11 +72,24 @@ impl Rules {
         let Context { mut diagnostics, folder_urls, requested, .. } = context;
         diagnostics.extend(exclusions.flat_map(|exclusion| exclusion.unmatched(&all)));
         diagnostics.extend(self.lost_sitemap(config));
+        diagnostics.extend(self.unsupported_keys(&sources, &verdicts));
         if diagnostics.iter().any(|problem| problem.severity == Severity::Error) {
             return Selected { diagnostics, requested, ..Selected::default() };
         }
         let selection = Selection { verdicts, folder_urls, ..Selection::default() };
         Selected { selection, static_files, diagnostics, requested }
+    }
+
+    /// Returns the notes for the settings and front matter keys that have no effect.
+    fn unsupported_keys(&self, sources: &[Source<'_>], verdicts: &Verdicts) -> Vec<Diagnostic> {
+        let is_published = |source: &&Source<'_>| {
+            matches!(verdicts.get(&source.path), Some(Verdict::Page(_)))
+                && source.front_matter["draft"] != true
+        };
+        let pages: Vec<_> = sources.iter().filter(is_published).collect();
+        // The pages were written for the first generator.
+        let audits = self.generators.iter().enumerate();
+        audits.flat_map(|(rank, it)| it.audit.report(if rank == 0 { &pages } else { &[] })).collect()
     }
 
     /// Returns a note if the original generator writes a sitemap but this build cannot, because `base_url` is not set.

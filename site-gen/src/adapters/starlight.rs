@@ -1,15 +1,18 @@
 //! The adapter for Starlight, which reads `astro.config.mjs`.
 
 mod branding;
+mod keys;
 mod publisher;
 
 use serde_json::Value;
 
+use super::shared::audit::Audit;
 use super::shared::files::{Folder, Located};
 use super::shared::folders::{copy_folders, file_routes, other_routes, scripted_front_page};
+use super::shared::frame::{ALL_LEVELS, content_path, edit_url, reference};
 use super::shared::publisher::{Generator, lost_urls};
 use super::shared::script_evaluator::Evaluator;
-use super::shared::script_values::Js;
+use super::shared::script_values::{Js, literal_text};
 use super::shared::scripts::{Script, Scripts};
 use super::shared::sidebar::{Context, Format, Reader};
 use super::shared::{base_path, components, generated, plugins};
@@ -17,6 +20,7 @@ use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
 use crate::base::javascript::{self, Node};
 use crate::base::path::normal;
+use crate::base::values;
 use crate::markdown::{Concealment, IdStyle, Syntax, TemplateLanguage};
 use crate::site::navigation::Sidebar;
 use crate::site::project::{Absence, Project, UrlNames};
@@ -62,6 +66,8 @@ impl Adapter for Starlight {
         project.layout.host_folders.push(site.folder.join("public"));
         project.navigation.sidebar = sidebar(&scripts);
         project.navigation.groups_named_by_folder = true;
+        project.navigation.orders_folders_by_pages = true;
+        let audit = read_settings(site, main, &mut project);
 
         let links = &mut project.links;
         links.routes.extend(scripts.text("base").as_deref().map(base_path));
@@ -92,8 +98,27 @@ impl Adapter for Starlight {
             )
         }));
         let generator = publisher::read(site, &config, &source, diagnostics);
-        Some((project, Generator { sitemap: scripts.file_with_key("site"), ..generator }))
+        Some((project, Generator { sitemap: scripts.file_with_key("site"), audit, ..generator }))
     }
+}
+
+/// Reads the description, topics, line numbers and edit links, and finds the unsupported settings.
+fn read_settings(site: &Located<'_>, main: &Script, project: &mut Project) -> Audit {
+    let mut evaluator = Evaluator::with_theme(&site.folder);
+    let mut config = evaluator.export(&main.file, "default").to_value();
+    let integrations = config.get_mut("integrations").and_then(Value::as_array_mut).into_iter().flatten();
+    let options = integrations.filter_map(Value::as_object_mut).find_map(|it| it.remove("starlight"));
+    let options = options.unwrap_or_default();
+    project.metadata.description = literal_text(&options, "description").map(str::to_owned);
+    project.code.line_numbers = values::at(&options, "expressiveCode.defaultProps.showLineNumbers")
+        .is_some_and(|value| *value == true);
+    project.frame = reference(Some(ALL_LEVELS));
+    project.frame.navigation.tabs = topics(main.nodes()).is_some();
+    let folder = content_path(site, &site.folder.path);
+    project.frame.edit_url =
+        literal_text(&options, "editLink.baseUrl").and_then(|base| edit_url(base, &folder));
+    let all = serde_json::json!([config, { "starlight": options }]);
+    Audit::new(&evaluator.files, &all, &keys::SETTINGS, &keys::FRONT_MATTER)
 }
 
 /// Reads Astro's `srcDir`, the folder that holds the collections and their configuration.

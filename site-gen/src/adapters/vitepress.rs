@@ -1,6 +1,7 @@
 //! The adapter for VitePress, which reads the configuration scripts in `.vitepress/`.
 
 mod branding;
+mod keys;
 mod publisher;
 mod rewrites;
 
@@ -9,16 +10,22 @@ use std::path::{Path, PathBuf};
 use serde_json::json;
 use walkdir::WalkDir;
 
+use super::shared::audit::Audit;
 use super::shared::files::{Folder, Located};
+use super::shared::frame::{ALL_LEVELS, reference};
 use super::shared::publisher::Generator;
+use super::shared::script_evaluator::Evaluator;
+use super::shared::script_values::literal_text;
 use super::shared::scripts::{EXTENSIONS, Scripts};
-use super::shared::sidebar::{Context, Format, Reader};
+use super::shared::sidebar::{BarItem, Context, Format, Reader};
 use super::shared::{base_path, components, generated};
 use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
+use crate::base::javascript;
 use crate::base::path::real_path;
+use crate::base::url::is_address;
+use crate::base::values;
 use crate::markdown::{Concealment, IdStyle, Syntax, TemplateLanguage};
-use crate::site::navigation::Sidebar;
 use crate::site::project::Project;
 
 const FOLDER: &str = ".vitepress";
@@ -67,14 +74,15 @@ impl Adapter for VitePress {
 
         project.pages.readme_beside_index = true;
         project.pages.public_folder = true;
-        project.navigation.sidebar = sidebar(&scripts);
+        let audit = read_settings(site, &own, &scripts, &mut project);
+        read_sidebar(site, &scripts, &mut project);
 
         project.links.routes.extend(scripts.text("base").as_deref().map(base_path));
         project.links.absent = generated(&["sitemap.xml"]);
         project.links.rejects_dead_links = !scripts.is_true("ignoreDeadLinks");
         project.links.rewrites = scripts.0.iter().any(|script| script.has_key("rewrites"));
         let generator = publisher::read(site, &own.with_file_name(""), &scripts, &mut project, diagnostics);
-        Some((project, Generator { sitemap: scripts.file_with_key("sitemap"), ..generator }))
+        Some((project, Generator { sitemap: scripts.file_with_key("sitemap"), audit, ..generator }))
     }
 }
 
@@ -106,13 +114,51 @@ fn read(folder: &Folder<'_>, own: &Path) -> Scripts {
     Scripts::at(folder, beside.into_iter().chain(inside.flatten().map(walkdir::DirEntry::into_path)))
 }
 
-fn sidebar(scripts: &Scripts) -> Option<Sidebar> {
+/// Reads the description, line numbers and edit links, and finds the unsupported settings.
+fn read_settings(site: &Located<'_>, own: &Path, scripts: &Scripts, project: &mut Project) -> Audit {
+    let mut evaluator = Evaluator::with_theme(&site.folder);
+    let main = publisher::evaluate(scripts, &mut evaluator).to_value();
+    // A `config` script beside the pages adds to the main one.
+    let beside = scripts.main().find(|script| !script.path.starts_with(own));
+    let beside =
+        beside.map(|script| evaluator.export(&script.file, "default").to_value()).unwrap_or_default();
+    let parts = [&beside, &main["locales"]["root"], &main];
+    let text = |path: &str| parts.iter().find_map(|part| literal_text(part, path));
+    project.metadata.description = text("description").map(str::to_owned);
+    project.code.line_numbers = values::at(&main, "markdown.lineNumbers").is_some_and(|value| *value == true);
+    project.frame = reference(Some(ALL_LEVELS));
+    let pattern = text("themeConfig.editLink.pattern").filter(|url| is_address(url));
+    project.frame.edit_url = pattern.map(|url| url.replace(":path", "{path}"));
+    Audit::new(&evaluator.files, &json!([main, beside]), &keys::SETTINGS, &keys::FRONT_MATTER)
+}
+
+/// Returns the top-level items of the navigation bars of all languages. An item with a menu leads to each of its links.
+fn bar_items(scripts: &Scripts) -> Vec<BarItem<'_>> {
+    let mut items = Vec::new();
+    for script in &scripts.0 {
+        let declared = javascript::declarations(script.nodes());
+        let is_bar = |name: &str| name.to_lowercase().contains("nav") || script.stem().starts_with("nav");
+        let lists =
+            script.values("nav").chain(declared.filter(|(name, _)| is_bar(name)).map(|(_, value)| value));
+        for item in lists.flat_map(super::shared::branding::entries) {
+            let Some(label) = javascript::text(item, "text") else { continue };
+            let targets = std::iter::once(item).chain(javascript::objects(item)).flat_map(|object| {
+                ["activeMatch", "link"].into_iter().filter_map(|key| javascript::text(object, key))
+            });
+            items.extend(targets.map(|target| BarItem { label, target: target.trim_start_matches('^') }));
+        }
+    }
+    items
+}
+
+fn read_sidebar(site: &Located<'_>, scripts: &Scripts, project: &mut Project) {
     let mut reader = Reader::new(scripts, &SIDEBAR);
+    reader.bar = (!site.keeps_book_layout()).then(|| bar_items(scripts));
     for (index, script) in scripts.0.iter().enumerate() {
         script.values("sidebar").for_each(|value| reader.add(value, Context::of(index)));
         if script.stem().starts_with("sidebar") {
             reader.add_export(Context::of(index));
         }
     }
-    reader.finish()
+    reader.apply(project);
 }

@@ -110,7 +110,8 @@ pub(crate) fn render(
     let card = |index: usize| cards.get(index)?.as_ref().map(|(name, _)| name.as_str());
     let surroundings = surroundings(site, config, theme, &assets, bundle);
     // If two pages have the same URL, only the later page is rendered. The conflict is reported elsewhere.
-    let pages: BTreeMap<&str, usize> = site.pages.iter().map(|page| page.url.as_str()).zip(0..).collect();
+    let mut pages: BTreeMap<&str, usize> = site.pages.iter().map(|page| page.url.as_str()).zip(0..).collect();
+    pages.retain(|_, index| !site.is_redirected(&site.pages[*index]));
     let is_respelled: BTreeSet<usize> = site.other_spellings.values().copied().collect();
     let respelled = Mutex::new(BTreeMap::new());
     let mut rendered = parallel::map(pages, |(url, index)| {

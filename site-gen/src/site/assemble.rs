@@ -54,9 +54,12 @@ impl Site {
         documents =
             documents.into_iter().map(|page| page.with_exercises(&exercises, &mut problems)).collect();
         problems.extend(site.take_not_found_page(&mut documents, config));
-        let contents = take_contents(&mut documents, config);
+        let mut contents = take_contents(&mut documents, config);
         // Drop the withheld documents. Any that remain at this point were kept only because they define the navigation.
         documents.retain(|document| site.selection.allows(&document.path));
+        if project.navigation.nests_by_parent && contents == Contents::default() {
+            contents = Contents::of_parents(&documents).unwrap_or_default();
+        }
 
         if project.pages.public_folder {
             site.publish_public_folder();
@@ -67,7 +70,6 @@ impl Site {
         problems.extend(site.missing_summary_entries(&contents, config));
         if project.pages.summary_defines_pages {
             problems.extend(site.unlisted_chapters(&contents).filter(|_| config.unlisted_chapters));
-            problems.extend(site.lost_home_page(&contents));
         }
         if project.pages.public_folder {
             site.finish_public_folder();
@@ -78,6 +80,9 @@ impl Site {
             path.starts_with(OUTSIDE) || selection.verdict(path) == Some(&Verdict::IfLinked)
         });
         problems.extend(site.resolve_url_conflicts(project, moved));
+        if project.pages.summary_defines_pages {
+            site.start_at_first_chapter(&contents);
+        }
         if config.url_prefix().is_some() {
             site.copy_shadowed_pages();
         }

@@ -237,6 +237,10 @@ impl Config {
             },
             footer: self.branding.footer.take().filter(|_| self.footer.is_empty()).unwrap_or(self.footer),
             frame: self.frame.or(std::mem::take(&mut project.frame), |key| self.frame_keys.contains_key(key)),
+            description: Some(self.description)
+                .filter(|own| !own.is_empty())
+                .or_else(|| project.metadata.description.clone())
+                .unwrap_or_default(),
             wants_advice: !project.is_foreign(),
             has_language: self.has_language || language.is_some(),
             language: language.unwrap_or(self.language),

@@ -148,7 +148,7 @@ impl Site {
             &group,
             grouped,
             contents,
-            &config.project.navigation.weights,
+            &config.project.navigation,
         );
         let has_modules = group.pages.keys().any(|name| order::is_module(name));
         let language = self.text_language(path, group.index.as_ref(), config);
@@ -280,15 +280,19 @@ fn index_page(
             None if path.is_empty() => (None, config.title.clone(), None),
             None => {
                 let name = contents.name(&format!("{path}/")).or_else(|| contents.folder_name(path));
-                let by_folder = || title_of_name(path.rsplit('/').next().unwrap_or(path));
+                let by_folder = || titles::of_name(path.rsplit('/').next().unwrap_or(path), config);
                 (None, name.map_or_else(by_folder, str::to_owned), None)
             }
         };
+    // A generated home page opens with the tagline that the original one probably had.
+    let tagline =
+        config.project.metadata.description.as_ref().filter(|_| path.is_empty() && document.is_none());
+    let introduction = tagline.map(|_| config.description.clone()).unwrap_or_default();
     Page {
         url: join(path, "index.html"),
         title,
         label,
-        introduction: String::new(),
+        introduction,
         language,
         is_borrowed,
         is_outdated: false,

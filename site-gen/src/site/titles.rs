@@ -5,6 +5,7 @@ use std::sync::Arc;
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
 use super::languages::Placed;
+use super::navigation::order::without_number;
 use super::{Contents, Site};
 use crate::base::guard::catch_panic;
 use crate::markdown::{Document, title_of_name};
@@ -45,11 +46,12 @@ pub(super) fn resolve_title(site: &Site, placed: &Placed, config: &Config, conte
             // Derive the fallback title from the page's place in the site, because a translation's file name includes a
             // language tag.
             let stem = if place.is_index() { place.folder().rsplit('/').next() } else { Some(place.stem()) };
-            let untagged = stem.filter(|_| place.name() != document.path.name() && !document.path.is_index());
+            let is_tagged = place.name() != document.path.name() && !document.path.is_index();
+            let untagged = stem.filter(|stem| is_tagged || of_name(stem, config) != title_of_name(stem));
             // Use the first heading as the title only in a native project. In other generators' projects, it is often
             // just the first of several sections.
             let opened = Arc::clone(document).with_title_from_heading(!config.project.has_tool());
-            opened.with_listed_title(untagged.map(title_of_name).as_deref())
+            opened.with_listed_title(untagged.map(|stem| of_name(stem, config)).as_deref())
         }
     };
     let front_matter = &document.front_matter;
@@ -65,6 +67,11 @@ pub(super) fn resolve_title(site: &Site, placed: &Placed, config: &Config, conte
     let is_blank = title.trim_matches(['-', ' ']).is_empty() && !place.is_index();
     let label = label.or_else(|| is_blank.then(|| title_of_name(place.stem())));
     Titled { title, label, document }
+}
+
+/// Converts the name of a file or folder to a title.
+pub(super) fn of_name(name: &str, config: &Config) -> String {
+    title_of_name(if config.project.navigation.strips_number_prefixes { without_number(name) } else { name })
 }
 
 /// Returns whether a name, such as "Overview" or "docs", is too generic to identify a project or section.

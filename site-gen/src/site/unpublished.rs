@@ -93,12 +93,13 @@ impl Site {
 
     /// Whether a page is in the search index and the `llms` files.
     pub(crate) fn is_searchable(&self, page: &Page) -> bool {
-        self.visibility(page) == Visibility::Listed
+        self.visibility(page) == Visibility::Listed && !self.is_redirected(page)
     }
 
     /// Whether a page is in the sitemap.
     pub(crate) fn is_in_sitemap(&self, page: &Page) -> bool {
         !page.is_borrowed
+            && !self.is_redirected(page)
             && !self.is_noindex(page)
             && self.publication(page).is_none_or(|it| !it.skips_sitemap)
     }
@@ -126,16 +127,21 @@ impl Site {
                 || self.unread_indexes.contains(&normal(&page.language, &page.folder)))
     }
 
-    /// Returns a note if a book's first chapter is not the site's home page, although the original generator also
-    /// serves it at the root.
-    pub(super) fn lost_home_page(&self, contents: &Contents) -> Option<Diagnostic> {
-        self.pages.get(self.folders.get("")?.index).filter(|home| home.document.is_none())?;
-        let chapters = self.pages.iter().filter(|page| page.document.is_some());
-        let (_, first) =
-            chapters.filter_map(|page| Some((contents.place(page.file())?, page.file()))).min()?;
-        let message = "the original URL `/` shows a list of pages instead of this first chapter, so links to `/#heading` break";
-        let hint = "to make it the home page, rename it to `README.md` at the root of the content folder";
-        Some(Diagnostic::warning("lost-url", first, message).hint(hint).note())
+    /// Redirects the root to a book's first chapter, unless the book has a home page.
+    pub(super) fn start_at_first_chapter(&mut self, contents: &Contents) {
+        let home =
+            self.folders.get("").map(|root| &self.pages[root.index]).filter(|home| home.document.is_none());
+        let chapters =
+            self.pages.iter().enumerate().filter(|(_, page)| page.document.is_some() && !page.is_borrowed);
+        let first = chapters.filter_map(|(index, page)| Some((contents.place(page.file())?, index))).min();
+        if let Some((home, (_, first))) = home.zip(first) {
+            self.redirects.insert(home.url.clone(), first);
+        }
+    }
+
+    /// Whether a page is a generated index that a redirect replaces.
+    pub(crate) fn is_redirected(&self, page: &Page) -> bool {
+        page.document.is_none() && self.redirects.contains_key(&page.url)
     }
 
     /// Returns a note that names the published pages that are missing from the book's `SUMMARY.md`, if there are any.

@@ -132,7 +132,8 @@ fn liquid_hides_comments_and_branches_that_are_not_taken() {
         &reports[0],
         &["warning[unsupported]", "index.md", "`{% if site.data.flags.beta %}`", "omitted"],
     );
-    assert_eq!(reports[1], [""; 0]);
+    // The only notes are about `staff` and `open`, which this passage doesn't use.
+    assert!(reports[1].iter().all(|line| line.starts_with("note[ignored-setting]")), "{:?}", reports[1]);
 }
 
 #[test]
@@ -152,11 +153,11 @@ fn jinja_hides_text_only_if_a_plugin_expands_it() {
 }
 
 #[test]
-fn an_include_with_options_is_reported() {
+fn an_include_whose_delimiter_is_missing_is_reported() {
     let passage = "{% include-markdown \"../a.md\" start=\"<!--b-->\" %}";
     let files = [("mkdocs.yml", "plugins: [include-markdown]"), ("a.md", "zzhidden")];
     let reports = check_passages(&files, "docs/index.md", &[passage]);
-    assert_reported(&reports[0], &["warning[unsupported]", "include-markdown"]);
+    assert_reported(&reports[0], &["warning[unsupported]", "cannot find the requested section"]);
 }
 
 #[test]

@@ -1,11 +1,13 @@
 //! Tests which files of another generator's project are published, and at which URLs.
 
+mod built_ins;
 mod discovery;
 mod hidden_text;
 mod jekyll;
 mod listing;
 mod lost;
 mod redirect_loops;
+mod settings;
 mod urls;
 mod withheld;
 

@@ -123,9 +123,10 @@ fn starlight_jekyll_and_blog_urls_are_carried_over() {
 }
 
 #[test]
-fn jekyll_redirects_are_reported() {
+fn jekyll_redirects_are_carried_over() {
     let project = Project::new(&[("_config.yml", ""), ("a.md", "---\nredirect_from: /old/\n---\n# A")]);
-    assert_reported(&project.build(&[]), &["note[lost-url]", "a.md: the URLs in `redirect_from`"]);
+    project.build(&[]);
+    assert!(project.text("old/index.html").contains("url=../a/index.html"));
 }
 
 #[test]
@@ -262,13 +263,6 @@ fn computed_redirects_and_a_first_chapter_at_the_root_are_reported() {
         docusaurus("{}", "plugins: [['client-redirects', { createRedirects(path) { return [path] } }]]");
     let report = check(&[(DOCUSAURUS, &config), ("docs/a.md", "")], &[]);
     assert_reported(&report, &["note[lost-url]", "createRedirects"]);
-    let book = [
-        ("book.toml", ""),
-        ("src/SUMMARY.md", "- [Z](z.md)\n- [A](a.md)"),
-        ("src/z.md", ""),
-        ("src/a.md", ""),
-    ];
-    assert_reported(&check(&book, &[]), &["note[lost-url]", "z.md", "first chapter"]);
 }
 
 #[test]

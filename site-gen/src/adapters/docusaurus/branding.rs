@@ -111,7 +111,7 @@ fn first_page(items: &[SidebarItem]) -> Option<String> {
             SidebarItem::Entry { children: Some(children), .. } | SidebarItem::Part { children, .. } => {
                 return first_page(children);
             }
-            SidebarItem::Entry { .. } => {}
+            SidebarItem::Entry { .. } | SidebarItem::Index => {}
             SidebarItem::Folder(_) => return None,
         }
     }

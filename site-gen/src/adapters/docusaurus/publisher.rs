@@ -17,7 +17,8 @@ use crate::base::glob::PatternSyntax;
 use crate::base::path::{SourcePath, normal};
 use crate::base::values::{self, Format};
 use crate::markdown::slug;
-use crate::site::project::Mount;
+use crate::site::navigation::order::without_number;
+use crate::site::project::{Layout, Mount};
 use crate::site::publication::{Publication, Verdict, Visibility};
 
 #[derive(Debug)]
@@ -28,6 +29,8 @@ pub(super) struct DocusaurusPublisher {
     instances: Vec<Instance>,
     /// The languages whose translations are published.
     locales: BTreeSet<String>,
+    /// The path of the home page, if it comes from `src/pages`.
+    home_page: Option<String>,
     /// Whether the whole site is marked `noindex`.
     is_noindex: bool,
 }
@@ -49,7 +52,7 @@ impl DocusaurusPublisher {
     pub(super) fn read(
         site: &Located<'_>,
         config: &Configuration<'_>,
-        translations: &[Mount],
+        layout: &Layout,
         diagnostics: &mut Vec<Diagnostic>,
     ) -> Self {
         let content = Location::of(&site.content);
@@ -102,7 +105,8 @@ impl DocusaurusPublisher {
             file,
             content,
             instances,
-            locales: locales(site, config, translations, diagnostics),
+            locales: locales(site, config, &layout.translations, diagnostics),
+            home_page: layout.mounts.first().map(|mount| mount.target.clone()),
             is_noindex,
         }
     }
@@ -141,6 +145,12 @@ impl DocusaurusPublisher {
         if !source.path.is_markdown() {
             return Verdict::IfLinked;
         }
+        let is_unlisted = source.get("unlisted").is_some_and(|value| *value == true || *value == "true");
+        let visibility = if is_unlisted { Visibility::Unlisted } else { Visibility::Listed };
+        let publication = Publication { visibility, is_noindex: self.is_noindex, ..Publication::default() };
+        if self.home_page.as_deref() == Some(source.path.as_str()) {
+            return Verdict::Page(publication);
+        }
         let (instance, path) = match self.place(source) {
             Ok(place) => place,
             Err(verdict) => return verdict,
@@ -156,14 +166,7 @@ impl DocusaurusPublisher {
         }
         let own = instance.slug(&path, source);
         let urls = instance.routes.iter().map(|route| folder_url(&format!("{language}/{route}/{own}")));
-        let is_unlisted = source.get("unlisted").is_some_and(|value| *value == true || *value == "true");
-        let visibility = if is_unlisted { Visibility::Unlisted } else { Visibility::Listed };
-        Verdict::Page(Publication {
-            original_urls: urls.collect(),
-            visibility,
-            skips_sitemap: false,
-            is_noindex: self.is_noindex,
-        })
+        Verdict::Page(Publication { original_urls: urls.collect(), ..publication })
     }
 
     /// Returns the URLs of the category index page that a `_category_` file generates, if any.
@@ -313,17 +316,4 @@ fn locales(
             .extend(config.evaluator.file_with(KEY).and_then(|file| undecided(site, file, KEY, message)));
     }
     published
-}
-
-/// Removes a number prefix, so that `01-intro` becomes `intro`. A date or a version, such as `1.2-notes`, is left
-/// unchanged.
-fn without_number(name: &str) -> &str {
-    const SEPARATORS: [char; 3] = ['-', '_', '.'];
-    let rest = name.trim_start_matches(|c: char| c.is_ascii_digit());
-    let is_version =
-        rest.strip_prefix(SEPARATORS).is_some_and(|next| next.starts_with(|c: char| c.is_ascii_digit()));
-    let suffix = rest.trim_start().trim_start_matches(SEPARATORS).trim_start();
-    let has_prefix =
-        rest != name && rest.trim_start().starts_with(SEPARATORS) && !suffix.starts_with(SEPARATORS);
-    if has_prefix && !is_version && !suffix.is_empty() { suffix } else { name }
 }

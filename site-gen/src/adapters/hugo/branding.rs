@@ -1,5 +1,4 @@
-//! Reads the branding settings that Hugo itself defines. Logos and colors are not read, because their parameters differ
-//! between themes.
+//! Reads the branding settings of Hugo and of its common documentation themes.
 
 use serde_json::Value;
 
@@ -8,7 +7,7 @@ use crate::adapters::shared::branding::{Collector, Menu};
 use crate::adapters::shared::files::Located;
 use crate::adapters::shared::settings::Settings;
 use crate::base::url::is_address;
-use crate::base::values::member;
+use crate::base::values::{self, member};
 use crate::site::branding::Branding;
 
 pub(super) fn read(site: &Located<'_>, settings: &Settings, menu_files: &Settings) -> Branding {
@@ -18,7 +17,17 @@ pub(super) fn read(site: &Located<'_>, settings: &Settings, menu_files: &Setting
     found.add_sources(menu_files);
     menus::report_unused(&site.folder, settings, menu_files, &mut found);
     found.favicon(None, &["favicon.svg", "favicon.png", "favicon.ico"], &[site.folder.join("static")]);
-    found.footer(&inline_html(get("copyright").and_then(Value::as_str).unwrap_or_default()));
+    let text = |keys: &[&str]| keys.iter().find_map(|key| get(key)?.as_str());
+    found.footer(&inline_html(
+        text(&["copyright", "params.copyright", "params.copyright.authors"]).unwrap_or_default(),
+    ));
+    let docsy = Some("icons/logo.svg").filter(|path| site.folder.has(&format!("assets/{path}")));
+    let logo = text(&["params.navbar.logo.path", "params.BookLogo", "params.geekdocLogo"]).or(docsy);
+    found.logo(
+        logo,
+        text(&["params.navbar.logo.dark"]),
+        &["static", "assets"].map(|name| site.folder.join(name)),
+    );
     found.last_updated("enableGitInfo", get("enableGitInfo").is_some_and(|value| *value == true));
     for (name, menu) in [("main", Menu::Header), ("footer", Menu::Footer)] {
         let list = get(&format!("menus.{name}")).or_else(|| get(&format!("menu.{name}")));
@@ -37,11 +46,19 @@ pub(super) fn read(site: &Located<'_>, settings: &Settings, menu_files: &Setting
             }
         }
     }
+    if found.branding.repo_url.is_none() {
+        found.repository(text(&["params.github_repo", "params.BookRepo", "params.geekdocRepo"]));
+    }
+    for entry in settings.entries("params.links").flat_map(|(_, group)| values::list(group)) {
+        if let Some(url) = entry["url"].as_str() {
+            found.link(Menu::Footer, entry["name"].as_str(), url);
+        }
+    }
     found.branding
 }
 
 /// Renders inline Markdown, as Hugo's themes do for the copyright notice.
-fn inline_html(markdown: &str) -> String {
+pub(super) fn inline_html(markdown: &str) -> String {
     // The empty element prevents text such as `2020. Example` from starting a list or another block.
     let line = format!("<span></span>{}", markdown.replace(['\r', '\n'], " "));
     let mut html = String::new();

@@ -4,8 +4,10 @@
 mod branding;
 mod config;
 mod exclusions;
+mod frame;
 mod front_matter;
 mod inner;
+mod keys;
 mod layouts;
 mod losses;
 mod menus;
@@ -20,6 +22,7 @@ use std::collections::BTreeMap;
 use self::layouts::Layouts;
 use self::mounts::ContentMount;
 use self::publisher::HugoPublisher;
+use super::shared::audit::Audit;
 use super::shared::files::{ConfigFile, Folder, Located};
 use super::shared::folders::use_static_folder;
 use super::shared::publisher::Generator;
@@ -64,6 +67,8 @@ impl Adapter for Hugo {
             ..Syntax::default()
         });
         project.metadata.title = settings.text(&["title", &format!("languages.{own}.title"), "params.title"]);
+        project.metadata.description =
+            settings.text(&[&format!("languages.{own}.params.description"), "params.description"]);
         project.metadata.language = settings.text(&["defaultContentLanguage"]);
         project.metadata.locales =
             locales(settings.entries("languages").map(|(name, _)| (name.as_str(), None)));
@@ -153,24 +158,36 @@ fn generator(
     let static_exclusions =
         [mounts::read_static(site, settings, project, diagnostics), ignored.clone()].concat();
     project.layout.watched.extend(site.folder.subfolder("config"));
+    let mut audit = Audit::default();
     if is_certain {
         diagnostics.extend(templates::report(site, settings, &publisher.file));
+        project.frame = frame::read(site, settings);
+        project.code.linked_tabs = frame::has_theme(settings, "docsy");
+        project.code.line_numbers = settings
+            .get("markup.highlight.lineNos")
+            .is_some_and(|it| *it == true || *it == "table" || *it == "inline");
+        audit = Audit::new(&settings.files, &settings.values, &keys::SETTINGS, &keys::FRONT_MATTER)
+            .with_variables(&["params."]);
     }
     let sitemap =
         (is_certain && !templates::is_disabled(settings, "sitemap")).then(|| publisher.file.clone());
-    Generator { static_exclusions, sitemap, ..Generator::new("Hugo", ignored, publisher) }
+    Generator { static_exclusions, sitemap, audit, ..Generator::new("Hugo", ignored, publisher) }
 }
 
 /// The template folders of the project, its themes and its vendored modules, in order of precedence.
 fn layout_folders(settings: &Settings) -> Vec<String> {
-    const THEMES_MAX: usize = 50;
     let own = settings.text(&["layoutDir"]).unwrap_or_else(|| "layouts".to_owned());
     let parent = settings.text(&["themesDir"]).unwrap_or_else(|| "themes".to_owned());
-    let modules = settings.items("module.imports").filter_map(|module| member(module, "path")?.as_str());
-    let themes = strings(settings.get("theme")).chain(modules).take(THEMES_MAX);
-    let folders =
-        themes.flat_map(|name| [format!("{parent}/{name}/layouts"), format!("_vendor/{name}/layouts")]);
+    let folders = themes(settings)
+        .flat_map(|name| [format!("{parent}/{name}/layouts"), format!("_vendor/{name}/layouts")]);
     [own].into_iter().chain(folders).collect()
+}
+
+/// The names of the project's themes and modules.
+fn themes(settings: &Settings) -> impl Iterator<Item = &str> {
+    const THEMES_MAX: usize = 50;
+    let modules = settings.items("module.imports").filter_map(|module| member(module, "path")?.as_str());
+    strings(settings.get("theme")).chain(modules).take(THEMES_MAX)
 }
 
 fn default_language(settings: &Settings) -> String {

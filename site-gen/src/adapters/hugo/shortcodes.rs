@@ -5,7 +5,8 @@ use walkdir::WalkDir;
 
 use super::inner;
 use crate::adapters::shared::files::Located;
-use crate::site::project::{IncludeRules, Project};
+use crate::base::path::SourcePath;
+use crate::site::project::{IncludeRules, Project, ShortcodeFile};
 
 /// The folders that contain shortcode templates, in order of precedence.
 const FOLDERS: [&str; 2] = ["shortcodes", "_shortcodes"];
@@ -41,7 +42,11 @@ pub(super) fn read(site: &Located<'_>, layouts: &[String], project: &mut Project
                 Some(project.includes.variable(name).unwrap_or_default())
             };
             let visibility = inner::visibility(&file.text, &parameter);
+            let is_first = !project.includes.shortcode_bodies.contains_key(name);
             project.includes.shortcode_bodies.entry(name.to_owned()).or_insert(visibility);
+            if let Some(included) = included_file(&file.text).filter(|_| is_first) {
+                project.includes.shortcode_files.insert(name.to_owned(), included);
+            }
             // Expand only the project's own shortcodes, because the output of a theme's shortcode depends on that
             // theme's style sheets.
             let is_small_text = is_own && file.text.len() <= CONSTANT_MAX && !file.text.contains("<script");
@@ -67,4 +72,32 @@ fn expand(template: &str, includes: &IncludeRules) -> Option<String> {
         output += rest;
     }
     Some(output)
+}
+
+/// Returns the file that a template includes, if the template does nothing but read one Markdown file and output it.
+fn included_file(template: &str) -> Option<ShortcodeFile> {
+    const FUNCTIONS: [&str; 6] =
+        [".Get", ".RenderString", "markdownify", "readFile", "os.ReadFile", "safeHTML"];
+    let mut parts = template.split("{{");
+    let mut actions = Vec::new();
+    parts.next().filter(|text| text.trim().is_empty())?;
+    for part in parts {
+        let (action, _) = part.split_once("}}").filter(|(_, text)| text.trim().is_empty())?;
+        actions
+            .extend(Some(action.trim_matches(['-', ' ', '\n'])).filter(|action| !action.starts_with("/*")));
+    }
+    actions.last().filter(|output| !output.contains('='))?;
+    let words = actions.iter().flat_map(|action| action.split([' ', '\n', '(', ')', '|']));
+    let words: Vec<_> = words.filter(|word| !matches!(*word, "" | ":=")).collect();
+    let is_variable = |word: &str| word.starts_with('$') && !word.contains('.');
+    let mut others =
+        words.iter().filter(|word| !is_variable(word) && !FUNCTIONS.iter().any(|it| word.ends_with(it)));
+    let literal = others.next().filter(|_| words.iter().any(|word| word.ends_with("eadFile")))?;
+    let text =
+        if *literal == "0" { "" } else { literal.strip_prefix(['"', '`'])?.strip_suffix(['"', '`'])? };
+    match (others.next(), words.iter().any(|word| word.ends_with(".Get"))) {
+        (Some(_), _) => None,
+        (None, true) => Some(ShortcodeFile::Argument(text.to_owned())),
+        (None, false) => SourcePath::new(text).is_markdown().then(|| ShortcodeFile::Path(text.to_owned())),
+    }
 }

@@ -15,13 +15,13 @@ use crate::adapters::shared::exclusions::verbatim;
 use crate::adapters::shared::files::{ConfigFile, Located};
 use crate::adapters::shared::layouts;
 use crate::adapters::shared::publisher::{
-    Context, Location, Publisher, Source, Verdicts, each, lost_urls, page,
+    Context, Location, Publisher, Source, Verdicts, each, folder_url, lost_urls, page,
 };
-use crate::adapters::shared::settings::Settings;
+use crate::adapters::shared::settings::{Settings, strings};
 use crate::base::date::{self, PageDate};
 use crate::base::glob::{PatternSyntax, Patterns};
 use crate::base::images::has_image_extension;
-use crate::base::path::SourcePath;
+use crate::base::path::{SourcePath, normal};
 use crate::base::{guard, values};
 use crate::markdown::front_matter_values;
 use crate::site::publication::Verdict;
@@ -144,9 +144,9 @@ impl JekyllPublisher {
         if urls.is_empty() {
             context.diagnostics.push(lost_urls(&self.file, "the URLs whose permalinks cannot be evaluated"));
         }
-        if !fields["redirect_from"].is_null() {
-            context.diagnostics.push(lost_urls(source.name(), "the URLs in `redirect_from`"));
-        }
+        let old = strings(fields.get("redirect_from"))
+            .map(|url| if url.ends_with(".html") { normal("", url) } else { folder_url(url) });
+        let urls = urls.into_iter().chain(old);
         let mut verdict = page(urls, fields["search_exclude"] != true);
         if let Verdict::Page(publication) = &mut verdict {
             publication.skips_sitemap = fields["sitemap"] == false;

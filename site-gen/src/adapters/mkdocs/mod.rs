@@ -3,12 +3,15 @@
 mod blog;
 mod branding;
 mod exclusions;
+mod frame;
+mod keys;
 mod navigation;
 mod publisher;
 
 use serde_json::Value;
 
 use self::publisher::MkDocsPublisher;
+use super::shared::audit::Audit;
 use super::shared::files::{ConfigFile, Folder, Located};
 use super::shared::publisher::Generator;
 use super::shared::settings::{COMPUTED, Settings, Table, strings, with_marks};
@@ -49,6 +52,7 @@ impl Adapter for MkDocs {
             code_language_prefix: true,
             tab_and_term_ids: true,
             lenient_blocks: true,
+            lenient_front_matter: true,
             snippets: true,
             page_templates: true,
             search_attributes: true,
@@ -56,12 +60,18 @@ impl Adapter for MkDocs {
             ..Syntax::default()
         });
         project.metadata.title = settings.text(&["site_name"]);
+        project.metadata.description = settings.text(&["site_description"]);
         project.metadata.language = settings.text(&["theme.language"]);
         let by_key = settings.entries("plugins.i18n.languages").map(|(name, _)| name.as_str());
         let listed = settings.items("plugins.i18n.languages").filter_map(|entry| entry["locale"].as_str());
         project.metadata.locales = locales(by_key.chain(listed).map(|name| (name, None)));
 
         project.branding = branding::read(site, &settings);
+        project.frame = frame::read(site, &settings, diagnostics);
+        project.code.linked_tabs = frame::has_feature(&settings, "content.tabs.link");
+        project.code.line_numbers = ["pymdownx.highlight", "codehilite", "markdown.extensions.codehilite"]
+            .iter()
+            .any(|name| extension(&settings, name).is_some_and(|options| options["linenums"] == true));
         read_dialect(&settings, &mut project.dialect);
         diagnostics.extend(custom_delimiters(&settings, file));
         project.includes = includes(&settings);
@@ -87,7 +97,9 @@ impl Adapter for MkDocs {
         project.pages.publishes_drafts = publisher.blogs.iter().any(|blog| blog.options["draft"] == true);
         let generator = Generator::new("MkDocs", exclusions::read(site, &marked, diagnostics), publisher);
         let sitemap = settings.get("site_url").map(|_| file.path.display().to_string());
-        Some((project, Generator { sitemap, ..generator }))
+        let audit =
+            Audit::new(&settings.files, &with_known_plugins(&settings), &keys::SETTINGS, &keys::FRONT_MATTER);
+        Some((project, Generator { sitemap, audit: audit.with_variables(&["extra."]), ..generator }))
     }
 }
 
@@ -155,6 +167,14 @@ fn plugins(settings: &Settings) -> Vec<(&str, &Value)> {
     all.into_iter().map(|(name, options)| (name.trim_start_matches("material/"), options)).collect()
 }
 
+/// Returns the settings with only the known and enabled plugins, because the others get a note of their own.
+fn with_known_plugins(settings: &Settings) -> Value {
+    let known = plugins(settings).into_iter().filter(|(name, _)| publisher::is_known(name));
+    let mut values = settings.values.clone();
+    values["plugins"] = known.map(|(name, options)| Value::from_iter([(name, options.clone())])).collect();
+    values
+}
+
 fn enabled_in(entries: Option<&Value>) -> Vec<(&str, &Value)> {
     let mut all = Vec::new();
     for entry in entries.into_iter().flat_map(values::list) {
@@ -211,7 +231,12 @@ fn includes(settings: &Settings) -> IncludeRules {
     let folders = snippets("base_path").chain(strings(settings.get("plugins.macros.include_dir")));
     let scope = |prefix, values: &Value| Variables { prefix, values: values.clone() };
     let extra = settings.get("extra").map(|extra| scope("", extra));
+    let defaults = ["start", "end", "heading_offset"].into_iter().filter_map(|key| {
+        let value = values::scalar(settings.get(&format!("plugins.include-markdown.{key}"))?)?;
+        Some(format!("{key}={} ", Value::from(value)))
+    });
     IncludeRules {
+        tag_defaults: defaults.collect(),
         folders: folders.take(INCLUDES_MAX).map(str::to_owned).collect(),
         definitions: snippets("auto_append").take(INCLUDES_MAX).map(str::to_owned).collect(),
         variables: [scope("config.", &settings.values)].into_iter().chain(extra).collect(),

@@ -60,10 +60,7 @@ impl MkDocsPublisher {
             .filter(|(name, _)| *name == "blog")
             .map(|(_, options)| Blog { options: (*options).clone() });
         if let Some(file) = settings.main() {
-            let unknown = plugins
-                .keys()
-                .map(String::as_str)
-                .filter(|name| !KNOWN_PLUGINS.split(' ').any(|known| known == *name));
+            let unknown = plugins.keys().map(String::as_str).filter(|name| !is_known(name));
             diagnostics.extend(plugins::report(
                 site,
                 file,
@@ -250,6 +247,10 @@ impl Publisher for MkDocsPublisher {
         let mut defaults = FolderDefaults::new();
         each(sources, |source| self.verdict(source, &mut defaults, context))
     }
+}
+
+pub(super) fn is_known(plugin: &str) -> bool {
+    KNOWN_PLUGINS.split(' ').any(|known| known == plugin)
 }
 
 /// Whether a Jinja template mentions the page's text, or uses another template that might.

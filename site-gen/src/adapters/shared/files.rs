@@ -14,6 +14,7 @@ use crate::base::path::is_open;
 use crate::base::text;
 use crate::markdown::is_plain;
 use crate::site::config::Config;
+use crate::site::frame::PageLayout;
 
 /// A configuration file. It is parsed on first use.
 #[derive(Debug)]
@@ -183,6 +184,11 @@ pub(in crate::adapters) struct Located<'a> {
 }
 
 impl Located<'_> {
+    /// Whether `site.toml` asks for the book layout, which turns off the tabs and cards of other generators.
+    pub(in crate::adapters) fn keeps_book_layout(&self) -> bool {
+        self.config.frame_keys.contains_key("layout") && self.config.frame.layout == PageLayout::Book
+    }
+
     /// Whether the pages are in the same folder as the configuration, among the project's other files.
     pub(in crate::adapters) fn is_whole_folder(&self) -> bool {
         !self.is_content_overridden && self.content == self.folder.path

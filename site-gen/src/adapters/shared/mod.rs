@@ -1,10 +1,12 @@
 //! Helpers for the adapters: reading configuration files, and conventions that several tools have in common.
 
+pub(super) mod audit;
 pub(super) mod branding;
 pub(super) mod components;
 pub(super) mod exclusions;
 pub(super) mod files;
 pub(super) mod folders;
+pub(super) mod frame;
 pub(super) mod hosts;
 mod javascript_syntax;
 pub(super) mod layouts;

@@ -6,6 +6,7 @@ use std::path::{self, Path, PathBuf};
 
 use serde_json::Value;
 
+use super::audit::Audit;
 use super::exclusions::Exclusion;
 use crate::Diagnostic;
 use crate::base::date::Clock;
@@ -24,6 +25,8 @@ pub(in crate::adapters) struct Generator {
     /// If the generator writes a sitemap, the name of the configuration file to cite in the note that the sitemap is
     /// missing.
     pub(in crate::adapters) sitemap: Option<String>,
+    /// The settings and front matter keys to report as unsupported.
+    pub(in crate::adapters) audit: Audit,
     pub(in crate::adapters) publisher: Box<dyn Publisher>,
 }
 
@@ -38,6 +41,7 @@ impl Generator {
             exclusions,
             static_exclusions: Vec::new(),
             sitemap: None,
+            audit: Audit::default(),
             publisher: Box::new(publisher),
         }
     }

@@ -16,8 +16,10 @@ const STEPS_MAX: usize = 20_000;
 const DEPTH_MAX: usize = 48;
 
 /// Properties that are skipped because they can be large and don't affect what is published.
-const SKIPPED: [&str; 7] =
-    ["customFields", "head", "markdown", "redirects", "sidebar", "themeConfig", "vite"];
+const SKIPPED: [&str; 5] = ["customFields", "head", "redirects", "sidebar", "vite"];
+
+/// Further properties that don't affect what is published. Only [`Evaluator::with_theme`] evaluates them.
+const THEME: [&str; 2] = ["markdown", "themeConfig"];
 
 /// The keywords that start a new statement and therefore end the preceding expression.
 const STATEMENTS: [&str; 9] = ["const", "export", "for", "if", "import", "let", "module", "return", "var"];
@@ -32,13 +34,23 @@ pub(in crate::adapters) struct Evaluator<'a> {
     pub(in crate::adapters) files: Vec<Rc<ConfigFile>>,
     /// Whether evaluation needed one of the project's modules but could not read it.
     pub(in crate::adapters) lacks_module: bool,
+    reads_theme: bool,
     steps: usize,
     depth: usize,
 }
 
 impl<'a> Evaluator<'a> {
     pub(in crate::adapters) fn new(folder: &'a Folder<'a>) -> Self {
-        Self { folder, files: Vec::new(), lacks_module: false, steps: 0, depth: 0 }
+        Self { folder, files: Vec::new(), lacks_module: false, reads_theme: false, steps: 0, depth: 0 }
+    }
+
+    /// Creates an evaluator that also evaluates the settings of the theme and of Markdown.
+    pub(in crate::adapters) fn with_theme(folder: &'a Folder<'a>) -> Self {
+        Self { reads_theme: true, ..Self::new(folder) }
+    }
+
+    fn skips(&self, key: &str) -> bool {
+        SKIPPED.contains(&key) || !self.reads_theme && THEME.contains(&key)
     }
 
     /// Adds a script to [`Evaluator::files`].
@@ -201,6 +213,12 @@ impl<'a> Evaluator<'a> {
                 [] if foreign.as_deref() == Some("process.env.NODE_ENV") => {
                     return Js::Text("production".to_owned());
                 }
+                // For reporting, a name from a package, such as a plugin, is more useful than an unknown value.
+                [] if self.reads_theme
+                    && let Some(name) = foreign =>
+                {
+                    return Js::Call(name, Vec::new());
+                }
                 [] => return value,
                 [Node::Sign('.'), Node::Name(method), Node::Group('(', arguments), rest @ ..]
                     if foreign.is_none() =>
@@ -271,14 +289,10 @@ impl<'a> Evaluator<'a> {
     fn object(&mut self, file: &Rc<ConfigFile>, members: &[Node]) -> Js {
         let properties =
             javascript::items(members).filter(|member| !member.is_empty()).map(|member| match member {
-                [Node::Name(key) | Node::Text(key), Node::Sign(':'), value @ ..]
-                    if !SKIPPED.contains(&key.as_str()) =>
-                {
+                [Node::Name(key) | Node::Text(key), Node::Sign(':'), value @ ..] if !self.skips(key) => {
                     (Some(key.clone()), self.value(file, value))
                 }
-                [Node::Name(key)] if !SKIPPED.contains(&key.as_str()) => {
-                    (Some(key.clone()), self.value(file, member))
-                }
+                [Node::Name(key)] if !self.skips(key) => (Some(key.clone()), self.value(file, member)),
                 // A method or a skipped property gets an unknown value.
                 [Node::Name(_), Node::Name(key), ..] | [Node::Name(key) | Node::Text(key), ..] => {
                     (Some(key.clone()), Js::Unknown)

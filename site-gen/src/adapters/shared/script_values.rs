@@ -2,6 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
+use serde_json::{Map, Value};
+
+use super::settings::COMPUTED;
 use crate::base::path::real_path;
 
 /// The name of a [`Js::Call`] whose arguments are a script's folder and the segments that are joined to it.
@@ -146,6 +149,59 @@ impl Js {
         }
     }
 
+    /// Converts the value to plain data, with [`COMPUTED`] in place of what cannot be evaluated. In a list, both
+    /// `name(options)` and `[name, options]` become a table with that one name.
+    pub(in crate::adapters) fn to_value(&self) -> Value {
+        match self {
+            Self::Undefined => Value::Null,
+            Self::Bool(holds) => (*holds).into(),
+            Self::Text(text) => text.as_str().into(),
+            Self::List(items) => items.iter().flat_map(Self::branches).map(Self::to_item).collect(),
+            Self::Object(properties) => {
+                let entries = properties.iter().flat_map(|(name, value)| match name {
+                    Some(name) => Map::from_iter([(name.clone(), value.to_value())]),
+                    // The value of a key that is spread under a condition may not be meant for readers.
+                    None if value.is_conditional() => Self::merged(value.branches())
+                        .into_iter()
+                        .map(|(key, _)| (key, COMPUTED.into()))
+                        .collect(),
+                    None => Self::merged(std::slice::from_ref(value)),
+                });
+                Value::Object(entries.collect())
+            }
+            Self::Call(_, parts) if self.has_properties() => Value::Object(Self::merged(parts)),
+            Self::Call(..) | Self::Either(_) | Self::Unknown => COMPUTED.into(),
+        }
+    }
+
+    fn has_properties(&self) -> bool {
+        match self {
+            Self::Object(_) => true,
+            Self::Call(_, parts) => parts.iter().any(Self::has_properties),
+            _ => false,
+        }
+    }
+
+    /// Merges the properties of the objects among `parts`.
+    fn merged(parts: &[Self]) -> Map<String, Value> {
+        let tables = parts.iter().filter_map(|part| match part.to_value() {
+            Value::Object(table) => Some(table),
+            _ => None,
+        });
+        tables.flatten().collect()
+    }
+
+    fn to_item(&self) -> Value {
+        let (name, options) = match self {
+            Self::Call(name, arguments) => (name, &arguments[..]),
+            Self::List(pair) if let [Self::Text(name) | Self::Call(name, _), options @ ..] = &pair[..] => {
+                (name, options)
+            }
+            _ => return self.to_value(),
+        };
+        Value::from_iter([(name.clone(), Value::Object(Self::merged(options)))])
+    }
+
     /// Whether the value is a list that contains `text` under every condition.
     pub(in crate::adapters) fn always_has(&self, text: &str) -> bool {
         let has = |list: &Self| matches!(list, Self::List(items) if items.iter().any(|item| item.text() == Some(text)));
@@ -172,4 +228,9 @@ fn last_property<'a>(
         }
     }
     Js::either(found.into_iter().chain([Js::Undefined]))
+}
+
+/// Returns the string at a dotted path in the result of [`Js::to_value`], unless it is computed.
+pub(in crate::adapters) fn literal_text<'a>(config: &'a Value, path: &str) -> Option<&'a str> {
+    crate::base::values::at(config, path)?.as_str().filter(|text| *text != COMPUTED)
 }

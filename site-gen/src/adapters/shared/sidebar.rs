@@ -6,13 +6,18 @@ use super::scripts::{Script, Scripts};
 use crate::base::javascript::{self, Node};
 use crate::base::language::is_tag;
 use crate::base::path::{SourcePath, normal};
+use crate::base::url::is_address;
 use crate::markdown::title_of_name;
 use crate::site::frame::EntryStyle;
 use crate::site::navigation::{Sidebar, SidebarItem, SidebarLink, SourceFile};
+use crate::site::project::Project;
 use crate::site::{NAME_MAX, plain_title};
 
 /// The maximum depth to which lists, and variables that refer to lists, are followed.
 const DEPTH_MAX: usize = 64;
+
+/// The maximum number of sidebars that become tabs. More would not fit in the header.
+const TABS_MAX: usize = 8;
 
 /// The property names that a generator uses in its sidebar entries, as dotted paths. In each list, the first path that
 /// holds a string is used.
@@ -31,6 +36,13 @@ pub(in crate::adapters) struct Format {
 /// A function that maps a sidebar's key to the heading shown above it. The first sidebar gets no heading.
 pub(in crate::adapters) type Heading<'a> = &'a dyn Fn(&str) -> Option<String>;
 
+/// An item of the original navigation bar, which may give its label to a sidebar.
+pub(in crate::adapters) struct BarItem<'a> {
+    pub(in crate::adapters) label: &'a str,
+    /// The ID of a sidebar or a page, a URL, or a URL prefix.
+    pub(in crate::adapters) target: &'a str,
+}
+
 /// The state that a value in a sidebar definition inherits from the values that enclose it.
 #[derive(Clone, Copy, Default)]
 pub(in crate::adapters) struct Context<'a> {
@@ -44,6 +56,8 @@ pub(in crate::adapters) struct Context<'a> {
     base: &'a str,
     /// The URL prefix that the current sidebar applies to.
     scope: &'a str,
+    /// Whether the value is inside a sidebar.
+    is_inside: bool,
     /// The number of values that enclose this one.
     depth: usize,
 }
@@ -78,13 +92,26 @@ pub(in crate::adapters) struct Reader<'a> {
     items: Vec<SidebarItem>,
     /// The index of the last script that defines a sidebar.
     defined_in: Option<usize>,
+    /// The items of the navigation bar, if several sidebars are to become tabs.
+    pub(in crate::adapters) bar: Option<Vec<BarItem<'a>>>,
+    /// The labels of the sidebars that became tabs.
+    pub(in crate::adapters) tabs: Vec<String>,
 }
 
 impl<'a> Reader<'a> {
     pub(in crate::adapters) fn new(Scripts(scripts): &'a Scripts, format: &'a Format) -> Self {
         let declared =
             scripts.iter().map(|script| javascript::declarations(script.nodes()).collect()).collect();
-        Self { scripts, format, declared, imported: imports(scripts), items: Vec::new(), defined_in: None }
+        Self {
+            scripts,
+            format,
+            declared,
+            imported: imports(scripts),
+            items: Vec::new(),
+            defined_in: None,
+            bar: None,
+            tabs: Vec::new(),
+        }
     }
 
     /// Adds the sidebar that an expression defines.
@@ -99,6 +126,13 @@ impl<'a> Reader<'a> {
         self.defined_in = Some(context.script);
         let items = self.variable("default", context);
         self.items.extend(items);
+    }
+
+    /// Sets the project's sidebar and tabs, and removes the header links that the tabs replace.
+    pub(in crate::adapters) fn apply(self, project: &mut Project) {
+        project.frame.navigation.tabs |= !self.tabs.is_empty();
+        project.branding.links.retain(|link| is_address(&link.url) || !self.tabs.contains(&link.label));
+        project.navigation.sidebar = self.finish();
     }
 
     /// Returns the combined sidebar, or `None` if no sidebar was added.
@@ -132,7 +166,7 @@ impl<'a> Reader<'a> {
                 }),
                 Node::Group('[', list) => {
                     for item in javascript::items(list) {
-                        items.extend(self.value(item, Context { heading: None, ..context }));
+                        items.extend(self.value(item, Context { heading: None, is_inside: true, ..context }));
                     }
                 }
                 Node::Group('{', object) => items.extend(self.object(object, context)),
@@ -171,9 +205,34 @@ impl<'a> Reader<'a> {
         let link = url.filter(|_| !context.is_topic || !is_group || is_empty).map(|url| link(url, context));
         let mut children = self.value(items.unwrap_or_default(), Context { is_topic: false, ..context });
         children.extend(folder.map(|folder| SidebarItem::Folder(normal("", folder))));
+        if javascript::text(object, "link.type") == Some("generated-index") {
+            children.insert(0, SidebarItem::Index);
+        }
         let (label, children) = (label.map(plain_title), is_group.then_some(children));
-        let style = EntryStyle::default();
-        vec![SidebarItem::Entry { link, label, translations: translations(object), children, style }]
+        vec![SidebarItem::Entry {
+            link,
+            label,
+            translations: translations(object),
+            children,
+            style: style(object),
+        }]
+    }
+
+    /// Returns the label of the tab for the sidebar with this key: that of the navigation bar's item that leads to it, or
+    /// else `fallback`.
+    fn tab_label(&self, key: &str, children: &[SidebarItem], fallback: Option<String>) -> String {
+        let mut bar = self.bar.iter().flatten();
+        let is_named = |item: &&BarItem<'_>| {
+            item.target == key || key.len() > 1 && key.contains('/') && item.target.starts_with(key)
+        };
+        let item = bar.clone().find(is_named).or_else(|| bar.find(|item| leads_to(children, item.target)));
+        let name = key
+            .trim_matches('/')
+            .rsplit('/')
+            .next()
+            .filter(|name| !name.is_empty())
+            .unwrap_or("Documentation");
+        item.map(|item| plain_title(item.label)).or(fallback).unwrap_or_else(|| title_of_name(name))
     }
 
     /// Reads an object that contains either sidebars, keyed by id or URL prefix, or categories, keyed by capitalized
@@ -185,6 +244,14 @@ impl<'a> Reader<'a> {
         // Each page is listed only once, so sidebars for the whole site or language take precedence over sidebars for
         // old versions.
         lists.sort_by_key(|(key, _)| (is_version(key), !is_root(key)));
+        let has_tabs =
+            self.bar.is_some() && !context.is_inside && are_tabs(lists.iter().map(|(key, _)| *key));
+        if has_tabs {
+            lists = Vec::from_iter(
+                javascript::properties(object).filter(|(_, it)| !matches!(it, [Node::Text(_)])),
+            );
+            lists.sort_by_key(|(key, _)| is_version(key));
+        }
         let mut items = Vec::new();
         for (index, (key, value)) in lists.into_iter().enumerate() {
             let is_label =
@@ -194,20 +261,65 @@ impl<'a> Reader<'a> {
                 None => is_version(key).then(|| title_of_name(&key.replace('/', " "))),
             };
             let scope = if key.contains('/') && key.len() <= NAME_MAX { key } else { context.scope };
-            let children = self.value(value, Context { scope, heading: None, ..context });
+            let children = self.value(value, Context { scope, heading: None, is_inside: true, ..context });
+            if has_tabs {
+                let label = self.tab_label(key, &children, heading);
+                self.tabs.push(label.clone());
+                items.push(group(label, children));
+                continue;
+            }
             match heading.filter(|_| index > 0) {
-                _ if is_label => items.push(SidebarItem::Entry {
-                    link: None,
-                    label: Some(key.to_owned()),
-                    translations: Vec::new(),
-                    children: Some(children),
-                    style: EntryStyle::default(),
-                }),
+                _ if is_label => items.push(group(key.to_owned(), children)),
                 Some(heading) => items.push(SidebarItem::Part { heading, children }),
                 None => items.extend(children),
             }
         }
         items
+    }
+}
+
+/// Whether the sidebars with these keys are few enough to be tabs, and are more than one in some language.
+fn are_tabs<'a>(keys: impl Iterator<Item = &'a str>) -> bool {
+    let mut counts: HashMap<&str, usize> = HashMap::default();
+    for key in keys.filter(|key| !is_version(key)) {
+        let language = key.split('/').nth(1).filter(|first| is_tag(first));
+        *counts.entry(language.unwrap_or_default()).or_default() += 1;
+    }
+    counts.into_values().max().is_some_and(|count| (2..=TABS_MAX).contains(&count))
+}
+
+/// Whether `target`, a URL or a page's ID, names one of the pages or folders in `items`.
+fn leads_to(items: &[SidebarItem], target: &str) -> bool {
+    let url = format!("/{}/", normal("", target));
+    let is_target = |link: &SidebarLink| {
+        let path = normal("", &format!("{}{}", link.base, link.url));
+        !path.is_empty() && url.ends_with(&format!("/{}/", path.trim_end_matches("/index")))
+    };
+    items.iter().any(|item| match item {
+        SidebarItem::Page(link) => is_target(link),
+        SidebarItem::Entry { link, children, .. } => {
+            link.as_ref().is_some_and(is_target) || leads_to(children.as_deref().unwrap_or_default(), target)
+        }
+        SidebarItem::Folder(path) => url.contains(&format!("/{path}/")),
+        SidebarItem::Part { .. } | SidebarItem::Index => false,
+    })
+}
+
+fn group(label: String, children: Vec<SidebarItem>) -> SidebarItem {
+    let (translations, style) = Default::default();
+    SidebarItem::Entry { link: None, label: Some(label), translations, children: Some(children), style }
+}
+
+/// Reads whether an entry starts expanded, and its badge.
+fn style(entry: &[Node]) -> EntryStyle {
+    let flag = |key| match javascript::property(entry, key)? {
+        [Node::Name(value)] => value.parse::<bool>().ok(),
+        _ => None,
+    };
+    let badge = ["badge", "badge.text", "badge.text.en"].iter().find_map(|key| javascript::text(entry, key));
+    EntryStyle {
+        is_open: flag("collapsible").filter(|folds| !folds).or(flag("collapsed")).map(|is_closed| !is_closed),
+        badge: badge.filter(|text| text.len() <= NAME_MAX).map(str::to_owned),
     }
 }
 

@@ -106,7 +106,7 @@ fn read_public_folder(
 }
 
 /// Returns the value that the configuration exports.
-fn evaluate(scripts: &Scripts, evaluator: &mut Evaluator<'_>) -> Js {
+pub(super) fn evaluate(scripts: &Scripts, evaluator: &mut Evaluator<'_>) -> Js {
     let is_entry = |path: &Path| {
         ["config", "config/index"]
             .iter()

@@ -10,6 +10,7 @@ use crate::base::url::is_address;
 use crate::render::assets::AssetUrls;
 use crate::site::config::Config;
 use crate::site::frame::PageLayout;
+use crate::site::project::mounted;
 use crate::site::source::{Theme, is_built_in};
 use crate::site::{Page, PageIndex, Site, relative_url};
 
@@ -105,7 +106,10 @@ impl Shared<'_> {
             _ => {}
         }
         let pattern = config.edit_url.as_ref().or(config.frame.edit_url.as_ref());
-        let pattern = pattern.filter(|_| !config.is_mounted_translation(source))?;
+        let is_mounted = mounted(&config.project.layout.mounts, source).any(|file| file.is_file());
+        let is_inherited = config.edit_url.is_none();
+        let pattern =
+            pattern.filter(|_| !config.is_mounted_translation(source) && !(is_mounted && is_inherited))?;
         let path = relative_url("", source);
         Some(match pattern.split_once("{path}") {
             Some((before, after)) => format!("{before}{path}{}", after.trim_end_matches('/')),

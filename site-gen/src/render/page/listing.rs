@@ -21,20 +21,27 @@ pub(super) struct Child<'a> {
 
 impl Shared<'_> {
     /// Returns the pages in an index page's folder. For another page that sets `list_children`, returns the pages
-    /// directly below it in the navigation.
+    /// directly below it in the navigation. A page that asks for a list in its text falls back to its siblings.
     pub(super) fn child_pages(&self, page: &Page) -> Vec<PageIndex> {
         let site = self.site;
         if page.is_index() {
             return site.folders.get(&page.folder).map(|folder| folder.children.clone()).unwrap_or_default();
         }
-        if page.flag("list_children") != Some(true) {
+        let asks_in_text = page.document.as_ref().is_some_and(|document| document.lists_pages);
+        if page.flag("list_children") != Some(true) && !asks_in_text {
             return Vec::new();
         }
         let is_other = |entry: &&Listed| entry.page.is_none_or(|index| site.pages[index].url != page.url);
         let mut entries = site.listed(page).iter().skip_while(is_other);
         let depth = entries.next().map_or(0, |own| own.depth + 1);
         let below = entries.take_while(|entry| entry.depth >= depth);
-        below.filter(|entry| entry.depth == depth).filter_map(|entry| entry.page).collect()
+        let mut pages: Vec<_> =
+            below.filter(|entry| entry.depth == depth).filter_map(|entry| entry.page).collect();
+        if pages.is_empty() && asks_in_text {
+            let siblings = site.folders.get(&page.folder).into_iter().flat_map(|folder| &folder.children);
+            pages.extend(siblings.filter(|index| site.pages[**index].url != page.url));
+        }
+        pages
     }
 
     /// Returns the template variable `children`.

@@ -3,7 +3,8 @@
 mod listed;
 mod missing;
 mod neighbors;
-pub(super) mod order;
+pub(crate) mod order;
+mod parents;
 mod sidebar;
 mod sidebar_pages;
 mod summary;

@@ -32,7 +32,10 @@ impl Site {
             None => return [(0..index).rfind(is_shown), (index + 1..self.pages.len()).find(is_shown)],
         };
         let before = before.iter().rev().find_map(|entry| entry.page);
-        [before.or(home.filter(|_| place.is_some())), behind.iter().find_map(|entry| entry.page)]
+        [
+            before.or(home.filter(|home| place.is_some() && !self.is_redirected(&self.pages[*home]))),
+            behind.iter().find_map(|entry| entry.page),
+        ]
     }
 
     /// Returns the ancestors of a page, starting with the home page of its language. The ancestors come from the

@@ -8,6 +8,7 @@ use super::Contents;
 use crate::base::collation::{Weight, sort_key};
 use crate::markdown::Document;
 use crate::site::folders::FolderContents;
+use crate::site::project::NavigationRules;
 use crate::site::{join, links};
 
 /// Returns the names of a folder's pages and subfolders, in reading order. `home` is the root folder of the folder's
@@ -19,7 +20,7 @@ pub(in crate::site) fn ordered(
     group: &FolderContents,
     grouped: &BTreeMap<String, FolderContents>,
     contents: &Contents,
-    menu: &BTreeMap<String, i64>,
+    rules: &NavigationRules,
 ) -> Vec<String> {
     let linked = group.index.as_ref().map(|placed| linked_names(&placed.document)).unwrap_or_default();
     let position = |name: &str| linked.iter().position(|linked| linked == name);
@@ -28,12 +29,19 @@ pub(in crate::site) fn ordered(
         |name: &str| contents.place(&join(path, name)).or_else(|| contents.place(&join(original, name)));
     let in_menu = |name: &str| {
         let keys = [format!("/{}", join(original, name)), name.to_owned()];
-        let weight = keys.iter().find_map(|key| menu.get(&key.to_lowercase()))?;
+        let weight = keys.iter().find_map(|key| rules.weights.get(&key.to_lowercase()))?;
         i32::try_from(*weight).ok().map(f64::from)
+    };
+    let by_prefix = |name: &str| {
+        let digits = name.split(|c: char| !c.is_ascii_digit()).next()?;
+        digits.parse::<f64>().ok().filter(|_| rules.strips_number_prefixes && without_number(name) != name)
     };
     let pages = group.pages.iter().map(|(name, placed)| {
         let Document { front_matter, title, .. } = &*placed.document;
-        let explicit_order = front_matter.order.or_else(|| in_menu(placed.place.stem()));
+        let explicit_order = front_matter
+            .order
+            .or_else(|| in_menu(placed.place.stem()))
+            .or_else(|| by_prefix(placed.place.stem()));
         let is_by_title = numbered(title).is_some() && !name.contains(|c: char| c.is_ascii_digit());
         (
             Rank::of(name, explicit_order, position(name), listed(name)),
@@ -49,12 +57,24 @@ pub(in crate::site) fn ordered(
         let either = |find: &dyn Fn(&str) -> Option<usize>| beside.and_then(find).or_else(|| find(name));
         let explicit_order =
             grouped.get(&join(path, name)).and_then(|group| group.category["position"].as_f64());
-        let explicit_order = explicit_order.or_else(|| index?.front_matter.order).or_else(|| in_menu(name));
+        let explicit_order = explicit_order
+            .or_else(|| rules.orders_folders_by_pages.then(|| lowest_order(&join(path, name), grouped))?)
+            .or_else(|| index?.front_matter.order)
+            .or_else(|| in_menu(name))
+            .or_else(|| by_prefix(name));
         (Rank::of(name, explicit_order, either(&position), either(&listed)), name, name)
     });
     let mut ranked: Vec<_> = pages.chain(folders).collect();
     ranked.sort_by(|left, right| left.0.compare(&right.0).then_with(|| natural(left.1, right.1, language)));
     ranked.into_iter().map(|(.., name)| name.clone()).collect()
+}
+
+/// Returns the lowest `order` of the visible pages in a folder and its subfolders.
+fn lowest_order(path: &str, grouped: &BTreeMap<String, FolderContents>) -> Option<f64> {
+    let group = grouped.get(path)?;
+    let pages = group.pages.values().chain(&group.index).map(|placed| &placed.document.front_matter);
+    let below = group.folders.iter().filter_map(|name| lowest_order(&join(path, name), grouped));
+    pages.filter(|page| !page.is_hidden).filter_map(|page| page.order).chain(below).min_by(f64::total_cmp)
 }
 
 /// Whether a file name is that of a lesson (`module-…`).
@@ -160,6 +180,19 @@ fn natural(left: &str, right: &str, language: &str) -> Ordering {
     let by_parts = left_key.iter().zip(&right_key).map(|(l, r)| l.1.cmp(&r.1).then(l.0.cmp(&r.0)));
     let first_difference = by_parts.into_iter().find(|order| order.is_ne()).unwrap_or(Ordering::Equal);
     first_difference.then(left_key.len().cmp(&right_key.len())).then_with(|| left.cmp(right))
+}
+
+/// Removes a number prefix, so that `01-intro` becomes `intro`. A date or a version, such as `1.2-notes`, is left
+/// unchanged.
+pub(crate) fn without_number(name: &str) -> &str {
+    const SEPARATORS: [char; 3] = ['-', '_', '.'];
+    let rest = name.trim_start_matches(|c: char| c.is_ascii_digit());
+    let is_version =
+        rest.strip_prefix(SEPARATORS).is_some_and(|next| next.starts_with(|c: char| c.is_ascii_digit()));
+    let suffix = rest.trim_start().trim_start_matches(SEPARATORS).trim_start();
+    let has_prefix =
+        rest != name && rest.trim_start().starts_with(SEPARATORS) && !suffix.starts_with(SEPARATORS);
+    if has_prefix && !is_version && !suffix.is_empty() { suffix } else { name }
 }
 
 #[cfg(test)]

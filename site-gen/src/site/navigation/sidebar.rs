@@ -1,5 +1,6 @@
 //! A navigation that names pages by URL or id. It becomes [`Contents`] once the pages are known.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -10,6 +11,7 @@ use crate::Diagnostic;
 use crate::base::path::normal;
 use crate::base::url::decoded;
 use crate::markdown::Document;
+use crate::site::cascade::folders_above;
 use crate::site::frame::EntryStyle;
 use crate::site::links::without_numbers;
 
@@ -40,6 +42,8 @@ pub(crate) enum SidebarItem {
     },
     /// All pages of a folder that are not listed elsewhere.
     Folder(String),
+    /// As the first item of a group, links the group to the list of the pages in its folder.
+    Index,
     /// An additional sidebar. The heading is dropped if there is only one item under it.
     Part { heading: String, children: Vec<SidebarItem> },
 }
@@ -142,7 +146,8 @@ impl<'a> Resolver<'a> {
                 SidebarItem::Entry { link, label, translations, children, style } => {
                     // Each page is listed only once. If this page is listed elsewhere, a group keeps its label but
                     // loses the link.
-                    let path = link.as_ref().map(|link| self.claim(link)).unwrap_or_default();
+                    let path = link.as_ref().map(|link| self.claim(link));
+                    let path = path.or_else(|| self.own_folder(children.as_deref()?)).unwrap_or_default();
                     let is_shown = !path.is_empty() || label.is_some() && children.is_some();
                     if is_shown {
                         self.contents.add(path, label.clone(), indent);
@@ -151,6 +156,7 @@ impl<'a> Resolver<'a> {
                     }
                     self.add_all(children.as_deref().unwrap_or_default(), indent + usize::from(is_shown));
                 }
+                SidebarItem::Index => {}
                 SidebarItem::Folder(path) => self.contents.add_folder(path.clone(), indent),
                 SidebarItem::Part { heading, children } => {
                     let part = self.contents.open_part(heading.clone(), indent);
@@ -158,6 +164,40 @@ impl<'a> Resolver<'a> {
                     self.contents.close_part(part);
                 }
             }
+        }
+    }
+
+    /// Returns the folder of a group that asks for an index, with a trailing slash. Returns `None` unless the group holds
+    /// exactly the pages of one folder.
+    fn own_folder(&mut self, children: &'a [SidebarItem]) -> Option<String> {
+        let folder = match children.strip_prefix(&[SidebarItem::Index])? {
+            [SidebarItem::Folder(folder)] => folder.clone(),
+            items => {
+                let missing = self.missing.len();
+                let mut listed = BTreeSet::new();
+                self.collect_pages(items, &mut listed);
+                self.missing.truncate(missing);
+                let holds_all =
+                    |folder: &&str| listed.iter().all(|page| page.starts_with(&format!("{folder}/")));
+                let folder = folders_above(listed.first()?).find(holds_all)?;
+                let mut pages = self.pages.values().filter(|page| page.starts_with(&format!("{folder}/")));
+                pages.all(|page| listed.contains(*page)).then(|| folder.to_owned())?
+            }
+        };
+        Some(format!("{folder}/")).filter(|path| !folder.is_empty() && !self.contents.has(path))
+    }
+
+    fn collect_pages(&mut self, items: &'a [SidebarItem], pages: &mut BTreeSet<String>) {
+        for item in items {
+            let (link, children) = match item {
+                SidebarItem::Page(link) => (Some(link), None),
+                SidebarItem::Entry { link, children, .. } => (link.as_ref(), children.as_deref()),
+                _ => continue,
+            };
+            pages.extend(
+                link.map(|link| self.path(link)).filter(|path| !path.is_empty() && !path.contains("://")),
+            );
+            self.collect_pages(children.unwrap_or_default(), pages);
         }
     }
 

@@ -1,0 +1,293 @@
+//! Reports the settings and front matter keys that an adapter does not account for.
+//!
+//! Each adapter declares the [`Keys`] that it knows. Every other key is reported, so a setting that a generator adds later
+//! is not dropped silently.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use serde_json::Value;
+
+use super::files::ConfigFile;
+use super::publisher::Source;
+use super::settings::COMPUTED;
+use crate::Diagnostic;
+use crate::markdown::Wanted;
+
+/// The maximum number of keys that a note names.
+const NAMED_MAX: usize = 80;
+
+/// The maximum number of unknown keys to collect from a configuration, or from the front matter of all pages.
+const KEYS_MAX: usize = 1_000;
+
+/// The keys that an adapter accounts for, as dotted paths that are separated by white space.
+///
+/// A path covers everything below it, and is compared without regard to case. `*` stands for any one segment, `{a,b}` for
+/// each alternative, and a string in a list counts as a key. `path=value` covers only that value, and `path?` only a value
+/// that can be evaluated.
+#[derive(Debug)]
+pub(in crate::adapters) struct Keys {
+    /// The keys that are applied, or that get a more specific diagnostic.
+    pub(in crate::adapters) mapped: &'static str,
+    /// The keys that don't affect readers, or that ask for something that `site-gen` always does.
+    pub(in crate::adapters) inert: &'static str,
+}
+
+/// The front matter keys that are read in every project.
+const COMMON: Keys = Keys {
+    mapped: "title description order draft lang language locale slug aliases hidden moved_from search list_children
+        edit_url layout=home hide.{navigation,toc} sidebar.{badge,collapsed}",
+    inert: "",
+};
+
+/// One path of [`Keys`], in lowercase.
+struct Pattern {
+    segments: Vec<String>,
+    value: Option<String>,
+    needs_literal: bool,
+}
+
+impl Pattern {
+    fn all(keys: &[&Keys]) -> Vec<Self> {
+        let words = keys.iter().flat_map(|keys| [keys.mapped, keys.inert]).flat_map(str::split_whitespace);
+        let patterns = words.flat_map(expand).map(|word| {
+            let word = word.to_lowercase();
+            let (path, value) =
+                word.split_once('=').map_or((&*word, None), |(path, value)| (path, Some(value)));
+            Self {
+                segments: path.trim_end_matches('?').split('.').map(str::to_owned).collect(),
+                value: value.map(str::to_owned),
+                needs_literal: path.ends_with('?'),
+            }
+        });
+        patterns.collect()
+    }
+
+    /// Whether the pattern and `path` agree as far as both go.
+    fn overlaps(&self, path: &[&str]) -> bool {
+        self.segments.iter().zip(path).all(|(own, name)| own == "*" || own.eq_ignore_ascii_case(name))
+    }
+
+    fn accepts(&self, value: &Value) -> bool {
+        let is_equal = |own: &String| {
+            crate::base::values::scalar(value).is_some_and(|text| text.eq_ignore_ascii_case(own))
+        };
+        self.value.as_ref().is_none_or(is_equal) && !(self.needs_literal && *value == COMPUTED)
+    }
+}
+
+/// Expands `a.{b,c}` to `a.b` and `a.c`.
+fn expand(word: &str) -> Vec<String> {
+    let parts = word.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)));
+    let Some((before, (choices, after))) = parts else { return vec![word.to_owned()] };
+    choices.split(',').flat_map(|choice| expand(&format!("{before}{choice}{after}"))).collect()
+}
+
+/// Adds to `found` the shortest path of each key in `value` that no pattern covers. `value` is at `path`.
+fn collect<'a>(
+    patterns: &[Pattern],
+    path: &mut Vec<&'a str>,
+    value: &'a Value,
+    found: &mut BTreeSet<String>,
+) {
+    let mut visit = |key: &'a str, value: &'a Value, found: &mut BTreeSet<String>| {
+        let depth = path.len();
+        path.extend(key.split('.'));
+        let mut overlapping = patterns.iter().filter(|pattern| pattern.overlaps(path));
+        let is_covered = overlapping.clone().any(|it| it.segments.len() <= path.len() && it.accepts(value));
+        let is_empty = *value == "" || value.as_array().is_some_and(Vec::is_empty);
+        let has_known_keys = overlapping.any(|pattern| pattern.segments.len() > path.len());
+        if !is_covered && !is_empty && found.len() < KEYS_MAX {
+            if has_known_keys && *value != COMPUTED {
+                collect(patterns, path, value, found);
+            } else {
+                found.insert(path.join("."));
+            }
+        }
+        path.truncate(depth);
+    };
+    for item in crate::base::values::list(value) {
+        match item {
+            Value::Object(table) => {
+                let set = table.iter().filter(|(_, inner)| value.is_array() || !inner.is_null());
+                set.for_each(|(key, inner)| visit(key, inner, found));
+            }
+            Value::String(name) if value.is_array() && name != COMPUTED => visit(name, &Value::Null, found),
+            _ => {}
+        }
+    }
+}
+
+/// The keys of a project that remain to be checked against its pages.
+#[derive(Debug, Default)]
+pub(in crate::adapters) struct Audit {
+    settings: Vec<Unknown>,
+    /// The prefixes of the settings that pages can use as variables, such as `params.`.
+    variables: &'static [&'static str],
+    front_matter: Option<&'static Keys>,
+}
+
+/// A setting that the adapter does not know.
+#[derive(Debug)]
+struct Unknown {
+    path: String,
+    /// A note at the setting's position, without a message.
+    note: Diagnostic,
+}
+
+impl Audit {
+    /// Finds the settings in `values`, which were read from `files`, that `keys` does not cover.
+    pub(in crate::adapters) fn new(
+        files: &[Rc<ConfigFile>],
+        values: &Value,
+        keys: &Keys,
+        front_matter: &'static Keys,
+    ) -> Self {
+        let mut paths = BTreeSet::new();
+        collect(&Pattern::all(&[keys]), &mut Vec::new(), values, &mut paths);
+        let settings = paths.into_iter().filter_map(|path| {
+            let places = files.iter().rev().map(|file| (file, locate(&file.text, &path)));
+            let (file, (_, span)) = places.max_by_key(|(_, (score, _))| *score)?;
+            let note = Diagnostic::warning("ignored-setting", file.path.display().to_string(), "");
+            Some(Unknown { path, note: note.at(&file.text, span).note() })
+        });
+        Self { settings: settings.collect(), variables: &[], front_matter: Some(front_matter) }
+    }
+
+    /// Exempts a setting below one of these prefixes if a page uses it as a variable.
+    pub(in crate::adapters) fn with_variables(self, variables: &'static [&'static str]) -> Self {
+        Self { variables, ..self }
+    }
+
+    /// Returns one note for each configuration file with unknown settings, and one for the unknown front matter keys of the
+    /// published `pages`.
+    pub(in crate::adapters) fn report(&self, pages: &[&Source<'_>]) -> Vec<Diagnostic> {
+        let used =
+            std::cell::LazyCell::new(|| pages.iter().flat_map(|page| variables(page.text())).collect());
+        let is_used = |name: &str| {
+            let used: &BTreeSet<String> = &used;
+            used.contains(&name.split('.').next().unwrap_or(name).to_lowercase())
+        };
+        let mut by_file: BTreeMap<&str, Vec<&Unknown>> = BTreeMap::new();
+        for setting in &self.settings {
+            if !self.variables.iter().filter_map(|prefix| setting.path.strip_prefix(prefix)).any(is_used) {
+                by_file.entry(&setting.note.file).or_default().push(setting);
+            }
+        }
+        let notes = by_file.into_values().map(|mut settings| {
+            settings.sort_by_key(|setting| line(&setting.note));
+            let names = settings.iter().map(|it| format!("`{}` (line {})", it.path, line(&it.note)));
+            let message = format!("these settings are not supported and are ignored: {}", listed(names));
+            let hint =
+                "if readers need one of them, look for its equivalent in `site.toml`, or override a template";
+            Diagnostic { message, ..settings[0].note.clone() }.hint(hint)
+        });
+        notes.chain(self.front_matter.and_then(|keys| front_matter_note(keys, pages, is_used))).collect()
+    }
+}
+
+fn front_matter_note(
+    keys: &Keys,
+    pages: &[&Source<'_>],
+    is_used: impl Fn(&str) -> bool,
+) -> Option<Diagnostic> {
+    let patterns = Pattern::all(&[keys, &COMMON]);
+    // The first page that has each key, and the number of such pages.
+    let mut uses: BTreeMap<String, (&Source<'_>, usize)> = BTreeMap::new();
+    for page in pages {
+        let mut paths = BTreeSet::new();
+        collect(&patterns, &mut Vec::new(), &page.front_matter, &mut paths);
+        for path in paths.into_iter().take(KEYS_MAX.saturating_sub(uses.len())) {
+            uses.entry(path).or_insert((page, 0)).1 += 1;
+        }
+    }
+    uses.retain(|path, _| !is_used(path.trim_start_matches("params.")));
+    let note = |path: &str, page: &Source<'_>| {
+        let (_, span) = locate(page.text(), path);
+        Diagnostic::warning("ignored-setting", page.name(), "").at(page.text(), span).note()
+    };
+    let names = uses.iter().map(|(path, (page, count))| {
+        let others = if *count > 1 { format!(" and {} more", count - 1) } else { String::new() };
+        format!("`{path}` ({}:{}{others})", page.path, line(&note(path, page)))
+    });
+    let message =
+        format!("these front matter keys are ignored, unless a template uses them: {}", listed(names));
+    let (path, (page, _)) = uses.first_key_value()?;
+    Some(Diagnostic { message, ..note(path, page) }.hint("a template can read them from `page.extra`"))
+}
+
+fn line(note: &Diagnostic) -> usize {
+    note.place.as_ref().map_or(1, |place| place.line)
+}
+
+fn listed(names: impl ExactSizeIterator<Item = String>) -> String {
+    let rest = names.len().saturating_sub(NAMED_MAX);
+    let names = names.take(NAMED_MAX).chain((rest > 0).then(|| format!("and {rest} more")));
+    Vec::from_iter(names).join(", ")
+}
+
+/// Returns the lowercase words in the values and conditions of a page, such as `site` and `version` for
+/// `{{ site.version }}`.
+fn variables(text: &str) -> impl Iterator<Item = String> {
+    let values =
+        Wanted::all_in(text).filter_map(|it| if let Wanted::Value(name) = it { Some(name) } else { None });
+    // `{{%` starts a shortcode rather than a statement.
+    let starts =
+        ["{%", "{frontmatter.", "{frontMatter."].into_iter().flat_map(|start| text.match_indices(start));
+    let starts = starts.filter(|(at, _)| !text[..*at].ends_with('{'));
+    let others = starts.filter_map(|(at, _)| text[at + 1..].split(['{', '}', '\n']).next());
+    let words =
+        values.chain(others).flat_map(|it| it.split(|c: char| !c.is_alphanumeric() && !"_-".contains(c)));
+    words.map(str::to_lowercase)
+}
+
+/// Finds a key in a file by looking for its segments in order, outside comments. Returns a score for the match, and the
+/// range of the last segment that was found.
+fn locate(text: &str, path: &str) -> (usize, std::ops::Range<usize>) {
+    let is_name = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-');
+    let (mut score, mut span) = (0, 0..0);
+    for (depth, segment) in path.split('.').enumerate().filter(|(_, segment)| !segment.is_empty()) {
+        let starts = text[span.end..].match_indices(segment).map(|(at, _)| span.end + at);
+        let words = starts.take(KEYS_MAX).filter_map(|at| {
+            let before = &text[text[..at].rfind('\n').map_or(0, |end| end + 1)..at];
+            let after = text[at + segment.len()..].trim_start_matches(['"', '\'']);
+            let is_comment =
+                ["#", "//", "/*", "* ", "import "].iter().any(|it| before.trim_start().starts_with(it));
+            let is_key =
+                after.trim_start_matches(' ').starts_with([':', '=', '.', ']', '(', '\n', '\r', ',']);
+            let is_word = !before.ends_with(is_name) && !before.ends_with('/') && !after.starts_with(is_name);
+            // The first segment is the least indented one with its name.
+            let indent = if depth == 0 { before.len() - before.trim_start().len() } else { 0 };
+            (is_word && !is_comment).then_some((!is_key, indent, at))
+        });
+        if let Some((.., at)) = words.min() {
+            (score, span) = (score + 1 + depth, at..at + segment.len());
+        }
+    }
+    (score, span)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn only_the_keys_outside_the_declared_paths_are_collected() {
+        let keys = Keys { mapped: "name theme.features.a.{b,c} all.*.x url?", inert: "pages=true" };
+        let values = json!({
+            "Name": { "any": 1 }, "new": { "deep": 1 }, "unset": null, "pages": false, "url": COMPUTED,
+            "theme": { "features": ["a.b", "a.d"] }, "all": { "one": { "x": 1, "y": 2 } },
+        });
+        let mut found = BTreeSet::new();
+        collect(&Pattern::all(&[&keys]), &mut Vec::new(), &values, &mut found);
+        assert_eq!(Vec::from_iter(found), ["all.one.y", "new", "pages", "theme.features.a.d", "url"]);
+    }
+
+    #[test]
+    fn a_key_is_located_below_its_parent_and_outside_comments() {
+        let text = "other:\n  theme: x\n  font: y\ntheme:\n  # font: old\n  font: new\n";
+        assert_eq!(locate(text, "theme.font").1.start, text.find("font: new").unwrap());
+    }
+}
