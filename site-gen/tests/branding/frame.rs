@@ -39,8 +39,7 @@ impl Built {
 
 #[test]
 fn a_site_that_does_not_opt_in_has_no_trace_of_the_frame() {
-    let home =
-        "---\nhero: { tagline: Quick }\ncards: [{ title: Own }]\nhide: [toc]\n---\n# Home\n\n## More\n";
+    let home = "---\ntemplate: splash\nhero: { tagline: Quick }\ncards: [{ title: Own }]\nhide: [toc]\n---\n# Home\n\n## More\n";
     let site = with_parts("", &[("content/README.md", home)]).built();
     assert!(!site.has_file("assets/frame/"));
     assert_lacks(
@@ -170,6 +169,15 @@ fn a_home_page_is_the_same_from_markdown_and_from_front_matter() {
         ],
     );
     assert_eq!(first.matches("class=\"cards\"").count(), 1);
+}
+
+#[test]
+fn an_ordinary_page_can_have_cards_without_becoming_a_home_page() {
+    let page =
+        "---\nhero: Text\nfeatures: [a]\n---\n# Guide\n\n<div class=\"cards grid\">\n\n- **One**\n\n</div>\n";
+    let site = Project::with(REFERENCE, &[("content/guide.md", page)]).built();
+    assert_contains(site.text("guide/index.html"), &[site.url("assets/frame/home-")]);
+    assert_lacks(site.text("guide/index.html"), &["data-hero", "data-sidebar"]);
 }
 
 #[test]

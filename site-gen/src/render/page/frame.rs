@@ -58,7 +58,7 @@ impl Shared<'_> {
         let file = |name: &str| self.assets.get(name).map(|url| relative_url(&page.url, url));
         let is_reference = frame.layout == PageLayout::Reference;
         let is_home = is_home(config, page);
-        let needs_home_sheet = is_home || is_reference && html.contains("cards\"");
+        let needs_home_sheet = is_home || is_reference && has_cards(html);
         let sheets = [
             (TREE_SHEET, frame.has_tree()),
             (REFERENCE_SHEET, is_reference),
@@ -76,7 +76,7 @@ impl Shared<'_> {
                 .collect(),
             sidebar_script: frame.has_tree().then(|| file(TREE_SCRIPT)).flatten(),
             tabs: navigation.tabs(site, page, index),
-            hero: is_home.then(|| if html.contains(home::HERO_IMAGE) { "image" } else { "text" }),
+            hero: is_home.then(|| if home::has_image(html) { "image" } else { "text" }),
             has_sidebar: has_sidebar(config, page),
             has_outline: !(is_home || is_reference && hides_outline(page)),
             announcement: frame.announcement.as_ref().map(|it| Announcement {
@@ -150,18 +150,24 @@ pub(in crate::render) fn remove_unused_assets(
 /// Whether a page starts with a hero and shows its lists as cards.
 pub(super) fn is_home(config: &Config, page: &Page) -> bool {
     let is_reference = config.frame.layout == PageLayout::Reference;
-    let has_hero = ["hero", "features"].into_iter().any(|key| page.setting(key).is_some())
+    let has_cards = page.setting("features").is_some_and(|features| features[0]["title"].is_string());
+    let has_hero = (has_cards || page.setting("hero").is_some_and(Value::is_object))
         && !config.dialect.syntax().theme_front_matter;
     // In Jekyll and Hugo, `layout: home` names a template of the original theme.
-    match config.project.has_tool() {
-        true => is_reference && (has_hero || is_set_to(page, "template", "splash")),
-        false => is_splash(page) || is_reference && has_hero,
-    }
+    is_set_to(page, "layout", "home") && !config.project.has_tool()
+        || is_reference && (has_hero || is_set_to(page, "template", "splash"))
 }
 
 /// Whether a home page asks for the whole width of the window.
 fn is_splash(page: &Page) -> bool {
     is_set_to(page, "layout", "home") || is_set_to(page, "template", "splash")
+}
+
+/// Whether an element in `html` has the class `cards`.
+fn has_cards(html: &str) -> bool {
+    let is_class =
+        |(at, _): (usize, _)| html[..at].rsplit_once('"').is_some_and(|(tag, _)| tag.ends_with("class="));
+    html.match_indices("cards").any(is_class)
 }
 
 fn has_notices(config: &Config) -> bool {

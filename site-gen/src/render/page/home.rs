@@ -4,8 +4,10 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::markdown::Piece;
 
-/// The class of the hero's image.
-pub(super) const HERO_IMAGE: &str = "hero-image";
+/// Whether the HTML of a home page has a hero image.
+pub(super) fn has_image(html: &str) -> bool {
+    html.contains("<p class=\"hero-image\">")
+}
 
 /// The role of a paragraph at the top of a home page. Each occurs at most once, and in this order, except the image.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -42,7 +44,7 @@ fn hero(mut rest: &[Piece]) -> (Vec<Piece>, &[Piece]) {
         let inside = inner(paragraph);
         let role = role(inside);
         let (target, class) = match role {
-            Role::Image if image.is_empty() => (&mut image, HERO_IMAGE),
+            Role::Image if image.is_empty() => (&mut image, "hero-image"),
             Role::Image => break,
             _ if last >= Some(role) => break,
             Role::Subtitle => (&mut text, "hero-subtitle"),
