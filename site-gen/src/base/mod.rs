@@ -24,6 +24,7 @@ pub(crate) mod parallel;
 pub(crate) mod path;
 pub(crate) mod progress;
 pub(crate) mod rules;
+pub(crate) mod template_errors;
 pub(crate) mod text;
 pub(crate) mod typography;
 pub(crate) mod url;

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use super::include_tag::{self, Tag};
+use super::prepare::{code_ranges, prefix_length};
 use super::shortcode::Shortcode;
 use crate::base::path::SourcePath;
 
@@ -68,7 +69,8 @@ pub(super) const LIST_DELIMITERS: [&str; 3] = ["--8<--", "<!--codeinclude-->", "
 
 /// Returns every line-level include directive in a text, including any that appear in code.
 pub(crate) fn includes(text: &str) -> impl Iterator<Item = Include<'_>> {
-    let lines = INCLUDE_MARKERS.iter().flat_map(|marker| lines_with(text, marker)).filter_map(include);
+    let lines = INCLUDE_MARKERS.iter().flat_map(|marker| lines_with(text, marker));
+    let lines = lines.filter_map(|line| include(&line[prefix_length(line)..]));
     let mut is_list = false;
     let is_edge = |line: &str| LIST_DELIMITERS.contains(&line.trim());
     let has_list = LIST_DELIMITERS.iter().flat_map(|edge| lines_with(text, edge)).any(is_edge);
@@ -213,6 +215,20 @@ pub(crate) fn inline_directives(text: &str) -> impl Iterator<Item = (Range<usize
         let length = inside.find(['}', '\n']).filter(|end| inside[*end..].starts_with("}}"))?;
         let include = preprocessed(&inside[..length]).filter(|include| !include.is_block)?;
         Some((at..at + rest.len() - inside.len() + length + "}}".len(), include))
+    })
+}
+
+/// Returns the files that the inline directives in a text name. Unless `is_expanded_in_code` is set, a directive in code
+/// is an example.
+pub(crate) fn active_directives(text: &str, is_expanded_in_code: bool) -> impl Iterator<Item = Include<'_>> {
+    let mut code = None;
+    inline_directives(text).filter_map(move |(range, include)| {
+        let is_example = !is_expanded_in_code && {
+            let code: &Vec<Range<usize>> = code.get_or_insert_with(|| code_ranges(text, 0));
+            let next = code.get(code.partition_point(|code| code.end <= range.start));
+            next.is_some_and(|code| code.contains(&range.start))
+        };
+        (!is_example).then_some(include)
     })
 }
 

@@ -8,6 +8,7 @@
 
 mod anchors;
 mod body;
+mod components;
 mod concealment;
 mod dialect;
 mod fences;
@@ -33,6 +34,7 @@ use serde::{Deserialize, Serialize};
 
 pub(crate) use abbreviations::{ABBREVIATIONS, definition as abbreviation_definition};
 pub use body::words;
+pub(crate) use components::{COMPONENT_FOLDERS, ComponentTemplates, Traced};
 pub(crate) use concealment::{Changes, Components, Concealment, TemplateLanguage, UNKNOWN};
 pub use demo_fence::DemoFence;
 pub use dialect::{Brackets, Dialect};
@@ -48,7 +50,7 @@ pub(crate) use hidden_lines::hidden_line_entries;
 pub(crate) use html::{PlainText, Request, is_safe_url, requests_in, rewrite_attributes};
 pub use include::Included;
 pub(crate) use include::shortcode_includes;
-pub(crate) use include::{DEFINITIONS, MACROS, folder_of, includes, inline_directives};
+pub(crate) use include::{DEFINITIONS, MACROS, active_directives, folder_of, includes, inline_directives};
 pub(crate) use include_tag::TAG_DEFAULTS;
 pub(crate) use marks::MARKS;
 pub(crate) use original_ids::{IdStyle, dashed_slug};

@@ -23,7 +23,7 @@ use crate::site::config::Config;
 use crate::site::host_files::HostFolders;
 use crate::site::inventory::{FileEntry, FileStatus};
 use crate::site::publication::Selection;
-use crate::site::source::{PageTexts, SourceTree, Theme};
+use crate::site::source::{PageTexts, SiteComponents, SourceTree, Theme};
 use crate::site::static_files::StaticFile;
 use crate::site::{self, Site, active_content, branding, history, last_updated};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, ModuleTime, Progress, Severity, lints, render};
@@ -33,6 +33,7 @@ pub(super) struct Context {
     pub(super) config: Config,
     pub(super) folders: Folders,
     pub(super) theme: Theme,
+    pub(super) components: SiteComponents,
     pub(super) demos: SiteDemos,
     pub(super) problems: Problems,
     /// The date of each page's last commit. The dates are later moved into the site.
@@ -90,13 +91,15 @@ pub(super) fn load_cached(
     let theme_folders = Vec::from_iter([at_root].into_iter().chain(own));
     let mut theme = Theme::read_all(&theme_folders)?;
     let mut dates = last_updated::Dates::new();
+    let template_folders = theme_folders.iter().map(|(templates, _)| templates.clone()).collect();
+    let mut components = SiteComponents::load(&mut theme, template_folders, &config, &mut diagnostics);
     if is_incomplete {
         // Discard the content and the configuration, so that no page is processed and `[rules]` cannot downgrade these
         // errors to warnings.
         (config, tree) = Default::default();
         diagnostics.retain(|problem| problem.severity == Severity::Error);
     } else {
-        requested.extend(tree.include(&folders.content, options.root(), &config, texts));
+        requested.extend(tree.include(&folders.content, options.root(), &config, &mut components, texts));
         let own =
             theme_folders.iter().rev().map(|(_, statics)| statics.clone()).filter(|statics| statics.is_dir());
         let hosts = HostFolders { root: options.root(), content: &folders.content, own: own.collect() };
@@ -112,12 +115,14 @@ pub(super) fn load_cached(
     }
     let demos = packs.load(&config.packs, options, progress, &mut diagnostics)?;
     let problems = Problems { content: std::mem::take(&mut tree.problems), elsewhere: diagnostics };
-    let texts_with_allow = lints::silencing(&tree.pages);
+    let mut texts_with_allow = lints::silencing(&tree.pages);
+    texts_with_allow.extend(lints::silencing(&components.originals()));
     let inventory = Vec::new();
     let context = Context {
         config,
         folders,
         theme,
+        components,
         demos,
         problems,
         dates,
@@ -327,7 +332,7 @@ pub(super) fn render(
 ) -> BuildReport {
     progress.stage("rendering");
     let Checked {
-        context: Context { config, folders, theme, problems, texts_with_allow, .. },
+        context: Context { config, folders, theme, components, problems, texts_with_allow, .. },
         site,
         live,
         ..
@@ -336,6 +341,7 @@ pub(super) fn render(
         render::render(site, config, theme, &options.beside("templates"), live.as_ref(), cache, destination);
     problems.content.extend(errors.content);
     problems.elsewhere.extend(errors.templates);
+    components.relocate(&mut problems.content);
     let diagnostics = std::mem::take(problems).into_report(&folders.content, config, texts_with_allow);
     BuildReport { pages: site.pages.len(), diagnostics, files_written: 0 }
 }

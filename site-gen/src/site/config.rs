@@ -1,6 +1,7 @@
 //! Reads `site.toml`. An unknown key or an invalid value produces a diagnostic with its line number.
 
 mod branding;
+mod content;
 mod frame;
 
 use std::collections::BTreeMap;
@@ -8,6 +9,7 @@ use std::ops::Range;
 
 use toml::de::{DeTable, DeValue};
 
+use self::content::ContentKeys;
 use super::Contents;
 use super::branding::{BrandAssets, Branding, Source};
 use super::frame::Frame;
@@ -74,6 +76,9 @@ pub struct Config {
     pub(crate) comments_in_copies: bool,
     /// Whether a book's pages are published even if its `SUMMARY.md` omits them.
     pub(crate) unlisted_chapters: bool,
+    /// The keys `line_numbers`, `linked_tabs` and `params`. They are moved into `project`, where they override the
+    /// settings of another generator.
+    pub(crate) content_keys: ContentKeys,
     /// Whether raw HTML may run script and set styles.
     pub trust_raw_html: bool,
     /// Whether quotes, dashes and ellipses are converted to their typographic forms.
@@ -145,6 +150,7 @@ impl Default for Config {
             markdown_copies: true,
             comments_in_copies: false,
             unlisted_chapters: false,
+            content_keys: ContentKeys::default(),
             trust_raw_html: false,
             typography: true,
             external: BTreeMap::new(),
@@ -196,6 +202,9 @@ const KEYS: &[&str] = &[
     "packs",
     "trust_raw_html",
     "typography",
+    "line_numbers",
+    "linked_tabs",
+    "params",
     "allow",
     "external",
     "withhold",
@@ -228,6 +237,7 @@ impl Config {
     pub(crate) fn with_project(mut self, mut project: Project, options: &BuildOptions) -> Self {
         self.branding
             .fill_from(std::mem::take(&mut project.branding), |key| self.branding_keys.contains_key(key));
+        std::mem::take(&mut self.content_keys).apply(&mut project);
         let language = project.metadata.language.clone().filter(|_| !self.has_language);
         Self {
             title: if self.title.is_empty() {
@@ -320,6 +330,9 @@ impl Reader<'_> {
             "markdown_copies" => self.flag_into(&mut config.markdown_copies, key, value),
             "comments_in_copies" => self.flag_into(&mut config.comments_in_copies, key, value),
             "unlisted_chapters" => self.flag_into(&mut config.unlisted_chapters, key, value),
+            "line_numbers" => config.content_keys.line_numbers = Some(self.switch(key, value)),
+            "linked_tabs" => config.content_keys.linked_tabs = Some(self.switch(key, value)),
+            "params" => config.content_keys.params = self.params(value),
             "allow" => self.allow(config, value),
             "external" => self.external(config, value),
             "withhold" => self.withhold(config, value),

@@ -8,6 +8,7 @@ use foldhash::HashSet;
 use super::program::{MAX_TAG_BYTES, braces, component, quoted};
 use super::{BADGE, Found, icon, is_decorative, literal};
 use crate::base::images::named_in;
+use crate::markdown::components::definition_hint;
 use crate::markdown::html::{self, Tag, Token};
 use crate::markdown::include::fenced;
 use crate::markdown::{DEPTH_MAX, Problem, attributes};
@@ -222,7 +223,7 @@ impl<'a> Found<'a> {
         let message =
             format!("`<{family}.…>` components are not supported, so only their text or name is shown");
         let problem = Problem::warning("unsupported", range.clone(), message);
-        self.problems.push(problem.hint("replace it with the equivalent Markdown"));
+        self.problems.push(problem.hint(&definition_hint(&format!("{family}.{member}"))));
         let words = words(tag);
         let is_bare = words.is_empty() && tag.source.ends_with("/>");
         self.change(range, if is_bare { member.to_owned() } else { words });
@@ -275,7 +276,7 @@ pub(in crate::markdown) fn omission_warning(
     is_empty: bool,
     span: Range<usize>,
 ) -> Option<Problem> {
-    let is_shown = link_target(tag).is_some() || tag.attribute("text").is_some() || tag.name == "tocinline";
+    let is_shown = link_target(tag).is_some() || tag.attribute("text").is_some();
     if is_shown || !(is_empty || tag.source.ends_with("/>")) || tag.name == "br" {
         return None;
     }
@@ -293,7 +294,7 @@ pub(in crate::markdown) fn omission_warning(
     }
     let message = format!("the component `<{name}>` is not supported and is omitted");
     let problem =
-        Problem::warning("unsupported", span, message).hint("replace it with the equivalent Markdown");
+        Problem::warning("unsupported", span, message).hint(&definition_hint(name));
     Some(if is_decorative(name) { problem.note() } else { problem })
 }
 

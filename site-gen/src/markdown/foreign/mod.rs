@@ -296,7 +296,7 @@ impl Found<'_> {
         let message = format!("the shortcode `{}` is not supported{consequence}", shortcode.name);
         let problem = Problem::warning("unsupported", range.clone(), message);
         let problem = problem.one_of(&format!("uses of `{}`", shortcode.name));
-        let problem = problem.hint("replace it with the equivalent Markdown");
+        let problem = problem.hint(&super::components::definition_hint(shortcode.name));
         let is_image = ["img", "image", "video"].iter().any(|word| shortcode.name.contains(word));
         let is_small = (holds_text || !words.is_empty()) && !is_image
             || is_decorative(shortcode.name)

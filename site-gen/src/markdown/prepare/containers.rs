@@ -9,6 +9,7 @@ use super::scanner::{Scanner, State};
 use super::tabs::TabGroup;
 use super::{MARK, Marker, Prepared};
 use crate::markdown::admonitions::{self, ContainerKind, End, Opening};
+use crate::markdown::components::definition_hint;
 use crate::markdown::shortcode::{Pane, Shortcode};
 use crate::markdown::{AlertKind, DEPTH_MAX, Problem, attributes};
 
@@ -239,7 +240,7 @@ impl<'a> Scanner<'a> {
             let title = behind.split('{').next().unwrap_or_default().trim().trim_matches(['[', ']']);
             let problem = Problem::warning("unsupported", place, format!("unknown admonition type `{name}`"));
             let problem =
-                problem.hint("its content is still shown, inside a plain admonition if it has a title");
+                problem.hint(&format!("its content is still shown; {}", definition_hint(name.trim_matches(['{', '}', '.']))));
             let is_typo = admonitions::style_of_name(name.trim_end_matches('s')).is_some();
             // `::: div` and `::: section` only affect layout, so they are not reported.
             let is_element = matches!(name, "div" | "section");

@@ -10,7 +10,8 @@ impl Scanner<'_> {
     pub(super) fn expand_inline_includes(&mut self, end: usize, prefix: &str, is_code: bool) {
         let (start, source) = (self.at, self.prepared.source);
         let line = &source[start..end];
-        if !self.prepared.dialect.syntax().preprocessor_directives || !line.contains("{{") {
+        let has_preprocessor = self.prepared.dialect.syntax().preprocessor_directives;
+        if is_code && !has_preprocessor || !line.contains("{{") {
             return;
         }
         let is_text = self.state == State::Markdown;
@@ -22,7 +23,9 @@ impl Scanner<'_> {
             let place = start + range.start..start + range.end;
             let is_whole_line =
                 place.start == start + prefix.len() && source[place.end..end].trim().is_empty();
-            if is_whole_line || place.start < self.at || is_quoted && self.file(include.file).is_none() {
+            let is_missing = self.file(include.file).is_none();
+            let is_example = if has_preprocessor { is_quoted && is_missing } else { is_quoted || is_missing };
+            if is_whole_line || place.start < self.at || is_example {
                 continue;
             }
             let Some(text) = self.text_or_report(&include, prefix, place.clone()) else { continue };

@@ -85,7 +85,7 @@ pub(super) fn closing_run(text: &str, run: usize) -> Option<usize> {
 }
 
 /// Returns the length in bytes of the indentation, quote markers and list markers before a line's content.
-pub(super) fn prefix_length(line: &str) -> usize {
+pub(in crate::markdown) fn prefix_length(line: &str) -> usize {
     let mut length = 0;
     loop {
         let rest = &line[length..];
@@ -108,7 +108,7 @@ pub(super) fn prefix_length(line: &str) -> usize {
 }
 
 /// Returns the prefix for a continuation line, in which list markers become spaces.
-pub(super) fn continued(prefix: &str) -> String {
+pub(in crate::markdown) fn continued(prefix: &str) -> String {
     prefix.chars().map(|mark| if matches!(mark, '>' | '\t') { mark } else { ' ' }).collect()
 }
 

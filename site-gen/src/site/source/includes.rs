@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
-use super::{PageTexts, SourceTree, relative, shortcode_bodies};
+use super::{PageTexts, SiteComponents, SourceTree, relative, shortcode_bodies};
 use crate::base::images::{self, has_image_extension, outside_url, shared_files, shared_url};
 use crate::base::path::{SourcePath, is_hidden, linked_path};
 use crate::base::rules::RuleId;
@@ -15,7 +15,7 @@ use crate::base::{guard, parallel, text};
 use crate::markdown::{ABBREVIATIONS, TAG_DEFAULTS, abbreviation_definition, shortcode_includes};
 use crate::markdown::{
     ALLOWED_HOSTS, Concealment, DEFINITIONS, HIDING_SHORTCODES, Included, MACROS, ParseOptions, Wanted,
-    folder_of, hidden_line_entries, includes, inline_directives, link_definition, parse,
+    active_directives, folder_of, hidden_line_entries, includes, inline_directives, link_definition, parse,
 };
 use crate::site::cascade::{Cascades, is_section};
 use crate::site::config::Config;
@@ -48,6 +48,7 @@ impl SourceTree {
         content: &Path,
         root: &Path,
         config: &Config,
+        components: &mut SiteComponents,
         texts: Option<&PageTexts>,
     ) -> Vec<PathBuf> {
         let project = &config.project;
@@ -68,6 +69,8 @@ impl SourceTree {
                 notes.extend(problems);
             }
         }
+        components.expand_pages(&mut self.pages, &mut notes);
+        let components = &*components;
         let hiding = bodies.iter().filter(|(_, body)| body.is_hidden()).map(|(name, _)| name.as_str());
         let hiding = Some(Vec::from_iter(hiding).join("\n")).filter(|names| !names.is_empty());
         let Some(sandbox) = Sandbox::new(content, root, project) else { return Vec::new() };
@@ -83,7 +86,7 @@ impl SourceTree {
         let without_references = texts.map(PageTexts::without_references).unwrap_or_default();
         let read = parallel::map(&self.pages, |(path, text)| {
             let searched = if without_references.contains_key(&text.as_ptr().addr()) { "" } else { &**text };
-            let (mut included, brought) = sandbox.included(path, searched);
+            let (mut included, brought) = sandbox.included(path, searched, components);
             let shown = sandbox.all_shown(path, searched, &included, &self.files);
             included.extend(sandbox.values(text, &included, |name| cascades.parameter(path, name)));
             let texts = Vec::from_iter(std::iter::once(&**text).chain(included.values().map(String::as_str)));
@@ -261,8 +264,9 @@ impl<'a> Sandbox<'a> {
         included: &Included,
         inherited: impl Fn(&str) -> Option<String>,
     ) -> Vec<(String, String)> {
+        let has_values = self.project.has_tool() || !self.project.includes.variables.is_empty();
         let texts = std::iter::once(text).chain(included.values().map(String::as_str));
-        let wanted = texts.filter(|_| self.project.has_tool()).flat_map(Wanted::all_in);
+        let wanted = texts.filter(|_| has_values).flat_map(Wanted::all_in);
         let wanted: BTreeMap<_, _> = wanted.map(|wanted| (wanted.name(), wanted)).collect();
         let values = wanted.into_iter().take(NESTED_MAX).filter_map(|(key, wanted)| {
             let value = match wanted {
@@ -319,16 +323,16 @@ impl<'a> Sandbox<'a> {
     }
 
     /// Reads a page's includes recursively. Also returns the paths of the included Markdown files.
-    fn included(&self, page: &SourcePath, text: &str) -> (Included, Vec<SourcePath>) {
+    fn included(&self, page: &SourcePath, text: &str, components: &SiteComponents) -> (Included, Vec<SourcePath>) {
         let mut brought = Vec::new();
         let has_directives = self.project.dialect.syntax().preprocessor_directives;
         let (mut included, mut bytes, mut nested) = (Included::new(), 0, 0);
         let home = self.project.layout.on_disk(&self.content, page.as_str()).with_file_name("");
         let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text))]);
         while let Some((scope, beside, text)) = waiting.pop_front() {
-            let inline = inline_directives(if has_directives { &text } else { "" });
+            let inline = active_directives(&text, has_directives);
             let written = includes(&text)
-                .chain(inline.map(|(_, include)| include))
+                .chain(inline)
                 .map(|include| (include.file, include));
             let files = &self.project.includes.shortcode_files;
             let read = shortcode_includes(if files.is_empty() { "" } else { &text }, |name, argument| {
@@ -368,7 +372,7 @@ impl<'a> Sandbox<'a> {
                 let text =
                     shortcode_bodies::erased(&text, &self.project.includes.shortcode_bodies).unwrap_or(text);
                 let path = self.path_of(&file);
-                let text = self.without_hidden_text(&path, text);
+                let text = self.with_components(&path, self.without_hidden_text(&path, text), components);
                 bytes += text.len();
                 if path.is_markdown() {
                     included.insert(folder_of(&name), path.folder().to_owned());
@@ -396,6 +400,16 @@ impl<'a> Sandbox<'a> {
         let first = problems.into_iter().next().map(|problem| (problem.file.clone(), problem));
         self.unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(first);
         text
+    }
+
+    /// Expands the components in an included Markdown file, and reports the most severe problem.
+    fn with_components(&self, path: &SourcePath, text: String, components: &SiteComponents) -> String {
+        let expansion = path.is_markdown().then(|| components.expand(path, &text)).flatten();
+        let Some((expanded, problems)) = expansion else { return text };
+        let worst = problems.into_iter().min_by_key(|problem| problem.severity);
+        let worst = worst.map(|problem| (problem.file.clone(), problem));
+        self.unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(worst);
+        expanded.text
     }
 
     /// Returns a file's path relative to the content folder. The path may lead outside that folder.

@@ -2,6 +2,7 @@
 //!
 //! Symbolic links are followed as long as they stay inside the folder and do not form a cycle. The others are reported.
 
+mod components;
 mod includes;
 mod layout;
 mod page_texts;
@@ -15,6 +16,7 @@ use std::sync::Arc;
 
 use walkdir::{DirEntry, WalkDir};
 
+pub(crate) use components::SiteComponents;
 pub(crate) use layout::has_pages;
 pub(crate) use page_texts::PageTexts;
 pub use theme::Theme;
@@ -199,7 +201,8 @@ mod tests {
         let lines = (1..100).map(|slashes| format!("{{{{#include .{}b.txt:1}}}}\n", "/".repeat(slashes)));
         fs::write(folder.path().join("a.md"), lines.collect::<String>()).unwrap();
         let mut tree = SourceTree::read(folder.path(), &[]).unwrap();
-        tree.include(folder.path(), folder.path(), &crate::site::config::Config::default(), None);
+        let config = crate::site::config::Config::default();
+        tree.include(folder.path(), folder.path(), &config, &mut SiteComponents::default(), None);
         let bytes: usize = tree.included[&SourcePath::new("a.md")].values().map(String::len).sum();
         assert!((1_000_000..10_000_000).contains(&bytes), "{bytes}");
     }

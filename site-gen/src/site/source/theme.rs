@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use include_dir::{Dir, include_dir};
 use walkdir::WalkDir;
 
+use super::components::may_be_component;
 use super::relative;
 use crate::base::path::{is_backup, is_hidden};
 use crate::base::text;
@@ -82,7 +83,9 @@ impl Theme {
         }
         // Skip editor backups and notes.
         files.retain(|name, _| {
-            name.rsplit_once('.').is_some_and(|(_, extension)| TEMPLATES.contains(&extension))
+            name.rsplit_once('.').is_some_and(|(_, extension)| {
+                TEMPLATES.contains(&extension) || extension == "md" && may_be_component(name)
+            })
         });
         for (name, bytes) in files {
             match text::decode(bytes) {
@@ -109,6 +112,7 @@ impl Theme {
         let is_used = |name: &str, text: &str| {
             let mut others = self.templates.iter().filter(|(other, _)| *other != name);
             BUILT_IN_TEMPLATES.get_file(name).is_some()
+                || may_be_component(name)
                 // A file that defines a component counts as used, because components are referenced by name rather than
                 // by file.
                 || text.contains("endcomponent")

@@ -1,0 +1,156 @@
+//! Finds the calls of components in a text, and pairs their opening and closing tags.
+
+use std::ops::Range;
+
+use foldhash::HashMap;
+
+use super::key;
+use super::traced::last_line;
+use crate::markdown::foreign::{braces, component, program};
+use crate::markdown::prepare::code_ranges;
+use crate::markdown::shortcode::Shortcode;
+
+/// The syntax of a call.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) enum Form {
+    /// `{{< name >}}` or `{{% name %}}`.
+    Shortcode,
+    /// `<Name>` or `<some-name>`.
+    Element,
+    /// `::: name`.
+    Container,
+}
+
+/// A use of a component.
+pub(super) struct Call<'a> {
+    pub(super) form: Form,
+    /// The name as written.
+    pub(super) name: &'a str,
+    pub(super) arguments: &'a str,
+    pub(super) opening: Range<usize>,
+    pub(super) closing: Option<Range<usize>>,
+    pub(super) closes_itself: bool,
+    /// Whether the call is in a code block or code span.
+    pub(super) is_in_code: bool,
+}
+
+impl Call<'_> {
+    /// The offset after the call and its body.
+    pub(super) fn end(&self) -> usize {
+        self.closing.as_ref().unwrap_or(&self.opening).end
+    }
+}
+
+enum Tag<'a> {
+    Opening(Call<'a>),
+    Closing(Form, &'a str, Range<usize>),
+}
+
+/// Returns the calls of the components that `is_known` accepts, ordered by their opening tags. Comments and the
+/// JavaScript in MDX are skipped, because expanding a call there could reveal the text around it.
+pub(super) fn find(text: &str, is_mdx: bool, is_known: impl Fn(&str) -> bool) -> Vec<Call<'_>> {
+    let code = code_ranges(text, 0);
+    let mut calls: Vec<Call<'_>> = Vec::new();
+    // The unclosed calls, by syntax and name. All containers share a stack, because they share their closing tag.
+    let mut open: HashMap<(Form, String), Vec<Option<usize>>> = HashMap::default();
+    let stack = |form, name| (form, if form == Form::Container { String::new() } else { key(name) });
+    let mut at = 0;
+    while let Some(start) = text[at..].find(['{', '<', ':', '\n']).map(|found| at + found) {
+        let next_code = code.get(code.partition_point(|code| code.end <= start));
+        let is_in_code = next_code.is_some_and(|code| code.contains(&start));
+        at = start + 1;
+        match tag(text, start, is_in_code) {
+            Some(Tag::Opening(call)) => {
+                // A call may be in an attribute of an element or in the title of a container that isn't a component.
+                let is_component = is_known(call.name);
+                if is_component || call.form == Form::Shortcode {
+                    at = call.opening.end;
+                }
+                if !call.closes_itself && (is_component || call.form == Form::Container) {
+                    let index = is_component.then_some(calls.len());
+                    open.entry(stack(call.form, call.name)).or_default().push(index);
+                }
+                calls.extend(is_component.then_some(call));
+            }
+            Some(Tag::Closing(form, name, range)) => {
+                at = range.end;
+                if let Some(index) = open.get_mut(&stack(form, name)).and_then(Vec::pop).flatten() {
+                    calls[index].closing = Some(range);
+                }
+            }
+            None if is_in_code => {}
+            None => at = at.max(start + opaque_length(text, start, is_mdx)),
+        }
+    }
+    calls
+}
+
+/// The length of the comment, script, expression or `export` statement at `start`, or 0 if there is none.
+fn opaque_length(text: &str, start: usize, is_mdx: bool) -> usize {
+    let rest = &text[start..];
+    let through = |end: &str| rest.find(end).map_or(rest.len(), |at| at + end.len());
+    match rest {
+        _ if rest.starts_with("<!--") => through("-->"),
+        _ if rest.starts_with("<script") && rest.contains("</script") => through("</script"),
+        _ if rest.starts_with("{/*") => through("*/}"),
+        _ if is_mdx && rest.starts_with('{') => braces(rest).unwrap_or(0),
+        _ if rest.starts_with("\nexport ") && (is_mdx || rest.starts_with("\nexport const ")) => {
+            1 + program(&rest[1..])
+        }
+        _ => 0,
+    }
+}
+
+/// Parses the tag at `start`. Only shortcodes work in code.
+fn tag(text: &str, start: usize, is_in_code: bool) -> Option<Tag<'_>> {
+    let rest = &text[start..];
+    let call = |form, name, arguments, length: usize, closes_itself| {
+        let opening = start..start + length;
+        Tag::Opening(Call { form, name, arguments, opening, closing: None, closes_itself, is_in_code })
+    };
+    if text[..start].ends_with('\\') {
+        return None;
+    }
+    if let Some(shortcode) = Shortcode::at(rest) {
+        let length = shortcode.written.len();
+        if let Some(name) = shortcode.closed_name() {
+            return Some(Tag::Closing(Form::Shortcode, name, start..start + length));
+        }
+        let inside = shortcode.written["{{<".len()..length - "}}".len()].trim_end_matches(['>', '%']);
+        // A slash before the delimiter closes the tag. A slash before a space ends an argument.
+        let inside = inside.strip_suffix('/').or(inside.trim_end().strip_suffix(" /")).unwrap_or(inside);
+        let arguments = inside.trim_start().strip_prefix(shortcode.name)?;
+        return Some(call(Form::Shortcode, shortcode.name, arguments, length, shortcode.closes_itself()));
+    }
+    if is_in_code {
+        return None;
+    }
+    if rest.starts_with(":::") && last_line(&text[..start]).1.is_empty() {
+        let line = rest.lines().next()?.trim_end();
+        let words = line.trim_start_matches(':').trim_start();
+        if words.is_empty() {
+            return Some(Tag::Closing(Form::Container, "", start..start + line.len()));
+        }
+        let (name, arguments) = words.split_at(name_length(words));
+        let closed = arguments.strip_suffix(":::");
+        return Some(call(Form::Container, name, closed.unwrap_or(arguments), line.len(), closed.is_some()));
+    }
+    let words = rest.strip_prefix("</").or_else(|| rest.strip_prefix('<'))?;
+    let name = &words[..name_length(words)];
+    // Any other name belongs to HTML.
+    if !name.starts_with(|first: char| first.is_ascii_uppercase()) && !name.contains('-') {
+        return None;
+    }
+    if rest.starts_with("</") {
+        let behind = words[name.len()..].trim_start().strip_prefix('>')?;
+        return Some(Tag::Closing(Form::Element, name, start..text.len() - behind.len()));
+    }
+    let length = component(rest)?;
+    let arguments = rest.get(1 + name.len()..length - 1)?;
+    let closed = arguments.strip_suffix('/');
+    Some(call(Form::Element, name, closed.unwrap_or(arguments), length, closed.is_some()))
+}
+
+fn name_length(text: &str) -> usize {
+    text.find(|c: char| !c.is_alphanumeric() && !"-_.".contains(c)).unwrap_or(text.len())
+}

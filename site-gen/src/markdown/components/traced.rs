@@ -1,0 +1,113 @@
+//! Text that remembers where in the source file each of its parts came from.
+
+use std::ops::Range;
+
+use crate::markdown::prepare::{continued, prefix_length};
+
+/// Text that is assembled from parts of a source file and from generated text.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Traced {
+    pub(crate) text: String,
+    /// The parts, ordered by their offsets in `text`.
+    parts: Vec<Part>,
+}
+
+#[derive(Debug, Clone, Copy)]
+struct Part {
+    start: usize,
+    source: usize,
+    /// Whether the part is copied from the source. All offsets in a generated part map to `source`.
+    is_copied: bool,
+}
+
+impl Traced {
+    /// Wraps the whole text of a source file.
+    pub(super) fn of(source: &str) -> Self {
+        Self { text: source.to_owned(), parts: vec![Part { start: 0, source: 0, is_copied: true }] }
+    }
+
+    /// Maps an offset in the text to an offset in the source file.
+    pub(crate) fn origin(&self, offset: usize) -> usize {
+        let part = self.parts[..self.parts.partition_point(|part| part.start <= offset)].last();
+        part.map_or(0, |part| part.source + if part.is_copied { offset - part.start } else { 0 })
+    }
+
+    /// Appends text that was generated for the call at offset `source` of the source file.
+    pub(super) fn generate(&mut self, text: &str, source: usize) {
+        self.parts.push(Part { start: self.text.len(), source, is_copied: false });
+        self.text.push_str(text);
+    }
+
+    /// Appends a range of another text.
+    pub(super) fn copy(&mut self, other: &Self, range: Range<usize>) {
+        let first = other.parts.partition_point(|part| part.start <= range.start).saturating_sub(1);
+        let length = self.text.len();
+        for part in other.parts[first..].iter().take_while(|part| part.start < range.end) {
+            let start = part.start.max(range.start);
+            let source = if part.start < start { other.origin(start) } else { part.source };
+            self.parts.push(Part { start: length + start - range.start, source, ..*part });
+        }
+        self.text.push_str(&other.text[range]);
+    }
+
+    /// Appends another text, keeping its later lines inside the quotes and list items of the current line.
+    pub(super) fn append_indented(&mut self, other: &Self) {
+        if !other.text.contains('\n') {
+            return self.copy(other, 0..other.text.len());
+        }
+        let prefix = continued(self.line().0);
+        let mut at = 0;
+        for line in other.text.split_inclusive('\n') {
+            self.copy(other, at..at + line.len());
+            at += line.len();
+            if line.ends_with('\n') {
+                self.generate(&prefix, other.origin(at));
+            }
+        }
+    }
+
+    /// Starts a new line inside the quotes and list items of the current line.
+    pub(super) fn break_line(&mut self, source: usize) {
+        self.generate(&format!("\n{}", continued(self.line().0)), source);
+    }
+
+    /// Splits the last line into its indentation with any quote and list markers, and its content.
+    pub(super) fn line(&self) -> (&str, &str) {
+        last_line(&self.text)
+    }
+
+    /// Returns the body of a call as a document of its own: without blank lines around it, without the markers of the
+    /// `quotes` block quotes that enclose the call, and without common indentation.
+    pub(super) fn body(&self, range: Range<usize>, quotes: usize) -> Self {
+        let indentation = |line: &str| line.len() - line.trim_start_matches([' ', '\t']).len();
+        let (mut lines, mut at) = (Vec::new(), range.start);
+        for line in self.text[range.clone()].split_inclusive('\n') {
+            let mut rest = line;
+            for _ in (0..quotes).take_while(|_| at > range.start) {
+                rest = rest.trim_start_matches([' ', '\t']).strip_prefix('>').unwrap_or(rest);
+            }
+            at += line.len();
+            lines.push((at - rest.len(), rest));
+        }
+        let is_filled = |(_, line): &(usize, &str)| !line.trim().is_empty();
+        let later = lines.iter().skip(1).filter(|line| is_filled(line));
+        let margin = later.map(|(_, line)| indentation(line)).min().unwrap_or(0);
+        let mut body = Self::default();
+        let (Some(first), Some(last)) = (lines.iter().position(is_filled), lines.iter().rposition(is_filled))
+        else {
+            return body;
+        };
+        for (number, (start, line)) in lines.iter().enumerate().take(last + 1).skip(first) {
+            let skipped = indentation(line).min(if number == 0 { usize::MAX } else { margin });
+            let length = if number == last { line.trim_end().len() } else { line.len() };
+            body.copy(self, start + skipped..start + length);
+        }
+        body
+    }
+}
+
+/// Like [`Traced::line`], for any text.
+pub(super) fn last_line(text: &str) -> (&str, &str) {
+    let line = &text[memchr::memrchr(b'\n', text.as_bytes()).map_or(0, |end| end + 1)..];
+    line.split_at(prefix_length(line))
+}

@@ -1,0 +1,140 @@
+//! Expands a site's own components in its pages, and maps diagnostics back to the text that the author wrote.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use serde_json::{Map, Value, json};
+
+use super::Theme;
+use crate::Diagnostic;
+use crate::base::diagnostic::Lines;
+use crate::base::hash::{Key, Parts};
+use crate::base::path::SourcePath;
+use crate::base::template_errors::TemplateFiles;
+use crate::base::{guard, parallel};
+use crate::markdown::{COMPONENT_FOLDERS, ComponentTemplates, Traced};
+use crate::site::config::Config;
+
+/// Whether a file in `templates/` may define a component.
+pub(super) fn may_be_component(name: &str) -> bool {
+    COMPONENT_FOLDERS.iter().any(|folder| name.starts_with(folder)) && !name.ends_with("/README.md")
+}
+
+/// A site's components, and the pages in which they have been expanded.
+#[derive(Default)]
+pub(crate) struct SiteComponents {
+    templates: Option<ComponentTemplates>,
+    pages: BTreeMap<SourcePath, ExpandedPage>,
+}
+
+struct ExpandedPage {
+    original: Arc<str>,
+    expanded: Traced,
+    /// The diagnostics that already refer to the original text.
+    earlier: Vec<Diagnostic>,
+}
+
+impl SiteComponents {
+    /// Removes the components' templates from `theme` and compiles them. `folders` are the theme's template folders.
+    pub(crate) fn load(
+        theme: &mut Theme,
+        folders: Vec<PathBuf>,
+        config: &Config,
+        problems: &mut Vec<Diagnostic>,
+    ) -> Self {
+        let is_component = |name: &String, text: &mut String| {
+            may_be_component(name) && (name.ends_with(".md") || !text.contains("endcomponent"))
+        };
+        let mut texts: BTreeMap<_, _> = theme.templates.extract_if(.., is_component).collect();
+        // A file that a page template includes is part of the layout, wherever it is.
+        loop {
+            let is_partial = |name: &String, _: &mut String| {
+                theme.templates.values().any(|text| text.contains(name.as_str()))
+            };
+            let partials: Vec<_> = texts.extract_if(.., is_partial).collect();
+            if partials.is_empty() {
+                break;
+            }
+            theme.templates.extend(partials);
+        }
+        if texts.is_empty() {
+            return Self::default();
+        }
+        let compiled = ComponentTemplates::compile(TemplateFiles { texts, folders }, &globals(config));
+        Self { templates: compiled.map_err(|errors| problems.extend(errors)).ok(), ..Self::default() }
+    }
+
+    /// Expands the calls in one Markdown file. Returns `None` if there are none.
+    pub(super) fn expand(&self, path: &SourcePath, text: &str) -> Option<(Traced, Vec<Diagnostic>)> {
+        let templates = self.templates.as_ref()?;
+        guard::guarded(path.as_str(), || templates.expand(path, text))
+            .unwrap_or_else(|crash| Some((Traced::default(), vec![*crash])))
+    }
+
+    /// Expands the calls in all pages. `problems` has the diagnostics about the pages so far, and receives new ones.
+    pub(super) fn expand_pages(
+        &mut self,
+        pages: &mut BTreeMap<SourcePath, Arc<str>>,
+        problems: &mut Vec<Diagnostic>,
+    ) {
+        if self.templates.is_none() {
+            return;
+        }
+        let results = parallel::map(&*pages, |(path, text)| Some((path.clone(), self.expand(path, text)?)));
+        for (path, (expanded, found)) in results.into_iter().flatten() {
+            problems.extend(found);
+            let earlier = problems.iter().filter(|problem| problem.file == path.as_str()).cloned().collect();
+            if let Some(original) = pages.insert(path.clone(), expanded.text.as_str().into()) {
+                self.pages.insert(path, ExpandedPage { original, expanded, earlier });
+            }
+        }
+    }
+
+    /// Returns the expanded pages as their authors wrote them.
+    pub(crate) fn originals(&self) -> BTreeMap<SourcePath, Arc<str>> {
+        self.pages.iter().map(|(path, page)| (path.clone(), Arc::clone(&page.original))).collect()
+    }
+
+    /// Hashes the original texts, on which the positions of diagnostics depend.
+    pub(crate) fn key(&self) -> Key {
+        let mut parts = Parts::default();
+        for (path, page) in &self.pages {
+            parts.add(path.as_str()).add(&*page.original);
+        }
+        parts.key()
+    }
+
+    /// Moves diagnostics from the expanded text of their pages to the original text. A problem in a component's output
+    /// is reported at the call.
+    pub(crate) fn relocate(&self, problems: &mut [Diagnostic]) {
+        let mut indexes = BTreeMap::new();
+        for problem in problems.iter_mut().filter(|_| !self.pages.is_empty()) {
+            let Some((path, page)) = self.pages.get_key_value(&SourcePath::new(&problem.file)) else { continue };
+            let Some(place) = problem.place.as_ref().filter(|_| !page.earlier.contains(problem)) else { continue };
+            let (expanded, text) = (&page.expanded, page.expanded.text.as_str());
+            let (starts, lines) = indexes.entry(path).or_insert_with(|| {
+                let starts = text.match_indices('\n').map(|(at, _)| at + 1);
+                (Vec::from_iter([0].into_iter().chain(starts)), Lines::of(&page.original))
+            });
+            let line = starts.get(place.line - 1).copied().unwrap_or(text.len());
+            let offset = |characters| {
+                text[line..].char_indices().nth(characters).map_or(text.len(), |(at, _)| line + at)
+            };
+            let [start, end] = [0, place.length].map(|more| expanded.origin(offset(place.column - 1 + more)));
+            problem.place = Some(lines.place(&page.original, start..end.max(start)));
+        }
+    }
+}
+
+/// Returns the variables that every component gets.
+fn globals(config: &Config) -> Map<String, Value> {
+    let sets = config.project.includes.variables.iter().rev().filter(|set| set.prefix.is_empty());
+    let params: Map<_, _> = sets.filter_map(|set| set.values.as_object()).flatten().map(owned).collect();
+    let site = json!({ "title": config.title, "base_url": config.base_url, "language": config.language });
+    Map::from_iter([("params".to_owned(), Value::Object(params)), ("site".to_owned(), site)])
+}
+
+fn owned((name, value): (&String, &Value)) -> (String, Value) {
+    (name.clone(), value.clone())
+}
