@@ -127,7 +127,25 @@ impl Label {
         Rect::around(self.quads().flat_map(|quad| quad.0))
     }
 
+    /// Whether the label starts with a right-to-left letter, or has more of them than of other letters.
+    fn is_right_to_left(&self) -> bool {
+        let glyphs = self.lines.iter().flat_map(|line| &line.glyphs);
+        let letters = glyphs.filter(|(c, _)| c.is_alphabetic());
+        let directions: Vec<bool> = letters
+            .map(|(c, _)| matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}'))
+            .collect();
+        directions.first() == Some(&true)
+            || 2 * directions.iter().filter(|it| **it).count() > directions.len()
+    }
+
     pub(super) fn write(&self, svg: &mut String) {
+        let is_right_to_left = self.is_right_to_left();
+        // In SVG, the start of right-to-left text is its right edge.
+        let anchor = match self.anchor {
+            "start" if is_right_to_left => "end",
+            "end" if is_right_to_left => "start",
+            anchor => anchor,
+        };
         for line in &self.lines {
             let ((x, y), transform) = self.matrix.place((line.x, line.middle + BASELINE * self.size));
             let _ = write!(
@@ -140,8 +158,11 @@ impl Label {
             if (self.size - DEFAULT_SIZE).abs() > 0.01 {
                 let _ = write!(svg, " font-size=\"{}\"", number(self.size));
             }
-            if self.anchor != "middle" {
-                let _ = write!(svg, " text-anchor=\"{}\"", self.anchor);
+            if anchor != "middle" {
+                let _ = write!(svg, " text-anchor=\"{anchor}\"");
+            }
+            if is_right_to_left {
+                svg.push_str(" direction=\"rtl\"");
             }
             let runs: Vec<_> = line.glyphs.chunk_by(|a, b| a.1 == b.1).collect();
             let _ = match runs.as_slice() {

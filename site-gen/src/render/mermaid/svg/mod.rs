@@ -194,7 +194,8 @@ impl Converter<'_> {
                 matrix.times(Matrix::translation((x, y))).times(diamond).times(Matrix::translation((-x, -y)));
         }
         let radius = if self.kind == Kind::State { 5.0 } else { 0.0 };
-        let Some(outline) = Outline::of(node, matrix, radius) else { return };
+        let outline = self.widened_note(node, matrix).or_else(|| Outline::of(node, matrix, radius));
+        let Some(outline) = outline else { return };
         let Some(paint) = paint::of_shape(self.kind, node) else { return };
         let is_cover =
             self.kind.is_graph() && node.has_tag_name("rect") && node.is_within("node") && paint.is_filled();
@@ -210,6 +211,21 @@ impl Converter<'_> {
                 self.marker(reference, end, attribute == "marker-start", &paint);
             }
         }
+    }
+
+    /// Returns a wider box for a sequence diagram's note, if its text doesn't fit. Mermaid sizes a note over two
+    /// participants by the distance between them.
+    fn widened_note(&self, node: Node<'_, '_>, matrix: Matrix) -> Option<Outline> {
+        if self.kind != Kind::Sequence || !node.has_tag_name("rect") || !node.has("note") {
+            return None;
+        }
+        let texts = node.next_siblings().skip(1).filter(Node::is_element).take_while(|it| it.has("noteText"));
+        let labels = texts.filter_map(|text| Label::of(text, self.kind, Matrix::IDENTITY, self.stand_ins));
+        let needed = labels.map(|label| label.bounds().width()).fold(0.0, f64::max) + 2.0 * MARGIN;
+        let rect =
+            Rect::new((node.length("x"), node.length("y")), node.length("width"), node.length("height"));
+        let lacking = Some(needed - rect.width()).filter(|lacking| *lacking > 0.0)?;
+        Outline::rect(rect.grown(lacking / 2.0, 0.0), node.length("rx"), matrix)
     }
 
     /// Draws an arrowhead as ordinary shapes, because a `<marker>` would need an ID that is unique on the page.
