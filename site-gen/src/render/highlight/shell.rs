@@ -55,7 +55,12 @@ impl Lexer<'_> {
     /// Reads commands up to the end, a closing backtick or, if `in_substitution`, an unmatched `)`.
     fn commands(&mut self, in_substitution: bool) {
         let (mut expect, mut parentheses) = (Expect::Command, 0_usize);
+        let mut follows_blank = true;
         while let Some(byte) = self.scanner.peek(0) {
+            // In a pattern such as `@(a|b)#c`, a `#` after a bracket is an ordinary character.
+            let may_start_comment =
+                follows_blank || !matches!(expect, Expect::Condition | Expect::CasePattern);
+            follows_blank = is_blank(byte) || byte == b'\n' || byte == b';';
             match byte {
                 b' ' | b'\t' => self.scanner.take_while(is_blank, PLAIN),
                 b'\n' => expect = self.line_break(expect),
@@ -63,7 +68,7 @@ impl Lexer<'_> {
                 // A leading `$ ` is the prompt in a terminal transcript.
                 b'$' if expect == Expect::Command && self.scanner.eat("$ ", PUNCTUATION) => {}
                 b'`' if self.in_backticks => return,
-                b'#' => {
+                b'#' if may_start_comment => {
                     let end = if self.in_backticks { b'`' } else { b'\n' };
                     self.scanner.take_while(|byte| byte != b'\n' && byte != end, COMMENT);
                 }
@@ -182,6 +187,9 @@ impl Lexer<'_> {
         let literal = if is_whole { &self.scanner.rest()[..length] } else { "" };
         if let Some((class, next)) = reserved(literal, expect) {
             self.scanner.take(length, class);
+            if literal == "=~" {
+                self.regular_expression();
+            }
             return next;
         }
         if is_number(literal) && matches!(self.scanner.peek(length), Some(b'<' | b'>')) {
@@ -213,6 +221,24 @@ impl Lexer<'_> {
             _ => {
                 self.argument(PLAIN);
                 Expect::Argument
+            }
+        }
+    }
+
+    /// Reads the operand of `=~`. It ends at a space outside parentheses, and has no comments or redirections.
+    fn regular_expression(&mut self) {
+        self.scanner.take_while(is_blank, PLAIN);
+        let mut open = 0_usize;
+        loop {
+            self.word_parts(PLAIN);
+            match self.scanner.peek(0) {
+                None | Some(b'\n' | b'`') => return,
+                Some(b' ' | b'\t' | b')' | b'&' | b';') if open == 0 => return,
+                Some(byte @ (b'(' | b')')) => {
+                    open = if byte == b'(' { open + 1 } else { open - 1 };
+                    self.scanner.take(1, PUNCTUATION);
+                }
+                Some(byte) => self.scanner.take(1, if byte == b'|' { OPERATOR } else { PLAIN }),
             }
         }
     }

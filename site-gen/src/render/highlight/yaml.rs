@@ -71,6 +71,15 @@ impl Lexer<'_> {
                 }
                 return true;
             }
+            b'{' if let Some(length) = template_length(self.scanner.rest()) => {
+                self.scanner.take(2, PUNCTUATION);
+                self.scanner.take(length - 4, STRING);
+                self.scanner.take(2, PUNCTUATION);
+                // The scalar continues, so a quote or `#` directly after the tag starts nothing.
+                if matches!(self.scanner.peek(0), Some(b'"' | b'\'' | b'#' | b'[')) && !in_flow {
+                    self.plain();
+                }
+            }
             b'[' | b'{' => {
                 self.scanner.take(1, PUNCTUATION);
                 self.flow_depth += 1;
@@ -107,6 +116,10 @@ impl Lexer<'_> {
         let mut length = 0;
         for (offset, byte) in bytes.iter().enumerate() {
             match byte {
+                _ if offset < length => {}
+                b'{' if let Some(tag) = template_length(&self.scanner.rest()[offset..]) => {
+                    length = offset + tag
+                }
                 b' ' | b'\t' => continue,
                 b'\n' => break,
                 b'#' if offset > length => break,
@@ -130,7 +143,15 @@ impl Lexer<'_> {
         };
         let mut end = 1;
         loop {
-            end = self.scanner.span(end, |byte| byte != quote && byte != escape);
+            end = self.scanner.span(end, |byte| byte != quote && byte != escape && byte != b'{');
+            if self.scanner.peek(end) == Some(b'{') {
+                // Quotes that come in pairs inside a template's tag don't end the scalar.
+                let rest = &self.scanner.rest()[end..];
+                let is_balanced =
+                    |tag: &usize| rest[..*tag].matches(char::from(quote)).count().is_multiple_of(2);
+                end += template_length(rest).filter(is_balanced).unwrap_or(1);
+                continue;
+            }
             if !is_escape((self.scanner.peek(end), self.scanner.peek(end + 1))) {
                 break;
             }
@@ -196,6 +217,20 @@ fn scalar_class(text: &str) -> Class {
         },
     };
     if is_number { NUMBER } else { STRING }
+}
+
+/// The length of the Go or Jinja template tag that starts `text`. Only a comment may span lines.
+fn template_length(text: &str) -> Option<usize> {
+    const MAX_TAG_BYTES: usize = 512;
+    let end = match text.as_bytes() {
+        [b'{', b'{', ..] => "}}",
+        [b'{', b'%', ..] => "%}",
+        [b'{', b'#', ..] => "#}",
+        _ => return None,
+    };
+    let (inside, _) = text[2..text.floor_char_boundary(MAX_TAG_BYTES)].split_once(end)?;
+    let is_comment = end == "#}" || inside.trim_start_matches(['-', ' ']).starts_with("/*");
+    (is_comment || !inside.contains('\n')).then_some(inside.len() + "{{}}".len())
 }
 
 fn is_document_marker(text: &str) -> bool {
