@@ -16,7 +16,10 @@
   // Without blanks between words, or with others in them: as language.rs has it.
   const UNSPACED = String.raw`(?=[\p{Alphabetic}\p{N}])[\u0e00-\u0eff\u1000-\u109f\u1780-\u17ff\u3001-\u3007\u3040-\u30ff\u3400-\u4dbf\u4e00-\u9fff\uac00-\ud7a3\uf900-\ufaff\uff01-\uff5e\u{20000}-\u{3ffff}]`;
   const LETTER = String.raw`(?:(?!${UNSPACED})[\p{Alphabetic}\p{N}])`;
-  const PIECE = String.raw`${LETTER}+(?:(?:(?<=\p{Alphabetic})['’](?=\p{Alphabetic})|(?<=\p{N})\.(?=\p{N}))${LETTER}+)*`;
+  const PIECE = String.raw`(?:[A-Za-z]#(?![A-Za-z])|${LETTER}+(?:(?:(?<=\p{Alphabetic})['’](?=\p{Alphabetic})|(?<=\p{N})\.(?=\p{N}))${LETTER}+)*(?:(?<=[A-Za-z])\+\+(?![A-Za-z]))?)`;
+  const ELISION = /(?<![\p{Alphabetic}\p{N}])(?:[cdjlmnst]|(?:jus|lors|puis|quoi)?qu|(?:a|co|da|de|ne|que|su)ll|quest|un)['’](?=[aeiouyh])/giu;
+  const OPERATOR = /(?<=(?:^|\s)[(),]*)[!#$%&*+\-./:<=>?@^|~]{1,4}(?=[(),]*(?:$|\s))/g;
+  const IGNORED_MARK = /(?![\u3099\u309a]|(?=\p{Alphabetic})[\u0900-\u0eff])\p{M}/gu;
   const COMPOUND = new RegExp(`${PIECE}(?:[-_.\u2010]${PIECE})*|(?:${UNSPACED})+`, 'gu');
   const PAIRED = new RegExp(`^${UNSPACED}`, 'u');
   const PIECES = new RegExp(PIECE, 'gu');
@@ -31,8 +34,13 @@
     for (const letter of text) {
       let plain = letter;
       if (letter > '\x7f') {
-        plain = letter >= '\uac00' && letter <= '\ud7a3' ? letter : letter.normalize('NFKD').replace(/\p{M}/gu, '').replace(/[ßæÆœŒøØđĐłŁıþÞς]/g, (one) => LETTERS[one]);
+        plain = letter >= '\uac00' && letter <= '\ud7a3' ? letter : letter.normalize('NFKD').replace(IGNORED_MARK, '').replace(/[ßæÆœŒøØđĐłŁıþÞς]/g, (one) => LETTERS[one]);
       }
+      // A voicing mark joins the kana before it, which may be the previous character.
+      const voicing = /[\u3099\u309a]$/.exec(plain)?.[0];
+      const voiced = (text) => text.replace(/.$/u, (kana) => [...(kana + voicing).normalize('NFC')][0]);
+      if (voicing && plain === voicing) [folded, plain] = [voiced(folded), ''];
+      else if (voicing) plain = voiced(plain.slice(0, -1));
       folded += plain;
       for (let unit = 0; unit < plain.length; unit += 1) places.push(at);
       at += letter.length;
@@ -47,8 +55,10 @@
   const pieceOf = (written) => {
     const letters = written.replace(/['’]/g, '');
     const term = lower(letters);
-    const parts = letters.split(PART);
+    const name = letters.replace(/[+#]+$/, '');
+    const parts = name.split(PART);
     const kept = parts.length > 1 ? parts.filter((part) => [...part].length > 1).map((part) => cut(lower(part))) : [];
+    if (name !== letters) kept.push(cut(lower(name)));
     if (/^v[0-9]/.test(term)) kept.push(cut(term.slice(1)));
     return { term: cut(term), whole: term, parts: kept };
   };
@@ -61,7 +71,9 @@
       const term = letter + (letters[index + 1] ?? '');
       const start = at;
       at += letter.length;
-      return { start: place(start), end: place(start + term.length), pieces: [{ term, whole: term, parts: [] }], joined: '' };
+      const [middle, end] = [place(at), place(start + term.length)];
+      const last = index === letters.length - 2 ? [letters.at(-1)] : [];
+      return { start: place(start), middle, end, pieces: [{ term, whole: term, parts: [] }], joined: '', last };
     });
   };
 
@@ -69,7 +81,8 @@
   const compounds = (text) => {
     const { folded, places } = fold(text);
     const place = (at) => (places ? places[at] : at);
-    return [...folded.matchAll(COMPOUND)].flatMap((found) => {
+    const unelided = folded.replace(ELISION, (word) => ' '.repeat(word.length));
+    return [...unelided.matchAll(COMPOUND)].flatMap((found) => {
       if (PAIRED.test(found[0])) return pairs(found[0], found.index, place);
       const pieces = found[0].match(PIECES).map(pieceOf);
       const joins = pieces.length > 1 && pieces.length <= PIECES_IN_COMPOUND_MAX;
@@ -82,11 +95,14 @@
     });
   };
 
-  const termsOf = ({ pieces, joined }) => [
+  const termsOf = ({ pieces, joined, last = [] }) => [
     ...pieces.flatMap(({ term, parts }) => [...parts, term]),
+    ...last,
     ...(joined ? [joined] : []),
   ];
   const terms = (text) => compounds(text).flatMap(termsOf);
+  const operators = (text) => text.match(OPERATOR) ?? [];
+  const isCharacter = (word) => PAIRED.test(word) && [...word].length === 1;
 
   // ------------------------------------------------------------ words that count as the same
 
@@ -308,6 +324,9 @@
   const HINT = 0.3;
   // Sections hold at least this share of what the best hold, by rarity of the words.
   const HELD_MIN = 0.5;
+  // What a page gains when the query is its whole title, and the number of words in each class of titles (see weigh.rs).
+  const TOPIC = 0.5;
+  const TITLE_WORDS = [Infinity, 1, 2, 4];
   // A word of less rarity, in more than about four of ten sections, isn't marked.
   const COMMON = 0.9;
 
@@ -357,6 +376,8 @@
 
     // What a typed word matches: [{ term, list, worth }].
     async matches(word, isTyping) {
+      // A single character of unspaced text starts a pair, or ends its run.
+      if (isCharacter(word)) return (await this.beginning(word, true)).map(([term, list]) => ({ term, list, worth: 1, character: word }));
       const stemmed = this.stem(word);
       const wanted = isTyping && word.length >= BEGINNING_MIN;
       // What shares a stem shares its beginning, too.
@@ -383,18 +404,20 @@
     // Section → how much a word says about it, and how rare the word is.
     weigh(matches) {
       const sections = new Map();
+      const titles = new Map();
       let sure = 0;
-      for (const { list, worth } of matches) {
+      for (const { list, worth, character } of matches) {
         for (let at = 0; at < list.sections.length; at += 1) {
-          const weight = (worth * list.weights[at]) / WEIGHT_MAX;
+          const weight = (worth * (list.weights[at] % (WEIGHT_MAX + 1))) / WEIGHT_MAX;
           const section = list.sections[at];
+          if (list.weights[at] > WEIGHT_MAX) titles.set(section, TITLE_WORDS[Math.floor(list.weights[at] / (WEIGHT_MAX + 1))]);
           if (weight > (sections.get(section) ?? 0)) sections.set(section, weight);
         }
-        if (worth >= VARIANT) sure = Math.max(sure, list.sections.length);
+        if (worth >= VARIANT && !character) sure = Math.max(sure, list.sections.length);
       }
       const count = sure || sections.size;
       const rarity = Math.log(1 + (this.index.sections - count + 0.5) / (count + 0.5));
-      return { sections, rarity };
+      return { sections, titles, rarity };
     }
 
     // What a typed word matches, else what it may have meant.
@@ -421,7 +444,13 @@
           return [...each, whole.then(joinedWord)];
         }),
       );
-      return words.filter(({ share }) => share > 0);
+      // Beside words, symbols may be mere punctuation, so they count only if the site has them, and a single one is a hint.
+      const symbols = operators(query).map(async (typed) => {
+        const matches = (await this.beginning(typed, false)).filter(([term]) => term === typed).map(([term, list]) => ({ term, list, worth: 1 }));
+        const share = words.length === 0 ? 1 : Math.sign(matches.length) * (typed.length > 1 ? 1 : HINT);
+        return { typed, matches, share, isMisspelled: matches.length === 0 };
+      });
+      return [...words, ...(await Promise.all(symbols))].filter(({ share }) => share > 0);
     }
 
     // What the book says about a query:
@@ -436,11 +465,15 @@
       const groups = [];
       let all = 0;
       for (const { matches, share } of wanted) {
-        const { sections, rarity } = this.weigh(matches);
+        const { sections, titles, rarity } = this.weigh(matches);
         all += share * (matches.length > 0 ? rarity : Math.log(1 + this.index.sections));
-        if (matches.length > 0) groups.push({ words: matches.map(({ term }) => term), rarity });
+        if (matches.length > 0) groups.push({ words: matches.map(({ term }) => term), rarity, character: matches[0].character });
         for (const [section, weight] of sections) {
-          const score = scores.get(section) ?? { sum: 0, held: 0 };
+          const score = scores.get(section) ?? { sum: 0, held: 0, titled: 0, covered: 0 };
+          if (titles.has(section)) {
+            score.titled += share * rarity;
+            score.covered += 1 / titles.get(section);
+          }
           score.sum += share * rarity * weight;
           score.held += share * rarity;
           scores.set(section, score);
@@ -452,7 +485,7 @@
       return {
         results: ranked(scores, all),
         groups,
-        words: new Set(told.flatMap(({ words }) => words)),
+        words: new Set(told.flatMap(({ words, character }) => character ?? words)),
         misspelled: absent
           .filter(({ matches }) => matches.length > 0)
           .map(({ typed, matches }) => ({ typed, words: nearestFirst(matches) })),
@@ -492,12 +525,15 @@
 
   }
 
+  // A page whose title has every word of the query is about that topic, the more so the fewer other words its title has.
+  const topicFactor = ({ titled, covered }, all) => (titled > 0.99 * all ? 1 + TOPIC * Math.min(1, covered) : 1);
+
   // Best first; sections that hold little of what the best hold are left out.
   const ranked = (scores, all) => {
     const most = Math.max(...[...scores.values()].map(({ held }) => held));
     return [...scores]
       .filter(([, { held }]) => held >= most * HELD_MIN)
-      .map(([section, { sum, held }]) => ({ section, score: sum * (held / all) ** LACKING }))
+      .map(([section, score]) => ({ section, score: score.sum * (score.held / all) ** LACKING * topicFactor(score, all) }))
       .sort((one, other) => other.score - one.score || one.section - other.section);
   };
 
@@ -508,14 +544,24 @@
       .slice(0, 2)
       .map(({ term }) => term);
 
+  // The parts of a compound that match: all of it, or single characters of a pair.
+  const matched = (compound, words) => {
+    const { start, middle, end, pieces } = compound;
+    if (middle === undefined) return termsOf(compound).some((term) => words.has(term)) ? [compound] : [];
+    if (words.has(pieces[0].term)) return [compound];
+    const [first, second] = pieces[0].term;
+    return [...(words.has(first) ? [{ start, end: middle }] : []), ...(words.has(second) ? [{ start: middle, end }] : [])];
+  };
+
   // Places in a text that hold one of the words: [{ start, end }]. Words with only a blank between are one place.
   const marks = (text, words) => {
     const places = [];
-    for (const compound of compounds(text)) {
-      if (!termsOf(compound).some((term) => words.has(term))) continue;
+    const symbols = [...text.matchAll(OPERATOR)].filter(([term]) => words.has(term)).map(({ 0: term, index }) => ({ start: index, end: index + term.length }));
+    const found = [...compounds(text).flatMap((compound) => matched(compound, words)), ...symbols];
+    for (const { start, end } of found.sort((one, other) => one.start - other.start)) {
       const last = places.at(-1);
-      if (last && (compound.start <= last.end || /^\s$/.test(text.slice(last.end, compound.start)))) last.end = compound.end;
-      else places.push({ start: compound.start, end: compound.end });
+      if (last && (start <= last.end || /^\s$/.test(text.slice(last.end, start)))) last.end = Math.max(last.end, end);
+      else places.push({ start, end });
     }
     return places;
   };
@@ -526,6 +572,7 @@
 
   Object.assign(globalThis.bookSearch, {
     terms,
+    operators,
     marks,
     stem,
     isOneEditFrom,

@@ -41,23 +41,28 @@
 
   // How much of what was asked a text says: each word once, rare ones more.
   const says = (text, groups) => {
-    const terms = new Set(bookSearch.terms(text));
+    const terms = new Set([...bookSearch.terms(text), ...bookSearch.operators(text)]);
     return groups.reduce((sum, { words, rarity }) => sum + (words.some((word) => terms.has(word)) ? rarity : 0), 0);
   };
 
   // The beginning of a long line moved to where its words are.
   const windowed = (text, words) => {
-    if (text.length <= EXCERPT) return text;
+    // Chinese, Japanese and Korean characters are twice as wide, so half as many fit.
+    const room = (text.match(/[\u3000-\ud7a3]/g)?.length ?? 0) > text.length / 2 ? EXCERPT / 2 : EXCERPT;
+    if (text.length <= room * (room < EXCERPT ? 0.3 : 1)) return text;
     const places = bookSearch.marks(text, words).map(({ start }) => start);
     let best = { from: 0, count: -1 };
     for (const place of places) {
-      const count = places.filter((other) => other >= place && other < place + EXCERPT - 40).length;
+      const count = places.filter((other) => other >= place && other < place + room - 40).length;
       if (count > best.count) best = { from: place, count };
     }
-    if (best.from < EXCERPT / 2) return `${text.slice(0, EXCERPT).replace(/\s\S*$/, '')} …`;
-    const from = text.indexOf(' ', best.from - 50) + 1;
-    const cut = text.slice(from, from + EXCERPT);
-    return `… ${from + EXCERPT < text.length ? `${cut.replace(/\s\S*$/, '')} …` : cut}`;
+    const [early, lead] = room < EXCERPT ? [24, 12] : [EXCERPT / 2, 50];
+    const start = best.from < early ? 0 : best.from - lead;
+    // Cut at a space if one is near, and otherwise between two characters.
+    const from = start && start + text.slice(start, best.from).indexOf(' ') + 1;
+    const cut = text.slice(from, from + room).replace(/^\p{Surrogate}|\p{Surrogate}$/gu, '');
+    const shown = from + room < text.length ? `${cut.replace(/\s\S{0,24}$/, '')} …` : cut;
+    return from > 0 ? `… ${shown}` : shown;
   };
 
   // The line that says most, and what follows it while there is room: [{ text, isCode }].

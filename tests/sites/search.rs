@@ -120,6 +120,44 @@ fn readers_of_other_languages_find_their_section_first() {
 }
 
 #[test]
+#[ignore = "landing tier: needs Node.js"]
+fn symbols_elisions_single_characters_and_topics_find_their_page_first() {
+    let project = Project::of(&[
+        ("content/README.md", "# Home\n"),
+        (
+            "content/a.md",
+            "# Setup\n\n## Plugins\n\nPlugins load plugins. Plugins!\n\n## Plugins and caches\n\nText.\n",
+        ),
+        ("content/plugins.md", "# Plugins\n\nAn extension adds a feature.\n"),
+        ("content/c.md", "# C\n\nLink the C library from C.\n"),
+        ("content/cpp.md", "# C++\n\nTemplates.\n"),
+        ("content/fs.md", "# F#\n\nPipes.\n"),
+        ("content/ops.md", "# Syntax\n\n## Defaults (`??`)\n\nArrows use `=>` too.\n"),
+        ("content/fr.md", "# Guide\n\nLisez l’annexe jusqu'ici.\n"),
+        ("content/ja.md", "# 手順\n\n先に錠を回す。パンと水。\n"),
+        ("content/ban.md", "# バン\n\nバン\n"),
+    ]);
+    let queries = [
+        ("plugins", "plugins"),
+        ("plugin", "plugins"),
+        ("plugins caches", "a#plugins-and-caches"),
+        ("C", "c"),
+        ("c++", "cpp"),
+        ("F#", "fs"),
+        ("??", "ops#defaults-"),
+        ("=>", "ops#defaults-"),
+        ("annexe", "fr"),
+        ("d'ici", "fr"),
+        ("錠", "ja"),
+        ("水", "ja"),
+        ("ﾊﾟﾝ", "ja"),
+    ];
+    project.write("queries.tsv", queries.map(|(query, place)| format!("{query}\t{place}\n")).concat());
+    project.generate().output.write(&project.join("dist")).unwrap();
+    node("cases.mjs", &[&project.join("dist"), &project.join("queries.tsv")]);
+}
+
+#[test]
 fn a_first_answer_of_the_book_fetches_at_most_60_kilobytes() {
     let of = |name: &str| sizes(static_book(), name);
     let scripts: usize =

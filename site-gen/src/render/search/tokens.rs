@@ -3,9 +3,10 @@
 //!
 //! 1. **Folding**, character by character: compatibility decomposition (NFKD), removal of combining marks, and
 //!    replacement of letters that have no useful decomposition (`ø` → `o`, `ß` → `ss`, `LETTERS`). Case is kept for
-//!    step 3.
+//!    step 3. The voicing marks of kana and the vowel signs of Indic scripts and Thai are kept, because they distinguish
+//!    words. An elided article is removed (`l'index` → `index`).
 //! 2. **Compounds.** A *piece* is a run of letters and digits. An apostrophe between letters is dropped (`don't` →
-//!    `dont`), and a period between digits is part of the piece (`1.31`). Pieces joined by a single `-`, `_`, `.` or
+//!    `dont`), and a period between digits is part of the piece (`1.31`). So is the end of `C++` or `C#`. Pieces joined by a single `-`, `_`, `.` or
 //!    hyphen form a *compound*.
 //! 3. **Terms**, all in lowercase: every piece; the parts of a camel-case piece that have two or more characters
 //!    (`OrgID` → `orgid`, `org`, `id`; the plural of an acronym, such as `SLOs`, is not camel case); a version without
@@ -13,10 +14,11 @@
 //!    `kubectlapply`). A term is truncated to 64 characters.
 //!
 //! Korean and scripts without spaces between words are split into overlapping bigrams: `過半数` → `過半`, `半数`. Queries are
-//! split the same way, so a word is found at any position.
+//! split the same way, so a word is found at any position. The last character of a run is also a term, because no bigram
+//! starts with it.
 
 use unicode_normalization::UnicodeNormalization as _;
-use unicode_normalization::char::is_combining_mark;
+use unicode_normalization::char::{compose, is_combining_mark};
 
 use crate::base::language::{is_letter, is_unspaced};
 
@@ -49,6 +51,10 @@ const LETTERS: [(char, &str); 15] = [
     ('Þ', "TH"),
     ('ς', "σ"),
 ];
+
+/// The words that French, Italian and Catalan join to the next word with an apostrophe.
+const ELIDED: &str =
+    "all c coll d dall dell j jusqu l lorsqu m n nell puisqu qu quell quest quoiqu s sull t un";
 
 const LONGEST_TERM: usize = 64;
 const PIECES_IN_COMPOUND_MAX: usize = 4;
@@ -87,6 +93,7 @@ impl Tokens {
     /// Tokenizes one whitespace-delimited word that the ASCII fast path can't handle.
     fn word(&mut self, word: &str, take: &mut impl FnMut(&str, Role)) {
         self.fold(word);
+        self.remove_elisions();
         let mut at = 0;
         while at < self.text.len() {
             if is_paired(self.text[at]) {
@@ -107,11 +114,33 @@ impl Tokens {
                 self.text.push(letter);
                 continue;
             }
-            for letter in std::iter::once(letter).nfkd().filter(|letter| !is_combining_mark(*letter)) {
-                match LETTERS.iter().find(|(from, _)| *from == letter) {
-                    Some((_, to)) => self.text.extend(to.chars()),
-                    None => self.text.push(letter),
+            for letter in std::iter::once(letter).nfkd() {
+                let is_vowel_sign = || matches!(letter, '\u{900}'..='\u{eff}') && letter.is_alphabetic();
+                match (LETTERS.iter().find(|(from, _)| *from == letter), self.text.last_mut()) {
+                    (Some((_, to)), _) => self.text.extend(to.chars()),
+                    (_, Some(kana)) if matches!(letter, '\u{3099}' | '\u{309a}') => {
+                        *kana = compose(*kana, letter).unwrap_or(*kana);
+                    }
+                    _ if is_combining_mark(letter) && !is_vowel_sign() => {}
+                    _ => self.text.push(letter),
                 }
+            }
+        }
+    }
+
+    /// Blanks out each elided word that precedes a vowel or `h`.
+    fn remove_elisions(&mut self) {
+        for at in 1..self.text.len().saturating_sub(1) {
+            if !matches!(self.text[at], '\'' | '’')
+                || !"aeiouyh".contains(self.text[at + 1].to_ascii_lowercase())
+            {
+                continue;
+            }
+            let start =
+                self.text[..at].iter().rposition(|letter| !is_letter(*letter)).map_or(0, |end| end + 1);
+            let word = || self.text[start..at].iter().map(char::to_ascii_lowercase);
+            if ELIDED.split(' ').any(|elided| elided.chars().eq(word())) {
+                self.text[start..=at].fill(' ');
             }
         }
     }
@@ -123,6 +152,10 @@ impl Tokens {
         for pair in self.text[start..start + length].windows(length.min(2)) {
             lower(pair, &mut self.term);
             take(&self.term, Role::Piece);
+        }
+        if length > 1 {
+            lower(&self.text[start + length - 1..start + length], &mut self.term);
+            take(&self.term, Role::Part);
         }
         start + length
     }
@@ -136,6 +169,12 @@ impl Tokens {
             at = self.piece(at);
             self.parts(take);
             lower(&self.letters, &mut self.term);
+            let suffix = self.symbol_suffix(at);
+            if !suffix.is_empty() {
+                take(truncate_term(&self.term), Role::Part);
+                self.term.push_str(suffix);
+                at += suffix.len();
+            }
             self.whole.push_str(&self.term);
             if let Some(version) =
                 self.term.strip_prefix('v').filter(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
@@ -154,6 +193,16 @@ impl Tokens {
             take(truncate_term(&self.whole), Role::Compound);
         }
         at
+    }
+
+    /// Returns the symbols at `at` if they complete the name of a language, as in `C++` and `F#`.
+    fn symbol_suffix(&self, at: usize) -> &'static str {
+        let is_word_end = |at: usize| !self.text.get(at).is_some_and(char::is_ascii_alphabetic);
+        match (&self.letters[..], &self.text[at..]) {
+            ([.., last], ['+', '+', ..]) if last.is_ascii_alphabetic() && is_word_end(at + 2) => "++",
+            ([only], ['#', ..]) if only.is_ascii_alphabetic() && is_word_end(at + 1) => "#",
+            _ => "",
+        }
     }
 
     /// Copies the run of letters and digits at `start` into `self.letters`, and returns the index after the run.
@@ -201,7 +250,17 @@ fn plain(word: &str) -> Option<&str> {
     let first = usize::from(bytes.get(start).is_some_and(u8::is_ascii_uppercase));
     let end =
         start + first + bytes[start + first..].iter().take_while(|byte| byte.is_ascii_lowercase()).count();
-    bytes[end..].iter().all(u8::is_ascii_punctuation).then(|| &word[start..end])
+    let is_ignored = |byte: &u8| byte.is_ascii_punctuation() && !matches!(byte, b'+' | b'#');
+    bytes[end..].iter().all(is_ignored).then(|| &word[start..end])
+}
+
+/// Returns the words of a text that are operators, such as `?.` and `=>`. They have no letters, so they yield no other
+/// terms.
+pub(super) fn operators(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split_ascii_whitespace().map(|word| word.trim_matches(['(', ')', ',']));
+    words.filter(|word| {
+        (1..=4).contains(&word.len()) && word.bytes().all(|byte| b"!#$%&*+-./:<=>?@^|~".contains(&byte))
+    })
 }
 
 fn is_paired(letter: char) -> bool {
@@ -261,7 +320,7 @@ mod tests {
 
     proptest::proptest! {
         #[test]
-        fn plain_words_have_the_terms_that_all_the_rules_give(text in "[avsAB1 .'(_é票-]{0,12}") {
+        fn plain_words_have_the_terms_that_all_the_rules_give(text in "[avsAB1 .'(_é票+#-]{0,12}") {
             let (mut quickly, mut slowly) = (Vec::new(), Vec::new());
             Tokens::default().each(&text, |term, role| quickly.push((term.to_owned(), role)));
             Tokens::default().word(&text, &mut |term, role| slowly.push((term.to_owned(), role)));

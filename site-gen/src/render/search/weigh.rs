@@ -9,12 +9,14 @@ use foldhash::HashMap;
 use serde::{Deserialize, Serialize};
 
 use super::sections::Section;
-use super::tokens::{Role, Tokens};
+use super::tokens::{Role, Tokens, operators};
 
 /// The occurrences of a term.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Postings {
-    /// The sections that contain the term, in order, each with a weight from 1 to [`WEIGHT_MAX`].
+    /// The sections that contain the term, in order, each with a weight from 1 to [`WEIGHT_MAX`]. If the section opens a
+    /// page and the term is in its title, a multiple of `WEIGHT_MAX + 1` is added: 1, 2 or 3 for a title of one, two or a
+    /// few words. This lets a query that names a page's topic rank that page first.
     pub sections: Vec<(usize, u8)>,
     /// Whether the term occurs somewhere as a word, rather than only as a compound of several words.
     pub is_word: bool,
@@ -79,6 +81,8 @@ struct SectionCounts {
     lengths: [f64; FIELD_COUNT],
     /// The factor applied to all term frequencies in the section.
     authority: f64,
+    /// Whether the section opens a page that doesn't just repeat other pages.
+    is_opening: bool,
 }
 
 /// Returns the postings of every term in `pages`, in alphabetical order. Sections are numbered consecutively across
@@ -147,7 +151,8 @@ struct Counter {
 impl Counter {
     fn section(&mut self, section: &Section, title: &str, above: &[&Section]) {
         let authority = if section.repeats { REPEATED } else { 1.0 };
-        self.done.push(SectionCounts { authority, ..SectionCounts::default() });
+        let is_opening = section.level == 0 && !section.repeats;
+        self.done.push(SectionCounts { authority, is_opening, ..SectionCounts::default() });
         self.add(Field::Title, title);
         self.add(Field::Heading, &section.heading);
         for section in above {
@@ -165,11 +170,17 @@ impl Counter {
     }
 
     fn add(&mut self, field: Field, text: &str) {
+        // Single symbols in prose are punctuation, and code is full of operators that it doesn't explain.
+        let shortest_operator = match field {
+            Field::Title | Field::Heading => Some(1),
+            Field::Prose => Some(2),
+            Field::Above | Field::Code => None,
+        };
         let field = field as usize;
         let Self { tokens, places, latest, terms, done } = self;
         let number = done.len();
         let Some(SectionCounts { lengths, .. }) = done.last_mut() else { return };
-        tokens.each(text, |term, role| {
+        let mut count = |term: &str, role: Role| {
             if role == Role::Piece {
                 lengths[field] += 1.0;
             }
@@ -189,7 +200,11 @@ impl Counter {
             }
             let count = &mut terms[latest.1].1[field];
             *count = count.saturating_add(if role == Role::Part { PART } else { WHOLE });
-        });
+        };
+        tokens.each(text, &mut count);
+        if let Some(shortest) = shortest_operator {
+            operators(text).filter(|term| term.len() >= shortest).for_each(|term| count(term, Role::Piece));
+        }
     }
 }
 
@@ -199,9 +214,21 @@ impl SectionCounts {
         for (halves, terms) in &self.groups {
             let by_field = halves.map(|halves| f64::from(halves) / f64::from(WHOLE));
             let weight = weight(self.authority * frequency(&by_field, &self.lengths, averages));
-            weights.resize(weights.len() + *terms as usize, weight);
+            let is_topic = self.is_opening && halves[Field::Title as usize] >= WHOLE;
+            let topic = if is_topic { self.title_class() * (WEIGHT_MAX + 1) } else { 0 };
+            weights.resize(weights.len() + *terms as usize, weight + topic);
         }
         weights
+    }
+
+    /// Classifies the page's title by its number of words. A long title names no single topic, and gets 0.
+    fn title_class(&self) -> u8 {
+        match self.lengths[Field::Title as usize] {
+            ..1.5 => 1,
+            1.5..2.5 => 2,
+            2.5..4.5 => 3,
+            _ => 0,
+        }
     }
 }
 
