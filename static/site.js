@@ -175,7 +175,7 @@ globalThis.bookSay = (english, values = {}) => {
     button.append(label);
     button.addEventListener('click', async () => {
       try {
-        await copy(box.querySelector('pre').textContent.replace(/\n$/, ''));
+        await copy(box.dataset.copy ?? box.querySelector('pre').textContent.replace(/\n$/, ''));
         label.textContent = word('Copied');
         button.dataset.done = 'yes';
         say(word('Copied'));

@@ -120,3 +120,43 @@ fn nothing_is_cut_off_in_print() {
         assert_eq!(browser.script(&script).await, json!([true, 0]));
     });
 }
+
+#[test]
+fn linked_tabs_switch_together_without_moving_and_are_remembered() {
+    let group = |lines: usize| {
+        let long = "Line\n\n".repeat(lines);
+        format!(
+            "<Tabs groupId=\"os\">\n<TabItem label=\"A\">\nShort\n</TabItem>\n<TabItem label=\"B\">\n{long}</TabItem>\n</Tabs>\n\n"
+        )
+    };
+    let filler = "Text\n\n".repeat(30);
+    let (_server, url) = serve(&format!("# Title\n\n{filler}{}{}{filler}", group(20), group(1)));
+    in_browser(|browser| async move {
+        browser.open(&url).await;
+        let checked = "[...document.querySelectorAll('.tabs > :checked')].map((radio) => radio.id)";
+        let script = format!(
+            "const label = document.querySelector('[for=\"_tab-2-2\"]');
+             label.scrollIntoView({{ block: 'center', behavior: 'instant' }});
+             const before = label.getBoundingClientRect().top;
+             label.click();
+             return [{checked}, Math.abs(label.getBoundingClientRect().top - before) < 2]"
+        );
+        assert_eq!(browser.script(&script).await, json!([["_tab-1-2", "_tab-2-2"], true]));
+        browser.open(&format!("{url}?again")).await;
+        assert_eq!(browser.script(&format!("return {checked}")).await, json!(["_tab-1-2", "_tab-2-2"]));
+        browser.script("localStorage.clear()").await;
+    });
+}
+
+#[test]
+fn copy_leaves_out_line_numbers_prompts_and_output() {
+    let (_server, url) = serve("# Title\n\n```js linenums\na\nb\n```\n\n```console\n$ tide\nhigh\n```\n");
+    in_browser(|browser| async move {
+        browser.open(&url).await;
+        let script = "const copied = [];
+             navigator.clipboard.writeText = async (text) => copied.push(text);
+             for (const button of document.querySelectorAll('.copy')) button.click();
+             return [copied, getComputedStyle(document.querySelector('[data-line]'), '::before').content]";
+        assert_eq!(browser.script(script).await, json!([["a\nb", "tide"], "\"1\""]));
+    });
+}

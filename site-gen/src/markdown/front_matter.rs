@@ -70,6 +70,15 @@ impl FrontMatter {
         }
     }
 
+    /// Whether the page has `search: false`, or the equivalent key of another generator or theme.
+    pub(crate) fn is_excluded_from_search(&self) -> bool {
+        self.extra.iter().any(|(key, value)| match key.as_str() {
+            "search" | "pagefind" => *value == false || value["exclude"] == true,
+            "exclude_search" | "excludeSearch" | "search_exclude" => *value == true,
+            _ => false,
+        })
+    }
+
     /// Returns a key that would hide the page if it were spelled in the right case, and that spelling. Keys that only
     /// affect the navigation count if `includes_navigation` is set.
     pub(crate) fn miscased_key(&self, includes_navigation: bool) -> Option<(&str, &'static str)> {

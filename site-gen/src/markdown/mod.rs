@@ -47,7 +47,7 @@ pub(crate) use front_matter::is_plain;
 pub(crate) use front_matter::values as front_matter_values;
 pub(crate) use hidden::{BodyVisibility, HIDING_SHORTCODES, has_noindex_tag, shortcode_pairs};
 pub(crate) use hidden_lines::hidden_line_entries;
-pub(crate) use html::{PlainText, Request, is_safe_url, requests_in, rewrite_attributes};
+pub(crate) use html::{PlainText, Request, is_safe_url, requests_in, rewrite_attributes, unescaped};
 pub use include::Included;
 pub(crate) use include::shortcode_includes;
 pub(crate) use include::{DEFINITIONS, MACROS, active_directives, folder_of, includes, inline_directives};
@@ -244,6 +244,14 @@ impl Document {
 /// A marker, stored as a [`Piece::Html`], that ends the title of the initially selected tab. It never appears in the
 /// output.
 pub(crate) const SELECTED_TAB: &str = "<!--selected tab-->";
+
+/// The start of a marker, stored as a [`Piece::Html`] in a tab group, that names the key under which the group is linked
+/// to others. It never appears in the output.
+pub(crate) const TAB_LINK: &str = "<!--tab link ";
+
+/// The start of a marker, stored as a [`Piece::Html`] directly after a [`Piece::LinkStart`], that has the link's class.
+/// It never appears in the output.
+pub(crate) const LINK_CLASS: &str = "<!--link class ";
 
 /// An element of a page's parsed body, ready to be rendered.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -488,7 +496,9 @@ pub(crate) fn parse_for_site(
     if body.title_pieces.is_empty() {
         body.title_pieces.push(Piece::Markdown(Event::Text(title.clone().into())));
     }
-    let mut pieces = structure::structured(body.pieces, &body.headings);
+    let fields = body.metadata.iter_mut().map(|field| &mut field.pieces);
+    let mut header = Vec::from_iter(std::iter::once(&mut body.title_pieces).chain(fields));
+    let mut pieces = structure::structured(body.pieces, &mut header, &body.headings);
     let mut misplaced = Vec::new();
     let question_ids = question_ids::attach(&mut pieces, &body.question_ids, &mut misplaced);
     problems.extend(misplaced.iter().map(|problem| problem.diagnostic(path, place)));
@@ -659,11 +669,20 @@ pub(crate) fn link_definition(line: &str) -> Option<(String, &str)> {
 
 /// The text of inline events, without markup.
 fn plain_text<'a>(events: impl IntoIterator<Item = &'a Event<'static>>) -> String {
-    let mut plain = String::new();
+    let (mut plain, mut follows_break) = (String::new(), false);
     for event in events {
         match event {
-            Event::Text(text) | Event::Code(text) | Event::InlineMath(text) => plain.push_str(text),
-            Event::SoftBreak | Event::HardBreak => plain.push(' '),
+            Event::Text(text) | Event::Code(text) | Event::InlineMath(text) => {
+                let joins = |before| body::joins_without_space(before, text);
+                if std::mem::take(&mut follows_break) && plain.strip_suffix(' ').is_some_and(joins) {
+                    plain.pop();
+                }
+                plain.push_str(text);
+            }
+            Event::SoftBreak | Event::HardBreak => {
+                follows_break = *event == Event::SoftBreak;
+                plain.push(' ');
+            }
             _ => {}
         }
     }

@@ -5,15 +5,19 @@ use std::sync::Arc;
 use foldhash::HashMap;
 use pulldown_cmark::{Alignment, Event, Tag, TagEnd, TextMergeStream, html};
 
+use super::assets::AssetUrls;
 use super::text::escaped;
 use super::tokens::{self, Tokens};
-use super::{demo, diagram, exercise, highlight, mermaid, modules, widget};
+use super::{demo, diagram, exercise, highlight, image_size, mermaid, modules, widget};
 use crate::Diagnostic;
 use crate::base::typography::Typography;
 use crate::base::words::{Words, say};
-use crate::markdown::{AlertKind, Document, Fence, Link, Mark, Piece, SELECTED_TAB, Value, WidgetFence};
+use crate::markdown::{
+    AlertKind, Document, Fence, LINK_CLASS, Link, Mark, Piece, SELECTED_TAB, TAB_LINK, Value, WidgetFence,
+};
 use crate::site::cache::Cache;
 use crate::site::moved_content::FigureIds;
+use crate::site::project::CodeRules;
 use crate::site::{AnchorState, Page, Site, Target, module_number, relative_url};
 
 /// The context for rendering pieces.
@@ -29,6 +33,10 @@ pub(super) struct Sheet<'a> {
     pub(super) cache: &'a Cache,
     /// The design tokens that the style sheet declares.
     pub(super) tokens: &'a Tokens,
+    /// The URLs of the theme's files, relative to the site root.
+    pub(super) assets: &'a AssetUrls,
+    /// The site's settings for code blocks and tabs.
+    pub(super) code: CodeRules,
     /// The typography rules of the site's language, or `None` to keep the author's punctuation.
     pub(super) marks: Option<Typography>,
     /// The interface strings, in the language of the surrounding page.
@@ -63,6 +71,7 @@ impl<'a> Sheet<'a> {
             is_answer: false,
             has_widget: false,
             has_exercise: false,
+            linked_assets: Vec::new(),
             figure_ids: FigureIds::of(self.page),
         };
         let mut index = 0;
@@ -102,6 +111,25 @@ fn selected_tab(pieces: &[Piece]) -> Option<usize> {
     None
 }
 
+/// The key that links a tab group to others. `pieces` starts inside the tab group.
+fn tab_link(pieces: &[Piece]) -> Option<&str> {
+    let mut depth = 0usize;
+    for piece in pieces {
+        match piece {
+            Piece::TabsStart => depth += 1,
+            Piece::TabsEnd => depth = depth.checked_sub(1)?,
+            Piece::Html(html)
+                if depth == 0
+                    && let Some(key) = html.strip_prefix(TAB_LINK) =>
+            {
+                return key.strip_suffix("-->");
+            }
+            _ => {}
+        }
+    }
+    None
+}
+
 struct Writer<'a> {
     sheet: Sheet<'a>,
     events: Vec<Event<'a>>,
@@ -130,6 +158,8 @@ struct Writer<'a> {
     /// Whether an exercise has been written on this page. The assets that all exercises share are written with the
     /// first exercise.
     has_exercise: bool,
+    /// The names of the style sheets and scripts that have been linked where they are first needed.
+    linked_assets: Vec<&'static str>,
     figure_ids: FigureIds,
 }
 
@@ -138,11 +168,12 @@ impl<'a> Writer<'a> {
     fn piece(&mut self, piece: &'a Piece, following: &'a [Piece]) -> usize {
         match piece {
             Piece::Markdown(event) => self.event(event, following),
-            Piece::Html(html) if html == SELECTED_TAB => {}
+            Piece::Html(html)
+                if [SELECTED_TAB, TAB_LINK, LINK_CLASS].iter().any(|it| html.starts_with(it)) => {}
             Piece::Html(html) => self.html(html),
             Piece::HeadingStart(index) => self.heading_start(*index),
             Piece::HeadingEnd(index) => self.heading_end(*index),
-            Piece::LinkStart(index) => self.link_start(*index),
+            Piece::LinkStart(index) => self.link_start(*index, following.first()),
             Piece::LinkEnd => {
                 let end = self.links.pop().unwrap_or_default();
                 self.inline(end.to_owned());
@@ -174,7 +205,12 @@ impl<'a> Writer<'a> {
                 self.tabs += 1;
                 let selected = selected_tab(following).unwrap_or(1);
                 self.open_tabs.push(TabGroup { number: self.tabs, count: 0, selected });
-                self.block("<div class=\"tabs\">\n".to_owned());
+                let key = tab_link(following).or(self.sheet.code.linked_tabs.then_some(""));
+                let link = key.map_or(String::new(), |key| format!(" data-link=\"{}\"", escaped(key)));
+                let script = key.and_then(|_| self.first_use("tabs.js"));
+                let script =
+                    script.map_or(String::new(), |url| format!("<script src=\"{url}\" defer></script>"));
+                self.block(format!("<div class=\"tabs\"{link}>{script}\n"));
             }
             Piece::TabStart => self.tab(),
             Piece::TabTitleEnd => self.inline("</label>\n<div class=\"tab\">\n".to_owned()),
@@ -369,13 +405,21 @@ impl<'a> Writer<'a> {
         ));
     }
 
-    fn link_start(&mut self, index: usize) {
+    fn link_start(&mut self, index: usize, next: Option<&Piece>) {
+        let own = match next {
+            Some(Piece::Html(html)) => {
+                html.strip_prefix(LINK_CLASS).and_then(|rest| rest.strip_suffix("-->"))
+            }
+            _ => None,
+        };
+        let class = own.map_or(String::new(), |own| format!(" class=\"{own}\""));
         let title = &self.sheet.document.links[index].title;
         let title = if title.is_empty() { String::new() } else { format!(" title=\"{}\"", escaped(title)) };
         let (start, end) = match self.url(index) {
-            Url::Inside(url) => (format!("<a href=\"{}\"{title}>", escaped(&url)), "</a>"),
+            Url::Inside(url) => (format!("<a{class} href=\"{}\"{title}>", escaped(&url)), "</a>"),
             Url::Outside(url) | Url::Blocked(url) => {
-                (format!("<a class=\"external\" href=\"{}\" rel=\"external\"{title}>", escaped(&url)), "</a>")
+                let class = own.unwrap_or("external");
+                (format!("<a class=\"{class}\" href=\"{}\" rel=\"external\"{title}>", escaped(&url)), "</a>")
             }
             // A broken link is shown as text.
             Url::Nowhere => (format!("<span class=\"dead-link\"{title}>"), "</span>"),
@@ -391,10 +435,13 @@ impl<'a> Writer<'a> {
         let scheme = scheme.map_or(String::new(), |scheme| format!(" {scheme}"));
         let title = if title.is_empty() { String::new() } else { format!(" title=\"{}\"", escaped(title)) };
         let alternative = escaped(alternative);
+        let size =
+            self.sheet.page.targets.get(index).and_then(|target| image_size::of(self.sheet.site, target));
+        let size = size.map_or(String::new(), |size| size.missing_attributes(attributes));
         self.inline(match self.url(index) {
             Url::Inside(url) | Url::Outside(url) => {
                 format!(
-                    "<img{class} src=\"{}\" alt=\"{alternative}\"{title}{attributes} loading=\"lazy\">",
+                    "<img{class} src=\"{}\" alt=\"{alternative}\"{title}{attributes}{size} loading=\"lazy\">",
                     escaped(&url)
                 )
             }
@@ -465,12 +512,24 @@ impl<'a> Writer<'a> {
         if fence.label == tokens::LABEL {
             return self.block(self.sheet.tokens.list(fence.code()));
         }
-        let mut html = self.with_module_links(&code(fence, cache));
+        let mut html = self.with_module_links(&code(fence, cache, self.sheet.code.line_numbers));
+        if (html.contains("<span data-line=") || html.contains("<span class=\"prompt\">"))
+            && let Some(url) = self.first_use("code.css")
+        {
+            html = html.replacen("<pre ", &format!("<link rel=\"stylesheet\" href=\"{url}\"><pre "), 1);
+        }
         // Diagrams are rendered once for all languages, so the label is translated here.
         if let Some(word) = self.sheet.words.get("As text") {
             html = html.replace("<summary>As text<", &format!("<summary>{}<", escaped(word)));
         }
         self.block(html);
+    }
+
+    /// Returns the escaped URL of one of the theme's files, unless it has already been linked.
+    fn first_use(&mut self, name: &'static str) -> Option<String> {
+        let url = self.sheet.assets.get(name).filter(|_| !self.linked_assets.contains(&name))?;
+        self.linked_assets.push(name);
+        Some(escaped(&relative_url(&self.sheet.page.url, url)))
     }
 
     fn widget(&mut self, fence: &WidgetFence) {
@@ -570,23 +629,25 @@ impl<'a> Writer<'a> {
     }
 }
 
-/// Renders a fence as a diagram if it is one, and as code otherwise.
-fn code(fence: &Fence, cache: &Cache) -> Arc<str> {
+/// Renders a fence as a diagram if it is one, and as code otherwise. `has_line_numbers` is the site's setting.
+fn code(fence: &Fence, cache: &Cache, has_line_numbers: bool) -> Arc<str> {
     let (label, code) = (fence.label.as_str(), fence.code());
-    cache.block(&["code", label, code, &fence.title, &format!("{:?}", fence.marks)], || {
-let title = match fence.title.as_str() {
-"" => String::new(),
-title => format!("<p class=\"code-title\">{}</p>", escaped(title)),
-};
+    let first_number = fence.line_numbers.first(has_line_numbers && !is_mermaid(fence));
+    cache.block(&["code", label, code, &fence.title, &format!("{:?}{first_number:?}", fence.marks)], || {
+        let title = match fence.title.as_str() {
+            "" => String::new(),
+            title => format!("<p class=\"code-title\">{}</p>", escaped(title)),
+        };
         let drawing = match is_mermaid(fence) {
             true => mermaid::figure(code).ok(),
             false => diagram::is_candidate(label).then(|| diagram::figure(code)).flatten(),
         };
         drawing.map(|drawing| drawing + &title).unwrap_or_else(|| {
+            let (html, commands) = highlight::block(label, code, &fence.marks, first_number);
+            let copy = commands.map_or(String::new(), |text| format!(" data-copy=\"{}\"", escaped(&text)));
             format!(
-                "<div class=\"code\" data-language=\"{}\">{title}<pre tabindex=\"0\"><code>{}</code></pre></div>\n",
+                "<div class=\"code\" data-language=\"{}\"{copy}>{title}<pre tabindex=\"0\"><code>{html}</code></pre></div>\n",
                 escaped(label),
-                highlight::marked(highlight::highlight(label, code), &fence.marks)
             )
         })
     })
@@ -600,7 +661,7 @@ fn is_mermaid(fence: &Fence) -> bool {
 pub(super) fn undrawn(document: &Document, cache: &Cache) -> Vec<Diagnostic> {
     let fences = document.fences.iter().filter(|fence| is_mermaid(fence));
     // Successful diagrams are found in the cache. Only the failed diagrams are rendered again, to get their errors.
-    let undrawn = fences.filter(|fence| !code(fence, cache).starts_with("<figure"));
+    let undrawn = fences.filter(|fence| !code(fence, cache, false).starts_with("<figure"));
     let fault = |fence: &Fence| {
         let fault = mermaid::figure(fence.code()).err()?;
         let place = if fault.at.is_empty() { fence.label_span.clone() } else { fence.in_file(&fault.at) };

@@ -7,6 +7,7 @@
 mod budget;
 mod lines;
 mod scanner;
+mod session;
 mod shell;
 #[cfg(test)]
 mod shell_and_yaml_tests;
@@ -51,7 +52,13 @@ const ALIASES: &[(&str, &str)] = &[
     ("shell", "bash"),
     ("console", "bash"),
     ("shell-session", "bash"),
+    ("shellsession", "bash"),
+    ("sh-session", "bash"),
+    ("bash-session", "bash"),
     ("terminal", "bash"),
+    ("doscon", "bat"),
+    ("ps1con", "ps1"),
+    ("python-repl", "py"),
     ("npm", "bash"),
     ("zsh", "bash"),
     ("hcl", "tf"),
@@ -180,26 +187,50 @@ pub fn highlight(label: &str, code: &str) -> String {
     writer.finish()
 }
 
-/// Wraps the marked lines of highlighted code in their elements. Line numbers are 1-based.
-pub(super) fn marked(html: String, marks: &BTreeMap<usize, String>) -> String {
-    if marks.is_empty() {
-        return html;
+/// Returns the HTML of a code block, and its commands if it is a terminal transcript.
+///
+/// `marks` has the elements that wrap its marked lines, by 1-based position, and
+/// `first_number` is the number shown beside its first line, if lines are numbered.
+pub(super) fn block(
+    label: &str,
+    code: &str,
+    marks: &BTreeMap<usize, String>,
+    first_number: Option<u32>,
+) -> (String, Option<String>) {
+    let (html, commands) = session::highlight(label, code).unzip();
+    let html = html.unwrap_or_else(|| highlight(label, code));
+    if marks.is_empty() && first_number.is_none() {
+        return (html, commands);
     }
-    let mut marked = String::new();
-    // A multiline token is closed and reopened on each line, so that elements nest properly.
+    let lines = balanced_lines(&html);
+    let first = first_number.map(|first| first as usize);
+    let width = (first.unwrap_or(0) + lines.len()).saturating_sub(1).to_string().len();
+    let lines = lines.into_iter().enumerate().map(|(index, line)| {
+        // The style sheet draws the number, so that it is never selected, copied or found.
+        let number = first.map_or(String::new(), |first| {
+            format!("<span data-line=\"{:>width$}\" aria-hidden=\"true\"></span>", first + index)
+        });
+        match marks.get(&(index + 1)) {
+            Some(element) => format!("<{element} class=\"line\">{number}{line}</{element}>\n"),
+            None => format!("{number}{line}\n"),
+        }
+    });
+    (lines.collect(), commands)
+}
+
+/// Splits highlighted code into lines. A multiline token is closed and reopened on each line, so that elements nest
+/// properly.
+fn balanced_lines(html: &str) -> Vec<String> {
     let mut open = "";
-    for (number, line) in (1..).zip(html.lines()) {
+    let lines = html.lines().map(|line| {
         let start = open;
         if let Some(tag) = line.rfind('<').and_then(|at| line[at..].split_inclusive('>').next()) {
             open = if tag == "</span>" { "" } else { tag };
         }
         let end = if open.is_empty() { "" } else { "</span>" };
-        marked.push_str(&match marks.get(&number) {
-            Some(element) => format!("<{element} class=\"line\">{start}{line}{end}</{element}>\n"),
-            None => format!("{start}{line}{end}\n"),
-        });
-    }
-    marked
+        format!("{start}{line}{end}")
+    });
+    lines.collect()
 }
 
 fn is_plain(label: &str) -> bool {

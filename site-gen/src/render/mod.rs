@@ -8,6 +8,7 @@ mod demo;
 pub mod diagram;
 mod exercise;
 pub mod highlight;
+mod image_size;
 pub(crate) mod markdown;
 #[cfg_attr(not(feature = "mermaid"), path = "mermaid/disabled.rs")]
 mod mermaid;

@@ -135,7 +135,7 @@ impl Shared<'_> {
                 Target::Page { page, anchor } => {
                     parts.add(self.navigation.name(*page)).add(format!("{anchor:?}"));
                 }
-                other => drop(parts.add(format!("{other:?}"))),
+                other => drop(parts.add(format!("{other:?}{:?}", super::image_size::of(site, other)))),
             }
         }
         parts.key()
@@ -418,6 +418,8 @@ impl Shared<'_> {
             document,
             cache: self.cache,
             tokens: self.tokens,
+            assets: self.assets,
+            code: self.config.project.code,
             marks: self.config.marks(&page.language),
             words: self.tables.of(self.site.language(page)),
             demo_style: self.demo_style(),

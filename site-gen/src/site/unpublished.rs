@@ -93,7 +93,8 @@ impl Site {
 
     /// Whether a page is in the search index and the `llms` files.
     pub(crate) fn is_searchable(&self, page: &Page) -> bool {
-        self.visibility(page) == Visibility::Listed && !self.is_redirected(page)
+        let opts_out = page.document.as_ref().is_some_and(|it| it.front_matter.is_excluded_from_search());
+        self.visibility(page) == Visibility::Listed && !self.is_redirected(page) && !opts_out
     }
 
     /// Whether a page is in the sitemap.

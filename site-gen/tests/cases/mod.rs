@@ -1,9 +1,12 @@
 //! Regression tests for inputs from real projects that produced an incorrect site or an unhelpful message.
 
+mod code_blocks;
+mod components;
 mod dialects;
 mod host_files;
 mod hosting;
 mod messages;
+mod page_content;
 
 use std::fs;
 use std::path::PathBuf;
@@ -45,6 +48,11 @@ impl Project {
 
 fn built(files: &[(&str, &str)]) -> Built {
     Project::of(files).generate()
+}
+
+/// Builds a native site with a `site.toml`, a home page with this text under its title, and other files.
+fn native(config: &str, page: &str, files: &[(&str, &str)]) -> Built {
+    built(&[&[("site.toml", config), ("content/index.md", &format!("# Harbor\n\n{page}\n"))], files].concat())
 }
 
 struct Built(Generated);

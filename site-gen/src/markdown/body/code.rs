@@ -5,9 +5,10 @@ use std::ops::Range;
 use pulldown_cmark::{CodeBlockKind, Event};
 
 use super::Walker;
+use crate::markdown::fences::package_managers::{MANAGERS, translated};
 use crate::markdown::mapped_text::MappedText;
 use crate::markdown::metadata::Located;
-use crate::markdown::{Fence, Piece, Problem, attributes, fence, hidden_lines};
+use crate::markdown::{Fence, Piece, Problem, TAB_LINK, attributes, fence, hidden_lines};
 
 impl Walker<'_> {
     pub(super) fn fence(&mut self, kind: &CodeBlockKind<'_>, inside: &[Located], span: &Range<usize>) {
@@ -51,6 +52,9 @@ impl Walker<'_> {
         {
             self.anchor(id);
         }
+        if info.split_whitespace().any(|word| word == "npm2yarn") {
+            return self.package_manager_tabs(info, text, span);
+        }
         let mut fence = Fence::new(info, span.clone(), self.source, text);
         fence.included_from = self.included_from(span);
         let is_tab = self.is_code_tab() || attributes::value(info, "tab").is_some();
@@ -66,6 +70,30 @@ impl Walker<'_> {
         if is_tab {
             self.body.pieces.extend([Piece::TabEnd, Piece::TabsEnd]);
         }
+    }
+
+    /// Adds a block of npm commands as linked tabs, one for each package manager.
+    fn package_manager_tabs(&mut self, info: &str, npm: MappedText, span: &Range<usize>) {
+        let others = MANAGERS.into_iter().enumerate().map(|(index, name)| {
+            let mut text = MappedText::default();
+            text.push(&translated(&npm.text, index), span.start);
+            (name, text.within(span))
+        });
+        let others: Vec<_> = others.collect();
+        self.piece(Piece::TabsStart);
+        for (name, text) in std::iter::once(("npm", npm)).chain(others) {
+            let mut fence = Fence::new(info, span.clone(), self.source, text);
+            attributes::title(info).unwrap_or_default().clone_into(&mut fence.title);
+            self.body.fences.push(fence);
+            self.body.pieces.extend([
+                Piece::TabStart,
+                Piece::Markdown(Event::Text(name.into())),
+                Piece::TabTitleEnd,
+                Piece::Fence(self.body.fences.len() - 1),
+                Piece::TabEnd,
+            ]);
+        }
+        self.body.pieces.extend([Piece::Html(format!("{TAB_LINK}npm2yarn-->")), Piece::TabsEnd]);
     }
 
     /// Reports a fence that another tool's plugin would render or fill in. Returns `true` if the fence should not be

@@ -30,6 +30,8 @@ impl Walker<'_> {
             |range| in_file(range.start)..in_file(range.end),
             &mut self.body.problems,
         );
+        let is_footnote = |event: &Event<'_>| matches!(event, Event::Start(Tag::FootnoteDefinition(_)));
+        events.truncate(events.iter().position(|(event, _)| is_footnote(event)).unwrap_or(events.len()));
         events.retain(|(event, _)| {
             !matches!(event, Event::Start(Tag::Paragraph) | Event::End(TagEnd::Paragraph))
         });
@@ -39,18 +41,20 @@ impl Walker<'_> {
         self.walk(&events);
     }
 
-    /// The definitions of the reference links that a fragment uses, as text to append to the fragment.
+    /// The definitions of the reference links and footnotes that a fragment uses, as text to append to the fragment.
     fn definitions_for(&self, text: &str) -> String {
         const DEFINITION_MAX: usize = 512;
         let names = text.split('[').skip(1).filter_map(|rest| Some(rest.split_once(']')?.0.to_lowercase()));
         let lines = names.collect::<BTreeSet<_>>().into_iter().filter_map(|name| {
             let defined = self.defined.get_or_init(|| {
-                let lines =
-                    self.source.lines().rev().map(str::trim).filter(|line| line.len() <= DEFINITION_MAX);
+                let lines = self.source.lines().rev().map(str::trim);
                 let named = lines.filter_map(|line| {
                     let (name, url) = link_definition(line)?;
-                    (!name.starts_with('^') && !url.is_empty() && !url.contains([' ', '<']))
-                        .then_some((name, line))
+                    // A footnote's label is enough for the parser to recognize a reference to it.
+                    let is_footnote = name.starts_with('^');
+                    let line = if is_footnote { &line[..line.len() - url.len()] } else { line };
+                    let is_link = !url.is_empty() && !url.contains([' ', '<']);
+                    ((is_footnote || is_link) && line.len() <= DEFINITION_MAX).then_some((name, line))
                 });
                 named.collect()
             });

@@ -8,13 +8,14 @@ mod formulas;
 mod fragments;
 mod headings;
 mod links;
+mod outline;
 mod tables;
 mod text;
 mod word_count;
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 
 use foldhash::{HashMap, HashSet};
 use pulldown_cmark::{Event, LinkType, Tag, TagEnd};
@@ -23,6 +24,7 @@ use self::description::description;
 use self::events::{contents, events};
 use self::headings::title_events;
 use self::tables::table_label;
+pub(super) use self::text::joins_without_space;
 pub use self::word_count::words;
 use super::abbreviations::{ABBREVIATIONS, Abbreviations};
 use super::equations::Labels;
@@ -147,6 +149,8 @@ pub(super) struct Walker<'a> {
     labels: Labels,
     pub(super) slugs: Slugs,
     quotes: Vec<Quote>,
+    /// The heading levels of each table of contents in the text.
+    outlines: Vec<RangeInclusive<u8>>,
     /// The prepared text. The names of its end tags are collected in `end_tags` on first use.
     text: &'a str,
     end_tags: OnceCell<HashSet<String>>,
@@ -178,6 +182,7 @@ impl<'a> Walker<'a> {
             labels: Labels::default(),
             slugs: Slugs::default(),
             quotes: Vec::new(),
+            outlines: Vec::new(),
             text: &prepared.text,
             end_tags: OnceCell::new(),
             links: 0,
@@ -379,6 +384,7 @@ impl<'a> Walker<'a> {
         self.close_html();
         self.resolve_equation_references();
         self.name_raw_headings();
+        self.fill_outlines();
         if self.options.dialect.syntax().tab_and_term_ids {
             self.name_tabs_and_terms();
         }

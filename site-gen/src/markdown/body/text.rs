@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use pulldown_cmark::Event;
+use pulldown_cmark::{Event, TagEnd};
 
 use super::Walker;
 use crate::base::language::is_ideograph;
@@ -104,17 +104,17 @@ impl Walker<'_> {
         }
     }
 
-    /// Whether a soft break is between two ideographs, where it must not become a space.
+    /// Whether a soft break is between two ideographs, where it must not become a space. Inline markup around the break
+    /// is ignored.
     pub(super) fn is_break_between_ideographs(&self, events: &[Located]) -> bool {
-        let before = match self.body.pieces.last() {
-            Some(Piece::Markdown(Event::Text(text))) => text.chars().next_back(),
-            _ => None,
-        };
-        let after = match events.get(1) {
-            Some((Event::Text(text), _)) => text.chars().next(),
-            _ => None,
-        };
-        before.is_some_and(is_ideograph) && after.is_some_and(is_ideograph)
+        let before = self.body.pieces.iter().rev().find_map(|piece| match piece {
+            Piece::Markdown(event) => edge(event),
+            Piece::Html(html) if html.starts_with('<') => None,
+            Piece::LinkEnd | Piece::LinkStart(_) => None,
+            _ => Some(""),
+        });
+        let after = events[1..].iter().find_map(|(event, _)| edge(event));
+        joins_without_space(before.unwrap_or_default(), after.unwrap_or_default())
     }
 
     /// Reports the first unexpanded macro in a text.
@@ -134,4 +134,28 @@ impl Walker<'_> {
     pub(super) fn is_raw(&self, at: usize) -> bool {
         self.source.get(at..).is_some_and(|rest| self.prepared.is_raw(rest))
     }
+}
+
+/// Returns the text that an event puts next to a line break, or `None` if the event is only inline markup.
+fn edge<'a>(event: &'a Event<'_>) -> Option<&'a str> {
+    let is_inline = |tag: TagEnd| {
+        matches!(tag, TagEnd::Emphasis | TagEnd::Strong | TagEnd::Strikethrough | TagEnd::Link)
+            || matches!(tag, TagEnd::Superscript | TagEnd::Subscript)
+    };
+    match event {
+        Event::Text(text) | Event::Code(text) => Some(text),
+        Event::Start(tag) if is_inline(tag.to_end()) => None,
+        Event::End(tag) if is_inline(*tag) => None,
+        Event::InlineHtml(_) | Event::FootnoteReference(_) => None,
+        _ => Some(""),
+    }
+}
+
+/// Whether two lines are Chinese or Japanese where they meet. Brackets, quotes and dashes count as either.
+pub(in crate::markdown) fn joins_without_space(before: &str, after: &str) -> bool {
+    let is_punctuation = |character| matches!(character, '\u{3008}'..='\u{301f}' | '“' | '”' | '…' | '—');
+    let Some((last, first)) = before.chars().next_back().zip(after.chars().next()) else { return false };
+    let is_bracket = |character| matches!(character, '\u{3008}'..='\u{301f}');
+    [last, first].into_iter().all(|it| is_ideograph(it) || is_punctuation(it))
+        && [last, first].into_iter().any(|it| is_ideograph(it) || is_bracket(it))
 }

@@ -42,9 +42,8 @@ impl Output {
 
     fn is_block(&self) -> bool {
         let has_blocks = self.text.contains(BODY) && !is_paragraph(&self.body.text);
-        let is_block = |(token, _): &(Token<'_>, _)| {
-            matches!(token, Token::Open(tag) if !is_inline_element(&tag.name))
-        };
+        let is_block =
+            |(token, _): &(Token<'_>, _)| matches!(token, Token::Open(tag) if !is_inline_element(&tag.name));
         has_blocks
             || self.text.contains(INCLUDE)
             || self.is_markdown && self.text.trim().contains('\n')
@@ -125,7 +124,9 @@ fn is_paragraph(markdown: &str) -> bool {
         let (prefix, content) = super::traced::last_line(line);
         !prefix.trim().is_empty()
             || content.trim().is_empty()
-            || ["#", "```", "~~~", "|", ":::", "!!!", HTML_BLOCK].iter().any(|start| content.starts_with(start))
+            || ["#", "```", "~~~", "|", ":::", "!!!", HTML_BLOCK]
+                .iter()
+                .any(|start| content.starts_with(start))
     };
     !markdown.lines().any(starts_block)
 }

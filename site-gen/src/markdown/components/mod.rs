@@ -30,6 +30,9 @@ use crate::base::template_errors::TemplateFiles;
 /// The folders in `templates/` that hold components.
 pub(crate) const COMPONENT_FOLDERS: [&str; 2] = ["components/", "shortcodes/"];
 
+/// The attribute that marks a link or image whose class is published.
+pub(super) const KEEPS_CLASS: &str = "data-component";
+
 const MAX_DEPTH: usize = 32;
 /// The maximum number of calls in a file, and the maximum size of their output in bytes. The limits are needed because a
 /// template may repeat its body.
@@ -59,7 +62,10 @@ impl ComponentTemplates {
     ///
     /// # Errors
     /// If a template is invalid, or if two templates define the same component.
-    pub(crate) fn compile(files: TemplateFiles, globals: &Map<String, Value>) -> Result<Self, Vec<Diagnostic>> {
+    pub(crate) fn compile(
+        files: TemplateFiles,
+        globals: &Map<String, Value>,
+    ) -> Result<Self, Vec<Diagnostic>> {
         let mut names = BTreeMap::new();
         for name in files.texts.keys() {
             let path = name.split_once('/').map_or(name.as_str(), |(_, path)| path);
@@ -168,7 +174,8 @@ impl Expansion<'_> {
             self.calls += 1;
             let span = input.origin(call.opening.start)..input.origin(call.opening.end - 1) + 1;
             if is_unclosed {
-                let end = if call.form == Form::Element { format!("</{}>", call.name) } else { ":::".to_owned() };
+                let end =
+                    if call.form == Form::Element { format!("</{}>", call.name) } else { ":::".to_owned() };
                 self.fail(&call, span, "it is never closed", &format!("close it with `{end}`"));
             } else if depth >= MAX_DEPTH || self.calls > MAX_CALLS || self.bytes > MAX_OUTPUT_BYTES {
                 self.fail(&call, span, "the page has too many calls or too much output", "split the page");
@@ -217,12 +224,18 @@ impl Expansion<'_> {
             Err(error) => {
                 let Diagnostic { file, place, message, .. } = files.of_rendering(template, &error);
                 let line = place.map_or(String::new(), |place| format!(":{}:{}", place.line, place.column));
-                self.fail(call, span, &message, &format!("check the arguments, or the template at `{file}{line}`"));
+                self.fail(
+                    call,
+                    span,
+                    &message,
+                    &format!("check the arguments, or the template at `{file}{line}`"),
+                );
                 return None;
             }
         };
         let uses = rendered.matches(output::BODY).count();
-        let body = if uses > 0 { self.expand(&body, &Value::Object(named), depth + 1) } else { Traced::default() };
+        let body =
+            if uses > 0 { self.expand(&body, &Value::Object(named), depth + 1) } else { Traced::default() };
         let is_markdown = template.ends_with(".md");
         let escaped = match uses.saturating_mul(body.text.len()) > MAX_OUTPUT_BYTES {
             true => Err("its output is too large".to_owned()),

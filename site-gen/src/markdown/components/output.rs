@@ -7,9 +7,10 @@
 use std::io::Write;
 use std::ops::Range;
 
+use super::KEEPS_CLASS;
 use super::traced::last_line;
 use crate::markdown::html::{self, Token};
-use crate::markdown::prepare::code_ranges;
+use crate::markdown::prepare::{code_ranges, prefix_length};
 
 /// The placeholder that a template gets as the body.
 pub(super) const BODY: char = '\u{fdd0}';
@@ -61,7 +62,25 @@ pub(super) fn escape(rendered: &str, body: &str, is_markdown: bool) -> Result<St
         at += 1 + text.len();
     }
     check(&output, &values, is_markdown)?;
-    Ok(output)
+    Ok(if is_markdown { output } else { with_kept_classes(&output) })
+}
+
+/// Marks the links and images that have a class. Those that an author writes in a page lose it, but a component needs it
+/// for its style sheet.
+fn with_kept_classes(output: &str) -> String {
+    let mut marked = String::new();
+    for (token, range) in html::tokens(output) {
+        match token {
+            Token::Open(tag)
+                if matches!(tag.name.as_str(), "a" | "img") && tag.attribute("class").is_some() =>
+            {
+                let (start, rest) = tag.source.split_at(1 + tag.name.len());
+                marked.extend([start, " ", KEEPS_CLASS, rest]);
+            }
+            _ => marked.push_str(&output[range]),
+        }
+    }
+    marked
 }
 
 /// Replaces each marked value with one letter, so that no value affects where code starts and ends.
@@ -100,6 +119,9 @@ fn as_text(value: &str, starts_line: bool) -> String {
         };
         let is_markup = match character {
             '_' => !is_inside_word(),
+            _ if at == 0 && starts_line && character.is_ascii_digit() => {
+                prefix_length(&format!("{value} ")) > 0
+            }
             _ if at == 0 && starts_line && character.is_ascii() => !character.is_ascii_alphabetic(),
             _ => "\n\r<>\"'*[]`\\${}|~^=".contains(character),
         };

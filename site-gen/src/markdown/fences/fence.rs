@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
+use super::line_numbers::{self, LineNumbers};
 use crate::Diagnostic;
 use crate::base::catalog::{Catalog, Demo};
 use crate::base::diagnostic::Place;
@@ -23,6 +24,7 @@ pub struct Fence {
     pub title: String,
     /// The HTML element (`mark`, `ins` or `del`) that wraps each highlighted line, keyed by 1-based line number.
     pub marks: Marks,
+    pub(crate) line_numbers: LineNumbers,
     text: MappedText,
     /// The span of the whole block.
     pub span: Range<usize>,
@@ -62,6 +64,7 @@ impl Fence {
             label,
             title: String::new(),
             marks,
+            line_numbers: LineNumbers::of(info),
             span,
             label_span,
             demo,
@@ -143,6 +146,7 @@ pub(in crate::markdown) fn label(info: &str) -> &str {
         | "edition2024" => "rust",
         // Titles and line numbers don't name a language.
         word if word.contains(['=', '[']) || word.chars().all(|c| c.is_ascii_digit() || c == '-') => "",
+        word if line_numbers::is_option(word) => "",
         word => word,
     }
 }

@@ -293,8 +293,7 @@ pub(in crate::markdown) fn omission_warning(
         return Some(icon(span));
     }
     let message = format!("the component `<{name}>` is not supported and is omitted");
-    let problem =
-        Problem::warning("unsupported", span, message).hint(&definition_hint(name));
+    let problem = Problem::warning("unsupported", span, message).hint(&definition_hint(name));
     Some(if is_decorative(name) { problem.note() } else { problem })
 }
 

@@ -98,6 +98,15 @@ impl<'a> Shortcode<'a> {
         }
     }
 
+    /// Adds the shortcode's options for line numbers and highlighted lines to a language's label.
+    pub(in crate::markdown) fn with_code_options(&self, label: &str) -> String {
+        let options = arguments(self.arguments).into_iter().filter_map(|(key, value)| {
+            let option = if key.is_empty() { value.to_owned() } else { format!("{key}={value}") };
+            (option.contains('=') && option.contains("line") && !option.contains('\n')).then_some(option)
+        });
+        options.fold(label.to_owned(), |info, option| format!("{info} {option}"))
+    }
+
     /// Returns the content type that the shortcode declares for its tabs.
     pub(in crate::markdown) fn pane(&self) -> Pane {
         match self.argument(&["lang"]) {

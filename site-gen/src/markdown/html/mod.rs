@@ -23,4 +23,5 @@ pub(crate) use self::requests::{Request, requests_in};
 pub(crate) use self::rewrite::rewrite_attributes;
 pub(crate) use self::sanitize::is_safe_url;
 pub(super) use self::sanitize::{allowed_attributes, clean, has_behavior};
-pub(super) use self::tokenizer::{Tag, Token, end_tag_names, tokens, unescaped};
+pub(crate) use self::tokenizer::unescaped;
+pub(super) use self::tokenizer::{Tag, Token, end_tag_names, tokens};

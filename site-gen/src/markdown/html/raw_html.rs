@@ -9,11 +9,14 @@ use crate::base::allow_list::Resource;
 use crate::base::url::is_address;
 use crate::markdown::admonitions::{self, ContainerKind};
 use crate::markdown::body::{Walker, words};
+use crate::markdown::components::KEEPS_CLASS;
 use crate::markdown::html::{self, Tag, Token, Verdict};
 use crate::markdown::image_layout::ImageLayout;
 use crate::markdown::mapped_text::MappedText;
 use crate::markdown::prepare::{self, Marker};
-use crate::markdown::{DEPTH_MAX, Piece, Problem, Value, attributes, authors_id, embeds, foreign};
+use crate::markdown::{
+    DEPTH_MAX, LINK_CLASS, Piece, Problem, TAB_LINK, Value, attributes, authors_id, embeds, foreign,
+};
 
 /// The placeholder name that represents an admonition, collapsible section or tab on the stack of open HTML elements.
 const BOX: &str = "\u{1}";
@@ -185,8 +188,14 @@ impl Walker<'_> {
         let boxes = self.boxes;
         match boxes.get(number) {
             None => {}
-            Some((Marker::Start { kind, title, title_at }, _)) => {
-                let end = self.container_start(kind, title, *title_at);
+            Some((Marker::Outline(levels), _)) => self.outline_placeholder(levels.clone()),
+            Some((Marker::Start { kind, title, title_at, link }, _)) => {
+                // The tab joins this empty group instead of the group before it, which may have another key.
+                self.body.pieces.extend(link.iter().flat_map(|_| [Piece::TabsStart, Piece::TabsEnd]));
+                let mut end = self.container_start(kind, title, *title_at);
+                if let Some(key) = link {
+                    end.insert(0, Piece::Html(format!("{TAB_LINK}{key}-->")));
+                }
                 let name = if *kind == ContainerKind::CodeTabs { CODE_TABS } else { BOX };
                 self.html.open.push(Open { name: name.to_owned(), depth: self.html.depth, span, end });
             }
@@ -390,6 +399,9 @@ impl Walker<'_> {
             ("a", Some(url)) => {
                 let link = self.link_of(tag, url, &span);
                 self.piece(Piece::LinkStart(link));
+                self.body
+                    .pieces
+                    .extend(kept_class(tag).map(|class| Piece::Html(format!("{LINK_CLASS}{class}-->"))));
                 end = vec![Piece::LinkEnd];
             }
             ("img", Some(url)) => self.image(tag, url, &span),
@@ -489,7 +501,10 @@ impl Walker<'_> {
         let attributes: Vec<_> = tag.attributes.iter().map(|(name, value)| (name.as_str(), *value)).collect();
         let layout = ImageLayout::read(&attributes);
         self.body.problems.extend(layout.problem(span));
-        self.piece(Piece::Image { link, alternative, attributes: layout.attributes() });
+        // A fragment in the URL selects a color scheme, which the renderer writes as the class.
+        let class = kept_class(tag).filter(|_| !url.contains('#')).map(|class| format!(" class=\"{class}\""));
+        let attributes = layout.attributes() + &class.unwrap_or_default();
+        self.piece(Piece::Image { link, alternative, attributes });
     }
 
     /// Records the link of an `<a>` or an `<img>`, and returns its index. The renderer writes a new tag for the link,
@@ -570,6 +585,12 @@ impl Walker<'_> {
         let problem = problem.hint("it is shown as text; format it as `code` if that is what you intended");
         self.body.problems.push(problem.one_of("unknown tags").note());
     }
+}
+
+/// The class of a link or image that a component wrote, with the characters that need no escaping.
+fn kept_class(tag: &Tag<'_>) -> Option<String> {
+    let class = html::unescaped(tag.attribute(KEEPS_CLASS).and(tag.attribute("class"))?);
+    Some(class.replace(|c: char| !c.is_alphanumeric() && !" -_:".contains(c), ""))
 }
 
 fn refusal(span: Range<usize>, message: &str, cause: Option<&'static str>) -> Problem {

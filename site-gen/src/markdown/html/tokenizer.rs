@@ -172,7 +172,7 @@ fn first_token(html: &str) -> Option<(Token<'_>, usize)> {
 }
 
 /// Decodes the character references in an attribute value, as a browser does.
-pub(in crate::markdown) fn unescaped(value: &str) -> String {
+pub(crate) fn unescaped(value: &str) -> String {
     if !value.contains('&') {
         return value.to_owned();
     }

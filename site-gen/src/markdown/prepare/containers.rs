@@ -76,6 +76,8 @@ impl<'a> Scanner<'a> {
         let is_untitled = matches!(kind, ContainerKind::Fold(..)) && title.is_empty();
         let (title, title_at, end) =
             self.summary(end).filter(|_| is_untitled).unwrap_or((title, title_at, end));
+        let group = self.containers.open.last_mut().filter(|_| kind == ContainerKind::Tab);
+        let link = group.and_then(|group| group.tabs.link.take());
         let (kind, label) = self.as_tab(kind, title, content);
         let mut shown = label.unwrap_or_else(|| title.to_owned());
         if let Some(description) = attributes::value(content, " description")
@@ -88,7 +90,7 @@ impl<'a> Scanner<'a> {
         {
             shown = format!("{}[](){{#{id}}}", if shown.is_empty() { name } else { &shown });
         }
-        self.mark(end, prefix, Marker::Start { kind, title: shown, title_at });
+        self.mark(end, prefix, Marker::Start { kind, title: shown, title_at, link });
         if let Some(shortcode) = &shortcode {
             self.code_tab(prefix, shortcode, title);
         }
@@ -239,8 +241,10 @@ impl<'a> Scanner<'a> {
                 name.split_at(name.find([' ', '{', '[']).filter(|end| *end > 0).unwrap_or(name.len()));
             let title = behind.split('{').next().unwrap_or_default().trim().trim_matches(['[', ']']);
             let problem = Problem::warning("unsupported", place, format!("unknown admonition type `{name}`"));
-            let problem =
-                problem.hint(&format!("its content is still shown; {}", definition_hint(name.trim_matches(['{', '}', '.']))));
+            let problem = problem.hint(&format!(
+                "its content is still shown; {}",
+                definition_hint(name.trim_matches(['{', '}', '.']))
+            ));
             let is_typo = admonitions::style_of_name(name.trim_end_matches('s')).is_some();
             // `::: div` and `::: section` only affect layout, so they are not reported.
             let is_element = matches!(name, "div" | "section");

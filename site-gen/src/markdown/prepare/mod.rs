@@ -16,6 +16,7 @@ mod lenient;
 mod lines;
 mod liquid;
 mod mdx;
+mod outline;
 mod scanner;
 mod shortcodes;
 mod tables;
@@ -25,7 +26,7 @@ mod tests;
 
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeMap;
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 
 use foldhash::HashSet;
 use pulldown_cmark::CowStr;
@@ -94,8 +95,11 @@ pub(super) struct Prepared<'a> {
 /// The meaning of a marker comment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Marker {
-    /// A container starts. Its title is Markdown at offset `title_at` of the source.
-    Start { kind: ContainerKind, title: String, title_at: usize },
+    /// A container starts. Its title is Markdown at offset `title_at` of the source. The first tab of a linked group has
+    /// the group's key in `link`.
+    Start { kind: ContainerKind, title: String, title_at: usize, link: Option<String> },
+    /// A list of the page's headings at these levels.
+    Outline(RangeInclusive<u8>),
     /// The innermost container ends.
     End,
 }

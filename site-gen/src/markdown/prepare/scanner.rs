@@ -214,6 +214,7 @@ impl<'a> Scanner<'a> {
         if !is_code
             && !is_hidden
             && (self.api_reference(end, prefix, content)
+                || self.inline_outline(end, prefix, content)
                 || self.lenient_line(end, prefix, content)
                 || self.code_shortcode(end, prefix, content)
                 || self.liquid_block(end, prefix, content)

@@ -57,7 +57,7 @@ impl Scanner<'_> {
                     rest[..length].match_indices("{{").filter_map(|(at, _)| Shortcode::at(&rest[at..]));
                 inner.all(|inner| inner.name != first.name).then_some(())?;
                 Some((
-                    label,
+                    first.with_code_options(label),
                     rest[..length].trim_end(),
                     length + Shortcode::at(&rest[length..])?.written.len(),
                 ))
@@ -66,7 +66,7 @@ impl Scanner<'_> {
         self.report_shortcode_in_code(end..end + code.len());
         // Insert a blank line, so that an HTML block on the previous line doesn't absorb the fence.
         self.insert(&blank(prefix));
-        self.insert_code(prefix, label, code, self.layout.margin + prefix.len());
+        self.insert_code(prefix, &label, code, self.layout.margin + prefix.len());
         self.at = end + length;
         true
     }

@@ -1,8 +1,9 @@
-//! The labels of tabs, and the initially selected tab.
+//! The labels of tabs, the initially selected tab, and the key that links groups of tabs.
 
 use std::collections::BTreeMap;
 
 use crate::base::javascript::{self, Node};
+use crate::markdown::attributes;
 
 /// The settings that a `<Tabs>` tag declares for its tabs.
 #[derive(Default)]
@@ -10,6 +11,8 @@ pub(super) struct TabGroup {
     /// The labels in `values={[{ value: "a", label: "A" }]}`, by value.
     labels: BTreeMap<String, String>,
     default_value: Option<String>,
+    /// The key of the groups that switch together with this one, until the first tab takes it.
+    pub(super) link: Option<String>,
 }
 
 impl TabGroup {
@@ -21,7 +24,8 @@ impl TabGroup {
             javascript::objects(&values).filter_map(|tab| text(tab, "value").zip(text(tab, "label")));
         let is_default = |tab: &&[Node]| javascript::property(tab, "default") == Some(&[name("true")][..]);
         let marked = || text(javascript::objects(&values).find(is_default)?, "value");
-        Self { labels: labels.collect(), default_value: property(tag, "defaultValue").or_else(marked) }
+        let default_value = property(tag, "defaultValue").or_else(marked);
+        Self { labels: labels.collect(), default_value, link: link(tag) }
     }
 
     /// Removes and returns the label that the group declares for the tab with this value.
@@ -36,6 +40,16 @@ impl TabGroup {
             None => line.starts_with("===+") || property(line, "default").is_some_and(|flag| flag == "true"),
         }
     }
+}
+
+/// Reads the key that links a group of tabs, and reduces it to characters that need no escaping.
+fn link(line: &str) -> Option<String> {
+    const KEYS: [&str; 6] = ["groupId", "syncKey", "storageKey", "groupid", "group", "global"];
+    let named = KEYS.iter().find_map(|key| {
+        property(line, key).or_else(|| attributes::value(line, &format!(" {key}")).map(str::to_owned))
+    });
+    let key = named.or_else(|| Some(line.split_once(" key:")?.1.split(' ').next()?.to_owned()))?;
+    Some(key.replace(|c: char| !c.is_alphanumeric(), "_")).filter(|key| !key.is_empty())
 }
 
 fn name(word: &str) -> Node {

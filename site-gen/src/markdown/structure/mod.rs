@@ -54,10 +54,15 @@ pub enum Mark {
     NotesEnd,
 }
 
-/// Adds marks for the structures recognized in `pieces`.
+/// Adds marks for the structures recognized in `pieces`. `header` has the title and the metadata, which may refer to
+/// footnotes.
 #[must_use]
-pub(super) fn structured(pieces: Vec<Piece>, headings: &[Heading]) -> Vec<Piece> {
-    let (pieces, notes) = notes::split_footnotes(pieces);
+pub(super) fn structured(
+    pieces: Vec<Piece>,
+    header: &mut [&mut Vec<Piece>],
+    headings: &[Heading],
+) -> Vec<Piece> {
+    let (pieces, notes) = notes::split_footnotes(pieces, header);
     let pieces = layout::wrap_for_grid(pieces);
     let mut pending_marks = PendingMarks::default();
     sections(&pieces, headings, &mut pending_marks);
@@ -410,6 +415,6 @@ mod tests {
         let document = parse(&SourcePath::new("a.md"), text, ParseOptions::default());
         let without: Vec<_> =
             document.pieces().iter().filter(|piece| !matches!(piece, Piece::Structure(_))).cloned().collect();
-        assert_eq!(structured(without, &document.headings), document.pieces());
+        assert_eq!(structured(without, &mut [], &document.headings), document.pieces());
     }
 }

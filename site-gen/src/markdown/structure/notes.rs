@@ -7,8 +7,12 @@ use super::Mark;
 use super::blocks::{end_of, ends_paragraph};
 use crate::markdown::Piece;
 
-/// Splits pieces into the text and a section of footnote definitions, which is empty if there are none.
-pub(super) fn split_footnotes(pieces: Vec<Piece>) -> (Vec<Piece>, Vec<Piece>) {
+/// Splits pieces into the text and a section of footnote definitions, which is empty if there are none. Also numbers the
+/// references in `header`, the parts of the page that are shown above the text.
+pub(super) fn split_footnotes(
+    pieces: Vec<Piece>,
+    header: &mut [&mut Vec<Piece>],
+) -> (Vec<Piece>, Vec<Piece>) {
     let is_definition =
         |piece: &Piece| matches!(piece, Piece::Markdown(Event::Start(Tag::FootnoteDefinition(_))));
     if !pieces.iter().any(is_definition) {
@@ -16,6 +20,9 @@ pub(super) fn split_footnotes(pieces: Vec<Piece>) -> (Vec<Piece>, Vec<Piece>) {
     }
     let mut notes = Notes::default();
     let text = notes.extract_definitions(&pieces);
+    for part in header {
+        **part = notes.number_references(std::mem::take(*part));
+    }
     let text = notes.number_references(text);
     // Footnotes may refer to further footnotes. Unreferenced footnotes come last.
     let mut section = vec![Piece::Structure(Mark::NotesStart)];

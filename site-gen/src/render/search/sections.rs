@@ -5,7 +5,7 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::base::catalog::Demo;
 use crate::base::language::is_letter;
-use crate::markdown::{DemoFence, Document, Exercise, Family, Fence, Mark, Piece};
+use crate::markdown::{DemoFence, Document, Exercise, Family, Fence, Mark, Piece, unescaped};
 use crate::site::{Page, PageKind, Site};
 
 /// The content between two headings.
@@ -239,7 +239,7 @@ impl Collector<'_> {
     fn html(&mut self, html: &str) {
         let mut rest = html;
         while let Some((text, tag)) = rest.split_once('<') {
-            self.line.push_str(&plain(text));
+            self.line.push_str(&unescaped(text));
             let (tag, after) = tag.split_once('>').unwrap_or((tag, ""));
             let name = tag.trim_start_matches('/').split(|c: char| !c.is_ascii_alphanumeric()).next();
             match name {
@@ -251,7 +251,7 @@ impl Collector<'_> {
             }
             rest = after;
         }
-        self.line.push_str(&plain(rest));
+        self.line.push_str(&unescaped(rest));
     }
 
     /// Adds `text` as a separate line.
@@ -309,14 +309,6 @@ fn tidy(line: &str) -> String {
     }
     text.truncate(text.trim_end_matches([' ', '·']).len());
     text
-}
-
-fn plain(html: &str) -> String {
-    if !html.contains('&') {
-        return html.to_owned();
-    }
-    let entities = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&amp;", "&")];
-    entities.iter().fold(html.to_owned(), |text, (entity, letter)| text.replace(entity, letter))
 }
 
 fn is_inline(tag: &Tag<'_>) -> bool {

@@ -34,7 +34,10 @@ impl Reader<'_> {
 
     pub(super) fn params(&mut self, value: &Value<'_>) -> Map<String, Json> {
         let Json::Object(params) = json(value.get_ref()) else {
-            self.problem(value.span(), "`params` must be a table, as in `params.version = \"2.4\"`".to_owned());
+            self.problem(
+                value.span(),
+                "`params` must be a table, as in `params.version = \"2.4\"`".to_owned(),
+            );
             return Map::new();
         };
         params

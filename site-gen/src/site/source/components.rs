@@ -110,8 +110,12 @@ impl SiteComponents {
     pub(crate) fn relocate(&self, problems: &mut [Diagnostic]) {
         let mut indexes = BTreeMap::new();
         for problem in problems.iter_mut().filter(|_| !self.pages.is_empty()) {
-            let Some((path, page)) = self.pages.get_key_value(&SourcePath::new(&problem.file)) else { continue };
-            let Some(place) = problem.place.as_ref().filter(|_| !page.earlier.contains(problem)) else { continue };
+            let Some((path, page)) = self.pages.get_key_value(&SourcePath::new(&problem.file)) else {
+                continue;
+            };
+            let Some(place) = problem.place.as_ref().filter(|_| !page.earlier.contains(problem)) else {
+                continue;
+            };
             let (expanded, text) = (&page.expanded, page.expanded.text.as_str());
             let (starts, lines) = indexes.entry(path).or_insert_with(|| {
                 let starts = text.match_indices('\n').map(|(at, _)| at + 1);

@@ -323,7 +323,12 @@ impl<'a> Sandbox<'a> {
     }
 
     /// Reads a page's includes recursively. Also returns the paths of the included Markdown files.
-    fn included(&self, page: &SourcePath, text: &str, components: &SiteComponents) -> (Included, Vec<SourcePath>) {
+    fn included(
+        &self,
+        page: &SourcePath,
+        text: &str,
+        components: &SiteComponents,
+    ) -> (Included, Vec<SourcePath>) {
         let mut brought = Vec::new();
         let has_directives = self.project.dialect.syntax().preprocessor_directives;
         let (mut included, mut bytes, mut nested) = (Included::new(), 0, 0);

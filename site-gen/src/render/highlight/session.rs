@@ -1,0 +1,228 @@
+//! Terminal transcripts: tells prompts, commands and output apart, so that only commands are highlighted and copied.
+
+use super::{balanced_lines, escaped};
+
+/// The labels of transcripts.
+const SESSIONS: [&str; 11] = [
+    "bash-session",
+    "console",
+    "doscon",
+    "powershell-session",
+    "ps1con",
+    "pwsh-session",
+    "pycon",
+    "python-repl",
+    "sh-session",
+    "shell-session",
+    "shellsession",
+];
+
+/// The labels of scripts, which authors also give to transcripts. Such a block must start with a prompt.
+const SCRIPTS: [&str; 7] = ["bash", "powershell", "pwsh", "sh", "shell", "terminal", "zsh"];
+
+/// Commands that commonly follow the prompt `#`. They tell it from the start of a comment.
+const ROOT_COMMANDS: &str = "apk apt apt-get cat cd chmod chown cp curl dnf docker echo export ip iptables journalctl \
+    kubectl ln ls mkdir modprobe mount mv pacman pkg rm rpm service sysctl systemctl tar useradd yum zypper";
+
+const MAX_PROMPT_BYTES: usize = 100;
+const MAX_COMMAND_LINES: usize = 500;
+
+/// The start of a line on which a command is typed.
+#[derive(Clone, Copy)]
+struct Prompt {
+    length: usize,
+    /// The label of the command's language.
+    language: &'static str,
+}
+
+/// Returns the HTML of a transcript and the text of its commands, or `None` if the block is not a transcript.
+pub(super) fn highlight(label: &str, code: &str) -> Option<(String, String)> {
+    let is = |labels: &[&str]| labels.iter().any(|known| known.eq_ignore_ascii_case(label));
+    let first =
+        code.lines().find(|line| !line.trim().is_empty() && !line.starts_with('#')).unwrap_or_default();
+    let is_session = is(&SESSIONS) || is(&SCRIPTS) && prompt(first).is_some_and(|it| !it.language.is_empty());
+    let lines: Vec<&str> = is_session.then(|| code.lines().collect())?;
+    // Output often starts with `#`, `%` or `>`, so these count as prompts only if there are no others.
+    let mut sign = match lines.iter().any(|line| prompt(line).is_some()) {
+        true => "",
+        false => ambiguous_prompt(&lines)?,
+    };
+    let (mut html, mut commands, mut at) = (String::new(), String::new(), 0);
+    while let Some(line) = lines.get(at) {
+        let signed = (!sign.is_empty() && line.starts_with(sign))
+            .then_some(Prompt { length: sign.len(), language: "bash" });
+        let Some(prompt) = prompt(line).or(signed) else {
+            html.push_str(&format!("<span class=\"output\">{}</span>\n", escaped(line)));
+            at += 1;
+            continue;
+        };
+        let words: Vec<_> = line[prompt.length..].split_whitespace().take(2).collect();
+        if matches!(words[..], ["su", ..] | ["sudo", "su" | "-i" | "-s"]) {
+            sign = "# ";
+        }
+        let command = command(&lines[at..], prompt);
+        write_command(&command, prompt.language, &mut html);
+        commands.extend(command.iter().flat_map(|(_, text)| [*text, "\n"]));
+        at += command.len();
+    }
+    Some((html, commands.trim_end().to_owned()))
+}
+
+fn write_command(lines: &[(&str, &str)], language: &str, html: &mut String) {
+    let text: String = lines.iter().flat_map(|(_, text)| [text, "\n"]).collect();
+    for ((prompt, _), line) in lines.iter().zip(balanced_lines(&super::highlight(language, &text))) {
+        if !prompt.is_empty() {
+            html.push_str(&format!("<span class=\"prompt\">{}</span>", escaped(prompt)));
+        }
+        html.extend([line.as_str(), "\n"]);
+    }
+}
+
+/// Recognizes a prompt that output is unlikely to start with, such as `$ `, `ana@db:~$ `, `PS C:\> ` or `>>> `.
+fn prompt(line: &str) -> Option<Prompt> {
+    let head = &line[..line.floor_char_boundary(MAX_PROMPT_BYTES)];
+    let (at, sign) = head.char_indices().find(|(at, character)| {
+        let behind = &line[at + character.len_utf8()..];
+        let is_drive = *character == '>' && line.get(1..3) == Some(":\\");
+        "$#%>❯➜λ".contains(*character) && (behind.is_empty() || behind.starts_with(' ') || is_drive)
+    })?;
+    let end = at + sign.len_utf8();
+    // A virtual environment puts its name before the prompt.
+    let before = line[..at].trim_start();
+    let before =
+        before.strip_prefix('(').and_then(|rest| rest.split_once(") ")).map_or(before, |(_, rest)| rest);
+    let first = before.split(' ').next().unwrap_or_default();
+    let is_place = (first.contains('@') || first.starts_with(['~', '/']) || first.contains(":~"))
+        && before.split_whitespace().count() <= 2
+        && !before.ends_with(|last: char| sign == '%' && last.is_ascii_digit());
+    let is_name = before.starts_with(|first: char| first.is_ascii_lowercase())
+        && before.chars().all(|c| c.is_ascii_alphanumeric() || "-_.:=".contains(c));
+    let language = match sign {
+        '$' | '❯' | '➜' | 'λ' if before.is_empty() => "bash",
+        '$' | '#' | '%' | '❯' if is_place => "bash",
+        '#' | '>' if is_name && before.ends_with('=') => "sql",
+        '$' | '#' if is_name && !before.contains('=') => "bash",
+        '>' if before == ">>" => "py",
+        '>' if first == "PS" => "ps1",
+        '>' if before.get(1..3) == Some(":\\") => "bat",
+        '>' if is_name && before.len() > 2 && !before.ends_with('-') => "",
+        _ => return None,
+    };
+    Some(Prompt { length: end + usize::from(line[end..].starts_with(' ')), language })
+}
+
+/// Returns the prompt that a transcript starts with, if it could also be the start of a comment or of output.
+fn ambiguous_prompt(lines: &[&str]) -> Option<&'static str> {
+    let first = lines.iter().find(|line| !line.trim().is_empty())?;
+    let sign = ["# ", "% ", "> "].into_iter().find(|sign| first.starts_with(sign))?;
+    let mut words = first[sign.len()..].split_whitespace();
+    let name = words.next()?;
+    let is_command = ROOT_COMMANDS.split_whitespace().any(|known| known == name)
+        || name.starts_with(['.', '/'])
+        || name.starts_with(char::is_lowercase) && words.any(|word| word.len() > 1 && word.starts_with('-'));
+    (sign != "# " || is_command).then_some(sign)
+}
+
+/// Returns the prompt and text of each line of the command that starts `lines`.
+fn command<'a>(lines: &[&'a str], first: Prompt) -> Vec<(&'a str, &'a str)> {
+    let mut command = vec![lines[0].split_at(first.length)];
+    let mut shell = Shell::default();
+    let mut has_secondary = None;
+    for line in lines[1..].iter().take(MAX_COMMAND_LINES) {
+        let (_, last) = command[command.len() - 1];
+        let signs: &[&str] = if first.language == "py" { &["..."] } else { &[">>", ">", "->"] };
+        let secondary = signs.iter().find_map(|sign| {
+            let rest = line.trim_start().strip_prefix(sign)?;
+            rest.strip_prefix(' ').or(rest.is_empty().then_some(rest))
+        });
+        let continues = match first.language {
+            "bash" => shell.read(last),
+            "ps1" => last.ends_with(['`', '|']) || line.starts_with(">>"),
+            "bat" => last.ends_with('^'),
+            _ => secondary.is_some(),
+        };
+        if !continues {
+            return command;
+        }
+        if shell.here_document.is_none() && prompt(line).is_some() {
+            break;
+        }
+        // An indented `>` is a redirection. In a here-document, either all lines have a prompt or none has.
+        let is_prompt = *has_secondary.get_or_insert(line.starts_with('>') || first.language != "bash");
+        let text = secondary.filter(|_| is_prompt).unwrap_or(line);
+        command.push(line.split_at(line.len() - text.len()));
+    }
+    // A quote or bracket that is never closed is probably part of a placeholder, so the lines after it are output.
+    if first.language == "bash" && command.last().is_some_and(|(_, last)| shell.read(last)) {
+        let joined = command.iter().take_while(|(_, text)| text.ends_with('\\')).count();
+        command.truncate(joined + 1);
+    }
+    command
+}
+
+/// The constructs that are open after some lines of a shell command.
+#[derive(Default)]
+struct Shell {
+    quote: Option<char>,
+    /// The number of open brackets and compound commands.
+    depth: usize,
+    /// The delimiter of the open here-document.
+    here_document: Option<String>,
+}
+
+impl Shell {
+    /// Reads a line, and returns whether the command continues after it.
+    fn read(&mut self, line: &str) -> bool {
+        if let Some(delimiter) = &self.here_document {
+            let is_end = line.trim() == delimiter;
+            self.here_document.take_if(|_| is_end);
+            return !is_end || self.depth > 0 || self.quote.is_some();
+        }
+        let code = self.unquoted(line);
+        for statement in code.split([';', '|', '&']) {
+            let mut words = statement.split_whitespace().skip_while(|word| matches!(*word, "do" | "then"));
+            match words.next() {
+                Some("for" | "while" | "until" | "if" | "case") => self.depth += 1,
+                Some("done" | "fi" | "esac") => self.depth = self.depth.saturating_sub(1),
+                _ => {}
+            }
+        }
+        self.depth =
+            (self.depth + code.matches(['(', '{']).count()).saturating_sub(code.matches([')', '}']).count());
+        let code = code.trim_end();
+        code.ends_with(['\\', '|']) || code.ends_with("&&") || self.is_open()
+    }
+
+    fn is_open(&self) -> bool {
+        self.quote.is_some() || self.depth > 0 || self.here_document.is_some()
+    }
+
+    /// Returns a line without its quoted text, escaped characters and comment. Records open quotes and here-documents.
+    fn unquoted(&mut self, line: &str) -> String {
+        let mut code = String::new();
+        let mut characters = line.char_indices();
+        while let Some((at, character)) = characters.next() {
+            match (self.quote, character) {
+                (Some(quote), _) if quote == character => self.quote = None,
+                (None | Some('"'), '\\') => code.push(if characters.next().is_some() { '_' } else { '\\' }),
+                (Some(_), _) => {}
+                (None, '\'' | '"') => {
+                    self.quote = Some(character);
+                    code.push('_');
+                }
+                (None, '#') if code.is_empty() || code.ends_with(' ') => break,
+                (None, _) => {
+                    if let Some(rest) = line[at..].strip_prefix("<<").filter(|_| !code.ends_with('<')) {
+                        let word = rest.trim_start_matches(['-', ' ', '\'', '"', '\\']);
+                        let word = word.split(|c: char| !c.is_alphanumeric() && !"_-".contains(c)).next();
+                        let word =
+                            word.filter(|word| word.starts_with(|c: char| c.is_alphabetic() || c == '_'));
+                        self.here_document = word.map(str::to_owned).or(self.here_document.take());
+                    }
+                    code.push(character);
+                }
+            }
+        }
+        code
+    }
+}
