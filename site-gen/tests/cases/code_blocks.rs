@@ -72,7 +72,12 @@ fn only_the_commands_of_a_transcript_are_copied() {
             "{transcript}"
         );
     }
-    for (label, script) in [("console", "# install it\nnpm install"), ("bash", "ls\n$ x"), ("php", "$ a")] {
+    for (label, script) in [
+        ("console", "# install it\nnpm install"),
+        ("bash", "ls\n$ x"),
+        ("sh", "/bin/tide # now"),
+        ("php", "$ a"),
+    ] {
         assert!(!block(label, script).contains("data-copy"), "{script}");
     }
 }

@@ -148,10 +148,12 @@ fn an_argument_cannot_become_a_script_even_if_raw_html_is_trusted() {
         let problem = site.problem("an argument");
         assert_eq!((problem.severity, line(problem)), (Severity::Error, 3), "{template}");
     }
-    let files = [("templates/components/go.md", "[x]({{ to }})")];
-    let site = native("trust_raw_html = true", "<Go to=\"javascript:go()\" />", &files);
-    assert!(site.0.report.failed(true));
-    assert!(site.0.output.files.get("index.html").is_none_or(|_| !home(&site).contains("href=\"javascript")));
+    for template in ["[x]({{ to }})", "<{{ to }}>", "[x]\n\n[x]: {{ to }}", "<Link to=\"{{ to }}\">x</Link>"]
+    {
+        let files = [("templates/components/go.md", template)];
+        native("trust_raw_html = true", "<Go to=\"javascript:go()\" />", &files)
+            .problem("could run a script");
+    }
 }
 
 #[test]

@@ -233,9 +233,9 @@ fn vitepress_may_publish_a_folder_at_the_root() {
 }
 
 #[test]
-fn a_video_in_a_component_is_a_link_and_an_outline_is_there_anyway() {
+fn a_video_in_a_component_is_a_link_and_an_outline_needs_no_warning() {
     check(
-        "<LiteYouTube id=\"a1\" title=\"Talk\" />\n\n<TOCInline toc=\"a\" />",
+        "<LiteYouTube id=\"a1\" title=\"Talk\" />\n\n<TOCInline toc={toc} />",
         &["youtu.be/a1", "Talk"],
         &[],
         &[],

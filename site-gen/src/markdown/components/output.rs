@@ -7,6 +7,8 @@
 use std::io::Write;
 use std::ops::Range;
 
+use pulldown_cmark::{Event, Parser, Tag};
+
 use super::KEEPS_CLASS;
 use super::traced::last_line;
 use crate::markdown::html::{self, Token};
@@ -62,6 +64,9 @@ pub(super) fn escape(rendered: &str, body: &str, is_markdown: bool) -> Result<St
         at += 1 + text.len();
     }
     check(&output, &values, is_markdown)?;
+    if is_markdown && !values.is_empty() {
+        check_links(&output)?;
+    }
     Ok(if is_markdown { output } else { with_kept_classes(&output) })
 }
 
@@ -187,6 +192,26 @@ fn check(output: &str, values: &[Range<usize>], is_markdown: bool) -> Result<(),
         }
     }
     Ok(())
+}
+
+/// Rejects Markdown with a link that could run a script, including one that a built-in component would write.
+fn check_links(markdown: &str) -> Result<(), String> {
+    let parser = Parser::new(markdown);
+    let mut urls: Vec<String> =
+        parser.reference_definitions().iter().map(|(_, link)| link.dest.to_string()).collect();
+    urls.extend(parser.filter_map(|event| match event {
+        Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
+            Some(dest_url.into_string())
+        }
+        _ => None,
+    }));
+    let arguments = ["href=\"", "link=\"", "ref \"", "src=\"", "to=\"", "url=\""];
+    let values = arguments.into_iter().flat_map(|start| markdown.split(start).skip(1));
+    urls.extend(values.filter_map(|rest| rest.split('"').next()).map(html::unescaped));
+    match urls.iter().all(|url| html::is_safe_url(url)) {
+        true => Ok(()),
+        false => Err("an argument gives a link a URL that could run a script".to_owned()),
+    }
 }
 
 /// Returns the text of a component's output, for a call inside code.

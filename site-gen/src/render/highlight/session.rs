@@ -40,7 +40,9 @@ pub(super) fn highlight(label: &str, code: &str) -> Option<(String, String)> {
     let is = |labels: &[&str]| labels.iter().any(|known| known.eq_ignore_ascii_case(label));
     let first =
         code.lines().find(|line| !line.trim().is_empty() && !line.starts_with('#')).unwrap_or_default();
-    let is_session = is(&SESSIONS) || is(&SCRIPTS) && prompt(first).is_some_and(|it| !it.language.is_empty());
+    // In a script, a `#` after a space starts a comment.
+    let is_certain = |prompt: Prompt| !prompt.language.is_empty() && !first[..prompt.length].contains(" #");
+    let is_session = is(&SESSIONS) || is(&SCRIPTS) && prompt(first).is_some_and(is_certain);
     let lines: Vec<&str> = is_session.then(|| code.lines().collect())?;
     // Output often starts with `#`, `%` or `>`, so these count as prompts only if there are no others.
     let mut sign = match lines.iter().any(|line| prompt(line).is_some()) {

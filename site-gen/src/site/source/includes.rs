@@ -336,9 +336,7 @@ impl<'a> Sandbox<'a> {
         let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text))]);
         while let Some((scope, beside, text)) = waiting.pop_front() {
             let inline = active_directives(&text, has_directives);
-            let written = includes(&text)
-                .chain(inline)
-                .map(|include| (include.file, include));
+            let written = includes(&text).chain(inline).map(|include| (include.file, include));
             let files = &self.project.includes.shortcode_files;
             let read = shortcode_includes(if files.is_empty() { "" } else { &text }, |name, argument| {
                 match files.get(name)? {
