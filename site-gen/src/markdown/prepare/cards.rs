@@ -50,7 +50,7 @@ impl<'a> Scanner<'a> {
             None => title.unwrap_or_default(),
         };
         let kind = if GRIDS.contains(&tag.name) { ContainerKind::Cards } else { ContainerKind::Card };
-        self.mark(end, prefix, Marker::Start { kind, title, title_at: start });
+        self.mark(end, prefix, Marker::Start { kind, title, title_at: start, link: None });
         if let Some(description) = description {
             self.insert(&format!("{}{description}\n\n", continued(prefix)));
         }
