@@ -97,6 +97,8 @@ fn a_note_fits_its_box_and_a_label_has_its_own_direction() {
     };
     // Each of these characters is 16 pixels wide.
     assert!(width(&"潮".repeat(30)) > 480.0 && width("潮") < 300.0);
+    let html = diagram("sequenceDiagram\nloop\nNote over A,B: The pilot boards before the ship enters\nend");
+    assert_contains(&html, &[">The pilot boards before</text>"]);
     let html = diagram("flowchart LR\nA[\"שלום!\"] --> B[Port]");
     assert_contains(&html, &["direction=\"rtl\">שלום!</text>"]);
     assert_eq!(html.matches("direction=\"rtl\"").count(), 1);

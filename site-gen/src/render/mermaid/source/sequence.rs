@@ -40,8 +40,14 @@ pub(super) fn rewrite(body: &mut [String], is_repaired: bool, spacing: Spacing, 
         rename_keywords(body, stand_ins);
         drop_unmatched_deactivations(body);
     }
+    let mut frames = 0_usize;
     for line in body {
         let (keyword, rest) = first_word(line);
+        match keyword {
+            "alt" | "break" | "critical" | "loop" | "opt" | "par" | "rect" => frames += 1,
+            "end" => frames = frames.saturating_sub(1),
+            _ => {}
+        }
         let has_text = keyword.eq_ignore_ascii_case("note") || message(line).is_some();
         *line = match line.split_once(':') {
             // Leave a line that contains several statements unchanged.
@@ -53,10 +59,11 @@ pub(super) fn rewrite(body: &mut [String], is_repaired: bool, spacing: Spacing, 
                 continue;
             }
             Some((head, text)) if has_text => {
-                format!(
-                    "{head}: {}",
-                    wrap(&protect(text, stand_ins), spacing.pick(10.0, 20.0, 20.0), stand_ins)
-                )
+                // A note over two participants is widened after the layout, when a frame can no longer grow with it.
+                let is_confined = frames > 0 && keyword.eq_ignore_ascii_case("note") && head.contains(',');
+                let width =
+                    if is_confined { spacing.pick(6.5, 11.5, 17.0) } else { spacing.pick(10.0, 20.0, 20.0) };
+                format!("{head}: {}", wrap(&protect(text, stand_ins), width, stand_ins))
             }
             None if has_text && is_repaired => format!("{line}:"),
             _ if BLOCKS.contains(&keyword) => format!("{keyword} {}", protect(rest, stand_ins)),
