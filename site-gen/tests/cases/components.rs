@@ -120,6 +120,13 @@ fn a_template_overrides_a_built_in_component() {
 }
 
 #[test]
+fn a_name_with_a_leading_underscore_is_another_component() {
+    let files = [("templates/components/_param.md", "own")];
+    let site = native("params.a = \"set\"", "{{< _param a >}} {{< param a >}}", &files).passing_strict();
+    assert_contains(&site.words("index.html"), &["own set"]);
+}
+
+#[test]
 fn arguments_stay_text() {
     let page = "<Show text=\"# <img src=x> *a* [b](c) `d` $e$ &quot;\" />";
     for (name, template) in [("show.md", "{{ text }}"), ("show.html", "<p title='{{ text }}'>{{ text }}</p>")]

@@ -44,9 +44,11 @@ pub(super) fn definition_hint(name: &str) -> String {
     format!("to define it, create `templates/components/{name}.html` beside `site.toml`")
 }
 
-/// Normalizes a name, so that `<FeatureCard>` finds `feature-card.html`.
+/// Normalizes a name, so that `<FeatureCard>` finds `feature-card.html`. A leading underscore is kept, because themes use
+/// it to tell their own shortcode from a built-in one.
 fn key(name: &str) -> String {
-    name.replace(['-', '_'], "").to_lowercase()
+    let prefix = if name.starts_with('_') { "_" } else { "" };
+    format!("{prefix}{}", name.replace(['-', '_'], "").to_lowercase())
 }
 
 /// The compiled templates of a site's components.

@@ -172,6 +172,10 @@ fn check(output: &str, values: &[Range<usize>], is_markdown: bool) -> Result<(),
             && !code.iter().any(|code| code.contains(&range.start));
         let mut attributes = Vec::new();
         match token {
+            // `<Link>` is a built-in component, whose URL `check_links` covers.
+            Token::Open(tag) if is_markdown && tag.source.starts_with("<Link to=") => {
+                (element, attributes) = (String::new(), tag.attributes)
+            }
             Token::Open(tag) => (element, attributes) = (tag.name, tag.attributes),
             Token::RawText(_) => {}
             _ => continue,
