@@ -92,6 +92,12 @@ fn the_output_in_a_transcript_is_not_highlighted() {
 }
 
 #[test]
+fn a_comment_between_commands_is_not_output() {
+    let html = block("sh", "# One\n$ cat a\n# Two\n\n# Three\n$ ls");
+    assert_contains(&html, &["\"c\"># One<", "\"output\"># Two<", "\"c\"># Three<"]);
+}
+
+#[test]
 fn a_hash_in_a_shell_pattern_starts_no_comment() {
     for line in ["[[ $a =~ ^(b)#(c)$ ]]", "[[ $a =~ (#|b #c)<<d ]]", "[[ $a == @(b|#c)#d ]]"] {
         let html = block("bash", &format!("{line} && echo # real\nls"));

@@ -50,11 +50,15 @@ pub(super) fn highlight(label: &str, code: &str) -> Option<(String, String)> {
         false => ambiguous_prompt(&lines)?,
     };
     let (mut html, mut commands, mut at) = (String::new(), String::new(), 0);
+    // A `#` line is the author's comment at the start of the block, after a blank line or after another comment.
+    let mut is_comment = true;
     while let Some(line) = lines.get(at) {
         let signed = (!sign.is_empty() && line.starts_with(sign))
             .then_some(Prompt { length: sign.len(), language: "bash" });
         let Some(prompt) = prompt(line).or(signed) else {
-            html.push_str(&format!("<span class=\"output\">{}</span>\n", escaped(line)));
+            is_comment = line.starts_with('#') && (is_comment || lines[at - 1].trim().is_empty());
+            let class = if is_comment { "c" } else { "output" };
+            html.push_str(&format!("<span class=\"{class}\">{}</span>\n", escaped(line)));
             at += 1;
             continue;
         };
@@ -65,7 +69,7 @@ pub(super) fn highlight(label: &str, code: &str) -> Option<(String, String)> {
         let command = command(&lines[at..], prompt);
         write_command(&command, prompt.language, &mut html);
         commands.extend(command.iter().flat_map(|(_, text)| [*text, "\n"]));
-        at += command.len();
+        (at, is_comment) = (at + command.len(), false);
     }
     Some((html, commands.trim_end().to_owned()))
 }
