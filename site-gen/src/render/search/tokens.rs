@@ -257,7 +257,8 @@ fn plain(word: &str) -> Option<&str> {
 /// Returns the words of a text that are operators, such as `?.` and `=>`. They have no letters, so they yield no other
 /// terms.
 pub(super) fn operators(text: &str) -> impl Iterator<Item = &str> {
-    let words = text.split_ascii_whitespace().map(|word| word.trim_matches(['(', ')', ',']));
+    let words = text.split_ascii_whitespace().filter(|word| word.as_bytes()[0].is_ascii_punctuation());
+    let words = words.map(|word| word.trim_matches(['(', ')', ',']));
     words.filter(|word| {
         (1..=4).contains(&word.len()) && word.bytes().all(|byte| b"!#$%&*+-./:<=>?@^|~".contains(&byte))
     })
