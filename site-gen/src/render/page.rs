@@ -22,7 +22,7 @@ use super::navigation::Navigation;
 use super::outline;
 use super::text::escaped;
 use super::tokens::Tokens;
-use super::{demo, markdown, site_files};
+use super::{demo, markdown, sidebar, site_files};
 use crate::base::catalog::Demo;
 use crate::base::hash::{Key, Parts};
 use crate::base::language;
@@ -151,9 +151,7 @@ impl Shared<'_> {
         self.insert_frame(&mut context, page, index, &body);
         context.insert("languages", &self.translations(page));
         let link = |index: PageIndex| self.link(page, index);
-        let crumbs =
-            self.site.breadcrumbs(page).into_iter().map(|(index, title)| LinkTo { title, ..link(index) });
-        context.insert("breadcrumbs", &crumbs.collect::<Vec<_>>());
+        context.insert("breadcrumbs", &self.breadcrumbs(page));
         // Each language has its own reading order.
         let home = self.site.home(&page.folder);
         let goes_on = |index: &PageIndex| self.site.home(&self.site.pages[*index].folder) == home;
@@ -165,6 +163,15 @@ impl Shared<'_> {
         let whole = self.whole_url(page).map(|url| relative_url(&page.url, &url));
         context.insert("whole", &whole);
         context
+    }
+
+    fn breadcrumbs(&self, page: &Page) -> Vec<LinkTo<'_>> {
+        let words = self.tables.of(self.site.language(page));
+        let crumbs = self.site.breadcrumbs(page).into_iter().enumerate().map(|(depth, (index, title))| {
+            let short = sidebar::home_label(self.config, words, title).filter(|_| depth == 0);
+            LinkTo { title: short.unwrap_or(title), ..self.link(page, index) }
+        });
+        crumbs.collect()
     }
 
     /// Returns the modules of a track with their documents, in reading order.

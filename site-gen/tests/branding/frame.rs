@@ -106,6 +106,21 @@ fn without_folding_parts_are_titles_and_every_entry_is_shown() {
 }
 
 #[test]
+fn neither_the_sites_title_nor_a_groups_name_is_repeated() {
+    let files = [
+        ("content/README.md", "# Relay: messages that arrive\n"),
+        ("content/SUMMARY.md", "- API\n  - [API](api.md)\n  - [Calls](calls.md)\n"),
+    ];
+    let site = with_parts(&format!("{REFERENCE}title = \"Relay\""), &files).built();
+    assert_contains(site.sidebar("calls/index.html"), &[">Home</a>", ">API</a><details"]);
+    assert_eq!(site.sidebar("calls/index.html").matches(">API<").count(), 1);
+    assert_contains(
+        between(site.text("calls/index.html"), "class=\"breadcrumbs\"", "</nav>"),
+        &[">Home</a>"],
+    );
+}
+
+#[test]
 fn each_tab_has_its_own_sidebar() {
     let site = with_parts("navigation.tabs = true", &[]).built();
     let tabs = between(site.text("deep/index.html"), "class=\"site-tabs\"", "</nav>");

@@ -17,7 +17,7 @@ use crate::site::frame::EntryStyle;
 use crate::site::{Page, PageIndex, Site, relative_url};
 
 /// The number of tabs above which top-level pages move into the home page's tab.
-const TABS_MAX: usize = 8;
+const TABS_MAX: usize = 10;
 
 /// The navigation of one language.
 #[derive(Debug)]
@@ -45,9 +45,8 @@ impl Sidebar {
         playground: Option<&(String, String)>,
     ) -> Self {
         let mut first = Node::of_page(site, home, &EntryStyle::default());
-        // The header already shows the site's title.
-        if first.name == config.title {
-            say(words, "Home").clone_into(&mut first.name);
+        if let Some(label) = home_label(config, words, &first.name) {
+            label.clone_into(&mut first.name);
             first.label = escaped(&first.name);
         }
         let mut nodes = tree::top_level(site, home);
@@ -137,6 +136,11 @@ impl Sidebar {
         let above = || site.ancestors(&site.pages[index]).iter().rev().find_map(|page| self.paths.get(page));
         self.paths.get(&index).or_else(above).map_or(&[], Vec::as_slice)
     }
+}
+
+/// Returns a short label for a home page whose `name` starts with the site's title, which the header already shows.
+pub(super) fn home_label<'a>(config: &Config, words: &'a Words, name: &str) -> Option<&'a str> {
+    (config.frame.has_tree() && name.starts_with(&config.title)).then(|| say(words, "Home"))
 }
 
 fn record_paths(nodes: &[Node], path: &mut Vec<usize>, paths: &mut HashMap<PageIndex, Vec<usize>>) {

@@ -101,6 +101,20 @@ impl Node {
         }
     }
 
+    /// Links a group to its first page if that has the group's name, instead of showing the name twice.
+    fn with_own_index(mut self) -> Self {
+        if let [first, _, ..] = &self.children[..]
+            && self.link.is_none()
+            && first.page.is_some()
+            && first.children.is_empty()
+            && first.name == self.name
+        {
+            let Self { link, page, .. } = self.children.remove(0);
+            (self.link, self.page) = (link, page);
+        }
+        self
+    }
+
     /// Returns the entry's own link, or else the first link to this site below it.
     pub(super) fn first_link(&self) -> Option<&Link> {
         let mut below = self.children.iter().filter_map(Self::first_link);
@@ -133,7 +147,7 @@ fn of_listed(site: &Site, entries: &[Listed], depth: usize) -> Vec<Node> {
         is_added: group[0].is_added,
         ..Node::of_listed(site, &group[0])
     };
-    groups.map(node).collect()
+    groups.map(node).map(Node::with_own_index).collect()
 }
 
 fn of_folder(site: &Site, index: &Page) -> Vec<Node> {
