@@ -12,9 +12,13 @@ const IMAGE: &str = "<svg xmlns='http://www.w3.org/2000/svg' width='400' height=
 
 /// Serves a site with one page, and returns the server and that page's URL.
 fn serve(markdown: &str) -> (Server, String) {
-    let site =
-        Project::of(&[("mkdocs.yml", MKDOCS), ("content/index.md", markdown), ("content/a.svg", IMAGE)])
-            .generate();
+    let site = Project::of(&[
+        ("mkdocs.yml", MKDOCS),
+        ("site.toml", "layout = 'book'"),
+        ("content/index.md", markdown),
+        ("content/a.svg", IMAGE),
+    ])
+    .generate();
     let server = served(&site.output, Mount::untouched("docs"));
     let url = server.url().to_string();
     (server, url)

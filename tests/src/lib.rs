@@ -142,14 +142,19 @@ pub fn brotli(bytes: &[u8]) -> usize {
     writer.into_inner().expect("compressed in memory").len()
 }
 
-/// Removes the notes about feeds, the sitemap and the print page, which are routinely reported for other generators'
-/// projects.
+/// Removes the notes about feeds, the sitemap, the print page and unsupported keys, which are routinely reported for
+/// other generators' projects.
 ///
 /// The `publishing` tests of `site-gen` cover those notes.
 #[must_use]
 pub fn without_standard_notes(mut site: site_gen::Generated) -> site_gen::Generated {
-    let subjects =
-        ["further pages of long lists", "the sitemap is not written", "`print.html` and its anchors"];
+    let subjects = [
+        "further pages of long lists",
+        "the sitemap is not written",
+        "`print.html` and its anchors",
+        "these settings are not supported",
+        "these front matter keys are ignored",
+    ];
     site.report.diagnostics.retain(|found| !subjects.iter().any(|subject| found.message.contains(subject)));
     site
 }

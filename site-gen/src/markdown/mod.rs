@@ -478,7 +478,7 @@ pub(crate) fn parse_for_site(
         prepared.problems.iter().chain(&body.problems).map(|problem| problem.diagnostic(path, place)),
     );
     body.fences.iter_mut().for_each(|fence| fence.read_demo(catalog));
-    problems.extend(body.fences.iter().flat_map(|fence| fence.problems(path, place)));
+    problems.extend(body.fences.iter().flat_map(|fence| fence.problems(path, text, place)));
     let template =
         custom_template_problem(&text[..markdown_start], path.is_index() || body.words < STUB_WORD_LIMIT)
             .filter(|_| options.dialect.syntax().page_templates);

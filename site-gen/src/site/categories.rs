@@ -54,11 +54,10 @@ impl Site {
             !self.pages[*child].is_index() && self.pages[*child].document.as_deref().is_some_and(is_match)
         });
         folder.opening = page.or((link["type"] == "generated-index").then_some(folder.index));
-        if self.pages[folder.index].document.is_none() {
-            link["description"]
-                .as_str()
-                .unwrap_or_default()
-                .clone_into(&mut self.pages[folder.index].introduction);
+        if let Some(text) =
+            link["description"].as_str().filter(|_| self.pages[folder.index].document.is_none())
+        {
+            text.clone_into(&mut self.pages[folder.index].introduction);
         }
         let label = category["label"].as_str().filter(|label| (1..=NAME_MAX).contains(&label.len()));
         let Some(label) = label.map(titles::plain_title) else { return };

@@ -120,3 +120,9 @@ fn liquid_links_variables_and_code_are_evaluated_outside_raw_blocks() {
     assert_has(&html.replace('\n', ""), &["Warning</p><p>Rocks.</p></div><p>Clear."]);
     assert!(!html.contains("TOC"));
 }
+
+#[test]
+fn a_card_outside_a_grid_gets_a_grid_of_its_own() {
+    let (_, html) = home(&[STARLIGHT, ("src/content/docs/index.mdx", "<Card title=\"One\">Body.</Card>")]);
+    assert_has(&html, &["<div class=\"cards\"><div class=\"card\"><p class=\"card-title\">One", "Body."]);
+}

@@ -266,3 +266,48 @@ fn a_card_list_on_an_ordinary_page_lists_the_pages_beside_it() {
     let (project, _) = built(&[(DOCUSAURUS, &docusaurus("{}", "")), pages[0], pages[1]]);
     assert!(part(&project, "rig/all/index.html", "class=\"listing", "</ul>").contains(">Jib<"));
 }
+
+#[test]
+fn the_files_of_awesome_pages_order_and_name_the_navigation() {
+    let (project, report) = built(&[
+        ("mkdocs.yml", "plugins: [awesome-pages]\nexclude_docs: private/"),
+        HOME,
+        ("docs/.pages", "nav: [index.md, rig, '...', {Last: a.md}, gone.md]\ncollapse: true"),
+        ("docs/a.md", "# Aa"),
+        ("docs/b.md", "# Bb"),
+        ("docs/rig/.pages", "title: Rigging\norder: desc"),
+        ("docs/rig/c.md", "# Cc"),
+        ("docs/rig/d.md", "# Dd"),
+        ("docs/private/.pages", "title: zzhidden\nnav: [e.md, {Wiki: 'https://example.org/'}]"),
+        ("docs/private/e.md", "# Ee"),
+    ]);
+    assert_in_order(&sidebar(&project, "index.html"), &["Rigging", ">Dd<", ">Cc<", ">Bb<", ">Last<"]);
+    assert_eq!(project.files_with("zzhidden"), [""; 0]);
+    assert_reported(&report, &[".pages: `gone.md` is ignored"]);
+    assert_reported(&report, &[".pages: `collapse` is ignored"]);
+    assert_eq!(report.len(), 3, "{report:?}");
+}
+
+#[test]
+fn a_material_section_links_to_its_index_and_the_home_tab_keeps_its_pages() {
+    let config = "theme: {features: [navigation.tabs, navigation.indexes]}
+nav: [{Home: [index.md, a.md]}, {Rigging: [rig/index.md, rig/b.md]}]";
+    let pages = [("docs/a.md", "# Aa"), ("docs/rig/index.md", "# Overview"), ("docs/rig/b.md", "# Bb")];
+    let (project, _) = built(&[&[("mkdocs.yml", config), HOME][..], &pages].concat());
+    assert!(!project.text("rig/b/index.html").contains(">Aa<"));
+    assert!(sidebar(&project, "index.html").contains(">Aa<"));
+    assert!(!sidebar(&project, "rig/b/index.html").contains("Overview"));
+}
+
+#[test]
+fn a_generated_home_page_opens_with_the_tagline() {
+    let (project, _) = built(&[(DOCUSAURUS, &docusaurus("{}", "tagline: 'Sail on'")), ("docs/a.md", "# A")]);
+    assert!(project.text("index.html").contains("<p>Sail on</p>"));
+}
+
+#[test]
+fn a_no_break_space_in_the_settings_of_a_demo_is_named() {
+    let project =
+        Project::new(&[("site.toml", ""), ("content/index.md", "```demo\nid =\u{a0}\"raft\"\n```")]);
+    assert_reported(&report(&project.try_build(&[])), &["error[", "a no-break space"]);
+}

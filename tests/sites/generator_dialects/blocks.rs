@@ -257,7 +257,7 @@ fn lenient_python_markdown_is_parsed_as_intended() {
     ] {
         check_in(MKDOCS, text, &[has], &[lacks], &[]);
     }
-    check_in(MKDOCS, "A WAL.\n\n*[WAL]: write-ahead log\n", &["A WAL"], &["*["], &["abbreviation"]);
+    check_in(MKDOCS, "A WAL.\n\n*[WAL]: write-ahead log\n", &["log\">WAL</abbr>"], &["*["], &[]);
     check_in(MKDOCS, "text\n\n## ::: log.Entry\n", &["<code>log.Entry"], &[":::"], &["API documentation"]);
 }
 

@@ -12,7 +12,8 @@ fn packages_earlier_outputs_and_templates_of_mkdocs_are_no_content() {
         ("docs/old/.site-gen", ""),
         ("docs/old/index.md", "# A"),
     ]);
-    assert_eq!((site.report.pages, rules(&site)), (1, vec![]));
+    assert_eq!((site.report.pages, rules(&site)), (1, vec!["ignored-setting"]));
+    assert!(site.report.diagnostics[0].message.contains("belong to another theme"));
 }
 
 #[test]

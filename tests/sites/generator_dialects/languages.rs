@@ -121,7 +121,7 @@ fn translations_of_docusaurus_are_pages_with_the_same_navigation() {
     ]);
     let html = page(&site, "uk/a/");
     assert!(
-        html.contains("<span>Begin")
+        html.contains("<summary>Begin")
             && html.contains(">Перша</a>")
             && html.contains("\"../b/index.html\">b<"),
         "{html}"

@@ -67,9 +67,13 @@ fn configured(config: (&str, &str), markdown: &str) -> Generated {
 }
 
 /// Builds a project, and returns its home page's navigation as text, with each entry's children in parentheses. Also
-/// returns the built site.
+/// returns the built site. The book layout is used, because it shows all sidebars as one list.
 fn navigation(files: &[(&str, &str)]) -> (String, Generated) {
-    let site = project(&[files, &[(INDEX, "{{ nav | safe }}")]].concat());
+    let configs = ["config", "sidebars.", "mkdocs.", "hugo.", "book.toml", "zensical."];
+    let has_generator = files.iter().any(|(name, _)| configs.iter().any(|part| name.contains(part)));
+    let layout = [("site.toml", "layout = 'book'")];
+    let site =
+        project(&[&layout[..usize::from(has_generator)], files, &[(INDEX, "{{ nav | safe }}")]].concat());
     let html = page(&site, "").replace("<ul>", "(").replace("</ul>", ")").replace("</li><li>", " ");
     (html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect(), site)
 }

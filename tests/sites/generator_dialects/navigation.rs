@@ -100,7 +100,7 @@ fn a_sidebar_that_is_written_out_is_the_navigation_and_other_pages_follow_it() {
     for script in scripts.into_iter().chain([partly]) {
         let (shown, site) = navigation(&[
             script,
-            ("site.toml", "content = 'docs'"),
+            ("site.toml", "content = 'docs'\nlayout = 'book'"),
             ("docs/index.md", "# H"),
             ("docs/a.md", "# A"),
             ("docs/z/01-b.md", "# B"),

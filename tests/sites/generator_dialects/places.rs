@@ -53,7 +53,7 @@ fn a_file_that_is_only_included_is_not_a_page() {
         ("src/deep/part.md", "[b](b.md)"),
     ]);
     assert!(has_page(&book, "b") && !has_page(&book, "deep/part"));
-    assert_eq!((severities(&book), rules(&book).contains(&"lost-url")), (vec![Note, Note], true));
+    assert_eq!(severities(&book), [Note]);
     let first = ("docs/index.md", "<!--@include: a.md-->\n\n<!--@include: b.md-->\n\n[b](./b)");
     let site = project(&[(VITEPRESS.0, VITEPRESS.1), first, ("docs/a.md", "A"), ("docs/b.md", "B")]);
     assert!(has_page(&site, "b") && !has_page(&site, "a"));

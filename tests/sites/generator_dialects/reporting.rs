@@ -414,7 +414,7 @@ fn raw_or_empty_output_is_reported() {
             "[[ a ]] {{ b }}",
             "macros that start with `[[`",
         ),
-        ("", "{%\n  include-markdown \"a.md\"\n%}\n", "`include-markdown` is not supported"),
+        ("", "{%\n  include-markdown \"*.md\" exclude=\"a.md\"\n%}\n", "`include-markdown` is not supported"),
         ("", "```\n--8<-- \"https://a.org/a\"\n```\n", "another site"),
         ("", "<div class=\"mxgraph\"></div>\n", "draw.io"),
     ] {

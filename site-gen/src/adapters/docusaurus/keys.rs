@@ -26,7 +26,8 @@ pub(super) const SETTINGS: Keys = Keys {
 };
 
 pub(super) const FRONT_MATTER: Keys = Keys {
-    mapped: "id sidebar_label sidebar_position sidebar_class_name=hidden unlisted tags parse_number_prefixes
+    mapped: "hero features cards
+        id sidebar_label sidebar_position sidebar_class_name=hidden unlisted tags parse_number_prefixes
         hide_table_of_contents custom_edit_url",
     inert: "keywords sidebar_key hide_title toc_min_heading_level=2 toc_max_heading_level=3",
 };

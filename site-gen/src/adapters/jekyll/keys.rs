@@ -17,7 +17,8 @@ pub(super) const SETTINGS: Keys = Keys {
 };
 
 pub(super) const FRONT_MATTER: Keys = Keys {
-    mapped: "layout permalink published date category categories redirect_from redirect_to render_with_liquid sitemap
+    mapped: "hero features cards
+        layout permalink published date category categories redirect_from redirect_to render_with_liquid sitemap
         nav_order nav_exclude parent grand_parent ancestor search_exclude",
     inert: "has_children has_toc excerpt_separator",
 };

@@ -17,5 +17,5 @@ pub(super) const SETTINGS: Keys = Keys {
         output.html.search.{boost-title,boost-hierarchy,boost-paragraph,copy-js}",
 };
 
-/// mdBook has no front matter.
-pub(super) const FRONT_MATTER: Keys = Keys { mapped: "", inert: "" };
+/// mdBook has no front matter, so only the keys of `site-gen` apply.
+pub(super) const FRONT_MATTER: Keys = Keys { mapped: "hero features cards", inert: "" };

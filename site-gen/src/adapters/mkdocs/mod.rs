@@ -3,6 +3,7 @@
 mod blog;
 mod branding;
 mod exclusions;
+mod folder_navigation;
 mod frame;
 mod keys;
 mod navigation;
@@ -77,8 +78,13 @@ impl Adapter for MkDocs {
         project.includes = includes(&settings);
         read_theme_folder(&site.folder, &settings, &mut project);
 
-        project.navigation.contents =
-            navigation::read(&settings.values).written_in(file.path.display().to_string(), file.text.clone());
+        let by_folder = folder_navigation::read(site, &settings, diagnostics);
+        let style = navigation_style(site, &settings, project.frame.navigation.tabs);
+        project.navigation.contents = match &by_folder {
+            Some(nav) => navigation::read(nav, &settings.values, style),
+            None => navigation::read(&settings.values["nav"], &settings.values, style)
+                .written_in(file.path.display().to_string(), file.text.clone()),
+        };
         project.navigation.list_page = settings.text(&["plugins.literate-nav.nav_file"]);
         project.navigation.ignores_nested_summaries = false;
 
@@ -97,8 +103,12 @@ impl Adapter for MkDocs {
         project.pages.publishes_drafts = publisher.blogs.iter().any(|blog| blog.options["draft"] == true);
         let generator = Generator::new("MkDocs", exclusions::read(site, &marked, diagnostics), publisher);
         let sitemap = settings.get("site_url").map(|_| file.path.display().to_string());
-        let audit =
-            Audit::new(&settings.files, &with_known_plugins(&settings), &keys::SETTINGS, &keys::FRONT_MATTER);
+        let audit = Audit::new(
+            &settings.files,
+            &with_known_plugins(&settings, by_folder.is_some()),
+            &keys::SETTINGS,
+            &keys::FRONT_MATTER,
+        );
         Some((project, Generator { sitemap, audit: audit.with_variables(&["extra."]), ..generator }))
     }
 }
@@ -168,10 +178,19 @@ fn plugins(settings: &Settings) -> Vec<(&str, &Value)> {
 }
 
 /// Returns the settings with only the known and enabled plugins, because the others get a note of their own.
-fn with_known_plugins(settings: &Settings) -> Value {
-    let known = plugins(settings).into_iter().filter(|(name, _)| publisher::is_known(name));
+fn with_known_plugins(settings: &Settings, has_folder_navigation: bool) -> Value {
+    let mut known = plugins(settings);
+    // The other options of these plugins are not supported, so only a plugin without any is accounted for.
+    let is_applied = |name: &str, options: &Value| {
+        let mut keys = options.as_object().into_iter().flat_map(|table| table.keys());
+        has_folder_navigation
+            && folder_navigation::PLUGINS.iter().any(|(it, _)| *it == name)
+            && keys.all(|key| key == "filename")
+    };
+    known.retain(|(name, options)| publisher::is_known(name) && !is_applied(name, options));
     let mut values = settings.values.clone();
-    values["plugins"] = known.map(|(name, options)| Value::from_iter([(name, options.clone())])).collect();
+    values["plugins"] =
+        known.into_iter().map(|(name, options)| Value::from_iter([(name, options.clone())])).collect();
     values
 }
 
@@ -194,6 +213,16 @@ fn extension<'a>(settings: &'a Settings, name: &str) -> Option<&'a Value> {
             rest => values::at(options, rest.strip_prefix('.')?).filter(|options| **options != false),
         }
     })
+}
+
+fn navigation_style(site: &Located<'_>, settings: &Settings, has_tabs: bool) -> navigation::Style {
+    let links_indexes = frame::has_feature(settings, "navigation.indexes")
+        || plugins(settings).iter().any(|(name, _)| *name == "section-index");
+    if site.keeps_book_layout() {
+        navigation::Style::default()
+    } else {
+        navigation::Style { links_indexes, has_tabs }
+    }
 }
 
 fn read_dialect(settings: &Settings, dialect: &mut Dialect) {

@@ -5,14 +5,25 @@ use std::path::Path;
 use serde_json::Value;
 
 use crate::adapters::shared::settings;
+use crate::base::path::{SourcePath, normal};
 use crate::base::values;
 use crate::site::{Contents, plain_title};
 
-/// Reads the navigation, and its translations by the `i18n` plugin.
-pub(super) fn read(config: &Value) -> Contents {
+/// How the theme presents the navigation.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Style {
+    /// Whether a group that starts with an index page links to that page.
+    pub(super) links_indexes: bool,
+    pub(super) has_tabs: bool,
+}
+
+/// Reads the navigation `nav`, and its translations by the `i18n` plugin in `config`.
+pub(super) fn read(nav: &Value, config: &Value, style: Style) -> Contents {
     let mut contents = Contents::whole();
-    add(&mut contents, &config["nav"], None, 0);
-    contents.merge_home();
+    add(&mut contents, nav, None, 0, style);
+    if !style.has_tabs {
+        contents.merge_home();
+    }
     for language in values::at(config, "plugins.i18n.languages").into_iter().flat_map(values::list) {
         let tag = language["locale"].as_str().unwrap_or_default();
         for (label, translation) in language["nav_translations"].as_object().into_iter().flatten() {
@@ -26,7 +37,7 @@ pub(super) fn read(config: &Value) -> Contents {
     contents
 }
 
-fn add(contents: &mut Contents, value: &Value, label: Option<&str>, indent: usize) {
+fn add(contents: &mut Contents, value: &Value, label: Option<&str>, indent: usize, style: Style) {
     match value {
         Value::String(path) => {
             let path = path.replace('\\', "/");
@@ -39,12 +50,28 @@ fn add(contents: &mut Contents, value: &Value, label: Option<&str>, indent: usiz
         Value::Array(items) => {
             let label = label.filter(|label| !label.trim().is_empty());
             if let Some(label) = label {
-                contents.add(String::new(), Some(plain_title(label)), indent);
+                let first =
+                    items.first().and_then(Value::as_str).map(|path| SourcePath::new(normal("", path)));
+                let index = first.filter(|path| {
+                    let is_new = contents.place(path.as_str()).is_none();
+                    style.links_indexes
+                        && path.is_markdown()
+                        && path.is_index()
+                        && !path.folder().is_empty()
+                        && is_new
+                });
+                contents.add(
+                    index.map(|path| path.to_string()).unwrap_or_default(),
+                    Some(plain_title(label)),
+                    indent,
+                );
             }
-            items.iter().for_each(|item| add(contents, item, None, indent + usize::from(label.is_some())));
+            items
+                .iter()
+                .for_each(|item| add(contents, item, None, indent + usize::from(label.is_some()), style));
         }
         Value::Object(labeled) => {
-            labeled.iter().for_each(|(label, value)| add(contents, value, Some(label), indent))
+            labeled.iter().for_each(|(label, value)| add(contents, value, Some(label), indent, style))
         }
         Value::Null | Value::Bool(_) | Value::Number(_) => {}
     }
@@ -54,7 +81,8 @@ impl Contents {
     /// Reads the `nav` setting from the text of a `mkdocs.yml`. The result is empty if the text is not valid YAML.
     #[must_use]
     pub fn of_mkdocs(text: &str) -> Self {
-        read(&Value::Object(settings::parse(Path::new("mkdocs.yml"), text).unwrap_or_default()))
+        let config = Value::Object(settings::parse(Path::new("mkdocs.yml"), text).unwrap_or_default());
+        read(&config["nav"], &config, Style::default())
     }
 }
 

@@ -36,7 +36,9 @@ pub(in crate::adapters) struct Keys {
 /// The front matter keys that are read in every project.
 const COMMON: Keys = Keys {
     mapped: "title description order draft lang language locale slug aliases hidden moved_from search list_children
-        edit_url layout=home hide.{navigation,toc} sidebar.{badge,collapsed}",
+        edit_url layout=home hide.{navigation,toc} sidebar.{badge,collapsed,label,order,hidden}
+        weight nav_order nav_title nav_exclude sidebar_position sidebar_label hide_table_of_contents pagefind
+        exclude_search excludeSearch search_exclude",
     inert: "",
 };
 

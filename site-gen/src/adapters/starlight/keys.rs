@@ -6,7 +6,8 @@ use crate::adapters::shared::audit::Keys;
 pub(super) const SETTINGS: Keys = Keys {
     mapped: "site base srcDir publicDir redirects build.format
         markdown.{remarkPlugins.remarkMath,rehypePlugins.rehypeKatex,rehypePlugins.rehypeMathjax}
-        starlight.{title,description?,logo,favicon,social,customCss,head,lastUpdated,sidebar,locales,defaultLocale,plugins}
+        starlight.{title,description?,favicon,social,customCss,head,lastUpdated,sidebar,locales,defaultLocale,plugins}
+        starlight.logo.{src,light,dark,alt,replacesTitle=false}
         starlight.{editLink.baseUrl?,expressiveCode.defaultProps.showLineNumbers}",
     inert: "root outDir cacheDir output adapter trailingSlash compressHTML scopedStyleStrategy security vite server devToolbar
         prefetch image env experimental legacy build.{assets,inlineStylesheets,concurrency}
@@ -18,6 +19,6 @@ pub(super) const SETTINGS: Keys = Keys {
 };
 
 pub(super) const FRONT_MATTER: Keys = Keys {
-    mapped: "template hero editUrl pagefind tableOfContents=false sidebar.{label,order,hidden,badge}",
+    mapped: "template hero features cards editUrl pagefind tableOfContents=false sidebar.{label,order,hidden,badge}",
     inert: "",
 };

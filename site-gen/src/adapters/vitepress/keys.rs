@@ -19,6 +19,6 @@ pub(super) const SETTINGS: Keys = Keys {
 };
 
 pub(super) const FRONT_MATTER: Keys = Keys {
-    mapped: "layout={home,doc} hero features sidebar aside=false outline=false editLink",
+    mapped: "layout={home,doc} hero features cards sidebar aside=false outline=false editLink",
     inert: "titleTemplate isHome markdownStyles navbar=true footer=true",
 };

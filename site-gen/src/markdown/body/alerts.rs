@@ -86,15 +86,19 @@ impl Walker<'_> {
                 self.piece(Piece::TabTitleEnd);
                 vec![Piece::TabEnd, Piece::TabsEnd]
             }
-            ContainerKind::Cards | ContainerKind::Card => {
-                let class = if *kind == ContainerKind::Cards { "cards" } else { "card" };
-                self.piece(Piece::Html(format!("<div class=\"{class}\">")));
+            ContainerKind::Cards | ContainerKind::Card | ContainerKind::LoneCard => {
+                let (start, end) = match kind {
+                    ContainerKind::Cards => ("<div class=\"cards\">", "</div>\n"),
+                    ContainerKind::Card => ("<div class=\"card\">", "</div>\n"),
+                    _ => ("<div class=\"cards\"><div class=\"card\">", "</div></div>\n"),
+                };
+                self.piece(Piece::Html(start.to_owned()));
                 if !title.is_empty() {
                     self.piece(Piece::Html("<p class=\"card-title\">".to_owned()));
                     self.inline_fragment(title, title_at);
                     self.piece(Piece::Html("</p>\n".to_owned()));
                 }
-                vec![Piece::Html("</div>\n".to_owned())]
+                vec![Piece::Html(end.to_owned())]
             }
             ContainerKind::CodeTabs | ContainerKind::Group => Vec::new(),
         }

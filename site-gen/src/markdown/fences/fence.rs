@@ -123,14 +123,20 @@ impl Fence {
     pub(in crate::markdown) fn problems(
         &self,
         path: &SourcePath,
+        text: &str,
         place: impl Fn(Range<usize>) -> Place,
     ) -> Vec<Diagnostic> {
         let diagnostic = |fault: &demo_fence::Fault| {
             let span = fault.place.as_ref().map_or(self.label_span.clone(), |place| self.text.in_file(place));
-            Diagnostic {
+            let problem = Diagnostic {
                 severity: fault.severity,
                 hint: fault.hint.clone(),
                 ..Diagnostic::error(fault.rule, path.as_str(), &fault.message).in_place(place(span))
+            };
+            if fault.message.starts_with("invalid TOML") {
+                crate::base::lookalikes::explain(problem, text)
+            } else {
+                problem
             }
         };
         self.demo_faults.iter().map(diagnostic).collect()

@@ -89,7 +89,10 @@ impl Reader<'_> {
             Ok(table) => table.into_inner(),
             Err(error) => {
                 let message = format!("invalid TOML: {}", error.message());
-                self.report(error.span(), message, "write one `key = value` per line, with text in quotes");
+                let problem = self
+                    .error(error.span(), message)
+                    .hint("write one `key = value` per line, with text in quotes");
+                self.problems.push(crate::base::lookalikes::explain(problem, &self.document.text));
                 return widget;
             }
         };

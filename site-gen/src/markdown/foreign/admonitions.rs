@@ -28,7 +28,10 @@ pub(in crate::markdown) enum ContainerKind {
     CodeTabs,
     /// A grid of cards.
     Cards,
+    /// A card in a grid.
     Card,
+    /// A card outside a grid.
+    LoneCard,
     /// An invisible container whose content is rendered normally.
     Group,
 }

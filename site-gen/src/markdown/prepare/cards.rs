@@ -49,7 +49,11 @@ impl<'a> Scanner<'a> {
             Some(url) => format!("[{}](<{url}>)", title.as_ref().unwrap_or(&url)),
             None => title.unwrap_or_default(),
         };
-        let kind = if GRIDS.contains(&tag.name) { ContainerKind::Cards } else { ContainerKind::Card };
+        let kind = match self.containers.open.last().map(|open| &open.end) {
+            _ if GRIDS.contains(&tag.name) => ContainerKind::Cards,
+            Some(End::Named(name)) if GRIDS.contains(&name.as_str()) => ContainerKind::Card,
+            _ => ContainerKind::LoneCard,
+        };
         self.mark(end, prefix, Marker::Start { kind, title, title_at: start, link: None });
         if let Some(description) = description {
             self.insert(&format!("{}{description}\n\n", continued(prefix)));

@@ -106,10 +106,11 @@ impl Shared<'_> {
             _ => {}
         }
         let pattern = config.edit_url.as_ref().or(config.frame.edit_url.as_ref());
-        let is_mounted = mounted(&config.project.layout.mounts, source).any(|file| file.is_file());
-        let is_inherited = config.edit_url.is_none();
-        let pattern =
-            pattern.filter(|_| !config.is_mounted_translation(source) && !(is_mounted && is_inherited))?;
+        // Another generator's pattern covers only the files in the content folder.
+        let is_elsewhere = config.is_mounted_translation(source)
+            || config.edit_url.is_none()
+                && mounted(&config.project.layout.mounts, source).any(|it| it.is_file());
+        let pattern = pattern.filter(|_| !is_elsewhere)?;
         let path = relative_url("", source);
         Some(match pattern.split_once("{path}") {
             Some((before, after)) => format!("{before}{path}{}", after.trim_end_matches('/')),

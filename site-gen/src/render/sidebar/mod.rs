@@ -57,6 +57,9 @@ impl Sidebar {
             let is_crowded = nodes.iter().filter(|node| !node.is_added).count() >= TABS_MAX;
             let is_loose = |node: &Node| node.children.is_empty() && (is_crowded || node.is_added);
             (first.children, nodes) = nodes.into_iter().partition(is_loose);
+            // A group named after the home page holds the pages of that tab.
+            let is_home = |node: &mut Node| node.link.is_none() && node.name.eq_ignore_ascii_case("home");
+            first.children.splice(..0, nodes.extract_if(.., is_home).flat_map(|group| group.children));
         }
         nodes.insert(0, first);
 
