@@ -61,7 +61,7 @@ fn breadcrumbs_follow_the_navigation_that_the_author_wrote() {
             ("docs/ch1/b.md", "# B"),
             navigation,
         ]);
-        assert_eq!(page(&site, "ch1/b/").trim(), "Book/Keeping time/", "{navigation:?}");
+        assert_eq!(page(&site, "ch1/b/").trim(), "Home/Keeping time/", "{navigation:?}");
     }
 }
 
@@ -184,7 +184,7 @@ fn breadcrumbs_name_parts_that_have_no_page() {
         ("docs/a.md", ""),
         ("docs/misc/b.md", ""),
     ]);
-    assert_eq!(page(&site, "misc/b/").trim(), "Book/Begin/");
+    assert_eq!(page(&site, "misc/b/").trim(), "Home/Begin/");
 }
 
 #[test]
