@@ -2,6 +2,7 @@
 
 pub(crate) mod allow_list;
 pub(crate) mod catalog;
+pub(crate) mod collation;
 pub(crate) mod color;
 pub(crate) mod css;
 pub(crate) mod date;
@@ -23,6 +24,7 @@ pub(crate) mod parallel;
 pub(crate) mod path;
 pub(crate) mod progress;
 pub(crate) mod rules;
+pub(crate) mod template_errors;
 pub(crate) mod text;
 pub(crate) mod typography;
 pub(crate) mod url;

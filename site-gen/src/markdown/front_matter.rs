@@ -70,6 +70,15 @@ impl FrontMatter {
         }
     }
 
+    /// Whether the page has `search: false`, or the equivalent key of another generator or theme.
+    pub(crate) fn is_excluded_from_search(&self) -> bool {
+        self.extra.iter().any(|(key, value)| match key.as_str() {
+            "search" | "pagefind" => *value == false || value["exclude"] == true,
+            "exclude_search" | "excludeSearch" | "search_exclude" => *value == true,
+            _ => false,
+        })
+    }
+
     /// Returns a key that would hide the page if it were spelled in the right case, and that spelling. Keys that only
     /// affect the navigation count if `includes_navigation` is set.
     pub(crate) fn miscased_key(&self, includes_navigation: bool) -> Option<(&str, &'static str)> {
@@ -146,10 +155,9 @@ pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<D
             let place = range.start + place.start..range.start + place.end;
             let colon = (mark == "---").then(|| colon_hint(text, place.start)).flatten();
             let problem = Diagnostic::error("front-matter", path.as_str(), message).at(text, place);
-            let problem = match colon {
-                Some(hint) => problem.hint(hint),
-                None => problem,
-            };
+            let general =
+                || "correct this line; a value that starts with punctuation needs quotes".to_owned();
+            let problem = problem.hint(colon.unwrap_or_else(general));
             let problem = crate::base::lookalikes::explain(problem, text);
             // Only warn if the front matter contains `{{`. The file is probably a template for new pages, and must not
             // fail the whole build.
@@ -157,6 +165,19 @@ pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<D
             let severity = if is_pattern { crate::Severity::Warning } else { problem.severity };
             (FrontMatter::default(), end, vec![Diagnostic { severity, ..problem }])
         }
+    }
+}
+
+/// Turns the errors in `front_matter` into warnings, unless it may be meant to keep the page from the public.
+pub(super) fn tolerate(front_matter: &str, problems: &mut [Diagnostic]) {
+    let text = front_matter.to_lowercase();
+    if !["draft", "password", "level:", "use_secret", "exclude", "template"]
+        .iter()
+        .any(|word| text.contains(word))
+    {
+        problems
+            .iter_mut()
+            .for_each(|problem| problem.severity = problem.severity.max(crate::Severity::Warning));
     }
 }
 

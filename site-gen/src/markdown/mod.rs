@@ -8,6 +8,7 @@
 
 mod anchors;
 mod body;
+mod components;
 mod concealment;
 mod dialect;
 mod fences;
@@ -31,7 +32,9 @@ use std::sync::{Arc, OnceLock};
 use pulldown_cmark::{Alignment, Event, Tag, TagEnd};
 use serde::{Deserialize, Serialize};
 
+pub(crate) use abbreviations::{ABBREVIATIONS, definition as abbreviation_definition};
 pub use body::words;
+pub(crate) use components::{COMPONENT_FOLDERS, ComponentTemplates, Traced};
 pub(crate) use concealment::{Changes, Components, Concealment, TemplateLanguage, UNKNOWN};
 pub use demo_fence::DemoFence;
 pub use dialect::{Brackets, Dialect};
@@ -44,9 +47,11 @@ pub(crate) use front_matter::is_plain;
 pub(crate) use front_matter::values as front_matter_values;
 pub(crate) use hidden::{BodyVisibility, HIDING_SHORTCODES, has_noindex_tag, shortcode_pairs};
 pub(crate) use hidden_lines::hidden_line_entries;
-pub(crate) use html::{PlainText, Request, is_safe_url, requests_in, rewrite_attributes};
+pub(crate) use html::{PlainText, Request, is_safe_url, requests_in, rewrite_attributes, unescaped};
 pub use include::Included;
-pub(crate) use include::{DEFINITIONS, MACROS, folder_of, includes, inline_directives};
+pub(crate) use include::shortcode_includes;
+pub(crate) use include::{DEFINITIONS, MACROS, active_directives, folder_of, includes, inline_directives};
+pub(crate) use include_tag::TAG_DEFAULTS;
 pub(crate) use marks::MARKS;
 pub(crate) use original_ids::{IdStyle, dashed_slug};
 pub(crate) use question_ids::{QUESTION, QuestionId};
@@ -58,10 +63,10 @@ pub(crate) use widget_fence::{WIDGET, WidgetFence};
 
 use self::anchors::{original_ids, question_ids, slug};
 use self::fences::{demo_fence, exercise_fence, fence, hidden_lines, marked_lines, widget_fence};
-use self::foreign::{admonitions, shortcode, values};
+use self::foreign::{admonitions, include_tag, shortcode, values};
 use self::header::{duration, hero, metadata};
 use self::html::{embeds, raw_html};
-use self::inline::{attributes, emphasis, image_layout, literal_chars, marks};
+use self::inline::{abbreviations, attributes, emphasis, image_layout, literal_chars, marks};
 use self::packed::Packed;
 use self::tex::{equations, macros, math};
 use crate::base::catalog::Catalog;
@@ -239,6 +244,14 @@ impl Document {
 /// A marker, stored as a [`Piece::Html`], that ends the title of the initially selected tab. It never appears in the
 /// output.
 pub(crate) const SELECTED_TAB: &str = "<!--selected tab-->";
+
+/// The start of a marker, stored as a [`Piece::Html`] in a tab group, that names the key under which the group is linked
+/// to others. It never appears in the output.
+pub(crate) const TAB_LINK: &str = "<!--tab link ";
+
+/// The start of a marker, stored as a [`Piece::Html`] directly after a [`Piece::LinkStart`], that has the link's class.
+/// It never appears in the output.
+pub(crate) const LINK_CLASS: &str = "<!--link class ";
 
 /// An element of a page's parsed body, ready to be rendered.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -439,13 +452,19 @@ pub(crate) fn parse_for_site(
     catalog: &Catalog,
 ) -> Document {
     let (front_matter, markdown_start, mut problems) = front_matter::split(path, text);
+    if options.dialect.syntax().lenient_front_matter {
+        front_matter::tolerate(&text[..markdown_start], &mut problems);
+    }
     let is_mdx = path.name().ends_with(".mdx") || prepare::imports(&text[markdown_start..]);
     // Hugo themes use the same front matter keys as a hero section, but with different meanings.
     let is_for_theme = options.dialect.syntax().theme_front_matter;
     let opening = if is_for_theme { String::new() } else { hero::markdown(&front_matter.extra) };
     // An empty index page lists its folder's pages, because a Hugo section page often has only a title.
     let is_empty = || opening.is_empty() && text[markdown_start..].trim().is_empty();
-    let lists_pages = path.is_index() && (is_empty() || text.lines().any(foreign::requests_page_list));
+    let lists_pages = match path.is_index() {
+        true => is_empty() || text.lines().any(foreign::requests_page_list),
+        false => asks_for_cards(text),
+    };
     let mut page = prepare::Prepared::of(text, is_mdx, lists_pages, options.dialect);
     page.front_matter = Some(&front_matter);
     let prepared = prepare::prepare(page, markdown_start, included, &opening);
@@ -459,7 +478,7 @@ pub(crate) fn parse_for_site(
         prepared.problems.iter().chain(&body.problems).map(|problem| problem.diagnostic(path, place)),
     );
     body.fences.iter_mut().for_each(|fence| fence.read_demo(catalog));
-    problems.extend(body.fences.iter().flat_map(|fence| fence.problems(path, place)));
+    problems.extend(body.fences.iter().flat_map(|fence| fence.problems(path, text, place)));
     let template =
         custom_template_problem(&text[..markdown_start], path.is_index() || body.words < STUB_WORD_LIMIT)
             .filter(|_| options.dialect.syntax().page_templates);
@@ -477,7 +496,9 @@ pub(crate) fn parse_for_site(
     if body.title_pieces.is_empty() {
         body.title_pieces.push(Piece::Markdown(Event::Text(title.clone().into())));
     }
-    let mut pieces = structure::structured(body.pieces, &body.headings);
+    let fields = body.metadata.iter_mut().map(|field| &mut field.pieces);
+    let mut header = Vec::from_iter(std::iter::once(&mut body.title_pieces).chain(fields));
+    let mut pieces = structure::structured(body.pieces, &mut header, &body.headings);
     let mut misplaced = Vec::new();
     let question_ids = question_ids::attach(&mut pieces, &body.question_ids, &mut misplaced);
     problems.extend(misplaced.iter().map(|problem| problem.diagnostic(path, place)));
@@ -517,6 +538,15 @@ pub(crate) fn parse_for_site(
         start: markdown_start,
         key: key(path, text, options, included, catalog),
     }
+}
+
+/// Whether a page has a `<DocCardList />` outside code.
+fn asks_for_cards(text: &str) -> bool {
+    let code = std::cell::LazyCell::new(|| prepare::code_ranges(text, 0));
+    memchr::memmem::find_iter(text.as_bytes(), "\n<DocCardList").take(DEPTH_MAX).any(|at| {
+        text[at + 1..].lines().next().is_some_and(foreign::requests_page_list)
+            && !code.iter().any(|code| code.contains(&(at + 1)))
+    })
 }
 
 /// Points the span of each link generated from a home page's front matter at the link's URL in that front matter.
@@ -639,11 +669,20 @@ pub(crate) fn link_definition(line: &str) -> Option<(String, &str)> {
 
 /// The text of inline events, without markup.
 fn plain_text<'a>(events: impl IntoIterator<Item = &'a Event<'static>>) -> String {
-    let mut plain = String::new();
+    let (mut plain, mut follows_break) = (String::new(), false);
     for event in events {
         match event {
-            Event::Text(text) | Event::Code(text) | Event::InlineMath(text) => plain.push_str(text),
-            Event::SoftBreak | Event::HardBreak => plain.push(' '),
+            Event::Text(text) | Event::Code(text) | Event::InlineMath(text) => {
+                let joins = |before| body::joins_without_space(before, text);
+                if std::mem::take(&mut follows_break) && plain.strip_suffix(' ').is_some_and(joins) {
+                    plain.pop();
+                }
+                plain.push_str(text);
+            }
+            Event::SoftBreak | Event::HardBreak => {
+                follows_break = *event == Event::SoftBreak;
+                plain.push(' ');
+            }
             _ => {}
         }
     }

@@ -8,8 +8,8 @@ use super::config::Config;
 use super::navigation::take_contents;
 use super::publication::{Selection, Verdict};
 use super::{
-    Contents, Page, PageIndex, Site, Target, folders, languages, linked_files, links, missing_targets,
-    moved_content,
+    Contents, Folder, Page, PageIndex, Site, Target, folders, languages, linked_files, links,
+    missing_targets, moved_content,
 };
 use crate::Diagnostic;
 use crate::base::images::OUTSIDE;
@@ -54,9 +54,12 @@ impl Site {
         documents =
             documents.into_iter().map(|page| page.with_exercises(&exercises, &mut problems)).collect();
         problems.extend(site.take_not_found_page(&mut documents, config));
-        let contents = take_contents(&mut documents, config);
+        let mut contents = take_contents(&mut documents, config);
         // Drop the withheld documents. Any that remain at this point were kept only because they define the navigation.
         documents.retain(|document| site.selection.allows(&document.path));
+        if project.navigation.nests_by_parent && contents == Contents::default() {
+            contents = Contents::of_parents(&documents).unwrap_or_default();
+        }
 
         if project.pages.public_folder {
             site.publish_public_folder();
@@ -67,7 +70,6 @@ impl Site {
         problems.extend(site.missing_summary_entries(&contents, config));
         if project.pages.summary_defines_pages {
             problems.extend(site.unlisted_chapters(&contents).filter(|_| config.unlisted_chapters));
-            problems.extend(site.lost_home_page(&contents));
         }
         if project.pages.public_folder {
             site.finish_public_folder();
@@ -78,6 +80,9 @@ impl Site {
             path.starts_with(OUTSIDE) || selection.verdict(path) == Some(&Verdict::IfLinked)
         });
         problems.extend(site.resolve_url_conflicts(project, moved));
+        if project.pages.summary_defines_pages {
+            site.start_at_first_chapter(&contents);
+        }
         if config.url_prefix().is_some() {
             site.copy_shadowed_pages();
         }
@@ -113,6 +118,13 @@ impl Site {
         let is_listed =
             |page: &Page| has_sidebar || page.is_hidden() || contents.place(page.file()).is_some();
         self.in_navigation = (0..self.pages.len()).filter(|index| is_listed(&self.pages[*index])).collect();
+        // Readers find a folder's pages if its index lists them, or if the sidebar is a tree of the folders.
+        let is_tree = config.frame.has_tree() && self.listed.is_empty();
+        let lists_pages =
+            |folder: &&Folder| is_tree || self.lists_children(&self.pages[folder.index], &config.frame);
+        let children: Vec<_> =
+            self.folders.values().filter(lists_pages).flat_map(|it| it.children.clone()).collect();
+        self.in_navigation.extend(children);
         problems
     }
 

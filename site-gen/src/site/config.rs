@@ -1,14 +1,18 @@
 //! Reads `site.toml`. An unknown key or an invalid value produces a diagnostic with its line number.
 
 mod branding;
+mod content;
+mod frame;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 use toml::de::{DeTable, DeValue};
 
+use self::content::ContentKeys;
 use super::Contents;
 use super::branding::{BrandAssets, Branding, Source};
+use super::frame::Frame;
 use super::pack_config::{EmitDemos, PackConfig, PackKeys};
 use super::project::Project;
 use super::url_style::UrlStyle;
@@ -44,7 +48,7 @@ pub struct Config {
     pub(crate) host_files: bool,
     /// Plain text at the foot of every page; may be empty.
     pub footer: String,
-    /// The URL prefix for editing a page's source, if any. The page's path is appended.
+    /// The URL prefix for editing a page's source, if any. The page's path is appended, or replaces `{path}`.
     pub edit_url: Option<String>,
     /// Whether each track gets a page with all of its modules.
     pub one_page: bool,
@@ -60,6 +64,10 @@ pub struct Config {
     pub(crate) branding_keys: BTreeMap<&'static str, Source>,
     /// The branding's files, once they have been read. This is not a key of `site.toml`.
     pub(crate) brand_assets: BrandAssets,
+    /// The layout, the sidebar's style, the announcement and the version switcher.
+    pub(crate) frame: Frame,
+    /// The keys of the frame that `site.toml` sets, with their locations.
+    pub(crate) frame_keys: BTreeMap<String, Source>,
     /// The external hosts that pages may load resources from.
     pub(crate) allow: AllowList,
     /// Whether each page is also published as Markdown, both individually and in `llms-full.txt`.
@@ -68,6 +76,9 @@ pub struct Config {
     pub(crate) comments_in_copies: bool,
     /// Whether a book's pages are published even if its `SUMMARY.md` omits them.
     pub(crate) unlisted_chapters: bool,
+    /// The keys `line_numbers`, `linked_tabs` and `params`. They are moved into `project`, where they override the
+    /// settings of another generator.
+    pub(crate) content_keys: ContentKeys,
     /// Whether raw HTML may run script and set styles.
     pub trust_raw_html: bool,
     /// Whether quotes, dashes and ellipses are converted to their typographic forms.
@@ -133,10 +144,13 @@ impl Default for Config {
             branding: Branding::default(),
             branding_keys: BTreeMap::new(),
             brand_assets: BrandAssets::default(),
+            frame: Frame::default(),
+            frame_keys: BTreeMap::new(),
             allow: AllowList::default(),
             markdown_copies: true,
             comments_in_copies: false,
             unlisted_chapters: false,
+            content_keys: ContentKeys::default(),
             trust_raw_html: false,
             typography: true,
             external: BTreeMap::new(),
@@ -166,6 +180,10 @@ const KEYS: &[&str] = &[
     "host_files",
     "footer",
     "edit_url",
+    "layout",
+    "navigation",
+    "announcement",
+    "versions",
     "logo",
     "favicon",
     "accent",
@@ -184,6 +202,9 @@ const KEYS: &[&str] = &[
     "packs",
     "trust_raw_html",
     "typography",
+    "line_numbers",
+    "linked_tabs",
+    "params",
     "allow",
     "external",
     "withhold",
@@ -216,6 +237,7 @@ impl Config {
     pub(crate) fn with_project(mut self, mut project: Project, options: &BuildOptions) -> Self {
         self.branding
             .fill_from(std::mem::take(&mut project.branding), |key| self.branding_keys.contains_key(key));
+        std::mem::take(&mut self.content_keys).apply(&mut project);
         let language = project.metadata.language.clone().filter(|_| !self.has_language);
         Self {
             title: if self.title.is_empty() {
@@ -224,6 +246,11 @@ impl Config {
                 self.title
             },
             footer: self.branding.footer.take().filter(|_| self.footer.is_empty()).unwrap_or(self.footer),
+            frame: self.frame.or(std::mem::take(&mut project.frame), |key| self.frame_keys.contains_key(key)),
+            description: Some(self.description)
+                .filter(|own| !own.is_empty())
+                .or_else(|| project.metadata.description.clone())
+                .unwrap_or_default(),
             wants_advice: !project.is_foreign(),
             has_language: self.has_language || language.is_some(),
             language: language.unwrap_or(self.language),
@@ -303,6 +330,9 @@ impl Reader<'_> {
             "markdown_copies" => self.flag_into(&mut config.markdown_copies, key, value),
             "comments_in_copies" => self.flag_into(&mut config.comments_in_copies, key, value),
             "unlisted_chapters" => self.flag_into(&mut config.unlisted_chapters, key, value),
+            "line_numbers" => config.content_keys.line_numbers = Some(self.switch(key, value)),
+            "linked_tabs" => config.content_keys.linked_tabs = Some(self.switch(key, value)),
+            "params" => config.content_keys.params = self.params(value),
             "allow" => self.allow(config, value),
             "external" => self.external(config, value),
             "withhold" => self.withhold(config, value),
@@ -313,7 +343,7 @@ impl Reader<'_> {
                 config.exercises = super::exercises::read(self.file, self.text, value, &mut self.problems)
             }
             "rules" => self.rules(config, value),
-            _ if self.branding(config, key, value) => {}
+            _ if self.branding(config, key, value) || self.frame(config, key, value) => {}
             unknown => {
                 let problem = self.diagnostic(place, format!("unknown key `{unknown}`"));
                 let problem = problem.did_you_mean(unknown, KEYS.iter().copied());

@@ -61,7 +61,7 @@ fn breadcrumbs_follow_the_navigation_that_the_author_wrote() {
             ("docs/ch1/b.md", "# B"),
             navigation,
         ]);
-        assert_eq!(page(&site, "ch1/b/").trim(), "Book/Keeping time/", "{navigation:?}");
+        assert_eq!(page(&site, "ch1/b/").trim(), "Home/Keeping time/", "{navigation:?}");
     }
 }
 
@@ -100,7 +100,7 @@ fn a_sidebar_that_is_written_out_is_the_navigation_and_other_pages_follow_it() {
     for script in scripts.into_iter().chain([partly]) {
         let (shown, site) = navigation(&[
             script,
-            ("site.toml", "content = 'docs'"),
+            ("site.toml", "content = 'docs'\nlayout = 'book'"),
             ("docs/index.md", "# H"),
             ("docs/a.md", "# A"),
             ("docs/z/01-b.md", "# B"),
@@ -184,7 +184,7 @@ fn breadcrumbs_name_parts_that_have_no_page() {
         ("docs/a.md", ""),
         ("docs/misc/b.md", ""),
     ]);
-    assert_eq!(page(&site, "misc/b/").trim(), "Book/Begin/");
+    assert_eq!(page(&site, "misc/b/").trim(), "Home/Begin/");
 }
 
 #[test]

@@ -3,12 +3,16 @@
 mod blog;
 mod branding;
 mod exclusions;
+mod folder_navigation;
+mod frame;
+mod keys;
 mod navigation;
 mod publisher;
 
 use serde_json::Value;
 
 use self::publisher::MkDocsPublisher;
+use super::shared::audit::Audit;
 use super::shared::files::{ConfigFile, Folder, Located};
 use super::shared::publisher::Generator;
 use super::shared::settings::{COMPUTED, Settings, Table, strings, with_marks};
@@ -49,6 +53,7 @@ impl Adapter for MkDocs {
             code_language_prefix: true,
             tab_and_term_ids: true,
             lenient_blocks: true,
+            lenient_front_matter: true,
             snippets: true,
             page_templates: true,
             search_attributes: true,
@@ -56,19 +61,30 @@ impl Adapter for MkDocs {
             ..Syntax::default()
         });
         project.metadata.title = settings.text(&["site_name"]);
+        project.metadata.description = settings.text(&["site_description"]);
         project.metadata.language = settings.text(&["theme.language"]);
         let by_key = settings.entries("plugins.i18n.languages").map(|(name, _)| name.as_str());
         let listed = settings.items("plugins.i18n.languages").filter_map(|entry| entry["locale"].as_str());
         project.metadata.locales = locales(by_key.chain(listed).map(|name| (name, None)));
 
         project.branding = branding::read(site, &settings);
+        project.frame = frame::read(site, &settings, diagnostics);
+        project.code.linked_tabs = frame::has_feature(&settings, "content.tabs.link");
+        project.code.line_numbers = ["pymdownx.highlight", "codehilite", "markdown.extensions.codehilite"]
+            .iter()
+            .any(|name| extension(&settings, name).is_some_and(|options| options["linenums"] == true));
         read_dialect(&settings, &mut project.dialect);
         diagnostics.extend(custom_delimiters(&settings, file));
         project.includes = includes(&settings);
         read_theme_folder(&site.folder, &settings, &mut project);
 
-        project.navigation.contents =
-            navigation::read(&settings.values).written_in(file.path.display().to_string(), file.text.clone());
+        let by_folder = folder_navigation::read(site, &settings, diagnostics);
+        let style = navigation_style(site, &settings, project.frame.navigation.tabs);
+        project.navigation.contents = match &by_folder {
+            Some(nav) => navigation::read(nav, &settings.values, style),
+            None => navigation::read(&settings.values["nav"], &settings.values, style)
+                .written_in(file.path.display().to_string(), file.text.clone()),
+        };
         project.navigation.list_page = settings.text(&["plugins.literate-nav.nav_file"]);
         project.navigation.ignores_nested_summaries = false;
 
@@ -87,7 +103,13 @@ impl Adapter for MkDocs {
         project.pages.publishes_drafts = publisher.blogs.iter().any(|blog| blog.options["draft"] == true);
         let generator = Generator::new("MkDocs", exclusions::read(site, &marked, diagnostics), publisher);
         let sitemap = settings.get("site_url").map(|_| file.path.display().to_string());
-        Some((project, Generator { sitemap, ..generator }))
+        let audit = Audit::new(
+            &settings.files,
+            &with_known_plugins(&settings, by_folder.is_some()),
+            &keys::SETTINGS,
+            &keys::FRONT_MATTER,
+        );
+        Some((project, Generator { sitemap, audit: audit.with_variables(&["extra."]), ..generator }))
     }
 }
 
@@ -155,6 +177,23 @@ fn plugins(settings: &Settings) -> Vec<(&str, &Value)> {
     all.into_iter().map(|(name, options)| (name.trim_start_matches("material/"), options)).collect()
 }
 
+/// Returns the settings with only the known and enabled plugins, because the others get a note of their own.
+fn with_known_plugins(settings: &Settings, has_folder_navigation: bool) -> Value {
+    let mut known = plugins(settings);
+    // The other options of these plugins are not supported, so only a plugin without any is accounted for.
+    let is_applied = |name: &str, options: &Value| {
+        let mut keys = options.as_object().into_iter().flat_map(|table| table.keys());
+        has_folder_navigation
+            && folder_navigation::PLUGINS.iter().any(|(it, _)| *it == name)
+            && keys.all(|key| key == "filename")
+    };
+    known.retain(|(name, options)| publisher::is_known(name) && !is_applied(name, options));
+    let mut values = settings.values.clone();
+    values["plugins"] =
+        known.into_iter().map(|(name, options)| Value::from_iter([(name, options.clone())])).collect();
+    values
+}
+
 fn enabled_in(entries: Option<&Value>) -> Vec<(&str, &Value)> {
     let mut all = Vec::new();
     for entry in entries.into_iter().flat_map(values::list) {
@@ -174,6 +213,16 @@ fn extension<'a>(settings: &'a Settings, name: &str) -> Option<&'a Value> {
             rest => values::at(options, rest.strip_prefix('.')?).filter(|options| **options != false),
         }
     })
+}
+
+fn navigation_style(site: &Located<'_>, settings: &Settings, has_tabs: bool) -> navigation::Style {
+    let links_indexes = frame::has_feature(settings, "navigation.indexes")
+        || plugins(settings).iter().any(|(name, _)| *name == "section-index");
+    if site.keeps_book_layout() {
+        navigation::Style::default()
+    } else {
+        navigation::Style { links_indexes, has_tabs }
+    }
 }
 
 fn read_dialect(settings: &Settings, dialect: &mut Dialect) {
@@ -211,7 +260,12 @@ fn includes(settings: &Settings) -> IncludeRules {
     let folders = snippets("base_path").chain(strings(settings.get("plugins.macros.include_dir")));
     let scope = |prefix, values: &Value| Variables { prefix, values: values.clone() };
     let extra = settings.get("extra").map(|extra| scope("", extra));
+    let defaults = ["start", "end", "heading_offset"].into_iter().filter_map(|key| {
+        let value = values::scalar(settings.get(&format!("plugins.include-markdown.{key}"))?)?;
+        Some(format!("{key}={} ", Value::from(value)))
+    });
     IncludeRules {
+        tag_defaults: defaults.collect(),
         folders: folders.take(INCLUDES_MAX).map(str::to_owned).collect(),
         definitions: snippets("auto_append").take(INCLUDES_MAX).map(str::to_owned).collect(),
         variables: [scope("config.", &settings.values)].into_iter().chain(extra).collect(),

@@ -8,13 +8,14 @@ mod formulas;
 mod fragments;
 mod headings;
 mod links;
+mod outline;
 mod tables;
 mod text;
 mod word_count;
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 
 use foldhash::{HashMap, HashSet};
 use pulldown_cmark::{Event, LinkType, Tag, TagEnd};
@@ -23,7 +24,9 @@ use self::description::description;
 use self::events::{contents, events};
 use self::headings::title_events;
 use self::tables::table_label;
+pub(super) use self::text::joins_without_space;
 pub use self::word_count::words;
+use super::abbreviations::{ABBREVIATIONS, Abbreviations};
 use super::equations::Labels;
 use super::foreign::GAP;
 use super::mapped_text::MappedText;
@@ -146,6 +149,8 @@ pub(super) struct Walker<'a> {
     labels: Labels,
     pub(super) slugs: Slugs,
     quotes: Vec<Quote>,
+    /// The heading levels of each table of contents in the text.
+    outlines: Vec<RangeInclusive<u8>>,
     /// The prepared text. The names of its end tags are collected in `end_tags` on first use.
     text: &'a str,
     end_tags: OnceCell<HashSet<String>>,
@@ -153,14 +158,15 @@ pub(super) struct Walker<'a> {
     links: usize,
     /// The labels of the footnotes seen so far, in lowercase.
     notes: HashSet<String>,
-    /// The offsets of `{% raw %}` and `{% endraw %}`, computed on first use.
-    raw_edges: OnceCell<Vec<usize>>,
+    prepared: &'a Prepared<'a>,
+    abbreviations: Abbreviations<'a>,
     /// The link definitions, by lowercase label, computed on first use.
     defined: OnceCell<HashMap<String, &'a str>>,
 }
 
 impl<'a> Walker<'a> {
     fn new(prepared: &'a Prepared<'a>, options: ParseOptions) -> Self {
+        let shared = prepared.values.and_then(|values| values.get(ABBREVIATIONS)).into_iter();
         Self {
             source: prepared.source,
             boxes: &prepared.boxes,
@@ -176,11 +182,15 @@ impl<'a> Walker<'a> {
             labels: Labels::default(),
             slugs: Slugs::default(),
             quotes: Vec::new(),
+            outlines: Vec::new(),
             text: &prepared.text,
             end_tags: OnceCell::new(),
             links: 0,
             notes: HashSet::default(),
-            raw_edges: OnceCell::new(),
+            prepared,
+            abbreviations: Abbreviations::new(
+                prepared.abbreviations.lines().chain(shared.flat_map(|it| it.lines())),
+            ),
             defined: OnceCell::new(),
         }
     }
@@ -374,6 +384,7 @@ impl<'a> Walker<'a> {
         self.close_html();
         self.resolve_equation_references();
         self.name_raw_headings();
+        self.fill_outlines();
         if self.options.dialect.syntax().tab_and_term_ids {
             self.name_tabs_and_terms();
         }

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
+use super::line_numbers::{self, LineNumbers};
 use crate::Diagnostic;
 use crate::base::catalog::{Catalog, Demo};
 use crate::base::diagnostic::Place;
@@ -23,6 +24,7 @@ pub struct Fence {
     pub title: String,
     /// The HTML element (`mark`, `ins` or `del`) that wraps each highlighted line, keyed by 1-based line number.
     pub marks: Marks,
+    pub(crate) line_numbers: LineNumbers,
     text: MappedText,
     /// The span of the whole block.
     pub span: Range<usize>,
@@ -62,6 +64,7 @@ impl Fence {
             label,
             title: String::new(),
             marks,
+            line_numbers: LineNumbers::of(info),
             span,
             label_span,
             demo,
@@ -120,14 +123,20 @@ impl Fence {
     pub(in crate::markdown) fn problems(
         &self,
         path: &SourcePath,
+        text: &str,
         place: impl Fn(Range<usize>) -> Place,
     ) -> Vec<Diagnostic> {
         let diagnostic = |fault: &demo_fence::Fault| {
             let span = fault.place.as_ref().map_or(self.label_span.clone(), |place| self.text.in_file(place));
-            Diagnostic {
+            let problem = Diagnostic {
                 severity: fault.severity,
                 hint: fault.hint.clone(),
                 ..Diagnostic::error(fault.rule, path.as_str(), &fault.message).in_place(place(span))
+            };
+            if fault.message.starts_with("invalid TOML") {
+                crate::base::lookalikes::explain(problem, text)
+            } else {
+                problem
             }
         };
         self.demo_faults.iter().map(diagnostic).collect()
@@ -143,6 +152,7 @@ pub(in crate::markdown) fn label(info: &str) -> &str {
         | "edition2024" => "rust",
         // Titles and line numbers don't name a language.
         word if word.contains(['=', '[']) || word.chars().all(|c| c.is_ascii_digit() || c == '-') => "",
+        word if line_numbers::is_option(word) => "",
         word => word,
     }
 }

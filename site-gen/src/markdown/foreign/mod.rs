@@ -2,6 +2,8 @@
 
 pub(super) mod admonitions;
 mod components;
+pub(super) mod include_tag;
+mod liquid;
 mod program;
 pub(super) mod shortcode;
 pub(super) mod values;
@@ -109,14 +111,14 @@ impl Found<'_> {
                 "paste the included content into the page",
             );
         }
-        // An include with options is not supported, and may span several lines.
+        // An include with an unknown option is not supported, and may span several lines.
         if content.starts_with("{%")
             && let Some((call, _)) =
                 self.text[..self.text.floor_char_boundary(MAX_TAG_BYTES)].split_once("%}")
             && call.split_whitespace().nth(1) == Some("include-markdown")
             && call.len() + "%}".len() >= line.trim_end().len()
         {
-            let hint = "remove the options, or paste the included content into the page";
+            let hint = "name one local file and remove options such as `exclude`, or paste the content into the page";
             return self.unsupported(0..call.len() + "%}".len(), "include-markdown", hint);
         }
         // A directive for an mdBook preprocessor may span several lines.
@@ -294,7 +296,7 @@ impl Found<'_> {
         let message = format!("the shortcode `{}` is not supported{consequence}", shortcode.name);
         let problem = Problem::warning("unsupported", range.clone(), message);
         let problem = problem.one_of(&format!("uses of `{}`", shortcode.name));
-        let problem = problem.hint("replace it with the equivalent Markdown");
+        let problem = problem.hint(&super::components::definition_hint(shortcode.name));
         let is_image = ["img", "image", "video"].iter().any(|word| shortcode.name.contains(word));
         let is_small = (holds_text || !words.is_empty()) && !is_image
             || is_decorative(shortcode.name)

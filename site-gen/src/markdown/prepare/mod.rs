@@ -4,6 +4,7 @@
 //! become marker comments that `raw_html` turns back into structure, and their content loses its indentation. Fenced code
 //! and comments are left alone. Every offset in the result maps back to the source.
 
+mod cards;
 mod code_fences;
 mod containers;
 mod details;
@@ -13,7 +14,9 @@ mod inline_includes;
 mod layout;
 mod lenient;
 mod lines;
+mod liquid;
 mod mdx;
+mod outline;
 mod scanner;
 mod shortcodes;
 mod tables;
@@ -23,13 +26,13 @@ mod tests;
 
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeMap;
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 
 use foldhash::HashSet;
 use pulldown_cmark::CowStr;
 
 use self::includes::{Includes, Pass};
-pub(super) use self::lines::{code_ranges, code_spans};
+pub(super) use self::lines::{code_ranges, code_spans, continued, prefix_length};
 pub(super) use self::mdx::imports;
 use self::scanner::Scanner;
 use super::admonitions::ContainerKind;
@@ -71,6 +74,10 @@ pub(super) struct Prepared<'a> {
     pub(super) last_ends: RefCell<BTreeMap<String, Option<usize>>>,
     /// The parts of the source that may hold hidden text, each with the text that is shown in its place.
     pub(super) hidden: Vec<(Range<usize>, String)>,
+    /// The offsets of `{% raw %}` and `{% endraw %}`, computed on first use.
+    pub(super) raw_edges: OnceCell<Vec<usize>>,
+    /// The lines that define abbreviations.
+    pub(super) abbreviations: String,
     /// The site's math macros.
     pub(super) macros: &'a str,
     /// The files that MDX imports, keyed by their imported names.
@@ -88,8 +95,11 @@ pub(super) struct Prepared<'a> {
 /// The meaning of a marker comment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Marker {
-    /// A container starts. Its title is Markdown at offset `title_at` of the source.
-    Start { kind: ContainerKind, title: String, title_at: usize },
+    /// A container starts. Its title is Markdown at offset `title_at` of the source. The first tab of a linked group has
+    /// the group's key in `link`.
+    Start { kind: ContainerKind, title: String, title_at: usize, link: Option<String> },
+    /// A list of the page's headings at these levels.
+    Outline(RangeInclusive<u8>),
     /// The innermost container ends.
     End,
 }
@@ -147,6 +157,21 @@ impl<'a> Prepared<'a> {
                 .collect()
         });
         ended.contains(name)
+    }
+
+    /// Whether `part`, a slice of the source, starts between `{% raw %}` and `{% endraw %}`, where braces are literal. Any
+    /// other text counts as raw if the page has such a block.
+    pub(super) fn is_raw(&self, part: &str) -> bool {
+        let edges = self.raw_edges.get_or_init(|| {
+            let starts = self.source.match_indices("{%").map(|(start, _)| start);
+            starts.filter(|start| super::foreign::raw_tag_length(&self.source[*start..]).is_some()).collect()
+        });
+        let at = part
+            .as_ptr()
+            .addr()
+            .checked_sub(self.source.as_ptr().addr())
+            .filter(|at| *at <= self.source.len());
+        at.map_or(!edges.is_empty(), |at| edges.partition_point(|edge| *edge <= at) % 2 == 1)
     }
 
     /// Whether the source has an end tag with this lowercase name.

@@ -131,6 +131,9 @@ impl<'a> Scanner<'a> {
     fn line(&mut self, end: usize) {
         let line = &self.prepared.source[self.at..end];
         if line.trim().is_empty() {
+            if self.state == State::Markdown {
+                self.close_at_blank_line();
+            }
             self.copy(end);
             (self.layout.last_was_blank, self.details.needs_blank_line, self.layout.is_in_html) =
                 (true, false, false);
@@ -211,8 +214,11 @@ impl<'a> Scanner<'a> {
         if !is_code
             && !is_hidden
             && (self.api_reference(end, prefix, content)
+                || self.inline_outline(end, prefix, content)
                 || self.lenient_line(end, prefix, content)
                 || self.code_shortcode(end, prefix, content)
+                || self.liquid_block(end, prefix, content)
+                || self.open_card(end, prefix)
                 || self.open_container(end, prefix, content)
                 || self.close_container(end, prefix, content))
         {
