@@ -61,6 +61,11 @@
     nav.addEventListener('toggle', () => restoreScroll(nav));
   };
 
+  // A partly parsed header, hero or footer would move when the rest arrives, so ask the browser to paint only the whole page.
+  const expectation = Object.assign(document.createElement('link'), { rel: 'expect', href: '#_said' });
+  expectation.setAttribute('blocking', 'render');
+  document.head.append(expectation);
+
   // Observers run before the browser paints what it has parsed, so nothing moves on the screen.
   const observer = new MutationObserver(() => {
     const nav = document.getElementById('_nav');
