@@ -499,7 +499,7 @@ mod tests {
         let hint = problems[0].hint.as_deref();
         assert_eq!(hint, Some("quote a value that contains a colon: `title: \"Raft: the log\"`"));
         let (_, _, problems) = read("---\ntitle: [a\n---\n");
-        assert_eq!(problems[0].hint, None);
+        assert!(problems[0].hint.as_deref().is_some_and(|hint| hint.starts_with("correct this line")));
     }
 
     #[test]
