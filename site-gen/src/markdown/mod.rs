@@ -51,7 +51,7 @@ pub(crate) use html::{PlainText, Request, is_safe_url, requests_in, rewrite_attr
 pub use include::Included;
 pub(crate) use include::shortcode_includes;
 pub(crate) use include::{DEFINITIONS, MACROS, active_directives, folder_of, includes, inline_directives};
-pub(crate) use include_tag::TAG_DEFAULTS;
+pub(crate) use include_tag::{REQUIRED_INCLUDE, TAG_DEFAULTS};
 pub(crate) use marks::MARKS;
 pub(crate) use original_ids::{IdStyle, dashed_slug};
 pub(crate) use question_ids::{QUESTION, QuestionId};
@@ -94,6 +94,8 @@ pub struct Document {
     /// The anchor of the title heading, which is the first H1 or a heading that repeats the title. Empty if there is
     /// none.
     pub title_id: String,
+    /// Whether another generator's page has its title in an HTML `<h1>`.
+    has_html_title: bool,
     /// One or two sentences, taken from the front matter or else from the start of the first paragraph.
     pub description: String,
     body: Packed,
@@ -195,10 +197,19 @@ impl Document {
         Arc::new(document)
     }
 
+    /// Whether the body starts with an image on its own that the author put above the title.
+    pub(crate) fn has_logo_above_title(&self) -> bool {
+        let heading = self.headings.iter().find(|heading| heading.id == self.title_id);
+        let title = heading.map(|heading| heading.span.start).or_else(|| self.text.find("<h1"));
+        let image = structure::opening_image(&self.pieces()).map(|link| self.links[link].span.start);
+        image.zip(title).is_some_and(|(image, title)| image < title)
+    }
+
     /// Whether the title comes from the file name because the author gave none.
     fn is_titled_by_file_name(&self) -> bool {
         self.front_matter.title.is_none()
             && self.title_id.is_empty()
+            && !self.has_html_title
             && self.title == title_of_file(&self.path)
     }
 
@@ -491,6 +502,7 @@ pub(crate) fn parse_for_site(
         .filter(|_| !has_raw_title)
         .or_else(|| structure::take_raw_title(&mut body.pieces))
         .or_else(|| body.title());
+    let has_html_title = has_raw_title && written.is_some() && options.dialect.tool.is_some();
     let written = written.or_else(|| hero::title(&front_matter.extra));
     let title = front_matter.title.clone().or(written).unwrap_or_else(|| title_of_file(path));
     if body.title_pieces.is_empty() {
@@ -514,6 +526,7 @@ pub(crate) fn parse_for_site(
         has_formula: pieces.iter().chain(&body.title_pieces).any(|piece| matches!(piece, Piece::Math { .. })),
         title_pieces: body.title_pieces,
         title_id: body.title_id,
+        has_html_title,
         description: front_matter.description.clone().unwrap_or(body.description),
         body: Packed::of(&pieces),
         questions: structure::questions(&pieces),

@@ -1,6 +1,7 @@
 //! Tests which files of another generator's project are published, and at which URLs.
 
 mod built_ins;
+mod delimiters;
 mod discovery;
 mod hidden_text;
 mod jekyll;

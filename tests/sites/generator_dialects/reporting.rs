@@ -410,9 +410,9 @@ fn a_fence_that_swallows_the_ends_of_boxes_is_the_one_mistake() {
 fn raw_or_empty_output_is_reported() {
     for (config, text, expected_messages) in [
         (
-            "plugins:\n- macros: {j2_variable_start_string: '[['}",
+            "plugins:\n- macros: {j2_variable_start_string: '[[', j2_variable_end_string: ']]'}",
             "[[ a ]] {{ b }}",
-            "macros that start with `[[`",
+            "cannot expand the macro `[[ a ]]`",
         ),
         ("", "{%\n  include-markdown \"*.md\" exclude=\"a.md\"\n%}\n", "`include-markdown` is not supported"),
         ("", "```\n--8<-- \"https://a.org/a\"\n```\n", "another site"),

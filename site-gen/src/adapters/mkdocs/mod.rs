@@ -74,7 +74,6 @@ impl Adapter for MkDocs {
             .iter()
             .any(|name| extension(&settings, name).is_some_and(|options| options["linenums"] == true));
         read_dialect(&settings, &mut project.dialect);
-        diagnostics.extend(custom_delimiters(&settings, file));
         project.includes = includes(&settings);
         read_theme_folder(&site.folder, &settings, &mut project);
 
@@ -233,8 +232,7 @@ fn read_dialect(settings: &Settings, dialect: &mut Dialect) {
     let runs_templates = has_plugin(&["macros", "jinja", "markdownextradata"])
         || has("zensical.extensions.macros")
         || settings.get("hooks").is_some();
-    let has_own_delimiters =
-        plugins.iter().any(|(_, options)| options.get("j2_variable_start_string").is_some());
+    let has_own_delimiters = jinja(settings).is_some_and(|jinja| jinja.has_own_variables());
     let appends =
         extension(settings, "pymdownx.snippets").is_some_and(|options| options.get("auto_append").is_some());
     dialect.marks = MARKS.map(|mark| has(mark.extension));
@@ -242,16 +240,6 @@ fn read_dialect(settings: &Settings, dialect: &mut Dialect) {
     dialect.brackets = (dialect.has_formulas || has("mdx_math")).then_some(Brackets::Plain);
     dialect.has_macros = runs_templates && !has_own_delimiters;
     dialect.has_shared_references = has_plugin(&["mkdocstrings", "autorefs"]) || appends;
-}
-
-/// Returns a warning if the macros plugin uses custom delimiters, which are not supported.
-fn custom_delimiters(settings: &Settings, file: &ConfigFile) -> Option<Diagnostic> {
-    let start = settings.text(&["plugins.macros.j2_variable_start_string"])?;
-    let message = format!("macros that start with `{start}` are not supported and are shown as plain text");
-    Some(
-        Diagnostic::warning("unsupported", file.path.display().to_string(), message)
-            .hint("replace each macro with the text that it produces"),
-    )
 }
 
 fn includes(settings: &Settings) -> IncludeRules {
@@ -293,8 +281,9 @@ fn jinja(settings: &Settings) -> Option<Concealment> {
     variables.insert("config".to_owned(), settings.values.clone());
     let mut jinja = Concealment::new(TemplateLanguage::Jinja, variables.into());
     jinja.is_optional = options["render_by_default"] == false;
-    let names = ["block_start", "block_end", "comment_start", "comment_end"];
-    for (delimiter, name) in jinja.delimiters.iter_mut().zip(names) {
+    let names =
+        ["block_start", "block_end", "comment_start", "comment_end", "variable_start", "variable_end"];
+    for (delimiter, name) in jinja.delimiters.iter_mut().chain(&mut jinja.variable_delimiters).zip(names) {
         if let Some(own) = options[format!("j2_{name}_string")].as_str().filter(|own| !own.is_empty()) {
             own.clone_into(delimiter);
         }

@@ -120,11 +120,11 @@ impl Walker<'_> {
     /// Reports the first unexpanded macro in a text.
     pub(in crate::markdown) fn report_macro(&mut self, text: &str, span: &Range<usize>) {
         let Some((found, kind)) = self.options.dialect.first_macro(text) else { return };
-        if self.is_raw(span.start) || self.is_verbatim() {
+        let start = span.start + self.written(span).find(found).unwrap_or(0);
+        if self.is_raw(span.start) || self.is_raw(start) || self.is_verbatim() {
             return;
         }
         self.body.is_incomplete |= found == text.trim();
-        let start = span.start + self.written(span).find(found).unwrap_or(0);
         let problem = foreign::macro_warning(kind, start..start + found.len());
         // `<SOME_NAME>` is as likely to be a placeholder for the reader as a macro, so this is only a note.
         self.body.problems.push(if found.starts_with('<') { problem.note() } else { problem });

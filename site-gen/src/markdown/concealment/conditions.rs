@@ -71,7 +71,7 @@ impl Scope<'_> {
         }
     }
 
-    fn variable(self, name: &str) -> Option<Value> {
+    pub(super) fn variable(self, name: &str) -> Option<Value> {
         let prefixes: &[&str] = match self.language {
             TemplateLanguage::Liquid => &["page."],
             TemplateLanguage::Jinja => &["page.meta.", ""],

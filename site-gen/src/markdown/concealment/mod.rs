@@ -5,6 +5,7 @@
 mod components;
 mod conditions;
 mod critic;
+mod delimiters;
 mod elements;
 mod expressions;
 mod statements;
@@ -46,6 +47,8 @@ pub(crate) struct Concealment {
     pub(crate) is_optional: bool,
     /// The start and end of a statement, and those of a Jinja comment.
     pub(crate) delimiters: [String; 4],
+    /// The start and end of a variable.
+    pub(crate) variable_delimiters: [String; 2],
     /// What the generator does with changes in CriticMarkup, unless it displays them.
     pub(crate) changes: Option<Changes>,
     /// Whether invisible HTML elements are kept, because the site's own scripts may reveal them.
@@ -60,6 +63,7 @@ impl Concealment {
             variables,
             is_optional: false,
             delimiters: ["{%", "%}", "{#", "#}"].map(str::to_owned),
+            variable_delimiters: ["{{", "}}"].map(str::to_owned),
             changes: None,
             keeps_invisible: false,
             components: Components::default(),
@@ -69,16 +73,22 @@ impl Concealment {
     /// Returns the parts of a Liquid layout that may run for a page with this front matter.
     pub(crate) fn reachable(&self, layout: &str, front_matter: &Value) -> String {
         let scope = Scope { language: self.language, project: &self.variables, page: front_matter };
-        let mut page = Page {
-            text: layout,
-            start: 0,
-            code: Vec::new(),
-            scope,
-            hidden: Vec::new(),
-            reports: BTreeMap::new(),
-        };
+        let mut page = Page::new(layout, scope);
         page.hide_unreachable(&self.delimiters);
-        without(layout, page.hidden)
+        edited(layout, page.hidden, Vec::new())
+    }
+
+    /// Like [`Self::apply`], for a file that is not Markdown but is included as a Jinja template.
+    pub(crate) fn apply_to_template(
+        &self,
+        path: &SourcePath,
+        text: &str,
+    ) -> Option<(String, Vec<Diagnostic>)> {
+        let scope = Scope { language: self.language, project: &self.variables, page: &Value::Null };
+        let mut page = Page::new(text, scope);
+        page.hide_statements(&self.delimiters, true);
+        page.expand_macros(self, None);
+        page.finish(path)
     }
 
     /// Returns `text` without its hidden parts, and the diagnostics for those parts. Returns `None` if nothing is
@@ -92,14 +102,8 @@ impl Concealment {
         let values = front_matter::values(text);
         let has_front_matter = values.is_some();
         let front_matter = Value::from_iter(values.unwrap_or_default());
-        let mut page = Page {
-            text,
-            start,
-            code: code_ranges(text, start),
-            scope: Scope { language: self.language, project: &self.variables, page: &front_matter },
-            hidden: Vec::new(),
-            reports: BTreeMap::new(),
-        };
+        let scope = Scope { language: self.language, project: &self.variables, page: &front_matter };
+        let mut page = Page { start, code: code_ranges(text, start), ..Page::new(text, scope) };
         if may_be_invisible {
             page.hide_invisible_elements();
         }
@@ -118,7 +122,9 @@ impl Concealment {
             TemplateLanguage::Jinja => {
                 if front_matter["render_macros"] != false && front_matter["ignore_macros"] != true {
                     let expands_code = !self.is_optional || front_matter["render_macros"] == true;
+                    let code = page.code.clone();
                     page.hide_statements(&self.delimiters, expands_code);
+                    page.expand_macros(self, Some(&code));
                 }
             }
             TemplateLanguage::Mdx if !is_mdx => {}
@@ -130,8 +136,7 @@ impl Concealment {
                 }
             }
         }
-        let reports = page.reports.into_iter().map(|(reason, span)| reason.diagnostic(path).at(text, span));
-        (!page.hidden.is_empty()).then(|| (without(text, page.hidden), reports.collect()))
+        page.finish(path)
     }
 }
 
@@ -144,11 +149,26 @@ struct Page<'a> {
     code: Vec<Range<usize>>,
     scope: Scope<'a>,
     hidden: Vec<Range<usize>>,
+    /// The macros that are expanded, each with its replacement.
+    replaced: Vec<(Range<usize>, String)>,
     /// The first place where each reason applies.
     reports: BTreeMap<Reason, Range<usize>>,
 }
 
-impl Page<'_> {
+impl<'a> Page<'a> {
+    fn new(text: &'a str, scope: Scope<'a>) -> Self {
+        let (code, hidden, replaced) = Default::default();
+        Self { text, start: 0, code, scope, hidden, replaced, reports: BTreeMap::new() }
+    }
+
+    /// Returns the edited text and the diagnostics, or `None` if there is nothing to change or report.
+    fn finish(self, path: &SourcePath) -> Option<(String, Vec<Diagnostic>)> {
+        let Self { text, hidden, replaced, reports, .. } = self;
+        let is_unchanged = hidden.is_empty() && replaced.is_empty() && reports.is_empty();
+        let reports = reports.into_iter().map(|(reason, span)| reason.diagnostic(path).at(text, span));
+        (!is_unchanged).then(|| (edited(text, hidden, replaced), reports.collect()))
+    }
+
     /// Returns the offset of the next `pattern` outside code, at or after `from`.
     fn find(&self, pattern: &str, mut from: usize) -> Option<usize> {
         loop {
@@ -173,7 +193,7 @@ impl Page<'_> {
     }
 }
 
-/// The reason that some text is removed, for reasons that are reported.
+/// The reason that some text is reported.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Reason {
     /// The text depends on this tag, directive or expression, which cannot be evaluated.
@@ -182,6 +202,8 @@ enum Reason {
     Component(String),
     /// The text is in an HTML element that browsers don't display.
     Invisible,
+    /// This macro is left as it is. The flag makes the diagnostic a note.
+    Unexpanded(String, bool),
 }
 
 impl Reason {
@@ -196,6 +218,13 @@ impl Reason {
                 Diagnostic::warning("unsupported", path.as_str(), message)
                     .hint("replace it with the text that you want to publish")
                     .one_of("such conditions")
+            }
+            Self::Unexpanded(code, is_note) => {
+                let message = format!("cannot expand the macro `{code}`, so it is shown as plain text");
+                let problem = Diagnostic::warning("unsupported", path.as_str(), message)
+                    .hint("replace it with the text that it produces, or put it in a `raw` block")
+                    .one_of("such macros");
+                if *is_note { problem.note() } else { problem }
             }
             Self::Invisible => Diagnostic::warning(
                 "ignored-setting",
@@ -216,13 +245,15 @@ impl Reason {
     }
 }
 
-/// Removes `ranges` from `text`. Their line breaks move to the next blank line outside code, so that the paragraphs
-/// after it keep their line numbers in diagnostics.
-fn without(text: &str, mut ranges: Vec<Range<usize>>) -> String {
-    ranges.sort_by_key(|range| range.start);
+/// Removes `hidden` from `text`, and applies `edits`. The removed line breaks move to the next blank line outside code,
+/// so that the paragraphs after it keep their line numbers in diagnostics.
+fn edited(text: &str, hidden: Vec<Range<usize>>, mut edits: Vec<(Range<usize>, String)>) -> String {
+    edits.extend(hidden.into_iter().map(|range| (range, String::new())));
+    edits.sort_by_key(|(range, _)| range.start);
     let (mut kept, mut removed_lines, mut at) = (String::with_capacity(text.len()), Vec::new(), 0);
-    for range in ranges {
+    for (range, replacement) in edits {
         kept.push_str(&text[at..range.start.max(at)]);
+        kept.push_str(&replacement);
         let end = range.end.max(at);
         removed_lines.push((kept.len(), text[range.start.max(at)..end].matches('\n').count()));
         at = end;

@@ -3,6 +3,9 @@
 use super::admonitions::arguments;
 use super::program::MAX_TAG_BYTES;
 
+/// The start of an include that was written with custom delimiters. Unlike other tags, it is never an example in code.
+pub(crate) const REQUIRED_INCLUDE: &str = "{%+ include ";
+
 /// The key in `Included` of the options that apply unless a tag sets them.
 pub(crate) const TAG_DEFAULTS: &str = ":tag defaults";
 
@@ -31,7 +34,8 @@ impl<'a> Tag<'a> {
     /// Parses the tag at the start of `text`. A tag with an unknown option is rejected, because that option might leave out
     /// a part of the file.
     pub(in crate::markdown) fn at(text: &'a str) -> Option<Self> {
-        let rest = text.strip_prefix("{%")?.trim_start_matches('-').trim_start().strip_prefix("include")?;
+        let rest =
+            text.strip_prefix("{%")?.trim_start_matches(['-', '+']).trim_start().strip_prefix("include")?;
         let rest = rest.strip_prefix("-markdown").unwrap_or(rest).strip_prefix(char::is_whitespace)?;
         let (inside, _) = rest[..rest.floor_char_boundary(MAX_TAG_BYTES)].split_once("%}")?;
         let length = text.len() - rest.len() + inside.len() + "%}".len();

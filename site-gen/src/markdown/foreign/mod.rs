@@ -343,7 +343,7 @@ fn is_statement(line: &str) -> bool {
 }
 
 /// Escapes text so that neither Markdown nor HTML treats it as markup.
-fn literal(text: &str) -> String {
+pub(super) fn literal(text: &str) -> String {
     let shown = |c: char| match c {
         '&' => "&amp;".to_owned(),
         '<' | '*' | '[' | '`' | '\\' | '"' | '$' | '{' => format!("&#{};", u32::from(c)),

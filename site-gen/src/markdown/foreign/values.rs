@@ -68,7 +68,7 @@ impl Prepared<'_> {
         let is_liquid = self.dialect.syntax().liquid;
         let is_off =
             || self.front_matter.is_some_and(|it| it.extra.get("render_with_liquid") == Some(&false.into()));
-        if is_liquid && (is_off() || self.is_raw(text)) {
+        if is_liquid && is_off() || (is_liquid || self.dialect.has_macros) && self.is_raw(text) {
             return None;
         }
         if let Some((length, text)) = is_liquid.then(|| super::liquid::url(text)).flatten() {

@@ -12,7 +12,7 @@ use crate::markdown::include::{
     listed, tagged,
 };
 use crate::markdown::shortcode::Shortcode;
-use crate::markdown::{Problem, TAG_DEFAULTS, attributes};
+use crate::markdown::{Problem, REQUIRED_INCLUDE, TAG_DEFAULTS, attributes};
 
 /// The maximum number of bytes that includes may add to a page.
 const MAX_INSERTED_BYTES: usize = 1 << 20;
@@ -195,7 +195,11 @@ impl<'a> Scanner<'a> {
         place: Range<usize>,
     ) -> Option<String> {
         let text = self.included_text(include, prefix, &place);
-        text.map_err(|refusal| self.prepared.problems.push(refusal.problem(include.file, place))).ok()
+        // A project that changes only the delimiters of statements gets notes for its macros.
+        let is_note = self.prepared.dialect.has_macros
+            && self.prepared.source[place.start..].starts_with(REQUIRED_INCLUDE);
+        let text = text.map_err(|refusal| refusal.problem(include.file, place));
+        text.map_err(|it| self.prepared.problems.push(if is_note { it.note() } else { it })).ok()
     }
 
     /// The text that replaces the directive at `place`. The text is charged to the page's budget.
@@ -241,6 +245,7 @@ impl<'a> Scanner<'a> {
     fn is_certain_include(&self, content: &str) -> bool {
         let is_text = self.state == State::Markdown;
         match content {
+            _ if content.starts_with(REQUIRED_INCLUDE) => true,
             _ if content.starts_with("<!--") => is_text,
             _ if content.starts_with("{% include ") => is_text && self.prepared.dialect.has_macros,
             _ if content.starts_with("{%") => is_text,

@@ -95,6 +95,16 @@ pub(super) fn take_raw_title(pieces: &mut Vec<Piece>) -> Option<String> {
     Some(title)
 }
 
+/// Returns the link of the first image, if the first block has images but no text.
+pub(super) fn opening_image(pieces: &[Piece]) -> Option<usize> {
+    let block = &pieces[..blocks::end_of(pieces, 0)];
+    let link = block.iter().find_map(|piece| match piece {
+        Piece::Image { link, .. } => Some(*link),
+        _ => None,
+    });
+    link.filter(|_| blocks::text(block).trim().is_empty())
+}
+
 /// Returns the index and piece range of the first heading, if it merely repeats the page's title. An H1 may appear
 /// anywhere; any other heading must start the page.
 pub(super) fn repeated_title(
@@ -221,6 +231,12 @@ pub(super) fn questions(pieces: &[Piece]) -> Vec<Asked> {
 }
 
 impl Mark {
+    /// Whether the mark belongs to a course's sections or questions rather than to a footnote.
+    pub(crate) fn is_for_course(self) -> bool {
+        self.question().is_some()
+            || matches!(self, Self::SectionStart(..) | Self::SectionEnd | Self::QuestionEnd | Self::Answer)
+    }
+
     /// Returns the identifier of the question that starts at this mark, if any.
     #[must_use]
     pub fn question(self) -> Option<String> {

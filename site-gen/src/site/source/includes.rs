@@ -12,10 +12,12 @@ use crate::base::images::{self, has_image_extension, outside_url, shared_files, 
 use crate::base::path::{SourcePath, is_hidden, linked_path};
 use crate::base::rules::RuleId;
 use crate::base::{guard, parallel, text};
-use crate::markdown::{ABBREVIATIONS, TAG_DEFAULTS, abbreviation_definition, shortcode_includes};
 use crate::markdown::{
-    ALLOWED_HOSTS, Concealment, DEFINITIONS, HIDING_SHORTCODES, Included, MACROS, ParseOptions, Wanted,
-    active_directives, folder_of, hidden_line_entries, includes, inline_directives, link_definition, parse,
+    ABBREVIATIONS, REQUIRED_INCLUDE, TAG_DEFAULTS, abbreviation_definition, shortcode_includes,
+};
+use crate::markdown::{
+    ALLOWED_HOSTS, DEFINITIONS, HIDING_SHORTCODES, Included, MACROS, ParseOptions, Wanted, active_directives,
+    folder_of, hidden_line_entries, includes, inline_directives, link_definition, parse,
 };
 use crate::site::cascade::{Cascades, is_section};
 use crate::site::config::Config;
@@ -62,7 +64,7 @@ impl SourceTree {
         }
         if let Some(concealment) = &project.includes.concealment {
             let visible = parallel::map(&self.pages, |(path, text)| {
-                Some((path.clone(), visible_text(concealment, path, text)?))
+                Some((path.clone(), visible_text(path, || concealment.apply(path, text))?))
             });
             for (path, (text, problems)) in visible.into_iter().flatten() {
                 self.pages.insert(path, text.into());
@@ -155,14 +157,12 @@ impl SourceTree {
     }
 }
 
-/// Like [`Concealment::apply`]. After a panic, the whole text is treated as hidden.
+/// Runs `conceal`, which removes the hidden text of a file. After a panic, the whole text is treated as hidden.
 fn visible_text(
-    concealment: &Concealment,
     path: &SourcePath,
-    text: &str,
+    conceal: impl Fn() -> Option<(String, Vec<Diagnostic>)>,
 ) -> Option<(String, Vec<Diagnostic>)> {
-    guard::guarded(path.as_str(), || concealment.apply(path, text))
-        .unwrap_or_else(|crash| Some((String::new(), vec![*crash])))
+    guard::guarded(path.as_str(), conceal).unwrap_or_else(|crash| Some((String::new(), vec![*crash])))
 }
 
 /// Returns whether `text` may refer to an include, image or download, so that [`Sandbox::included`] or
@@ -336,6 +336,11 @@ impl<'a> Sandbox<'a> {
         let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text))]);
         while let Some((scope, beside, text)) = waiting.pop_front() {
             let inline = active_directives(&text, has_directives);
+            let templates: BTreeSet<_> = text
+                .split(REQUIRED_INCLUDE)
+                .skip(1)
+                .filter_map(|tag| tag.split(['"', '\'']).nth(1))
+                .collect();
             let written = includes(&text).chain(inline).map(|include| (include.file, include));
             let files = &self.project.includes.shortcode_files;
             let read = shortcode_includes(if files.is_empty() { "" } else { &text }, |name, argument| {
@@ -375,7 +380,8 @@ impl<'a> Sandbox<'a> {
                 let text =
                     shortcode_bodies::erased(&text, &self.project.includes.shortcode_bodies).unwrap_or(text);
                 let path = self.path_of(&file);
-                let text = self.with_components(&path, self.without_hidden_text(&path, text), components);
+                let text = self.without_hidden_text(&path, text, templates.contains(include.file));
+                let text = self.with_components(&path, text, components);
                 bytes += text.len();
                 if path.is_markdown() {
                     included.insert(folder_of(&name), path.folder().to_owned());
@@ -394,12 +400,15 @@ impl<'a> Sandbox<'a> {
         (included, brought)
     }
 
-    /// Removes the text that an included Markdown file hides, and reports the first part that cannot be evaluated.
-    fn without_hidden_text(&self, path: &SourcePath, text: String) -> String {
-        let concealment = self.project.includes.concealment.as_ref().filter(|_| path.is_markdown());
-        let Some((text, problems)) = concealment.and_then(|it| visible_text(it, path, &text)) else {
-            return text;
-        };
+    /// Removes the text that an included Markdown file or template hides, and reports the first part that cannot be
+    /// evaluated.
+    fn without_hidden_text(&self, path: &SourcePath, text: String, is_template: bool) -> String {
+        let Some(concealment) = &self.project.includes.concealment else { return text };
+        let visible = visible_text(path, || match path.is_markdown() {
+            true => concealment.apply(path, &text),
+            false => is_template.then(|| concealment.apply_to_template(path, &text)).flatten(),
+        });
+        let Some((text, problems)) = visible else { return text };
         let first = problems.into_iter().next().map(|problem| (problem.file.clone(), problem));
         self.unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(first);
         text
