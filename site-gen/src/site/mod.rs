@@ -120,6 +120,8 @@ pub struct Site {
     routes: Vec<String>,
     /// Whether the original generator rejects dead links, which implies that every link target existed in its output.
     rejects_dead_links: bool,
+    /// Whether the project was written for another generator.
+    has_tool: bool,
     /// The folders whose index page is an HTML file that is not published.
     unread_indexes: BTreeSet<String>,
     /// The pages in the author-defined navigation, or all pages if it can't be read.

@@ -94,7 +94,10 @@ impl Site {
     /// Whether a page is in the search index and the `llms` files.
     pub(crate) fn is_searchable(&self, page: &Page) -> bool {
         let opts_out = page.document.as_ref().is_some_and(|it| it.front_matter.is_excluded_from_search());
-        self.visibility(page) == Visibility::Listed && !self.is_redirected(page) && !opts_out
+        self.visibility(page) == Visibility::Listed
+            && !self.is_redirected(page)
+            && !opts_out
+            && !self.is_stray_index(page)
     }
 
     /// Whether a page is in the sitemap.
@@ -102,7 +105,19 @@ impl Site {
         !page.is_borrowed
             && !self.is_redirected(page)
             && !self.is_noindex(page)
+            && !self.is_stray_index(page)
             && self.publication(page).is_none_or(|it| !it.skips_sitemap)
+    }
+
+    /// Whether a page is a generated index that is neither in the original generator's site nor in its navigation.
+    fn is_stray_index(&self, page: &Page) -> bool {
+        if !self.has_tool || page.document.is_some() || page.folder == self.home(&page.folder) {
+            return false;
+        }
+        let (listed, index) = (self.listed(page), self.folders.get(&page.folder).map(|folder| folder.index));
+        !listed.is_empty()
+            && listed.iter().all(|entry| entry.page != index)
+            && self.selection.folder_urls.iter().all(|(_, folder)| *folder != page.folder)
     }
 
     /// Whether search engines are asked not to index a page.
