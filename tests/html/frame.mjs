@@ -69,6 +69,11 @@ async function build(name, config, pages) {
 await build('docs/1.0', `${CONFIG}navigation.open_levels = 0`, { ...PAGES, 'removed.md': '# Removed\n' });
 await build('docs/2.0', `${CONFIG}navigation = { tabs = true, list_children = true }`, PAGES);
 await build('arabic', `${CONFIG}language = "ar"`, PAGES);
+await build('plain', 'title = "Relay"\nlayout = "reference"', {
+  'README.md': '<p align="center"><img src="logo.svg" alt="Logo" width="80"></p>\n\n<h1 align="center">Relay</h1>\n\nText.\n',
+  'logo.svg': IMAGE,
+  'guide/flags.md': `# Flags\n\n| Flag | Use |\n|---|---|\n| \`${'flag'.repeat(20)}\` | Set \`${'key'.repeat(20)}\` first. |\n`,
+});
 await cp(join(host, 'docs/2.0'), join(host, 'docs/latest'), { recursive: true });
 await writeFile(join(host, 'docs/versions.json'), JSON.stringify(VERSIONS));
 
@@ -181,6 +186,25 @@ test('printing shows the light variant of an image in the dark scheme', () =>
     assert.match(await shown(), /^dark/);
     await page.emulateMedia({ media: 'print' });
     assert.match(await shown(), /^light/);
+  }));
+
+test('long code stays in its table cell, and two columns fit a phone', async () => {
+  for (const options of [WIDE, NARROW]) {
+    await visit(onDisk('plain/guide/flags/index.html'), options, async (page) => {
+      const overflows = await page.$$eval('.table, td', (all) => all.map((it) => it.scrollWidth > it.clientWidth));
+      assert.deepEqual(overflows, [false, false, false]);
+    });
+  }
+});
+
+test('the entries of a top-level group are indented', () =>
+  visit(onDisk('plain/guide/flags/index.html'), WIDE, async (page) => {
+    assert.ok((await entry(page, 'Flags').boundingBox()).x > (await entry(page, 'Guide').boundingBox()).x);
+  }));
+
+test('a logo stays above the title of the home page', () =>
+  visit(onDisk('plain/index.html'), WIDE, async (page) => {
+    assert.ok((await page.locator('main img').boundingBox()).y < (await page.locator('h1').boundingBox()).y);
   }));
 
 test('pages are accessible, fit the screen, and do not shift', async () => {

@@ -2,7 +2,7 @@
 
 use site_gen::{BuildOptions, Error, copy_template, template_names};
 
-const PURPOSES: [(&str, &str); 13] = [
+const PURPOSES: [(&str, &str); 14] = [
     ("404.html", "The \"not found\" page"),
     ("base.html", "The shared layout, including the header, navigation and footer"),
     ("brand-components.html", "The logo, favicon and links from site.toml"),
@@ -15,6 +15,7 @@ const PURPOSES: [(&str, &str); 13] = [
     ("playground-demo.html", "The playground's page for one demo"),
     ("playground.html", "The playground's overview"),
     ("search.html", "The search button and dialog"),
+    ("sidebar-end.html", "Extra content for the end of the sidebar; empty by default"),
     ("whole.html", "The single-page version of a track"),
 ];
 

@@ -31,6 +31,7 @@ use crate::demos::Bundle;
 use crate::markdown::{Asked, DemoFence, Document, Fence, Piece};
 use crate::site::cache::Cache;
 use crate::site::config::Config;
+use crate::site::frame::PageLayout;
 use crate::site::publication::Visibility;
 use crate::site::{Page, PageIndex, PageKind, Site, Target, relative_url};
 
@@ -150,7 +151,7 @@ impl Shared<'_> {
         context.insert_value("page", self.page_values(page, card, &body));
         self.insert_frame(&mut context, page, index, &body);
         context.insert("languages", &self.translations(page));
-        let link = |index: PageIndex| self.link(page, index);
+        let link = |index: PageIndex| self.neighbor(page, index);
         context.insert("breadcrumbs", &self.breadcrumbs(page));
         // Each language has its own reading order.
         let home = self.site.home(&page.folder);
@@ -326,7 +327,10 @@ impl Shared<'_> {
     fn body(&self, page: &Page) -> String {
         let document = page.document.as_deref();
         let text = document.map(|document| {
-            let pieces = document.pieces();
+            let mut pieces = document.pieces();
+            if self.config.frame.layout == PageLayout::Reference && page.kind != PageKind::Module {
+                pieces.retain(|piece| !matches!(piece, Piece::Structure(mark) if mark.is_for_course()));
+            }
             let pieces = if frame::is_home(self.config, page) { home::decorated(&pieces) } else { pieces };
             self.sheet(page, document).html(&pieces)
         });
@@ -447,6 +451,14 @@ impl Shared<'_> {
     fn link(&self, page: &Page, index: PageIndex) -> LinkTo<'_> {
         let target = &self.site.pages[index];
         LinkTo { title: &target.title, url: relative_url(&page.url, &target.url) }
+    }
+
+    /// Returns the link to the previous or next page. A native book uses the page's title, and other sites its label.
+    fn neighbor(&self, page: &Page, index: PageIndex) -> LinkTo<'_> {
+        let uses_labels = self.config.project.has_tool() || self.config.frame.layout == PageLayout::Reference;
+        let link = self.link(page, index);
+        let label = self.site.pages[index].label.as_deref().filter(|_| uses_labels);
+        LinkTo { title: label.unwrap_or(link.title), ..link }
     }
 
     /// Returns the questions and missions of a track's modules. Empty for any other page.

@@ -285,3 +285,28 @@ fn pages_are_sorted_by_the_alphabet_of_the_site() {
         assert_eq!(sidebar.find("Ändra") > sidebar.find("Zon"), is_last, "{language}");
     }
 }
+
+#[test]
+fn the_reference_layout_has_no_course_sections() {
+    let text = "# Guide\n\n## Prerequisites\n\nA key.[^1]\n\n## Summary\n\nDone.\n\n[^1]: Any.\n";
+    let [book, reference] =
+        ["", REFERENCE].map(|config| Project::with(config, &[("content/guide.md", text)]).built());
+    assert_contains(book.text("guide/index.html"), &["family-prerequisites", "family-takeaways"]);
+    assert_lacks(reference.text("guide/index.html"), &["family"]);
+    assert_contains(reference.text("guide/index.html"), &["id=\"prerequisites\"", "class=\"footnotes\""]);
+}
+
+#[test]
+fn header_links_use_the_room_that_a_short_title_leaves() {
+    let links = ["{ label = \"Section\", url = \"https://example.org/\" }"; 7].join(", ");
+    for (layout, has_menu) in [("", true), (REFERENCE, false)] {
+        let site = Project::with(&format!("{layout}links = [{links}]"), &[]).built();
+        assert_eq!(site.text("index.html").contains("more-links"), has_menu);
+    }
+}
+
+#[test]
+fn a_template_adds_to_the_end_of_the_sidebar() {
+    let site = with_parts(REFERENCE, &[("templates/sidebar-end.html", "<p>Sponsor</p>")]).built();
+    assert!(site.sidebar("guide/index.html").trim_end().ends_with("</ul><p>Sponsor</p>"));
+}

@@ -311,3 +311,39 @@ fn a_no_break_space_in_the_settings_of_a_demo_is_named() {
         Project::new(&[("site.toml", ""), ("content/index.md", "```demo\nid =\u{a0}\"raft\"\n```")]);
     assert_reported(&report(&project.try_build(&[])), &["error[", "a no-break space"]);
 }
+
+#[test]
+fn a_folder_outside_the_navigation_keeps_its_url_but_is_not_advertised() {
+    let (project, _) = built(&[
+        ("site.toml", "base_url = 'https://example.org/'"),
+        ("mkdocs.yml", "nav: [index.md, {Brief: long.md}]"),
+        HOME,
+        ("docs/long.md", "# A long heading"),
+        ("docs/attic/old.md", "# Old"),
+    ]);
+    let sitemap = project.text("sitemap.xml");
+    assert!(project.has("attic/index.html") && sitemap.contains("/attic/old/"));
+    assert!(!sitemap.contains("/attic/<") && !sitemap.contains("/attic/index"), "{sitemap}");
+    assert!(project.files_with("attic/index.html").iter().all(|file| !file.contains("search")));
+    assert!(part(&project, "index.html", "rel=\"next\"", "</a>").ends_with("Brief"));
+}
+
+#[test]
+fn a_home_page_keeps_its_html_title_below_its_logo() {
+    let logo = "<p align=\"center\"><img src=\"a.svg\" alt=\"Logo\"></p>";
+    let title = "<h1 align=\"center\">Home</h1>";
+    for (first, second, is_above) in [(logo, title, true), (title, logo, false)] {
+        let page = format!("{first}\n\n{second}\n\nText.\n");
+        let (project, _) = built(&[MKDOCS, ("docs/index.md", &page), ("docs/a.svg", "<svg/>")]);
+        let html = project.text("index.html");
+        assert!(html.contains("<h1>Home</h1>"), "{html}");
+        assert_eq!(html.contains(" data-logo"), is_above);
+    }
+}
+
+#[test]
+fn a_caution_looks_like_a_warning_rather_than_a_danger() {
+    let (project, _) =
+        built(&[MKDOCS, ("docs/index.md", "!!! caution\n    Hot.\n\n!!! danger\n    Live.\n")]);
+    assert_in_order(&project.text("index.html"), &["alert-warning", "Caution", "alert-caution", "Danger"]);
+}

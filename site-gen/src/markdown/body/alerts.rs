@@ -65,7 +65,10 @@ impl Walker<'_> {
     ) -> Vec<Piece> {
         match kind {
             ContainerKind::Alert(kind, name) => {
-                self.alert_start(*kind, name.clone(), title, title_at);
+                // Only GitHub's alerts rank a caution above a warning. Other generators show them alike.
+                let is_warning = name == "Caution" && self.options.dialect.tool.is_some();
+                let kind = if is_warning { AlertKind::Warning } else { *kind };
+                self.alert_start(kind, name.clone(), title, title_at);
                 vec![Piece::AlertEnd]
             }
             ContainerKind::Fold(name, is_open) => {

@@ -1,15 +1,20 @@
 //! The template variable `brand`: the logo, the favicon, the links, and the extra style sheets and scripts.
 
 use serde::Serialize;
+use unicode_width::UnicodeWidthStr;
 
 use super::Shared;
 use crate::base::allow_list::with_scheme;
 use crate::base::words::say;
 use crate::site::branding::MenuLink;
+use crate::site::frame::PageLayout;
 use crate::site::{Page, Site, Target, relative_url};
 
 /// The width available for links in the header, in characters. Links that don't fit go into a menu.
 const HEADER_WIDTH: usize = 56;
+
+/// The width that the links share with the title and the optional buttons in the reference layout, in characters.
+const SHARED_WIDTH: usize = 92;
 
 /// The padding around a header link, in characters. `MENU_WIDTH` is the width of the menu button in the same unit.
 const LINK_PADDING: usize = 3;
@@ -82,10 +87,26 @@ impl Shared<'_> {
             styles: assets.styles.iter().map(file).collect(),
             scripts: assets.scripts.iter().map(script).collect(),
             repo,
-            links_shown: fitting(&links),
+            links_shown: fitting(&links, self.header_width()),
             links,
             footer_links,
         }
+    }
+
+    /// Returns the width that the header has for links, in characters.
+    fn header_width(&self) -> usize {
+        let config = self.config;
+        if config.frame.layout != PageLayout::Reference {
+            return HEADER_WIDTH;
+        }
+        let buttons = [
+            (config.branding.repo_url.is_some(), 15),
+            (config.frame.versions.is_some(), 14),
+            (!self.site.homes.is_empty(), 6),
+        ];
+        let buttons: usize =
+            buttons.into_iter().filter_map(|(is_shown, width)| is_shown.then_some(width)).sum();
+        SHARED_WIDTH.saturating_sub(config.title.width() * 5 / 4 + buttons).max(HEADER_WIDTH)
     }
 
     /// Returns the URL of a menu link on `page`.
@@ -135,17 +156,13 @@ pub(in crate::render) fn menu_destinations(site: &Site) -> String {
 }
 
 /// Returns the number of links that fit in the header.
-fn fitting(links: &[Link<'_>]) -> usize {
+fn fitting(links: &[Link<'_>], width: usize) -> usize {
     let ends = links.iter().scan(0, |end, link| {
-        *end += unicode_width::UnicodeWidthStr::width(link.label) + LINK_PADDING;
+        *end += link.label.width() + LINK_PADDING;
         Some(*end)
     });
     let ends: Vec<usize> = ends.collect();
-    let room = if ends.last().is_some_and(|end| *end > HEADER_WIDTH) {
-        HEADER_WIDTH - MENU_WIDTH
-    } else {
-        HEADER_WIDTH
-    };
+    let room = if ends.last().is_some_and(|end| *end > width) { width - MENU_WIDTH } else { width };
     ends.partition_point(|end| *end <= room)
 }
 

@@ -31,6 +31,8 @@ struct FrameValues<'a> {
     tabs: String,
     /// `image` or `text` on a home page.
     hero: Option<&'static str>,
+    /// Whether the first block of the text is shown above the title.
+    has_logo: bool,
     has_sidebar: bool,
     has_outline: bool,
     announcement: Option<Announcement<'a>>,
@@ -77,6 +79,11 @@ impl Shared<'_> {
             sidebar_script: frame.has_tree().then(|| file(TREE_SCRIPT)).flatten(),
             tabs: navigation.tabs(site, page, index),
             hero: is_home.then(|| if home::has_image(html) { "image" } else { "text" }),
+            has_logo: is_reference
+                && !is_home
+                && page.is_index()
+                && page.folder == site.home(&page.folder)
+                && page.document.as_ref().is_some_and(|document| document.has_logo_above_title()),
             has_sidebar: has_sidebar(config, page),
             has_outline: !(is_home || is_reference && hides_outline(page)),
             announcement: frame.announcement.as_ref().map(|it| Announcement {
