@@ -154,6 +154,7 @@ pub fn without_standard_notes(mut site: site_gen::Generated) -> site_gen::Genera
         "`print.html` and its anchors",
         "these settings are not supported",
         "these front matter keys are ignored",
+        "this page is added to the sidebar",
     ];
     site.report.diagnostics.retain(|found| !subjects.iter().any(|subject| found.message.contains(subject)));
     site

@@ -168,6 +168,12 @@ fn load(
     let routes = project.links.routes.iter().map(|route| route.trim_matches('/').to_owned());
     project.links.routes = routes.filter(|route| !route.is_empty()).collect();
 
+    if !project.redirects.is_empty()
+        && let Some(file) = detect(&site.folder).find_map(|found| found.config)
+    {
+        let files = project.redirects.iter().map(|it| (it.from.clone(), file.display().to_string()));
+        project.redirect_files = files.collect();
+    }
     hosts::read_redirects(&site.folder, &mut project, diagnostics);
     let is_literal = |url: &str| !url.contains(['*', ':', '[', '(', '?']);
     project.redirects.retain(|redirect| {

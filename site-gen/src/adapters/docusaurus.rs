@@ -18,7 +18,8 @@ use self::publisher::DocusaurusPublisher;
 use super::shared::exclusions::undecided;
 use super::shared::files::{ConfigFile, Folder, Located};
 use super::shared::folders::{
-    content_outside, copy_folders, file_routes, other_routes, scripted_front_page, use_static_folder,
+    content_outside, copy_folders, file_routes, has_home_page, other_routes, scripted_front_page,
+    use_static_folder,
 };
 use super::shared::publisher::{Generator, lost_urls};
 
@@ -77,6 +78,7 @@ impl Adapter for Docusaurus {
         diagnostics.extend(scripts.errors());
         let mut project = Project::for_tool(Syntax::default());
         scripts.read_common("", &mut project);
+        project.metadata.site_url = scripts.site_url("url", "baseUrl");
         project.branding = branding::read(site, &scripts);
         project.dialect.has_components = true;
         project.pages.translations_are_mounted = true;
@@ -101,12 +103,12 @@ impl Adapter for Docusaurus {
                 Some(Concealment { components, ..Concealment::new(TemplateLanguage::Jsx, Value::Null) });
             let pages = main.path.with_file_name("src/pages");
             project.links.absent.extend(file_routes(&pages, Absence::Reported));
-            diagnostics.extend(
-                scripted_front_page(&site.folder, &pages).into_iter().chain(other_routes(&pages, false)),
-            );
+            let home = home_page(site, main).filter(|_| !site.is_whole_folder());
+            diagnostics.extend(scripted_front_page(site, &pages).filter(|_| home.is_none()));
+            diagnostics.extend(other_routes(&pages, false));
             if !site.is_whole_folder() {
                 project.layout.translations = translations(site, &main.path, &project);
-                project.layout.mounts.extend(home_page(site, main));
+                project.layout.mounts.extend(home);
                 report_unread_folders(site, &scripts, main, &mut project, diagnostics);
             } else if content_folder(&site.folder, &scripts).is_none() {
                 diagnostics.extend(content_outside(&site.root, &main.path, "../docs"));
@@ -220,12 +222,10 @@ fn home_page(site: &Located<'_>, main: &Script) -> Option<Mount> {
     let has_default_pages = presets.items().any(|preset| {
         matches!(preset, Js::List(parts) if parts.get(1).is_some_and(|it| it.get("pages") == Js::Undefined))
     });
-    let mut own = site.content.read_dir().into_iter().flatten().flatten();
-    let has_index = own.any(|entry| SourcePath::new(entry.file_name().to_string_lossy()).is_index());
     let name =
         ["index.md", "index.mdx"].into_iter().find(|name| config.folder.has(&format!("src/pages/{name}")))?;
     let source = config.folder.entry(&format!("src/pages/{name}"))?;
-    (has_default_pages && !has_index && !site.is_content_overridden)
+    (has_default_pages && !has_home_page(site) && !site.is_content_overridden)
         .then(|| Mount { target: name.to_owned(), source })
 }
 

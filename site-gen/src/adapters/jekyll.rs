@@ -59,6 +59,7 @@ impl Adapter for Jekyll {
         let publisher = JekyllPublisher::read(site, &settings, &others, layouts, diagnostics);
         let mut project =
             Project::for_tool(Syntax { liquid: publisher.reads_content(), ..Syntax::default() });
+        project.pages.layouts_name_templates = true;
         let mut audit = Audit::default();
         if publisher.reads_content() {
             diagnostics.extend(report_plugins(site, &settings, file));

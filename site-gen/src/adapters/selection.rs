@@ -14,6 +14,7 @@ use super::shared::publisher::{Context, Generator, Location, Source, Verdicts};
 use crate::base::date::Clock;
 use crate::base::output::MARKER;
 use crate::base::path::{SourcePath, is_backup, is_hidden, normal};
+use crate::base::url::is_address;
 use crate::base::{guard, parallel, values};
 use crate::markdown::{front_matter_values, has_noindex_tag};
 use crate::site::config::Config;
@@ -95,14 +96,17 @@ impl Rules {
     /// Returns a note if the original generator writes a sitemap but this build cannot, because `base_url` is not set.
     fn lost_sitemap(&self, config: &Config) -> Option<Diagnostic> {
         let file = self.generators.first()?.sitemap.as_ref().filter(|_| config.base_url.is_none())?;
-        let note =
-            Diagnostic::warning("lost-url", file, "the sitemap is not written because `base_url` is not set");
-        Some(
-            note.hint(
-                "set `base_url` in `site.toml`, or pass `--base-url`; a default `robots.txt` needs it too",
+        let is_usable = |url: &&str| is_address(url) && !url.contains(['"', '\\', ' ', '\n']);
+        let advice = config.project.metadata.site_url.as_deref().filter(is_usable).map(|url| {
+            format!(
+                "; add `base_url = \"{}/\"` to `site.toml`, and set `url_style` for links without `index.html`",
+                url.trim_end_matches('/')
             )
-            .note(),
-        )
+        });
+        let message =
+            format!("the sitemap is not written because `base_url` is not set{}", advice.unwrap_or_default());
+        let hint = "set `base_url` in `site.toml`, or pass `--base-url`; `url_style` and a default `robots.txt` need it too";
+        Some(Diagnostic::warning("lost-url", file, message).hint(hint).note())
     }
 
     /// Lists all files in the content folder, including those that could not be read.

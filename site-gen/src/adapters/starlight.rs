@@ -59,6 +59,7 @@ impl Adapter for Starlight {
         let mut project =
             Project::for_tool(Syntax { heading_ids: Some(IdStyle::Trimmed), ..Syntax::default() });
         scripts.read_common("starlight", &mut project);
+        project.metadata.site_url = scripts.site_url("site", "base");
         project.branding = branding::read(site, &scripts);
         let components = components::read(site, &site.folder.join(&source));
         project.includes.concealment =
@@ -78,8 +79,7 @@ impl Adapter for Starlight {
         links.sibling_links_use_url = true;
         links.index_without_slash = true;
         links.has_fallback_urls = true;
-        diagnostics
-            .extend(scripted_front_page(&site.folder, &pages).into_iter().chain(other_routes(&pages, true)));
+        diagnostics.extend(scripted_front_page(site, &pages).into_iter().chain(other_routes(&pages, true)));
 
         let mut evaluator = Evaluator::new(&site.folder);
         let config = evaluator.export(&main.file, "default");

@@ -62,6 +62,7 @@ impl Adapter for VitePress {
         let mut project =
             Project::for_tool(Syntax { heading_ids: Some(IdStyle::Dashed), ..Syntax::default() });
         scripts.read_common("", &mut project);
+        project.metadata.site_url = scripts.site_url("hostname", "base");
         project.branding = branding::read(site, &own, &scripts);
         project.dialect.has_macros = true;
         project.dialect.has_components = true;

@@ -64,7 +64,7 @@ pub(crate) use widget_fence::{WIDGET, WidgetFence};
 use self::anchors::{original_ids, question_ids, slug};
 use self::fences::{demo_fence, exercise_fence, fence, hidden_lines, marked_lines, widget_fence};
 use self::foreign::{admonitions, include_tag, shortcode, values};
-use self::header::{duration, hero, metadata};
+use self::header::{description, duration, hero, metadata};
 use self::html::{embeds, raw_html};
 use self::inline::{abbreviations, attributes, emphasis, image_layout, literal_chars, marks};
 use self::packed::Packed;
@@ -476,6 +476,8 @@ pub(crate) fn parse_for_site(
         true => is_empty() || text.lines().any(foreign::requests_page_list),
         false => asks_for_cards(text),
     };
+    let shown = front_matter.description.as_deref().filter(|_| options.dialect.syntax().shows_description);
+    let opening = shown.map_or(opening, description::markdown);
     let mut page = prepare::Prepared::of(text, is_mdx, lists_pages, options.dialect);
     page.front_matter = Some(&front_matter);
     let prepared = prepare::prepare(page, markdown_start, included, &opening);

@@ -25,6 +25,8 @@ pub struct Syntax {
     pub(crate) page_templates: bool,
     /// Front matter keys such as `hero` and `features` belong to a theme, and produce no content.
     pub(crate) theme_front_matter: bool,
+    /// A page opens with the `description` in its front matter.
+    pub(crate) shows_description: bool,
     /// `{{#name}}` is a directive for a preprocessor.
     pub(crate) preprocessor_directives: bool,
     /// Invalid front matter doesn't stop the build.

@@ -115,6 +115,7 @@ impl Site {
             self.deduplicate_urls();
         }
         self.listed = contents.listed(self);
+        problems.extend(contents.added_pages(self));
         let has_sidebar = config.project.navigation.sidebar.is_some();
         let is_listed =
             |page: &Page| has_sidebar || page.is_hidden() || contents.place(page.file()).is_some();
@@ -144,9 +145,10 @@ impl Site {
         let named = links::LinkIndex::of(self, &config.project);
         let targets: Vec<Vec<Target>> =
             parallel::map(&self.pages, |page| links::targets(self, page, config, &named));
-        let moved = links::moved(self, config, &named);
         let (moves, invalid_moves) = moved_content::read(self, config, &named);
-        let menus = Menus::resolve(self, config, &named);
+        let mut menus = Menus::resolve(self, config, &named);
+        // Like the menus' diagnostics, those of redirects refer to a configuration file.
+        let moved = links::moved(self, config, &named, &mut menus.problems);
         let omitted = self.not_found.as_ref().map(|page| links::targets(self, page, config, &named));
         let mut listed = self.listed.clone();
         for (page, id) in listed.values_mut().flatten().filter_map(|entry| entry.section.as_mut()) {

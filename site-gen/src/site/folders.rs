@@ -280,6 +280,7 @@ fn index_page(
             None if path.is_empty() => (None, config.title.clone(), None),
             None => {
                 let name = contents.name(&format!("{path}/")).or_else(|| contents.folder_name(path));
+                let name = name.or_else(|| config.project.navigation.folder_title(path));
                 let by_folder = || titles::of_name(path.rsplit('/').next().unwrap_or(path), config);
                 (None, name.map_or_else(by_folder, str::to_owned), None)
             }

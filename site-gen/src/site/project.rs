@@ -32,6 +32,8 @@ pub(crate) struct Project {
     pub(crate) links: LinkPolicy,
     /// The configured redirects. If an old URL is listed twice, the first entry takes precedence.
     pub(crate) redirects: Vec<Redirect>,
+    /// For the old URL of each redirect in the generator's own configuration, the name of that file.
+    pub(crate) redirect_files: BTreeMap<String, String>,
     /// The redirects that the host reads from the repository, each with the name of its file. They may have patterns.
     pub(crate) host_redirects: Vec<(String, Redirect)>,
 }
@@ -128,6 +130,8 @@ pub(crate) struct Metadata {
     pub(crate) description: Option<String>,
     /// The name of the project's package or folder, used as a fallback for the site's title.
     pub(crate) project_name: Option<String>,
+    /// The URL at which the original site is published. It is only suggested, because the new site may be elsewhere.
+    pub(crate) site_url: Option<String>,
     /// The tag of the default language.
     pub(crate) language: Option<String>,
     /// The declared languages, as a map from the name used in paths to the language tag.
@@ -219,6 +223,8 @@ pub(crate) struct PageRules {
     pub(crate) publishes_drafts: bool,
     /// Whether the generator copies files that no page refers to, even if the content folder is the project's root.
     pub(crate) copies_all_files: bool,
+    /// Whether the front matter key `layout` names a template of the original theme, even if its value is `home`.
+    pub(crate) layouts_name_templates: bool,
     /// The custom 404 page, if it is not `404.md`.
     pub(crate) not_found: Option<String>,
 }
@@ -235,6 +241,8 @@ pub(crate) struct NavigationRules {
     /// The weights that order pages in the navigation. Each key is a lowercase `/path`, or the lowercase name of an
     /// entry without a page.
     pub(crate) weights: BTreeMap<String, i64>,
+    /// The titles of folders that have no index page, with the same keys as `weights`.
+    pub(crate) folder_titles: BTreeMap<String, String>,
     /// The string values in the generator's configuration. An included file is still published as a page if one of
     /// these strings names it.
     pub(crate) mentions: BTreeSet<String>,
@@ -257,6 +265,15 @@ pub(crate) struct NavigationRules {
     pub(crate) strips_number_prefixes: bool,
     /// Whether pages name their parent in the navigation with the front matter key `parent`.
     pub(crate) nests_by_parent: bool,
+}
+
+impl NavigationRules {
+    /// Returns the configured title of the folder at `path`.
+    pub(crate) fn folder_title(&self, path: &str) -> Option<&str> {
+        let path = format!("/{}", path.to_lowercase());
+        let by_name = || self.folder_titles.get(path.rsplit('/').next()?);
+        self.folder_titles.get(&path).or_else(by_name).map(String::as_str)
+    }
 }
 
 /// The generator's rules for resolving links that are not plain file paths.

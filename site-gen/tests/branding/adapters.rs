@@ -143,7 +143,7 @@ export default config;";
         ],
     );
     assert_contains(site.asset("assets/_brand-"), &["light-dark(#1b6e3c,#25c2a0)"]);
-    assert_eq!((site.problems().len(), line(site.problem("`/blog`"))), (2, 7));
+    assert_eq!((site.problems().len(), line(site.problem("`/blog`"))), (3, 7));
     assert_eq!(line(site.problem("the item `Docs` is omitted")), 6);
 }
 

@@ -7,6 +7,7 @@ mod hidden_text;
 mod jekyll;
 mod listing;
 mod lost;
+mod migrations;
 mod redirect_loops;
 mod settings;
 mod urls;

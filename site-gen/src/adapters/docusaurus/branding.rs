@@ -22,6 +22,13 @@ pub(super) fn read(site: &Located<'_>, scripts: &Scripts) -> Branding {
     found.favicon(text(scripts, "favicon"), &[], &statics);
     add_items(&mut found, scripts, Menu::Header, list("navbar.items"));
     add_items(&mut found, scripts, Menu::Footer, list("footer.links"));
+    let titles: Vec<_> =
+        entries(list("footer.links")).filter_map(|column| javascript::text(column, "title")).collect();
+    if let Some(first) = titles.first() {
+        let reason =
+            format!("the footer's links form one row, without the headings `{}`", titles.join("`, `"));
+        found.skip(Menu::Footer.key(), first, &reason);
+    }
     if let [Node::Text(copyright)] = list("footer.copyright") {
         found.footer(copyright);
     }
@@ -111,7 +118,7 @@ fn first_page(items: &[SidebarItem]) -> Option<String> {
             SidebarItem::Entry { children: Some(children), .. } | SidebarItem::Part { children, .. } => {
                 return first_page(children);
             }
-            SidebarItem::Entry { .. } | SidebarItem::Index => {}
+            SidebarItem::Entry { .. } | SidebarItem::Index | SidebarItem::Remainder(_) => {}
             SidebarItem::Folder(_) => return None,
         }
     }

@@ -1,4 +1,4 @@
-//! Determines whether the project's own page templates output a page's text.
+//! Determines what the project's own templates output.
 
 use std::collections::BTreeMap;
 
@@ -25,6 +25,35 @@ impl Layouts {
             self.0.iter().filter(|(name, _)| name.ends_with("baseof") && text.contains("define "));
         let is_shown = self.may_output(text, DEPTH_MAX) || bases.any(|(_, base)| base.contains(".Content"));
         (!is_shown).then_some(name.as_str())
+    }
+
+    /// Whether a template that outputs a page's text also prints its description, outside the head and lists of pages.
+    pub(super) fn show_description(&self) -> bool {
+        let prints = |line: &str| {
+            let mut actions = line.split("{{").skip(1).map(|action| action.trim_start_matches(['-', ' ']));
+            !line.contains("<meta")
+                && actions
+                    .any(|it| [".Description", ".Params.description"].iter().any(|name| it.starts_with(name)))
+        };
+        let mut pages = self.0.iter().filter(|(name, _)| !name.contains("shortcodes/"));
+        pages.any(|(_, text)| {
+            let before = text.split_once(".Content").map_or("", |(before, _)| before);
+            let body = before.rsplit("</head>").next().unwrap_or_default();
+            body.lines().take_while(|line| !line.contains("range ")).any(prints)
+        })
+    }
+
+    /// Whether the template of one of the shortcodes in `names` reads the setting at `path`, such as `params.version`.
+    pub(super) fn reads<'a>(&self, mut names: impl Iterator<Item = &'a String>, path: &str) -> bool {
+        let wanted = format!("site.{path}.").to_lowercase();
+        let is_name = |c: char| c.is_alphanumeric() || matches!(c, '_' | '.');
+        names.any(|name| {
+            let mut templates =
+                ["shortcodes", "_shortcodes"].iter().filter_map(|it| self.0.get(&format!("{it}/{name}")));
+            templates.any(|text| {
+                text.split(|c| !is_name(c)).any(|word| format!("{word}.").to_lowercase().contains(&wanted))
+            })
+        })
     }
 
     fn may_output(&self, template: &str, depth: usize) -> bool {

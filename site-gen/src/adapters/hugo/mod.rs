@@ -17,7 +17,7 @@ mod shortcodes;
 mod templates;
 mod urls;
 
-use std::collections::BTreeMap;
+use serde_json::Value;
 
 use self::layouts::Layouts;
 use self::mounts::ContentMount;
@@ -34,6 +34,7 @@ use crate::base::language;
 use crate::base::path::SourcePath;
 use crate::base::values::{self, member};
 use crate::markdown::{Brackets, IdStyle, Syntax};
+use crate::site::plain_title;
 use crate::site::project::{Absence, LinkPolicy, PageRules, Project, Redirect, UrlNames, Variables};
 
 pub(super) struct Hugo;
@@ -60,7 +61,10 @@ impl Adapter for Hugo {
         settings.main().filter(|_| is_site(site, &settings))?;
         diagnostics.extend(settings.errors());
         let own = default_language(&settings);
+        let layouts =
+            Layouts(super::shared::layouts::read(site, &site.folder.join(&layout_folders(&settings)[0])));
         let mut project = Project::for_tool(Syntax {
+            shows_description: layouts.show_description(),
             short_table_headers: true,
             theme_front_matter: true,
             heading_ids: Some(id_style(&settings)),
@@ -69,6 +73,7 @@ impl Adapter for Hugo {
         project.metadata.title = settings.text(&["title", &format!("languages.{own}.title"), "params.title"]);
         project.metadata.description =
             settings.text(&[&format!("languages.{own}.params.description"), "params.description"]);
+        project.metadata.site_url = settings.text(&["baseURL"]);
         project.metadata.language = settings.text(&["defaultContentLanguage"]);
         project.metadata.locales =
             locales(settings.entries("languages").map(|(name, _)| (name.as_str(), None)));
@@ -90,10 +95,16 @@ impl Adapter for Hugo {
             publishes_drafts: settings.get("buildDrafts").is_some_and(|value| *value == true),
             cascade: Some(exclusions::cascade(&settings)),
             language_suffixes: true,
+            layouts_name_templates: true,
             ..project.pages
         };
         let menu_files = menus::read(&site.folder, &settings);
-        project.navigation.weights = menu_weights(&settings, &menu_files);
+        for (key, entry) in menu_entries(&settings, &menu_files) {
+            let weight = member(entry, "weight").and_then(Value::as_i64).filter(|weight| *weight != 0);
+            let name = member(entry, "name").and_then(Value::as_str).filter(|name| !name.trim().is_empty());
+            project.navigation.weights.extend(weight.map(|weight| (key.clone(), weight)));
+            project.navigation.folder_titles.extend(name.map(|name| (key, plain_title(name))));
+        }
         project.navigation.theme_builds_menu = true;
         project.navigation.ignores_link_titles = false;
         project.links = link_policy(&settings, project.links);
@@ -101,7 +112,7 @@ impl Adapter for Hugo {
         mounts::read(site, &settings, &mut project, diagnostics);
         project.branding = branding::read(site, &settings, &menu_files);
         use_static_folder(site, &mut project);
-        let generator = generator(site, &settings, &mut project, diagnostics);
+        let generator = generator(site, &settings, layouts, &mut project, diagnostics);
         Some((project, generator))
     }
 }
@@ -139,6 +150,7 @@ fn id_style(settings: &Settings) -> IdStyle {
 fn generator(
     site: &Located<'_>,
     settings: &Settings,
+    layouts: Layouts,
     project: &mut Project,
     diagnostics: &mut Vec<Diagnostic>,
 ) -> Generator {
@@ -152,7 +164,7 @@ fn generator(
         mounts: ContentMount::all(site, settings, diagnostics),
         cascade: exclusions::cascade(settings),
         has_leaf_bundles: is_certain,
-        layouts: Layouts(super::shared::layouts::read(site, &site.folder.join(&layout_folders(settings)[0]))),
+        layouts,
     };
     let ignored = exclusions::read(site, settings, diagnostics);
     let static_exclusions =
@@ -167,7 +179,8 @@ fn generator(
             .get("markup.highlight.lineNos")
             .is_some_and(|it| *it == true || *it == "table" || *it == "inline");
         audit = Audit::new(&settings.files, &settings.values, &keys::SETTINGS, &keys::FRONT_MATTER)
-            .with_variables(&["params."]);
+            .with_variables(&["params."])
+            .except(|path| publisher.layouts.reads(project.includes.shortcodes.keys(), path));
     }
     let sitemap =
         (is_certain && !templates::is_disabled(settings, "sitemap")).then(|| publisher.file.clone());
@@ -233,20 +246,20 @@ fn has_math_brackets(settings: &Settings) -> bool {
     pairs.flat_map(|pair| strings(Some(pair))).any(|delimiter| matches!(delimiter, "\\(" | "\\["))
 }
 
-/// Returns the sort weight of each entry in the main menu, keyed by its lowercased URL, identifier, or name.
-fn menu_weights(settings: &Settings, menu_files: &Settings) -> BTreeMap<String, i64> {
+/// Returns the entries of the main menu, each with its lowercased URL, identifier, or name.
+fn menu_entries<'a>(settings: &'a Settings, menu_files: &'a Settings) -> Vec<(String, &'a Value)> {
     let own = default_language(settings);
     let paths = ["menu.main", "menus.main"].map(|key| [format!("languages.{own}.{key}"), key.to_owned()]);
     let inline = paths.iter().flatten().flat_map(|path| settings.items(path));
-    let weights = inline.chain(menu_files.items("main")).filter_map(|entry| {
+    let entries = inline.chain(menu_files.items("main")).filter_map(|entry| {
         let text = |keys: [&str; 2]| keys.iter().find_map(|key| member(entry, key)?.as_str());
         let key = match text(["pageRef", "url"]).unwrap_or_default().trim_matches(['/', '#']) {
             "" => text(["identifier", "name"])?.to_owned(),
             url => format!("/{}", url.trim_end_matches(".md")),
         };
-        Some((key.to_lowercase(), member(entry, "weight")?.as_i64().filter(|weight| *weight != 0)?))
+        Some((key.to_lowercase(), entry))
     });
-    weights.collect()
+    entries.collect()
 }
 
 fn link_policy(settings: &Settings, defaults: LinkPolicy) -> LinkPolicy {

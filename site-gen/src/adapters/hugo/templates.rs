@@ -10,16 +10,38 @@ use crate::adapters::shared::settings::{Settings, strings};
 /// The kinds of page that have a feed by default.
 const LIST_KINDS: [&str; 4] = ["home", "section", "taxonomy", "term"];
 
+/// The files with rules for the host that a custom output format may render.
+const HOST_FILES: [&str; 2] = ["_redirects", "_headers"];
+
 /// Returns notes about the files that Hugo would generate from templates but this build omits. `file` is the name of
 /// the project's main configuration file.
 pub(super) fn report(site: &Located<'_>, settings: &Settings, file: &str) -> Vec<Diagnostic> {
     let mut omitted = vec!["any further pages of long lists (`page/2/`)".to_owned()];
-    omitted.extend(other_formats(settings).into_iter().map(|format| match format.as_str() {
-        "rss" => "the RSS feeds (`index.xml`)".to_owned(),
-        _ => format!("the files in the output format `{format}`"),
+    let host_file = |format: &str| {
+        settings
+            .text(&[&format!("outputFormats.{format}.baseName")])
+            .filter(|name| HOST_FILES.contains(&name.as_str()))
+    };
+    let formats = other_formats(settings);
+    let host_files = formats.iter().filter_map(|format| host_file(format));
+    let host_files = host_files.filter(|name| !site.folder.has(&format!("static/{name}"))).map(|name| {
+        let message = format!(
+            "`{name}` is not published because Hugo renders it from a template; write its rules to `static/{name}`"
+        );
+        Diagnostic::warning("host-file", file, message).note()
+    });
+    omitted.extend(formats.iter().filter(|format| host_file(format).is_none()).map(|format| {
+        match format.as_str() {
+            "rss" => "the RSS feeds (`index.xml`)".to_owned(),
+            _ => format!("the files in the output format `{format}`"),
+        }
     }));
     omitted.reverse();
-    [lost_urls(file, &omitted.join(" and "))].into_iter().chain(robots_template(site, settings)).collect()
+    [lost_urls(file, &omitted.join(" and "))]
+        .into_iter()
+        .chain(host_files)
+        .chain(robots_template(site, settings))
+        .collect()
 }
 
 /// Whether `disableKinds` lists this kind of page or output.

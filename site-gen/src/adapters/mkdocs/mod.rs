@@ -60,6 +60,7 @@ impl Adapter for MkDocs {
             heading_ids: Some(id_style(&settings)),
             ..Syntax::default()
         });
+        project.metadata.site_url = settings.text(&["site_url"]);
         project.metadata.title = settings.text(&["site_name"]);
         project.metadata.description = settings.text(&["site_description"]);
         project.metadata.language = settings.text(&["theme.language"]);

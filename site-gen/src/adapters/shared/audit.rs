@@ -149,7 +149,9 @@ impl Audit {
         collect(&Pattern::all(&[keys]), &mut Vec::new(), values, &mut paths);
         let settings = paths.into_iter().filter_map(|path| {
             let places = files.iter().rev().map(|file| (file, locate(&file.text, &path)));
-            let (file, (_, span)) = places.max_by_key(|(_, (score, _))| *score)?;
+            let best = || places.max_by_key(|(_, (score, _))| *score).map(|(file, (_, span))| (file, span));
+            let in_locale = files.iter().find_map(|file| Some((file, locate_in_locale(file, &path)?)));
+            let (file, span) = in_locale.or_else(best)?;
             let note = Diagnostic::warning("ignored-setting", file.path.display().to_string(), "");
             Some(Unknown { path, note: note.at(&file.text, span).note() })
         });
@@ -159,6 +161,12 @@ impl Audit {
     /// Exempts a setting below one of these prefixes if a page uses it as a variable.
     pub(in crate::adapters) fn with_variables(self, variables: &'static [&'static str]) -> Self {
         Self { variables, ..self }
+    }
+
+    /// Exempts the settings whose paths `is_used` accepts.
+    pub(in crate::adapters) fn except(mut self, is_used: impl Fn(&str) -> bool) -> Self {
+        self.settings.retain(|setting| !is_used(&setting.path));
+        self
     }
 
     /// Returns one note for each configuration file with unknown settings, and one for the unknown front matter keys of the
@@ -186,6 +194,16 @@ impl Audit {
         });
         notes.chain(self.front_matter.and_then(|keys| front_matter_note(keys, pages, is_used))).collect()
     }
+}
+
+/// Finds a locale's setting in `file`, if that file holds only this locale and is named after it or links to it. The files
+/// of all locales usually have the same keys.
+fn locate_in_locale(file: &ConfigFile, path: &str) -> Option<std::ops::Range<usize>> {
+    let (name, rest) = path.strip_prefix("locales.")?.split_once('.')?;
+    let is_own = file.path.file_stem().is_some_and(|stem| stem.eq_ignore_ascii_case(name))
+        || file.text.contains(&format!("/{name}/")) && !file.text.contains("locales:");
+    let (_, span) = locate(&file.text, rest);
+    (is_own && rest.rsplit('.').next() == file.text.get(span.clone())).then_some(span)
 }
 
 fn front_matter_note(

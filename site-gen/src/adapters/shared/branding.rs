@@ -61,6 +61,11 @@ impl<'a> Collector<'a> {
         self.files.extend(settings.files.iter().map(|file| &**file));
     }
 
+    /// Adds the scripts other than the main ones to the files to search when locating a setting.
+    pub(in crate::adapters) fn add_scripts(&mut self, scripts: &'a Scripts) {
+        self.files.extend(scripts.0.iter().filter(|script| !script.is_main()).map(|script| &*script.file));
+    }
+
     /// Returns the position of the first occurrence of `text` in the configuration files, for use in diagnostics.
     fn source(&self, text: &str) -> Source {
         let file = self.files.iter().find(|file| file.text.contains(text)).or(self.files.first());

@@ -54,16 +54,24 @@ pub(in crate::adapters) fn file_routes(folder: &Path, markdown: Absence) -> Vec<
     pages.collect()
 }
 
-/// Returns a warning if the home page in `pages` is written in code and is more than a redirect.
-pub(in crate::adapters) fn scripted_front_page(folder: &Folder<'_>, pages: &Path) -> Option<Diagnostic> {
+/// Returns a warning if the home page in `pages` is written in code and is more than a redirect. The warning is
+/// only a note if the content has a home page of its own.
+pub(in crate::adapters) fn scripted_front_page(site: &Located<'_>, pages: &Path) -> Option<Diagnostic> {
     let names = ["astro", "js", "jsx", "tsx"].map(|extension| pages.join(format!("index.{extension}")));
-    let file = names.iter().find_map(|name| folder.file_at(name))?;
+    let file = names.iter().find_map(|name| site.folder.file_at(name))?;
     if file.text.contains("<Redirect") || file.text.contains("Astro.redirect") {
         return None;
     }
     let message = "this home page is ignored because it is written in code rather than Markdown";
     let problem = Diagnostic::warning("unsupported", file.path.display().to_string(), message);
+    let problem = if has_home_page(site) { problem.note() } else { problem };
     Some(problem.hint("the site uses `index.md` in the content folder as its home page, or a list of pages if there is no such file"))
+}
+
+/// Whether the content folder has an index page.
+pub(in crate::adapters) fn has_home_page(site: &Located<'_>) -> bool {
+    let mut entries = site.content.read_dir().into_iter().flatten().flatten();
+    entries.any(|entry| SourcePath::new(entry.file_name().to_string_lossy()).is_index())
 }
 
 /// Returns a note for the pages in a folder such as `src/pages` that are written in code, other than the home page.

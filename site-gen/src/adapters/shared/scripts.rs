@@ -188,6 +188,17 @@ impl Scripts {
         self.main().find_map(|script| literal(script.resolved(key).next()?)).map(str::to_owned)
     }
 
+    /// Returns the site's URL, from the settings that hold its `origin` and its `base` path.
+    pub(in crate::adapters) fn site_url(&self, origin: &str, base: &str) -> Option<String> {
+        let (origin, base) = (self.text(origin)?, self.text(base).unwrap_or_default());
+        let (origin, base) = (origin.trim_end_matches('/'), base.trim_matches('/'));
+        Some(if origin.ends_with(&format!("/{base}")) {
+            origin.to_owned()
+        } else {
+            format!("{origin}/{base}")
+        })
+    }
+
     /// Returns every string literal that is a value of `key` in the main configuration scripts.
     pub(in crate::adapters) fn texts<'a>(&'a self, key: &'a str) -> impl Iterator<Item = &'a str> {
         self.main().flat_map(|script| script.resolved(key)).filter_map(literal)

@@ -218,21 +218,25 @@ impl<'a> Reader<'a> {
         }]
     }
 
-    /// Returns the label of the tab for the sidebar with this key: that of the navigation bar's item that leads to it, or
-    /// else `fallback`.
-    fn tab_label(&self, key: &str, children: &[SidebarItem], fallback: Option<String>) -> String {
-        let mut bar = self.bar.iter().flatten();
-        let is_named = |item: &&BarItem<'_>| {
+    /// Returns the position and the label of the navigation bar's item that leads to the sidebar with this key. A sidebar
+    /// without such an item comes last, and is labeled `fallback`.
+    fn tab(&self, key: &str, children: &[SidebarItem], fallback: Option<String>) -> (usize, String) {
+        let bar = self.bar.as_deref().unwrap_or_default();
+        let is_named = |item: &BarItem<'_>| {
             item.target == key || key.len() > 1 && key.contains('/') && item.target.starts_with(key)
         };
-        let item = bar.clone().find(is_named).or_else(|| bar.find(|item| leads_to(children, item.target)));
+        let position = bar
+            .iter()
+            .position(is_named)
+            .or_else(|| bar.iter().position(|item| leads_to(children, item.target)));
         let name = key
             .trim_matches('/')
             .rsplit('/')
             .next()
             .filter(|name| !name.is_empty())
             .unwrap_or("Documentation");
-        item.map(|item| plain_title(item.label)).or(fallback).unwrap_or_else(|| title_of_name(name))
+        let label = position.map(|position| plain_title(bar[position].label)).or(fallback);
+        (position.unwrap_or(usize::MAX), label.unwrap_or_else(|| title_of_name(name)))
     }
 
     /// Reads an object that contains either sidebars, keyed by id or URL prefix, or categories, keyed by capitalized
@@ -252,7 +256,7 @@ impl<'a> Reader<'a> {
             );
             lists.sort_by_key(|(key, _)| is_version(key));
         }
-        let mut items = Vec::new();
+        let (mut items, mut tabs) = (Vec::new(), Vec::new());
         for (index, (key, value)) in lists.into_iter().enumerate() {
             let is_label =
                 !is_only && key.starts_with(|first: char| first.is_alphabetic() && !first.is_lowercase());
@@ -261,11 +265,15 @@ impl<'a> Reader<'a> {
                 None => is_version(key).then(|| title_of_name(&key.replace('/', " "))),
             };
             let scope = if key.contains('/') && key.len() <= NAME_MAX { key } else { context.scope };
-            let children = self.value(value, Context { scope, heading: None, is_inside: true, ..context });
+            let mut children =
+                self.value(value, Context { scope, heading: None, is_inside: true, ..context });
             if has_tabs {
-                let label = self.tab_label(key, &children, heading);
+                let (position, label) = self.tab(key, &children, heading);
+                if scope == key && !is_root(key) {
+                    children.push(SidebarItem::Remainder(normal("", key)));
+                }
                 self.tabs.push(label.clone());
-                items.push(group(label, children));
+                tabs.push((position, group(label, children)));
                 continue;
             }
             match heading.filter(|_| index > 0) {
@@ -274,6 +282,8 @@ impl<'a> Reader<'a> {
                 None => items.extend(children),
             }
         }
+        tabs.sort_by_key(|(position, _)| *position);
+        items.extend(tabs.into_iter().map(|(_, tab)| tab));
         items
     }
 }
@@ -301,7 +311,7 @@ fn leads_to(items: &[SidebarItem], target: &str) -> bool {
             link.as_ref().is_some_and(is_target) || leads_to(children.as_deref().unwrap_or_default(), target)
         }
         SidebarItem::Folder(path) => url.contains(&format!("/{path}/")),
-        SidebarItem::Part { .. } | SidebarItem::Index => false,
+        SidebarItem::Part { .. } | SidebarItem::Index | SidebarItem::Remainder(_) => false,
     })
 }
 

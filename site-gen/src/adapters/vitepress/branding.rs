@@ -4,8 +4,11 @@ use std::path::Path;
 
 use crate::adapters::shared::branding::{Collector, Menu, object, text, value};
 use crate::adapters::shared::files::Located;
+use crate::adapters::shared::script_evaluator::Evaluator;
+use crate::adapters::shared::script_values::Js;
 use crate::adapters::shared::scripts::{Scripts, literal};
 use crate::base::javascript::{self, Node};
+use crate::base::url::is_address;
 use crate::site::branding::Branding;
 
 /// The usual names of the style sheet that a theme's script imports.
@@ -39,12 +42,10 @@ pub(super) fn read(site: &Located<'_>, own: &Path, scripts: &Scripts) -> Brandin
     found.links_in(Menu::Header, list("themeConfig.socialLinks"), "ariaLabel", &["link"]);
     // Social links are icons in VitePress. As text they would crowd the header, so they go in the footer.
     found.branding.footer_links = std::mem::take(&mut found.branding.links);
-    match list("themeConfig.nav") {
-        [Node::Name(name), ..] => {
-            found.skip("links", name, "the navigation bar is omitted because it is computed")
-        }
-        nav => found.links_in(Menu::Header, nav, "text", &["link"]),
-    }
+    let config = super::publisher::evaluate(scripts, &mut Evaluator::with_theme(&site.folder));
+    found.add_scripts(scripts);
+    add_navigation_bar(&mut found, scripts, &config);
+    add_translated_sites(&mut found, &config);
     for path in ["themeConfig.footer.message", "themeConfig.footer.copyright"] {
         if let [Node::Text(line)] = list(path) {
             found.footer(line);
@@ -62,6 +63,48 @@ pub(super) fn read(site: &Located<'_>, own: &Path, scripts: &Scripts) -> Brandin
     let has_dates = scripts.is_true("lastUpdated") || object(list("themeConfig.lastUpdated")).is_some();
     found.last_updated("lastUpdated", has_dates);
     found.branding
+}
+
+/// Adds the links of the navigation bar. The root locale's bar replaces the shared one.
+fn add_navigation_bar(found: &mut Collector<'_>, scripts: &Scripts, config: &Js) {
+    let written = value(scripts, "themeConfig.nav").unwrap_or_default();
+    match (config.get("locales.root.themeConfig.nav"), written, config.get("themeConfig.nav")) {
+        (Js::List(items), ..) => add_items(found, &items),
+        (_, [Node::Group(..), ..], _) => found.links_in(Menu::Header, written, "text", &["link"]),
+        (.., Js::List(items)) => add_items(found, &items),
+        (root, _, shared) => {
+            let is_set = !written.is_empty() || root != Js::Undefined || shared != Js::Undefined;
+            if is_set && scripts.file_with_key("nav").is_some() {
+                let name = if let [Node::Name(name), ..] = written { name.as_str() } else { "nav" };
+                found.skip("links", name, "the navigation bar is omitted because it is computed");
+            }
+        }
+    }
+}
+
+/// Adds the links in evaluated menu items. An item that depends on a condition may not be meant for readers, so it is
+/// omitted.
+fn add_items(found: &mut Collector<'_>, items: &[Js]) {
+    for item in items {
+        match (item, item.get("text").text(), item.get("link"), item.get("items")) {
+            (Js::Undefined | Js::Bool(false), ..) => {}
+            (Js::Object(_), _, Js::Undefined, Js::List(nested)) => add_items(found, &nested),
+            (Js::Object(_), label @ Some(_), Js::Text(url), _) => {
+                found.link_or_repository(Menu::Header, label, &url)
+            }
+            (_, label, ..) => found.skip("links", label.unwrap_or("nav"), "a computed link is omitted"),
+        }
+    }
+}
+
+/// Adds a footer link for each locale that is published on another site.
+fn add_translated_sites(found: &mut Collector<'_>, config: &Js) {
+    let Js::Object(locales) = config.get("locales") else { return };
+    for (name, locale) in locales.iter().filter(|(name, _)| name.is_some()) {
+        if let Some(url) = locale.get("link").text().filter(|url| is_address(url)) {
+            found.link(Menu::Footer, locale.get("label").text().or(name.as_deref()), url);
+        }
+    }
 }
 
 /// Returns the tag name and attributes of each entry in the `head` setting, such as `['link', { rel: 'icon' }]`.

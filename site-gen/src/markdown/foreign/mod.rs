@@ -288,6 +288,13 @@ impl Found<'_> {
     fn unknown_shortcode(&mut self, range: Range<usize>, shortcode: &Shortcode<'_>) -> String {
         let holds_text = self.page.has_end(shortcode.name) && shortcode.holds(&self.text[range.end..]);
         if holds_text && shortcode.is_layout() {
+            if shortcode.may_add_content() {
+                let (name, hint) = (shortcode.name, super::components::definition_hint(shortcode.name));
+                let message =
+                    format!("the shortcode `{name}` is not supported, so only its text is shown; {hint}");
+                let problem = Problem::warning("unsupported", range, message);
+                self.problems.push(problem.one_of(&format!("uses of `{name}`")).note());
+            }
             return String::new();
         }
         let words = shortcode.words();

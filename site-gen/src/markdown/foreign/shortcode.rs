@@ -150,6 +150,14 @@ impl<'a> Shortcode<'a> {
         arguments(self.arguments).iter().all(|(key, _)| LAYOUT.contains(key))
     }
 
+    /// Whether nothing suggests that the shortcode only arranges its body: it has no arguments, and its name is not a layout
+    /// term.
+    pub(in crate::markdown) fn may_add_content(&self) -> bool {
+        const TERMS: [&str; 10] =
+            ["center", "col", "container", "div", "grid", "group", "raw", "row", "section", "wrap"];
+        self.arguments.trim().is_empty() && !TERMS.iter().any(|term| self.name.contains(term))
+    }
+
     /// Returns the equivalent Markdown, or `None` for a theme-specific shortcode.
     pub(in crate::markdown) fn to_markdown(&self) -> Option<String> {
         match self.name.to_ascii_lowercase().as_str() {

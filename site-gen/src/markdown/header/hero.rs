@@ -28,11 +28,8 @@ pub(in crate::markdown) fn markdown(extra: &BTreeMap<String, Value>) -> String {
         None => words,
     };
     let actions = hero.and_then(|hero| hero.get("actions")?.as_array()).into_iter().flatten();
-    let actions: Vec<String> = actions
-        .filter_map(|action| {
-            Some(linked(string_value(action, "text").or_else(|| string_value(action, "link"))?, action))
-        })
-        .collect();
+    let actions: Vec<String> =
+        actions.filter_map(|action| Some(linked(action_label(action)?, action))).collect();
     if !actions.is_empty() {
         text.push_str(&format!("{}\n\n", actions.join(" · ")));
     }
@@ -62,6 +59,15 @@ pub(in crate::markdown) fn markdown(extra: &BTreeMap<String, Value>) -> String {
         text.push('\n');
     }
     text
+}
+
+/// Returns the text of an action. An action that has none is labeled with the host or the path that it links to.
+fn action_label(action: &Value) -> Option<String> {
+    string_value(action, "text").or_else(|| {
+        let link = string_value(action, "link")?;
+        let host = link.split_once("://").and_then(|(_, rest)| rest.split(['/', '?', '#']).next());
+        Some(host.map_or(link.as_str(), |host| host.trim_start_matches("www.")).to_owned())
+    })
 }
 
 /// Returns a key's string value with its whitespace collapsed to single spaces, or `None` if the value is missing or

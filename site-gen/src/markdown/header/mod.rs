@@ -1,5 +1,6 @@
 //! What a page states about itself near its title, such as its duration and prerequisites.
 
+pub(super) mod description;
 pub(super) mod duration;
 pub(super) mod hero;
 pub(super) mod metadata;

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use super::lines::{blank, column, continued, opens_fence, outdented};
 use super::scanner::Scanner;
+use crate::markdown::components::definition_hint;
 use crate::markdown::include::{fenced, include};
 use crate::markdown::shortcode::{self, Pane, Shortcode};
 use crate::markdown::{DEPTH_MAX, Problem};
@@ -34,11 +35,11 @@ impl Scanner<'_> {
             let problem = Problem::warning("unsupported", code.start + at..code.start + at + 3, message);
             let name =
                 Shortcode::at(&text[at..]).map_or("", |shortcode| shortcode.name.trim_start_matches('/'));
-            self.prepared.problems.push(
-                problem
-                    .hint("replace it with the text that it produces")
-                    .one_of(&format!("uses of `{name}`")),
-            );
+            let hint = match name {
+                "" => "replace it with the text that it produces".to_owned(),
+                name => format!("replace it with the text that it produces, or, {}", definition_hint(name)),
+            };
+            self.prepared.problems.push(problem.hint(&hint).one_of(&format!("uses of `{name}`")));
         }
     }
 

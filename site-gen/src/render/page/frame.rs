@@ -161,8 +161,9 @@ pub(super) fn is_home(config: &Config, page: &Page) -> bool {
     let has_cards = page.setting("features").is_some_and(|features| features[0]["title"].is_string());
     let has_hero = (has_cards || page.setting("hero").is_some_and(Value::is_object))
         && !config.dialect.syntax().theme_front_matter;
-    // In Jekyll and Hugo, `layout: home` names a template of the original theme.
-    is_set_to(page, "layout", "home") && !config.project.has_tool()
+    let reads_layout =
+        !config.project.has_tool() || is_reference && !config.project.pages.layouts_name_templates;
+    is_set_to(page, "layout", "home") && reads_layout
         || is_reference && (has_hero || is_set_to(page, "template", "splash"))
 }
 

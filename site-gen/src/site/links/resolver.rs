@@ -8,6 +8,7 @@ use foldhash::HashSet;
 
 use super::index::{LinkIndex, as_served, canonical_old_url, without_routes};
 use super::{Anchor, AnchorState, Target, encoded, has_scheme};
+use crate::Diagnostic;
 use crate::base::allow_list::{Resource, with_scheme};
 use crate::base::images::{outside_url, shared_url};
 use crate::base::path::{SourcePath, linked_path, normal};
@@ -103,18 +104,28 @@ pub(in crate::site) fn from_root<'a>(
     Some(Resolver::of(site, site.pages.first()?, &SourcePath::new(""), config, named).resolve(destination))
 }
 
-/// Returns the old URL and target page of each configured redirect that leads to a page of this site.
+/// Returns the old URL and target page of each configured redirect that leads to a page of this site. Adds a note to
+/// `lost` for each other redirect, unless the host performs it.
 pub(in crate::site) fn moved<'a>(
     site: &'a Site,
     config: &Config,
     named: &LinkIndex<'a>,
+    lost: &mut Vec<Diagnostic>,
 ) -> Vec<(String, PageIndex)> {
     let Some(first) = site.pages.first() else { return Vec::new() };
-    let found = config.project.redirects.iter().filter_map(|Redirect { from, .. }| {
+    let found = config.project.redirects.iter().filter_map(|Redirect { from, to }| {
         let old = without_routes(site, &linked_path("", from));
-        match Resolver::of(site, first, &SourcePath::new(""), config, named).redirected(&old, "")? {
-            Target::Page { page, .. } => Some((old, page)),
-            _ => None,
+        match Resolver::of(site, first, &SourcePath::new(""), config, named).redirected(&old, "") {
+            Some(Target::Page { page, .. }) => Some((old, page)),
+            _ => {
+                let file = config.project.redirect_files.get(from)?;
+                let message = format!(
+                    "the redirect from `{from}` is omitted because `{to}` is not a page of this site"
+                );
+                let note = Diagnostic::warning("lost-url", file, message).one_of("such redirects").note();
+                lost.push(note.hint("correct its target, or redirect the URL on your host"));
+                None
+            }
         }
     });
     found.collect()

@@ -1,12 +1,34 @@
-//! Diagnostics for navigation entries without a page.
+//! Diagnostics for navigation entries without a page, and for pages without an entry.
+
+use std::collections::BTreeSet;
 
 use super::listed::{listed_file, listed_page};
 use super::{Contents, MISSING_ENTRIES, MISSING_HINT, SIBLINGS_MAX, SourceFile};
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
-use crate::site::{MissingTargets, Site, TOLERATED_LINKS};
+use crate::site::{MissingTargets, Page, Site, TOLERATED_LINKS};
 
 impl Contents {
+    /// Returns a note for each page that a configured sidebar shows although its author did not list it.
+    pub(in crate::site) fn added_pages(&self, site: &Site) -> Vec<Diagnostic> {
+        let Some(folders) = &self.whole_folders else { return Vec::new() };
+        let added = site.listed.values().flatten().filter(|entry| entry.is_added);
+        let pages = added.filter_map(|entry| Some(&site.pages[entry.page?]));
+        let unlisted = pages.filter(|page| page.document.is_some() && !page.is_borrowed).filter(|page| {
+            let in_language = page.place.strip_prefix(site.home(&page.folder)).unwrap_or_default();
+            let paths = [page.place.as_str(), in_language].map(|path| format!("{}/", path.trim_matches('/')));
+            !folders.iter().any(|folder| folder == "/" || paths.iter().any(|path| path.starts_with(folder)))
+        });
+        let files: BTreeSet<_> = unlisted.map(Page::file).collect();
+        let notes = files.into_iter().map(|file| {
+            let message =
+                "this page is added to the sidebar, although the configured sidebar does not list it";
+            let note = Diagnostic::warning("ignored-setting", file, message).one_of("such pages").note();
+            note.hint("list it in the sidebar, or set `hidden: true` in its front matter to leave it out")
+        });
+        notes.collect()
+    }
+
     /// Reports every listed page that does not exist.
     pub(crate) fn missing(&self, site: &Site) -> Vec<Diagnostic> {
         let SourceFile { name: file, text } = &self.source;

@@ -59,6 +59,8 @@ pub struct Contents {
     by_name: BTreeMap<String, Translations>,
     /// The paths in a sidebar that match no page, each with its warning. They may still match a file.
     unresolved: Vec<(String, Diagnostic)>,
+    /// If unlisted pages were added to a sidebar, the folders that the author listed as a whole. Each ends with a slash.
+    whole_folders: Option<Vec<String>>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -92,7 +94,9 @@ impl Contents {
     /// groups. Returns `None` if no page is listed at all.
     pub(super) fn with_unlisted_pages(self, unresolved: Vec<(String, Diagnostic)>) -> Option<Self> {
         let is_page = |entry: &Entry| self.has(&entry.path) && SourcePath::new(&entry.path).is_markdown();
-        self.entries.iter().find(|entry| entry.is_folder || is_page(entry))?;
+        let whole_folders: Vec<_> = self.places.keys().filter(|path| path.ends_with('/')).cloned().collect();
+        let is_whole = |entry: &Entry| entry.is_folder && self.has(&format!("{}/", entry.path));
+        self.entries.iter().find(|entry| is_whole(entry) || is_page(entry))?;
         // The positions of the first and last listed pages in each folder, except for folders that are listed as a
         // whole.
         let mut ends: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
@@ -104,7 +108,7 @@ impl Contents {
                 ends.entry(folder).or_insert((place, place)).1 = place;
             }
         }
-        let mut all = Self { unresolved, ..Self::whole() };
+        let mut all = Self { unresolved, whole_folders: Some(whole_folders), ..Self::whole() };
         for (place, entry) in self.entries.iter().enumerate() {
             let Entry { is_folder, path, name, translations, indent, style, .. } = entry;
             let has_more = self.entries.get(place + 1).is_some_and(|next| next.indent > *indent);
@@ -196,6 +200,11 @@ impl Contents {
             self.places.insert(format!("{path}/"), self.entries.len());
             self.entries.push(Entry { is_folder: true, path, indent, ..Entry::default() });
         }
+    }
+
+    /// Reserves the place at which [`Contents::with_unlisted_pages`] adds the rest of a folder.
+    pub(super) fn add_remainder(&mut self, path: String, indent: usize) {
+        self.entries.push(Entry { is_folder: true, path, indent, ..Entry::default() });
     }
 
     /// Adds translations of the last entry's label. Each item is a language tag and the label in that language.

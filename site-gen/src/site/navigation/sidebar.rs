@@ -42,6 +42,8 @@ pub(crate) enum SidebarItem {
     },
     /// All pages of a folder that are not listed elsewhere.
     Folder(String),
+    /// The place for the pages of a folder that no sidebar lists. Unlike `Folder`, the author did not ask for them.
+    Remainder(String),
     /// As the first item of a group, links the group to the list of the pages in its folder.
     Index,
     /// An additional sidebar. The heading is dropped if there is only one item under it.
@@ -158,6 +160,7 @@ impl<'a> Resolver<'a> {
                 }
                 SidebarItem::Index => {}
                 SidebarItem::Folder(path) => self.contents.add_folder(path.clone(), indent),
+                SidebarItem::Remainder(path) => self.contents.add_remainder(path.clone(), indent),
                 SidebarItem::Part { heading, children } => {
                     let part = self.contents.open_part(heading.clone(), indent);
                     self.add_all(children, indent + 1);
