@@ -72,6 +72,7 @@ await build('arabic', `${CONFIG}language = "ar"`, PAGES);
 await build('plain', 'title = "Relay"\nlayout = "reference"', {
   'README.md': '<p align="center"><img src="logo.svg" alt="Logo" width="80"></p>\n\n<h1 align="center">Relay</h1>\n\nText.\n',
   'logo.svg': IMAGE,
+  'SUMMARY.md': '# Summary\n\n[Home](README.md)\n\n# Guide\n\n- [Flags](guide/flags.md)\n',
   'guide/flags.md': `# Flags\n\n| Flag | Use |\n|---|---|\n| \`${'flag'.repeat(20)}\` | Set \`${'key'.repeat(20)}\` first. |\n`,
 });
 await cp(join(host, 'docs/2.0'), join(host, 'docs/latest'), { recursive: true });
@@ -199,7 +200,7 @@ test('long code stays in its table cell, and two columns fit a phone', async () 
 
 test('the entries of a top-level group are indented', () =>
   visit(onDisk('plain/guide/flags/index.html'), WIDE, async (page) => {
-    assert.ok((await entry(page, 'Flags').boundingBox()).x > (await entry(page, 'Guide').boundingBox()).x);
+    assert.ok((await entry(page, 'Flags').boundingBox()).x > (await page.locator('#_nav summary').boundingBox()).x);
   }));
 
 test('a logo stays above the title of the home page', () =>
