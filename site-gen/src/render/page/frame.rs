@@ -31,6 +31,8 @@ struct FrameValues<'a> {
     tabs: String,
     /// `image` or `text` on a home page.
     hero: Option<&'static str>,
+    /// Whether the first block of the text is shown above the title.
+    has_logo: bool,
     has_sidebar: bool,
     has_outline: bool,
     announcement: Option<Announcement<'a>>,
@@ -77,6 +79,11 @@ impl Shared<'_> {
             sidebar_script: frame.has_tree().then(|| file(TREE_SCRIPT)).flatten(),
             tabs: navigation.tabs(site, page, index),
             hero: is_home.then(|| if home::has_image(html) { "image" } else { "text" }),
+            has_logo: is_reference
+                && !is_home
+                && page.is_index()
+                && page.folder == site.home(&page.folder)
+                && page.document.as_ref().is_some_and(|document| document.has_logo_above_title()),
             has_sidebar: has_sidebar(config, page),
             has_outline: !(is_home || is_reference && hides_outline(page)),
             announcement: frame.announcement.as_ref().map(|it| Announcement {
@@ -154,8 +161,9 @@ pub(super) fn is_home(config: &Config, page: &Page) -> bool {
     let has_cards = page.setting("features").is_some_and(|features| features[0]["title"].is_string());
     let has_hero = (has_cards || page.setting("hero").is_some_and(Value::is_object))
         && !config.dialect.syntax().theme_front_matter;
-    // In Jekyll and Hugo, `layout: home` names a template of the original theme.
-    is_set_to(page, "layout", "home") && !config.project.has_tool()
+    let reads_layout =
+        !config.project.has_tool() || is_reference && !config.project.pages.layouts_name_templates;
+    is_set_to(page, "layout", "home") && reads_layout
         || is_reference && (has_hero || is_set_to(page, "template", "splash"))
 }
 
