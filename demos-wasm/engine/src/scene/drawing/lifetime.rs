@@ -62,7 +62,7 @@ impl Drawing {
         })
     }
 
-    /// A guided run keeps a message until it is superseded, so that each pause shows the cause of its state.
+    /// A guided run keeps a delivery until its link is cut, so that each pause shows the cause of its state.
     fn has_expired(&self, stage: &Stage<'_>, id: MessageId, is_guided: bool) -> bool {
         let log = stage.log;
         let Some((&MessageRecord { from, to, lost, ended_by: Some(step), .. }, _)) = log.message(id) else {
@@ -70,10 +70,11 @@ impl Drawing {
         };
         let Some([end, later @ ..]) = log.records.get(step..) else { return false };
         let mut important = later.iter().take(STEPS_MAX).filter(|record| record.weight == Weight::Important);
-        let is_superseded = important.clone().any(|record| {
-            let EventKind::Arrival(other) = record.happening else { return false };
-            log.message(other).is_some_and(|(other, _)| (other.from, other.to) == (from, to))
-        });
+        let is_superseded = (lost || !is_guided)
+            && important.clone().any(|record| {
+                let EventKind::Arrival(other) = record.happening else { return false };
+                log.message(other).is_some_and(|(other, _)| (other.from, other.to) == (from, to))
+            });
         if is_superseded || if lost { self.repaired > Some(step) } else { stage.is_blocked(from, to) } {
             return true;
         }

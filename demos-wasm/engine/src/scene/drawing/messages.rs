@@ -136,7 +136,7 @@ impl<'a> Traffic<'a> {
         let wanted = match message.fate {
             Fate::InFlight(_) if message.is_delayed => 500,
             Fate::InFlight(progress) => track.first + (track.last - track.first) * progress / 1_000,
-            Fate::Delivered if message.ends.is_none() => track.last,
+            Fate::Delivered if message.ends.is_none() && !painter.stage.is_guided() => track.last,
             Fate::Lost if painter.stage.outage(message.to) == "crashed" => track.last,
             Fate::Delivered | Fate::Lost => 500,
         };
@@ -183,8 +183,7 @@ impl<'a> Traffic<'a> {
             token.clone()
         };
         let from = matches!(message.fate, Fate::InFlight(_)).then(|| self.source(message, token)).flatten();
-        let is_pale =
-            message.fate == Fate::Delivered && (message.ends.is_none() || !painter.stage.is_guided());
+        let is_pale = message.fate == Fate::Delivered && !painter.stage.is_guided();
         painter.geometry.area(AreaKind::Payload(message.id, message.look()), rect, || token.spoken());
         self.group(painter, message, rect.center(), from, &|painter| {
             // Paint an opaque background, so that the link's line doesn't show through a payload that has gaps or is
@@ -244,14 +243,16 @@ impl<'a> Traffic<'a> {
     }
 }
 
-/// A message's label and its color. A guided run names a delivered message, because its narration refers to it.
+/// A message's label and its color. A guided run names a delivered message, because its narration refers to it, and
+/// leaves a bare cross to the narration.
 fn label(message: &Message, color: Color, is_guided: bool) -> (&str, Color) {
     let own = message.payload.as_ref().map_or("", |token| &token.message_label);
     match message.fate {
+        Fate::Lost if is_guided && message.payload.is_none() => ("", Color::Red),
         Fate::Lost => ("lost", Color::Red),
         _ if message.is_delayed => ("delayed", Color::Gray),
         _ if message.is_duplicate => ("duplicate", Color::Gray),
-        Fate::Delivered if message.ends.is_none() => (if is_guided { own } else { "delivered" }, Color::Gray),
+        Fate::Delivered if message.ends.is_none() && !is_guided => ("delivered", Color::Gray),
         _ => (own, color),
     }
 }
