@@ -72,13 +72,17 @@ impl Route {
         }
     }
 
-    /// The curve shifted slightly to the right, so that the paths in opposite directions don't coincide.
-    pub(super) fn lane(self) -> Self {
+    /// The curve shifted `offset` units to the right, so that the paths in opposite directions don't coincide.
+    pub(super) fn lane(self, offset: i64) -> Self {
+        if self.control == self.from.towards(self.to, 500) {
+            let [from, to] = [self.from, self.to].map(|end| end.beside(self.to, self.from, offset));
+            return Self::straight(from, to);
+        }
         let (from, control, to) = (self.from, self.control, self.to);
         Self {
-            from: from.beside(control, from, 4),
-            control: control.beside(to, from, 4),
-            to: to.beside(to, control, 4),
+            from: from.beside(control, from, offset),
+            control: control.beside(to, from, offset),
+            to: to.beside(to, control, offset),
         }
     }
 
@@ -173,8 +177,8 @@ impl Path {
     }
 
     /// See [`Route::lane`]. A path with corners has no room for lanes, and is unchanged.
-    pub(super) fn lane(self) -> Self {
-        if self.rest.is_empty() { self.first.lane().into() } else { self }
+    pub(super) fn lane(self, offset: i64) -> Self {
+        if self.rest.is_empty() { self.first.lane(offset).into() } else { self }
     }
 
     /// The index of the part in which the first `progress` thousandths end, and that part up to there.

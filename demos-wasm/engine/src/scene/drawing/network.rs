@@ -9,6 +9,9 @@ use super::{Color, Drawing, Fate, partition};
 use crate::scene::route::{Path, Route};
 use crate::sim::Intervention;
 
+/// The usual distance between a wire and the lane for each of its directions.
+const LANE_OFFSET: i64 = 4;
+
 pub(super) struct Network {
     pub(super) links: Vec<Link>,
     pub(super) walls: Vec<Wall>,
@@ -23,6 +26,29 @@ pub(super) struct Journey {
     pub(super) wall_at: Option<i64>,
 }
 
+/// The offset at which the payloads in both directions of a link pass each other, if there is room for such lanes. Only
+/// guided runs need them, because a delivered payload stays in the middle of its wire there.
+fn wide_lanes(drawing: &Drawing, painter: &Painter<'_>, link: &Link, messages: &[Message]) -> Option<i64> {
+    let (a, b, [start, end]) = (link.wire.a, link.wire.b, link.path.ends());
+    let (dx, dy) = ((end.x - start.x).abs(), (end.y - start.y).abs());
+    let across = |(width, height): (i64, i64)| (width * dy + height * dx) / start.distance(end).max(1);
+    let widest = |from, to| {
+        let own = messages.iter().filter(|it| it.ends.is_none() && (it.from, it.to) == (from, to));
+        own.filter_map(|it| it.payload.as_ref()).map(|token| across(drawing.size_of(token))).max()
+    };
+    let offset = (widest(a, b)? + widest(b, a)?) / 4 + 8;
+    let bodies = [drawing.find(a)?.body(), drawing.find(b)?.body()];
+    let is_clear = |path: Path| {
+        let mut others = painter.things.iter().filter(|it| !bodies.iter().any(|body| body.overlaps(it.area)));
+        !others.any(|thing| path.segments().any(|segment| thing.is_near(segment, 2)))
+    };
+    let fits = bodies.iter().all(|body| 2 * offset + 12 <= across((body.width, body.height)))
+        && link.path.parts().count() == 1
+        && [link.path.clone(), link.path.reversed()].into_iter().all(|path| is_clear(path.lane(offset)));
+    // On the left, a message from left to right is on top, so that the lanes are in reading order.
+    (fits && painter.stage.is_guided()).then_some(-offset)
+}
+
 impl Network {
     pub(super) fn plan(drawing: &Drawing, painter: &Painter<'_>, messages: Vec<Message>) -> Self {
         let mut links = drawing.links(painter, &messages);
@@ -35,6 +61,12 @@ impl Network {
         };
         for link in links.iter_mut().filter(|link| link.is_visible && !link.is_cut) {
             link.path = clear(&link.path, drawing.ends_of(&link.wire), &walls);
+        }
+        let lanes: Vec<Option<i64>> = (links.iter())
+            .map(|link| wide_lanes(drawing, painter, link, &messages).filter(|_| walls.is_empty()))
+            .collect();
+        for (link, offset) in links.iter_mut().zip(&lanes) {
+            link.is_divided = offset.is_some() && link.faults.is_empty();
         }
         let (stage, mut journeys) = (painter.stage, Vec::new());
         let is_cut = |what| matches!(what, Intervention::Cut(..) | Intervention::Partition(_));
@@ -57,7 +89,9 @@ impl Network {
             };
             let is_shared =
                 message.ends.is_none() && message.payload.is_some() && messages.iter().any(is_opposite);
-            let path = if is_shared && walls.is_empty() { path.lane() } else { path };
+            let link = links.iter().position(|link| link.wire.joins(message.from, message.to));
+            let offset = link.and_then(|index| lanes[index]).unwrap_or(LANE_OFFSET);
+            let path = if is_shared && walls.is_empty() { path.lane(offset) } else { path };
             // In a diagram, a message's path may be far from the wall between its actors.
             let is_recent =
                 stage.log.message(message.id).is_some_and(|(record, _)| record.ended_by >= cut_at);
@@ -97,7 +131,9 @@ impl Network {
         for link in self.links.iter().filter(|link| !link.is_cut && !link.faults.is_empty()) {
             let margins = |width, height| {
                 let beside = |part: Route| part.margins(width, height);
-                link.path.parts().flat_map(beside).collect()
+                // The last resort leaves room for a payload in the middle of the wire.
+                let distant = [1, -1].map(|side| link.path.beside(500, side * (height / 2 + 22)));
+                link.path.parts().flat_map(beside).chain(distant).collect()
             };
             painter.floating_label(&link.faults, Color::Gray, &margins);
         }

@@ -71,6 +71,8 @@ pub(super) struct Link {
     /// The link's other faults, such as `slow`, separated by commas.
     pub(super) faults: String,
     pub(super) is_visible: bool,
+    /// Whether a lane for each direction replaces the wire's line.
+    pub(super) is_divided: bool,
 }
 
 impl Drawing {
@@ -115,7 +117,15 @@ impl Drawing {
             let is_used =
                 is_visible || is_cut || on_wires().any(|message| wire.joins(message.from, message.to));
             let path = painter.path_between(self.ends_of(&wire).filter(|_| is_used)?, wire.bend);
-            Some(Link { wire, path, is_cut, is_cut_both_ways: cuts == [true; 2], faults, is_visible })
+            Some(Link {
+                wire,
+                path,
+                is_cut,
+                is_cut_both_ways: cuts == [true; 2],
+                faults,
+                is_visible,
+                is_divided: false,
+            })
         };
         wires.into_iter().filter_map(link).collect()
     }
@@ -152,7 +162,9 @@ impl Painter<'_> {
         } else {
             put!(self.html, ">");
         }
-        self.trace(class, Color::Gray, &link.path, StrokeKind::Wire { a, b, looks_cut: link.is_cut });
+        if !link.is_divided {
+            self.trace(class, Color::Gray, &link.path, StrokeKind::Wire { a, b, looks_cut: link.is_cut });
+        }
         put!(self.html, "</g>");
     }
 }
