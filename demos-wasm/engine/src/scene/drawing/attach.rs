@@ -1,5 +1,6 @@
 //! Attaches labels, lines, and outlines to the things in a drawing.
 
+use super::routing::straightened;
 use super::token::Shape;
 use super::{Actor, Align, Backdrop, Color, Drawing, Line, Point, Rect, Role, Side, Style, Token};
 use crate::scene::route::Route;
@@ -128,7 +129,10 @@ impl Drawing {
             let is_clipped = !self.bounds().contains(route.at(500));
             obstacles.iter().filter(|it| route.crosses(it.grown(2))).count() + usize::from(is_clipped)
         };
-        let routes = (0..8).flat_map(|step| [route(step * 16), route(-step * 16)]);
+        let straight =
+            straightened([from, to].map(|end| (end.grown(if end.width == 0 { 0 } else { 4 }), false)));
+        let curves = (0..8).flat_map(|step| [route(step * 16), route(-step * 16)]);
+        let routes = straight.map(|route| (route, 0)).into_iter().chain(curves);
         let best = routes.clone().find(|it| collisions(it) == 0).or_else(|| routes.min_by_key(collisions));
         let (route, bend) = best.unwrap_or_else(|| route(0));
         let mut end = route.to;

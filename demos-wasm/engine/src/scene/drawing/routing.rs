@@ -5,7 +5,7 @@
 use super::painter::Painter;
 use super::token::Shape;
 use super::wall::Wall;
-use super::{Actor, Point, Rect, Token};
+use super::{Actor, Point, Rect, Silhouette, Token};
 use crate::scene::route::{Path, Route, Segment, distance_to_segment, touches};
 
 /// The distances by which a curve may leave the straight line, in the order in which they are tried.
@@ -69,9 +69,33 @@ impl End<'_> {
     }
 }
 
+/// The horizontal or vertical line between two areas that are almost aligned. It passes through the center of one, and
+/// meets the other near the middle of a side. Each area comes with whether the line must point at its center.
+pub(super) fn straightened(ends: [(Rect, bool); 2]) -> Option<Route> {
+    let level = |[(a, is_a_fixed), (b, is_b_fixed)]: [(Rect, bool); 2]| {
+        let (from, to) = (a.center(), b.center());
+        let is_at_a = is_a_fixed || !is_b_fixed && a.height < b.height;
+        let (y, other) = if is_at_a { (from.y, b) } else { (to.y, a) };
+        let (start, end) = if from.x < to.x { (a.right(), b.x) } else { (a.x, b.right()) };
+        let error = (to.y - from.y).abs();
+        let is_close = error > 0 && error * 6 <= (to.x - from.x).abs() && error * 4 <= other.height;
+        (is_close && !(is_a_fixed && is_b_fixed) && !a.overlaps(b)).then_some([(start, y), (end, y)])
+    };
+    let transposed = ends.map(|(it, is_fixed)| (Rect::new(it.y, it.x, it.height, it.width), is_fixed));
+    let [from, to] = level(ends).or_else(|| Some(level(transposed)?.map(|(y, x)| (x, y))))?;
+    Some(Route::straight(from.into(), to.into()))
+}
+
 /// The path that ignores all obstacles. Its middle is `bend` units to the right of the straight line.
 pub(super) fn direct([a, b]: [End<'_>; 2], bend: i64) -> Route {
     if bend == 0 {
+        if let [End::Actor(a), End::Actor(b)] = [a, b]
+            && let Some(route) = straightened([a, b].map(|it| (it.body().grown(5), it.silhouette.is_round())))
+            && a.silhouette != Silhouette::Disc
+            && b.silhouette != Silhouette::Disc
+        {
+            return route;
+        }
         return Route::straight(a.port(b.center()), b.port(a.center()));
     }
     let control = Route::bent(a.center(), b.center(), bend).control;
