@@ -16,6 +16,9 @@ use crate::view::geometry::sine;
 
 type Group<'a> = Vec<&'a Actor>;
 
+/// The length of wire that a small lost payload needs.
+const PAYLOAD_ROOM: i64 = 48;
+
 /// Places the walls, and makes each link visible that has a wall of its own.
 pub(super) fn walls(drawing: &Drawing, painter: &Painter<'_>, links: &mut [Link]) -> Vec<Wall> {
     let stage = painter.stage;
@@ -240,6 +243,26 @@ impl Plan<'_> {
             .all(|it| it.center.distance(a.center).max(it.center.distance(b.center)) >= distance)
     }
 
+    /// A wall around a single actor with one long wire, which leaves room on that wire for a payload that is lost inside.
+    fn roomy_enclosure(&self, members: &[&Actor], padding: i64, half: i64) -> Option<Wall> {
+        let ([actor], painter) = (members, self.painter) else { return None };
+        let mut own =
+            self.links.iter().filter(|it| it.is_visible && [it.wire.a, it.wire.b].contains(&actor.node));
+        let (Some(link), None) = (own.next(), own.next()) else { return None };
+        let path = if link.wire.a == actor.node { link.path.clone() } else { link.path.reversed() };
+        if path.length() < 3 * PAYLOAD_ROOM || actor.silhouette.is_round() {
+            return None;
+        }
+        let room = Rect::around(path.at(PAYLOAD_ROOM * 1_000 / path.length()), 0, 0);
+        let captions = painter.captions.iter().filter(|(node, _)| *node == actor.node);
+        let area = captions.fold(actor.body().union(room), |area, (_, caption)| area.union(*caption));
+        let hull = convex_hull(area.corners().to_vec());
+        let wall = Wall::new(around(&hull, padding, painter.bounds.grown(-half - 1)), half);
+        let is_alone =
+            self.drawing.actors.iter().all(|it| it.node == actor.node || !it.body().overlaps(area));
+        (is_alone && wall.collisions(painter) == 0 && !self.blocks_a_working_link(&wall)).then_some(wall)
+    }
+
     /// One closed wall around `members`, and around their captions if there is room. Returns `None` if it would also
     /// enclose another actor, or separate other actors that are wired together.
     fn enclosure(&self, members: &[&Actor]) -> Option<Wall> {
@@ -267,6 +290,9 @@ impl Plan<'_> {
             (false, tight, half),
             (false, 4, 2),
         ];
+        if let Some(wall) = self.roomy_enclosure(members, tight, half) {
+            return Some(wall);
+        }
         let wall = cheapest(shapes.into_iter().filter_map(candidate), |wall| wall.collisions(painter))?;
         let is_spread = members.iter().any(|a| {
             members.len() > 1 && !members.iter().any(|b| a.node != b.node && self.are_neighbors(a, b))
