@@ -7,7 +7,7 @@ use super::truth::{doubled, running};
 use super::{Kubernetes, listed};
 use crate::figure::Moment;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Part, Side, Silhouette, Style, Token, Transit, parts,
+    Actor, Align, Color, Drawing, Fate, Icon, Part, Side, Silhouette, Style, Token, Transit, parts,
 };
 use crate::scene::{Scene, duration};
 use crate::sim::NodeId;
@@ -27,12 +27,20 @@ pub(super) fn draw(moment: &View<'_>) -> Scene {
     let [first, second] = MACHINES.map(|id| worker(&mut drawing, moment, id));
     let (outcome, gap) = (Part::from(outcome(&drawing, moment)).min_size((0, 32)), || Part::space().grow(1));
     drawing.arrange(if drawing.pick(true, false) {
+        // The headline stays clear of a wall around the first node.
+        let outcome = outcome.min_size((0, 40)).align(Align::Center, Align::End);
         let workers = Part::column([first.grow(1), outcome, second.grow(1)]).gap(0);
-        Part::row([controller, Part::space().grow(3), api, Part::space().grow(5), workers])
+        Part::row([controller, Part::space().grow(3), api, Part::space().grow(6), workers.padding(8, 0)])
     } else {
         Part::column([Part::row([controller, gap(), api]), gap(), Part::row([first, gap(), second]), outcome])
             .gap(0)
     });
+    let is_surplus = running(moment.world).len() > stored(moment).wanted || doubled(moment.world).is_some();
+    if let [Some(first), Some(second)] = MACHINES.map(|id| drawing.area(id))
+        && drawing.pick(is_surplus, false)
+    {
+        drawing.region(first.union(second).grown(8), Color::Red, Style::Soft);
+    }
     [CONTROLLER].into_iter().chain(MACHINES).for_each(|id| drawing.wire((id, API)));
     messages(&mut drawing, moment);
     history::describe(&mut drawing, &moment.log);
