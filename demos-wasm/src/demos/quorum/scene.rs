@@ -7,7 +7,8 @@ use super::{ANN, BEN, Quorum, TreesShown, trees};
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Line, Part, Side, Silhouette, Style, Token, Transit, Wire, parts,
+    Actor, Align, Color, Drawing, Fate, Icon, Line, Part, Side, Silhouette, Style, Token, Transit, Wire,
+    parts,
 };
 use crate::sim::NodeId;
 
@@ -99,6 +100,11 @@ impl<'a> Picture<'a> {
         cards.collect()
     }
 
+    /// Whether there is room for a client's results between the replicas and the client.
+    fn has_results_between(&self, client: NodeId) -> bool {
+        self.drawing.pick(client == BEN && self.rules.strict, false)
+    }
+
     /// Places the replicas between the clients. Each client has a slot for a result on either side.
     fn layout(&mut self) {
         let side = |id: NodeId, caption: Side| {
@@ -115,9 +121,19 @@ impl<'a> Picture<'a> {
             } else {
                 let is_first =
                     own.len() > 1 || own.iter().any(|it| it.operation.members().contains(&OWNERS[0]));
-                parts![is_first.then(|| slots.next()).flatten(), client, slots.next()]
+                let [first, last] = parts![is_first.then(|| slots.next()).flatten(), slots.next()];
+                if self.has_results_between(id) {
+                    let [first, last] = [first, last].map(|it| it.align(Align::Start, Align::Center));
+                    [first, Part::row([Part::space().grow(1), client.min_size((110, 0))]), last]
+                } else {
+                    [first, client, last]
+                }
             };
-            let width = if id == ANN && !self.rules.strict { 410 } else { 170 };
+            let width = match id {
+                ANN if !self.rules.strict => 410,
+                _ if self.has_results_between(id) => 250,
+                _ => 170,
+            };
             let [first, middle, last] = parts;
             Part::cross_flow([first.grow(4), middle.grow(self.drawing.pick(5, 3)), last.grow(4)])
                 .gap(0)
@@ -225,19 +241,27 @@ impl<'a> Picture<'a> {
         });
         if let Some(nearest) = nearest {
             let line = Line::connector().color(color).thick();
+            let (is_read, client) = (!card.operation.is_write, card.client());
             self.drawing.connect(
                 nearest.grown(padding - 4),
                 card.name(),
-                if card.operation.is_write { line } else { line.arrow() },
+                if is_read { line.clone().arrow() } else { line.clone() },
             );
+            if is_read && self.has_results_between(client) {
+                self.drawing.connect(card.name(), client, line.arrow());
+            }
         }
     }
 
     fn wires(&mut self) {
         let has_trees = self.drawing.area("trees").is_some();
+        // The lines through Ben's results replace his idle wires.
+        let has_result = self.progress(BEN).is_none()
+            && self.has_results_between(BEN)
+            && self.cards.iter().any(|it| it.is_current && it.client() == BEN && !it.operation.is_write);
         for (index, replica) in OWNERS.into_iter().enumerate() {
             self.drawing.wire((ANN, replica));
-            self.drawing.wire(Wire::new(BEN, replica).quiet(has_trees));
+            self.drawing.wire(Wire::new(BEN, replica).quiet(has_trees || has_result));
             OWNERS[..index]
                 .iter()
                 .for_each(|other| self.drawing.wire(Wire::new(*other, replica).quiet(true)));
