@@ -7,8 +7,8 @@ use super::node::{DESKS, Message, Node, PRICE, Rules, SHOP, STORE, Server, Shop,
 use crate::figure::Moment;
 use crate::parts::store::{Revision, Version};
 use crate::scene::drawing::{
-    Actor, Align, Color, Drawing, Fate, Icon, Line, Part, Point, Side, Silhouette, Style, Token, Transit,
-    parts,
+    Actor, Align, Color, Drawing, Fate, Icon, Line, Part, Point, Rect, Side, Silhouette, Style, Token,
+    Transit, Wire, parts,
 };
 use crate::scene::{Logged, Scene};
 use crate::sim::world::place_of;
@@ -142,6 +142,14 @@ impl<'a> Picture<'a> {
             })
     }
 
+    /// The first revision of a recent replay that followed a partition.
+    fn recovery(&self) -> Option<Revision> {
+        match self.responses().first()? {
+            Response::Events(first, last) if first < last && self.has_healed() => Some(*first),
+            _ => None,
+        }
+    }
+
     fn layout(&mut self) {
         let (drawing, wide) = (&self.drawing, self.drawing.pick(true, false));
         let [first, second] = DESKS.map(|id| Part::from(self.client(id)));
@@ -164,7 +172,8 @@ impl<'a> Picture<'a> {
             vec![clients, gap().grow(2), store, gap().grow(3), shop, Part::from(headline).min_size((0, 24))]
         };
         self.drawing.arrange(Part::column(rows).gap(0));
-        [DESKS[0], DESKS[1], SHOP].into_iter().for_each(|id| self.drawing.wire((id, STORE)));
+        DESKS.into_iter().for_each(|id| self.drawing.wire((id, STORE)));
+        self.drawing.wire(Wire::new(SHOP, STORE).quiet(wide && self.recovery().is_some()));
     }
 
     /// A node's current price and keys, followed by a column for each revision.
@@ -175,19 +184,22 @@ impl<'a> Picture<'a> {
         Part::row([Part::from(state).grow(5)].into_iter().chain(columns)).gap(0)
     }
 
-    /// The token for a revision, in the color of the client that caused the change.
+    /// The token for a revision, in the color of the client that caused the change. After a recovery, the colors
+    /// separate the replayed prices from the earlier ones instead.
     fn cell(&self, change: &Version) -> Token {
         let drawing = &self.drawing;
         let write = self.writes().find(|it| it.event.revision == Some(change.revision));
         let chip = Token::chip(euros(std::slice::from_ref(change))).scaled(drawing.pick(125, 105));
+        let is_replayed = self.recovery().map(|first| change.revision >= first);
         let cell = match (DESKS.into_iter().find(|id| key_of(*id) == change.key), write) {
             (Some(owner), _) => {
                 let key = Token::icon(Icon::KEY).scaled(95).framed().color(drawing.color_of(owner));
                 if change.value.is_some() { key } else { key.struck() }
             }
             (None, Some(write)) if self.is_lost_update(write) => chip.color(Color::Red),
-            (None, Some(write)) => chip.color(drawing.color_of(write.node)),
-            (None, None) => chip.color(Color::Gray).style(Style::Outline),
+            (None, _) if is_replayed == Some(true) => chip.color(drawing.color_of(SHOP)),
+            (None, Some(write)) if is_replayed.is_none() => chip.color(drawing.color_of(write.node)),
+            (None, _) => chip.color(Color::Gray).style(Style::Outline),
         };
         cell.key(format!("revision {}", change.revision))
     }
@@ -302,7 +314,18 @@ impl<'a> Picture<'a> {
         let label = label.gap(0).align_parts(Align::End);
         // The label stays close to the shop, which leaves the rest of the gap for a wall.
         let y = shop.y - self.drawing.size_of(&label).1 / 2 - 8;
-        self.drawing.label(label, Point { x: shop.center().x - self.drawing.pick(36, 24), y }, Side::Left);
+        if let Some(first) = self.recovery().filter(|_| self.drawing.pick(true, false)) {
+            self.recovery_steps(
+                first,
+                Rect::new(shop.x, store.bottom(), shop.width, shop.y - store.bottom()),
+            );
+        } else {
+            self.drawing.label(
+                label,
+                Point { x: shop.center().x - self.drawing.pick(36, 24), y },
+                Side::Left,
+            );
+        }
 
         let compacted = self.changes.iter().find(|it| it.key == PRICE && self.is_compacted(it));
         let deleted = self.changes.iter().rfind(|it| it.value.is_none());
@@ -320,6 +343,20 @@ impl<'a> Picture<'a> {
             }
         }
         self.drawing.require(place(STORE, self.server.store.revision()));
+    }
+
+    /// Numbers the steps of a recovery in the gap between etcd and the shop.
+    fn recovery_steps(&mut self, first: Revision, gap: Rect) {
+        let (drawing, x, y) = (&mut self.drawing, gap.x + 56, gap.center().y);
+        let (tone, step) = (drawing.color_of(SHOP), |text: &str| Token::text(text).bold().scaled(115));
+        let wall = Rect::around(Point { x, y: y - 20 }, 100, 14);
+        drawing.line(Line::new((x, gap.y), (x, wall.y - 3)).color(tone));
+        drawing.region(wall, Color::Gray, Style::Hatched);
+        drawing.line(Line::new((x, wall.bottom() + 3), (x, gap.bottom() - 4)).color(tone).dashed());
+        let cross = drawing.put(Token::badge(Icon::CROSS).color(Color::Red).scaled(120), (x, y + 32));
+        drawing.label(Token::column([step("1. partition"), Token::note("healed")]).gap(0), wall, Side::Left);
+        drawing.label(step("2. watch broke").color(Color::Red), cross, Side::Left);
+        drawing.label(step(&format!("3. replay\nfrom rev {first}")).color(tone), gap, Side::Right);
     }
 
     fn messages(&mut self) {
