@@ -1,12 +1,12 @@
 //! The drawing: the queue of znodes inside ZooKeeper, with each watch as an arrow, and each client below its own znode.
 
-use super::node::{Message, Node, Phase, QUEUE, Rules, SERVER, Server, TIMEOUT, number, znode};
+use super::node::{Message, Node, Phase, QUEUE, Rules, SERVER, Server, TIMEOUT, Till, number, znode};
 use super::truth::{Deletion, holders};
 use super::{BELL, ZooKeeper, status};
 use crate::figure::{Demo, Moment};
 use crate::scene::drawing::{
-    Actor, Align, Color, Drawing, Fate, Icon, Line, Part, Point, Rect, Silhouette, Style, Token, Transit,
-    Wire, parts,
+    Actor, Align, Color, Drawing, Fate, Icon, Line, Part, Point, Rect, Side, Silhouette, Style, Token,
+    Transit, Wire, parts,
 };
 use crate::scene::{Fact, Scene};
 use crate::sim::{Change, NodeId};
@@ -235,16 +235,31 @@ impl View<'_, '_> {
         }
         if is_holder {
             drawing.describe(format!("{id} holds the lock"));
-            return actor.icon(Icon::LOCK).status(Token::text("holder").bold());
+            let actor = if self.has_large_lock(drawing, id) { actor } else { actor.icon(Icon::LOCK) };
+            return actor.status(Token::text("holder").bold());
         }
         let is_asleep = matches!(client.phase, Phase::Waits(_)) && !self.was_woken(id);
         actor.faded(is_asleep).status(if client.is_disconnected { "offline" } else { status(client) })
+    }
+
+    /// Whether a client holds the lock, and has room beside it that no wall needs.
+    fn has_large_lock(&self, drawing: &Drawing, id: NodeId) -> bool {
+        let holds =
+            |client: &Till| client.phase == Phase::Holds && self.server.tree.get(&client.place).is_some();
+        drawing.pick(self.clients.len() <= ROOMY, false)
+            && self.moment.world.is_up(id)
+            && self.moment.world.node(id).process.till().is_some_and(holds)
+            && self.clients.iter().all(|other| self.moment.log.is_connected(*other, SERVER))
     }
 
     /// Draws a client's link below its znode, and the notification that woke the client.
     fn connect(&self, drawing: &mut Drawing, id: NodeId) {
         let Some((server, client)) = drawing.area(SERVER).zip(drawing.area(id)) else { return };
         let x = client.center().x;
+        if self.has_large_lock(drawing, id) {
+            let lock = Token::icon(Icon::LOCK).scaled(170).color(drawing.color_of(id));
+            drawing.label(lock, id, Side::Left);
+        }
         drawing.wire(Wire::new(SERVER, id).ends((x, server.bottom() + 4), (x, client.y - 5)));
         let event =
             self.moment.messages().find(|transit| transit.to == id && *transit.message == Message::Event);
