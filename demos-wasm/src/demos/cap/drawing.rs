@@ -76,7 +76,9 @@ impl View<'_, '_> {
             _ => (&[1, 2, 4, 3, 0], 54),
         };
         let servers: Vec<Part> = order.iter().map(|id| self.server(drawing, NodeId(*id))).collect();
-        let ring = Part::ring(servers, degrees).padding(drawing.pick(0, 12), 44).grow(1);
+        let ring = Part::ring(servers, degrees)
+            .padding(drawing.pick(0, 12), drawing.pick(if self.servers == 3 { 60 } else { 44 }, 44))
+            .grow(1);
         let [ann, ben] = [ANN, BEN].map(|id| {
             let actor = Actor::of(id, Silhouette::Person).caption(Side::Above);
             let card = Part::column(self.request(drawing, id)).gap(4).align(Align::Center, Align::Start);
@@ -184,7 +186,11 @@ impl View<'_, '_> {
         if let Some(outline) =
             self.is_current(request).then(|| drawing.outline(&members, color, padding)).flatten()
         {
-            drawing.label(Token::text(text).bold().color(color), outline, Side::Below);
+            drawing.label(
+                Token::text(text).bold().color(color),
+                outline.grown(drawing.pick(3, 0)),
+                Side::Below,
+            );
         }
     }
 

@@ -146,6 +146,7 @@ impl<'a> Tie<'a> {
             Token::text(if self.is_decided { text } else { " " }).bold().color(colors[side])
         };
         let rule = Token::text(if self.is_decided { rule } else { "same position" }).bold().scaled(120);
+        let rule = Part::from(rule).padding(0, drawing.pick(14, 0));
         let branches = Part::column(parts![rank(0, "first"), first, rule, second, rank(1, "second")]).gap(3);
         drawing.arrange_in(area, Part::row(parts![before, branches, after]).gap(drawing.pick(64, 28)));
         for (side, color) in colors.into_iter().enumerate() {

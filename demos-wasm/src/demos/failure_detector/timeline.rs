@@ -144,7 +144,8 @@ impl<'a> Timeline<'a, '_> {
                     Point { x: present.x, ..start.towards(present, share * 8 / 10) }
                 }
                 Some(Fate::Lost) => {
-                    let cross = drawing.put(Token::text("×").bold().color(Color::Red), start.offset(2, 20));
+                    let cross = Token::text("×").bold().color(Color::Red).scaled(drawing.pick(135, 100));
+                    let cross = drawing.put(cross, start.offset(2, 20));
                     start.offset(2, cross.y - start.y + 2)
                 }
                 _ => continue,

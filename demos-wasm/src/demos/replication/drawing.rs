@@ -204,7 +204,10 @@ impl<'a> View<'a, '_> {
                 self.missing == Some(*order) && self.log(id).contains(order) && !self.moment.world.is_up(id);
             if is_only_copy { slot.annotation() } else { slot }
         };
-        actor.holding(Part::row(self.slots.iter().map(slot)).gap(5))
+        actor.holding(
+            Part::row(self.slots.iter().map(slot))
+                .gap(drawing.pick(if self.slots.len() < SLOTS { 12 } else { 5 }, 5)),
+        )
     }
 
     /// Returns the card for an order at a replica, or an empty slot if the replica lacks the order.
