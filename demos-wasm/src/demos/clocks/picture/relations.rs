@@ -93,7 +93,9 @@ impl Drawing {
         }
         put!(html, "L{} {}H0Z\"/>", right, bottom);
         if self.labels().is_empty() && right > 0 {
-            tags.write(html, "past", &format!("{event}’s past"), &|_| vec![Point { x: 8, y: bottom - 8 }]);
+            let along = |y| (8..right.max(9)).step_by(16).map(move |x| Point { x, y });
+            let starts = |_| along(bottom - 8).chain(along(bottom)).chain(along(top + 12)).collect();
+            tags.write(html, "past", &format!("{event}’s past"), &starts);
         }
     }
 
