@@ -601,12 +601,16 @@ fn a_line_that_leaves_the_demo_cuts_what_it_crosses() {
             .script(
                 "const outside = document.body.appendChild(document.createElement('div'));
                  outside.id = 'outside';
-                 // From the middle of the scene, the line runs up through the ring and passes left of S1.
-                 const { left, width } = document.querySelector('.picture > svg').getBoundingClientRect();
-                 outside.style.cssText = `position: fixed; top: 0; left: ${left + width / 4}px; width: 6px; height: 6px`",
+                 const inside = document.body.appendChild(document.createElement('div'));
+                 inside.id = 'inside';
+                 // From inside the ring, the line runs up between S1 and S5 and out of the scene.
+                 const { left, top, width, height } = document.querySelector('.picture > svg').getBoundingClientRect();
+                 inside.style.cssText = `position: fixed; top: ${top + height * 0.55}px; left: ${left + width * 0.31}px;
+                     width: 2px; height: 2px; pointer-events: none`;
+                 outside.style.cssText = `position: fixed; top: 0; left: ${left + width / 6}px; width: 6px; height: 6px`",
             )
             .await;
-        browser.drag(&format!("{} .picture > svg", demo.figure), "#outside", false).await;
+        browser.drag("#inside", "#outside", false).await;
         browser.until(&format!("{} > {before}", demo.position_script())).await;
         assert_eq!(
             browser
