@@ -454,18 +454,14 @@ fn is_unsupported_block(text: &str, problem: &Problem) -> bool {
         && (before.is_empty() || before.ends_with('\n'))
 }
 
-/// Like [`parse_with`], but uses the site's catalog of demos.
-pub(crate) fn parse_for_site(
+/// Returns the unprocessed page, and the Markdown that its front matter puts before its text.
+fn page_and_opening<'a>(
     path: &SourcePath,
-    text: &Arc<str>,
+    text: &'a str,
+    markdown_start: usize,
+    front_matter: &FrontMatter,
     options: ParseOptions,
-    included: &Included,
-    catalog: &Catalog,
-) -> Document {
-    let (front_matter, markdown_start, mut problems) = front_matter::split(path, text);
-    if options.dialect.syntax().lenient_front_matter {
-        front_matter::tolerate(&text[..markdown_start], &mut problems);
-    }
+) -> (prepare::Prepared<'a>, String) {
     let is_mdx = path.name().ends_with(".mdx") || prepare::imports(&text[markdown_start..]);
     // Hugo themes use the same front matter keys as a hero section, but with different meanings.
     let is_for_theme = options.dialect.syntax().theme_front_matter;
@@ -478,7 +474,23 @@ pub(crate) fn parse_for_site(
     };
     let shown = front_matter.description.as_deref().filter(|_| options.dialect.syntax().shows_description);
     let opening = shown.map_or(opening, description::markdown);
-    let mut page = prepare::Prepared::of(text, is_mdx, lists_pages, options.dialect);
+    (prepare::Prepared::of(text, is_mdx, lists_pages, options.dialect), opening)
+}
+
+/// Like [`parse_with`], but uses the site's catalog of demos.
+pub(crate) fn parse_for_site(
+    path: &SourcePath,
+    text: &Arc<str>,
+    options: ParseOptions,
+    included: &Included,
+    catalog: &Catalog,
+) -> Document {
+    let (front_matter, markdown_start, mut problems) = front_matter::split(path, text);
+    if options.dialect.syntax().lenient_front_matter {
+        front_matter::tolerate(&text[..markdown_start], &mut problems);
+    }
+    let (mut page, opening) = page_and_opening(path, text, markdown_start, &front_matter, options);
+    let lists_pages = page.lists_pages;
     page.front_matter = Some(&front_matter);
     let prepared = prepare::prepare(page, markdown_start, included, &opening);
     let mut head = text[markdown_start..].lines().take_while(|line| !line.starts_with(['#', '`', '~', '=']));

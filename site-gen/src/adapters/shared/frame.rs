@@ -22,7 +22,7 @@ pub(in crate::adapters) fn reference(open_levels: Option<usize>) -> Frame {
 
 /// Returns the path from the generator's folder, `home`, to the content folder.
 pub(in crate::adapters) fn content_path(site: &Located<'_>, home: &Path) -> String {
-    let [home, content] = [home, &site.content].map(|path| real_path(path));
+    let [home, content] = [home, &site.content].map(real_path);
     let paths = home.ancestors().enumerate().find_map(|(steps, folder)| {
         Some("../".repeat(steps) + &content.strip_prefix(folder).ok()?.to_string_lossy().replace('\\', "/"))
     });

@@ -1,7 +1,7 @@
 //! Compares what a drawing painted with the simulation. The frame viewer of the built-in demos also uses this module, but
 //! it is not a stable interface.
 //!
-//! The rules read only the painter's [`Geometry`] and the run, and share no code with the layout.
+//! The rules read only the painter's `Geometry` and the run, and share no code with the layout.
 
 mod messages;
 mod overlap;

@@ -13,7 +13,8 @@ impl Frame<'_> {
     pub(super) fn check_walls(&mut self) {
         let (walls, boundaries) = (self.segments(StrokeKind::Wall), self.segments(StrokeKind::Boundary));
         let cells = self.segments(StrokeKind::CellWall);
-        if !(walls.is_empty() && cells.is_empty()) && !self.has_cut() {
+        let has_wall = !walls.is_empty() || !cells.is_empty();
+        if has_wall && !self.has_cut() {
             self.report("a wall is drawn, but no link is cut".to_owned(), HELP);
         }
         if shapes::length(&walls) * 2 < shapes::length(&boundaries) {

@@ -17,20 +17,7 @@ use crate::view::Html;
 impl Drawing {
     /// Paints the drawing. `class` is appended to the classes of its `svg` element.
     pub(crate) fn layout(&self, stage: &Stage<'_>, class: &str, description: &str) -> Layout {
-        let mut painter = Painter {
-            stage,
-            metrics: self.metrics,
-            bounds: self.bounds(),
-            html: Html::new(),
-            origin: ORIGIN,
-            obstacles: Vec::new(),
-            badges: Vec::new(),
-            strokes: Vec::new(),
-            labels: Vec::new(),
-            things: Vec::new(),
-            captions: Vec::new(),
-            geometry: Geometry { is_arranged: self.is_arranged, ..Geometry::default() },
-        };
+        let mut painter = self.painter(stage);
         // Paint fixed elements first, so that walls and messages can avoid them.
         let shapes = |painter: &mut Painter<'_>, is_above: bool| {
             let in_layer = |shape: &&Backdrop| self.is_above_actors(shape) == is_above;
@@ -104,6 +91,23 @@ impl Drawing {
             labels: painter.labels,
             faults,
             geometry: painter.geometry,
+        }
+    }
+
+    fn painter<'a>(&self, stage: &'a Stage<'a>) -> Painter<'a> {
+        Painter {
+            stage,
+            metrics: self.metrics,
+            bounds: self.bounds(),
+            html: Html::new(),
+            origin: ORIGIN,
+            obstacles: Vec::new(),
+            badges: Vec::new(),
+            strokes: Vec::new(),
+            labels: Vec::new(),
+            things: Vec::new(),
+            captions: Vec::new(),
+            geometry: Geometry { is_arranged: self.is_arranged, ..Geometry::default() },
         }
     }
 
