@@ -255,13 +255,9 @@ impl<'a> Picture<'a> {
 
     fn wires(&mut self) {
         let has_trees = self.drawing.area("trees").is_some();
-        // The lines through Ben's results replace his idle wires.
-        let has_result = self.progress(BEN).is_none()
-            && self.has_results_between(BEN)
-            && self.cards.iter().any(|it| it.is_current && it.client() == BEN && !it.operation.is_write);
         for (index, replica) in OWNERS.into_iter().enumerate() {
             self.drawing.wire((ANN, replica));
-            self.drawing.wire(Wire::new(BEN, replica).quiet(has_trees || has_result));
+            self.drawing.wire(Wire::new(BEN, replica).quiet(has_trees));
             OWNERS[..index]
                 .iter()
                 .for_each(|other| self.drawing.wire(Wire::new(*other, replica).quiet(true)));
