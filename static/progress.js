@@ -66,7 +66,8 @@
     return data;
   };
 
-  let memory; // where storage is forbidden or full, what was done lasts as long as the page
+  // If storage is forbidden or full, progress lasts as long as the page.
+  let memory;
   const load = () => {
     if (memory) return memory;
     const read = (key) => {
