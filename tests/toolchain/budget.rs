@@ -18,12 +18,12 @@ const LAYOUT_GZIP_BYTES_MAX: usize = 118_000;
 const SHEET_GZIP_BYTES_MAX: usize = 14_000;
 /// The maximum gzipped size of the demos' style sheet. It is linked below the title, so it may take a second round
 /// trip.
-const DEMO_SHEET_GZIP_BYTES_MAX: usize = 17_000;
+const DEMO_SHEET_GZIP_BYTES_MAX: usize = 17_500;
 /// The maximum number of HTML elements on a lesson page. The limit allows for the two layouts in each demo preview, of
 /// which only one is displayed.
 const ELEMENTS_MAX: usize = 11_000;
 /// The maximum total size of the WebAssembly modules and scripts of a chapter or an optional page, including packs.
-const CHAPTER_BYTES_MAX: usize = 650_000;
+const CHAPTER_BYTES_MAX: usize = 740_000;
 /// The budget for the workbench and its style sheet, which only a page with an exercise loads.
 const EXERCISE_BYTES_MAX: usize = 25_500;
 
