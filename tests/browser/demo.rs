@@ -603,9 +603,11 @@ fn a_line_that_leaves_the_demo_cuts_what_it_crosses() {
                  outside.id = 'outside';
                  const inside = document.body.appendChild(document.createElement('div'));
                  inside.id = 'inside';
-                 // From inside the ring, the line runs up between S1 and S5 and out of the scene.
-                 const { left, top, width, height } = document.querySelector('.picture > svg').getBoundingClientRect();
-                 inside.style.cssText = `position: fixed; top: ${top + height * 0.55}px; left: ${left + width * 0.31}px;
+                 // From the center of the ring, the line runs up to the left and out of the scene.
+                 const { left, width } = document.querySelector('.picture > svg').getBoundingClientRect();
+                 const servers = [...document.querySelectorAll('.picture .node:not(.client) > .halo')].map((halo) => halo.getBoundingClientRect());
+                 const center = (start, size) => servers.reduce((sum, box) => sum + box[start] + box[size] / 2, 0) / servers.length;
+                 inside.style.cssText = `position: fixed; top: ${center('top', 'height')}px; left: ${center('left', 'width')}px;
                      width: 2px; height: 2px; pointer-events: none`;
                  outside.style.cssText = `position: fixed; top: 0; left: ${left + width / 6}px; width: 6px; height: 6px`",
             )
