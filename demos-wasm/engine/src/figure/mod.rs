@@ -1,27 +1,27 @@
-//! The definition of a demo: its registry entry, its settings, and the interface that the player needs.
+//! The definition of a demo: its protocol, its settings, and its presentation.
 
 mod default_scene;
+mod entry;
+mod frame;
 
 use std::hash::Hash;
 
-use crate::demo_cluster::DemoCluster;
 use crate::hint::Hint;
 use crate::model::{Bounds, Model};
-use crate::names::Names;
 use crate::narration;
-use crate::run::DemoRun;
-use crate::scene::drawing::{Drawing, Transit};
-use crate::scene::{Color, EventLog, Fact, Scene};
-use crate::sim::{Action, Change, CommandId, Link, Links, Node, NodeId, Process, Tick, TimerId, World};
+use crate::scene::{Color, Fact, Scene};
+use crate::sim::{Action, Change, CommandId, Link, Links, Node, NodeId, Process, World};
 use crate::view::diagram::{Lane, MessageMark};
-use crate::view::node_view::{MessageView, NodeStyle, NodeView};
-use crate::view::nodes::{self, Shown};
-use crate::view::ring::{self, MovingMessage, NodeMark};
-use crate::view::{Html, RenderContext};
+use crate::view::node_view::{MessageView, NodeView};
+use crate::view::{Html, nodes};
+use frame::shown;
+
+pub use entry::{Entry, Figure};
+pub use frame::{Frame, Moment, progress};
 
 pub use crate::invariant::{Invariant, InvariantInfo, Judge};
 pub use crate::lesson::{Cue, Now, Scenario, ScenarioInfo, ScenarioText};
-use crate::lesson::{FaultTool, Mission, MissionInfo, Pace, Question, Showcase};
+use crate::lesson::{FaultTool, Mission, Pace, Question, Showcase};
 pub use crate::liveness::Liveness;
 pub use crate::run::Typing;
 pub(crate) use crate::settings::names;
@@ -49,150 +49,6 @@ pub struct Info {
     pub summary: &'static str,
     /// The publication that the demo implements, with section numbers.
     pub source: &'static str,
-}
-
-/// The input for rendering one instant: the state after the last step, and the time elapsed since then.
-pub struct Frame<'a, D: Demo> {
-    /// The demo with its options.
-    pub demo: &'a D,
-    /// The nodes and the messages in flight.
-    pub world: &'a World<D::Process>,
-    /// The ghost state that the invariants use.
-    pub ghost: &'a D::GhostState,
-    /// The links, clocks, scheduled events and the reader's selection.
-    pub looking: RenderContext<'a>,
-}
-
-impl<D: Demo> Frame<'_, D> {
-    /// The messages in flight at their current positions, styled by [`Demo::mark`].
-    pub fn moving_messages(&self) -> Vec<MovingMessage> {
-        let mut couriers = Vec::new();
-        for flight in self.world.flights() {
-            if let Some(journey) = self.looking.scheduler.journey(flight.id) {
-                couriers.push(MovingMessage {
-                    id: flight.id.0,
-                    from: flight.from,
-                    to: flight.to,
-                    progress: progress(self.looking.cursor, journey),
-                    mark: D::mark(&flight.message).named(Names(D::NAMES)),
-                });
-            }
-        }
-        couriers
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `moving_messages`"]
-    pub fn couriers(&self) -> Vec<MovingMessage> {
-        self.moving_messages()
-    }
-
-    /// Draws the cluster as a ring, for a custom [`Demo::picture`] to build on.
-    pub fn ring(&self, html: &mut Html) {
-        let marks: Vec<NodeMark> = self.world.ids().map(|id| self.node_mark(id)).collect();
-        ring::draw(html, &marks, &self.moving_messages(), &self.looking, &self.demo.describe(self.world));
-    }
-
-    /// Renders a card for each node that holds data. This is the default content of a demo's panel.
-    pub fn cards(&self, html: &mut Html) {
-        nodes::cards(&shown(self.demo, self.world), D::CONTENTS_HEADING, &self.looking, html);
-    }
-
-    /// Computes a node's style, caption and timer for the ring picture.
-    fn node_mark(&self, id: NodeId) -> NodeMark {
-        if self.demo.hidden(self.world) == Some(id) {
-            return NodeMark::hidden(id);
-        }
-        let node = self.world.node(id);
-        let has_acted = self.looking.acted == Some(id);
-        let view = if has_acted { D::view_after_step(self.ghost, node) } else { D::view(node) };
-        let first_timer = node.timers().next().filter(|timer| timer.0 < D::TIMERS_SHOWN);
-        let timer = first_timer.and_then(|timer| self.timer_remaining(id, timer));
-        let view = view.named(Names(D::NAMES));
-        ring_mark(Shown { id, is_up: node.up, view }, self.trouble(id), timer, node.has_unsynced_writes())
-    }
-
-    /// The fraction of a node's first timer that remains, in thousandths, or `None` if it isn't armed.
-    pub fn countdown(&self, node: NodeId) -> Option<u64> {
-        self.timer_remaining(node, TimerId(0))
-    }
-
-    fn timer_remaining(&self, node: NodeId, timer: TimerId) -> Option<u64> {
-        let times = self.looking.scheduler.countdown(node, timer)?;
-        Some(1_000 - progress(self.looking.cursor, times))
-    }
-
-    /// The CSS class and label for a crashed or paused node, regardless of protocol. `None` if the node is running
-    /// normally.
-    pub fn trouble(&self, node: NodeId) -> Option<(&'static str, &'static str)> {
-        if !self.world.is_up(node) {
-            Some(if node.is_client() { ("client crashed", "crashed") } else { ("crashed", "crashed") })
-        } else if self.looking.scheduler.is_paused(node) {
-            Some(("paused", "paused"))
-        } else {
-            None
-        }
-    }
-}
-
-/// The part of [`Frame::node_mark`] that all demos share.
-fn ring_mark(
-    node: Shown,
-    trouble: Option<(&'static str, &str)>,
-    timer: Option<u64>,
-    unsynced: bool,
-) -> NodeMark {
-    let Shown { id, is_up, view } = node;
-    let words = format!("{id}, {}", view.phrase(is_up));
-    let (class, caption) =
-        trouble.unwrap_or((view.look.class(), view.caption(ring::caption_letters_max(id))));
-    let caption = caption.to_owned();
-    let inside = if id.is_client() { String::new() } else { view.inside };
-    NodeMark { id, class, inside, caption, timer, unsynced, log: view.log, words }
-}
-
-/// The input for computing a scene: the state at one instant, and the history before it.
-#[non_exhaustive]
-pub struct Moment<'a, D: Demo> {
-    /// The nodes and the messages in flight.
-    pub world: &'a World<D::Process>,
-    /// The ghost state that the invariants use.
-    pub ghost: &'a D::GhostState,
-    /// The event log: past events, the current time, and the state of the network.
-    pub log: EventLog<'a>,
-}
-
-impl<'a, D: Demo> Moment<'a, D> {
-    /// Creates an empty [drawing](crate::scene::drawing) in the requested arrangement (wide or narrow).
-    pub fn drawing(&self) -> Drawing {
-        Drawing::new(&self.log, Names(D::NAMES), D::COLORS)
-    }
-
-    /// The messages in flight, oldest first, followed by the recent ones that have arrived or were lost, latest first.
-    pub fn messages(
-        &self,
-    ) -> impl Iterator<Item = Transit<'a, <D::Process as Process>::Message>> + use<'a, D> {
-        let log = self.log;
-        let in_flight = self.world.flights().iter().map(|flight| flight.id).collect();
-        log.recent_messages(in_flight).into_iter().filter_map(move |id| Transit::of(&log, id))
-    }
-
-    /// Looks up a sent message by ID, such as the ID in an [arrival](crate::sim::EventKind::Arrival) in the event log.
-    /// The message need not still be in flight.
-    pub fn message(
-        &self,
-        id: crate::sim::MessageId,
-    ) -> Option<Transit<'a, <D::Process as Process>::Message>> {
-        Transit::of(&self.log, id)
-    }
-}
-
-/// The fraction of the interval from `start` to `end` that has elapsed at `cursor`, in thousandths. `cursor` is in
-/// microseconds.
-pub fn progress(cursor: u64, (start, end): (Tick, Tick)) -> u64 {
-    let (start, end) = (start.0 * 1_000, end.0 * 1_000);
-    let passed = cursor.clamp(start, end) - start;
-    (passed * 1_000).checked_div(end - start).unwrap_or(1_000)
 }
 
 /// A protocol, its properties, and its presentation. The engine provides everything else.
@@ -365,7 +221,7 @@ pub trait Demo: Sized + Clone + 'static {
     /// Builds the scene that readers see at an instant. The scene also provides the static preview and the text for
     /// screen readers.
     ///
-    /// By default, the nodes are drawn as [peers](Drawing::peers), according to [`Demo::view`] and [`Demo::message`].
+    /// By default, the nodes are drawn as [peers](crate::scene::drawing::Drawing::peers), according to [`Demo::view`] and [`Demo::message`].
     /// If the scene is empty, or the demo implements only [`Demo::picture`], the engine uses [`Demo::picture`] and
     /// [`Demo::describe`] instead.
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
@@ -462,211 +318,4 @@ pub trait Demo: Sized + Clone + 'static {
     #[doc(hidden)]
     #[deprecated = "renamed to `CONTENTS_HEADING`"]
     const HOLDINGS: &'static str = "Node contents";
-}
-
-/// Returns the displayed state of every node, with a placeholder for a node that the demo hides.
-fn shown<D: Demo>(demo: &D, world: &World<D::Process>) -> Vec<Shown> {
-    let hidden = demo.hidden(world);
-    let view = |id| match hidden {
-        Some(behind) if behind == id => NodeView::new(NodeStyle::Hidden, "behind a curtain"),
-        _ => D::view(world.node(id)).named(Names(D::NAMES)),
-    };
-    let shown = |id| Shown { id, is_up: world.is_up(id) || hidden == Some(id), view: view(id) };
-    world.ids().map(shown).collect()
-}
-
-/// A registry entry for a simulation, independent of its protocol type.
-pub trait Figure: Sync {
-    /// The demo's ID, title, summary and source.
-    fn info(&self) -> Info;
-    /// The version of the demo's behavior; see [`Demo::VERSION`].
-    fn version(&self) -> u32;
-    /// The demo's options.
-    fn options(&self) -> &'static [OptionSpec];
-    /// The labels of the options; see [`Demo::LABELS`].
-    fn labels(&self) -> &'static [OptionLabel] {
-        &[]
-    }
-    /// The actors' colors; see [`Demo::COLORS`].
-    fn colors(&self) -> &'static [(NodeId, Color)] {
-        &[]
-    }
-    /// The name of the option whose control appears in free play; see [`Demo::MAIN_OPTION`].
-    fn main_option(&self) -> Option<&'static str> {
-        None
-    }
-    /// The option that free play's Compare button varies; see [`Demo::compared_option`].
-    fn compared_option(&self, _values: &Values) -> Option<&'static str> {
-        None
-    }
-    /// The requests that have a button in free play; see [`Demo::MAIN_REQUESTS`].
-    fn main_requests(&self) -> &'static [&'static str] {
-        &[]
-    }
-    /// The faults that have a button in free play; see [`Demo::MAIN_FAULTS`].
-    fn main_faults(&self) -> &'static [FaultTool] {
-        FaultTool::DEFAULT
-    }
-    /// The guided runs that are not listed; see [`Demo::SUPERSEDED_RUNS`].
-    fn superseded_runs(&self) -> &'static [&'static str] {
-        &[]
-    }
-    /// The playback settings; see [`Demo::PACE`].
-    fn pace(&self) -> Pace {
-        Pace::NORMAL
-    }
-    /// Whether messages in flight are laid out as cards.
-    fn cards(&self) -> bool;
-    /// The display names of the nodes.
-    fn names(&self) -> Names;
-    /// The option values under which the invariants hold in every run; see [`Demo::SAFE_OPTIONS`].
-    fn sound(&self) -> &'static [(&'static str, &'static str)];
-    /// The bounded model for exhaustive search.
-    fn model(&self) -> Model;
-    /// Hints that guide a random search to the violations that the demo's rules prevent.
-    fn hints(&self) -> &'static [Hint];
-    /// The guided runs. The first is the default if the `demo` code block selects none.
-    fn scenarios(&self) -> Vec<ScenarioInfo>;
-    /// The demo's missions. A `demo` code block or a link selects a mission in the same way as a scenario.
-    fn missions(&self) -> Vec<MissionInfo>;
-    /// Validates settings without running anything.
-    ///
-    /// # Errors
-    /// Reports the first key that is unknown, out of range or of the wrong type.
-    fn validate(&self, settings: &Settings) -> Result<(), SettingsError>;
-    /// Starts a run, positioned at its scenario's opening state.
-    ///
-    /// # Errors
-    /// The same as [`Figure::validate`].
-    fn open(&self, settings: &Settings) -> Result<DemoRun, SettingsError>;
-}
-
-/// Turns a [`Demo`] into a registry entry.
-#[derive(Debug)]
-pub struct Entry<D: Demo>(std::marker::PhantomData<fn() -> D>);
-
-impl<D: Demo> Entry<D> {
-    /// The registry entry for `D`.
-    pub const NEW: Self = Self(std::marker::PhantomData);
-}
-
-/// A scenario, its mission if it has one, and the values of all options.
-type Prepared<P, W> = (&'static Scenario<P, W>, Option<&'static Mission<P, W>>, Values);
-
-// The code below has as few type parameters as possible, so that demos with the same protocol share one instantiation.
-
-fn prepare<P: Process, W>(
-    demo: &'static str,
-    specs: &'static [OptionSpec],
-    scenarios: &'static [Scenario<P, W>],
-    missions: &'static [Mission<P, W>],
-    settings: &Settings,
-) -> Result<Prepared<P, W>, SettingsError> {
-    let id = settings.scenario.as_deref();
-    let mission = missions.iter().find(|mission| Some(mission.start.id) == id);
-    let guided = scenarios.iter().find(|scenario| id.is_none_or(|id| scenario.id == id));
-    let Some(scenario) = mission.map(|mission| &mission.start).or(guided) else {
-        let known = scenarios.iter().chain(missions.iter().map(|mission| &mission.start));
-        return Err(SettingsError::no_scenario(demo, settings, names(known.map(|known| known.id))));
-    };
-    let values = Values::resolve(specs, scenario.options, &settings.options)?;
-    values.check_requirements(specs, scenario.id, scenario.requires)?;
-    Ok((scenario, mission, values))
-}
-
-impl<D: Demo> Entry<D> {
-    fn prepare(settings: &Settings) -> Result<Prepared<D::Process, D::GhostState>, SettingsError> {
-        prepare(D::INFO.id, D::OPTIONS, D::scenarios(), D::missions(), settings)
-    }
-}
-
-impl<D: Demo> Figure for Entry<D> {
-    fn info(&self) -> Info {
-        D::INFO
-    }
-
-    fn version(&self) -> u32 {
-        D::VERSION
-    }
-
-    fn options(&self) -> &'static [OptionSpec] {
-        D::OPTIONS
-    }
-
-    fn labels(&self) -> &'static [OptionLabel] {
-        D::LABELS
-    }
-
-    fn colors(&self) -> &'static [(NodeId, Color)] {
-        D::COLORS
-    }
-
-    fn main_option(&self) -> Option<&'static str> {
-        D::MAIN_OPTION
-    }
-
-    fn compared_option(&self, values: &Values) -> Option<&'static str> {
-        D::compared_option(values)
-    }
-
-    fn main_requests(&self) -> &'static [&'static str] {
-        D::MAIN_REQUESTS
-    }
-
-    fn main_faults(&self) -> &'static [FaultTool] {
-        D::MAIN_FAULTS
-    }
-
-    fn superseded_runs(&self) -> &'static [&'static str] {
-        D::SUPERSEDED_RUNS
-    }
-
-    fn pace(&self) -> Pace {
-        D::PACE
-    }
-
-    fn cards(&self) -> bool {
-        D::CARDS
-    }
-
-    fn names(&self) -> Names {
-        Names(D::NAMES)
-    }
-
-    fn sound(&self) -> &'static [(&'static str, &'static str)] {
-        D::SAFE_OPTIONS
-    }
-
-    fn model(&self) -> Model {
-        D::MODEL
-    }
-
-    fn hints(&self) -> &'static [Hint] {
-        D::HINTS
-    }
-
-    fn scenarios(&self) -> Vec<ScenarioInfo> {
-        let info = |scenario: &Scenario<D::Process, D::GhostState>| ScenarioInfo {
-            id: scenario.id,
-            title: scenario.title,
-            questions: scenario.questions.iter().map(Question::info).collect(),
-        };
-        D::scenarios().iter().map(info).collect()
-    }
-
-    fn missions(&self) -> Vec<MissionInfo> {
-        D::missions().iter().map(Mission::info).collect()
-    }
-
-    fn validate(&self, settings: &Settings) -> Result<(), SettingsError> {
-        Self::prepare(settings).map(|_| ())
-    }
-
-    fn open(&self, settings: &Settings) -> Result<DemoRun, SettingsError> {
-        let (scenario, mission, values) = Self::prepare(settings)?;
-        let demo = D::new(&values);
-        let links = demo.links();
-        let cluster = DemoCluster::new(demo, values, scenario, mission);
-        Ok(DemoRun::new(Box::new(cluster), links, settings.seed))
-    }
 }

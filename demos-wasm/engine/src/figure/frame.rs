@@ -1,0 +1,166 @@
+//! The inputs from which a demo draws one instant.
+
+use super::Demo;
+use crate::names::Names;
+use crate::scene::EventLog;
+use crate::scene::drawing::{Drawing, Transit};
+use crate::sim::{NodeId, Process, Tick, TimerId, World};
+use crate::view::node_view::{NodeStyle, NodeView};
+use crate::view::nodes::{self, Shown};
+use crate::view::ring::{self, MovingMessage, NodeMark};
+use crate::view::{Html, RenderContext};
+
+/// The input for rendering one instant: the state after the last step, and the time elapsed since then.
+pub struct Frame<'a, D: Demo> {
+    /// The demo with its options.
+    pub demo: &'a D,
+    /// The nodes and the messages in flight.
+    pub world: &'a World<D::Process>,
+    /// The ghost state that the invariants use.
+    pub ghost: &'a D::GhostState,
+    /// The links, clocks, scheduled events and the reader's selection.
+    pub looking: RenderContext<'a>,
+}
+
+impl<D: Demo> Frame<'_, D> {
+    /// The messages in flight at their current positions, styled by [`Demo::mark`].
+    pub fn moving_messages(&self) -> Vec<MovingMessage> {
+        let mut couriers = Vec::new();
+        for flight in self.world.flights() {
+            if let Some(journey) = self.looking.scheduler.journey(flight.id) {
+                couriers.push(MovingMessage {
+                    id: flight.id.0,
+                    from: flight.from,
+                    to: flight.to,
+                    progress: progress(self.looking.cursor, journey),
+                    mark: D::mark(&flight.message).named(Names(D::NAMES)),
+                });
+            }
+        }
+        couriers
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `moving_messages`"]
+    pub fn couriers(&self) -> Vec<MovingMessage> {
+        self.moving_messages()
+    }
+
+    /// Draws the cluster as a ring, for a custom [`Demo::picture`] to build on.
+    pub fn ring(&self, html: &mut Html) {
+        let marks: Vec<NodeMark> = self.world.ids().map(|id| self.node_mark(id)).collect();
+        ring::draw(html, &marks, &self.moving_messages(), &self.looking, &self.demo.describe(self.world));
+    }
+
+    /// Renders a card for each node that holds data. This is the default content of a demo's panel.
+    pub fn cards(&self, html: &mut Html) {
+        nodes::cards(&shown(self.demo, self.world), D::CONTENTS_HEADING, &self.looking, html);
+    }
+
+    /// Computes a node's style, caption and timer for the ring picture.
+    fn node_mark(&self, id: NodeId) -> NodeMark {
+        if self.demo.hidden(self.world) == Some(id) {
+            return NodeMark::hidden(id);
+        }
+        let node = self.world.node(id);
+        let has_acted = self.looking.acted == Some(id);
+        let view = if has_acted { D::view_after_step(self.ghost, node) } else { D::view(node) };
+        let first_timer = node.timers().next().filter(|timer| timer.0 < D::TIMERS_SHOWN);
+        let timer = first_timer.and_then(|timer| self.timer_remaining(id, timer));
+        let view = view.named(Names(D::NAMES));
+        ring_mark(Shown { id, is_up: node.up, view }, self.trouble(id), timer, node.has_unsynced_writes())
+    }
+
+    /// The fraction of a node's first timer that remains, in thousandths, or `None` if it isn't armed.
+    pub fn countdown(&self, node: NodeId) -> Option<u64> {
+        self.timer_remaining(node, TimerId(0))
+    }
+
+    fn timer_remaining(&self, node: NodeId, timer: TimerId) -> Option<u64> {
+        let times = self.looking.scheduler.countdown(node, timer)?;
+        Some(1_000 - progress(self.looking.cursor, times))
+    }
+
+    /// The CSS class and label for a crashed or paused node, regardless of protocol. `None` if the node is running
+    /// normally.
+    pub fn trouble(&self, node: NodeId) -> Option<(&'static str, &'static str)> {
+        if !self.world.is_up(node) {
+            Some(if node.is_client() { ("client crashed", "crashed") } else { ("crashed", "crashed") })
+        } else if self.looking.scheduler.is_paused(node) {
+            Some(("paused", "paused"))
+        } else {
+            None
+        }
+    }
+}
+
+/// The part of [`Frame::node_mark`] that all demos share.
+fn ring_mark(
+    node: Shown,
+    trouble: Option<(&'static str, &str)>,
+    timer: Option<u64>,
+    unsynced: bool,
+) -> NodeMark {
+    let Shown { id, is_up, view } = node;
+    let words = format!("{id}, {}", view.phrase(is_up));
+    let (class, caption) =
+        trouble.unwrap_or((view.look.class(), view.caption(ring::caption_letters_max(id))));
+    let caption = caption.to_owned();
+    let inside = if id.is_client() { String::new() } else { view.inside };
+    NodeMark { id, class, inside, caption, timer, unsynced, log: view.log, words }
+}
+
+/// The input for computing a scene: the state at one instant, and the history before it.
+#[non_exhaustive]
+pub struct Moment<'a, D: Demo> {
+    /// The nodes and the messages in flight.
+    pub world: &'a World<D::Process>,
+    /// The ghost state that the invariants use.
+    pub ghost: &'a D::GhostState,
+    /// The event log: past events, the current time, and the state of the network.
+    pub log: EventLog<'a>,
+}
+
+impl<'a, D: Demo> Moment<'a, D> {
+    /// Creates an empty [drawing](crate::scene::drawing) in the requested arrangement (wide or narrow).
+    pub fn drawing(&self) -> Drawing {
+        Drawing::new(&self.log, Names(D::NAMES), D::COLORS)
+    }
+
+    /// The messages in flight, oldest first, followed by the recent ones that have arrived or were lost, latest first.
+    pub fn messages(
+        &self,
+    ) -> impl Iterator<Item = Transit<'a, <D::Process as Process>::Message>> + use<'a, D> {
+        let log = self.log;
+        let in_flight = self.world.flights().iter().map(|flight| flight.id).collect();
+        log.recent_messages(in_flight).into_iter().filter_map(move |id| Transit::of(&log, id))
+    }
+
+    /// Looks up a sent message by ID, such as the ID in an [arrival](crate::sim::EventKind::Arrival) in the event log.
+    /// The message need not still be in flight.
+    pub fn message(
+        &self,
+        id: crate::sim::MessageId,
+    ) -> Option<Transit<'a, <D::Process as Process>::Message>> {
+        Transit::of(&self.log, id)
+    }
+}
+
+/// The fraction of the interval from `start` to `end` that has elapsed at `cursor`, in thousandths. `cursor` is in
+/// microseconds.
+pub fn progress(cursor: u64, (start, end): (Tick, Tick)) -> u64 {
+    let (start, end) = (start.0 * 1_000, end.0 * 1_000);
+    let passed = cursor.clamp(start, end) - start;
+    (passed * 1_000).checked_div(end - start).unwrap_or(1_000)
+}
+
+/// Returns the displayed state of every node, with a placeholder for a node that the demo hides.
+pub(super) fn shown<D: Demo>(demo: &D, world: &World<D::Process>) -> Vec<Shown> {
+    let hidden = demo.hidden(world);
+    let view = |id| match hidden {
+        Some(behind) if behind == id => NodeView::new(NodeStyle::Hidden, "behind a curtain"),
+        _ => D::view(world.node(id)).named(Names(D::NAMES)),
+    };
+    let shown = |id| Shown { id, is_up: world.is_up(id) || hidden == Some(id), view: view(id) };
+    world.ids().map(shown).collect()
+}
