@@ -2,12 +2,13 @@
 
 use super::{Frame, shapes};
 use crate::scene::drawing::geometry::{Area, AreaKind, Look, Stroke, StrokeKind};
-use crate::sim::{Intervention, MessageId};
+use crate::sim::{Intervention, MessageId, Weight};
 
 const FATE_HELP: &str = "pass each `Transit` from `moment.messages()` to the drawing unchanged.";
 const ENDS_HELP: &str =
     "give `message_between` or `Wire::ends` a point of the sender first, and then one of the receiver.";
 const DROP_HELP: &str = "draw both nodes as actors, so that the engine can mark the loss between them.";
+const NARRATION_HELP: &str = "in free play, always pass the latest step's messages to the drawing.";
 /// The time after which a message on a wire is too old to show in free play, in milliseconds.
 const AGE_MAX: u64 = 3_000;
 
@@ -31,6 +32,7 @@ impl Frame<'_> {
             }
         }
         self.check_drop();
+        self.check_narration();
     }
 
     fn fate(&self, id: MessageId) -> Look {
@@ -84,6 +86,34 @@ impl Frame<'_> {
         self.is_free_play()
             && self.fate(id) != Look::InFlight
             && end.is_some_and(|end| end.at.0 + AGE_MAX < self.now)
+    }
+
+    /// Free play narrates the latest important step, unless the picture shows a message that a later step sent. If the
+    /// narrated step's messages are in flight, at least one of them must be drawn.
+    fn check_narration(&mut self) {
+        let (run, past) = (self.run, &self.run.records()[..self.run.position()]);
+        let Some(step) =
+            past.iter().rposition(|it| it.weight == Weight::Important && !it.sentence.is_empty())
+        else {
+            return;
+        };
+        let is_wanted = |id: &MessageId| {
+            let record = &run.flights()[id.index()];
+            let is_hidden = [record.from, record.to].map(Some).contains(&run.cluster().hidden());
+            record.sent_by >= step && !record.mark.is_routine() && !is_hidden
+        };
+        let is_drawn = |id: &MessageId| {
+            let marks = [AreaKind::Payload(*id, Look::InFlight), AreaKind::Marker(*id, Look::InFlight)];
+            self.areas.iter().any(|area| marks.contains(&area.kind))
+        };
+        let recent: Vec<MessageId> =
+            run.cluster().flights().iter().map(|it| it.0).filter(is_wanted).collect();
+        if let Some(id) = recent.iter().find(|id| run.flights()[id.index()].sent_by == step)
+            && self.is_free_play()
+            && !recent.iter().any(is_drawn)
+        {
+            self.report(format!("{} is narrated, but not drawn", self.message_name(*id)), NARRATION_HELP);
+        }
     }
 
     /// A message that the reader has just dropped must be marked.

@@ -74,6 +74,10 @@ impl<const LAYOUT: u8> Demo for Greetings<LAYOUT> {
         Some(())
     }
 
+    fn message((): &()) -> MessageView {
+        MessageView::new("ask", "hi")
+    }
+
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
         let (mut drawing, ids) = (moment.drawing(), || moment.world.ids());
         let size = drawing.pick((56, 56), (40, 40));
@@ -212,6 +216,12 @@ fn a_stale_message_and_an_unmarked_drop_are_reported() {
     assert_reports(&delivered, &played::<RING>(3, "request:1:hi,pass,pass,pass,pass"), "long after it ended");
     let quiet = geometry(&played::<RING>(3, "step"));
     assert_reports(&quiet, &played::<RING>(3, "request:1:hi,drop:0"), "was dropped, but has no marker");
+}
+
+#[test]
+fn a_narrated_message_that_is_not_drawn_is_reported() {
+    let quiet = geometry(&played::<RING>(3, "step"));
+    assert_reports(&quiet, &played::<RING>(3, "request:2:hi"), "from S2 to S1 is narrated, but not drawn");
 }
 
 #[test]
