@@ -136,7 +136,7 @@ impl Painter<'_> {
             None => line.points.iter().fold("M".to_owned(), |data, at| format!("{data} {} {}", at.x, at.y)),
         };
         self.path(&class, line.color, &data);
-        self.strokes.push(last);
+        self.strokes.extend(&routes);
         if line.has_arrowhead && last.from != last.to {
             self.geometry.stroke(StrokeKind::Arrow, routes.into_iter().flat_map(Route::segments));
             self.arrowhead("line head", line.color, last.control, last.to);

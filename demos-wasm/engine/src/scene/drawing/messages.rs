@@ -1,10 +1,11 @@
 //! Places and paints messages.
 
-use super::geometry::{AreaKind, Look, StrokeKind};
+use super::geometry::{AreaKind, Look};
 use super::network::{Journey, Network};
 use super::painter::{ORIGIN, Painter};
 use super::token::Shape;
 use super::token_layout::Inherited;
+use super::track::{Track, nearby};
 use super::{Backdrop, Color, Drawing, Fate, Icon, Point, Rect, Role, Token};
 use crate::put;
 use crate::scene::route::{Path, Route};
@@ -48,7 +49,7 @@ impl Message {
         }
     }
 
-    fn look(&self) -> Look {
+    pub(super) fn look(&self) -> Look {
         match self.fate {
             Fate::InFlight(_) => Look::InFlight,
             Fate::Delivered => Look::Delivered,
@@ -104,7 +105,13 @@ impl<'a> Traffic<'a> {
                     };
                     let around = |(.., rect): &(&Message, Color, Rect)| {
                         let (dx, dy) = ((rect.width + width) / 2 + 5, (rect.height + height) / 2 + 4);
-                        [(0, -dy), (0, dy), (dx, 0), (-dx, 0)].map(|(dx, dy)| rect.center().offset(dx, dy))
+                        let (sides, x) = ([(0, -dy), (0, dy), (dx, 0), (-dx, 0)], width / 2 + 4);
+                        let corners = [(x, -dy), (-x, -dy), (x, dy), (-x, dy)];
+                        [sides, corners]
+                            .concat()
+                            .into_iter()
+                            .map(|(dx, dy)| rect.center().offset(dx, dy))
+                            .collect::<Vec<_>>()
                     };
                     traffic.payloads.iter().filter(|it| is_copy(it.0)).flat_map(around).collect()
                 });
@@ -195,7 +202,13 @@ impl<'a> Traffic<'a> {
         }
         let progress = room.map_or(wall_at.unwrap_or(wanted), |(_, (progress, _))| progress);
         let trail = painter.layer(|painter| {
-            track.paint_trail(painter, journey, color, wall_at.unwrap_or(progress), room.is_some());
+            track.paint_trail(
+                painter,
+                journey,
+                color,
+                wall_at.unwrap_or(progress),
+                room.map(|(_, (_, rect))| rect),
+            );
         });
         self.trails.add(&trail);
         match (room, message.fate) {
@@ -388,12 +401,6 @@ fn covers_text(painter: &Painter<'_>, at: Point, radius: i64) -> bool {
     painter.labels.iter().any(|(area, _)| area.grown(radius).contains(at))
 }
 
-/// The positions from `start` to `end` that are near `wanted`, nearest first, in thousandths of a path.
-fn nearby(wanted: i64, start: i64, end: i64) -> impl Iterator<Item = i64> {
-    let positions = (0..24).flat_map(move |step| [wanted + step * 25, wanted - step * 25]);
-    positions.filter(move |at| (start..=end).contains(at))
-}
-
 fn has_badge(token: &Token) -> bool {
     token.badge.is_some()
         || match &token.shape {
@@ -407,116 +414,9 @@ fn badge_area(token: Rect) -> Rect {
     Rect::around(Point { x: token.right() + 2, y: token.y }, 18, 18)
 }
 
-/// The part of a route along which a payload moves. `first` and `last` are its ends, in thousandths of the route, and
-/// keep the payload clear of both actors and the arrowhead.
-#[derive(Debug, Clone, Copy)]
-struct Track<'a> {
-    path: &'a Path,
-    size: (i64, i64),
-    length: i64,
-    /// The distance from the payload's center to its edge, along the route.
-    reach: i64,
-    /// The distance from the payload's center to the tip of the chevron that shows its direction.
-    lead: i64,
-    first: i64,
-    last: i64,
-}
-
-impl<'a> Track<'a> {
-    fn new(path: &'a Path, size: (i64, i64)) -> Self {
-        let (length, [from, to]) = (path.length(), path.ends());
-        let chord = from.distance(to).max(1);
-        let reach_in =
-            |side: i64, distance: i64| (side * chord).checked_div(2 * distance.abs()).unwrap_or(i64::MAX);
-        let reach_with = |margin: i64| {
-            reach_in(size.0 + 2 * margin, to.x - from.x)
-                .min(reach_in(size.1 + 2 * margin, to.y - from.y))
-                .min(size.0 + size.1 + 2 * margin)
-        };
-        // The margin keeps the chevron's wings clear of the payload on a diagonal route too.
-        let (reach, lead) = (reach_with(0), reach_with(9) + 9);
-        let first = ((reach + 10) * 1_000 / length).clamp(240, 500);
-        let last = (1_000 - (lead + 2) * 1_000 / length).clamp(first, 840);
-        Self { path, size, length, reach, lead, first, last }
-    }
-
-    /// The offset at which the payload lies beside its path and still touches it.
-    fn aside(&self) -> i64 {
-        self.size.0.min(self.size.1) / 2
-    }
-
-    /// Finds the position nearest to `wanted` that `fits`, in thousandths of the path. It is `offset` units beside the
-    /// path, and before the wall if there is one, or else before `end`.
-    fn find_room(
-        &self,
-        wanted: i64,
-        wall_at: Option<i64>,
-        (offset, end): (i64, i64),
-        fits: &dyn Fn(Rect) -> bool,
-    ) -> Option<(i64, Rect)> {
-        let limit = wall_at.map(|at| at - (self.reach + 10) * 1_000 / self.length);
-        let (wanted, end) = limit.map_or((wanted, end), |limit| (limit, limit));
-        nearby(wanted, end.clamp(0, 80), end)
-            .map(|at| (at, Rect::around(self.path.beside(at, offset), self.size.0, self.size.1)))
-            .find(|(_, rect)| fits(*rect))
-    }
-
-    fn paint_trail(
-        &self,
-        painter: &mut Painter<'_>,
-        journey: &Journey,
-        color: Color,
-        progress: i64,
-        has_room: bool,
-    ) {
-        let Journey { message, path, .. } = journey;
-        let kind =
-            StrokeKind::Trail { id: message.id, look: message.look(), is_on_wire: message.ends.is_none() };
-        match message.fate {
-            Fate::InFlight(_) => {
-                painter.trace("wire", Color::Gray, path, kind);
-                if message.payload.is_some() {
-                    let class = if message.is_delayed { "trail dashed" } else { "trail" };
-                    if !journey.is_two_way {
-                        painter.path(class, color, &path.until(progress).data());
-                    }
-                    // For a dot or on a short wire, the trail alone shows the direction.
-                    let end = progress + self.lead * 1_000 / self.length;
-                    if has_room && end <= 1_000 + 2_000 / self.length {
-                        let tip = path.until(end.min(1_000)).last();
-                        painter.arrowhead("line head", color, tip.control, tip.to);
-                        if !painter.stage.is_guided() {
-                            let size = if journey.is_two_way { 20 } else { 10 };
-                            painter.obstacles.push(Rect::around(tip.to, size, size));
-                        }
-                    }
-                }
-            }
-            Fate::Delivered => {
-                painter.trace("line past", color, path, kind);
-                painter.arrowhead("line past", color, path.last().control, path.last().to);
-            }
-            Fate::Lost => painter.trace("trail dashed", color, &path.until(progress), kind),
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scene::route::Route;
-
-    #[test]
-    fn a_chevron_never_touches_its_payload() {
-        for to in [(300, 0), (300, 130), (200, 200), (60, 300), (-250, 140)].map(Point::from) {
-            let path = Route::straight(ORIGIN, to).into();
-            let track = Track::new(&path, (64, 28));
-            let base = ORIGIN.step(to, track.lead - 9);
-            for wing in [6, -6].map(|side| base.beside(to, ORIGIN, side)) {
-                assert!(!Rect::around(ORIGIN, 64, 28).grown(2).contains(wing), "{to:?}");
-            }
-        }
-    }
 
     #[test]
     fn a_link_label_is_offered_positions_beside_its_line_first() {

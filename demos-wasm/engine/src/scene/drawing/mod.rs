@@ -61,6 +61,7 @@ mod stacked;
 mod tests;
 mod token;
 mod token_layout;
+mod track;
 mod transit;
 mod wall;
 mod wire;

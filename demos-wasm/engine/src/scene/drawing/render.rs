@@ -10,6 +10,7 @@ use super::token_layout::Inherited;
 use super::wall::Wall;
 use super::{Actor, Backdrop, Color, Drawing, Fate, Placed, Point, Rect, Role, Silhouette, Style, Token};
 use crate::put;
+use crate::scene::route::Route;
 use crate::scene::{Layout, Stage, duration, join};
 use crate::sim::{EventKind, NodeId};
 use crate::view::Html;
@@ -300,6 +301,21 @@ fn label_skipped_time(painter: &mut Painter<'_>) {
 
 impl Painter<'_> {
     fn backdrop(&mut self, backdrop: &Backdrop) {
+        // Floating labels keep off a region's border, and off the whole of a bar.
+        if let Backdrop::Region(rect, _, style) = backdrop {
+            let [a, b, c, d] = [
+                (rect.x, rect.y),
+                (rect.right(), rect.y),
+                (rect.right(), rect.bottom()),
+                (rect.x, rect.bottom()),
+            ]
+            .map(Point::from);
+            let is_bar = matches!(style, Style::Solid | Style::Hatched);
+            let lines =
+                [(a, b), (b, c), (c, d), (d, a), (a, c), (b, d)].map(|(from, to)| Route::straight(from, to));
+            self.strokes.extend(&lines[..if is_bar { 6 } else { 4 }]);
+        }
+
         match backdrop {
             Backdrop::Region(rect, color, Style::Outline) => self.rect("group", *color, *rect, 10),
             Backdrop::Region(rect, color, Style::Dashed) => self.rect("line dashed", *color, *rect, 10),

@@ -1,0 +1,152 @@
+//! Moves a payload along its path, and paints its trail and its direction.
+
+use super::geometry::StrokeKind;
+use super::network::Journey;
+use super::painter::Painter;
+use super::{Color, Fate, Point, Rect};
+use crate::scene::route::{Path, Route};
+
+/// The part of a route along which a payload moves. `first` and `last` are its ends, in thousandths of the route, and
+/// keep the payload clear of both actors and the arrowhead.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Track<'a> {
+    path: &'a Path,
+    size: (i64, i64),
+    pub(super) length: i64,
+    /// The distance from the payload's center to its edge, along the route.
+    reach: i64,
+    /// The distance from the payload's center to the tip of the chevron that shows its direction.
+    lead: i64,
+    pub(super) first: i64,
+    pub(super) last: i64,
+}
+
+impl<'a> Track<'a> {
+    pub(super) fn new(path: &'a Path, size: (i64, i64)) -> Self {
+        let (length, [from, to]) = (path.length(), path.ends());
+        let chord = from.distance(to).max(1);
+        let reach_in =
+            |side: i64, distance: i64| (side * chord).checked_div(2 * distance.abs()).unwrap_or(i64::MAX);
+        let reach_with = |margin: i64| {
+            reach_in(size.0 + 2 * margin, to.x - from.x)
+                .min(reach_in(size.1 + 2 * margin, to.y - from.y))
+                .min(size.0 + size.1 + 2 * margin)
+        };
+        // The margin keeps the chevron's wings clear of the payload on a diagonal route too.
+        let (reach, lead) = (reach_with(0), reach_with(9) + 9);
+        let first = ((reach + 10) * 1_000 / length).clamp(240, 500);
+        let last = (1_000 - (lead + 2) * 1_000 / length).clamp(first, 840);
+        Self { path, size, length, reach, lead, first, last }
+    }
+
+    /// The offset at which the payload lies beside its path and still touches it.
+    pub(super) fn aside(&self) -> i64 {
+        self.size.0.min(self.size.1) / 2
+    }
+
+    /// Finds the position nearest to `wanted` that `fits`, in thousandths of the path. It is `offset` units beside the
+    /// path, and before the wall if there is one, or else before `end`.
+    pub(super) fn find_room(
+        &self,
+        wanted: i64,
+        wall_at: Option<i64>,
+        (offset, end): (i64, i64),
+        fits: &dyn Fn(Rect) -> bool,
+    ) -> Option<(i64, Rect)> {
+        let limit = wall_at.map(|at| at - (self.reach + 10) * 1_000 / self.length);
+        let (wanted, end) = limit.map_or((wanted, end), |limit| (limit, limit));
+        nearby(wanted, end.clamp(0, 80), end)
+            .map(|at| (at, Rect::around(self.path.beside(at, offset), self.size.0, self.size.1)))
+            .find(|(_, rect)| fits(*rect))
+    }
+
+    pub(super) fn paint_trail(
+        &self,
+        painter: &mut Painter<'_>,
+        journey: &Journey,
+        color: Color,
+        progress: i64,
+        payload: Option<Rect>,
+    ) {
+        let Journey { message, path, .. } = journey;
+        let kind =
+            StrokeKind::Trail { id: message.id, look: message.look(), is_on_wire: message.ends.is_none() };
+        match message.fate {
+            Fate::InFlight(_) => {
+                painter.trace("wire", Color::Gray, path, kind);
+                if message.payload.is_some() {
+                    let class = if message.is_delayed { "trail dashed" } else { "trail" };
+                    if !journey.is_two_way {
+                        painter.path(class, color, &path.until(progress).data());
+                    }
+                    if let Some(payload) = payload {
+                        self.paint_direction(painter, journey, color, progress, payload);
+                    }
+                }
+            }
+            Fate::Delivered => {
+                painter.trace("line past", color, path, kind);
+                painter.arrowhead("line past", color, path.last().control, path.last().to);
+            }
+            Fate::Lost => painter.trace("trail dashed", color, &path.until(progress), kind),
+        }
+    }
+
+    /// Paints a chevron ahead of a payload. If the wire has no room for it, free play gets a short arrow beside the
+    /// payload instead. A guided run needs none, because its narration gives the direction.
+    fn paint_direction(
+        &self,
+        painter: &mut Painter<'_>,
+        journey: &Journey,
+        color: Color,
+        progress: i64,
+        payload: Rect,
+    ) {
+        let (end, is_guided) = (progress + self.lead * 1_000 / self.length, painter.stage.is_guided());
+        let tip = self.path.until(end.min(1_000)).last();
+        let is_covered = !is_guided && painter.badges.iter().any(|badge| badge.grown(6).contains(tip.to));
+        if end <= 1_000 + 2_000 / self.length && !is_covered {
+            painter.arrowhead("line head", color, tip.control, tip.to);
+            let size = if journey.is_two_way { 20 } else { 10 };
+            painter.obstacles.extend((!is_guided).then_some(Rect::around(tip.to, size, size)));
+        } else if !is_guided {
+            let [from, to] = self.path.ends();
+            let (dx, dy, chord) = (to.x - from.x, to.y - from.y, from.distance(to).max(1));
+            let across = (payload.width * dy.abs() + payload.height * dx.abs()) / (2 * chord) + 9;
+            let arrows = [across, -across].map(|offset| {
+                let middle = payload.center().beside(to, from, offset);
+                [-9, 9].map(|along| middle.offset(dx * along / chord, dy * along / chord))
+            });
+            let area = |[tail, tip]: [Point; 2]| Rect::around(tail, 6, 6).union(Rect::around(tip, 6, 6));
+            if let Some([tail, tip]) = arrows.into_iter().find(|arrow| painter.is_free(area(*arrow))) {
+                painter.path("line", color, &Route::straight(tail, tip).data());
+                painter.arrowhead("line head", color, tail, tip);
+                painter.obstacles.push(area([tail, tip]).grown(2));
+            }
+        }
+    }
+}
+
+/// The positions from `start` to `end` that are near `wanted`, nearest first, in thousandths of a path.
+pub(super) fn nearby(wanted: i64, start: i64, end: i64) -> impl Iterator<Item = i64> {
+    let positions = (0..24).flat_map(move |step| [wanted + step * 25, wanted - step * 25]);
+    positions.filter(move |at| (start..=end).contains(at))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::painter::ORIGIN;
+    use super::*;
+
+    #[test]
+    fn a_chevron_never_touches_its_payload() {
+        for to in [(300, 0), (300, 130), (200, 200), (60, 300), (-250, 140)].map(Point::from) {
+            let path = Route::straight(ORIGIN, to).into();
+            let track = Track::new(&path, (64, 28));
+            let base = ORIGIN.step(to, track.lead - 9);
+            for wing in [6, -6].map(|side| base.beside(to, ORIGIN, side)) {
+                assert!(!Rect::around(ORIGIN, 64, 28).grown(2).contains(wing), "{to:?}");
+            }
+        }
+    }
+}
