@@ -4,6 +4,7 @@ use super::refusals::{nodes_accepting, wrong_node};
 use super::{Player, Selection};
 use crate::lesson::{Choice, FaultTool};
 use crate::run::DemoRun;
+use crate::scene::Arrangement;
 use crate::sim::{CommandId, Intervention, MessageId, NodeId};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -243,7 +244,8 @@ impl Player {
     /// delayed.
     pub(super) fn selectable_messages(&self) -> Vec<(MessageId, NodeId, NodeId)> {
         let mut flights = self.run.cluster().flights();
-        if let Some(drawn) = self.run.drawn_messages(self.playback.cursor.max(self.run.now().0 * 1_000)) {
+        let cursor = self.playback.cursor.max(self.run.now().0 * 1_000);
+        if let Some(drawn) = self.run.drawn_messages(cursor, Arrangement::Wide) {
             flights.retain(|(id, ..)| drawn.contains(id) || self.run.scheduler().is_held(*id));
         }
         flights

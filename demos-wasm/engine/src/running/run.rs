@@ -23,6 +23,16 @@ static NO_OVERLAY: Overlay = Overlay::NONE;
 /// A run of any demo.
 pub type DemoRun = History<dyn ClusterView>;
 
+/// How the page uses a picture.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Usage {
+    Single,
+    /// One of both arrangements, between which the style sheet chooses.
+    Paired,
+    /// A tool is waiting for a node, so messages take no clicks.
+    NodePicker,
+}
+
 /// The data that is constant throughout a run: its option values, scenario text and invariants.
 #[derive(Debug, Clone)]
 pub struct RunText {
@@ -243,7 +253,7 @@ impl DemoRun {
         Some(self.cluster().in_words(format!("{from} → {to}: {words}")))
     }
 
-    fn context<'a>(
+    pub(crate) fn context<'a>(
         &'a self,
         cursor: u64,
         selected: Option<NodeId>,
@@ -313,8 +323,8 @@ impl DemoRun {
     }
 
     /// The messages in flight that the scene draws at time `cursor`, in microseconds; `None` if the demo has no scene.
-    pub(crate) fn drawn_messages(&self, cursor: u64) -> Option<Vec<MessageId>> {
-        self.layout(cursor, Arrangement::Wide).map(|layout| layout.messages)
+    pub(crate) fn drawn_messages(&self, cursor: u64, arrangement: Arrangement) -> Option<Vec<MessageId>> {
+        self.layout(cursor, arrangement).map(|layout| layout.messages)
     }
 
     /// Takes the next step, and returns whether a reader would notice it: it is important, or it changes the scene.
@@ -361,31 +371,33 @@ impl DemoRun {
         html: &mut Html,
     ) {
         let view = self.context(cursor, selected, live, overlay);
-        if self.draw(view, Arrangement::Wide, !live, html) && !live {
-            self.draw(view, Arrangement::Narrow, true, html);
+        let usage = if live { Usage::Single } else { Usage::Paired };
+        if self.draw(view, Arrangement::Wide, usage, html) && !live {
+            self.draw(view, Arrangement::Narrow, usage, html);
         }
     }
 
     /// Draws the picture in one layout, wide or narrow. Returns true if the picture is a drawing, which also has the
     /// other layout.
-    fn draw(
+    pub(crate) fn draw(
         &self,
         view: RenderContext<'_>,
         arrangement: Arrangement,
-        is_paired: bool,
+        usage: Usage,
         html: &mut Html,
     ) -> bool {
         let Some((scene, stage)) = self.staged(view, arrangement) else {
             self.cluster().picture(view, html);
             return false;
         };
-        html.add(&scene.layout(&stage, is_paired).svg);
+        let stage = Stage { awaits_node: usage == Usage::NodePicker, ..stage };
+        html.add(&scene.layout(&stage, usage == Usage::Paired).svg);
         scene.is_drawing()
     }
 
     /// Draws a static picture in one arrangement, as for a file or a thumbnail.
     pub fn static_picture(&self, arrangement: Arrangement, cursor: u64, html: &mut Html) {
-        self.draw(self.context(cursor, None, false, &Overlay::NONE), arrangement, false, html);
+        self.draw(self.context(cursor, None, false, &Overlay::NONE), arrangement, Usage::Single, html);
     }
 
     /// Like [`DemoRun::picture_with`], but draws an interactive picture in only the given arrangement.
@@ -397,23 +409,7 @@ impl DemoRun {
         overlay: &Overlay,
         html: &mut Html,
     ) {
-        self.draw(self.context(cursor, selected, true, overlay), arrangement, false, html);
-    }
-
-    /// Like [`DemoRun::live_picture`], for a tool that is waiting for a node: the scene's messages take no clicks.
-    pub(crate) fn node_picker(
-        &self,
-        arrangement: Arrangement,
-        cursor: u64,
-        selected: Option<NodeId>,
-        overlay: &Overlay,
-        html: &mut Html,
-    ) {
-        let view = self.context(cursor, selected, true, overlay);
-        let Some((scene, stage)) = self.staged(view, arrangement) else {
-            return self.cluster().picture(view, html);
-        };
-        html.add(&scene.layout(&Stage { awaits_node: true, ..stage }, false).svg);
+        self.draw(self.context(cursor, selected, true, overlay), arrangement, Usage::Single, html);
     }
 
     /// Writes the demo's interactive panel. The arguments are the same as for [`DemoRun::picture`].

@@ -7,6 +7,7 @@ use crate::player::command::{Compare, Open};
 use crate::player::regions::bar::Bar;
 use crate::player::regions::controls::{Button, field};
 use crate::player::regions::lesson::heading;
+use crate::player::regions::story;
 use crate::put;
 use crate::run::DemoRun;
 use crate::view::Html;
@@ -34,6 +35,11 @@ impl Mode for FreePlay {
 
     fn prompt(&self, player: &Player, html: &mut Html) {
         heading("Free play", player.figure.info().title, html);
+    }
+
+    fn narrate(&self, player: &Player, html: &mut Html) {
+        story::violations_so_far(player, html);
+        story::narration(player, false, html);
     }
 
     fn options(&self, player: &Player, html: &mut Html) {

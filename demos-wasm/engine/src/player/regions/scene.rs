@@ -3,6 +3,7 @@
 use super::comparison::caption;
 use crate::player::Player;
 use crate::player::pace::Show;
+use crate::run::Usage;
 use crate::scene::Arrangement;
 use crate::sim::{EventKind, Weight};
 use crate::view::Html;
@@ -15,13 +16,8 @@ pub(super) fn picture(player: &Player, html: &mut Html) {
     let (cursor, selected, overlay) = (player.playback.cursor, player.selected_node(), overlay(player));
     match player.page.arrangement {
         arrangement if player.page.is_live && player.input.tool.is_some_and(|it| !it.targets_messages()) => {
-            player.run.node_picker(
-                arrangement.unwrap_or(Arrangement::Wide),
-                cursor,
-                selected,
-                &overlay,
-                html,
-            );
+            let view = player.run.context(cursor, selected, true, &overlay);
+            player.run.draw(view, arrangement.unwrap_or(Arrangement::Wide), Usage::NodePicker, html);
         }
         Some(arrangement) if !player.page.is_live => player.run.static_picture(arrangement, cursor, html),
         Some(arrangement) => player.run.live_picture(arrangement, cursor, selected, &overlay, html),

@@ -11,6 +11,7 @@ use crate::player::mode::Phase;
 use crate::player::refusals::blocked_request;
 use crate::put;
 use crate::run::DemoRun;
+use crate::scene::Arrangement;
 use crate::sim::history::Violation;
 use crate::sim::{MessageMark, Record, Weight};
 use crate::view::{Flag, Html};
@@ -85,7 +86,8 @@ fn narrated_step(player: &Player) -> Option<&Record> {
 /// The latest step that sent a wanted message that the scene shows in flight.
 fn latest_send(player: &Player, is_wanted: fn(&MessageMark) -> bool) -> Option<&Record> {
     let run = &player.run;
-    let drawn = run.drawn_messages(player.playback.cursor)?;
+    let drawn =
+        run.drawn_messages(player.playback.cursor, player.page.arrangement.unwrap_or(Arrangement::Wide))?;
     let flights = drawn.iter().filter_map(|id| run.flights().get(id.index()));
     run.records().get(flights.filter(|flight| is_wanted(&flight.mark)).map(|flight| flight.sent_by).max()?)
 }
@@ -173,6 +175,19 @@ pub(in crate::player) fn violations(run: &DemoRun, with_evidence: bool, html: &m
         }
     }
     put!(html, "</p>");
+}
+
+/// Writes the violations in free play. Their evidence describes the state at the time, so it appears only until the next
+/// step. After that, one line names the latest violation.
+pub(in crate::player) fn violations_so_far(player: &Player, html: &mut Html) {
+    let [earlier @ .., latest] = player.run.cluster().violations() else { return };
+    let is_stall = latest.invariant == player.run.cluster().text().invariants.len();
+    if is_stall || player.last_record().is_some_and(|record| record.violation.is_some()) {
+        return violations(&player.run, true, html);
+    }
+    let name = in_sentence(player.run.verdicts()[latest.invariant].name);
+    let others = if earlier.is_empty() { String::new() } else { format!(" and {} more", earlier.len()) };
+    put!(html, "<p class=\"violation\">Violated earlier: “{}”{}</p>", name, others);
 }
 
 fn search_report(player: &Player, html: &mut Html) {
