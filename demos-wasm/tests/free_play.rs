@@ -81,3 +81,14 @@ fn the_narrated_requests_of_a_rival_candidate_are_drawn() {
         assert!(picture.contains(&format!("data-do=\"message:{}\"", id.0)), "the request to {to}");
     }
 }
+
+#[test]
+fn the_evidence_of_a_violation_gives_way_to_one_line() {
+    let mut trial = Trial::new(find_run("paxos").expect("a demo"), "adopt=false", 0).expect("valid settings");
+    "request:1:a,pass,request:2:b,pass".split(',').for_each(|action| trial.act(action));
+    let story = trial.player.region("story").into_string();
+    assert!(story.contains("” is violated. ") && !story.contains("Violated earlier"), "{story}");
+    trial.act("crash:3");
+    let story = trial.player.region("story").into_string();
+    assert!(story.contains("Violated earlier: “") && !story.contains("” is violated"), "{story}");
+}
