@@ -1,7 +1,7 @@
 //! Decides how long a message that has arrived or was lost stays on its wire.
 
 use super::messages::Message;
-use super::{Drawing, Fate, Icon, Token};
+use super::{Drawing, Fate, Icon, Style, Token};
 use crate::scene::Stage;
 use crate::sim::{EventKind, Intervention, MessageId, MessageRecord, Weight};
 
@@ -32,8 +32,35 @@ impl Drawing {
             .is_some_and(|(own, _)| Some(own.sent_by) == sends.map(|(it, _)| it.sent_by).max().max(important))
     }
 
-    /// The messages to paint, with those in flight first: the demo's messages that haven't expired, and those that the
-    /// reader has just dropped.
+    /// A message in flight from the latest important step, if the demo has omitted all of them and all later ones.
+    fn omitted_message(&self, stage: &Stage<'_>) -> Option<Message> {
+        let log = stage.log;
+        let step =
+            log.records.iter().rposition(|it| it.weight == Weight::Important && !it.sentence.is_empty())?;
+        let mut omitted = None;
+        for (id, record, fate) in log.messages().take(STEPS_MAX).take_while(|(_, it, _)| it.sent_by >= step) {
+            let MessageRecord { from, to, ref mark, .. } = *record;
+            if !matches!(fate, Fate::InFlight(_)) || mark.is_routine() || stage.hides(from, to) {
+                continue;
+            }
+            if self.messages.iter().any(|message| message.id == id) {
+                return None;
+            }
+            if record.sent_by == step && self.wires.iter().any(|wire| wire.joins(from, to)) {
+                omitted = Some(Message {
+                    fate,
+                    is_duplicate: record.copy_of.is_some(),
+                    is_delayed: log.scheduler.is_held(id),
+                    payload: Some(Token::chip(&*mark.label).style(Style::Outline)),
+                    ..Message::lost(id, from, to)
+                });
+            }
+        }
+        omitted
+    }
+
+    /// The messages to paint, with those in flight first: the demo's messages that haven't expired, the narrated one, and
+    /// those that the reader has just dropped.
     pub(super) fn current_messages(&self, stage: &Stage<'_>) -> Vec<Message> {
         let log = stage.log;
         // Hide all messages while time is fast-forwarded, because they would only flicker.
@@ -42,6 +69,7 @@ impl Drawing {
         }
         let is_guided = stage.is_guided();
         let mut messages = self.messages.clone();
+        messages.extend((!is_guided).then(|| self.omitted_message(stage)).flatten());
         for action in log.interventions.iter().rev().take(8).filter(|_| !is_guided) {
             if let Intervention::Drop(id) = action.what
                 && messages.iter().all(|message| message.id != id)
