@@ -7,6 +7,7 @@ use super::{Cluster, Event, ring, tokens};
 use crate::demos::raft::server::Server;
 use crate::demos::raft::view::label;
 use crate::scene::drawing::{Align, Color, Drawing, Icon, Part, Style, Token};
+use crate::sim::Intervention;
 
 /// The number of heartbeat intervals that the first band shows.
 const BEATS: u64 = 5;
@@ -19,21 +20,28 @@ struct Election<'a> {
     first: Option<&'a Server>,
     /// The leader whose heartbeats the first band shows, even if they have stopped.
     leader: Option<&'a Server>,
+    /// Whether the bands explain an election, which they do only if the timeout followed the last heartbeat.
+    is_explained: bool,
 }
 
 pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>) -> Part {
     let tally = Tally::focal(cluster).filter(Tally::is_election);
     let candidate = tally.filter(|it| it.kind == Kind::Votes && (it.is_fresh || !it.has_succeeded));
-    let first = candidate.map(|it| it.server).filter(|server| {
-        let this_term = cluster.events().take(64).filter(|it| *it.event == Event::TimedOut(server.term()));
+    let timeout = candidate.map(|it| it.server).filter(|it| cluster.world.is_up(it.id)).and_then(|server| {
+        let this_term = cluster.events().take(128).filter(|it| *it.event == Event::TimedOut(server.term()));
         let timeouts: Vec<_> = this_term.collect();
         let is_tied = matches!(timeouts[..], [.., second, first] if second.at == first.at);
-        timeouts.last().is_some_and(|it| it.node == server.id) && !is_tied && !cluster.is_split()
+        timeouts.last().copied().filter(|it| it.node == server.id && !is_tied && !cluster.is_split())
     });
+    let first = timeout.and_then(|it| cluster.server(it.node));
+    let winner = first.filter(|it| it.is_leader());
     let mut leaders =
-        cluster.ghost.leaders().iter().rev().filter(|it| first.is_none_or(|first| it.term < first.term()));
+        cluster.ghost.leaders().iter().rev().filter(|it| winner.is_none_or(|winner| it.term < winner.term()));
     let leader = leaders.next().and_then(|it| cluster.server(it.id)).filter(|it| it.is_leader());
-    let election = Election { drawing, cluster, tally, first, leader };
+    let is_explained = timeout.is_some_and(|timeout| {
+        leader.is_none_or(|it| silence(cluster, it).is_some_and(|(since, _)| since <= timeout.at.0))
+    });
+    let election = Election { drawing, cluster, tally, first, leader, is_explained };
     let heading = drawing
         .pick(election.heartbeats(), election.labeled("", election.slots(|it| name(cluster, it).into())));
     let headline =
@@ -46,15 +54,22 @@ fn name(cluster: &Cluster<'_>, server: &Server) -> Token {
     Token::text(server.id.to_string()).bold().faded(!cluster.world.is_up(server.id))
 }
 
-impl Election<'_> {
-    /// Whether the bands explain an election, which they don't while an earlier leader still sends heartbeats.
-    fn is_explained(&self) -> bool {
-        self.first.is_some() && self.leader.is_none_or(|it| self.cluster.silent_since(it.id).is_some())
-    }
+/// The time since which a leader's heartbeats have reached no server, and what happens to them.
+fn silence(cluster: &Cluster<'_>, leader: &Server) -> Option<(u64, &'static str)> {
+    cluster.silent_since(leader.id).map(|since| (since, "stop")).or_else(|| {
+        let links = cluster.log.scheduler().links();
+        let is_cut_off = cluster.running().all(|it| it.id == leader.id || !links.get(leader.id, it.id).up);
+        let mut actions = cluster.log.interventions().iter().filter(|_| is_cut_off);
+        let cut =
+            actions.rfind(|it| matches!(it.what, Intervention::Partition(_) | Intervention::Cut(..)))?;
+        Some((cut.at.0, "are lost"))
+    })
+}
 
+impl Election<'_> {
     /// Numbers a band's title while the bands explain an election.
     fn step(&self, number: u8, title: impl Into<String>) -> String {
-        if self.is_explained() { format!("{number}. {}", title.into()) } else { title.into() }
+        if self.is_explained { format!("{number}. {}", title.into()) } else { title.into() }
     }
 
     /// Puts a title above a band in a wide drawing, and before it in a narrow one.
@@ -93,13 +108,13 @@ impl Election<'_> {
                     ("no heartbeats arrived".to_owned(), 0, BEATS)
                 }
                 None => ("no heartbeats arrive".to_owned(), 0, BEATS),
-                Some((leader, rounds)) => match self.cluster.silent_since(leader.id) {
+                Some((leader, rounds)) => match silence(self.cluster, leader) {
                     None => (format!("{} sends heartbeats", leader.id), rounds.min(BEATS), 0),
-                    Some(since) => {
+                    Some((since, fate)) => {
                         let intervals = self.cluster.log.now().saturating_sub(since)
                             / leader.config.heartbeat_interval.max(1);
                         let missed = (intervals + 1).min(3);
-                        (format!("{}’s heartbeats stop", leader.id), rounds.min(BEATS - missed), missed)
+                        (format!("{}’s heartbeats {fate}", leader.id), rounds.min(BEATS - missed), missed)
                     }
                 },
             };
@@ -116,7 +131,7 @@ impl Election<'_> {
     fn timers(&self) -> Part {
         let cluster = self.cluster;
         let (title, color) = self.first.map_or(("election timers".to_owned(), Color::Gray), |it| {
-            let title = format!("{} times out{}", it.id, if self.is_explained() { " first" } else { "" });
+            let title = format!("{} times out{}", it.id, if self.is_explained { " first" } else { "" });
             (self.step(2, title), tokens::term_color(it.term()))
         });
         let slots = self.named_slots(|server, scale| {
@@ -165,7 +180,8 @@ impl Election<'_> {
         )
     }
 
-    /// The vote that the candidate has received from a server, the rival that got it, or the server's refusal.
+    /// The vote that the candidate has received from a server, the rival that got it, or the server's refusal. Free play
+    /// also marks a vote that hasn't arrived, because the narration reports it when it is sent.
     fn ballot(&self, tally: &Tally<'_>, server: &Server, scale: i64) -> Option<Token> {
         let (cluster, candidate) = (self.cluster, tally.server);
         let is_split = cluster.is_split();
@@ -179,14 +195,15 @@ impl Election<'_> {
             return Some(vote.scaled(scale));
         }
         let is_same_election = tally.kind == Kind::Votes && server.term() == candidate.term();
-        if let Some(rival) =
-            server.persistent.voted_for.filter(|it| is_same_election && (is_split || *it != candidate.id))
-        {
-            let words = Token::text(format!("for\n{rival}")).bold().color(tokens::term_color(server.term()));
-            return Some(words.key(format!("rival {}", server.id)));
+        if let Some(choice) = server.persistent.voted_for.filter(|_| is_same_election) {
+            let is_rival = is_split || choice != candidate.id;
+            let words = Token::text(if is_rival { format!("for\n{choice}") } else { "sent".to_owned() });
+            let words =
+                words.bold().color(tokens::term_color(server.term())).key(format!("choice {}", server.id));
+            return (is_rival || cluster.is_free_play() && !tally.has_succeeded).then_some(words);
         }
         let own = cluster.events().filter(|it| it.node == candidate.id);
-        let mut attempt = own.take_while(|it| !matches!(it.event, Event::TimedOut(_) | Event::SteppedDown));
+        let mut attempt = own.take_while(|it| *it.event != Event::Campaign(candidate.id));
         let denial =
             Token::chip("no").color(Color::Gray).style(Style::Outline).key(format!("denial {}", server.id));
         attempt.any(|it| *it.event == Event::Denied(server.id)).then_some(denial)

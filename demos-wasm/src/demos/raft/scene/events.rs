@@ -1,5 +1,6 @@
 //! Records the events that the scenes need to show but that the servers no longer store.
 
+use super::Cluster;
 use super::tally::confirmed_by;
 use crate::demos::raft::configuration::{Configuration, Reconfiguration, Servers};
 use crate::demos::raft::log::{LogIndex, Payload, Term};
@@ -7,15 +8,17 @@ use crate::demos::raft::member::{Command, Member, Reply};
 use crate::demos::raft::message::Message;
 use crate::demos::raft::safety::GhostState;
 use crate::demos::raft::server::{Role, Server};
-use crate::demos::raft::view::label;
-use crate::scene::Fact;
-use crate::sim::{Action, Change, NodeId, World};
+use crate::demos::raft::view::{label, operation_label};
+use crate::scene::{Fact, Logged};
+use crate::sim::{Action, Change, Intervention, NodeId, Weight, World};
 
 /// Something that happened to a node.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Event {
     /// The server's election timer expired, and it wants to lead this term.
     TimedOut(Term),
+    /// The server requested votes or pre-votes as this candidate, or responded to this candidate's request.
+    Campaign(NodeId),
     /// The server's request for a vote or a pre-vote was denied by this server.
     Denied(NodeId),
     /// The server won this term with these votes.
@@ -33,12 +36,30 @@ pub(super) enum Event {
     Deleted(Term, String),
     /// The server switched to this configuration.
     Configured(Configuration),
-    /// The leader rejected a membership change, such as `add S4`.
+    /// The server rejected a request that it received directly, such as `x=3` or `add S4`.
     Rejected(String),
     /// The follower installed a snapshot.
     Installed,
     /// A server responded to the client's request with this serial number.
     Answered(u32),
+}
+
+impl<'a> Cluster<'a> {
+    pub(super) fn is_free_play(&self) -> bool {
+        self.log.interventions().iter().any(|it| it.what == Intervention::TakeOver)
+    }
+
+    /// The latest important step, which the narration of free play describes. `None` in a guided run.
+    pub(super) fn important_step(&self) -> Option<usize> {
+        let step = self.log.records().iter().rposition(|it| it.weight == Weight::Important);
+        step.filter(|_| self.is_free_play())
+    }
+
+    /// The events of the step that the narration of free play describes, latest first.
+    pub(super) fn narrated(&self) -> impl Iterator<Item = Logged<'a, Event>> + use<'a> {
+        let step = self.important_step().unwrap_or(usize::MAX);
+        self.events().take_while(move |it| it.step >= step).filter(move |it| it.step == step)
+    }
 }
 
 /// Returns the facts to record for one simulation step.
@@ -64,23 +85,26 @@ pub(in crate::demos::raft) fn facts(
     facts
 }
 
-fn election(before: &Server, after: &Server, change: &Change<Member>) -> [Option<Event>; 4] {
+fn election(before: &Server, after: &Server, change: &Change<Member>) -> [Option<Event>; 5] {
     let voters = match (&before.role, &change.envelope) {
         (Role::Candidate { votes }, Some(received)) => votes.with(received.from),
         _ => Servers::only(after.id),
     };
-    let campaign = change.sent.iter().find_map(|sent| match sent.message {
-        Message::RequestVote { .. } => Some(after.term()),
-        Message::RequestPreVote { .. } => Some(Term(after.term().0 + 1)),
+    let candidate = change.sent.iter().find_map(|sent| match sent.message {
+        Message::RequestVote { .. } | Message::RequestPreVote { .. } => Some(after.id),
+        Message::Vote { .. } | Message::PreVote { .. } => Some(sent.to),
         _ => None,
     });
+    let is_timeout = candidate.is_some() && change.envelope.is_none() && change.command.is_none();
+    let is_polling = matches!(after.role, Role::PreCandidate { .. });
     let denial = change.envelope.as_ref().filter(|it| match (&it.message, &after.role) {
         (Message::Vote { granted: false, term }, Role::Candidate { .. }) => *term == after.term(),
         (Message::PreVote { granted: false, .. }, Role::PreCandidate { .. }) => true,
         _ => false,
     });
     [
-        campaign.filter(|_| change.envelope.is_none() && change.command.is_none()).map(Event::TimedOut),
+        candidate.map(Event::Campaign),
+        is_timeout.then(|| Event::TimedOut(Term(after.term().0 + u32::from(is_polling)))),
         denial.map(|it| Event::Denied(it.from)),
         (after.is_leader() && !before.is_leader()).then(|| Event::Elected(after.term(), voters)),
         (before.is_leader() && !after.is_leader()).then_some(Event::SteppedDown),
@@ -100,6 +124,10 @@ fn replication(before: &Server, after: &Server, change: &Change<Member>) -> [Opt
             Reconfiguration::Remove(id) => format!("remove {id}"),
             Reconfiguration::Replace(_) => "old+new".to_owned(),
         }),
+        (Some(Command::Operate(operation)), [Reply::NotLeader(_)]) => Some(operation_label(operation)),
+        (Some(Command::Transfer(_)), [Reply::NotLeader(_) | Reply::Refused(_)]) => {
+            Some("transfer".to_owned())
+        }
         _ => None,
     };
     [

@@ -19,10 +19,11 @@ impl Headline {
         Self { words: words.into(), unit: String::new(), detail: detail.into(), color }
     }
 
-    /// Describes a violation, a split vote, a membership change, the most relevant count, or the leader, in that order
-    /// of priority.
+    /// Describes a violation, a rejected request, a split vote, a membership change, the most relevant count, or the
+    /// leader, in that order of priority.
     pub(super) fn of(cluster: &Cluster<'_>) -> Option<Self> {
         Self::violation(cluster)
+            .or_else(|| Self::rejection(cluster).filter(|_| cluster.focus != Focus::Membership))
             .or_else(|| Self::split_vote(cluster))
             .or_else(|| Self::change(cluster).filter(|_| cluster.focus == Focus::Membership))
             .or_else(|| Self::count(cluster, &Tally::focal(cluster)?))
@@ -40,6 +41,16 @@ impl Headline {
             Breach::Unexplained { .. } => ("wrong result", String::new()),
         };
         Some(Self::new(words, detail, Color::Red))
+    }
+
+    /// Describes the narrated request if it was rejected, because a count would look like its result. Like the
+    /// narration, it yields to a later vote.
+    fn rejection(cluster: &Cluster<'_>) -> Option<Self> {
+        let latest = cluster.narrated().next()?;
+        let Event::Rejected(request) = latest.event else { return None };
+        let mut later = cluster.events().take_while(|it| it.step > latest.step);
+        let is_overtaken = later.any(|it| matches!(*it.event, Event::Campaign(id) if id != it.node));
+        (!is_overtaken).then(|| Self::new(request, format!("rejected by {}", latest.node), Color::Ink))
     }
 
     fn split_vote(cluster: &Cluster<'_>) -> Option<Self> {
@@ -106,7 +117,12 @@ impl Headline {
                 } else {
                     Color::Ink
                 };
-                (leader.map(|it| format!("{} still leads", it.id)).unwrap_or_default(), color)
+                let detail = match leader {
+                    _ if !cluster.world.is_up(id) => format!("but {id} crashed"),
+                    Some(leader) => format!("{} still leads", leader.id),
+                    None => String::new(),
+                };
+                (detail, color)
             }
             (Kind::Confirmations, _) => {
                 unit = format!("confirm that {id} leads");

@@ -5,7 +5,7 @@ use crate::check::linearizability;
 use crate::demos::raft::configuration::Servers;
 use crate::demos::raft::log::Payload;
 use crate::demos::raft::server::{Progress, Role, Server};
-use crate::sim::NodeId;
+use crate::sim::{Intervention, NodeId};
 
 /// What a tally counts.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -121,8 +121,18 @@ impl<'a> Tally<'a> {
         )
     }
 
-    /// The tally that the scene emphasizes: that of a pending read, or else the leading tally of the latest term. Beside
-    /// the logs, a leader that can commit outranks a candidate that can't reach its followers.
+    /// The tally of the candidate or leader that the narration names, even if that server has crashed or was replaced.
+    fn narrated(cluster: &Cluster<'a>) -> Option<Self> {
+        let id = cluster.narrated().find_map(|it| match *it.event {
+            Event::Campaign(candidate) => Some(candidate),
+            Event::Elected(..) | Event::Appended => Some(it.node),
+            _ => None,
+        });
+        Self::of(cluster, cluster.server(id.filter(|_| cluster.focus != Focus::Membership)?)?)
+    }
+
+    /// The tally that the scene emphasizes: the narrated one, that of a pending read, or else the leading tally of the
+    /// latest term. Beside the logs, a leader that can commit outranks a candidate that can't reach its followers.
     pub(super) fn focal(cluster: &Cluster<'a>) -> Option<Self> {
         let active = cluster.running().filter(|server| !matches!(server.role, Role::Follower { .. }));
         let ranked = active.filter_map(|server| {
@@ -134,12 +144,15 @@ impl<'a> Tally<'a> {
             let rank = (is_reading, is_serving, term, server.is_leader(), !is_polling, count);
             (is_reading || !server.is_leader() || !cluster.is_deposed(server)).then_some((rank, tally))
         });
-        ranked.max_by_key(|(rank, _)| *rank)?.1
+        Self::narrated(cluster).or_else(|| ranked.max_by_key(|(rank, _)| *rank)?.1)
     }
 
-    /// Whether an election is in progress or was won [recently](Cluster::recent).
+    /// Whether an election is in progress or was won [recently](Cluster::recent) and after the reader's last action.
     pub(super) fn is_recent(&self, cluster: &Cluster<'_>) -> bool {
-        !self.has_succeeded || cluster.recent().any(|it| matches!(it.event, Event::Elected(..)))
+        let action = cluster.log.interventions().last().filter(|_| cluster.is_free_play());
+        let since = action.filter(|it| it.what != Intervention::TakeOver).map_or(0, |it| it.step);
+        !self.has_succeeded
+            || cluster.recent().any(|it| matches!(it.event, Event::Elected(..)) && it.step >= since)
     }
 
     pub(super) fn is_election(&self) -> bool {

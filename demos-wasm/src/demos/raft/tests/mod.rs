@@ -2,6 +2,7 @@
 
 mod adversary;
 mod clients;
+mod election_scenes;
 mod elections;
 mod figures;
 mod free_play;
