@@ -92,3 +92,13 @@ fn the_evidence_of_a_violation_gives_way_to_one_line() {
     let story = trial.player.region("story").into_string();
     assert!(story.contains("Violated earlier: “") && !story.contains("” is violated"), "{story}");
 }
+
+#[test]
+fn a_narrated_message_without_room_keeps_its_wire() {
+    let mut trial =
+        Trial::new(find_run("kubernetes").expect("a demo"), "scenario=cut-off", 0).expect("valid settings");
+    let actions = "request:3:less,play:500,request:3:less,play:500,isolate:4,pass,request:3:force,play:150,play:1100,\
+        request:3:less,play:500,request:3:more,play:300,request:3:less,play:300,play:700";
+    actions.split(',').for_each(|action| trial.act(action));
+    assert_eq!(trial.problems(), []);
+}

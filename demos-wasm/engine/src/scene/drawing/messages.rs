@@ -103,17 +103,8 @@ impl<'a> Traffic<'a> {
                         other.id == message.id
                             || !is_guided && other.from == message.from && key_of(other) == key
                     };
-                    let around = |(.., rect): &(&Message, Color, Rect)| {
-                        let (dx, dy) = ((rect.width + width) / 2 + 5, (rect.height + height) / 2 + 4);
-                        let (sides, x) = ([(0, -dy), (0, dy), (dx, 0), (-dx, 0)], width / 2 + 4);
-                        let corners = [(x, -dy), (-x, -dy), (x, dy), (-x, dy)];
-                        [sides, corners]
-                            .concat()
-                            .into_iter()
-                            .map(|(dx, dy)| rect.center().offset(dx, dy))
-                            .collect::<Vec<_>>()
-                    };
-                    traffic.payloads.iter().filter(|it| is_copy(it.0)).flat_map(around).collect()
+                    let copies = traffic.payloads.iter().filter(|it| is_copy(it.0));
+                    copies.flat_map(|it| label_centers(it.2, width, height)).collect()
                 });
                 written.extend((painter.labels.len() > count).then_some(key));
             }
@@ -138,7 +129,20 @@ impl<'a> Traffic<'a> {
                 String::new,
             );
             self.group(painter, message, at, None, &|painter| painter.circle("solid rim", color, ORIGIN, 5));
+            if let Some((record, _)) =
+                painter.stage.log.message(message.id).filter(|_| self.is_featured(painter, message))
+            {
+                painter.floating_label(&record.mark.label, color, &|width, height| {
+                    label_centers(Rect::around(at, 10, 10), width, height)
+                });
+            }
         }
+    }
+
+    /// Whether a message has a payload, and free play narrates it.
+    fn is_featured(&self, painter: &Painter<'_>, message: &Message) -> bool {
+        let stage = painter.stage;
+        message.payload.is_some() && !stage.is_guided() && self.drawing.is_narrated(stage, message.id)
     }
 
     /// The point nearest to `progress`, and not beyond `end`, at which a mark with this radius covers no text or payload.
@@ -174,7 +178,10 @@ impl<'a> Traffic<'a> {
             Fate::Lost if painter.stage.outage(message.to) == "crashed" => track.last,
             Fate::Delivered | Fate::Lost => 500,
         };
-        let neighbors = self.payloads.iter().filter(|(other, ..)| other.shares_wire(message)).count();
+        // A narrated message that has become a dot keeps its share of the wire, or another would be taken for it.
+        let dots = self.dots.iter().map(|it| &it.0.message).filter(|it| self.is_featured(painter, it));
+        let others = self.payloads.iter().map(|it| it.0).chain(dots);
+        let neighbors = others.filter(|other| other.shares_wire(message)).count();
         let is_sparse = !painter.stage.is_guided() && !message.is_delayed && !message.is_duplicate;
         let limit = if is_sparse { (track.length / PAYLOAD_ROOM).max(1) } else { PAYLOADS_PER_WIRE_MAX };
         let token = message
@@ -395,6 +402,13 @@ fn label(message: &Message, color: Color, is_guided: bool) -> (&str, Color) {
         Fate::Delivered if message.ends.is_none() && !is_guided => ("delivered", Color::Gray),
         _ => (own, color),
     }
+}
+
+/// The positions for a label of this size around an area: at its sides, and then at its corners.
+fn label_centers(area: Rect, width: i64, height: i64) -> Vec<Point> {
+    let (dx, dy, x) = ((area.width + width) / 2 + 5, (area.height + height) / 2 + 4, width / 2 + 4);
+    let offsets = [(0, -dy), (0, dy), (dx, 0), (-dx, 0), (x, -dy), (-x, -dy), (x, dy), (-x, dy)];
+    offsets.map(|(dx, dy)| area.center().offset(dx, dy)).to_vec()
 }
 
 fn covers_text(painter: &Painter<'_>, at: Point, radius: i64) -> bool {
