@@ -146,7 +146,9 @@ impl Lanes {
     /// Marks an instant on all lanes with a labeled vertical line.
     pub fn instant(&self, drawing: &mut Drawing, time: u64, label: &str) {
         let Some(Point { x, .. }) = self.point(NodeId(0), time) else { return };
-        if let Some(area) = drawing.label_at(Token::note(label), &[Point { x, y: self.plot.y }]) {
+        // The margin keeps the labels of two instants from reading as one.
+        let label = Token::note(label).min_size(drawing.size_of(&Token::note(label)).0 + 10, 0);
+        if let Some(area) = drawing.label_at(label, &[Point { x, y: self.plot.y }]) {
             drawing.line(Line::new((x, area.bottom()), (x, self.plot.bottom())).dashed().faint());
         }
     }
