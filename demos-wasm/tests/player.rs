@@ -213,8 +213,12 @@ fn a_request_that_a_partition_blocks_is_explained_until_the_network_heals() {
     run_commands(&mut player, &["lab", "isolate:1", "write:65"]);
     let reason = "Ann can’t reach Server 1 because a partition separates them.";
     assert!(text(&player, "story").contains(reason), "{}", text(&player, "story"));
-    player.handle("heal", "");
-    assert!(!text(&player, "story").contains(reason));
+    for command in ["heal", "crash:65"] {
+        player.handle(command, "");
+        assert!(!text(&player, "story").contains(reason), "{command}");
+        player.handle("undo", "");
+        assert!(text(&player, "story").contains(reason), "{command}");
+    }
 }
 
 #[test]

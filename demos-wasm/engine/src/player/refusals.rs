@@ -6,6 +6,9 @@ use crate::sim::{CommandId, Intervention, NodeId};
 
 pub(super) const NO_NODE_ACCEPTS: &str = "No node can handle that request in its current state.";
 
+/// The simulated time for which a blocked request is explained, in milliseconds.
+const BLOCKED_LIFETIME: u64 = 3_000;
+
 /// The nodes that accept a request in their current state.
 pub(super) fn nodes_accepting(run: &DemoRun, request: CommandId) -> Vec<NodeId> {
     run.roster().ids().filter(|id| request_label(run, *id, request).is_some()).collect()
@@ -76,7 +79,7 @@ pub(super) fn isolation_warning(run: &DemoRun, id: NodeId) -> Option<String> {
 }
 
 /// Returns a sentence explaining that a partition blocked the latest client request. Returns `None` if the request
-/// wasn't blocked, or if the link has since been restored.
+/// wasn't blocked, if the link has since been restored, or if the client has crashed or stopped trying.
 pub(super) fn blocked_request(run: &DemoRun) -> Option<String> {
     let position = run.position();
     let mut past = run.interventions().iter().rev().filter(|action| action.step < position);
@@ -89,8 +92,10 @@ pub(super) fn blocked_request(run: &DemoRun) -> Option<String> {
     let recent = || sent.iter().rev().take_while(|flight| flight.sent_by >= step);
     let last = recent().find(|flight| flight.from == client)?;
     // A client that sends to several nodes at once may still succeed.
-    let is_blocked = recent()
-        .filter(|flight| flight.sent_by == last.sent_by)
-        .all(|flight| flight.lost && !run.links().get(flight.from, flight.to).up);
-    is_blocked.then(|| format!("{client} can’t reach {} because a partition separates them.", last.to))
+    let copies: Vec<_> = recent().filter(|flight| flight.sent_by == last.sent_by).collect();
+    let is_blocked = copies.iter().all(|flight| flight.lost && !run.links().get(flight.from, flight.to).up);
+    let others = if copies.iter().any(|flight| flight.to != last.to) { " or the others" } else { "" };
+    let is_current = run.is_up(client) && run.now().0 < last.sent_at.0 + BLOCKED_LIFETIME;
+    (is_blocked && is_current)
+        .then(|| format!("{client} can’t reach {}{others} because a partition separates them.", last.to))
 }
