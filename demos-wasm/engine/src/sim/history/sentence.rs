@@ -55,12 +55,11 @@ pub(super) fn network_sentence(
         | Intervention::Deliver(_)
         | Intervention::Drop(_) => "Something changes".to_owned(),
     };
-    // A scene may hide routine traffic, so a count that includes it could contradict the picture.
+    // A scene may hide routine traffic and retransmissions, so a count could contradict the picture.
     match lost.iter().filter(|mark| !mark.is_routine()).count() {
         0 => {}
-        count if count < lost.len() => sentence.push_str("; messages in flight are lost"),
-        1 => sentence.push_str("; one message in flight is lost"),
-        more => sentence.push_str(&format!("; {more} messages in flight are lost")),
+        1 if lost.len() == 1 => sentence.push_str("; one message in flight is lost"),
+        _ => sentence.push_str("; some messages in flight are lost"),
     }
     sentence.push('.');
     sentence
