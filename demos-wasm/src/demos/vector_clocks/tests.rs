@@ -141,13 +141,33 @@ fn a_receipt_is_shown_with_its_send_event_however_old_that_is() {
 }
 
 #[test]
-fn a_busy_diagram_keeps_the_sends_of_its_receipts_and_the_events_that_the_panel_names() {
-    let trial =
-        play("request:1:send-S2,request:2:send-S3,request:3:send-S1,request:1:event,request:2:event,pass");
-    for event in 'a'..='h' {
-        assert_eq!(shows(&trial, &event.to_string()), [true; 2], "{event}");
-    }
-    assert!(pictures(&trial).iter().all(|picture| !picture.contains("not shown")));
+fn a_busy_diagram_keeps_the_latest_arrow_clear() {
+    let trial = play(
+        "request:1:send-S3,play:300,request:1:event,request:2:send-S3,request:2:send-S1,request:3:event,pass",
+    );
+    assert_eq!(trial.problems(), []);
+    assert!(pictures(&trial).iter().all(|picture| picture.matches("line thick").count() == 1));
+    assert_eq!(shows(&trial, "h"), [true; 2]);
+}
+
+#[test]
+fn an_event_before_a_fault_is_shown_as_past() {
+    let mut trial = play("request:1:send-S2,pass");
+    assert_eq!(shows(&trial, "Ben receives"), [true; 2]);
+    trial.act("isolate:2");
+    assert_eq!(shows(&trial, "Ben received"), [true; 2]);
+    assert!(pictures(&trial).iter().all(|picture| !picture.contains("line thick")));
+}
+
+#[test]
+fn a_violation_is_shown_with_both_of_its_events() {
+    let actions = "request:1:send-S2,pass,request:3:send-S2,request:1:event,request:3:event,pass";
+    let trial = walk::free_play("vector-clocks", "scenario=merge;max=false", actions);
+    assert!(violation(trial.player.run()).unwrap().starts_with("event b happened before event f"));
+    assert_eq!(shows(&trial, "wrong vector"), [true; 2]);
+    // Each event is named once in the diagram and once in the panel.
+    let counts = pictures(&trial).map(|it| [">b</text>", ">f</text>"].map(|name| it.matches(name).count()));
+    assert_eq!(counts, [[2; 2]; 2]);
 }
 
 #[test]
@@ -182,6 +202,6 @@ fn a_clock_survives_a_crash_but_not_the_loss_of_its_disk() {
 #[test]
 fn a_message_that_is_older_than_the_latest_event_is_named_instead_of_drawn() {
     let trial = play("request:1:send-S2,request:3:send-S1");
-    assert_eq!([shows(&trial, "sent to Ben"), shows(&trial, "sent to Ann")], [[true; 2], [false; 2]]);
+    assert_eq!(shows(&trial, "in flight to Ben"), [true; 2]);
     assert!(pictures(&trial).iter().all(|picture| picture.matches("class=\"message\"").count() == 1));
 }

@@ -1,137 +1,192 @@
-//! Chooses the events that the diagram shows, their detail, and their positions on its time axis.
+//! Chooses the events and arrows that the diagram shows, and places them so that no arrow touches another event.
+//!
+//! In this module, `x` runs along the time axis and `y` across the lanes.
 
-use std::collections::BTreeMap;
-
-use super::EVERYONE;
-use super::ghost::{Event, GhostState, Kind};
+use super::clock::PROCESSES;
+use super::ghost::{GhostState, Kind};
+use super::{BEN, EVERYONE};
+use crate::scene::drawing::{Point, Rect};
 use crate::sim::NodeId;
 
 /// The number of latest events that are shown if they fit.
-const RECENT: usize = 9;
-/// The time axis that the arrow of a message needs.
-const ARROW_LENGTH: i64 = 54;
+const RECENT: usize = 7;
+/// The number of arrows that stay legible.
+const ARROWS_MAX: usize = 3;
+/// The smallest distance between consecutive events.
+const STEP_MIN: i64 = 22;
 
-/// Whether an event is shown with its vector.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Detail {
-    Name,
-    Vector,
-}
-
-/// The distances along the time axis.
+/// The space that is available for events.
 #[derive(Clone, Copy)]
 pub(super) struct Axis<'a> {
-    pub(super) length: i64,
-    /// The free space at each end.
+    pub(super) start: i64,
+    pub(super) end: i64,
+    pub(super) lanes: [i64; PROCESSES],
+    /// The free space after each event.
     pub(super) margin: i64,
-    /// The smallest and the preferred distance between consecutive events.
-    pub(super) steps: (i64, i64),
-    /// The number of delivered messages whose arrows stay legible.
-    pub(super) arrows_max: usize,
-    /// The free space after the latest event, if it sent a message.
+    /// The preferred distance between consecutive events.
+    pub(super) step: i64,
+    /// The space that the latest event needs after its center for its message, or 0.
     pub(super) flight: i64,
-    /// Whether the lanes are so close that an arrow can't pass an event with its vector.
+    /// Whether the lanes are so close that arrows must not run side by side.
     pub(super) is_tight: bool,
-    /// The length of an event.
-    pub(super) size: &'a dyn Fn(usize, Detail) -> i64,
+    /// The size of an event, with or without an arrow.
+    pub(super) size: &'a dyn Fn(usize, bool) -> (i64, i64),
+    /// The area of the clock that each lane shows if it has no events.
+    pub(super) clocks: [Rect; PROCESSES],
 }
 
-/// The events that are shown. The two ends of a message are always shown together, so that no arrow is missing.
+/// The course of a delivered message.
+#[derive(Clone)]
+pub(super) struct Arrow {
+    pub(super) send: usize,
+    pub(super) receive: usize,
+    pub(super) points: Vec<Point>,
+}
+
+/// The events and arrows that are shown.
 #[derive(Clone, Default)]
 pub(super) struct Window {
-    details: BTreeMap<usize, Detail>,
-    /// The center of each event. Their names are in the same order.
-    positions: BTreeMap<usize, i64>,
-    /// The position at which each process would receive a message now.
-    arrivals: [i64; EVERYONE.len()],
+    /// The events and their areas, oldest first.
+    pub(super) events: Vec<(usize, Rect)>,
+    pub(super) arrows: Vec<Arrow>,
 }
 
 impl Window {
-    /// Shows the vectors of the events that the panel names and of each process's latest event, then the undelivered
-    /// messages and the recent events, and then as many of their vectors as fit.
-    pub(super) fn new(ghost: &GhostState, axis: Axis<'_>) -> Self {
-        let newest_first = || (0..ghost.events.len()).rev();
-        let named: Vec<usize> = match ghost.comparison {
-            Some(comparison) => comparison.events.into(),
-            None => newest_first().take(1).flat_map(|it| ghost.events[it].causes().chain([it])).collect(),
-        };
+    /// Shows as much as fits: the `focus` event with its arrow, the `wanted` events, their arrows, and recent events.
+    pub(super) fn new(ghost: &GhostState, axis: Axis<'_>, focus: Option<usize>, wanted: &[usize]) -> Self {
         let mut window = Self::default();
-        let fullest =
-            |event| if axis.is_tight && ghost.is_passed(event) { Detail::Name } else { Detail::Vector };
-        named.into_iter().for_each(|event| window.insert(ghost, event, fullest(event)));
-        let mut add = |event, detail| {
-            let mut larger = window.clone();
-            larger.insert(ghost, event, detail);
-            let is_legible =
-                detail == Detail::Vector || larger.arrows(ghost) <= axis.arrows_max.max(window.arrows(ghost));
-            let fits = is_legible && larger.place(ghost, axis, axis.steps.0);
-            if fits {
-                window = larger;
-            }
-            fits
+        let mut add = |event, has_arrow| {
+            let larger = window.with(ghost, event, has_arrow).placed(ghost, axis, STEP_MIN);
+            larger.map(|larger| window = larger).is_some()
         };
-        let latest = EVERYONE.into_iter().filter_map(|id| ghost.latest(id)).map(|it| (it, Detail::Vector));
-        let undelivered = newest_first().filter(|&event| ghost.awaited_by(event).is_some()).take(3);
-        for (event, detail) in latest.chain(undelivered.map(|it| (it, Detail::Name))) {
-            add(event, detail);
+        let wanted = [false, true].into_iter().flat_map(|arrow| wanted.iter().map(move |&it| (it, arrow)));
+        for (event, has_arrow) in focus.map(|it| (it, true)).into_iter().chain(wanted) {
+            add(event, has_arrow);
         }
         // Stopping at the first event that doesn't fit keeps the recent past free of gaps.
-        let recent = newest_first().take(RECENT).take_while(|&event| add(event, Detail::Name)).count();
-        newest_first().take(recent).all(|event| add(event, fullest(event)));
-        (axis.steps.0..=axis.steps.1).rev().any(|step| window.place(ghost, axis, step));
-        window
+        (0..ghost.events.len()).rev().take(RECENT).all(|event| add(event, true));
+        // Spread the events out, unless that would bend an arrow.
+        let corners = |it: &Self| it.arrows.iter().map(|arrow| arrow.points.len()).sum::<usize>();
+        let mut spread =
+            (STEP_MIN..=axis.step).rev().filter_map(|step| window.clone().placed(ghost, axis, step));
+        spread.find(|it| corners(it) <= corners(&window)).unwrap_or(window)
     }
 
-    fn arrows(&self, ghost: &GhostState) -> usize {
-        self.details.keys().filter(|it| matches!(ghost.events[**it].kind, Kind::Receive(_))).count()
+    /// The area of an event, if it is shown.
+    pub(super) fn get(&self, event: usize) -> Option<Rect> {
+        self.events.iter().find(|it| it.0 == event).map(|it| it.1)
     }
 
-    fn insert(&mut self, ghost: &GhostState, event: usize, detail: Detail) {
-        let known = self.details.entry(event).or_insert(detail);
-        *known = detail.max(*known);
-        if let Some(other) = ghost.other_end(event) {
-            self.details.entry(other).or_insert(Detail::Name);
+    pub(super) fn has_arrow(&self, event: usize) -> bool {
+        self.arrows.iter().any(|it| it.send == event || it.receive == event)
+    }
+
+    /// Adds an event and, if it `has_arrow`, the other end of its message.
+    fn with(&self, ghost: &GhostState, event: usize, has_arrow: bool) -> Self {
+        let mut larger = self.clone();
+        let other = ghost.other_end(event).filter(|_| has_arrow && !self.has_arrow(event));
+        for new in [event].into_iter().chain(other).filter(|it| self.get(*it).is_none()) {
+            larger.events.insert(larger.events.partition_point(|it| it.0 < new), (new, Rect::default()));
         }
+        let arrow = |it: usize| Arrow { send: it.min(event), receive: it.max(event), points: Vec::new() };
+        larger.arrows.extend(other.map(arrow));
+        larger
     }
 
-    /// Places the events at least `step` apart. Returns whether they fit, with room to receive their messages.
-    fn place(&mut self, ghost: &GhostState, axis: Axis<'_>, step: i64) -> bool {
-        let mut ends = [axis.margin; EVERYONE.len()];
-        let (mut centers, mut next) = ([0; EVERYONE.len()], 0);
-        self.positions.clear();
-        for (&index, &detail) in &self.details {
-            let (event, half) = (ghost.events[index], (axis.size)(index, detail) / 2);
-            let lane = event.process.index();
-            let sent = ghost.other_end(index).and_then(|send| self.positions.get(&send));
-            let arrival = sent.map_or(0, |sent| sent + ARROW_LENGTH.min(axis.steps.1));
-            let center = (ends[lane] + half).max(centers[lane]).max(next).max(arrival);
-            self.positions.insert(index, center);
-            (ends[lane], centers[lane], next) =
-                (center + half + axis.margin, center + 2 * step, center + step);
+    /// Places the events in order, at least `step` apart, each at the first position where all arrows are clear.
+    fn placed(mut self, ghost: &GhostState, axis: Axis<'_>, step: i64) -> Option<Self> {
+        let overlaps = |a: &Arrow| self.arrows.iter().any(|b| a.send < b.send && b.send < a.receive);
+        if self.arrows.len() > ARROWS_MAX || axis.is_tight && self.arrows.iter().any(overlaps) {
+            return None;
         }
-        let last = next - step + if axis.is_tight { axis.flight + axis.margin } else { axis.steps.1 };
-        self.arrivals =
-            ends.map(|end| (end + axis.steps.1).max(last).max(axis.steps.1 * 3).min(axis.length - 6));
-        let awaited = self.positions.iter().filter(|(event, _)| ghost.awaited_by(**event).is_some());
-        let arrivals = awaited.map(|(event, sent)| {
-            sent + if event + 1 == ghost.events.len() { axis.flight } else { ARROW_LENGTH }
-        });
-        ends.into_iter().chain(arrivals).all(|end| end <= axis.length)
+        self.arrows.iter_mut().for_each(|arrow| arrow.points.clear());
+        let is_empty = |id: &_| self.events.iter().all(|it| ghost.events[it.0].process != *id);
+        let mut boxes: Vec<_> =
+            EVERYONE.into_iter().filter(is_empty).map(|id| axis.clocks[id.index()]).collect();
+        let (mut ends, mut next, gap) = ([axis.start; PROCESSES], 0, axis.margin / 2 + 2);
+        for place in 0..self.events.len() {
+            let index = self.events[place].0;
+            let (event, is_latest) = (ghost.events[index], index + 1 == ghost.events.len());
+            let (lane, (width, height)) = (event.process.index(), (axis.size)(index, self.has_arrow(index)));
+            let arrow = self.arrows.iter().position(|it| it.receive == index);
+            let sent = arrow.and_then(|it| self.get(self.arrows[it].send));
+            let mut first = next.max(ends[lane] + width / 2);
+            first = first.max(sent.map_or(0, |it| it.center().x + axis.step.min(54)));
+            let mut last = axis.end - width / 2 - axis.margin;
+            if let Some(to) = ghost.awaited_by(index).filter(|_| is_latest && axis.flight > 0) {
+                first = first.max(ends[to.index()].max(ends[BEN.index()]) - 2 * axis.margin);
+                last = last.min(axis.end - axis.flight);
+            }
+            let y = axis.lanes[lane].max(height / 2 + 2);
+            let mut areas = ((first..=last).step_by(4))
+                .map(|x| Rect::around(Point { x, y }, width, height))
+                .filter(|area| !self.arrows.iter().any(|it| touches(&it.points, area.grown(gap))));
+            let (area, points) = if let Some(from) = sent {
+                let is_clear = |points: &[Point], gap| {
+                    !boxes.iter().any(|it| *it != from && touches(points, it.grown(gap)))
+                };
+                let straight = |to| Some((to, axis.lines(from, to).find(|it| is_clear(it, gap))?.to_vec()));
+                // There is little room between two lanes of a tight diagram.
+                let is_passable = |points: &[Point]| {
+                    is_clear(points, if axis.is_tight { 4 } else { gap }) && is_clear(&points[2..], gap)
+                };
+                let bent = |to| Some((to, axis.bent(from, to))).filter(|it| is_latest && is_passable(&it.1));
+                areas.clone().find_map(straight).or_else(|| areas.find_map(bent))?
+            } else {
+                (areas.next()?, Vec::new())
+            };
+            if let Some(arrow) = arrow {
+                self.arrows[arrow].points = points;
+            }
+            boxes.push(area);
+            (self.events[place].1, ends[lane], next) =
+                (area, area.right() + axis.margin, area.center().x + step);
+        }
+        Some(self)
+    }
+}
+
+impl Axis<'_> {
+    /// The straight arrows between two events that are long enough and point into their target, best first.
+    fn lines(&self, from: Rect, to: Rect) -> impl Iterator<Item = [Point; 2]> {
+        let sign = (to.y - from.y).signum();
+        let (shift, slope) = if self.is_tight { (0, 1) } else { (((to.x - from.x) / 6).min(30), 7) };
+        let sides = [(from, 1), (to, -1)]
+            .map(|(it, end)| it.center().offset(end * shift, end * sign * (it.height / 2 + 4)));
+        let faces = [(from, 1), (to, -1)]
+            .map(|(it, end)| it.center().offset(end * (it.width / 2 + 4), end * sign * it.height / 4));
+        let lines = [sides, [faces[0], sides[1]], [sides[0], faces[1]], faces];
+        lines.into_iter().take(if self.is_tight { 4 } else { 1 }).filter(move |[a, b]| {
+            let (along, across) = (b.x - a.x, (b.y - a.y) * sign);
+            let is_inward = if *b == sides[1] { across * slope >= along } else { along * 2 >= across };
+            is_inward && along > 0 && along + across >= 40
+        })
     }
 
-    /// The position and the detail of an event, if it is shown.
-    pub(super) fn get(&self, event: usize) -> Option<(i64, Detail)> {
-        self.positions.get(&event).copied().zip(self.details.get(&event).copied())
+    /// An arrow that runs between two lanes, past the events in its way, and then turns toward its target.
+    fn bent(&self, from: Rect, to: Rect) -> Vec<Point> {
+        let (sign, spacing) = ((to.y - from.y).signum(), self.lanes[1] - self.lanes[0]);
+        let (start, y) =
+            (from.center().offset(0, sign * from.height / 2), from.center().y + sign * spacing / 2);
+        let (turn, end) = if self.is_tight && (to.y - from.y).abs() < spacing * 3 / 2 {
+            (to.x - 20, to.center().offset(-to.width / 2 - 4, -sign * to.height / 4))
+        } else {
+            (to.center().x - 14, to.center().offset(0, -sign * (to.height / 2 + 4)))
+        };
+        let x = start.x + (y - start.y).abs();
+        vec![start, Point { x: x.min(turn), y }, Point { x: turn, y }, end]
     }
+}
 
-    pub(super) fn arrival(&self, process: NodeId) -> i64 {
-        self.arrivals[process.index()]
-    }
-
-    /// The events that are shown, oldest first.
-    pub(super) fn events(&self) -> Vec<usize> {
-        self.details.keys().copied().collect()
-    }
+/// Whether the line through `points` meets `area`.
+fn touches(points: &[Point], area: Rect) -> bool {
+    points.windows(2).any(|ends| {
+        let (a, b, center) = (ends[0], ends[1], area.center());
+        let (dx, dy) = (b.x - a.x, b.y - a.y);
+        let distance = (dx * (center.y - a.y) - dy * (center.x - a.x)).abs();
+        area.overlaps(Rect::new(a.x.min(b.x), a.y.min(b.y), dx.abs() + 1, dy.abs() + 1))
+            && 2 * distance <= dx.abs() * area.height + dy.abs() * area.width
+    })
 }
 
 impl GhostState {
@@ -139,16 +194,6 @@ impl GhostState {
     pub(super) fn awaited_by(&self, event: usize) -> Option<NodeId> {
         let Kind::Send(to, _) = self.events[event].kind else { return None };
         (!self.is_received(event)).then_some(to)
-    }
-
-    /// Whether an arrow passes `event` beside its lane. A process's latest event doesn't count, since it shows the clock.
-    fn is_passed(&self, event: usize) -> bool {
-        let lane = self.events[event].process;
-        let passes = |it: &Event| {
-            matches!(it.kind, Kind::Receive(send) if send < event
-                && [it.process, self.events[send].process].contains(&lane))
-        };
-        self.latest(lane) != Some(event) && self.events[event + 1..].iter().any(passes)
     }
 
     /// The event at the other end of the message that `event` sent or received.

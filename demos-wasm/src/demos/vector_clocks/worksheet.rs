@@ -4,10 +4,11 @@ use std::cmp::Ordering;
 
 use super::clock::{PROCESSES, Vector};
 use super::ghost::{Comparison, GhostState, Kind, name};
-use super::{COLORS, EVERYONE, VectorClocks};
+use super::{COLORS, EVERYONE, Ticked, VectorClocks};
 use crate::demos::signs;
 use crate::figure::Moment;
 use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Part, Style, Token, parts};
+use crate::sim::Intervention;
 
 pub(super) fn panel(drawing: &Drawing, moment: &Moment<'_, VectorClocks>) -> Part {
     let (ghost, sheet) = (moment.ghost, Sheet { drawing });
@@ -15,7 +16,7 @@ pub(super) fn panel(drawing: &Drawing, moment: &Moment<'_, VectorClocks>) -> Par
         (Some(comparison), _) => (sheet.comparison(ghost, comparison), Color::Gray),
         (None, Some(event)) => {
             let takes_maximum = moment.world.node(event.process).process.takes_maximum;
-            (sheet.latest_event(ghost, takes_maximum), drawing.color_of(event.process))
+            (sheet.latest_event(ghost, takes_maximum, is_past(moment)), drawing.color_of(event.process))
         }
         (None, None) => {
             let start = sheet.row("start", None, Vector::default(), |_, cell| cell);
@@ -26,6 +27,13 @@ pub(super) fn panel(drawing: &Drawing, moment: &Moment<'_, VectorClocks>) -> Par
         .min_size(drawing.pick((208, 0), (342, 120)))
         .padding(8, drawing.pick(18, 6))
         .framed(color, Style::Soft)
+}
+
+/// Whether a fault or a repair has followed the latest event, which then no longer describes the present.
+pub(super) fn is_past(moment: &Moment<'_, VectorClocks>) -> bool {
+    let latest = moment.log.events::<Ticked>().next_back().map_or(0, |event| event.step);
+    let mut later = moment.log.interventions().iter().rev().take_while(|it| it.step > latest);
+    later.any(|it| !matches!(it.what, Intervention::Request(..) | Intervention::TakeOver))
 }
 
 /// Adds the arrow from the incremented entry to its result, and describes the panel.
@@ -93,11 +101,11 @@ impl Sheet<'_> {
     }
 
     /// The clock before the latest event, the merge if it was a receipt, and the clock after it.
-    fn latest_event(&self, ghost: &GhostState, takes_maximum: bool) -> Part {
+    fn latest_event(&self, ghost: &GhostState, takes_maximum: bool, is_past: bool) -> Part {
         let index = ghost.events.len() - 1;
         let (event, pick) = (ghost.events[index], |wide, narrow| self.drawing.pick(wide, narrow));
         let (id, own) = (event.process, event.before);
-        let (verb, mut rows) = if let Kind::Receive(send) = event.kind {
+        let (verbs, mut rows) = if let Kind::Receive(send) = event.kind {
             let got = ghost.events[send].timestamp;
             let merged = if takes_maximum { own.maximum(got) } else { own.overwritten(got, id) };
             let had = self.row("had", event.previous, own, |entry, cell| {
@@ -110,11 +118,11 @@ impl Sheet<'_> {
                 self.row("got", Some(send), got, |entry, cell| cell.faded(got.0[entry] != merged.0[entry]));
             let rule = Token::block(pick(176, 150), 2).into();
             let merged = self.row(if takes_maximum { "max" } else { "copy" }, None, merged, |_, cell| cell);
-            ("receives", vec![had, got, rule, merged, Part::space().min_size((0, pick(44, 0)))])
+            (["receives", "received"], vec![had, got, rule, merged, Part::space().min_size((0, pick(44, 0)))])
         } else {
             let had = self.row("had", event.previous, own, |_, cell| cell);
-            let verb = if event.kind == Kind::Local { "ticks" } else { "sends" };
-            (verb, vec![had, Part::space().min_size((0, pick(148, 46)))])
+            let verbs = if event.kind == Kind::Local { ["ticks", "ticked"] } else { ["sends", "sent"] };
+            (verbs, vec![had, Part::space().min_size((0, pick(148, 46)))])
         };
         let label = self.drawing.pick("now", "+1");
         rows.push(
@@ -122,10 +130,11 @@ impl Sheet<'_> {
                 cell.highlighted(entry == id.index())
             }),
         );
+        let (verb, when) = (verbs[usize::from(is_past)], is_past.then(|| Token::note("earlier").scaled(87)));
         let title = Token::text(format!("{id} {verb}")).bold().color(COLORS[id.index()]);
         let is_copy = !takes_maximum && matches!(event.kind, Kind::Receive(_));
         let rule = is_copy.then(|| Token::note(format!("copies all entries\nexcept {id}’s")).scaled(87));
-        self.titled(Token::column([title].into_iter().chain(rule)), rows)
+        self.titled(Token::column(when.into_iter().chain([title]).chain(rule)), rows)
     }
 
     fn comparison(&self, ghost: &GhostState, comparison: Comparison) -> Part {
