@@ -1,7 +1,6 @@
 //! Draws the three replicas, each with a slot per order, and the two clients with their latest orders.
 
 use std::collections::BTreeSet;
-use std::mem::discriminant;
 
 use super::facts::{Event, Kind};
 use super::node::{Message, Order, Way, near, told};
@@ -13,7 +12,7 @@ use crate::scene::drawing::{
     parts,
 };
 use crate::scene::{Logged, Scene};
-use crate::sim::{Intervention, NodeId, TimerId};
+use crate::sim::{Intervention, NodeId, TimerId, Weight};
 
 /// The number of orders shown per replica.
 const SLOTS: usize = 6;
@@ -29,6 +28,8 @@ struct View<'a, 'b> {
     /// The acknowledged orders to highlight as missing, because they are lost, unavailable, or unknown to a new leader.
     missing: Vec<Order>,
     is_free_play: bool,
+    /// The latest important step of free play.
+    event: Option<usize>,
     /// The orders to show. Every replica has a slot for each of them, which is empty if the replica lacks the order.
     slots: BTreeSet<Order>,
 }
@@ -48,21 +49,30 @@ pub(super) fn draw(way: Way, moment: &Moment<'_, Replication>) -> Scene {
     };
     let leaders = world.servers().filter(|id| is_leading(*id) && !is_replaced(*id)).collect();
     let is_free_play = is_free_play(&moment.log);
+    let event = moment.log.records().iter().rposition(|it| is_free_play && it.weight == Weight::Important);
     let mut view =
-        View { moment, way, leaders, lost, missing: Vec::new(), is_free_play, slots: BTreeSet::new() };
+        View { moment, way, leaders, lost, missing: Vec::new(), is_free_play, event, slots: BTreeSet::new() };
     if let Some(id) = view.new_leader().filter(|_| missing.is_empty()) {
         missing.extend(moment.ghost.confirmed.iter().filter(|order| !view.log(id).contains(order)));
     }
-    // Always show the missing orders, and fill the remaining slots with the latest orders.
-    let others = stored.iter().rev().filter(|order| !missing.contains(order));
-    view.slots = missing.iter().chain(others).take(SLOTS).copied().collect();
+    // Show the missing orders first, then those that a replica has just stored, and then the latest ones.
+    let added = view.events(Kind::Stored).filter(|it| Some(it.step) == event);
+    for order in missing.iter().chain(added.flat_map(|it| &it.event.orders)).chain(stored.iter().rev()) {
+        if view.slots.len() < SLOTS {
+            view.slots.insert(*order);
+        }
+    }
     view.missing = missing;
 
     let mut drawing = moment.drawing().with_height(420, 440);
     view.layout(&mut drawing);
     view.wires(&mut drawing);
-    view.steps_to_loss(&mut drawing);
-    view.messages(&mut drawing);
+    if is_free_play {
+        view.free_play_messages(&mut drawing);
+    } else {
+        view.steps_to_loss(&mut drawing);
+        view.guided_messages(&mut drawing);
+    }
     view.lost.first().inspect(|_| drawing.require("outcome"));
     drawing.into()
 }
@@ -83,6 +93,12 @@ fn chip(order: Order) -> Token {
     Token::chip(format!("#{}", order.number)).color(color(order)).key(products::label(order.number))
 }
 
+/// Whether a message takes the long way between a client and the other client's replica.
+fn is_detour(transit: &Transit<'_, Message>) -> bool {
+    let ends = [transit.from, transit.to];
+    [[ANN, near(BEN)], [BEN, near(ANN)]].iter().any(|link| link.iter().all(|id| ends.contains(id)))
+}
+
 /// Names up to two orders, and counts more.
 fn summary(orders: &[Order]) -> String {
     if matches!(orders.len(), 1 | 2) { tail(orders) } else { format!("{} orders", orders.len()) }
@@ -93,7 +109,7 @@ impl<'a> View<'a, '_> {
     fn parcel(&self, orders: &[Order]) -> Option<Token> {
         Some(match *orders {
             [] => return None,
-            [order] if self.slots.len() > ROW => chip(order),
+            [order] if self.is_free_play || self.slots.len() > ROW => chip(order),
             [order] => Token::icon(products::icon(order.number))
                 .framed()
                 .color(color(order))
@@ -130,17 +146,30 @@ impl<'a> View<'a, '_> {
         self.moment.message(logged.event.cause?)
     }
 
-    /// Returns a client's latest unacknowledged order, and the number of times that the client has sent it.
-    fn pending(&self, client: NodeId) -> Option<(Order, u8)> {
-        let open = &self.moment.world.node(client).process.customer.as_ref()?.open;
-        open.last_key_value().map(|(order, (_, attempts))| (*order, *attempts))
+    /// The latest important event, if it is of this kind and happened at `node`.
+    fn just(&self, kind: Kind, node: NodeId) -> Option<Logged<'a, Event>> {
+        self.latest(kind, node).filter(|it| Some(it.step) == self.event)
+    }
+
+    /// Returns a running client's unacknowledged orders, each with the number of times that the client has sent it.
+    fn pending(&self, client: NodeId) -> Vec<(Order, u8)> {
+        let node = self.moment.world.node(client);
+        let open = node.process.customer.iter().filter(|_| node.up).flat_map(|it| &it.open);
+        open.map(|(order, (_, attempts))| (*order, *attempts)).collect()
+    }
+
+    /// The client and the step of the reader's latest request, if that is a read.
+    fn requested_read(&self) -> Option<(NodeId, usize)> {
+        let mut actions = self.moment.log.interventions().iter().rev().filter(|_| self.is_free_play);
+        let request = actions.find(|it| matches!(it.what, Intervention::Request(..)))?;
+        let Intervention::Request(client, READ_ORDERS) = request.what else { return None };
+        Some((client, self.latest(Kind::ReadSent, client)?.step))
     }
 
     /// Returns an acknowledged order of this client that was missing from the client's latest read, and that the
     /// replica still lacks.
     fn missed(&self, client: NodeId) -> Option<Order> {
-        let sent = self.latest(Kind::ReadSent, client)?;
-        let returned = self.latest(Kind::ReadReturned, client).filter(|fact| fact.step > sent.step)?;
+        let (sent, returned) = (self.latest(Kind::ReadSent, client)?, self.read_response(client)?);
         let is_missed =
             |order: &Order| !returned.event.orders.contains(order) && !self.log(near(client)).contains(order);
         sent.event.orders.iter().copied().find(is_missed)
@@ -174,14 +203,20 @@ impl<'a> View<'a, '_> {
         let [first, second, third] = [0, 1, 2].map(|id| self.replica(drawing, NodeId(id)));
         let [ann, ben] = [ANN, BEN].map(|id| self.client(drawing, id));
         let outcome = self.outcome();
-        let source = outcome.as_ref().and_then(|(_, _, source)| *source);
+        let (has_outcome, source) = (outcome.is_some(), outcome.as_ref().and_then(|it| it.2));
         let outcome = outcome.map(|(words, color, _)| {
             let headline = Part::headline(Token::text(words).color(color)).named("outcome");
             let Some(id) = source else { return headline };
-            let lines = parts![headline, Token::text(format!("from {id}")).bold().color(color)];
+            let read = self.events(Kind::ReadReturned).rfind(|it| near(it.node) == id);
+            let is_past = self.is_free_play && read.is_some_and(|it| it.event.orders != self.log(id));
+            let origin = format!("from {id}{}", if is_past { ", earlier" } else { "" });
+            let lines = parts![headline, Token::text(origin).bold().color(color)];
             if drawing.pick(true, false) { Part::column(lines).gap(0) } else { Part::row(lines).gap(6) }
         });
         let (outcome, gap) = (Part::from(outcome).min_size((0, 28)), || Part::space().grow(1));
+        // A margin leaves room for a wall around a replica's caption.
+        let margin_height = if self.is_free_play { drawing.pick(14, 10) } else { 0 };
+        let margin = || Part::space().min_size((0, margin_height));
         let timer = Part::from(self.copy_timer()).min_size((0, 24));
         drawing.arrange(if drawing.pick(true, false) {
             let clients = Part::column([ben, ann].map(|it| Part::row(it.into_iter().rev()))).evenly();
@@ -196,7 +231,9 @@ impl<'a> View<'a, '_> {
                 None => [above, timer],
             };
             let middle = Part::column([above.grow(1), first, below.grow(1)]);
-            let followers = Part::column([second, beside.grow(1), third]);
+
+            let followers = Part::column([second, beside.grow(1), third]).grow(1);
+            let followers = Part::column([margin(), followers, margin()]).gap(0);
             Part::row([clients, gap(), middle.min_size((210, 0)), gap(), followers])
         } else {
             let clients = Part::row(ben.into_iter().chain([gap()]).chain(ann.into_iter().rev()));
@@ -206,9 +243,13 @@ impl<'a> View<'a, '_> {
                     let side = if id == near(BEN) { Align::Start } else { Align::End };
                     [Part::space().min_size((0, 24)), outcome.align(side, Align::Center)]
                 }
+                // Free play needs the space above the first replica for the clients' messages.
+                None if self.is_free_play => {
+                    [Part::space().min_size((0, 24)), if has_outcome { outcome } else { timer }]
+                }
                 None => [outcome, timer],
             };
-            Part::column([clients.min_size((0, 76)), above, first, gap(), followers, below]).gap(0)
+            Part::column([clients.min_size((0, 76)), above, first, gap(), followers, margin(), below]).gap(0)
         });
     }
 
@@ -216,12 +257,11 @@ impl<'a> View<'a, '_> {
         let is_leader = self.way != Way::Leaderless && self.leaders.contains(&id);
         let side = if id.0 == drawing.pick(1, 0) { Side::Above } else { Side::Below };
         let role = self.role(id);
-        let caption = match self.log(id).iter().filter(|order| !self.slots.contains(order)).count() {
-            0 => role.to_owned(),
-            older => format!("{role}, {older} not shown"),
-        };
+        let is_complete = self.log(id).iter().all(|order| self.slots.contains(order));
+        let caption =
+            if is_complete { role.to_owned() } else { format!("{role}, {} orders", self.log(id).len()) };
         let mut actor = Actor::of(id, Silhouette::Store)
-            .size(drawing.pick((204, 140), (140, 92)))
+            .size(drawing.pick((204, 140), (if self.is_free_play { 132 } else { 140 }, 92)))
             .caption(side)
             .status(if matches!(role, "follower" | "peer") {
                 Token::note(caption)
@@ -231,7 +271,8 @@ impl<'a> View<'a, '_> {
         if is_leader {
             actor = actor.color(Color::Teal).filled(true);
         }
-        if is_leader || role == "stale leader" {
+        // In the narrow arrangement, a crown would hide the arrowheads of the reader's requests.
+        if (is_leader || role == "stale leader") && drawing.pick(true, !self.is_free_play) {
             actor = actor.icon(Icon::CROWN);
         }
         drawing.describe(format!("{id} ({role}) has {}", told(self.log(id))));
@@ -253,7 +294,8 @@ impl<'a> View<'a, '_> {
     fn slot(&self, drawing: &Drawing, id: NodeId, order: Order, scale: i64) -> Token {
         let card = if self.slots.len() > ROW { chip(order) } else { card(drawing, order) }.scaled(scale);
         if self.log(id).contains(&order) {
-            return card;
+            return card
+                .highlighted(self.just(Kind::Stored, id).is_some_and(|it| it.event.orders.contains(&order)));
         }
         if self.about(Kind::Overwritten, order).any(|it| it.node == id) {
             return card.style(Style::Dashed).struck();
@@ -268,42 +310,58 @@ impl<'a> View<'a, '_> {
         gap.style(Style::Dashed).highlighted(is_harmful).key(format!("gap {}", order.number))
     }
 
-    /// A client, and its latest order.
+    /// A client with its unacknowledged orders, or else the order that was acknowledged last.
     fn client(&self, drawing: &mut Drawing, id: NodeId) -> [Part; 2] {
-        let acknowledged = self.moment.ghost.confirmed.iter().rfind(|order| order.by == id);
         let actor =
             Actor::of(id, Silhouette::Person).size(drawing.pick((68, 74), (42, 44))).caption(Side::Above);
         let place = |card: Option<Token>| Part::from(card).held_by(id).min_size((64, 0));
-        let (order, state) = match (self.pending(id), acknowledged) {
-            (Some((order, _)), _) => (order, "not acknowledged yet"),
+        let pending = self.pending(id);
+        let acknowledged = self.latest(Kind::Acknowledged, id).and_then(|it| it.event.orders.first());
+        let (order, state) = match (pending.last(), acknowledged) {
+            (Some((order, _)), _) => (*order, "not acknowledged yet"),
             (None, Some(order)) if self.lost.contains(order) => (*order, "acknowledged but lost"),
             (None, Some(order)) => (*order, "acknowledged"),
             (None, None) => return parts![actor, place(None)],
         };
-        let card = card(drawing, order).scaled(drawing.pick(130, 100));
-        let card = place(Some(match self.pending(id) {
-            Some((_, attempts)) => {
-                let label = Token::note(if attempts > 1 { "retrying" } else { "waiting" }).bold();
-                Token::column([card.style(Style::Dashed), label]).key(products::label(order.number))
-            }
-            None => card.with_badge(Icon::CHECK, Color::Green),
-        }));
         drawing.describe(format!("{id}’s order {} is {state}", order.number));
-        parts![actor, card]
+        let card = card(drawing, order).scaled(drawing.pick(130, 100));
+        let Some((_, attempts)) = pending.first() else {
+            return parts![actor, place(Some(card.with_badge(Icon::CHECK, Color::Green)))];
+        };
+        let mut lines = vec![card.style(Style::Dashed)];
+        if pending.len() > 1 {
+            let shown = if pending.len() > 4 { 3 } else { pending.len() };
+            let (older, latest) = pending.split_at(pending.len() - shown);
+            let more = older.first().map(|_| Token::note(format!("+{}", older.len())));
+            let chips = Vec::from_iter(latest.iter().map(|it| chip(it.0).style(Style::Dashed)).chain(more));
+            lines = chips.chunks(2).map(|row| Token::row(row.to_vec()).gap(5)).collect();
+        }
+        lines.push(Token::note(if *attempts > 1 { "retrying" } else { "waiting" }).bold());
+        parts![actor, place(Some(Token::column(lines).key(products::label(order.number))))]
     }
 
-    /// Shows the links to the leader, or every replica's links if there is none.
+    /// Shows the links to the leader. In free play, every client and replica keeps a link, even if there is no leader.
     fn wires(&self, drawing: &mut Drawing) {
-        let is_idle = |id| !self.missing.is_empty() || self.way.has_leader() && !self.leaders.contains(&id);
+        let is_follower = |id| self.way.has_leader() && !self.leaders.contains(&id);
         for (a, b) in [(0, 1), (0, 2), (1, 2)].map(|(a, b)| (NodeId(a), NodeId(b))) {
-            drawing.wire(Wire::new(a, b).quiet(is_idle(a) && is_idle(b)));
+            let is_idle = is_follower(a) && is_follower(b);
+            let is_quiet = if self.is_free_play {
+                is_idle && !self.leaders.is_empty()
+            } else {
+                is_idle || !self.missing.is_empty()
+            };
+            drawing.wire(Wire::new(a, b).quiet(is_quiet));
         }
         for client in [ANN, BEN] {
             for id in self.moment.world.servers() {
                 let is_used = match id.0 {
                     _ if self.way == Way::SeveralLeaders => id == near(client),
-                    0 => !self.is_free_play || !is_idle(id),
-                    _ => self.is_free_play && id == near(client) && !is_idle(id),
+                    0 => !self.is_free_play || !is_follower(id),
+                    _ => {
+                        self.is_free_play
+                            && id == near(client)
+                            && (!is_follower(id) || is_follower(NodeId(0)))
+                    }
                 };
                 drawing.wire(Wire::new(client, id).quiet(!is_used));
             }
@@ -313,9 +371,7 @@ impl<'a> View<'a, '_> {
     /// Draws the steps by which an order went missing: its acknowledgment, the copy that never arrived, and the
     /// overwrite.
     fn steps_to_loss(&self, drawing: &mut Drawing) {
-        // The steps explain the loss until the reader moves on.
-        let is_explained = |order: &&Order| !self.is_free_play && self.slots.last() == Some(order);
-        let Some(&order) = self.missing.first().filter(is_explained) else { return };
+        let Some(&order) = self.missing.first().filter(|it| self.slots.last() == Some(it)) else { return };
         let Some(acknowledgment) = self.about(Kind::Acknowledged, order).find_map(|it| self.cause(it)) else {
             return;
         };
@@ -360,61 +416,82 @@ impl<'a> View<'a, '_> {
         )
     }
 
-    /// Whether free play omits a message in favor of a later one that is in flight.
-    fn is_superseded(&self, transit: &Transit<'_, Message>) -> bool {
-        let order = |message: &Message| match message {
-            Message::Order(order) | Message::Confirmed(order) if self.way == Way::Leaderless => Some(*order),
-            _ => None,
-        };
-        self.moment.world.flights().iter().filter(|it| it.id.0 > transit.id.0).any(|it| {
-            let is_same_kind = discriminant(&it.message) == discriminant(transit.message);
-            let is_opposite = (it.to, it.from) == (transit.from, transit.to);
-            // A leaderless client uses all of its links at once, so there is room for only one client's messages.
-            let is_other_client =
-                order(&it.message).zip(order(transit.message)).is_some_and(|(a, b)| a.by != b.by && a > b);
-            is_same_kind && (it.from, it.to) == (transit.from, transit.to)
-                || is_other_client
-                // A client's link has room for only one message.
-                || is_opposite && (it.from.is_client() || it.to.is_client())
-        })
-    }
-
-    /// Describes the result of the reader's latest request, if that is a completed read, and returns the replica
-    /// that served it.
-    fn latest_read(&self) -> Option<(String, NodeId)> {
-        let request = self.moment.log.interventions().last().filter(|_| self.is_free_play)?;
-        let Intervention::Request(client, READ_ORDERS) = request.what else { return None };
-        let sent = self.latest(Kind::ReadSent, client)?;
-        let orders = &self.latest(Kind::ReadReturned, client).filter(|it| it.step > sent.step)?.event.orders;
-        let label = if orders == self.log(near(client)) { &format!("{client}’s") } else { "Earlier" };
-        Some((format!("{label} read: {}", summary(orders)), near(client)))
-    }
-
-    /// Returns the response to a client's latest read if it is the latest event, if it is stale and its link is free,
-    /// or if it is still up to date and the client has done nothing since.
+    /// Returns the response to a client's latest read.
     fn read_response(&self, client: NodeId) -> Option<Logged<'a, Event>> {
-        let step = |kind| self.latest(kind, client).map_or(0, |fact| fact.step);
-        let read = self.latest(Kind::ReadReturned, client).filter(|fact| fact.step > step(Kind::ReadSent))?;
-        let is_latest = self.moment.log.events::<Event>().next_back().is_some_and(|it| it.step == read.step);
-        let link = [client, near(client)];
-        let is_free =
-            !self.moment.world.flights().iter().any(|it| link.contains(&it.from) && link.contains(&it.to));
-        let is_current = self.pending(client).is_none()
-            && read.step > step(Kind::Acknowledged)
-            && read.event.orders == self.log(near(client));
-        (is_current || self.is_free_play && (is_latest || is_free && self.missed(client).is_some()))
-            .then_some(read)
+        let sent = self.latest(Kind::ReadSent, client)?;
+        self.latest(Kind::ReadReturned, client).filter(|fact| fact.step > sent.step)
     }
 
-    /// Draws the messages in flight and the response to a read. A guided run also keeps the newest order's copies and
+    /// The messages in flight that have a payload, newest first, and the step that the narration describes.
+    fn news(&self) -> (Vec<Transit<'a, Message>>, Option<usize>) {
+        let (world, records) = (self.moment.world, self.moment.log.records());
+        let is_futile = |it: &Transit<'_, Message>| {
+            matches!(it.message, Message::Copy(..)) && !world.is_up(it.to) && Some(it.sent_step) != self.event
+        };
+        let mut news: Vec<_> =
+            self.in_flight().filter(|it| self.payload(it).is_some() && !is_futile(it)).collect();
+        let later = news.iter().filter(|it| self.event.is_none_or(|step| it.sent_at > records[step].at));
+        let narrated = later.map(|it| it.sent_step).max().or(self.event);
+        news.reverse();
+        (news, narrated)
+    }
+
+    fn in_flight(&self) -> impl Iterator<Item = Transit<'a, Message>> {
+        self.moment.messages().take_while(|it| matches!(it.fate, Fate::InFlight(_)))
+    }
+
+    /// Draws at most one message per link, starting with those of the narrated step. Only that step and one other show
+    /// their payloads.
+    fn free_play_messages(&self, drawing: &mut Drawing) {
+        let (news, narrated) = self.news();
+        let is_narrated = |it: &Transit<'_, Message>| Some(it.sent_step) == narrated;
+        let mut links = Vec::new();
+        let mut show = |it: &Transit<'_, Message>, has_payload: bool| {
+            let (link, is_altered) =
+                ((it.from.min(it.to), it.from.max(it.to)), it.is_delayed || it.is_duplicate);
+            if is_altered || !links.contains(&link) && (has_payload || !is_detour(it)) {
+                links.push(link);
+                drawing.message(it, self.payload(it).filter(|_| has_payload || is_altered));
+            }
+        };
+        news.iter().filter(|it| is_narrated(it)).for_each(|it| show(it, true));
+        for id in [ANN, BEN].into_iter().filter(|_| narrated == self.event) {
+            // Without other orders to wait for, the client's card shows the acknowledgment.
+            let acknowledgment = self.just(Kind::Acknowledged, id).filter(|_| !self.pending(id).is_empty());
+            let arrival = self.just(Kind::ReadReturned, id).or(acknowledgment);
+            arrival.and_then(|it| self.cause(it)).inspect(|it| show(it, true));
+        }
+        let losses = || self.moment.messages().filter(|it| it.fate == Fate::Lost);
+        let failed = losses()
+            .filter(|it| is_narrated(it) && !matches!(it.message, Message::Copy(..) | Message::Stored(..)));
+        // Only a wall marks the end of a detour clearly.
+        failed
+            .filter(|it| !is_detour(it) || !self.moment.log.is_connected(it.from, it.to))
+            .min_by_key(|it| it.to)
+            .inspect(|it| show(it, true));
+        // A leaderless order takes all of its client's links.
+        let is_broadcast = |it: &Transit<'_, Message>| {
+            self.way == Way::Leaderless && matches!(it.message, Message::Order(_))
+        };
+        let others = || news.iter().filter(|it| !is_narrated(it));
+        let second = others().find(|it| !is_broadcast(it)).map(|it| it.sent_step);
+        others().for_each(|it| show(it, Some(it.sent_step) == second));
+        let read = self.requested_read().map(|(_, step)| step);
+        losses().find(|it| Some(it.sent_step) == read).inspect(|it| show(it, true));
+        // Heartbeats are drawn only until there are orders to watch, or with a narrated copy.
+        let is_idle = self.slots.is_empty() && [ANN, BEN].into_iter().all(|id| self.pending(id).is_empty());
+        for it in self.in_flight().filter(|it| news.iter().all(|other| other.id != it.id)) {
+            let is_copy = is_narrated(&it) && matches!(it.message, Message::Copy(..));
+            if it.is_delayed || is_copy || is_idle && it.fate != Fate::InFlight(0) {
+                show(&it, true);
+            }
+        }
+    }
+
+    /// Draws the messages in flight, a read's response while it is up to date, and the newest order's copies and
     /// acknowledgment.
-    fn messages(&self, drawing: &mut Drawing) {
-        let has_orders =
-            !self.slots.is_empty() || [ANN, BEN].into_iter().any(|id| self.pending(id).is_some());
+    fn guided_messages(&self, drawing: &mut Drawing) {
         let is_current = |transit: &Transit<'_, Message>| match transit.message {
-            _ if self.is_free_play && !transit.is_delayed && self.is_superseded(transit) => false,
-            // Free play shows no heartbeats once there are orders to watch.
-            _ if self.is_free_play && has_orders && self.payload(transit).is_none() => transit.is_delayed,
             // Hide heartbeats while an order is missing, because they would be a distraction. Also hide a heartbeat
             // that has just been sent, because it would overlap its sender.
             _ if transit.fate != Fate::Lost => {
@@ -422,24 +499,19 @@ impl<'a> View<'a, '_> {
                     || self.missing.is_empty() && transit.fate != Fate::InFlight(0)
             }
             Message::Look(_) | Message::Orders(..) => true,
-            // In free play, empty slots and the label “retrying” already show the other losses.
-            _ if self.is_free_play => false,
             Message::Order(order) => !self.moment.ghost.confirmed.contains(order),
             Message::Latest(_) => self.moment.world.node(transit.from).process.is_candidate(),
             _ => self.moment.ghost.unavailable(self.moment.world).is_empty(),
         };
-        let mut current: Vec<_> = self.moment.messages().filter(is_current).collect();
-        if self.is_free_play {
-            // Only the first message of each kind is labeled, and the narration describes the newest.
-            let in_flight = current.partition_point(|it| matches!(it.fate, Fate::InFlight(_)));
-            current[..in_flight].reverse();
-        }
-        drawing.traffic(current, 0, |transit| self.payload(transit));
-        for transit in [ANN, BEN].into_iter().filter_map(|id| self.cause(self.read_response(id)?)) {
-            drawing.message(&transit, self.payload(&transit));
+        drawing.traffic(self.moment.messages().filter(is_current), 0, |transit| self.payload(transit));
+        let idle = || [ANN, BEN].into_iter().filter(|id| self.pending(*id).is_empty());
+        for read in idle().filter_map(|id| self.read_response(id)) {
+            let is_current = read.event.orders == self.log(near(read.node))
+                && self.latest(Kind::Acknowledged, read.node).is_none_or(|it| it.step < read.step);
+            self.cause(read).filter(|_| is_current).inspect(|it| drawing.message(it, self.payload(it)));
         }
         let Some(&newest) = self.slots.last() else { return };
-        let has_newest = |it: &Logged<'_, Event>| !self.is_free_play && it.event.orders.contains(&newest);
+        let has_newest = |it: &Logged<'_, Event>| it.event.orders.contains(&newest);
         for id in self.moment.world.servers() {
             let Some(fact) = self.latest(Kind::Stored, id).filter(has_newest) else { continue };
             if let Some(transit) =
@@ -449,7 +521,7 @@ impl<'a> View<'a, '_> {
                 drawing.message(&transit, self.parcel(&fact.event.orders).map(|it| it.message_label(label)));
             }
         }
-        for id in [ANN, BEN].into_iter().filter(|id| self.pending(*id).is_none()) {
+        for id in idle() {
             // In leaderless mode, an order needs responses from a majority, so no single response is drawn as the
             // acknowledgment.
             let acknowledgment = self.latest(Kind::Acknowledged, id).filter(|fact| {
@@ -469,29 +541,37 @@ impl<'a> View<'a, '_> {
                     if let (Message::Order(other), true) =
                         (&it.message, (it.from, it.to) == (transit.from, transit.to))
                     {
-                        orders.insert(*other);
+                        orders.extend(Some(other).filter(|it| !self.moment.ghost.confirmed.contains(it)));
                     }
                 }
-                Some(self.parcel(&Vec::from_iter(orders))?.message_label("order"))
+                // The client's own copy, beside the wire, already explains the token.
+                let label = if self.is_free_play && transit.from.is_client() { "" } else { "order" };
+                Some(self.parcel(&Vec::from_iter(orders))?.message_label(label))
+            }
+            Message::Confirmed(order) if self.is_free_play => {
+                Some(Token::chip(format!("OK #{}", order.number)).color(Color::Green))
             }
             Message::Confirmed(_) => Some(Token::chip("OK").color(Color::Green)),
             Message::Look(_) => Some(Token::badge(Icon::EYE).scaled(125).message_label("read")),
             Message::Orders(_, orders) => {
-                let result =
+                let mut result =
                     self.parcel(orders).unwrap_or_else(|| Token::chip("no orders").color(Color::Gray));
-                let is_stale = transit.fate == Fate::Delivered && self.missed(transit.to).is_some();
-                let result = if is_stale {
-                    result.color(Color::Red).with_badge(Icon::CROSS, Color::Red)
+                if transit.fate == Fate::Delivered && self.missed(transit.to).is_some() {
+                    result = result.color(Color::Red).with_badge(Icon::CROSS, Color::Red);
+                }
+                // A narrow arrangement has no room for a label beside the wire, so the token includes it.
+                Some(if self.is_free_play && transit.fate != Fate::Delivered {
+                    Token::column([Token::note("read result").bold(), result]).gap(0)
                 } else {
-                    result
-                };
-                Some(result.message_label(if orders == self.log(transit.from) { "read" } else { "outdated" }))
+                    result.message_label("read")
+                })
             }
             // Draw a log that has nothing new for its receiver as a plain heartbeat.
             Message::Copy(epoch, orders, _) | Message::Has(epoch, (_, orders)) => {
                 let new: Vec<Order> =
                     orders.iter().filter(|order| !self.log(transit.to).contains(order)).copied().collect();
-                let is_outdated = *epoch < self.moment.world.node(transit.to).process.epoch();
+                let is_outdated = *epoch < self.moment.world.node(transit.to).process.epoch()
+                    && !self.leaders.contains(&transit.from);
                 self.parcel(&new).map(|token| {
                     if is_outdated {
                         token.color(Color::Gray).message_label("outdated")
@@ -529,16 +609,20 @@ impl<'a> View<'a, '_> {
         if !self.missing.is_empty() {
             return Some((format!("Leader lacks {missing}"), Color::Ink, None));
         }
-        let open = [ANN, BEN].into_iter().filter_map(|id| world.node(id).process.customer.as_ref());
-        if let [(order, (_, 2..))] = Vec::from_iter(open.flat_map(|it| &it.open))[..] {
-            return Some((format!("{} of 3 copies", holders(world, *order).count()), Color::Ink, None));
+        let reader = [ANN, BEN].into_iter().find(|id| self.just(Kind::ReadReturned, *id).is_some());
+        let requested = || self.read_response(self.requested_read()?.0);
+        if let Some(read) = reader.and_then(|id| self.latest(Kind::ReadReturned, id)).or_else(requested) {
+            let orders =
+                if read.event.orders.is_empty() { "nothing".to_owned() } else { summary(&read.event.orders) };
+            return Some((format!("{} read {orders}", read.node), Color::Ink, Some(near(read.node))));
         }
-        if let Some((read, source)) = self.latest_read() {
-            return Some((read, Color::Ink, Some(source)));
+        let pending = [ANN, BEN].map(|id| self.pending(id)).concat();
+        if let [(order, 2..)] = pending[..] {
+            let name = if self.is_free_play { format!("#{}: ", order.number) } else { String::new() };
+            return Some((format!("{name}{} of 3 copies", holders(world, order).count()), Color::Ink, None));
         }
-        let is_busy = self.is_free_play && [ANN, BEN].into_iter().any(|id| self.pending(id).is_some());
         self.new_leader()
-            .filter(|_| !ghost.confirmed.is_empty() && !is_busy)
+            .filter(|_| !ghost.confirmed.is_empty() && !self.is_free_play)
             .map(|_| ("Nothing lost".to_owned(), Color::Green, None))
     }
 }

@@ -213,13 +213,16 @@ impl Node {
     /// Acknowledges the orders that enough replicas have stored.
     fn acknowledge_orders(&mut self, out: &mut Effects<Self>) {
         let (Some(copies), needed) = (&self.copies, self.rules.way.copies(out)) else { return };
+        let first = self.disk.confirmed;
         while let Some(&order) = self.disk.list.1.get(self.disk.confirmed)
             && copies.values().filter(|&&count| count > self.disk.confirmed).count() >= needed
         {
             self.disk.confirmed += 1;
             out.persist(self.disk.clone());
-            explain!(out, "acknowledges order {}", order.number);
             out.send(order.by, Message::Confirmed(order));
+        }
+        if first < self.disk.confirmed {
+            explain!(out, "acknowledges {}", told(&self.orders()[first..self.disk.confirmed]));
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::{BEN, ORDER, Replication};
 use crate::demos::find_run;
-use crate::demos::walk::{broken, free_play, shows, walk};
+use crate::demos::walk::{broken, free_play, pictures, shows, walk};
 use crate::explore::{RunLength, find_stall};
 use crate::figure::Settings;
 use crate::lesson::MissionStatus;
@@ -191,7 +191,7 @@ fn orders_on_one_link_share_a_token() {
 #[test]
 fn the_result_of_the_latest_read_stays_visible() {
     let trial = free_play("replication", "", "request:65:order,request:66:look,pass");
-    assert_eq!(shows(&trial, "Earlier read: 0 orders"), [true; 2]);
+    assert_eq!([shows(&trial, "Ben read nothing"), shows(&trial, "from Replica 2, earlier")], [[true; 2]; 2]);
 }
 
 #[test]
@@ -206,4 +206,32 @@ fn a_stale_read_shows_its_replica_while_the_client_waits_for_an_order() {
     for text in ["Stale read", "from Replica 2", "no orders", "waiting"] {
         assert_eq!(shows(&trial, text), [true; 2], "{text}");
     }
+}
+
+#[test]
+fn an_acknowledgment_names_its_order() {
+    let actions = "request:65:order,play:300,request:65:order,play:500,crash:65,play:1600,play";
+    let trial = free_play("replication", "way=several-leaders", actions);
+    assert_eq!(shows(&trial, "OK #2"), [true; 2]);
+    assert_eq!(shows(&trial, "waiting"), [false; 2], "a crashed client waits for nothing");
+}
+
+#[test]
+fn a_client_shows_every_order_that_it_waits_for() {
+    let trial = free_play("replication", "", "isolate:65,request:65:order,request:65:order,pass");
+    assert_eq!([shows(&trial, "#1"), shows(&trial, "#2")], [[true; 2]; 2]);
+}
+
+#[test]
+fn a_lost_order_replaces_an_earlier_lost_read() {
+    let trial =
+        free_play("replication", "", "isolate:66,request:66:look,play:150,request:66:order,play:300,play");
+    for picture in pictures(&trial) {
+        assert_eq!([">#2</text>", "class=\"trace\""].map(|it| picture.matches(it).count()), [2, 1]);
+    }
+}
+
+#[test]
+fn an_isolated_candidate_is_shown_to_send_its_request() {
+    assert_eq!(shows(&free_play("replication", "", "isolate:3,pass"), "lost"), [true; 2]);
 }
