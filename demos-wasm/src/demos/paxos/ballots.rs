@@ -4,22 +4,27 @@ use super::node::{Ballot, Message, Node, Value};
 use crate::scene::{EventLog, Fact, Logged};
 use crate::sim::{Change, NodeId, World};
 
+/// A phase of a ballot, which has a column in the drawing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Phase {
+    Promise,
+    Accept,
+}
+
 /// A step of a ballot.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Step {
     /// The proposer began phase 1, and intends to propose this value.
     Began(Option<Value>),
-    /// An acceptor made a promise, and reported the value that it had already accepted.
-    Promised(Option<Value>),
+    /// An acceptor made a promise, and reported the proposal that it had already accepted.
+    Promised(Option<(Ballot, Value)>),
     /// An acceptor's promise reached the proposer during phase 1.
     Counted,
     /// The proposer began phase 2.
     Proposed(Value),
     Accepted(Value),
-    RejectedPrepare,
-    RejectedValue,
-    /// The proposer learned the result, or was preempted.
-    Ended,
+    /// An acceptor rejected a request, because it had promised this ballot.
+    Rejected(Phase, Ballot),
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -32,7 +37,7 @@ pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Vec<Fact> {
     let after = &world.node(id).process;
     let mut facts = Vec::new();
     let mut record = |node, ballot, step| facts.push(Fact::event(node, BallotEvent(ballot, step)));
-    let held = before.disk.accepted.map(|(_, value)| value);
+    let held = before.disk.accepted;
     let received = change.envelope.as_ref().map(|envelope| (envelope.from, envelope.message));
     if let (Some((from, Message::Promise(ballot, _))), Some(attempt)) = (received, &before.attempt)
         && attempt.ballot == ballot
@@ -49,20 +54,18 @@ pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Vec<Fact> {
         (Some(Message::Accept(ballot, value)), _) => {
             record(id, ballot, Step::Proposed(value));
             let is_accepted = after.disk.accepted == Some((ballot, value));
-            record(id, ballot, if is_accepted { Step::Accepted(value) } else { Step::RejectedValue });
+            let rejection = Step::Rejected(Phase::Accept, after.disk.promised);
+            record(id, ballot, if is_accepted { Step::Accepted(value) } else { rejection });
         }
         (Some(Message::Promise(ballot, _)), _) => record(id, ballot, Step::Promised(held)),
         (Some(Message::Accepted(_)), Some((_, Message::Accept(ballot, value)))) => {
             record(id, ballot, Step::Accepted(value));
         }
-        (Some(Message::Refused { .. }), Some((_, Message::Accept(ballot, _)))) => {
-            record(id, ballot, Step::RejectedValue);
+        (Some(Message::Refused { ballot, promised }), Some((_, request))) => {
+            let phase = if matches!(request, Message::Accept(..)) { Phase::Accept } else { Phase::Promise };
+            record(id, ballot, Step::Rejected(phase, promised));
         }
-        (Some(Message::Refused { ballot, .. }), _) => record(id, ballot, Step::RejectedPrepare),
         _ => {}
-    }
-    if let (Some(attempt), None) = (&before.attempt, &after.attempt) {
-        record(id, attempt.ballot, Step::Ended);
     }
     facts
 }
@@ -81,11 +84,6 @@ pub(super) struct History {
 pub(super) fn latest_first<'a>(log: &EventLog<'a>) -> impl Iterator<Item = Ballot> + use<'a> {
     let began = |it: Logged<'_, BallotEvent>| matches!(it.event.1, Step::Began(_)).then_some(it.event.0);
     log.events().rev().filter_map(began)
-}
-
-/// The ballots of the steps that the narration describes, latest first.
-pub(super) fn narrated<'a>(log: &EventLog<'a>) -> impl Iterator<Item = Ballot> + use<'a> {
-    log.events::<BallotEvent>().rev().filter(|it| it.event.1 != Step::Counted).map(|it| it.event.0)
 }
 
 impl History {
@@ -114,7 +112,7 @@ impl History {
         )
     }
 
-    fn promise(&self, acceptor: NodeId) -> Option<Option<Value>> {
+    fn promise(&self, acceptor: NodeId) -> Option<Option<(Ballot, Value)>> {
         self.find(acceptor, |step| if let Step::Promised(reported) = step { Some(reported) } else { None })
     }
 
@@ -122,8 +120,8 @@ impl History {
         self.promise(acceptor).is_some()
     }
 
-    /// Returns the previously accepted value that an acceptor reported in its promise, if any.
-    pub(super) fn reported(&self, acceptor: NodeId) -> Option<Value> {
+    /// Returns the previously accepted proposal that an acceptor reported in its promise, if any.
+    pub(super) fn reported(&self, acceptor: NodeId) -> Option<(Ballot, Value)> {
         self.promise(acceptor)?
     }
 
@@ -136,11 +134,15 @@ impl History {
         self.find(acceptor, |step| if let Step::Accepted(value) = step { Some(value) } else { None })
     }
 
-    pub(super) fn has_rejected_prepare(&self, acceptor: NodeId) -> bool {
-        self.steps.contains(&(acceptor, Step::RejectedPrepare))
-    }
-
-    pub(super) fn has_rejected_value(&self, acceptor: NodeId) -> bool {
-        self.steps.contains(&(acceptor, Step::RejectedValue))
+    /// Returns the promised ballot that made an acceptor reject a request, unless it had granted an earlier copy.
+    pub(super) fn rejection(&self, phase: Phase, acceptor: NodeId) -> Option<Ballot> {
+        let is_granted = match phase {
+            Phase::Promise => self.has_promised(acceptor),
+            Phase::Accept => self.accepted(acceptor).is_some(),
+        };
+        self.find(acceptor, |step| match step {
+            Step::Rejected(rejected, promised) if rejected == phase && !is_granted => Some(promised),
+            _ => None,
+        })
     }
 }

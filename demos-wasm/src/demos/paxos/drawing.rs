@@ -2,7 +2,8 @@
 //! of promises and one of votes. Majorities are outlined, so that the lane that they share is visible.
 
 use super::Paxos;
-use super::ballots::{History, latest_first, narrated};
+use super::ballots::{History, Phase, latest_first};
+use super::focus::Focus;
 use super::node::{Ballot, Message, Value, name};
 use crate::figure::Moment;
 use crate::order::in_order;
@@ -15,32 +16,27 @@ use crate::sim::{Intervention, NodeId};
 
 const PERSON: Icon = Icon::filled("customer", "M12 1a5.2 5.2 0 1 0 .01 0zM1.5 23a10.5 10 0 0 1 21 0z");
 
-/// A column of a ballot.
-#[derive(Debug, Clone, Copy)]
-enum Phase {
-    Promise,
-    Accept,
-}
-
 struct Picture<'a> {
     drawing: Drawing,
     moment: &'a Moment<'a, Paxos>,
     servers: &'a [NodeId],
-    /// The ballots that are shown, in the order in which they began.
+    /// The ballots that are shown, from left to right.
     ballots: &'a [History],
+    focus: &'a Focus,
     /// Whether to use smaller tokens and fewer labels, which is needed for more than three servers.
     is_dense: bool,
 }
 
 pub(super) fn draw(moment: &Moment<'_, Paxos>) -> Scene {
     let servers: Vec<NodeId> = moment.world.servers().collect();
-    let (drawing, ballots) = (moment.drawing().with_height(420, 440), shown_ballots(moment));
-    let mut picture =
-        Picture { drawing, moment, servers: &servers, ballots: &ballots, is_dense: servers.len() > 3 };
+    let (drawing, focus) = (moment.drawing().with_height(420, 440), &Focus::of(moment));
+    let (ballots, is_dense) = (&focus.ballots, servers.len() > 3);
+    let mut picture = Picture { drawing, moment, servers: &servers, ballots, focus, is_dense };
     picture.layout();
+    picture.carry_over();
     picture.report();
     ballots.iter().for_each(|ballot| picture.majorities(ballot));
-    if let Some((_, value)) = moment.ghost.chosen().first() {
+    for (_, value) in moment.ghost.chosen() {
         picture.drawing.require(format!("chosen {value}"));
     }
     // Only the first message of each kind is labeled, so start with the latest step's messages.
@@ -58,24 +54,6 @@ fn distinct(ballots: impl Iterator<Item = Ballot>) -> Vec<Ballot> {
     let mut distinct = Vec::new();
     ballots.for_each(|ballot| distinct.extend((!distinct.contains(&ballot)).then_some(ballot)));
     distinct
-}
-
-/// Selects up to two ballots: those that chose a value first, however old they are, then the one that the narration
-/// describes, the highest one, and the latest ones.
-fn shown_ballots(moment: &Moment<'_, Paxos>) -> Vec<History> {
-    let chosen = moment.ghost.chosen();
-    let conflicting = chosen.iter().find(|(_, value)| *value != chosen[0].1);
-    let decisive = chosen.first().into_iter().chain(conflicting).map(|(ballot, _)| *ballot);
-    let (log, world) = (&moment.log, moment.world);
-    let highest = world.servers().map(|id| world.node(id).process.disk.promised).max();
-    let latest = narrated(log).take(1).chain(highest.filter(|it| *it != Ballot::NONE));
-    let ballots = distinct(decisive.chain(latest).chain(latest_first(log).take(4)));
-    let histories = ballots.into_iter().take(2).map(|ballot| History::of(&moment.log, ballot));
-    let mut histories: Vec<History> = histories.collect();
-    if matches!(&histories[..], [first, second] if first.began > second.began) {
-        histories.swap(0, 1);
-    }
-    histories
 }
 
 fn color(value: Value) -> Color {
@@ -108,6 +86,13 @@ fn proposal(ballot: &History) -> String {
 impl Picture<'_> {
     fn is_latest(&self, history: &History) -> bool {
         self.ballots.last().is_some_and(|latest| latest.ballot == history.ballot)
+    }
+
+    /// The acceptors whose promises are outlined as a majority. A ballot has them until the story moves on to the next.
+    fn promised(&self, history: &History) -> Vec<NodeId> {
+        let is_narrated = self.focus.step.is_some() && history.ballot == self.focus.subject;
+        let is_current = self.is_latest(history) || is_narrated && self.decision(history).is_none();
+        self.majority(|id| is_current && history.is_counted(id))
     }
 
     /// Returns the acceptors that match a condition if they form a majority, and otherwise no acceptors.
@@ -144,41 +129,57 @@ impl Picture<'_> {
     /// The word and the color for a ballot that a majority has accepted.
     fn decision(&self, history: &History) -> Option<(&'static str, Color)> {
         let chosen = self.moment.ghost.chosen();
-        let (_, value) = chosen.iter().find(|(ballot, _)| *ballot == history.ballot)?;
-        Some(match chosen[0] {
-            (_, first) if first != *value => ("also chosen", Color::Red),
-            (first, _) if first != history.ballot => ("chosen again", Color::Green),
-            _ => ("chosen", Color::Green),
+        let index = chosen.iter().position(|(ballot, _)| *ballot == history.ballot)?;
+        Some(if chosen[..index].iter().any(|(_, value)| *value != chosen[index].1) {
+            ("also chosen", Color::Red)
+        } else {
+            (if index > 0 { "chosen again" } else { "chosen" }, Color::Green)
         })
     }
 
-    /// Counts the ballots for which there is no room, and lists the important ones with their proposers' values: the
-    /// highest, the reader's latest, the one that the narration describes, and each server's latest.
+    /// Lists every chosen value with the ballot that first chose it, which may have no column.
+    fn outcome(&self) -> Token {
+        let chosen = self.moment.ghost.chosen();
+        let firsts = chosen.iter().filter(|it| chosen.iter().find(|first| first.1 == it.1) == Some(it));
+        let entries = firsts.map(|&(ballot, value)| {
+            let entry = Token::text(format!("{} in {ballot}", name(value)));
+            entry.bold().color(color(value)).key(format!("chosen {value}"))
+        });
+        let tone = if self.moment.ghost.two_values().is_some() { Color::Red } else { Color::Green };
+        let title = if chosen.is_empty() {
+            Token::note(self.drawing.pick("no value is\nchosen yet", "no value is chosen yet"))
+        } else {
+            Token::text("chosen:").bold().color(tone)
+        };
+        let parts: Vec<Token> = [title].into_iter().chain(entries).collect();
+        self.drawing.pick(Token::column(parts.clone()).gap(1), Token::row(parts).gap(8))
+    }
+
+    /// Counts the ballots that have no column, and names the latest ballots of the server that the reader last asked to
+    /// propose and of the servers that are still trying.
     fn omitted(&self) -> Option<Token> {
-        let (log, drawing) = (&self.moment.log, &self.drawing);
+        let (log, world) = (&self.moment.log, self.moment.world);
         let is_omitted = |ballot: &Ballot| self.ballots.iter().all(|it| it.ballot != *ballot);
         let count = latest_first(log).filter(is_omitted).count();
-        let noun = if count == 1 { "ballot" } else { "ballots" };
         let requested = log.interventions().iter().rev().find_map(|it| match it.what {
             Intervention::Request(id, _) => Some(id),
             _ => None,
         });
-        let proposers = requested.into_iter().chain(self.servers.iter().copied());
-        let mut latest = proposers.filter_map(|id| latest_first(log).find(|it| it.proposer == id));
-        let first = [latest_first(log).max(), latest.next(), narrated(log).next()];
-        let listed = distinct(first.into_iter().flatten().chain(latest).filter(is_omitted));
+        let is_trying = |id: &NodeId| world.is_up(*id) && world.node(*id).process.requested().is_some();
+        let proposers = requested.into_iter().chain(self.servers.iter().copied().filter(is_trying));
+        let latest = proposers.filter_map(|id| latest_first(log).find(|it| it.proposer == id));
+        let listed = distinct(latest.filter(is_omitted));
         if listed.is_empty() {
-            return (count > 0)
-                .then(|| Token::note(format!("{count} {noun}{}not shown", drawing.pick('\n', ' '))));
+            let noun = if count == 1 { "ballot" } else { "ballots" };
+            return (count > 0).then(|| Token::note(format!("{count} other {noun} not shown")));
         }
-        let entries = listed.iter().take(drawing.pick(3, 2)).map(|&ballot| {
-            let wanted = History::of(log, ballot).wanted;
-            Token::text(format!("{ballot} for {}", name(wanted))).bold().color(color(wanted))
+        let entries = listed.iter().take(self.drawing.pick(3, 2)).map(|&ballot| {
+            let history = History::of(log, ballot);
+            let value = history.proposed().unwrap_or(history.wanted);
+            Token::note(format!("{ballot} for {}", name(value))).bold().color(color(value))
         });
         let more = (count > entries.len()).then(|| Token::note(format!("{} more", count - entries.len())));
-        let parts: Vec<Token> =
-            [Token::note(format!("other {noun}:"))].into_iter().chain(entries).chain(more).collect();
-        Some(drawing.pick(Token::column(parts.clone()).gap(1), Token::row(parts).gap(8)))
+        Some(Token::row([Token::note("other ballots:")].into_iter().chain(entries).chain(more)).gap(8))
     }
 
     /// The member of a majority below whose response a label fits inside the outline.
@@ -194,8 +195,10 @@ impl Picture<'_> {
             Part::row([heading].into_iter().chain(cells)).gap(gap)
         };
         let phases = |parts: [Part; 2]| Part::row(parts).evenly().gap(gap);
-        let (corner, note) =
-            self.drawing.pick((self.omitted(), None), (Some(Token::note("server")), self.omitted()));
+        let omitted = self.omitted();
+        let outcome = omitted.is_some().then(|| self.outcome());
+        let (corner, outcome) =
+            self.drawing.pick((outcome.clone(), None), (Some(Token::note("server")), outcome));
         let corner = Part::from(corner).align(Align::Center, self.drawing.pick(Align::Center, Align::End));
         let mut header = row(corner, &|ballot| {
             phases(self.proposer(ballot)).padding(0, 4).framed(color(ballot.wanted), Style::Soft).fill()
@@ -211,21 +214,30 @@ impl Picture<'_> {
             .servers
             .iter()
             .map(|&id| row(self.acceptor(id), &|ballot| phases(self.responses(ballot, id))).lane().grow(1));
-        let footer = row(Token::note(self.drawing.pick("time →", "")).into(), &|ballot| {
+        let is_tight = !self.is_dense && (omitted.is_some() || self.focus.step.is_some());
+        let axis = if self.focus.step.is_none() { self.drawing.pick("time →", "") } else { "" };
+        let footer = row(Token::note(axis).into(), &|ballot| {
+            // The reason for a rejection in the last lane needs the room.
+            let caption = |phase, word| {
+                let rejection = self.servers.last().and_then(|id| ballot.rejection(phase, *id));
+                Token::note(if rejection.is_some() && is_tight { "" } else { word })
+            };
             let is_inside = self.labeled_member(&self.majority(|id| ballot.accepted(id).is_some())).is_some();
             let decision =
                 self.decision(ballot).filter(|_| !is_inside).map(|it| self.decision_label(ballot, it));
-            let promised = self.majority(|id| self.is_latest(ballot) && ballot.is_counted(id));
+            let promised = self.promised(ballot);
             let promise = if promised.is_empty() || self.labeled_member(&promised).is_some() {
-                Token::note("promise")
+                caption(Phase::Promise, "promise")
             } else {
                 Token::text("majority").bold().color(color(ballot.wanted))
             };
-            phases(parts![promise, decision.unwrap_or(Token::note("accept"))])
+            phases(parts![promise, decision.unwrap_or(caption(Phase::Accept, "accept"))])
         });
         let rows =
             [header.min_size((0, self.drawing.pick(112, 106)))].into_iter().chain(lanes).chain([footer]);
-        self.drawing.arrange(Part::column(parts![Part::grid(rows).gap(4).grow(1), note]).gap(0));
+        let omitted =
+            Part::from(omitted).align(self.drawing.pick(Align::Start, Align::Center), Align::Center);
+        self.drawing.arrange(Part::column(parts![Part::grid(rows).gap(4).grow(1), outcome, omitted]).gap(0));
         for (index, &id) in self.servers.iter().enumerate() {
             self.servers[..index]
                 .iter()
@@ -241,51 +253,13 @@ impl Picture<'_> {
             .key(format!("chosen {}", history.proposed().unwrap_or_default()))
     }
 
-    /// The parts of an acceptor's current state that no column shows: its promise and its accepted value.
-    fn omitted_state(&self, id: NodeId) -> Vec<Token> {
-        // There is no room above a dense lane, or beside the badge of a crash or a pause.
-        if self.is_dense || !self.moment.world.is_up(id) || self.moment.log.scheduler().is_paused(id) {
-            return Vec::new();
-        }
-        let disk = self.moment.world.node(id).process.disk;
-        let column = |ballot| self.ballots.iter().find(|it| it.ballot == ballot);
-        let has_vote = |ballot| column(ballot).is_some_and(|it| it.accepted(id).is_some());
-        let has_promise = column(disk.promised).is_some_and(|it| it.has_promised(id));
-        let needs_promise = disk.promised != Ballot::NONE && !has_promise && !has_vote(disk.promised);
-        let vote = disk.accepted.filter(|(ballot, _)| !has_vote(*ballot));
-        let is_compact = self.drawing.pick(needs_promise && vote.is_some(), true);
-        let entry = |icon, verb, text: String, value| {
-            let token = if is_compact {
-                Token::row([Token::icon(icon).scaled(60), Token::note(text).bold().color(color(value))])
-                    .gap(1)
-            } else {
-                Token::note(format!("{verb} {text}")).bold()
-            };
-            token.color(color(value))
-        };
-        let promise = needs_promise.then(|| {
-            let wanted = History::of(&self.moment.log, disk.promised).wanted;
-            entry(Icon::SHIELD, "promised", disk.promised.to_string(), wanted)
-        });
-        let vote = vote.map(|(_, value)| entry(Icon::CHECK, "accepted", name(value).to_owned(), value));
-        promise.into_iter().chain(vote).collect()
-    }
-
     /// The heading of an acceptor's lane.
     fn acceptor(&self, id: NodeId) -> Part {
-        let state = self.omitted_state(id);
         let actor = Actor::of(id, Silhouette::Heading);
         let height = if self.is_dense { self.drawing.pick(26, 20) } else { self.drawing.pick(40, 28) };
         let actor = actor.size((self.drawing.pick(104, 28), height));
         let actor = if self.is_dense { actor.without_caption() } else { actor };
-        let actor = self.drawing.pick(actor.clone(), actor.short_name(id.number().to_string()));
-        if state.is_empty() {
-            return actor.into();
-        }
-        let is_row = self.drawing.pick(true, false);
-        let state = Part::from(if is_row { Token::row(state).gap(8) } else { Token::column(state).gap(0) })
-            .held_by(id);
-        Part::stack(parts![actor, state.align(Align::Center, Align::Start)])
+        self.drawing.pick(actor.clone(), actor.short_name(id.number().to_string())).into()
     }
 
     /// A ballot's number and proposer, and its value.
@@ -309,15 +283,22 @@ impl Picture<'_> {
             ),
             Some(_) => {
                 let counted = self.servers.iter().filter(|id| history.is_counted(**id));
-                let reported: Vec<Value> = counted.filter_map(|id| history.reported(*id)).collect();
-                // A phone has no room for the line that shows an ignored report.
-                let ignored = reported.first().filter(|_| drawing.pick(false, !reported.contains(&wanted)));
-                let ignores =
-                    |it: &Value| Token::note(format!("ignores\n{}", name(*it))).bold().color(color(*it));
-                (ignored.map_or(Token::note("proposes"), ignores), own)
+                let reported: Vec<Value> = counted.filter_map(|id| Some(history.reported(*id)?.1)).collect();
+                let words = match reported.first().filter(|_| !reported.contains(&wanted)) {
+                    Some(&ignored) => {
+                        let words = format!("ignores{}{}", drawing.pick(' ', '\n'), name(ignored));
+                        Token::note(words).bold().color(color(ignored))
+                    }
+                    None => Token::note(if is_active { "proposes" } else { "proposed" }),
+                };
+                (words, own)
             }
             None if is_active => (Token::note("wants"), own),
-            None => (Token::note("gave up"), own.style(Style::Outline)),
+            None => {
+                let latest = latest_first(&self.moment.log).find(|it| it.proposer == proposer);
+                let word = if latest == Some(history.ballot) { "gave up" } else { "replaced" };
+                (Token::note(word), own.style(Style::Outline))
+            }
         };
         let value = Part::column(parts![above, Part::from(value.scaled(scale)).named(proposal(history))]);
         parts![Token::column(identity).gap(1).color(color(wanted)), value]
@@ -334,7 +315,7 @@ impl Picture<'_> {
                 Part::from(if disk.promised < history.ballot { shield.struck() } else { shield }).held_by(id),
             )
         } else {
-            history.has_rejected_prepare(id).then(|| rejected(self.promise(history)))
+            history.rejection(Phase::Promise, id).map(|_| rejected(self.promise(history)))
         };
         let vote = match history.proposed() {
             Some(value) if history.accepted(id).is_some() => {
@@ -342,7 +323,7 @@ impl Picture<'_> {
                 let vote = if disk.accepted.is_none() { vote.struck() } else { vote };
                 Some(Part::from(vote.key(format!("vote {}", history.ballot))).held_by(id))
             }
-            Some(value) if history.has_rejected_value(id) => Some(rejected(chip(value))),
+            Some(value) if history.rejection(Phase::Accept, id).is_some() => Some(rejected(chip(value))),
             _ => None,
         };
         [(Phase::Promise, promise), (Phase::Accept, vote)].map(|(phase, response)| {
@@ -350,16 +331,13 @@ impl Picture<'_> {
         })
     }
 
-    /// Outlines the majority that chose a ballot, and the one that promised it unless a later ballot has begun. Explains
-    /// the rejections.
+    /// Outlines a ballot's majorities, and explains its rejections.
     fn majorities(&mut self, history: &History) {
-        if self.is_latest(history) {
-            let (members, tone) = (self.majority(|id| history.is_counted(id)), color(history.wanted));
-            let shared =
-                members.iter().find(|id| self.is_in_both(**id)).filter(|_| self.drawing.pick(false, true));
-            let words = shared.map_or("majority".to_owned(), |id| format!("{id}\nin both"));
-            self.outline(history, Phase::Promise, &members, (Token::text(words).bold().color(tone), tone));
-        }
+        let (members, tone) = (self.promised(history), color(history.wanted));
+        let is_labeled = self.drawing.pick(false, self.is_latest(history));
+        let shared = members.iter().find(|id| is_labeled && self.is_in_both(**id));
+        let words = shared.map_or("majority".to_owned(), |id| format!("{id}\nin both"));
+        self.outline(history, Phase::Promise, &members, (Token::text(words).bold().color(tone), tone));
         if let Some(decision) = self.decision(history) {
             let members = self.majority(|id| history.accepted(id).is_some());
             self.outline(
@@ -378,23 +356,15 @@ impl Picture<'_> {
             self.drawing.line(line.color(color(value)).thick().arrow());
         }
         for &id in self.servers.iter().filter(|_| !self.is_dense) {
-            let promised = self.moment.world.node(id).process.disk.promised;
-            let reason = match self
-                .ballots
-                .iter()
-                .find(|higher| higher.ballot == promised && promised > history.ballot)
-            {
-                Some(higher) => format!("{} < {}", self.number(history.ballot), self.number(higher.ballot)),
-                None if promised > history.ballot => format!("{} < {promised}", history.ballot),
-                None => "rejected".to_owned(),
-            };
-            let rejections = [
-                (Phase::Promise, history.has_rejected_prepare(id) && !history.has_promised(id)),
-                (Phase::Accept, history.has_rejected_value(id)),
-            ];
-            for (phase, _) in rejections.into_iter().filter(|(_, is_rejected)| *is_rejected) {
+            for phase in [Phase::Promise, Phase::Accept] {
+                let Some(promised) = history.rejection(phase, id) else { continue };
+                let reason = if self.ballots.iter().any(|it| it.ballot == promised) {
+                    format!("{} < {}", self.number(history.ballot), self.number(promised))
+                } else {
+                    format!("{} < {promised}", history.ballot)
+                };
                 self.drawing.label(
-                    Token::note(&reason).color(Color::Red),
+                    Token::note(reason).color(Color::Red),
                     mark(history, phase, id),
                     Side::Below,
                 );
@@ -441,32 +411,44 @@ impl Picture<'_> {
         }
     }
 
-    /// Draws the path of an accepted value along its acceptor's lane and, once the latest proposer has used the
-    /// acceptor's promise, up to that proposer.
+    /// The acceptor and the value of the report that matters most to a ballot's proposer.
+    fn best_report(&self, history: &History) -> Option<(NodeId, Value)> {
+        let source = self.ballots[0].ballot;
+        let reports = self.servers.iter().filter_map(|id| Some((*id, history.reported(*id)?)));
+        let best = reports.min_by_key(|&(id, (ballot, value))| {
+            (!history.is_counted(id), history.proposed() != Some(value), ballot != source)
+        });
+        // A report of the proposer's own value changes nothing, so it is drawn only if its source is.
+        let (id, (ballot, value)) = best?;
+        (ballot == source || value != history.wanted).then_some((id, value))
+    }
+
+    /// Joins a vote in the earlier ballot to the promise that reports it. A promise that was just made comes first.
+    fn carry_over(&mut self) {
+        let [earlier, later] = self.ballots else { return };
+        let narrated = self.moment.messages().find(|it| {
+            Some(it.sent_step) == self.focus.step && matches!(it.message, Message::Promise(_, Some(_)))
+        });
+        let Some(id) = narrated.map(|it| it.from).or(self.best_report(later).map(|it| it.0)) else { return };
+        let Some((_, value)) = later.reported(id).filter(|it| it.0 == earlier.ballot) else { return };
+        let (from, to) = (mark(earlier, Phase::Accept, id), mark(later, Phase::Promise, id));
+        self.drawing.connect(from, to, Line::connector().color(color(value)).thick().arrow());
+        // A phone has no room between the columns, so the label of the later majority says this instead.
+        if self.is_in_both(id) && !self.is_dense && self.drawing.pick(true, false) {
+            let between = self.area(earlier, Phase::Accept, id).union(self.area(later, Phase::Promise, id));
+            self.drawing.label(
+                Token::note("in both\nmajorities").color(Color::Ink),
+                between.center(),
+                Side::Above,
+            );
+        }
+    }
+
+    /// Draws the path of a reported value from a promise up to the proposer that has used that promise.
     fn report(&mut self) {
         let Some(history) = self.ballots.last() else { return };
-        let reports = self.servers.iter().filter_map(|id| Some((*id, history.reported(*id)?)));
-        let best =
-            reports.min_by_key(|(id, value)| (!history.is_counted(*id), history.proposed() != Some(*value)));
-        let Some((id, value)) = best else { return };
-        let (tone, earlier) = (color(value), &self.ballots[0]);
-        if !self.is_latest(earlier) && earlier.accepted(id) == Some(value) {
-            let (from, to) = (mark(earlier, Phase::Accept, id), mark(history, Phase::Promise, id));
-            self.drawing.connect(from, to, Line::connector().color(tone).thick().arrow());
-            // A phone has no room between the columns, so the label of the later majority says this instead.
-            if self.is_in_both(id) && !self.is_dense && self.drawing.pick(true, false) {
-                let between = self.response(earlier, Phase::Accept, id).union(self.response(
-                    history,
-                    Phase::Promise,
-                    id,
-                ));
-                self.drawing.label(
-                    Token::note("in both\nmajorities").color(Color::Ink),
-                    between.center(),
-                    Side::Above,
-                );
-            }
-        }
+        let Some((id, value)) = self.best_report(history) else { return };
+        let tone = color(value);
         let is_drawn =
             |proposed: &Value| history.is_counted(id) && self.drawing.pick(true, *proposed == value);
         if let Some(proposed) = history.proposed().filter(is_drawn) {
@@ -481,11 +463,9 @@ impl Picture<'_> {
             } else {
                 path.dashed()
             });
-            if self.drawing.pick(true, false) {
-                let verb = if proposed == value { "reports" } else { "ignores" };
-                let label = Token::text(format!("{verb} {}", name(value))).bold().color(tone);
-                let y = self.area(history, Phase::Promise, self.servers[0]).y + 4;
-                self.drawing.label(label, Point { x, y }, Side::Left);
+            if self.drawing.pick(proposed == value, false) {
+                let label = Token::note(format!("reports {}", name(value))).bold().color(tone);
+                self.drawing.label(label, Point { x: x + 2, y: to.y - 8 }, Side::Above);
             }
         }
     }
@@ -493,16 +473,29 @@ impl Picture<'_> {
     /// Draws a request along its acceptor's lane and a response from the lane up to the proposer, if their ballot is
     /// shown. An announcement of the chosen value is drawn as a dot between the servers.
     fn message(&mut self, transit: &Transit<'_, Message>) {
-        let number = match *transit.message {
-            Message::Prepare(ballot)
-            | Message::Promise(ballot, _)
-            | Message::Accept(ballot, _)
-            | Message::Accepted(ballot) => ballot,
-            Message::Chosen(_) if transit.fate != Fate::Lost => return self.drawing.message(transit, None),
-            // A rejection needs no symbol, because the rejected request is already drawn.
-            Message::Refused { .. } | Message::Chosen(_) => Ballot::NONE,
+        let Some(number) = transit.message.ballot() else {
+            if transit.fate != Fate::Lost {
+                self.drawing.message(transit, None);
+            }
+            return;
         };
         let Some(history) = self.ballots.iter().find(|history| history.ballot == number) else { return };
+        let is_narrated =
+            self.focus.step.is_some_and(|step| transit.sent_step == step || transit.ended_step == Some(step));
+        let is_current =
+            if self.focus.step.is_some() { number == self.focus.subject } else { self.is_latest(history) };
+        let is_minor = match transit.message {
+            _ if transit.fate == Fate::Lost && !is_current => true,
+            // The rejected request is already drawn.
+            Message::Refused { .. } => true,
+            // The messages of phase 1 no longer matter once phase 2 has begun.
+            Message::Prepare(_) | Message::Promise(..) => history.proposed().is_some(),
+            // Votes would distract from a violation.
+            _ => self.decision(history).is_some_and(|(_, tone)| tone == Color::Red),
+        };
+        if is_minor && !is_narrated {
+            return;
+        }
         let along = |phase| {
             let mut area = self.area(history, phase, transit.to).grown(self.drawing.pick(0, 6));
             // A lost request stops halfway, where it would touch the outline in the previous column.
@@ -511,27 +504,41 @@ impl Picture<'_> {
             }
             ((area.x, area.center().y).into(), (area.right(), area.center().y).into())
         };
-        let (payload, (from, to)) = match *transit.message {
-            _ if transit.fate == Fate::Lost && !self.is_latest(history) => return,
-            // Messages would distract from the violation.
-            _ if self.decision(history).is_some_and(|(_, tone)| tone == Color::Red) => return,
-            Message::Accept(_, value) => (chip(value).style(Style::Dashed), along(Phase::Accept)),
-            Message::Accepted(_) => (
-                Token::badge(Icon::CHECK).color(Color::Green),
-                self.way_up(history, Phase::Accept, transit.from),
-            ),
-            // The messages of phase 1 no longer matter once phase 2 has begun.
-            _ if history.proposed().is_some() => return,
-            Message::Promise(_, reported) => {
-                let shield = Token::icon(Icon::SHIELD).color(color(history.wanted)).message_label("promise");
-                let token = reported.map_or(shield, |(_, value)| chip(value).message_label("reports"));
-                (token, self.way_up(history, Phase::Promise, transit.from))
+        // A response crosses other lanes, so its label says where it is going.
+        let response = |token: Token, phase| {
+            let is_shown = is_current || self.focus.step.is_none() && phase == Phase::Promise;
+            let token =
+                token.message_label(self.drawing.pick(format!("to {}", transit.to), "reply".to_owned()));
+            let (from, mut to) = self.way_up(history, phase, transit.from);
+            // The column of votes is empty during phase 1, and has more room than the gap beside it.
+            if let Some(wish) = self.drawing.area(proposal(history)).filter(|_| history.proposed().is_none())
+            {
+                to = (wish.center().x, wish.bottom() + 4).into();
             }
-            _ => (self.promise(history).style(Style::Dashed).message_label("prepare"), along(Phase::Promise)),
+            (is_shown.then_some(token), (from, to))
         };
-        // The votes for a preempted ballot are dots, so that they don't compete with the latest ballot.
-        let is_minor = !self.is_latest(history) && matches!(transit.message, Message::Accepted(_));
-        self.drawing.message_between(transit, (!is_minor).then_some(payload), from, to);
+        let (payload, (from, to)) = match *transit.message {
+            Message::Accept(_, value) => (Some(chip(value).style(Style::Dashed)), along(Phase::Accept)),
+            Message::Accepted(_) => {
+                let token = Token::badge(Icon::CHECK).color(Color::Green);
+                (is_current.then_some(token), self.way_up(history, Phase::Accept, transit.from))
+            }
+            Message::Promise(_, reported) => {
+                let text = reported.map_or("promise".to_owned(), |(_, value)| format!("has {}", name(value)));
+                let tone = color(reported.map_or(history.wanted, |(_, value)| value));
+                response(Token::chip(text).color(tone).scaled(self.drawing.pick(100, 85)), Phase::Promise)
+            }
+            Message::Refused { .. } => {
+                let is_late = history.rejection(Phase::Accept, transit.from).is_some();
+                let token = Token::chip("no").color(Color::Red).style(Style::Outline);
+                response(token, if is_late { Phase::Accept } else { Phase::Promise })
+            }
+            _ => (
+                Some(self.promise(history).style(Style::Dashed).message_label("prepare")),
+                along(Phase::Promise),
+            ),
+        };
+        self.drawing.message_between(transit, payload, from, to);
     }
 
     fn describe(&mut self, recent: &[History]) {
@@ -548,7 +555,7 @@ impl Picture<'_> {
                 ballot.proposer,
                 name(wanted)
             ));
-            for id in self.servers.iter().filter(|id| history.has_rejected_value(**id)) {
+            for id in self.servers.iter().filter(|id| history.rejection(Phase::Accept, **id).is_some()) {
                 self.drawing.describe(format!("{id}’s promise blocked ballot {ballot}"));
             }
         }

@@ -9,6 +9,7 @@
 
 mod ballots;
 mod drawing;
+mod focus;
 pub mod node;
 mod scenarios;
 #[cfg(test)]
@@ -196,8 +197,8 @@ impl Demo for Paxos {
         drawing::draw(moment)
     }
 
-    fn facts(&self, world: &World<Node>, _: &Votes, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        ballots::facts(world, change)
+    fn facts(&self, world: &World<Node>, votes: &Votes, _: Action, change: &Change<Node>) -> Vec<Fact> {
+        ballots::facts(world, change).into_iter().chain(focus::topic(world, votes, change)).collect()
     }
 
     fn view(node: &Place<Node>) -> NodeView {

@@ -69,6 +69,20 @@ pub enum Message {
     Chosen(Value),
 }
 
+impl Message {
+    /// Returns the ballot that the message belongs to. An announcement has none.
+    pub(super) fn ballot(&self) -> Option<Ballot> {
+        match *self {
+            Self::Prepare(ballot)
+            | Self::Promise(ballot, _)
+            | Self::Accept(ballot, _)
+            | Self::Accepted(ballot)
+            | Self::Refused { ballot, .. } => Some(ballot),
+            Self::Chosen(_) => None,
+        }
+    }
+}
+
 /// A request to a server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Command {
@@ -106,7 +120,7 @@ pub(super) struct Attempt {
     pub(super) ballot: Ballot,
     pub(super) value: Value,
     /// The highest-numbered accepted proposal that any acceptor has reported.
-    highest: Option<(Ballot, Value)>,
+    pub(super) highest: Option<(Ballot, Value)>,
     pub(super) promises: BTreeSet<NodeId>,
     votes: BTreeSet<NodeId>,
 }

@@ -2,6 +2,7 @@
 
 use super::node::{Ballot, Command, Message, Node, Rules};
 use super::votes::Votes;
+use crate::demos::walk::{free_play, shows};
 use crate::sim::{Action, NodeId, World};
 
 const ALL: Rules = Rules { adopt: true, promise: true, durable: true, backoff: true };
@@ -218,7 +219,7 @@ fn an_omitted_ballot_is_named_and_returns_when_the_narration_describes_it() {
             trial.act("next");
         }
     }
-    assert!(svg(&trial).contains(">by Server 1<") && svg(&trial).contains(">1.2 for Ben<"));
+    assert!(svg(&trial).contains(">by Server 1<") && svg(&trial).contains(">other ballots:<"));
 }
 
 #[test]
@@ -229,22 +230,54 @@ fn a_ballot_that_ends_in_phase_1_says_so() {
     assert!(svg(&trial).contains(">gave up<"));
 }
 
+/// Proposes three values one after another, so that all are chosen if proposers adopt nothing.
+const THREE_VALUES: &str = "request:1:c,pass,request:2:b,pass,pass,request:3:a,pass";
+
 #[test]
-fn the_highest_ballot_and_the_latest_proposal_stay_visible_beside_the_chosen_value() {
-    use crate::demos::walk::{free_play, shows};
-    for (actions, text) in [
-        ("crash:2,request:3:c,pass,restart:2,isolate:1,request:1:b,request:2:c,play:1500", "2.1 for Ben"),
-        ("request:3:a,pass,isolate:2,request:2:a,request:1:b,pass", "2.1 for Ben"),
-    ] {
-        let trial = free_play("paxos", "", actions);
-        assert_eq!([shows(&trial, text), shows(&trial, "chosen")], [[true; 2]; 2], "{actions}");
+fn a_new_ballot_and_every_chosen_value_are_shown_after_a_violation() {
+    let trial = free_play("paxos", "adopt=false", &format!("{THREE_VALUES},request:2:b"));
+    for text in ["ballot 4", "prepare", "Cara in 1.1", "Ben in 2.2", "Ann in 3.3"] {
+        assert_eq!(shows(&trial, text), [true; 2], "{text}");
     }
 }
 
 #[test]
-fn a_lane_shows_a_promise_whose_ballot_has_no_column() {
-    use crate::demos::walk::{free_play, shows};
-    let actions = "request:3:b,pass,isolate:1,request:1:c,heal,request:2:a,request:3:a";
-    let trial = free_play("paxos", "", actions);
-    assert!(shows(&trial, "promised 2.1")[0] && shows(&trial, "2.1")[1]);
+fn a_ballot_that_its_proposer_replaces_is_not_given_up() {
+    let trial = free_play("paxos", "", "request:1:a,request:1:b");
+    assert_eq!([shows(&trial, "replaced"), shows(&trial, "gave up")], [[true; 2], [false; 2]]);
+}
+
+#[test]
+fn a_response_says_where_it_is_going() {
+    let trial = free_play("paxos", "", "request:1:a,next");
+    assert_eq!([shows(&trial, "to Server 1"), shows(&trial, "reply")], [[true, false], [false, true]]);
+}
+
+#[test]
+fn every_ballot_that_the_narration_names_is_drawn() {
+    let contest = "request:1:a,request:2:b,request:3:c";
+    for settings in ["", "adopt=false"] {
+        let mut trial = free_play("paxos", settings, &format!("{THREE_VALUES},{contest}"));
+        let mut count = 0;
+        for action in ["next"; 12].into_iter().chain(["crash:1", "restart:1"]) {
+            trial.act(action);
+            let run = trial.player.run();
+            let mut past = run.records()[..run.position()].iter();
+            let sentence = &past.rfind(|it| it.weight == crate::sim::Weight::Important).unwrap().sentence;
+            for rest in sentence.split("ballot ").skip(1) {
+                let (round, rest) = rest.split_once('.').unwrap();
+                // A sentence with three ballots leaves the third to the label of a rejection.
+                let is_third = sentence.contains("It rejects")
+                    && sentence.ends_with(&format!(" {round}.{}.", &rest[..1]));
+                if is_third && svg(&trial).contains(&format!("&lt; {round}.{}<", &rest[..1])) {
+                    continue;
+                }
+                for text in [format!("ballot {round}"), format!("by Server {}", &rest[..1])] {
+                    assert_eq!(shows(&trial, &text), [true; 2], "{text}: {sentence}");
+                }
+                count += 1;
+            }
+        }
+        assert!(count > 12, "{count}");
+    }
 }
