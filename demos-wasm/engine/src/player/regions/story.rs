@@ -177,12 +177,13 @@ pub(in crate::player) fn violations(run: &DemoRun, with_evidence: bool, html: &m
     put!(html, "</p>");
 }
 
-/// Writes the violations in free play. Their evidence describes the state at the time, so it appears only until the next
-/// step. After that, one line names the latest violation.
+/// Writes the violations in free play. Their evidence describes the state at the time, so it appears only until the
+/// narration moves on. After that, one line names the latest violation.
 pub(in crate::player) fn violations_so_far(player: &Player, html: &mut Html) {
     let [earlier @ .., latest] = player.run.cluster().violations() else { return };
     let is_stall = latest.invariant == player.run.cluster().text().invariants.len();
-    if is_stall || player.last_record().is_some_and(|record| record.violation.is_some()) {
+    let mut shown = [player.last_record(), narrated_step(player)].into_iter().flatten();
+    if is_stall || shown.any(|record| record.violation.is_some()) {
         return violations(&player.run, true, html);
     }
     let name = in_sentence(player.run.verdicts()[latest.invariant].name);
