@@ -157,6 +157,21 @@ impl Family {
     }
 }
 
+/// Removes each message that a newer one in flight follows on its link, unless the reader delayed or duplicated it.
+fn keep_newest<M>(messages: &mut Vec<crate::scene::drawing::Transit<'_, M>>) {
+    let moving = messages.iter().filter(|it| it.ended_step.is_none() && !it.is_duplicate);
+    let sends: Vec<_> = moving.map(|it| ((it.from, it.to), it.sent_step)).collect();
+    messages.retain(|it| {
+        let is_followed = sends.iter().any(|(link, step)| *link == (it.from, it.to) && *step > it.sent_step);
+        !is_followed || it.is_delayed || it.is_duplicate
+    });
+}
+
+/// The step that free play narrates, unless the scene shows a message that a later step sent.
+fn latest_important_step(log: &crate::scene::EventLog<'_>) -> Option<usize> {
+    log.records().iter().rposition(|it| it.weight == crate::sim::Weight::Important)
+}
+
 /// Whether the reader has taken control of a guided run.
 fn is_free_play(log: &crate::scene::EventLog<'_>) -> bool {
     log.interventions().iter().any(|it| it.what == crate::sim::Intervention::TakeOver)

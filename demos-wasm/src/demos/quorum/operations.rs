@@ -2,23 +2,33 @@
 //! has ended.
 
 use super::node::{Command, Entry, Message, Node, Rules};
+use crate::demos::is_free_play;
 use crate::scene::{EventLog, Fact, Logged};
-use crate::sim::{Change, NodeId, World};
+use crate::sim::{Change, NodeId, Weight, World};
 
 /// A stage of a client's operation.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Event {
-    Began(Command),
+    Began,
     /// A replica returned this entry to a read, or acknowledged it to a write.
     Responded(NodeId, Entry),
     Completed(Command, Entry),
 }
 
+/// The order that a step concerns.
+#[derive(Debug, PartialEq, Eq)]
+struct Subject(u16);
+
 pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Vec<Fact> {
-    let (Some(id), Some(before)) = (change.node.filter(|id| id.is_client()), &change.before) else {
-        return Vec::new();
-    };
+    let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
     let after = &world.node(id).process;
+    let requested = after.operation.as_ref().or(before.operation.as_ref()).map(|it| it.command.order);
+    let stored = after.disk.entries.iter().find(|(order, entry)| before.entry(**order) != **entry);
+    let handed_off = change.sent.iter().find_map(|it| match it.message {
+        Message::Put(_, order, ..) => Some(order),
+        _ => None,
+    });
+    let subject = requested.or(stored.map(|(order, _)| *order)).or(handed_off).map(Subject);
     let began = after.operation.as_ref().filter(|_| after.disk.asked != before.disk.asked);
     let response =
         before.operation.as_ref().zip(change.envelope.as_ref()).and_then(|(operation, envelope)| {
@@ -31,15 +41,19 @@ pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Vec<Fact> {
             (*number == before.disk.asked).then_some(Event::Responded(envelope.from, *entry))
         });
     let completions = change.replies.iter().map(|reply| Event::Completed(reply.command, reply.entry));
-    let events = began.map(|it| Event::Began(it.command)).into_iter().chain(response).chain(completions);
-    events.map(|event| Fact::event(id, event)).collect()
+    let events = began.map(|_| Event::Began).into_iter().chain(response).chain(completions);
+    events.map(|event| Fact::event(id, event)).chain(subject.map(|it| Fact::event(id, it))).collect()
 }
 
-/// The order of the latest operation.
+/// The order that the latest important step concerned, so that the scene shows the same order as the narration.
 pub(super) fn current_order(log: &EventLog<'_>) -> u16 {
-    let order =
-        |it: Logged<'_, Event>| if let Event::Began(command) = it.event { Some(command.order) } else { None };
-    log.events().rev().find_map(order).unwrap_or(1)
+    let is_important = |step: usize| log.records().get(step).is_some_and(|it| it.weight == Weight::Important);
+    log.events::<Subject>().rfind(|it| is_important(it.step)).map_or(1, |it| it.event.0)
+}
+
+/// Whether the run has involved an order other than the first.
+pub(super) fn has_several_orders(log: &EventLog<'_>) -> bool {
+    log.events::<Subject>().any(|it| it.event.0 != 1)
 }
 
 /// A read or write that has completed.
@@ -54,9 +68,9 @@ pub(super) struct Completed<'a> {
 }
 
 impl<'a> Completed<'a> {
-    /// The completed operations on `order`, latest first, without the reads with which the clients start.
+    /// The completed operations on `order`, latest first. A guided run omits the reads with which the clients start.
     pub(super) fn latest_first(log: &EventLog<'a>, rules: Rules, order: u16) -> impl Iterator<Item = Self> {
-        let events = log.events::<Event>().rev();
+        let (events, is_free) = (log.events::<Event>().rev(), is_free_play(log));
         let result = move |it: Logged<'_, Event>| match it.event {
             Event::Completed(command, entry) if command.order == order => {
                 Some((command.change.is_some(), *entry))
@@ -73,8 +87,8 @@ impl<'a> Completed<'a> {
                         quorum.retain(|(other, _)| *other != replica);
                         quorum.insert(0, (replica, entry));
                     }
-                    Event::Began(_) if it.at.0 == 0 => break,
-                    Event::Began(_) => {
+                    Event::Began if it.at.0 == 0 && !is_free => break,
+                    Event::Began => {
                         quorum.truncate(if is_write { rules.write } else { rules.read });
                         let mut earlier =
                             events.clone().filter(|other| other.step < it.step).filter_map(result);

@@ -2,13 +2,13 @@
 //! the replicas' Merkle trees.
 
 use super::node::{Entry, HELPER, Message, OWNERS, Operation, Rules};
-use super::operations::{Completed, current_order};
+use super::operations::{Completed, current_order, has_several_orders};
 use super::{ANN, BEN, Quorum, TreesShown, trees};
-use crate::demos::is_free_play;
+use crate::demos::{is_free_play, keep_newest, latest_important_step};
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Line, Part, Side, Silhouette, Style, Token, Transit, Wire, parts,
+    Actor, Color, Drawing, Fate, Icon, Line, Part, Rect, Side, Silhouette, Style, Token, Transit, Wire, parts,
 };
 use crate::sim::NodeId;
 
@@ -28,13 +28,16 @@ struct Picture<'a> {
     rules: Rules,
     /// The order whose address the replicas show.
     order: u16,
+    /// The latest important step, in free play.
+    narrated: Option<usize>,
     /// At most two operations, oldest first.
     cards: Vec<Card<'a>>,
 }
 
 pub(super) fn draw(demo: &Quorum, moment: &Moment<'_, Quorum>) -> Scene {
     let (drawing, order) = (moment.drawing().with_height(400, 440), current_order(&moment.log));
-    let mut picture = Picture { drawing, moment, rules: demo.rules, order, cards: Vec::new() };
+    let narrated = latest_important_step(&moment.log).filter(|_| is_free_play(&moment.log));
+    let mut picture = Picture { drawing, moment, rules: demo.rules, order, narrated, cards: Vec::new() };
     if demo.trees == TreesShown::Hidden {
         picture.cards = picture.cards();
         picture.layout();
@@ -46,6 +49,7 @@ pub(super) fn draw(demo: &Quorum, moment: &Moment<'_, Quorum>) -> Scene {
     picture.wires();
     picture.labels();
     picture.messages(demo.trees != TreesShown::Hidden);
+    picture.narrated_messages();
     picture.drawing.into()
 }
 
@@ -77,7 +81,7 @@ impl Card<'_> {
 }
 
 impl<'a> Picture<'a> {
-    /// Selects the operations to show. The latest one is current until time passes or something else is done, and a
+    /// Selects the operations to show. The latest one is current until time passes or something else happens, and a
     /// current read is shown with the operation before it. Any other result stays until its client acts again, or
     /// until another operation has completed and a replica has a newer value. Free play also keeps the results
     /// since the reader's last action.
@@ -87,8 +91,8 @@ impl<'a> Picture<'a> {
             Completed::latest_first(log, self.rules, self.order).take(2).collect();
         let Some(&Completed { end, is_write, is_stale, .. }) = latest.first() else { return Vec::new() };
         let is_free = is_free_play(log);
-        let has_moved_on =
-            log.interventions().iter().any(|it| it.step > end.step && (is_free || it.at.0 < log.now()));
+        let has_moved_on = self.narrated > Some(end.step)
+            || log.interventions().iter().any(|it| it.step > end.step && it.at.0 < log.now());
         let is_recent = |it: &Completed<'_>| log.now() < it.end.at.0 + OUTLINE_LIFETIME;
         let is_current = !has_moved_on && is_recent(&latest[0]);
         let cards = latest.into_iter().rev().filter_map(|operation| {
@@ -186,7 +190,23 @@ impl<'a> Picture<'a> {
         if let Some((owner, _)) = hints.iter().find(|(_, order)| *order == self.order) {
             actor = actor.status(Token::note(format!("for {owner}")));
         }
-        actor.dashed(id == HELPER).holding(self.entry(id).map(value))
+        let is_repaired = self.repair().is_some_and(|it| it.to == id);
+        actor.dashed(id == HELPER).holding(self.entry(id).map(|it| value(it).highlighted(is_repaired)))
+    }
+
+    /// The message that repaired a replica in the narrated step.
+    fn repair(&self) -> Option<Transit<'a, Message>> {
+        let step = self.narrated?;
+        self.moment.messages().find(|it| {
+            (it.fate, it.ended_step) == (Fate::Delivered, Some(step))
+                && matches!(it.message, Message::Put(0, ..) | Message::Differ(..))
+        })
+    }
+
+    /// The order of a client's unfinished operation, unless it is the one shown.
+    fn other_order(&self, id: NodeId) -> Option<u16> {
+        let operation = self.moment.world.node(id).process.operation.as_ref()?;
+        Some(operation.command.order).filter(|order| *order != self.order)
     }
 
     /// The phase of a client's unfinished operation, and the numbers of responses that it has and needs.
@@ -203,13 +223,17 @@ impl<'a> Picture<'a> {
     }
 
     fn client(&self, id: NodeId, caption: Side) -> Part {
-        let status = self.progress(id).map(|(phase, count, needed)| format!("{phase}: {count} of {needed}"));
+        let status = self.progress(id).map(|(phase, count, needed)| match self.other_order(id) {
+            Some(order) => format!("on order {order}"),
+            None => format!("{phase}: {count} of {needed}"),
+        });
         status.into_iter().fold(Actor::of(id, Silhouette::Person).caption(caption), Actor::status).into()
     }
 
     /// The address that a client is trying to write, which no message carries during the lookup.
     fn pending_write(&self, id: NodeId) -> Option<Part> {
-        self.progress(id).filter(|_| is_free_play(&self.moment.log) && self.moment.world.is_up(id))?;
+        let is_shown = self.narrated.is_some() && self.other_order(id).is_none();
+        self.progress(id).filter(|_| is_shown && self.moment.world.is_up(id))?;
         let address = self.moment.world.node(id).process.operation.as_ref()?.command.change?;
         let lines = [Token::note("wants to write"), Token::chip(address.word()).style(Style::Dashed)];
         Some(Token::column(lines).gap(3).color(self.drawing.color_of(id)).key(format!("pending {id}")).into())
@@ -222,16 +246,25 @@ impl<'a> Picture<'a> {
         let is_latest = self.cards.last().is_some_and(|it| it.name() == card.name());
         let label = match (is_one_of_two, is_latest) {
             (true, true) => format!("latest {noun}"),
-            (false, _) if card.is_current => format!("{}’s {noun}", card.client()),
+            (false, _) if card.is_current || self.narrated == Some(operation.end.step) => {
+                format!("{}’s {noun}", card.client())
+            }
             _ => format!("earlier {noun}"),
         };
         let older =
             operation.quorum.iter().map(|(_, entry)| *entry).filter(|it| *it != operation.result).max();
+        let newest = OWNERS.into_iter().filter_map(|id| self.entry(id)).max().unwrap_or(Entry::FIRST);
         let details = match older.filter(|_| card.is_current) {
             _ if operation.is_stale => Some(Token::text("stale").bold().scaled(130)),
             Some(older) if older.version() == operation.result.version() => Some(Token::note("wins the tie")),
             Some(older) => Some(Token::note(format!("newer than v{}", older.version()))),
-            None => (!card.is_current && self.is_outdated(operation)).then(|| Token::note("since replaced")),
+            // This quorum has two outlines, and only one is joined to the result.
+            None if card.is_current => {
+                (operation.members() == [OWNERS[0], OWNERS[2]]).then(|| Token::note("Replicas 1, 3"))
+            }
+            None if newest <= operation.result => None,
+            None if newest.version() == operation.result.version() => Some(Token::note("lost the tie")),
+            None => Some(Token::note("since replaced")),
         };
         let result = value(operation.result).scaled(self.drawing.pick(125, 105));
         let lines = [Token::text(label).bold(), result].into_iter().chain(details);
@@ -244,7 +277,8 @@ impl<'a> Picture<'a> {
         let (members, color) = (card.operation.members(), card.color(&self.drawing));
         self.drawing.require(card.name());
         let Some(result) = self.drawing.area(card.name()).filter(|_| card.is_current) else { return };
-        let padding = self.drawing.pick(if self.rules.strict { [12, 21] } else { [6, 14] }, [4, 8])[index];
+        let layer = usize::from(index > 0 && self.cards[0].is_current);
+        let padding = self.drawing.pick(if self.rules.strict { [12, 21] } else { [6, 14] }, [4, 8])[layer];
         self.drawing.outline(&members, color, padding);
         // Beside the fallback node, a line to the result would cross Ann's wires.
         let is_joined = self.rules.strict || card.client() != ANN;
@@ -283,54 +317,55 @@ impl<'a> Picture<'a> {
             OWNERS.into_iter().any(|id| self.drawing.label(label.clone(), id, Side::Above).is_some());
             self.drawing.describe("Write lost");
         }
-        if self.order != 1 || world.servers().any(|id| world.node(id).disk.entries.keys().any(|it| *it != 1))
-        {
-            let label = Token::text(format!("order {}", self.order)).bold();
-
-            let areas = OWNERS.map(|id| {
-                self.drawing
-                    .area(id)
-                    .unwrap_or_default()
-                    .grown(self.drawing.pick(if self.cards.is_empty() { 0 } else { 10 }, 16))
-            });
-            areas.into_iter().any(|area| self.drawing.label(label.clone(), area, Side::Above).is_some());
+        if let Some(first) = self.drawing.area(OWNERS[0]).filter(|_| has_several_orders(&self.moment.log)) {
+            // No wire, outline, or wall reaches these places.
+            let (text, at, side) = self.drawing.pick(
+                ("showing order ", Rect::new(first.x - 28, first.y - 4, 1, 1), Side::Left),
+                ("order\n", Rect::new(22, first.y - 22, 1, 1), Side::Above),
+            );
+            self.drawing.label(Token::text(format!("{text}{}", self.order)).bold(), at, side);
         }
     }
 
+    /// Draws the messages about the order that is shown.
     fn messages(&mut self, shows_hashes: bool) {
-        let (moment, order) = (self.moment, self.order);
+        let (moment, order, is_free) = (self.moment, self.order, self.narrated.is_some());
         // Whether a client's request with this number is unfinished, and if so whether it is still reading.
         let phase = |client: NodeId, number: u32| {
             let node = &moment.world.node(client).process;
             let operation =
                 node.operation.as_ref().filter(|_| node.told.is_none() && number == node.disk.asked);
-            operation.filter(|_| moment.world.is_up(client)).map(Operation::is_reading)
+            operation
+                .filter(|it| moment.world.is_up(client) && it.command.order == order)
+                .map(Operation::is_reading)
         };
         // Messages that no longer affect their operation would only distract.
-        let is_shown = |it: &Transit<'_, Message>| match *it.message {
+        let is_relevant = |it: &Transit<'_, Message>| match *it.message {
+            Message::Put(number, ..) if it.fate == Fate::Lost => !is_free && phase(it.from, number).is_some(),
+            _ if is_free && it.fate == Fate::Lost => false,
             Message::Get(number, _) => phase(it.from, number) == Some(true) && it.fate != Fate::Lost,
             Message::Got(number, _) => phase(it.to, number) == Some(true),
-            Message::Put(number, other, ..) if it.fate == Fate::Lost => {
-                other == order && phase(it.from, number).is_some()
-            }
+            Message::Put(_, other, ..) => other == order || it.is_delayed,
             Message::Stored(number, ..) => phase(it.to, number).is_some() || it.is_delayed,
             Message::Compare(..) => shows_hashes || it.is_delayed,
-            Message::Put(..) | Message::Differ(..) => true,
+            Message::Differ(..) => true,
         };
-        for it in moment.messages().filter(|it| it.fate == Fate::Delivered) {
+        let mut shown: Vec<_> = moment.messages().filter(is_relevant).collect();
+        if is_free {
+            keep_newest(&mut shown);
+        }
+        for it in shown.iter().filter(|it| it.fate == Fate::Delivered) {
             let is_answering =
                 moment.world.flights().iter().any(|reply| (reply.from, reply.to) == (it.to, it.from));
             if !is_answering
                 && matches!(*it.message, Message::Put(number, ..) if phase(it.from, number).is_some())
             {
-                self.drawing.message(&it, None);
+                self.drawing.message(it, None);
             }
         }
-        self.drawing.traffic(moment.messages().filter(is_shown), 0, |transit| match transit.message {
+        self.drawing.traffic(shown, 0, |transit| match transit.message {
             Message::Get(..) => Some(Token::badge(Icon::QUESTION)),
-            Message::Put(_, other, entry, _) if *other != order => {
-                Some(value(*entry).message_label(format!("order {other}")))
-            }
+            Message::Put(_, other, ..) if *other != order => Some(Token::chip(format!("order {other}"))),
             Message::Put(0, _, entry, _) => Some(value(*entry).message_label("repair")),
             Message::Got(_, entry) | Message::Put(_, _, entry, _) => Some(value(*entry)),
             Message::Stored(..) => Some(Token::badge(Icon::CHECK).color(Color::Green)),
@@ -340,6 +375,23 @@ impl<'a> Picture<'a> {
                 .map(|(_, entry)| value(*entry).message_label("repair")),
             Message::Compare(..) => None,
         });
+    }
+
+    /// Draws the repair that the narrated step received, and marks each link that lost one of the step's messages.
+    fn narrated_messages(&mut self) {
+        let Some(step) = self.narrated else { return };
+        if let Some(repair) = self.repair() {
+            self.drawing.message(&repair, None);
+        }
+        let mut links = Vec::new();
+        for it in self.moment.messages().filter(|it| it.fate == Fate::Lost) {
+            let link = (it.from.min(it.to), it.from.max(it.to));
+            let is_narrated = it.sent_step == step || it.ended_step == Some(step);
+            if is_narrated && !matches!(it.message, Message::Compare(..)) && !links.contains(&link) {
+                links.push(link);
+                self.drawing.message(&it, None);
+            }
+        }
     }
 
     fn describe(&mut self) {

@@ -294,3 +294,27 @@ fn a_read_stays_visible_when_a_concurrent_write_completes() {
 fn a_write_without_a_quorum_shows_its_address() {
     assert_eq!(shows(&free_play("quorum", "", "isolate:65,request:65:office,pass"), "office"), [true; 2]);
 }
+
+#[test]
+fn no_value_of_another_order_is_drawn() {
+    let actions = "request:65:office,play:500,isolate:3,request:66:office,play:300,pass,play:1,play,crash:2,\
+                   request:66:office,play:300,request:65:office-2,play:500,play:1100";
+    let trial = free_play("quorum", "r=1", actions);
+    assert_eq!([shows(&trial, "office v2"), shows(&trial, "on order 1")], [[false; 2], [true; 2]]);
+}
+
+#[test]
+fn a_narrated_retry_that_is_lost_is_marked() {
+    assert_eq!(shows(&free_play("quorum", "r=3", "isolate:2,request:65:office,pass"), "lost"), [true; 2]);
+}
+
+#[test]
+fn free_play_shows_the_result_of_the_first_read() {
+    assert!(free_play("quorum", "", "pass").player.run().describe().contains("Ben read home v1"));
+}
+
+#[test]
+fn a_write_that_a_concurrent_one_replaced_says_so() {
+    let trial = free_play("quorum", "", "request:65:office,play:150,request:66:office,play:150,pass");
+    assert_eq!(shows(&trial, "lost the tie"), [true; 2]);
+}
