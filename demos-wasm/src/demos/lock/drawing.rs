@@ -1,20 +1,23 @@
 //! Draws the two clients with their copies of the order file, and the lock and storage services.
 
 use super::facts::{ClientEvent, Outcome};
-use super::node::{FILE, LEASE, LOCK, Message, Node, Order, Phase, Rules, Till, holder};
+use super::node::{FILE, LEASE, LOCK, Message, Node, Order, Phase, Rules, holder};
 use super::products::product;
 use super::{CLIENTS, Lock, history};
+use crate::demos::{is_free_play, keep_newest, latest_important_step};
 use crate::figure::Moment;
 use crate::parts::store::Revision;
-use crate::scene::Scene;
 use crate::scene::drawing::{
     Actor, Align, Color, Drawing, Fate, Icon, Line, Part, Side, Silhouette, Style, Token, Transit, Wire,
     parts,
 };
+use crate::scene::{OutageKind, Scene};
 use crate::sim::{NodeId, TimerId};
 
 /// The time for which the outcome of a write stays on its link, in milliseconds.
 const OUTCOME_TIME: u64 = 150;
+const OPEN_LOCK: Icon =
+    Icon::filled("open lock", "M1 10h11V6.5a5.5 5.5 0 0 1 11 0V9h-2.8V6.5a2.7 2.7 0 0 0-5.4 0V10H17v12.5H1z");
 
 /// A write that has reached the storage service.
 #[derive(Clone, Copy)]
@@ -57,30 +60,11 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, Lock>) -> Scene {
         picture.drawing.wire(lock_wire(&picture.drawing, id));
     }
     picture.latest_write();
-    let Picture { mut drawing, .. } = picture;
-    if let Some(area) = drawing.area("history") {
-        history::draw(&mut drawing, area, rules, moment);
+    if let Some(area) = picture.drawing.area("history") {
+        history::draw(&mut picture.drawing, area, rules, moment);
     }
-    let blank = moment.drawing();
-    let is_clear = |transit: &Transit<'_, Message>| match (transit.message, transit.fate) {
-        // A reply that has only just been sent would cover the outcome of the write that it answers.
-        (Message::Written(_) | Message::Refused(_), Fate::InFlight(..100)) => false,
-        // The other client's release would distract from a late write.
-        (Message::Release(_), Fate::InFlight(_)) => write.is_none_or(|it| it.client == transit.from),
-        // A refusal would contradict the lock service once the lease that caused it has ended.
-        (Message::Taken, _) => {
-            let mut since = moment.log.events::<ClientEvent>().filter(|it| it.step > transit.sent_step);
-            holder.is_some() && !since.any(|it| matches!(it.event, ClientEvent::Freed { .. }))
-        }
-        // A loss no longer matters once its client has moved on.
-        (_, Fate::Lost) => {
-            let client = if CLIENTS.contains(&transit.from) { transit.from } else { transit.to };
-            !moment.messages().any(|it| it.from == client && it.sent_step > transit.sent_step)
-        }
-        _ => true,
-    };
-    drawing.traffic(moment.messages().filter(is_clear), 0, |transit| payload(&blank, rules, transit));
-    drawing.into()
+    picture.messages();
+    picture.drawing.into()
 }
 
 /// A client's wire to the lock service. In the wide arrangement, it runs high enough to pass a wall around the storage.
@@ -111,34 +95,120 @@ fn small_file(drawing: &Drawing, orders: &[Order]) -> Token {
     Token::row(more.into_iter().chain([newest])).gap(1).framed().key("file")
 }
 
-fn payload(drawing: &Drawing, rules: Rules, transit: &Transit<'_, Message>) -> Option<Token> {
-    Some(match transit.message {
-        Message::Granted(..) => {
-            Token::icon(Icon::LOCK).scaled(120).color(drawing.color_of(transit.to)).key("lock")
-        }
-        Message::Read(_) => Token::badge(Icon::EYE).message_label("read"),
-        Message::Contents(_, orders) => small_file(drawing, orders),
-        Message::Write(token, orders) => {
-            let token = rules.fencing.then(|| Token::chip(token.to_string()));
-            let parts = [small_file(drawing, orders)].into_iter().chain(token);
-            Token::row(parts).gap(2).key("file").message_label("write")
-        }
-        Message::Acquire(_) => Token::badge(Icon::QUESTION).message_label("lock?"),
-        Message::Release(_) => Token::icon(Icon::LOCK).style(Style::Outline).message_label("release"),
-        Message::Taken if transit.fate != Fate::Lost => {
-            Token::badge(Icon::CROSS).color(Color::Gray).message_label("taken")
-        }
-        Message::Taken | Message::Written(_) | Message::Refused(_) => return None,
-    })
-}
-
 impl Picture<'_> {
+    /// Whether a client is still using the lease with this token.
+    fn is_using(&self, id: NodeId, token: Revision) -> bool {
+        self.moment.world.is_up(id)
+            && matches!(&self.moment.world.node(id).process, Node::Till(_, it) if it.believes() && it.token == token)
+    }
+
+    fn is_relevant(&self, transit: &Transit<'_, Message>) -> bool {
+        let (moment, is_guided) = (self.moment, !is_free_play(&self.moment.log));
+        let client = if CLIENTS.contains(&transit.from) { transit.from } else { transit.to };
+        match (transit.message, transit.fate) {
+            // A reply that has only just been sent would cover the outcome of the write that it answers.
+            (Message::Written(_) | Message::Refused(_), Fate::InFlight(..100)) if is_guided => false,
+            // The other client's release would distract from a late write.
+            (Message::Release(_), Fate::InFlight(_)) if is_guided => {
+                self.write.is_none_or(|it| it.client == client)
+            }
+            // An abandoned read would look like access without the lock.
+            (Message::Read(token) | Message::Contents(token, _), Fate::InFlight(_)) => {
+                transit.is_delayed || self.is_using(client, *token)
+            }
+            (Message::Acquire(_), Fate::InFlight(_)) => {
+                is_guided
+                    || !matches!(&moment.world.node(client).process, Node::Till(_, it) if self.is_using(client, it.token))
+            }
+            (Message::Granted(_, token), Fate::Lost) if self.holder != Some((client, *token)) => false,
+            // A refusal would contradict the picture once its cause has ended, or if the client has the lock.
+            (Message::Taken, _) => {
+                let mut since = moment.log.events::<ClientEvent>().filter(|it| it.step > transit.sent_step);
+                self.holder.is_some_and(|(_, token)| !self.is_using(client, token))
+                    && !since.any(|it| matches!(it.event, ClientEvent::Freed { .. }))
+            }
+            // A loss no longer matters once its client has moved on.
+            (_, Fate::Lost) => {
+                !moment.messages().any(|it| it.from == client && it.sent_step > transit.sent_step)
+            }
+            _ => true,
+        }
+    }
+
+    fn payload(&self, transit: &Transit<'_, Message>) -> Option<Token> {
+        let (drawing, fencing) = (&self.drawing, self.rules.fencing);
+        Some(match transit.message {
+            Message::Granted(_, token) => {
+                let lock =
+                    Token::icon(Icon::LOCK).scaled(120).color(drawing.color_of(transit.to)).key("lock");
+                if self.holder == Some((transit.to, *token)) {
+                    lock.message_label(if fencing { format!("token {token}") } else { "grant".to_owned() })
+                } else {
+                    lock.style(Style::Dashed).message_label("expired")
+                }
+            }
+            Message::Read(_) => Token::badge(Icon::EYE).message_label("read"),
+            Message::Contents(_, orders) => small_file(drawing, orders),
+            Message::Write(token, orders) => {
+                let label = if self.is_using(transit.from, *token) { "write" } else { "old write" };
+                let parts = [small_file(drawing, orders)]
+                    .into_iter()
+                    .chain(fencing.then(|| Token::chip(token.to_string())));
+                Token::row(parts).gap(2).key("file").message_label(label)
+            }
+            Message::Acquire(_) => Token::badge(Icon::QUESTION).message_label("lock?"),
+            Message::Release(_) => Token::icon(Icon::LOCK).style(Style::Outline).message_label("release"),
+            Message::Taken if transit.fate != Fate::Lost => {
+                Token::badge(Icon::CROSS).color(Color::Gray).message_label("taken")
+            }
+            Message::Taken | Message::Written(_) | Message::Refused(_) => return None,
+        })
+    }
+
+    /// Draws the relevant messages. Free play keeps the request or release that it narrates after its arrival.
+    fn messages(&mut self) {
+        let log = &self.moment.log;
+        let mut shown: Vec<_> = self.moment.messages().filter(|it| self.is_relevant(it)).collect();
+        let mut traces = 0;
+        if is_free_play(log) {
+            keep_newest(&mut shown);
+            // Keep a reply off the head of the arrow that shows the write's outcome.
+            for it in &mut shown {
+                if let (Message::Written(_) | Message::Refused(_), Fate::InFlight(..300)) =
+                    (it.message, it.fate)
+                {
+                    it.fate = Fate::InFlight(300);
+                }
+            }
+            let step = latest_important_step(log);
+            traces =
+                usize::from(!shown.iter().any(|it| it.ended_step.is_none() && Some(it.sent_step) >= step));
+            shown.retain(|it| match (it.message, it.fate) {
+                (Message::Acquire(_) | Message::Read(_), Fate::Delivered) => Some(it.sent_step) == step,
+                (Message::Release(_), Fate::Delivered) => it.ended_step == step,
+                (_, fate) => fate != Fate::Delivered,
+            });
+        }
+        let payloads: Vec<_> = shown.iter().map(|it| (it.id, self.payload(it))).collect();
+        self.drawing.traffic(shown, traces, |it| payloads.iter().find(|(id, _)| *id == it.id)?.1.clone());
+    }
+
+    /// The word for a service's fault in the wide arrangement, where a caption would look like a message's label.
+    fn fault(&self, id: NodeId) -> Option<Token> {
+        let outage = self.moment.log.outages(id).pop().filter(|it| it.to.is_none())?;
+        let word = if outage.kind == OutageKind::Paused { "paused" } else { "crashed" };
+        self.drawing.pick(Some(Token::text(word).bold().color(Color::Ink)), None)
+    }
+
     fn layout(&mut self) {
         let (service, storage) = (self.lock_service(), self.storage());
         let [left, right] = CLIENTS.map(|id| self.client(id));
-        let [left_lock, right_lock] = CLIENTS.map(|id| self.padlock(id));
+        let [left_lock, right_lock] = CLIENTS.map(|id| {
+            // In the narrow arrangement, a wall passes just above the client.
+            let has_wall = self.drawing.pick(false, !self.moment.log.is_connected(id, LOCK));
+            self.padlock(id).align(Align::Center, if has_wall { Align::Start } else { Align::End })
+        });
         let history = Part::space().named("history").min_size((0, self.drawing.pick(136, 92)));
-        let [left_lock, right_lock] = [left_lock, right_lock].map(|it| it.align(Align::Center, Align::End));
         let top = Part::row([left_lock, service.align(Align::Center, Align::Start).grow(1), right_lock]);
         let top = top.min_size((0, self.drawing.pick(88, 84)));
         let rows = if self.drawing.pick(true, false) {
@@ -147,15 +217,18 @@ impl Picture<'_> {
             vec![top, Part::row([left, Part::space(), right]), storage.grow(1), history]
         };
         self.drawing.arrange(Part::grid(rows));
+        if let Some((word, area)) = self.fault(LOCK).zip(self.drawing.area(LOCK)) {
+            self.drawing.put(word.align(Align::Start), (area.right() + 16, area.y + 6));
+        }
     }
 
     fn lock_service(&mut self) -> Part {
         let drawing = &mut self.drawing;
         let actor = Actor::of(LOCK, Silhouette::Server).size(drawing.pick((150, 68), (104, 58)));
-        let actor = actor.caption(drawing.pick(Side::Right, Side::Below));
+        let actor = drawing.pick(actor.clone().without_caption(), actor);
         let Some((client, _)) = self.holder else {
             drawing.describe("The lock is free");
-            let free = Token::row([Token::icon(Icon::LOCK).scaled(130), Token::text("free")]);
+            let free = Token::row([Token::icon(OPEN_LOCK).scaled(130), Token::text("free")]);
             return actor.holding(free.color(Color::Gray).key("lock"));
         };
         drawing.describe(format!("{client} holds the lock"));
@@ -166,6 +239,7 @@ impl Picture<'_> {
 
     fn storage(&mut self) -> Part {
         let Node::File(_, file) = &self.moment.world.node(FILE).process else { return Part::space() };
+        let fault = self.fault(FILE).map(|word| Part::from(word).annotation());
         let drawing = &mut self.drawing;
         let newest = &file.orders[file.orders.len().saturating_sub(2)..];
         let names: Vec<&str> = newest.iter().map(|order| product(order.token).0).collect();
@@ -210,7 +284,9 @@ impl Picture<'_> {
             Part::from(Token::row([Token::icon(Icon::SHIELD).scaled(75), text]).key("highest"))
         });
         let actor = Actor::of(FILE, Silhouette::Store).size(drawing.pick((250, 164), (196, 104)));
-        let contents = Part::column(highest.into_iter().chain([Part::row(contents).gap(6)])).gap(10);
+        let header =
+            (fault.is_some() || highest.is_some()).then(|| Part::row(fault.into_iter().chain(highest)));
+        let contents = Part::column(header.into_iter().chain([Part::row(contents).gap(6)])).gap(10);
         drawing.pick(actor.clone().without_caption(), actor.caption(Side::Right)).holding(contents)
     }
 
@@ -222,9 +298,7 @@ impl Picture<'_> {
             return Part::space();
         };
         let status = match &client.phase {
-            Phase::Asks if self.has_unused_lease(id, client) => {
-                self.drawing.pick("wants new lease", "wants lock")
-            }
+            Phase::Asks if self.has_unused_lease(id) => self.drawing.pick("wants new lease", "wants lock"),
             Phase::Asks => self.drawing.pick("wants the lock", "wants lock"),
             Phase::Adds(copy) | Phase::Sends(copy)
                 if file.orders.iter().any(|order| !copy.contains(order)) =>
@@ -255,12 +329,12 @@ impl Picture<'_> {
     }
 
     /// Whether the lock service holds a lease for a client that has crashed, has started over, or never got the grant.
-    fn has_unused_lease(&self, id: NodeId, client: &Till) -> bool {
+    fn has_unused_lease(&self, id: NodeId) -> bool {
         let Some((_, token)) = self.holder.filter(|(holder, _)| *holder == id) else { return false };
         let is_in_flight = self.moment.world.flights().iter().any(
             |it| matches!(it.message, Message::Granted(_, sent) | Message::Release(sent) if sent == token),
         );
-        !(is_in_flight || self.moment.world.is_up(id) && client.believes() && client.token == token)
+        !(is_in_flight || self.is_using(id, token))
     }
 
     /// A client's padlock. The client keeps it until its release reaches the lock service.
@@ -268,18 +342,24 @@ impl Picture<'_> {
         let Node::Till(_, client) = &self.moment.world.node(id).process else { return Part::space() };
         let is_valid = self.holder == Some((id, client.token));
         let lock = Token::icon(Icon::LOCK).scaled(145);
-        if self.has_unused_lease(id, client) {
+        let is_using = self.is_using(id, client.token);
+        if self.has_unused_lease(id) && !is_using {
             self.drawing.describe(format!("{id} no longer uses its lease, which has yet to expire"));
             return Token::column([lock, Token::note("unused\nlease")]).gap(0).color(Color::Gray).into();
         }
-        if !(is_valid || client.believes() && self.moment.world.is_up(id)) {
+        if !(is_valid || is_using) {
             return Part::space();
         }
         let name = if self.rules.fencing { format!("token {}", client.token) } else { "lock".to_owned() };
         let mut parts = vec![if is_valid { lock } else { lock.style(Style::Dashed) }];
         parts.extend((is_valid || self.rules.fencing).then(|| Token::text(name).bold()));
         if !is_valid {
-            parts.push(Token::text("expired").bold().color(Color::Red));
+            let has_newer = self.has_unused_lease(id) && !self.rules.fencing;
+            parts.push(
+                Token::text(if has_newer { "old lease\nexpired" } else { "expired" })
+                    .bold()
+                    .color(Color::Red),
+            );
             self.drawing.describe(format!("{id} still acts as the holder, although its lease has expired"));
         }
         Part::from(Token::column(parts).gap(0).key("lock")).held_by(id)
@@ -298,6 +378,9 @@ impl Picture<'_> {
         }
         let is_connected = self.moment.log.is_connected(client, FILE);
         let (label, color) = match outcome {
+            Outcome::Saved if self.holder != Some((client, token)) => {
+                ("late write".to_owned(), self.drawing.color_of(client))
+            }
             Outcome::Saved => ("saved".to_owned(), self.drawing.color_of(client)),
             Outcome::Erased(_) if self.holder == Some((client, token)) => {
                 ("2. overwrote".to_owned(), Color::Red)

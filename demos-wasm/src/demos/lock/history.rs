@@ -3,6 +3,7 @@
 use super::facts::{ClientEvent, Outcome};
 use super::node::{LOCK, Rules};
 use super::{CLIENTS, Lock};
+use crate::demos::is_free_play;
 use crate::figure::Moment;
 use crate::scene::drawing::{Color, Drawing, Icon, Rect, Side, Style, Token};
 use crate::sim::TimerId;
@@ -43,10 +44,12 @@ pub(super) fn draw(drawing: &mut Drawing, area: Rect, rules: Rules, moment: &Mom
             ClientEvent::Granted(token) => {
                 let label = if rules.fencing { format!("token {token}") } else { "lease".to_owned() };
                 let color = drawing.color_of(it.node);
-                // A lease that has only just begun is drawn up to its expiry if that is in view, which leaves room for
-                // its label.
+                // A guided run draws a new lease up to its expiry if that is in view, which leaves room for its label.
                 let countdown = log.countdown(LOCK, TimerId(1)).filter(|(left, total)| {
-                    end.is_none() && 2 * left > *total && log.now() + left < origin + SPAN * 9 / 10
+                    end.is_none()
+                        && !is_free_play(log)
+                        && 2 * left > *total
+                        && log.now() + left < origin + SPAN * 9 / 10
                 });
                 if let Some(whole) =
                     countdown.and_then(|(left, _)| lanes.interval(it.node, it.at.0, Some(log.now() + left)))

@@ -202,7 +202,11 @@ impl Till {
     fn handle_message(&mut self, rules: Rules, message: Message, out: &mut Effects<Node>) {
         match message {
             Message::Granted(asked, token) if self.phase == Phase::Asks && token > self.token => {
-                explain!(out, "acquires the lock{} and requests the order file", rules.with_token(token));
+                explain!(
+                    out,
+                    "learns that it was granted the lock{} and requests the order file",
+                    rules.with_token(token)
+                );
                 *self = Self { phase: Phase::Reads, token, until: asked + LEASE };
                 out.persist(Disk::Till(token));
                 out.send(FILE, Message::Read(token));
@@ -306,10 +310,10 @@ fn serve(store: &mut Store, rules: Rules, event: Event<Node>, out: &mut Effects<
             );
             out.send(from, Message::Taken);
         }
-        (Event::Receive { message: Message::Release(given), .. }, Some((_, token, lease)))
+        (Event::Receive { from, message: Message::Release(given) }, Some((_, token, lease)))
             if given == token =>
         {
-            explain!(routine, out, "receives the release and frees the lock");
+            explain!(routine, out, "receives {from}’s release and frees the lock");
             store.revoke(lease);
             save(store, out);
             out.cancel_timer(Timer::Lease);

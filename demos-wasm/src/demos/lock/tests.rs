@@ -166,7 +166,7 @@ fn the_wall_around_the_storage_stays_clear_of_the_links_to_the_lock_service() {
 fn a_loss_disappears_once_its_client_has_moved_on() {
     let text = play("request:4:take-order,play:2500,isolate:4,request:3:take-order,pass");
     assert_eq!(
-        text.matches("class=\"trace\"").count(),
+        text.matches("class=\"trace\"").count() - text.matches("class=\"delivered\"").count(),
         1,
         "the lost request for the lock, but not the earlier read"
     );
@@ -185,4 +185,34 @@ fn a_refusal_disappears_with_the_lease_that_caused_it() {
 fn a_client_with_an_unused_lease_is_not_the_only_one_said_to_ask_again() {
     let text = play("request:3:take-order,crash:1,request:4:take-order,pass");
     assert!(text.contains(">wants new lease<") && text.contains(">wants the lock<"), "{text}");
+}
+
+#[test]
+fn abandoned_reads_do_not_look_like_access_without_the_lock() {
+    let text = play("pause:2,pass,pass");
+    assert!(text.contains("gets no response") && !text.contains(">read<"), "{text}");
+    assert!(text.contains(">paused<"), "{text}");
+}
+
+#[test]
+fn a_grant_that_waits_for_a_paused_client_expires() {
+    let text = play("pause:4,pass");
+    assert!(text.contains(">expired<"), "{text}");
+}
+
+#[test]
+fn a_narrated_release_stays_on_its_link() {
+    let text = play("pause:4,pass");
+    assert!(text.contains("Client 1’s release") && text.contains("class=\"delivered\""), "{text}");
+}
+
+#[test]
+fn a_write_under_an_expired_lease_is_marked_even_if_its_client_has_a_newer_one() {
+    let text = play(
+        "pause:4,pass,resume:4,play:700,pause:2,pass,play,resume:2,play:3000,play,pause:4,pass,resume:4,play:1500,play,pass",
+    );
+    assert!(
+        text.contains(">late write<") && text.contains(">expired<") && !text.contains(">unused<"),
+        "{text}"
+    );
 }
