@@ -205,3 +205,10 @@ fn a_message_that_is_older_than_the_latest_event_is_named_instead_of_drawn() {
     assert_eq!(shows(&trial, "in flight to Ben"), [true; 2]);
     assert!(pictures(&trial).iter().all(|picture| picture.matches("class=\"message\"").count() == 1));
 }
+
+#[test]
+fn events_with_long_vectors_do_not_overlap() {
+    let round = "request:1:send-S2,pass,request:2:send-S3,pass,request:3:send-S1,pass,";
+    let trial = play(&format!("{}request:1:send-S3,request:2:send-S3", round.repeat(10)));
+    assert_eq!(trial.problems(), []);
+}

@@ -120,6 +120,7 @@ impl Window {
             let y = axis.lanes[lane].max(height / 2 + 2);
             let mut areas = ((first..=last).step_by(4))
                 .map(|x| Rect::around(Point { x, y }, width, height))
+                .filter(|area| !boxes.iter().any(|it| it.overlaps(area.grown(4))))
                 .filter(|area| !self.arrows.iter().any(|it| touches(&it.points, area.grown(gap))));
             let (area, points) = if let Some(from) = sent {
                 let is_clear = |points: &[Point], gap| {
