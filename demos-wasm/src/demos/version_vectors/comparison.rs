@@ -5,6 +5,8 @@ use super::ghost::GhostState;
 use super::mechanism::{Mechanism, Siblings, Version};
 use super::node::Message;
 use super::vector::Order;
+use crate::demos::is_free_play;
+use crate::order::in_order;
 use crate::sim::NodeId;
 
 /// The result of comparing two versions.
@@ -18,8 +20,8 @@ pub(super) enum Outcome<'a> {
     Kept(NodeId, &'a Siblings),
     /// The second version has replaced the first on every server.
     Replaced,
-    /// A server discarded the first version for the second, whose writer had not seen it.
-    Lost,
+    /// A server that now has these siblings discarded the first version for the second, whose writer had not seen it.
+    Lost(&'a Siblings),
     /// This later version includes both.
     Merged(&'a Version),
 }
@@ -32,7 +34,8 @@ pub(super) struct Comparison<'a> {
     pub(super) outcome: Outcome<'a>,
 }
 
-/// Returns the versions that the writes in flight will create. They have no counters of their own yet.
+/// Returns the versions that the writes in flight will create. They have no counters of their own yet. Free play
+/// has none, because it can't draw every write in flight.
 pub(super) fn pending(moment: &View<'_>) -> Vec<Version> {
     let versions = moment.world.flights().iter().filter_map(|flight| match &flight.message {
         Message::Put(put) if moment.ghost.trace.version(put.mark).is_none() => {
@@ -41,7 +44,7 @@ pub(super) fn pending(moment: &View<'_>) -> Vec<Version> {
         }
         _ => None,
     });
-    versions.collect()
+    if is_free_play(&moment.log) { Vec::new() } else { versions.collect() }
 }
 
 /// Returns the first server that stores `version`.
@@ -54,8 +57,9 @@ pub(super) fn descends(ghost: &GhostState, new: &Version, old: &Version) -> bool
     new.mark != old.mark && ghost.has_seen(new.mark, old.mark)
 }
 
-/// Chooses the two versions to compare, unless nothing has been written. A lost update takes priority, followed by a
-/// false conflict, a real conflict, a write in flight, and finally the newest version with its parents.
+/// Chooses the two versions to compare, unless nothing has been written. A current lost update takes priority, followed
+/// by a false conflict, a real conflict, a write in flight, and finally the newest version with its parents. Free play
+/// starts with the server that changed last, which is the one that the narration has described.
 pub(super) fn choose<'a>(
     moment: &View<'a>,
     mechanism: Mechanism,
@@ -68,13 +72,15 @@ pub(super) fn choose<'a>(
         let is_ordered = descends(ghost, b, a) || !descends(ghost, a, b) && a.write < b.write;
         if is_ordered { compare(Some(a), b, outcome) } else { compare(Some(b), a, outcome) }
     };
-    let servers = || moment.world.servers().map(|id| (id, siblings(moment, id)));
+    let latest = ghost.trace.latest_server.filter(|_| is_free_play(&moment.log));
+    let ids = in_order(moment.world.servers(), |id| Some(*id) != latest);
+    let servers = || ids.iter().map(|&id| (id, siblings(moment, id)));
     let stored = || servers().flat_map(|(_, stored)| &stored.versions);
     let is_newest = |old: &&Version| !stored().any(|new| descends(ghost, new, old));
-    let lost = servers().find_map(|(id, stored)| {
-        let old = ghost.trace.lost(id).next_back()?;
+    let lost = ghost.trace.current_loss().and_then(|(id, old)| {
+        let stored = siblings(moment, *id);
         let new = stored.versions.iter().find(|new| mechanism.compare(old, new) == Order::Before)?;
-        Some(compare(Some(old), new, Outcome::Lost))
+        Some(compare(Some(old), new, Outcome::Lost(stored)))
     });
     let kept = |is_wanted: &dyn Fn(&Version, &Version) -> bool| {
         servers().find_map(|(id, stored)| {

@@ -1,17 +1,16 @@
 //! The drawing: the devices and servers with their current carts, above a comparison of the cart's versions.
 
 use super::mechanism::{Item, Mechanism, Siblings};
-use super::node::{Deed, Message};
+use super::node::Deed;
 use super::tokens::Tokens;
-use super::{VersionVectors, graph, notation};
+use super::trace::Edit;
+use super::{VersionVectors, graph, notation, traffic};
 use crate::demos::is_free_play;
 use crate::figure::Moment;
 use crate::order::in_order;
 use crate::scene::Scene;
-use crate::scene::drawing::{
-    Actor, Align, Color, Drawing, Fate, Icon, Part, Side, Silhouette, Style, Token, Transit, Wire,
-};
-use crate::sim::{EventKind, NodeId, Weight};
+use crate::scene::drawing::{Actor, Align, Color, Drawing, Part, Side, Silhouette, Token, Wire};
+use crate::sim::NodeId;
 
 pub(super) type View<'a> = Moment<'a, VersionVectors>;
 
@@ -23,7 +22,7 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     let nearest = |client: NodeId| NodeId((client.number() - 1) % demo.servers);
     let devices = in_order(moment.world.ids().filter(|id| id.is_client()), |id| nearest(*id).0);
     let servers: Vec<NodeId> = moment.world.servers().collect();
-    let network = network(&drawing, &devices, &servers);
+    let network = network(&drawing, moment, &devices, &servers);
     drawing.arrange(Part::column([network, Part::space().named("graph").grow(1)]).gap(0));
     for &server in &servers {
         show_versions(&mut drawing, &tokens, server, siblings(moment, server));
@@ -37,12 +36,16 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     devices.iter().for_each(|&id| show_cart(&mut drawing, &tokens, id, siblings(moment, id)));
     let returned = devices.iter().find_map(|&id| resurrected(&tokens, siblings(moment, id)));
     graph::draw(&mut drawing, &tokens, moment, returned);
-    messages(&mut drawing, &tokens, moment);
+    if is_free_play(&moment.log) {
+        traffic::free(&mut drawing, &tokens, moment);
+    } else {
+        traffic::guided(&mut drawing, &tokens, moment);
+    }
     drawing.into()
 }
 
 /// The devices above the servers, or all of them in one row if there is room.
-fn network(drawing: &Drawing, devices: &[NodeId], servers: &[NodeId]) -> Part {
+fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[NodeId]) -> Part {
     let is_row = drawing.pick(devices.len() + servers.len() == 4, false);
     let holder = |actor: Actor, id: NodeId| actor.holding(Part::space().named(format!("inside {id}")));
     let device = |id: &NodeId| {
@@ -53,7 +56,8 @@ fn network(drawing: &Drawing, devices: &[NodeId], servers: &[NodeId]) -> Part {
         };
         let inward = if devices.last() == Some(id) { Side::Left } else { Side::Right };
         let (size, side) = if is_row { (large, Side::Below) } else { (small, inward) };
-        holder(Actor::of(*id, silhouette).size(size).caption(side), *id)
+        let actor = Actor::of(*id, silhouette).size(size).caption(side);
+        holder(if has_stale_read(moment, *id) { actor.status(Token::note("stale read")) } else { actor }, *id)
     };
     let size = match servers.len() {
         2 => drawing.pick((150, if is_row { 100 } else { 84 }), (116, 70)),
@@ -73,141 +77,27 @@ fn network(drawing: &Drawing, devices: &[NodeId], servers: &[NodeId]) -> Part {
         let row = [phone, gap(), spread(servers).min_size((490, 0)), gap(), laptop];
         return Part::row(row).gap(0).min_size((0, 178));
     }
-    let devices = spread(devices).padding(drawing.pick(120, 0), 3);
+    let margin = drawing.pick(120, if devices.len() == 2 { 18 } else { 0 });
+    let devices = spread(devices).padding(margin, 3);
     let rows = [
         devices,
-        Part::space().min_size((0, drawing.pick(30, 40))),
+        Part::space().min_size((0, drawing.pick(30, 58))),
         spread(servers).padding(drawing.pick(60, 0), 0),
     ];
     Part::column(rows).gap(0).align(Align::Center, Align::Start)
 }
 
-/// Draws the messages in flight, and the latest delivery that mattered.
-fn messages(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>) {
-    let (is_free, is_narrow) = (is_free_play(&moment.log), drawing.pick(false, true));
-    let news = |it: &Transit<'_, Message>| {
-        if is_free {
-            addressed(tokens, moment, it, is_narrow)
-        } else {
-            payload(tokens, it, siblings(moment, it.to))
-        }
-    };
-    // A sync with no new versions, or a routine message that has only just been sent, would be a stray dot.
-    let has_lost_request = moment.messages().any(|it| it.fate == Fate::Lost && it.from.is_client());
-    let is_idle = |it: &Transit<'_, Message>| {
-        // A lost sync would cover a lost request, which matters more.
-        has_lost_request && it.fate == Fate::Lost && !it.from.is_client()
-            || (matches!(it.message, Message::Sync(_)) || it.fate == Fate::InFlight(0))
-                && !it.is_delayed
-                && news(it).is_none()
-    };
-    let mut shown: Vec<_> = moment.messages().filter(|it| !is_idle(it)).collect();
-    if is_free {
-        shown.retain(|it| {
-            it.is_delayed || it.is_duplicate || news(it).is_some() || it.fate == Fate::Delivered
-        });
-        shown = uncrowded(shown, drawing.pick(moment.world.ids().count() == 4, false));
-    }
-    drawing.traffic(shown, 0, news);
-    let is_important = |it: &Transit<'_, Message>| {
-        let step = it.ended_step.and_then(|step| moment.log.records().get(step));
-        it.fate == Fate::Delivered && step.is_some_and(|step| step.weight == Weight::Important)
-    };
-    let is_busy = moment.messages().any(|it| matches!(it.fate, Fate::InFlight(_)) && news(&it).is_some());
-    if is_busy {
-        return;
-    }
-    // The server already shows the cart of a write, so a device's latest write is only an arrow.
-    let is_write = |it: &Transit<'_, Message>| matches!(it.message, Message::Put(_));
-    let latest = moment.messages().find(is_important).filter(|it| !is_write(it));
-    for device in moment.world.ids().filter(|id| id.is_client()) {
-        let mut own = moment.messages().filter(|it| it.from == device || it.to == device);
-        let last = own.find(|it| !matches!(it.message, Message::Stored(_)));
-        if let Some(write) =
-            last.filter(|it| is_write(it) && is_important(it) && it.to.number() == device.number())
-        {
-            drawing.message(&write, None);
-        }
-    }
-    if let Some(latest) = latest {
-        drawing.message(&latest, payload(tokens, &latest, &Siblings::default()));
-    }
-}
-
-/// Keeps one message in flight between each device and its own server, and one on the other links, which are close
-/// together. Requests take priority over replies, replies over syncs, and newer messages over older ones.
-fn uncrowded(messages: Vec<Transit<'_, Message>>, is_row: bool) -> Vec<Transit<'_, Message>> {
-    let is_sync = |it: &Transit<'_, Message>| matches!(it.message, Message::Sync(_));
-    let (flying, ended): (Vec<_>, Vec<_>) =
-        messages.into_iter().partition(|it| matches!(it.fate, Fate::InFlight(_)));
-    let (mut kept, mut taken) = (Vec::new(), Vec::new());
-    for mut it in in_order(flying.into_iter().rev(), |it| (is_sync(it), !it.from.is_client())) {
-        let place = (it.from.number() == it.to.number()).then_some(it.to.number());
-        if taken.contains(&place) && !it.is_delayed && !it.is_duplicate {
-            continue;
-        }
-        // In a row, the link to the far server has room for a payload only between the two servers.
-        if let Fate::InFlight(progress) = it.fate
-            && is_row
-            && place.is_none()
-            && !is_sync(&it)
-        {
-            it.fate = Fate::InFlight(progress / 6 + if it.from.is_client() { 830 } else { 0 });
-        }
-        taken.push(place);
-        kept.push(it);
-    }
-    kept.extend(ended);
-    kept
-}
-
-/// What a message carries in free play. In a narrow drawing, a request names its server, because its link has no room
-/// for an arrow.
-fn addressed(
-    tokens: &Tokens<'_>,
-    moment: &View<'_>,
-    transit: &Transit<'_, Message>,
-    is_narrow: bool,
-) -> Option<Token> {
-    let to = if is_narrow { format!("to {}", notation::short_name(transit.to)) } else { String::new() };
-    let is_requested =
-        moment.log.records().get(transit.sent_step).is_some_and(|it| it.happening == EventKind::Request);
-    let (token, label) = match transit.message {
-        Message::Get => (is_requested.then(|| Token::chip("read").style(Style::Outline))?, to),
-        Message::Put(put) => {
-            (tokens.cart(&put.cart).framed().key(put.write.to_string()), format!("write {to}"))
-        }
-        Message::Got(_) => (payload(tokens, transit, &Siblings::default())?, "reply".to_owned()),
-        _ => return payload(tokens, transit, siblings(moment, transit.to)),
-    };
-    Some(token.message_label(label.trim_end()))
-}
-
-/// What a message carries. Responses and syncs that bring the receiver nothing new are routine traffic.
-fn payload(tokens: &Tokens<'_>, transit: &Transit<'_, Message>, known: &Siblings) -> Option<Token> {
-    let is_news = |sent: &Siblings| sent.versions.iter().any(|version| !known.has(version.write));
-    let bundle = |siblings: &Siblings| match siblings.versions.as_slice() {
-        [only] => tokens.version(only),
-        [a, b] if a.cart.0.len() + b.cart.0.len() <= 3 => Token::row([a, b].map(|it| tokens.version(it))),
-        all => Token::chip(format!("{} versions", all.len())),
-    };
-    match transit.message {
-        Message::Put(put) => {
-            let has_context =
-                !put.context.is_empty() && tokens.actors.len() == 2 && transit.fate != Fate::Lost;
-            let context = has_context.then(|| tokens.vector(&put.context));
-            let card = Token::column([tokens.cart(&put.cart)].into_iter().chain(context)).framed();
-            Some(card.key(put.write.to_string()).message_label("write"))
-        }
-        Message::Got(read) if is_news(read) => Some(bundle(read).message_label("read")),
-        Message::Sync(all) if is_news(all) => Some(bundle(all).message_label("sync")),
-        Message::Overtaken(_) => Some(Token::badge(Icon::CROSS).color(Color::Red).message_label("rejected")),
-        // The reads with which every run starts are routine.
-        Message::Get if transit.fate != Fate::Delivered && !tokens.ghost.trace.edits.is_empty() => {
-            Some(Token::chip("read").style(Style::Outline))
-        }
-        Message::Get | Message::Got(_) | Message::Sync(_) | Message::Stored(_) => None,
-    }
+/// Whether a read in free play has taken the item that a running device last added off its screen, although a server has
+/// stored that write.
+fn has_stale_read(moment: &View<'_>, device: NodeId) -> bool {
+    let edit = moment.ghost.trace.edits.iter().rfind(|edit| edit.client == device);
+    let Some(&Edit { action: Deed::Add(item), mark, .. }) = edit else { return false };
+    let has_edit = |id| siblings(moment, id).versions.iter().any(|it| moment.ghost.has_seen(it.mark, mark));
+    let is_missing = !has_edit(device) && !siblings(moment, device).union().0.contains(&item);
+    is_free_play(&moment.log)
+        && moment.world.is_up(device)
+        && is_missing
+        && moment.world.servers().any(has_edit)
 }
 
 pub(super) fn siblings<'a>(moment: &View<'a>, node: NodeId) -> &'a Siblings {

@@ -161,13 +161,12 @@ impl GhostState {
 
     /// Records a server's new versions and the updates that it has just lost.
     fn record_versions(&mut self, server: NodeId, before: &Siblings, after: &[Version]) {
-        for old in &before.versions {
+        self.trace.store(server, after);
+        // The drawing shows the last loss, and a violation names the first version.
+        for old in before.versions.iter().rev() {
             if !after.iter().any(|kept| self.has_seen(kept.mark, old.mark)) {
                 self.trace.lose(server, old);
             }
-        }
-        for version in after {
-            self.trace.store(version);
         }
     }
 

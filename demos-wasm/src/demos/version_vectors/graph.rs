@@ -10,16 +10,18 @@ use super::node::Deed;
 use super::notation;
 use super::tokens::{Counter, Tokens, color};
 use super::vector::VersionVector;
+use crate::demos::is_free_play;
 use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Part, Rect, Style, Token, parts};
 use crate::sim::NodeId;
 
 /// Draws the graph. `returned` is a removed item that a device shows again.
 pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>, returned: Option<Item>) {
     let (pending, area) = (comparison::pending(moment), drawing.area("graph").unwrap_or_default());
+    let is_free = is_free_play(&moment.log);
     let comparison = match comparison::choose(moment, tokens.mechanism, &pending) {
-        None => return only_version(drawing, area, tokens, None),
+        None => return only_version(drawing, area, tokens, None, is_free),
         Some(Comparison { first: None, second, outcome: Outcome::Replaced }) => {
-            return only_version(drawing, area, tokens, Some(second));
+            return only_version(drawing, area, tokens, Some(second), is_free);
         }
         Some(comparison) => comparison,
     };
@@ -33,7 +35,7 @@ pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
             }
             _ => own_counters(tokens, version),
         });
-    let graph = Graph { tokens, moment, comparison, counters, pending: &pending, returned };
+    let graph = Graph { tokens, moment, comparison, counters, pending: &pending, returned, is_free };
     match graph.comparison.outcome {
         Outcome::Kept(server, all) if all.versions.len() > 2 => {
             let title = Token::text(format!("{server} has {}", all.count())).bold().color(color(server));
@@ -44,7 +46,13 @@ pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
 }
 
 /// Draws the cart as one large card, while the history has nothing to compare.
-fn only_version(drawing: &mut Drawing, area: Rect, tokens: &Tokens<'_>, version: Option<&Version>) {
+fn only_version(
+    drawing: &mut Drawing,
+    area: Rect,
+    tokens: &Tokens<'_>,
+    version: Option<&Version>,
+    has_title: bool,
+) {
     let (cart, counters) = (cart_of(version), own_counters(tokens, version));
     let name = (cart.0.len() < 2).then(|| Token::text(notation::cart(&cart)).bold().color(Color::Ink));
     let contents = Token::row([tokens.cart(&cart).scaled(120)].into_iter().chain(name));
@@ -53,7 +61,8 @@ fn only_version(drawing: &mut Drawing, area: Rect, tokens: &Tokens<'_>, version:
     let cards = [(Token::row(lines()), 190), (Token::row(lines()), 150), (Token::column(lines()), 110)];
     let cards =
         cards.map(|(card, scale)| card.gap(6).framed().scaled(scale).color(Color::Gray).key("origin"));
-    let card = drawing.first_fit(area, cards);
+    let title = has_title.then(|| Token::note("stored on every server"));
+    let card = drawing.first_fit(area, cards.map(|card| Part::column(parts![title.clone(), card]).gap(4)));
     drawing.arrange_in(area, card);
 }
 
@@ -78,6 +87,8 @@ struct Graph<'a> {
     counters: [Vec<Counter>; 2],
     pending: &'a [Version],
     returned: Option<Item>,
+    /// Whether this is free play, whose narration refers to a version by the name of its write.
+    is_free: bool,
 }
 
 impl Graph<'_> {
@@ -102,6 +113,7 @@ impl Graph<'_> {
         let (tokens, result) = (self.tokens, self.result(drawing));
         let counters: Vec<Vec<Counter>> =
             all.versions.iter().map(|it| own_counters(tokens, Some(it))).collect();
+        let (separator, gap) = (drawing.pick(" ", "\n"), if self.is_free { 4 } else { 8 });
         let layout = |(scale, has_vectors): (i64, bool)| {
             let cards = all.versions.iter().zip(&counters).map(|(version, counters)| {
                 let entries: Vec<Token> = counters
@@ -110,8 +122,10 @@ impl Graph<'_> {
                     .map(|it| it.token(true))
                     .collect();
                 let vector = (!entries.is_empty()).then(|| Token::row(entries).gap(3));
-                let card =
-                    Token::column([tokens.cart(&version.cart).scaled(scale)].into_iter().chain(vector));
+                let name = (self.is_free && has_vectors)
+                    .then(|| Token::note(version.write.to_string().replacen(' ', separator, 1)));
+                let cart = tokens.cart(&version.cart).scaled(scale);
+                let card = Token::column(name.into_iter().chain([cart]).chain(vector));
                 let card = card
                     .framed()
                     .color(color(version.write.client))
@@ -124,8 +138,11 @@ impl Graph<'_> {
             } else {
                 dot_note(counters.iter().flatten().filter(|_| has_vectors))
             };
-            Part::column(parts![title.clone(), Part::wrap(cards), note, result.clone()])
+            Part::column(parts![title.clone(), Part::wrap(cards), note, result.clone()]).gap(gap)
         };
+        // The labels of faults go below the servers.
+        let margin = if self.is_free { 24 } else { 0 };
+        let area = Rect::new(area.x, area.y + margin, area.width, area.height - margin);
         let layouts = [(220, true), (150, true), (100, true), (120, false), (80, false)].map(layout);
         let count = Part::column(parts![title.clone().scaled(130), result.clone()]);
         drawing.arrange_in(area, drawing.first_fit(area, layouts).unwrap_or(count));
@@ -151,8 +168,20 @@ impl Graph<'_> {
                 Some(version) => self.edits(ancestor, version),
                 None => Token::note("before"),
             };
+            let caption = match self.version(side).filter(|_| self.is_free) {
+                Some(version) => {
+                    let name = Token::text(version.write.to_string()).color(color(version.write.client));
+                    drawing.pick(
+                        Token::row([name.clone(), caption.clone()]).gap(10),
+                        Token::column([name, caption]).gap(0),
+                    )
+                }
+                None => caption,
+            };
             let named = |token: Token, name: &str| Part::from(token).named(format!("{name} {side}"));
-            Part::column([named(caption, "edit"), named(self.card(drawing, side), "card")]).gap(4)
+            Part::column([named(caption, "edit"), named(self.card(drawing, side), "card")])
+                .gap(4)
+                .align(Align::Center, Align::End)
         };
         let signs = Part::from(self.signs(drawing))
             .padding(0, drawing.pick(8, 8))
@@ -161,7 +190,12 @@ impl Graph<'_> {
             Part::row([column(0), signs.align(Align::Center, Align::End), column(1)]).gap(drawing.pick(8, 2));
         let note = dot_note(self.counters.iter().flatten());
         let result = self.result(drawing).min_size((0, drawing.pick(50, 40)));
-        let rows = parts![Part::space().grow(2), cards, Part::from(note).grow(2), result];
+        let rows = parts![
+            Part::space().grow(drawing.pick(2, if self.is_free { 5 } else { 2 })),
+            cards,
+            Part::from(note).grow(2),
+            result
+        ];
         drawing.arrange_in(area, Part::column(rows).gap(0));
         self.arrows(drawing);
         let [a, b] = [0, 1].map(|side| notation::cart(&cart_of(self.version(side))));
@@ -216,7 +250,7 @@ impl Graph<'_> {
         let card = card.color(version.map_or(Color::Gray, |it| color(it.write.client)));
         let card = match (self.comparison.outcome, side) {
             _ if version.is_some_and(|it| self.pending.contains(it)) => card.style(Style::Dashed),
-            (Outcome::Lost, 0) => card.color(Color::Red).with_badge(Icon::CROSS, Color::Red),
+            (Outcome::Lost(_), 0) => card.color(Color::Red).with_badge(Icon::CROSS, Color::Red),
             (Outcome::Replaced, 0) | (Outcome::Merged(_), _) => card.faded(true),
             _ => card,
         };
@@ -278,16 +312,15 @@ impl Graph<'_> {
         let arrow = |color| Line::connector().color(color).arrow();
         let server = |side| Some(self.tokens.ghost.trace.edit(self.version(side)?.mark)?.server);
         let captions = drawing.area("edit 0").zip(drawing.area("edit 1"));
-        if let Some((before, edit)) = captions.filter(|_| self.rival().is_none()) {
-            drawing.connect(
-                before.grown(6),
-                edit.grown(6),
-                arrow(color(self.comparison.second.write.client)),
-            );
+        if let Some((before, edit)) =
+            captions.filter(|(before, edit)| self.rival().is_none() && edit.x - before.right() > 30)
+        {
+            let (y, tone) = (before.center().y, color(self.comparison.second.write.client));
+            drawing.line(Line::new((before.right() + 8, y), (edit.x - 8, y)).color(tone).arrow());
         }
         for (side, version) in [0, 1].into_iter().filter_map(|side| Some((side, self.version(side)?))) {
             let is_above = |id: &NodeId| {
-                !crate::demos::is_free_play(&self.moment.log)
+                !is_free_play(&self.moment.log)
                     && self.moment.world.servers().count() == 2
                     && id.index() == side
                     && self.moment.world.is_up(*id)
@@ -323,13 +356,21 @@ impl Graph<'_> {
         format!("merged{}", removed.chain(added).next().unwrap_or_default())
     }
 
+    /// The items of the first version that none of the `kept` versions has.
+    fn missing(&self, kept: &Siblings) -> Cart {
+        Cart(&cart_of(self.comparison.first).0 - &kept.union().0)
+    }
+
     /// Returns the verdict on the two versions, if there is one yet, and its color.
     fn verdict(&self) -> Option<(String, Color)> {
         let is_ahead = |side| (0..self.tokens.actors.len()).any(|entry| self.leads(side, entry));
         let fixed = |text: &str, color| Some((text.to_owned(), color));
         let ahead = |server| Some((format!("{server} is ahead"), Color::Ink));
         match (self.comparison.outcome, self.returned) {
-            (Outcome::Lost, _) => fixed("lost update", Color::Red),
+            (Outcome::Lost(kept), _) if self.missing(kept).0.is_empty() => {
+                fixed(&format!("lost update: {}", self.comparison.first?.write), Color::Red)
+            }
+            (Outcome::Lost(_), _) => fixed("lost update", Color::Red),
             (Outcome::Kept(_, all), _) if self.rival().is_none() => {
                 fixed(&format!("false conflict: {} kept", all.versions.len()), Color::Red)
             }
@@ -338,6 +379,11 @@ impl Graph<'_> {
             (Outcome::Kept(_, all), _) if all.versions.len() > 2 => {
                 fixed("concurrent: keep all", Color::Green)
             }
+            (Outcome::Kept(server, all), _)
+                if self.is_free && self.moment.world.servers().any(|id| siblings(self.moment, id) != all) =>
+            {
+                fixed(&format!("concurrent: {} keeps both", notation::short_name(server)), Color::Green)
+            }
             (Outcome::Kept(..), _) => fixed("concurrent: keep both", Color::Green),
             (Outcome::Merged(merged), _) => Some((self.merge_label(merged), Color::Green)),
             (Outcome::Replaced, _) => fixed("replaced", Color::Ink),
@@ -345,7 +391,7 @@ impl Graph<'_> {
                 [true, true] => fixed("concurrent: neither wins", Color::Ink),
                 [true, false] => ahead(comparison::holder(self.moment, self.comparison.first?)?),
                 [false, true] => ahead(server),
-                [false, false] => None,
+                [false, false] => ahead(server).filter(|_| self.rival().is_none()),
             },
         }
     }
@@ -364,8 +410,9 @@ impl Graph<'_> {
             Outcome::Kept(_, all) => {
                 Token::row(tokens.counters(&all.shared, None).iter().map(|it| it.token(true)))
             }
-            Outcome::Lost => {
-                let cart = tokens.cart(&cart_of(self.comparison.first)).color(Color::Red).struck();
+            Outcome::Lost(kept) if self.missing(kept).0.is_empty() => Token::text(""),
+            Outcome::Lost(kept) => {
+                let cart = tokens.cart(&self.missing(kept)).color(Color::Red).struck();
                 // The line through the cart extends beyond it.
                 Token::row([Token::text(""), cart, Token::text("")]).gap(5)
             }

@@ -6,8 +6,8 @@
 //! - [`node`]: servers and clients (based on Dynamo: DeCandia and others, SOSP 2007, §4.4).
 //! - [`ghost`]: the causal history of every write, and the first violation of each of the three invariants.
 //! - `scenarios` and `missions`: the guided runs and the missions.
-//! - `drawing`: the scene, with its `tokens` and a `graph` of the versions that `comparison` chooses. `notation`
-//!   formats vectors as text, and `trace` records past versions.
+//! - `drawing`: the scene, with its `tokens`, its `traffic` and a `graph` of the versions that `comparison` chooses.
+//!   `notation` formats vectors as text, and `trace` records past versions.
 //!
 //! `Dotted` maintains all invariants under any client or network behavior, as long as no disk loses data. `PerClient`
 //! maintains them if clients retain their context and nothing is pruned. `PerServer` loses updates and orders
@@ -38,6 +38,7 @@ mod scenarios;
 mod tests;
 mod tokens;
 mod trace;
+mod traffic;
 pub mod vector;
 
 use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};

@@ -26,6 +26,10 @@ pub(super) struct Trace {
     versions: Vec<Arc<Version>>,
     /// The lost updates, each with the server that discarded it although no surviving version had seen it.
     lost: Vec<(NodeId, Version)>,
+    /// Whether no new version or conflict has followed the last lost update.
+    is_loss_current: bool,
+    /// The server whose versions changed last.
+    pub(super) latest_server: Option<NodeId>,
 }
 
 /// Hashes nothing. No invariant reads the trace, so an exhaustive search must treat states that differ only in their
@@ -35,10 +39,15 @@ impl Hash for Trace {
 }
 
 impl Trace {
-    /// Records a version that a server stores, unless it is already known.
-    pub(super) fn store(&mut self, version: &Version) {
-        if self.version(version.mark).is_none() {
-            self.versions.push(Arc::new(version.clone()));
+    /// Records the versions that a server stores after a change.
+    pub(super) fn store(&mut self, server: NodeId, versions: &[Version]) {
+        self.latest_server = Some(server);
+        self.is_loss_current &= versions.len() == 1;
+        for version in versions {
+            if self.version(version.mark).is_none() {
+                self.versions.push(Arc::new(version.clone()));
+                self.is_loss_current = false;
+            }
         }
     }
 
@@ -56,6 +65,12 @@ impl Trace {
 
     pub(super) fn lose(&mut self, server: NodeId, version: &Version) {
         self.lost.push((server, version.clone()));
+        self.is_loss_current = true;
+    }
+
+    /// Returns the last lost update and its server, unless a new version or a conflict has followed it.
+    pub(super) fn current_loss(&self) -> Option<&(NodeId, Version)> {
+        self.lost.last().filter(|_| self.is_loss_current)
     }
 
     /// Returns the updates that `server` has lost, oldest first.

@@ -107,6 +107,6 @@ fn the_first_reads_do_not_displace_the_writes() {
         "",
         "request:65:add-milk-S1,request:66:add-bread-S2",
     );
-    let shown = ["write to A", "write to B", "read"].map(|text| crate::demos::walk::shows(&trial, text));
-    assert_eq!(shown, [[false, true], [false, true], [false; 2]]);
+    let shown = ["write 1", "read"].map(|text| crate::demos::walk::shows(&trial, text));
+    assert_eq!(shown, [[true; 2], [false; 2]]);
 }

@@ -188,7 +188,7 @@ fn a_dot_appears_only_where_a_plain_vector_would_claim_too_much() {
 fn every_sibling_has_a_card() {
     let writes = "request:65:add-milk-S1,request:66:add-bread-S2,play:9000,request:65:only-bread-S1,request:66:only-bread-S1";
     let trial = free_play("version-vectors", "mechanism=dotted", &format!("play:3000,{writes},play:20000"));
-    assert_eq!(shows(&trial, "Server A has 4 siblings"), [true; 2]);
+    assert_eq!(shows(&trial, "Server B has 4 siblings"), [true; 2]);
     assert_eq!(trial.problems(), []);
 }
 

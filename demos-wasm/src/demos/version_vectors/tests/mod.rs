@@ -2,6 +2,7 @@
 //! exhibit the others.
 
 mod devices;
+mod free_play;
 mod guided;
 mod random;
 

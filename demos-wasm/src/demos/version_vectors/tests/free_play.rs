@@ -1,0 +1,60 @@
+//! Tests that the picture of free play agrees with the narration and with the servers' state.
+
+use crate::conformance::free_play::Trial;
+use crate::demos::walk::{free_play, shows};
+
+fn play(mechanism: &str, actions: &str) -> Trial {
+    free_play("version-vectors", &format!("mechanism={mechanism}"), actions)
+}
+
+#[test]
+fn a_lost_update_names_its_write_and_strikes_out_no_item_that_remains() {
+    let trial = play("per-server", "pass,request:65:add-milk-S1,pass,request:66:add-milk-S1,pass,pass");
+    assert_eq!(shows(&trial, "lost update: Phone’s write 1"), [true; 2]);
+    assert_eq!(shows(&trial, "Laptop’s write 1"), [true; 2]);
+}
+
+#[test]
+fn a_lost_update_gives_way_to_later_versions() {
+    let loss = "pass,request:65:add-milk-S1,pass,request:66:add-bread-S1,pass,pass";
+    assert_eq!(shows(&play("per-server", loss), "lost update"), [true; 2]);
+    let trial = play("per-server", &format!("{loss},request:65:read-S1,pass,request:65:add-eggs-S1,pass"));
+    assert_eq!([shows(&trial, "lost update"), shows(&trial, "replaced")], [[false; 2], [true; 2]]);
+}
+
+#[test]
+fn a_conflict_that_only_one_server_has_names_that_server() {
+    let trial = play("dotted", "pass,crash:1,request:65:add-milk-S2,request:66:add-bread-S2,pass");
+    assert_eq!(shows(&trial, "concurrent: B keeps both"), [true; 2]);
+}
+
+#[test]
+fn only_a_wire_shows_a_write_in_flight() {
+    let trial = play("dotted", "pass,request:65:add-milk-S1,request:65:add-bread-S1");
+    assert_eq!([shows(&trial, "write 2"), shows(&trial, "in flight")], [[true; 2], [false; 2]]);
+}
+
+#[test]
+fn the_reply_to_a_read_of_the_empty_cart_is_drawn() {
+    assert_eq!(shows(&play("dotted", "pass,request:65:read-S1,play:3000"), "reply"), [true; 2]);
+}
+
+#[test]
+fn a_device_whose_read_missed_its_own_write_is_marked() {
+    let write = "pass,crash:2,request:66:add-milk-S1,pass,crash:1,restart:2";
+    assert_eq!(shows(&play("dotted", write), "stale read"), [false; 2]);
+    let trial = play("dotted", &format!("{write},request:66:read-S2,pass"));
+    assert_eq!(shows(&trial, "stale read"), [true; 2]);
+}
+
+#[test]
+fn a_lost_request_is_not_drawn_beside_an_earlier_message() {
+    let trial = play("dotted", "pass,isolate:2,request:66:add-milk-S1,request:66:read-S2");
+    assert_eq!([shows(&trial, "lost"), shows(&trial, "write 1")], [[true; 2], [false; 2]]);
+}
+
+#[test]
+fn the_loss_of_the_latest_request_is_drawn_even_if_an_earlier_request_is_lost_after_it() {
+    let trial = play("dotted", "pass,crash:1,isolate:2,request:65:add-milk-S1,request:65:read-S2,play:3000");
+    assert_eq!([shows(&trial, "read"), shows(&trial, "write 1")], [[true; 2], [false; 2]]);
+}
