@@ -47,7 +47,9 @@ pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>) -> Part {
     let headline =
         Part::from(Headline::of(cluster).map(|it| it.line(drawing))).min_size((0, drawing.pick(42, 24)));
     let bands = [heading, election.timers(), election.votes()].into_iter().chain(election.write());
-    Part::column(bands.chain([headline])).gap(drawing.pick(10, 5))
+    // On a phone, the spare room goes above the bands, for the captions of the lowest servers.
+    let column = Part::column(bands.chain([headline])).gap(drawing.pick(10, 5));
+    column.align(Align::Center, drawing.pick(Align::Center, Align::End))
 }
 
 fn name(cluster: &Cluster<'_>, server: &Server) -> Token {

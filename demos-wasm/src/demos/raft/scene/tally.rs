@@ -4,6 +4,7 @@ use super::{Cluster, Event, Focus, View, set};
 use crate::check::linearizability;
 use crate::demos::raft::configuration::Servers;
 use crate::demos::raft::log::Payload;
+use crate::demos::raft::message::Message;
 use crate::demos::raft::server::{Progress, Role, Server};
 use crate::sim::{Intervention, NodeId};
 
@@ -123,12 +124,14 @@ impl<'a> Tally<'a> {
 
     /// The tally of the candidate or leader that the narration names, even if that server has crashed or was replaced.
     fn narrated(cluster: &Cluster<'a>) -> Option<Self> {
-        let id = cluster.narrated().find_map(|it| match *it.event {
-            Event::Campaign(candidate) => Some(candidate),
-            Event::Elected(..) | Event::Appended => Some(it.node),
+        cluster.narrated().filter(|_| cluster.focus != Focus::Membership).find_map(|it| match *it.event {
+            Event::Campaign(candidate) => Self::of(cluster, cluster.server(candidate)?),
+            Event::Elected(..) if cluster.focus == Focus::Elections => {
+                Self::election(cluster, cluster.server(it.node)?)
+            }
+            Event::Elected(..) | Event::Appended => Self::of(cluster, cluster.server(it.node)?),
             _ => None,
-        });
-        Self::of(cluster, cluster.server(id.filter(|_| cluster.focus != Focus::Membership)?)?)
+        })
     }
 
     /// The tally that the scene emphasizes: the narrated one, that of a pending read, or else the leading tally of the
@@ -141,6 +144,15 @@ impl<'a> Tally<'a> {
             let is_polling = matches!(server.role, Role::PreCandidate { .. });
             let is_serving = cluster.view != View::Votes && cluster.is_healthy_leader(server);
             let (term, count) = (server.term().0 + u32::from(is_polling), tally.map(|it| it.members.count()));
+            // The narration describes the messages of a pre-vote while they travel, although they change no role.
+            let is_asking = is_polling
+                && cluster.is_free_play()
+                && cluster.world.flights().iter().any(|it| match it.message {
+                    Message::RequestPreVote { .. } => it.from == server.id,
+                    Message::PreVote { .. } => it.to == server.id,
+                    _ => false,
+                });
+            let is_serving = is_serving || is_asking;
             let rank = (is_reading, is_serving, term, server.is_leader(), !is_polling, count);
             (is_reading || !server.is_leader() || !cluster.is_deposed(server)).then_some((rank, tally))
         });

@@ -69,3 +69,17 @@ fn a_denial_does_not_outlast_its_election() {
     let text = assert_frame(true, "pass,request:3:hand-over-S5,pass", "leader of term 2", "|votes elect S5|");
     assert!(!text.contains("|no|"), "{text}");
 }
+
+#[test]
+fn a_narrated_victory_is_not_shown_beside_a_count_of_copies() {
+    let actions = "pass,request:3:,play:300,crash:3,pass,play:1600,play";
+    assert_frame(true, actions, "leader of term 2", "|S2 elected|3 of 5 votes|");
+}
+
+#[test]
+fn a_pre_vote_in_progress_is_counted_beside_the_logs() {
+    let isolation = "pass,crash:2,play:700,play,request:1:,play:300,isolate:3,play:400,play";
+    let writes = "request:4:,play:300,request:3:,play:300,play:1100,play,request:5:,play:300";
+    let actions = format!("{isolation},{writes},restart:2,heal,play:400,play:1600,play");
+    assert_frame(true, &actions, "a pre-vote", "|pre-votes for S1|");
+}
