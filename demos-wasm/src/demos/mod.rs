@@ -176,3 +176,8 @@ fn latest_important_step(log: &crate::scene::EventLog<'_>) -> Option<usize> {
 fn is_free_play(log: &crate::scene::EventLog<'_>) -> bool {
     log.interventions().iter().any(|it| it.what == crate::sim::Intervention::TakeOver)
 }
+
+/// The latest important step and its index. Free play narrates it, unless the scene shows a message from a later step.
+fn latest_event<'a>(log: &crate::scene::EventLog<'a>) -> Option<(usize, &'a crate::sim::Record)> {
+    log.records().iter().enumerate().rfind(|(_, it)| it.weight == crate::sim::Weight::Important)
+}

@@ -144,9 +144,7 @@ fn cards(
         Input::Operation(from, effect) => {
             (vec![picture.operation(*from, effect)], "received", Color::nth(from.index()))
         }
-        Input::LosingWrite(effect @ Effect::Raise(Slot { half: Half::Added, of: Of::Element(item) }, _))
-            if merge.before.has(*item, picture.config.rules.kind) =>
-        {
+        Input::LosingWrite(effect) if is_repeat(picture.config, merge) => {
             (vec![picture.operation(merge.replica, effect)], "added again", Color::nth(merge.replica.index()))
         }
         Input::LosingWrite(effect) => {
@@ -194,6 +192,12 @@ pub(super) fn own_updates(drawing: &mut Drawing, picture: Picture<'_>, headline:
     drawing.arrange_in(Rect::new(area.x, 4, 200, 56), headline);
 }
 
+/// Whether a replica added an item that it already had.
+fn is_repeat(config: &Config, merge: &Merge) -> bool {
+    matches!(merge.input, Input::LosingWrite(Effect::Raise(Slot { half: Half::Added, of: Of::Element(item) }, _))
+        if merge.before.has(item, config.rules.kind))
+}
+
 /// Whether a merge compared two writes that have the same time.
 fn is_tie(merge: &Merge) -> bool {
     let Input::State(_, received) = &merge.input else { return false };
@@ -211,9 +215,11 @@ fn rule(config: &Config, merge: &Merge) -> (&'static str, bool) {
     let rules = config.rules;
     let by_operations = config.replication == Replication::Operation;
     match rules.kind {
+        _ if is_repeat(config, merge) => ("already in\nthe set", false),
         Kind::GCounter | Kind::PnCounter if by_operations => ("apply the\noperation", false),
         Kind::GCounter | Kind::PnCounter if rules.lacks(Breach::SumForMax) => ("add the stacks", true),
-        Kind::GCounter | Kind::PnCounter => ("keep the\ntaller stack", false),
+        Kind::GCounter => ("keep the\ntaller stack", false),
+        Kind::PnCounter => ("keep the\nlarger counts", false),
         Kind::GSet => ("keep every item", false),
         Kind::TwoPhaseSet | Kind::LwwSet if rules.lacks(Breach::NoTombstones) => ("forget removals", true),
         Kind::TwoPhaseSet => ("a removal is final", false),
@@ -222,6 +228,7 @@ fn rule(config: &Config, merge: &Merge) -> (&'static str, bool) {
         Kind::OrSet | Kind::MvRegister if !by_operations && rules.lacks(Breach::NoContext) => {
             ("keep removed\ntags too", true)
         }
-        Kind::OrSet | Kind::MvRegister => ("keep tags\nnobody removed", false),
+        Kind::OrSet => ("drop removed\nor replaced tags", false),
+        Kind::MvRegister => ("drop only\noverwritten values", false),
     }
 }

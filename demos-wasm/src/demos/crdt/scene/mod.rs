@@ -14,13 +14,13 @@ use super::replica::Config;
 use super::safety::value_is_meant;
 use super::trace::{Input, Merge};
 use super::words;
-use crate::demos::is_free_play;
+use crate::demos::{is_free_play, latest_event};
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
     Actor, Color, Drawing, Fate, Icon, Part, Rect, Side, Silhouette, Token, Transit, parts,
 };
-use crate::sim::{Intervention, NodeId};
+use crate::sim::{EventKind, Intervention, NodeId, Record};
 use state::Picture;
 
 type View<'a> = Moment<'a, Crdt>;
@@ -108,7 +108,7 @@ fn device(drawing: &Drawing, moment: &View<'_>, id: NodeId) -> Part {
 /// The outcome so far, or else the effect of the latest merge.
 fn headline(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_row: bool) -> Option<Part> {
     let (config, merge) = (picture.config, latest_merge(moment));
-    let (label, color) = match outcome::of(config, moment).filter(|_| has_several_writers(moment)) {
+    let (label, color) = match outcome::of(config, moment).filter(|_| explains_merges(moment)) {
         Some(outcome) => {
             drawing.describe(outcome.sentence);
             (outcome.label, outcome.color)
@@ -120,7 +120,7 @@ fn headline(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_r
         None => {
             let [before, after] =
                 [&merge?.before, &merge?.after].map(|it| state::total(config.rules.kind, it));
-            let scale = if before.len() + after.len() > 4 { 110 } else { 190 };
+            let scale = if before.chars().chain(after.chars()).count() > 4 { 110 } else { 190 };
             let change = Token::text(format!("{before} → {after}")).bold().scaled(scale);
             return picture.has_stacks().then(|| change.into());
         }
@@ -131,45 +131,10 @@ fn headline(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_r
 
 /// Draws the messages. Identical messages share one payload, and the cause of the latest merge is shown as delivered.
 fn messages(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_row: bool) {
-    let is_about_size = picture.config.rules.kind == Kind::GSet;
+    let (is_about_size, is_free) = (picture.config.rules.kind == Kind::GSet, is_free_play(&moment.log));
     let is_same = |a: &Transit<'_, Message>, b: &Transit<'_, Message>| {
         (a.from, a.to, a.message) == (b.from, b.to, b.message)
     };
-    let mut in_flight: Vec<_> = moment.messages().filter(|it| matches!(it.fate, Fate::InFlight(_))).collect();
-    let is_free = is_free_play(&moment.log);
-    if is_free {
-        // The narration is about the newest messages, and doesn't mention the network's own duplicates.
-        in_flight.reverse();
-        let is_by_hand =
-            moment.log.interventions().iter().any(|it| matches!(it.what, Intervention::Duplicate(_)));
-        in_flight.iter_mut().for_each(|it| it.is_duplicate &= is_by_hand);
-        for it in in_flight.iter_mut().filter(|it| is_row && it.from.0.abs_diff(it.to.0) == 2) {
-            // A payload above the middle device would seem to arrive there.
-            if let Fate::InFlight(progress) = &mut it.fate {
-                *progress = 800 + *progress / 5;
-            }
-        }
-    }
-    let mut busy = Vec::new();
-    let link = |it: &Transit<'_, Message>| (it.from.min(it.to), it.from.max(it.to));
-    for (index, transit) in in_flight.iter().enumerate() {
-        let is_news = is_about_size || !is_redundant(picture.config, moment, transit);
-        let has_room = busy.len() < PAYLOADS_MAX && !busy.contains(&link(transit));
-        let token =
-            (transit.is_delayed || is_news && has_room).then(|| payload(drawing, picture, transit)).flatten();
-        let copies = in_flight.iter().filter(|it| !is_free && is_same(it, transit)).count();
-        busy.extend(token.as_ref().map(|_| link(transit)));
-        // A message that changes nothing would be a stray dot beside the one that was just merged. In free play, so
-        // would any message without a payload.
-        let is_stray = !is_news && latest_merge(moment).is_some() || is_free;
-        if token.is_some() || !is_stray && !in_flight[..index].iter().any(|it| is_same(it, transit)) {
-            drawing.message(
-                transit,
-                token.map(|it| if copies > 1 { it.message_label(format!("{copies} copies")) } else { it }),
-            );
-        }
-    }
-    let mut ended = moment.messages().filter(|it| !busy.contains(&link(it)));
     let is_cause = |it: &Transit<'_, Message>| match (latest_merge(moment), it.message) {
         (
             Some(Merge { replica, input: Input::State(from, input), .. }),
@@ -177,23 +142,85 @@ fn messages(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_r
         ) => (*from, *replica, input) == (it.from, it.to, state),
         _ => false,
     };
+    let in_flight = in_flight(moment, is_row);
+    let is_news = |it: &Transit<'_, Message>| {
+        is_about_size && !(is_free && is_cause(it)) || !is_redundant(picture.config, moment, it)
+    };
+    // If the narration says that a replica sends to the others, each of those messages is drawn.
+    let is_narrated = |it: &&Transit<'_, Message>| {
+        let is_data = !matches!(it.message, Message::Acknowledge(_) | Message::Applied(_));
+        let is_latest =
+            |(step, event): (usize, &Record)| it.sent_step == step || it.sent_at > event.at && is_news(it);
+        is_free && is_data && latest_event(&moment.log).is_some_and(is_latest)
+    };
+    let round =
+        in_flight.iter().filter(is_narrated).max_by_key(|it| it.sent_at).map(|it| (it.from, it.sent_at));
+    let is_in_round = |it: &Transit<'_, Message>| round == Some((it.from, it.sent_at));
+    let (first, rest): (Vec<_>, Vec<_>) = in_flight.iter().partition(|it| is_in_round(it));
+    let mut busy = Vec::new();
+    let link = |it: &Transit<'_, Message>| (it.from.min(it.to), it.from.max(it.to));
+    for (index, transit) in first.into_iter().chain(rest).enumerate() {
+        let is_wanted = if round.is_some() {
+            is_in_round(transit)
+        } else {
+            is_news(transit) && busy.len() < PAYLOADS_MAX
+        };
+        let has_payload = transit.is_delayed || is_wanted && !busy.contains(&link(transit));
+        let token = has_payload.then(|| payload(drawing, picture, moment, transit)).flatten();
+        let copies = in_flight.iter().filter(|it| !is_free && is_same(it, transit)).count();
+        busy.extend(token.as_ref().map(|_| link(transit)));
+        // A message that changes nothing would be a stray dot beside the one that was just merged. In free play, so
+        // would any message without a payload.
+        let is_stray = is_free || !is_news(transit) && latest_merge(moment).is_some();
+        if token.is_some() || !is_stray && !in_flight[..index].iter().any(|it| is_same(it, transit)) {
+            drawing.message(
+                transit,
+                token.map(|it| if copies > 1 { it.message_label(format!("{copies} copies")) } else { it }),
+            );
+        }
+    }
     // A loss matters only while the receiver still lacks what was lost.
-    let is_news = |it: &Transit<'_, Message>| match it.message {
+    let is_missed = |it: &Transit<'_, Message>| match it.message {
         Message::Operation(operation) => {
             moment.ghost.seen(it.to).is_some_and(|seen| !seen.contains(operation.dot))
         }
         Message::Acknowledge(_) | Message::Applied(_) => false,
         _ => !is_redundant(picture.config, moment, it),
     };
-    if let Some(mut it) =
-        ended.find(|it| it.fate == Fate::Lost && is_news(it) || it.fate == Fate::Delivered && is_cause(it))
-    {
+    let is_shown = |it: &Transit<'_, Message>| match it.fate {
+        Fate::InFlight(_) => false,
+        _ if round.is_some() => is_in_round(it),
+        Fate::Delivered => is_cause(it),
+        _ if is_free && it.ended_step == latest_event(&moment.log).map(|(step, _)| step) => true,
+        _ => is_missed(it) && !(is_free && latest_merge(moment).is_some()),
+    };
+    if let Some(mut it) = moment.messages().find(|it| !busy.contains(&link(it)) && is_shown(it)) {
         // The merge panel says whether the receiver had already seen the message.
         it.is_duplicate = false;
-        let token = payload(drawing, picture, &it)
-            .filter(|_| is_about_size || is_row && (!is_free || busy.is_empty()));
+        let token = payload(drawing, picture, moment, &it).filter(|_| !is_free && (is_about_size || is_row));
         drawing.message(&it, token);
     }
+}
+
+/// The messages in flight. In free play, the newest comes first, and the network's own duplicates aren't marked.
+fn in_flight<'a>(moment: &View<'a>, is_row: bool) -> Vec<Transit<'a, Message>> {
+    let mut all: Vec<_> = moment.messages().filter(|it| matches!(it.fate, Fate::InFlight(_))).collect();
+    if is_free_play(&moment.log) {
+        all.reverse();
+        let is_by_hand =
+            moment.log.interventions().iter().any(|it| matches!(it.what, Intervention::Duplicate(_)));
+        for it in &mut all {
+            it.is_duplicate &= is_by_hand;
+            // A payload above the middle device would seem to arrive there.
+            if let Fate::InFlight(progress) = &mut it.fate
+                && is_row
+                && it.from.0.abs_diff(it.to.0) == 2
+            {
+                *progress = 800 + *progress / 5;
+            }
+        }
+    }
+    all
 }
 
 /// The first of `tokens` that fits in `area` at a scale between 70 percent and `largest`.
@@ -213,21 +240,26 @@ fn fit(
 }
 
 /// Whether merges need an explanation, because several replicas have made updates or the first replica's value is
-/// wrong. Otherwise, a merge is just a copy.
-fn has_several_writers(moment: &View<'_>) -> bool {
+/// wrong. Otherwise, a merge is just a copy, which only free play narrates.
+fn explains_merges(moment: &View<'_>) -> bool {
     let records = moment.ghost.records();
-    records.iter().any(|record| record.dot.replica != records[0].dot.replica)
+    is_free_play(&moment.log)
+        || records.iter().any(|record| record.dot.replica != records[0].dot.replica)
         || value_is_meant(moment.world, moment.ghost, Some(NodeId(0))).is_some()
 }
 
-/// The merge that the panel shows. In free play, only a duplicate that the reader made displaces a merge that had an effect.
+/// The merge that the panel shows. In free play, it lasts until the next important step, and only a duplicate that the
+/// reader made displaces a merge that had an effect.
 fn latest_merge<'a>(moment: &View<'a>) -> Option<&'a Merge> {
-    let (trace, mut actions) = (&moment.ghost.trace, moment.log.interventions().iter());
-    let is_by_hand =
-        actions.clone().next_back().is_some_and(|it| matches!(it.what, Intervention::Duplicate(_)));
-    let skips_duplicates = !is_by_hand && actions.any(|it| it.what == Intervention::TakeOver);
-    let merge = if skips_duplicates { &trace.effective_merge } else { &trace.merge };
-    merge.as_ref().filter(|_| has_several_writers(moment))
+    let (trace, action) = (&moment.ghost.trace, moment.log.interventions().last());
+    if !is_free_play(&moment.log) || action.is_some_and(|it| matches!(it.what, Intervention::Duplicate(_))) {
+        return trace.merge.as_ref().filter(|_| explains_merges(moment));
+    }
+    let (merge, (_, event)) = (trace.effective_merge.as_ref()?, latest_event(&moment.log)?);
+    let is_write = matches!(merge.input, Input::LosingWrite(_));
+    let is_narrated =
+        matches!((event.happening, is_write), (EventKind::Arrival(_), false) | (EventKind::Request, true));
+    (is_narrated && event.node == Some(merge.replica)).then_some(merge)
 }
 
 fn stored<'a>(moment: &View<'a>, id: NodeId) -> &'a Payload {
@@ -246,7 +278,9 @@ fn show_state(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, id
     let before = merge.map(|merge| &merge.before).filter(|before| *before != state);
     let mut alternatives: Vec<Token> = picture.states(state, before).collect();
     if matches!(kind, Kind::GCounter | Kind::PnCounter) {
-        let old = before.map(|it| state::total(kind, it)).filter(|old| old.len() < 3);
+        let old = before
+            .map(|it| state::total(kind, it))
+            .filter(|old| old.len() < 3 && *old != state::total(kind, state));
         let change = |arrow: Icon, scale: i64| {
             let old = old
                 .iter()
@@ -257,7 +291,10 @@ fn show_state(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, id
         let with_total = |stacks: &Token| {
             let total = Token::column(change(DOWN, drawing.pick(220, 190))).gap(0);
             let row = Token::row([stacks.clone(), total]).gap(screen.width / 14);
-            let column = Token::column([Token::row(change(Icon::ARROW, 150)), stacks.clone()]).gap(0);
+            // Above the stacks, a bare total could be taken for the count of one of them.
+            let label = old.is_none().then(|| Token::note("total"));
+            let total = Token::row(label.into_iter().chain(change(Icon::ARROW, 150)));
+            let column = Token::column([total, stacks.clone()]).gap(0);
             (screen.width > screen.height * 6 / 5).then_some(row).into_iter().chain([column])
         };
         alternatives = alternatives.iter().flat_map(with_total).collect();
@@ -285,12 +322,29 @@ fn is_redundant(config: &Config, moment: &View<'_>, transit: &Transit<'_, Messag
 
 /// Returns a small token that shows a message's payload, or `None` for routine messages, such as empty states and most
 /// acknowledgments.
-fn payload(drawing: &Drawing, picture: Picture<'_>, transit: &Transit<'_, Message>) -> Option<Token> {
+fn payload(
+    drawing: &Drawing,
+    picture: Picture<'_>,
+    moment: &View<'_>,
+    transit: &Transit<'_, Message>,
+) -> Option<Token> {
     let (picture, area) = (picture.small(), Rect::new(0, 0, drawing.pick(96, 72), drawing.pick(66, 54)));
+    let (is_about_size, is_free) = (picture.config.rules.kind == Kind::GSet, is_free_play(&moment.log));
     let token = match transit.message {
+        // A state that its sender has since changed could be taken for the sender's latest update.
+        Message::State(state)
+            if is_free
+                && drawing.pick(true, false)
+                && *state != Payload::default()
+                && state != stored(moment, transit.from) =>
+        {
+            Token::chip("old state").scaled(85)
+        }
         Message::State(state) | Message::Delta { delta: state, .. } if *state != Payload::default() => {
             let name = if matches!(transit.message, Message::State(_)) { "state" } else { "delta" };
             let contents = fit(drawing, picture.states(state, None).map(Token::framed), area, 70);
+            // On a phone, a moving card would touch the devices' names.
+            let contents = contents.filter(|_| drawing.pick(true, !is_free || is_about_size));
             contents.unwrap_or_else(|| Token::chip(name)).key(words::payload(state))
         }
         Message::Operation(operation) => picture.operation(transit.from, &operation.body).framed().scaled(70),
@@ -299,7 +353,6 @@ fn payload(drawing: &Drawing, picture: Picture<'_>, transit: &Transit<'_, Messag
         }
         _ => return None,
     };
-    let is_about_size = picture.config.rules.kind == Kind::GSet;
     Some(if is_about_size {
         token.message_label(format!("{} bytes", transit.message.bytes()))
     } else {

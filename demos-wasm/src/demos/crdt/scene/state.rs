@@ -24,7 +24,7 @@ pub(super) struct Picture<'a> {
     /// The updates that the state's replica has seen, if they are known.
     seen: Option<&'a Context>,
     is_small: bool,
-    /// Whether tags and addresses are plain text, and entries that lost are omitted.
+    /// Whether tags and addresses are plain text, stacks are shorter, and entries that lost are omitted.
     is_dense: bool,
     shows_names: bool,
     /// Whether to show tags that are gone.
@@ -173,11 +173,14 @@ impl<'a> Picture<'a> {
     pub(super) fn stack(self, state: &Payload, before: &Payload, of: Of) -> Token {
         // At the small scale used for messages, reserve only the height of the tallest stack.
         let tallest = state.slots().iter().map(|(slot, _)| state.count(*slot)).max().unwrap_or(0);
-        let levels = if self.is_small { tallest.clamp(1, HEARTS_MAX) } else { HEARTS_MAX };
+        let most = HEARTS_MAX - u32::from(self.is_dense);
+        let levels = if self.is_small { tallest.clamp(1, most) } else { most };
         let [added, removed] = [Half::Added, Half::Removed].map(|half| Slot { half, of });
         let (count, known) = (state.count(added), before.count(added));
         let level = |level: u32| match level {
-            HEARTS_MAX if count > HEARTS_MAX => Token::text(capped(count)).bold().highlighted(count > known),
+            _ if level == most && count > most => {
+                Token::text(capped(count)).bold().highlighted(count > known)
+            }
             _ if level <= count => Token::icon(Icon::HEART).highlighted(level > known),
             _ => Token::icon(Icon::filled("", "")),
         };

@@ -303,7 +303,7 @@ fn merging_by_sum_violates_idempotence_and_gives_a_wrong_total() {
 fn the_last_frame_shows_the_cause_and_the_outcome() {
     for (scenario, expected) in [
         ("skewed-clock", &["12 Old Street at 10:00:02.060", "so it is lost"][..]),
-        ("add-and-remove", &["milk with tag Phone:1", "keep tags nobody removed", "Converged"]),
+        ("add-and-remove", &["milk with tag Phone:1", "drop removed or replaced tags", "Converged"]),
         (
             "likes",
             &["6 likes, and stores {Laptop: 3, Phone: 2, Tablet: 1}", "keep the taller stack", "Converged"],
@@ -521,4 +521,25 @@ fn compare_in_free_play_turns_off_the_rule_that_the_type_depends_on() {
 fn a_merge_says_how_it_broke_a_tie() {
     let trial = free_play("crdt", "type=lww-register;replicas=2", "request:1:write-a,request:2:write-b,pass");
     assert!(pictures(&trial).iter().all(|picture| picture.contains("replica ID decides")));
+}
+
+#[test]
+fn free_play_shows_a_merge_for_as_long_as_it_is_narrated() {
+    let mut trial = free_play("crdt", "type=pn-counter", "request:1:more,pass");
+    assert_eq!(shows(&trial, "merged"), [true; 2]);
+    trial.act("crash:2");
+    assert_eq!(shows(&trial, "merged"), [false; 2]);
+}
+
+#[test]
+fn adding_an_item_twice_is_not_blamed_on_a_removal() {
+    let trial = free_play("crdt", "type=2p-set", "request:2:add-b,request:1:add-a,request:1:add-a");
+    assert_eq!([shows(&trial, "added again"), shows(&trial, "a removal is final")], [[true; 2], [false; 2]]);
+}
+
+#[test]
+fn a_phone_keeps_the_entries_of_a_tall_counter() {
+    let trial =
+        free_play("crdt", "type=pn-counter", &format!("{}request:2:less", "request:2:more,".repeat(3)));
+    assert_eq!(pictures(&trial).map(|picture| picture.matches(">−1<").count()), [2; 2]);
 }
