@@ -34,5 +34,5 @@ fn no_pod_is_scheduled_on_a_dead_node_after_a_controller_restart() {
         "kubernetes",
         "seed=1;scenario=cut-off;v=2;at=325;t=407000000;do=17.10007.o,c2,308.400000.c1,r1,317.406000.w3-more",
     );
-    assert!(scene.contains("On node 1: no pods. On node 2: payment-3 (gets traffic), payment-6"), "{scene}");
+    assert!(scene.contains("On node 1: no pods. On node 2: pod 3 (gets traffic), pod 6"), "{scene}");
 }

@@ -5,13 +5,13 @@ use super::history::{self, Event};
 use super::node::{API, CONTROLLER, GRACE, Health, MACHINES, Message, Objects, Pod, PodName};
 use super::truth::{doubled, running};
 use super::{Kubernetes, listed};
-use crate::demos::is_free_play;
+use crate::demos::{is_free_play, latest_event};
 use crate::figure::Moment;
 use crate::scene::drawing::{
     Actor, Color, Drawing, Fate, Icon, Part, Side, Silhouette, Style, Token, Transit, parts,
 };
 use crate::scene::{Scene, duration};
-use crate::sim::NodeId;
+use crate::sim::{NodeId, TimerId};
 
 type View<'a> = Moment<'a, Kubernetes>;
 
@@ -72,7 +72,7 @@ fn pod(drawing: &Drawing, moment: &View<'_>, name: PodName, node: NodeId, scale:
     names.extend(objects.pods.keys());
     let is_single =
         objects.wanted == 1 && !moment.world.node(API).process.rules.is_named && !is_free_play(&moment.log);
-    let (number, hexagon) = (format!("pod {}", name.0), |label: &str| shape(label, scale));
+    let (number, hexagon) = (name.to_string(), |label: &str| shape(label, scale));
     let label = match (names.iter().any(|other| *other < name), names.iter().any(|other| *other > name)) {
         (false, true) if is_single => "old",
         (true, false) if is_single => "new",
@@ -191,7 +191,7 @@ fn api_server(drawing: &mut Drawing, moment: &View<'_>) -> Part {
         let is_stale = status(moment, record) == "ready" && !moment.world.is_up(record.machine);
         let word = if is_stale { Some("stale") } else { word };
         let label = Token::note(word.unwrap_or(" ")).color(drawing.color_of(record.machine));
-        records.push(labeled(token, label).key(format!("pod {}", name.0)));
+        records.push(labeled(token, label).key(name.to_string()));
     }
     records.extend((0..missing).map(|index| {
         let slot = shape("pod", scale).style(Style::Dashed).color(Color::Gray);
@@ -200,8 +200,16 @@ fn api_server(drawing: &mut Drawing, moment: &View<'_>) -> Part {
     let pods =
         objects.pods.iter().map(|(name, pod)| format!("{name} {} on {}", status(moment, pod), pod.machine));
     drawing.describe(format!("The API server {}", listed([wanted].into_iter().chain(pods))));
+    // The records show that a node is marked as unreachable, unless it has no pod.
+    let is_unlisted = |id: &&NodeId| objects.pods.values().all(|pod| pod.machine != **id);
+    let mark = match objects.unreachable.iter().filter(is_unlisted).collect::<Vec<_>>()[..] {
+        [id] => Some(Token::note(format!("{id} unreachable")).color(drawing.color_of(*id))),
+        [_, _] => Some(Token::note("nodes unreachable")),
+        _ => None,
+    };
+    let title = title.bold().scaled(drawing.pick(180, if mark.is_some() { 110 } else { 150 }));
     let contents = Part::column(parts![
-        title.bold().scaled(drawing.pick(180, 150)),
+        Token::column([title].into_iter().chain(mark)).gap(0),
         pod_list(records, scale, drawing.pick(6, 5))
     ])
     .gap(drawing.pick(16, 6));
@@ -218,9 +226,11 @@ fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) -> Part {
         Some(pod) if !pod.is_ending => "no traffic",
         _ => UNWANTED,
     };
+    let is_unwanted = names.iter().any(|name| state(name) == UNWANTED);
     let scale = match names.len() {
         0 | 1 => Some(drawing.pick(155, 135)),
-        2 => Some(drawing.pick(120, 92)),
+        // A badge between two hexagons could belong to either.
+        2 if !is_unwanted => Some(drawing.pick(120, 92)),
         _ => None,
     };
     let token = |name: &PodName| {
@@ -235,9 +245,14 @@ fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) -> Part {
     let pods = listed(names.iter().map(|name| format!("{name} ({})", state(name))));
     drawing.describe(format!("On {id}: {}", if names.is_empty() { "no pods" } else { &pods }));
     let side = if id == MACHINES[0] { drawing.pick(Side::Above, Side::Below) } else { Side::Below };
-    let warning = names.iter().any(|name| state(name) == UNWANTED).then_some("runs a deleted pod");
-    warning
-        .map(|text| Token::note(text).color(Color::Red))
+    // A node that is back still counts as silent until its next heartbeat.
+    let is_back = moment.log.is_connected(id, API) && moment.world.is_up(API) && is_free_play(&moment.log);
+    let wait = moment.log.countdown(id, TimerId(0)).filter(|(left, _)| {
+        is_back && (1..9_900).contains(left) && silences(moment).iter().any(|(silent, _)| *silent == id)
+    });
+    is_unwanted
+        .then(|| Token::note("runs a deleted pod").color(Color::Red))
+        .or(wait.map(|(left, _)| Token::note(format!("heartbeat in {} s", left.div_ceil(1_000)))))
         .into_iter()
         .fold(Actor::of(id, Silhouette::Server), Actor::status)
         .size(drawing.pick((200, 144), (146, 110)))
@@ -252,8 +267,9 @@ fn payload(drawing: &Drawing, moment: &View<'_>, transit: &Transit<'_, Message>)
         |verb: &str| Token::chip(verb).scaled(drawing.pick(100, 88)).color(drawing.color_of(transit.from));
     let small = |name: PodName, node, verb| {
         let token = Token::icon(Icon::HEXAGON).scaled(drawing.pick(160, 135)).color(drawing.color_of(node));
-        token.key(format!("pod {}", name.0)).message_label(verb)
+        token.key(name.to_string()).message_label(verb)
     };
+    let is_free = is_free_play(&moment.log);
     match transit.message {
         Message::Alive(_) if transit.from != CONTROLLER => Some(
             Token::icon(Icon::HEART)
@@ -263,23 +279,37 @@ fn payload(drawing: &Drawing, moment: &View<'_>, transit: &Transit<'_, Message>)
         ),
         Message::News(news) if transit.to == CONTROLLER => {
             let is_new = news.wanted != cache.wanted || news.wanted != stored(moment).wanted;
-            (is_new && news.revision > cache.revision.max(1))
-                .then(|| order(&format!("wants {}", news.wanted)))
+            if is_new && news.revision > cache.revision.max(1) {
+                return Some(order(&format!("wants {}", news.wanted)));
+            }
+            is_free.then(|| order("update"))
+        }
+        // A watch event in flight is labeled with the effect that it will have.
+        Message::News(news) if is_free || transit.fate != Fate::Delivered => {
+            let (old, new) = (cache.on(transit.to), news.on(transit.to));
+            if news.revision < cache.revision {
+                None
+            } else if let Some(name) = old.iter().find(|name| !new.contains(name)) {
+                let is_named = is_free && transit.fate != Fate::Lost;
+                Some(if is_named { order(&format!("stop {name}")) } else { order("stop") })
+            } else {
+                new.iter().find(|name| !old.contains(name)).map(|name| small(*name, transit.to, "start"))
+            }
         }
         Message::News(news) => {
-            let is_stopped = |name: &PodName| !news.on(transit.to).contains(name);
-            let is_ending = news.pods.values().any(|pod| pod.machine == transit.to && pod.is_ending);
-            if is_ending || news.revision > cache.revision && cache.on(transit.to).iter().any(is_stopped) {
+            let mut pods = news.pods.iter().filter(|(_, pod)| pod.machine == transit.to);
+            if pods.clone().any(|(_, pod)| pod.is_ending) {
                 return Some(order("stop"));
             }
-            let (name, _) =
-                news.live().into_iter().find(|(_, pod)| pod.machine == transit.to && !pod.is_running)?;
-            Some(small(name, transit.to, "start"))
+            pods.find(|(_, pod)| !pod.is_running).map(|(name, _)| small(*name, transit.to, "start"))
         }
         Message::Write { name, pod: Some(pod), .. } if transit.from == CONTROLLER && !pod.is_ending => {
             Some(small(*name, pod.machine, "create"))
         }
         Message::Write { .. } if transit.from == CONTROLLER => Some(order("delete")),
+        Message::Write { pod, .. } if is_free => {
+            Some(order(if pod.is_some() { "running" } else { "stopped" }))
+        }
         Message::Taint { .. } => Some(Token::badge(Icon::QUESTION).message_label("unreachable")),
         Message::Conflict(_) => Some(Token::chip("conflict").color(Color::Red)),
         Message::Alive(_) | Message::Heard(_) | Message::Write { .. } => None,
@@ -287,8 +317,8 @@ fn payload(drawing: &Drawing, moment: &View<'_>, transit: &Transit<'_, Message>)
 }
 
 /// Draws the messages in flight, the latest message on each link, and any lost watch event that its recipient still
-/// needs. Free play shows only the newest message in flight on each link, no deliveries, and no routine traffic
-/// beside other messages.
+/// needs. Free play shows one message in flight on each link, the narrated one or else the newest. It shows no
+/// deliveries, and no routine traffic beside other messages.
 fn messages(drawing: &mut Drawing, moment: &View<'_>) {
     let mut links = Vec::new();
     for id in [CONTROLLER, MACHINES[0], MACHINES[1]] {
@@ -308,20 +338,26 @@ fn messages(drawing: &mut Drawing, moment: &View<'_>) {
     }
     let peer_of = |it: &Transit<'_, Message>| if it.from == API { it.to } else { it.from };
     let in_flight = moment.messages().take_while(|it| matches!(it.fate, Fate::InFlight(_)));
-    let ranks: Vec<_> =
-        in_flight.map(|it| (peer_of(&it), (payload(drawing, moment, &it).is_some(), it.id.0))).collect();
+    let in_flight: Vec<_> = in_flight.map(|it| (payload(drawing, moment, &it).is_some(), it)).collect();
+    let is_routine = |it: &Transit<'_, Message>| matches!(it.message, Message::Alive(_) | Message::Heard(_));
+    let sends = in_flight.iter().filter(|(has_payload, it)| *has_payload && !is_routine(it));
+    let narrated = sends.map(|(_, it)| it.sent_step).max().max(latest_event(&moment.log).map(|it| it.0));
+    let rank = |it: &Transit<'_, Message>, has_payload: bool| {
+        (Some(it.sent_step) == narrated && !is_routine(it), has_payload, it.id.0)
+    };
     let is_free_play = is_free_play(&moment.log);
     for transit in moment.messages() {
         let (token, peer) = (payload(drawing, moment, &transit), peer_of(&transit));
-        let is_outranked = ranks.iter().any(|&(other, rank)| {
-            other == peer && rank > (token.is_some(), transit.id.0) || rank.0 && token.is_none()
+        let own = rank(&transit, token.is_some());
+        let is_outranked = in_flight.iter().any(|(has_payload, other)| {
+            rank(other, *has_payload) > own && (peer_of(other) == peer || *has_payload && token.is_none())
         });
         let is_connected = moment.log.is_connected(API, peer) && moment.world.is_up(API);
         let is_shown = match transit.fate {
             Fate::InFlight(_) => !is_free_play || !is_outranked || transit.is_delayed,
             _ if token.is_none() || links.contains(&peer) => false,
             Fate::Delivered => !is_free_play && is_connected && moment.world.is_up(peer),
-            _ => transit.to == API,
+            _ => transit.to == API && (!is_free_play || links.is_empty() || own.0),
         };
         if is_shown {
             links.extend(token.is_some().then_some(peer));
@@ -334,7 +370,7 @@ fn messages(drawing: &mut Drawing, moment: &View<'_>) {
 fn outcome(drawing: &Drawing, moment: &View<'_>) -> Option<Part> {
     let (objects, pods) = (stored(moment), running(moment.world));
     let (text, color) = match doubled(moment.world) {
-        Some(name) => (format!("pod {} twice", name.0), Color::Red),
+        Some(name) => (format!("{name} twice"), Color::Red),
         None if pods.len() > objects.wanted => (format!("{} running", pods.len()), Color::Red),
         None if objects.wanted > 0 && objects.endpoints().is_empty() => {
             let is_explained = pods.is_empty() || !is_free_play(&moment.log);

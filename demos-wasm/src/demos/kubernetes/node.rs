@@ -6,7 +6,7 @@ use std::fmt;
 
 use super::plan::{self, Step};
 use crate::explain;
-use crate::sim::{Effects, Event, NodeId, Process};
+use crate::sim::{Effect, Effects, Event, NodeId, Process};
 
 /// The node that decides where pods run. It combines the controllers and the scheduler.
 pub const CONTROLLER: NodeId = NodeId(0);
@@ -30,13 +30,13 @@ pub const GRACE: u64 = 50_000;
 /// A counter of changes to all objects. It is 0 before the first change.
 pub type Revision = u32;
 
-/// The number in a pod's name, such as `payment-0`.
+/// The number that identifies a pod.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PodName(pub u32);
 
 impl fmt::Display for PodName {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "payment-{}", self.0)
+        write!(formatter, "pod {}", self.0)
     }
 }
 
@@ -248,6 +248,7 @@ impl Node {
 
     /// Handles a request on the API server.
     fn serve(&mut self, from: NodeId, message: Message, out: &mut Effects<Self>) {
+        let article = if from == CONTROLLER { "the " } else { "" };
         match message {
             Message::Alive(known) => {
                 if from != CONTROLLER {
@@ -258,11 +259,11 @@ impl Node {
                     self.objects.revision += 1;
                     self.publish(out);
                 } else if known < self.objects.revision {
+                    explain!(routine, out, "sends {article}{from} the changes that its cache lacks");
                     out.send(from, Message::News(self.objects.clone()));
                 }
             }
             Message::Write { name, read, .. } if self.rules.version && self.objects.version(name) != read => {
-                let article = if from == CONTROLLER { "the " } else { "" };
                 explain!(
                     out,
                     "rejects the update from {article}{from} with 409 Conflict: {name} has changed since \
@@ -292,8 +293,15 @@ impl Node {
     /// Sends a heartbeat, which also requests any missed changes.
     fn report(&self, out: &mut Effects<Self>) {
         let known = if self.has_read { self.objects.revision } else { 0 };
-        let purpose =
-            if self.id == CONTROLLER { "checks that its cache is up to date" } else { "sends a heartbeat" };
+        let request = out.as_slice().iter().rfind(|effect| matches!(effect, Effect::Send { .. }));
+        let purpose = match request {
+            Some(Effect::Send { message: Message::Taint { .. }, .. }) => {
+                "asks the API server again to mark a silent node as unreachable"
+            }
+            _ if self.id == CONTROLLER => "checks that its cache is up to date",
+            Some(_) => "reports its pods’ status again, and sends a heartbeat",
+            None => "sends a heartbeat",
+        };
         explain!(routine, out, "{purpose}");
         out.send(API, Message::Alive(known));
         let period = if self.id == CONTROLLER { MONITOR_PERIOD } else { LEASE_RENEWAL };
@@ -393,11 +401,19 @@ impl Node {
         let plan = if self.rules.is_named { plan::stateful_set } else { plan::replica_set };
         match (plan(&self.objects), self.least_loaded_node()) {
             (Some(Step::Delete(name)), _) => {
-                explain!(out, "deletes {name} (desired: {wanted}, observed: {})", live.len());
+                explain!(
+                    out,
+                    "deletes {name} based on its cache (desired: {wanted}, observed: {})",
+                    live.len()
+                );
                 self.delete(name, out);
             }
             (Some(Step::Create(name)), Some(machine)) => {
-                explain!(out, "creates {name} on {machine} (desired: {wanted}, observed: {})", live.len());
+                explain!(
+                    out,
+                    "creates {name} on {machine} based on its cache (desired: {wanted}, observed: {})",
+                    live.len()
+                );
                 self.write(name, Some(Pod { machine, is_running: false, is_ending: false, version: 0 }), out);
             }
             (Some(Step::Create(_)), None) | (None, _) => {}

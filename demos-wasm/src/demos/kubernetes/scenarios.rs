@@ -177,7 +177,7 @@ const ONLY_ONE: ScenarioOf<Kubernetes> = Scenario {
             Some(_) => Judgement::answer(0, "The replacement started before the pod was force-deleted."),
             None => Judgement::answer(
                 1,
-                "The name payment-0 stayed in use because node 1 never confirmed that the pod had stopped.",
+                "The name of pod 0 stayed in use because node 1 never confirmed that the pod had stopped.",
             ),
         },
     }],
@@ -191,10 +191,7 @@ const ONLY_ONE: ScenarioOf<Kubernetes> = Scenario {
         Cue {
             when: is_steady,
             act: |_| vec![partition(FIRST)],
-            say: |_| {
-                "Pod 0 has a stable identity, payment-0. It runs on node 1, which a partition now isolates."
-                    .to_owned()
-            },
+            say: |_| "Pod 0 has a stable name. It runs on node 1, which a partition now isolates.".to_owned(),
         },
         wait(
             |now| is_evicted(now) && now.since_cue() > 0 || now.since_cue() > LONG,
@@ -206,16 +203,13 @@ const ONLY_ONE: ScenarioOf<Kubernetes> = Scenario {
                     }
                     _ => "A replacement starts on node 2 without confirmation that the old pod has stopped",
                 };
-                format!(
-                    "After {} without a heartbeat, the controller evicts payment-0. {outcome}.",
-                    silence(now)
-                )
+                format!("After {} without a heartbeat, the controller evicts pod 0. {outcome}.", silence(now))
             },
         ),
         Cue {
             when: |_| true,
             act: |_| vec![request(FORCE)],
-            say: |_| "An operator force-deletes payment-0, which frees its name.".to_owned(),
+            say: |_| "An operator force-deletes pod 0, which frees its name.".to_owned(),
         },
         wait(
             |now| doubled(now.world).is_some() && now.world.flights().is_empty() || now.since_cue() > ROUND,
@@ -366,8 +360,8 @@ pub(super) const MISSIONS: &[MissionOf<Kubernetes>] = &[
             opening: has_opened,
             ..Scenario::new("same-name", "Two pods with one identity")
         },
-        task: "A StatefulSet is meant to run at most one pod named payment-0 at a time. Use force deletion to break this \
-               guarantee, so that payment-0 runs on both nodes at once.",
+        task: "A StatefulSet is meant to run at most one copy of each pod at a time. Use force deletion to break this \
+               guarantee, so that pod 0 runs on both nodes at once.",
         standing: |now, _, _| match doubled(now.world) {
             Some(name) => MissionStatus::Done {
                 because: format!(

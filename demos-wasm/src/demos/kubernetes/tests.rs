@@ -288,7 +288,7 @@ fn a_stateful_set_creates_a_pod_only_when_its_predecessors_are_ready() {
     run.wait(70_000);
     run.request(API, MORE);
     run.wait(400_000);
-    assert_eq!(placement(&run), [], "payment-0 is terminating, so payment-1 must wait");
+    assert_eq!(placement(&run), [], "pod 0 is terminating, so pod 1 must wait");
     run.request(API, FORCE);
     run.wait(1_000);
     assert_eq!(placement(&run), [(0, MACHINES[1]), (1, MACHINES[1])]);
@@ -303,7 +303,7 @@ fn a_stateful_set_deletes_a_pod_only_when_its_successors_are_gone() {
     run.request(API, LESS);
     run.request(API, LESS);
     run.wait(20_000);
-    assert_eq!(placement(&run), [(0, MACHINES[0])], "payment-1 is still terminating");
+    assert_eq!(placement(&run), [(0, MACHINES[0])], "pod 1 is still terminating");
     run.apply(Intervention::Heal);
     run.wait(12_000);
     assert_eq!(running(run.world()), []);
@@ -322,9 +322,9 @@ fn the_final_scene_shows_cause_and_outcome() {
     assert_final_scene::<Kubernetes>(
         "cut-off",
         &[
-            "payment-1 evicted on node 1",
-            "payment-1 (still running)",
-            "payment-3 (gets traffic)",
+            "pod 1 evicted on node 1",
+            "pod 1 (still running)",
+            "pod 3 (gets traffic)",
             "partition, unreachable, evicted, pod starts",
             "2 running",
         ],
@@ -392,4 +392,34 @@ fn a_force_deleted_pod_that_still_runs_is_explained() {
 #[test]
 fn the_record_of_a_pod_on_a_crashed_node_is_marked_stale() {
     assert_eq!(shows(&free_play("kubernetes", "", "crash:2"), "stale"), [true; 2]);
+}
+
+#[test]
+fn the_narration_calls_a_pod_what_the_picture_calls_it() {
+    let trial = free_play("kubernetes", "", "request:3:force");
+    assert!(trial.player.region("story").as_str().contains("force-deletes pod 1 "));
+}
+
+#[test]
+fn a_superseded_watch_event_is_not_drawn() {
+    let trial = free_play("kubernetes", "", "request:3:more,request:3:less");
+    assert_eq!([shows(&trial, "wants 2"), shows(&trial, "update")], [[false; 2], [true; 2]]);
+}
+
+#[test]
+fn a_node_that_is_back_shows_why_it_still_counts_as_silent() {
+    let trial = free_play("kubernetes", "", "isolate:4,play:9000,pass,heal");
+    assert!(pictures(&trial).iter().all(|picture| picture.contains(">heartbeat in ")));
+}
+
+#[test]
+fn the_api_server_shows_that_a_node_without_pods_is_unreachable() {
+    let trial = free_play("kubernetes", "", "isolate:4,play:9000,pass");
+    assert_eq!((shows(&trial, "node 2 unreachable"), trial.problems()), ([true; 2], Vec::new()));
+}
+
+#[test]
+fn a_node_with_two_pods_names_the_one_that_is_unwanted() {
+    let trial = free_play("kubernetes", "", "isolate:4,play:9000,pass,request:3:more,pass,request:3:force");
+    assert_eq!((shows(&trial, "unwanted"), trial.problems()), ([true; 2], Vec::new()));
 }
