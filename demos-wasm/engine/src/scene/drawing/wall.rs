@@ -185,6 +185,10 @@ impl Painter<'_> {
         let is_enclosed = |text: &Rect| first == last && area.encloses(*text);
         let texts: Vec<Rect> =
             self.labels.iter().map(|(text, _)| *text).filter(|it| !is_enclosed(it)).collect();
+        // Free play omits the label rather than put it where it would read as a caption of something outside the wall.
+        let mut outside: Vec<Rect> = self.captions.iter().map(|it| it.1).collect();
+        outside.extend(self.things.iter().filter(|it| it.is_round).map(|it| it.area));
+        outside.retain(|it| !self.stage.is_guided() && !is_enclosed(it));
         self.floating_label(&wall.label, Color::Gray, &|width, height| {
             let (dx, dy) = (width / 2 + 12, height / 2 + 10);
             let offsets = [(0, -dy), (0, dy), (dx, 0), (-dx, 0)];
@@ -193,6 +197,9 @@ impl Painter<'_> {
             if first != last {
                 centers.extend(Route::straight(first, last).margins(width + 14, height + 14));
             }
+            centers.retain(|at| {
+                !outside.iter().any(|it| it.overlaps(Rect::around(*at, width + 16, height + 24)))
+            });
             // Next to other text on the same line, the label would read as a part of that text.
             crate::order::in_order(centers, |at| {
                 usize::from(texts.iter().any(|text| text.overlaps(Rect::around(*at, width + 90, height))))
