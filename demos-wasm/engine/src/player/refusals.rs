@@ -94,8 +94,9 @@ pub(super) fn blocked_request(run: &DemoRun) -> Option<String> {
     // A client that sends to several nodes at once may still succeed.
     let copies: Vec<_> = recent().filter(|flight| flight.sent_by == last.sent_by).collect();
     let is_blocked = copies.iter().all(|flight| flight.lost && !run.links().get(flight.from, flight.to).up);
-    let others = if copies.iter().any(|flight| flight.to != last.to) { " or the others" } else { "" };
+    let is_receiver = |id: &NodeId| copies.iter().any(|flight| flight.to == *id);
+    let receivers = listed(run.roster().ids().filter(is_receiver).map(|id| id.to_string()).collect(), "or");
     let is_current = run.is_up(client) && run.now().0 < last.sent_at.0 + BLOCKED_LIFETIME;
     (is_blocked && is_current)
-        .then(|| format!("{client} can’t reach {}{others} because a partition separates them.", last.to))
+        .then(|| format!("{client} can’t reach {receivers} because a partition separates them."))
 }
