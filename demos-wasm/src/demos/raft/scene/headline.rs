@@ -44,12 +44,16 @@ impl Headline {
     }
 
     /// Describes the narrated request if it was rejected, because a count would look like its result. Like the
-    /// narration, it yields to a later vote.
-    fn rejection(cluster: &Cluster<'_>) -> Option<Self> {
+    /// narration, it yields to a later vote, entry, or response.
+    pub(super) fn rejection(cluster: &Cluster<'_>) -> Option<Self> {
         let latest = cluster.narrated().next()?;
         let Event::Rejected(request) = latest.event else { return None };
         let mut later = cluster.events().take_while(|it| it.step > latest.step);
-        let is_overtaken = later.any(|it| matches!(*it.event, Event::Campaign(id) if id != it.node));
+        let is_overtaken = later.any(|it| match *it.event {
+            Event::Campaign(id) => id != it.node,
+            Event::Appended | Event::Answered(_) => true,
+            _ => false,
+        });
         (!is_overtaken).then(|| Self::new(request, format!("rejected by {}", latest.node), Color::Ink))
     }
 

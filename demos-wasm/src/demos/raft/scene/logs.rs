@@ -1,12 +1,15 @@
 //! The servers' logs as a table aligned by log index. Indexes that don't fit are folded into ranges.
 
+use std::rc::Rc;
+
 use super::headline::Headline;
 use super::tally::{Kind as TallyKind, Tally};
 use super::{Cluster, Event, Focus, majorities, ring, tokens};
-use crate::check::linearizability::Kind;
+use crate::check::linearizability::{Kind, Outcome};
 use crate::demos::raft::asks::X;
 use crate::demos::raft::log::{Entry, LogIndex, Payload, Term};
 use crate::demos::raft::server::Server;
+use crate::demos::raft::store::Store;
 use crate::order::in_order;
 use crate::scene::drawing::{Align, Color, Drawing, Icon, Part, Rect, Style, Token};
 use crate::sim::NodeId;
@@ -52,7 +55,9 @@ pub(super) fn size(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
 }
 
 pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, panel: Rect) {
-    let tally = Tally::focal(cluster);
+    // A rejected request takes the headline, which would otherwise explain the tally's outline.
+    let is_rejection = cluster.focus != Focus::Membership && Headline::rejection(cluster).is_some();
+    let tally = Tally::focal(cluster).filter(|_| !is_rejection);
     let mut terms = labeled_terms(cluster);
     let (part, names) = Table { drawing, cluster, tally, scale: 92 }.part(panel.width, &mut terms);
     drawing.arrange_in(panel, part);
@@ -109,6 +114,17 @@ fn is_unaware(cluster: &Cluster<'_>, server: &Server, index: LogIndex) -> bool {
         && index > server.commit_index
         && cluster.world.is_up(server.id)
         && server.log().get(index).is_some_and(|entry| cluster.is_committed(index, entry))
+}
+
+/// Whether the entry that is committed at `index` is a compare-and-swap that found another value, and changed nothing.
+fn is_failed_swap(cluster: &Cluster<'_>, index: LogIndex) -> bool {
+    let deduplicate = cluster.servers().any(|it| it.config.rules.session_deduplication);
+    let (mut store, committed) = (Rc::default(), cluster.ghost.committed().get(..index.0 as usize));
+    let outcome = committed.into_iter().flatten().fold(None, |_, it| match &it.entry.payload {
+        Payload::Request(request) => Store::apply(&mut store, request, deduplicate),
+        _ => None,
+    });
+    outcome == Some(Outcome::Mismatch)
 }
 
 fn hollow_color(cluster: &Cluster<'_>, index: LogIndex, entry: &Entry) -> Color {
@@ -282,6 +298,7 @@ impl Table<'_> {
         let cluster = self.cluster;
         let heading = if cluster.last_index().0 > 1 { index.to_string() } else { "log".to_owned() };
         let (width, height) = self.drawing.size_of(&Token::chip("x=0").scaled(self.scale));
+        let is_mismatch = is_failed_swap(cluster, index);
         self.column(&index.to_string(), Token::note(heading), |server| {
             let Some(entry) = server.log().get(index) else {
                 let empty = Token::block(width, height).color(Color::Gray).style(Style::Outline).faded(true);
@@ -291,8 +308,13 @@ impl Table<'_> {
             let is_retry = matches!(entry.payload, Payload::Request(request) if request.client.is_client())
                 && cluster.focus == Focus::Clients
                 && earlier.iter().any(|other| other.payload == entry.payload);
-            let token = if is_retry {
-                tokens::styled(cluster, Token::chip("retry"), index, entry)
+            let token = if is_retry || is_mismatch && cluster.is_committed(index, entry) {
+                tokens::styled(
+                    cluster,
+                    Token::chip(if is_retry { "retry" } else { "failed swap" }),
+                    index,
+                    entry,
+                )
             } else {
                 tokens::entry(cluster, server, index, entry)
             };

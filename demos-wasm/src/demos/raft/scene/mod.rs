@@ -34,7 +34,7 @@ use super::server::{Role, Server};
 use super::view::label;
 use crate::scene::drawing::{Drawing, Part, Transit};
 use crate::scene::{EventLog, Logged, Scene};
-use crate::sim::{NodeId, World};
+use crate::sim::{Intervention, NodeId, World};
 use events::Event;
 use members::Group;
 
@@ -195,6 +195,12 @@ impl<'a> Cluster<'a> {
             && self.running().all(|it| matches!(it.role, Role::Candidate { .. }) && Some(it.term()) == term)
     }
 
+    /// Whether the reader has made a request after this step, whose results could be mistaken for those of the request.
+    fn has_request_since(&self, step: usize) -> bool {
+        let mut later = self.log.interventions().iter().rev().take_while(|it| it.step > step);
+        later.any(|it| matches!(it.what, Intervention::Request(..))) && self.is_free_play()
+    }
+
     /// All events, latest first.
     fn events(&self) -> impl Iterator<Item = Logged<'a, Event>> + use<'a> {
         self.log.events::<Event>().rev()
@@ -228,10 +234,10 @@ pub(super) fn draw<'a>(
         drawing.arrange(Part::flow([Part::space().named("ring").grow(1), panel]).gap(drawing.pick(22, 2)));
         let [mut ring, panel] = ["ring", "panel"].map(|name| drawing.area(name).unwrap_or(drawing.bounds()));
         // A large ring has padding for the caption at its top, which its bottom doesn't need on a phone.
-        // The lowest of six nodes keeps enough of it for a wall.
+        // The lowest of six nodes needs it for a caption or a wall.
         ring.height += match cluster.world.nodes().len() {
             ..=5 => 0,
-            6 => drawing.pick(0, 6),
+            6 => drawing.pick(0, -10),
             _ => drawing.pick(0, 14),
         };
         drawing.arrange_in(ring, ring::part(&drawing, &cluster));

@@ -3,6 +3,7 @@
 use super::tally::Tally;
 use super::{Cluster, Event, Focus, View, members, tokens};
 use crate::check::linearizability::{Kind, Outcome};
+use crate::demos::raft::config::Reads;
 use crate::demos::raft::figures::ELECTION;
 use crate::demos::raft::log::Term;
 use crate::demos::raft::member::{Member, Timer};
@@ -12,13 +13,8 @@ use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::store::Operation;
 use crate::demos::raft::view::{operation_label, outcome_label, role};
 use crate::scene::drawing::{Actor, Color, Drawing, Icon, Part, Side, Silhouette, Style, Token, Wire};
-use crate::sim::NodeId;
 use crate::sim::world::place_of;
-
-/// Whether the ring has so many nodes that captions must be short.
-fn is_crowded(cluster: &Cluster<'_>) -> bool {
-    cluster.world.nodes().len() > 6
-}
+use crate::sim::{NodeId, Weight};
 
 /// All nodes on a ring, so that no link passes through a third node.
 pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>) -> Part {
@@ -127,13 +123,15 @@ pub(super) fn server(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, 
         .timer(timer);
     let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
     let mut lines = caption(cluster, server);
-    if lines.is_empty() && timer.is_some() && server.id.0 == 0 && cluster.focus == Focus::Elections {
+    if lines.is_empty() && timer.is_some() && server.id.0 == 0 && cluster.view == View::Votes {
         lines.extend(drawing.pick(Some(Token::note("election timer")), None));
     }
-    let is_on_top = server.id.0 == 0 && cluster.world.nodes().len() > 5;
-    if lines.len() > 1 && (is_on_top || drawing.pick(!is_crowded(cluster), false)) {
+    // One line fits above or below the ring. A taller caption would lie beside the server, on its links.
+    let count = cluster.world.nodes().len();
+    let is_at_pole = server.id.0 == 0 && count > 5 || server.id.0 == 3 && count == 6;
+    if lines.len() > 1 && (is_at_pole || drawing.pick(count <= 6, false)) {
         lines = vec![Token::row(lines).gap(6)];
-    } else if lines.len() > 1 && cluster.world.nodes().len() > drawing.pick(8, 6) {
+    } else if lines.len() > 1 && count > drawing.pick(8, 6) {
         // There is room for one line, and the crown already marks a leader.
         lines.remove(usize::from(role_name(cluster, server) != "leader" || server.holds_lease()));
     }
@@ -153,6 +151,7 @@ fn caption(cluster: &Cluster<'_>, server: &Server) -> Vec<Token> {
         "follower" if cluster.focus == Focus::Membership => {
             Vec::from_iter(configuration(cluster, server).map(word))
         }
+        "follower" if honors_lease(cluster, server) => vec![Token::note("honors lease")],
         "follower" => {
             let is_alone = cluster.servers().all(|it| it.id == server.id || it.term() != server.term());
             Vec::from_iter((is_alone && !is_waiting(cluster)).then_some(term))
@@ -162,6 +161,16 @@ fn caption(cluster: &Cluster<'_>, server: &Server) -> Vec<Token> {
         _ if cluster.focus == Focus::Membership || name == "pre-candidate" => vec![word(name)],
         _ => vec![word(name), term],
     }
+}
+
+/// Whether a follower ignores a candidate of a later term, because a leader's lease may still be valid.
+fn honors_lease(cluster: &Cluster<'_>, server: &Server) -> bool {
+    let is_ignored = |it: &Server| {
+        matches!(it.role, Role::Candidate { .. })
+            && it.term() > server.term()
+            && cluster.log.is_connected(it.id, server.id)
+    };
+    server.config.reads == Reads::Lease && server.leader_is_fresh && cluster.running().any(is_ignored)
 }
 
 /// Names the configuration that a follower uses, while the voters disagree about it.
@@ -216,7 +225,7 @@ pub(super) fn connect(drawing: &mut Drawing, cluster: &Cluster<'_>) {
         && old.is_leader()
         && !world.is_up(old.id)
         && cluster.focus != Focus::Membership
-        && !is_crowded(cluster)
+        && world.nodes().len() <= drawing.pick(6, 5)
         && let Some(body) = drawing.area(old.id)
     {
         let words = Token::row([Token::icon(Icon::CROWN).scaled(75), Token::text("was leader").bold()]);
@@ -236,8 +245,9 @@ fn lease(cluster: &Cluster<'_>, server: &Server) -> Token {
 
 fn client(cluster: &Cluster<'_>, id: NodeId, size: i64) -> Actor {
     let actor = Actor::of(id, Silhouette::Person).size((size, size));
+    let is_over = |color| matches!(color, Color::Green | Color::Ink);
     let latest =
-        latest_request(cluster, id).filter(|(.., color)| *color != Color::Green || !is_outdated(cluster, id));
+        latest_request(cluster, id).filter(|(.., color)| !is_over(*color) || !is_outdated(cluster, id));
     let Some((request, status, color)) = latest else { return actor.faded(true) };
     let status = Token::text(status).bold().color(color);
     if cluster.world.nodes().len() > 5 {
@@ -251,14 +261,18 @@ fn client(cluster: &Cluster<'_>, id: NodeId, size: i64) -> Actor {
     actor.status(Token::row([request, status]))
 }
 
-/// Whether a leader has appended an entry since a client's last response, which could then be mistaken for the
-/// response to that entry. A write is unambiguous where there is room to name it.
+/// Whether a request or a new entry has followed a client's last result, which could then be mistaken for the
+/// result of that request. A write is unambiguous where there is room to name it.
 fn is_outdated(cluster: &Cluster<'_>, id: NodeId) -> bool {
     let mut operations = cluster.ghost.operations().operations().iter();
     let is_read =
         operations.rfind(|it| it.process == u32::from(id.0)).is_some_and(|it| it.kind == Kind::Read);
+    let end =
+        cluster.log.records().iter().rposition(|it| it.node == Some(id) && it.weight == Weight::Important);
+    let mut later = cluster.events().take_while(|it| Some(it.step) > end);
     (is_read || cluster.world.nodes().len() > 5)
-        && cluster.events().take_while(|it| it.node != id).any(|it| *it.event == Event::Appended)
+        && (later.any(|it| *it.event == Event::Appended)
+            || end.is_some_and(|it| cluster.has_request_since(it)))
 }
 
 /// A client's latest request, the request's status, and the color of that status.
@@ -272,11 +286,20 @@ pub(super) fn latest_request(cluster: &Cluster<'_>, id: NodeId) -> Option<(Strin
         && !in_flight.any(|it| matches!(it.message, Message::Response { .. }));
     let is_stale = latest.kind == Kind::Read
         && cluster.ghost.breach(Property::Linearizability) == Some(Breach::Unexplained { operation: number });
+    // Beside a newer value, the result of a read would look stale.
+    let is_overwritten = |value| {
+        cluster.is_free_play()
+            && cluster.leader().is_some_and(|it| {
+                it.commit_index.0 as usize == cluster.ghost.committed().len()
+                    && it.store.value(latest.key) != value
+            })
+    };
     let (status, color) = match latest.outcome {
         Outcome::Unknown if client.requests.pending().is_none() => ("gave up".to_owned(), Color::Ink),
         Outcome::Unknown if is_lost => ("no reply".to_owned(), Color::Red),
         Outcome::Unknown => ("waiting".to_owned(), Color::Gray),
         Outcome::Saw(value) if is_stale => (format!("stale: {}", value.0), Color::Red),
+        Outcome::Saw(value) if is_overwritten(value) => (format!("read {} earlier", value.0), Color::Ink),
         Outcome::Mismatch | Outcome::Failed => (outcome_label(latest.outcome), Color::Ink),
         outcome => (outcome_label(outcome), Color::Green),
     };

@@ -101,8 +101,11 @@ impl<'a> Tally<'a> {
             Some(holders) => Self::open(server, Kind::Acknowledgments, holders),
             None => Self::open(server, Kind::Copies, cluster.holders(server, last)),
         };
-        // An old commit would suggest that a leader without a majority still makes progress.
-        (is_own && cluster.is_healthy_leader(server) || commit.is_some()).then_some(Self {
+        // An old commit would suggest that a later request succeeded, or that a leader without a majority makes progress.
+        let latest = cluster.events().find(|it| matches!(it.event, Event::Committed { .. }));
+        let is_old =
+            cluster.focus == Focus::Clients && latest.is_some_and(|it| cluster.has_request_since(it.step));
+        (is_own && !is_old && cluster.is_healthy_leader(server) || commit.is_some()).then_some(Self {
             has_succeeded: true,
             is_fresh: commit.is_some(),
             ..tally

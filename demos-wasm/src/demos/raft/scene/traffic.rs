@@ -8,7 +8,7 @@ use crate::demos::raft::message::{Agreement, Entries, Message};
 use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::view::{operation_label, outcome_label};
 use crate::scene::drawing::{Color, Drawing, Fate, Icon, Style, Token, Transit};
-use crate::sim::{Intervention, LinkFault, Weight};
+use crate::sim::{LinkFault, NodeId};
 
 type Sent<'a> = Transit<'a, Message>;
 
@@ -18,8 +18,9 @@ struct Traffic<'a> {
     is_contest: bool,
     /// Whether the links are too short for labeled entries and for messages that have ended.
     is_tight: bool,
+    /// Whether six nodes share a narrow ring, whose links have room only for one short entry. That of S2 and S3 has none.
+    is_small: bool,
     is_free_play: bool,
-    /// The latest important step, which the narration of free play describes.
     important_step: Option<usize>,
     /// The size of the icons, in percent.
     scale: i64,
@@ -37,21 +38,31 @@ pub(super) fn draw<'a>(
         focal: Tally::focal(cluster),
         is_contest: members::is_contest(cluster),
         is_tight,
-        is_free_play: cluster.log.interventions().iter().any(|it| it.what == Intervention::TakeOver),
-        important_step: cluster.log.records().iter().rposition(|it| it.weight == Weight::Important),
+        is_small: drawing.pick(false, cluster.world.nodes().len() == 6),
+        is_free_play: cluster.is_free_play(),
+        important_step: cluster.important_step(),
         scale,
     };
-    let (flying, ended): (Vec<_>, Vec<_>) = messages.partition(|it| matches!(it.fate, Fate::InFlight(_)));
+    let (flying, ended): (Vec<_>, Vec<_>) = messages
+        .filter(|it| !traffic.is_distraction(it))
+        .partition(|it| matches!(it.fate, Fate::InFlight(_)));
+    let loss = traffic.narrated_loss(&flying, &ended);
     let (mut shown, mut routine) = (Vec::<&Sent<'_>>::new(), Vec::new());
     // A burst or a series of retransmissions is shown as its first message with the most entries.
     for transit in &flying {
-        let is_narrated_vote = transit.message.grants() && traffic.is_narrated(transit);
-        let is_wasted = !cluster.world.is_up(transit.to) && !transit.from.is_client() && !is_narrated_vote;
+        let is_narrated = traffic.is_narrated(transit);
+        let is_wasted = if is_narrated {
+            // Of a broadcast, the copies that can arrive are enough.
+            let can_arrive = |it: &Sent<'_>| cluster.world.is_up(it.to);
+            !can_arrive(transit) && flying.iter().any(|it| traffic.is_narrated(it) && can_arrive(it))
+        } else {
+            !cluster.world.is_up(transit.to) && !transit.from.is_client()
+        };
         match shown.iter_mut().find(|it| is_same_stream(it, transit)) {
             _ if transit.is_delayed || transit.is_duplicate => shown.push(transit),
             _ if is_wasted => {}
             _ if traffic.payload(transit).is_none() => routine.push(transit),
-            Some(first) if entry_count(transit) > entry_count(first) => *first = transit,
+            Some(first) if is_narrated || entry_count(transit) > entry_count(first) => *first = transit,
             Some(_) => {}
             None => shown.push(transit),
         }
@@ -62,26 +73,43 @@ pub(super) fn draw<'a>(
             shown.push(transit);
         }
     }
-    let mut links: Vec<_> = shown.iter().map(|it| (it.from.min(it.to), it.from.max(it.to))).collect();
+    let mut links: Vec<_> = shown.iter().map(|it| link(it)).collect();
     for transit in &shown {
+        drawing.message(transit, traffic.payload(transit));
+    }
+    let has_loss = loss.is_some();
+    if let Some(transit) = loss {
+        links.push(link(transit));
         drawing.message(transit, traffic.payload(transit));
     }
     let mut others = Vec::new();
     for transit in ended {
-        let link = (transit.from.min(transit.to), transit.from.max(transit.to));
         match traffic.counted(&transit) {
-            _ if links.contains(&link) => {}
+            _ if links.contains(&link(&transit)) => {}
             Some(token) => {
-                links.push(link);
+                links.push(link(&transit));
                 drawing.message(&transit, Some(token));
             }
             None => others.push(transit),
         }
     }
-    let is_free = |it: &Sent<'_>| !links.contains(&(it.from.min(it.to), it.from.max(it.to)));
-    drawing.traffic(others.into_iter().filter(|it| is_free(it) && traffic.explains(it)), 1, |it| {
-        traffic.payload(it)
+    others.retain(|it| {
+        !(links.contains(&link(it)) || has_loss && it.fate == Fate::Lost) && traffic.explains(it)
     });
+    drawing.traffic(others, 1, |it| traffic.payload(it));
+}
+
+fn link(transit: &Sent<'_>) -> (NodeId, NodeId) {
+    (transit.from.min(transit.to), transit.from.max(transit.to))
+}
+
+/// The server whose election a message belongs to.
+fn candidate(from: NodeId, to: NodeId, message: &Message) -> Option<NodeId> {
+    match message {
+        Message::RequestVote { .. } | Message::RequestPreVote { .. } => Some(from),
+        Message::Vote { .. } | Message::PreVote { .. } => Some(to),
+        _ => None,
+    }
 }
 
 fn is_same_stream(a: &Sent<'_>, b: &Sent<'_>) -> bool {
@@ -99,11 +127,58 @@ fn refusal(label: &str) -> Token {
 }
 
 impl Traffic<'_> {
-    /// Whether a message is in flight, and the narration of free play describes the step that sent it.
+    /// Whether the narration of free play describes the step that sent a message.
     fn is_narrated(&self, transit: &Sent<'_>) -> bool {
+        self.important_step == Some(transit.sent_step)
+    }
+
+    /// Whether a message is a request whose client has since tried another server or stopped waiting, in free play.
+    fn is_abandoned(&self, transit: &Sent<'_>) -> bool {
+        let Message::Request { serial, .. } = *transit.message else { return false };
+        let client = self.cluster.world.node(transit.from).process.client();
         self.is_free_play
-            && matches!(transit.fate, Fate::InFlight(_))
-            && self.important_step == Some(transit.sent_step)
+            && client.is_some_and(|it| !it.requests.waits_for(serial) || it.leader != transit.to)
+    }
+
+    /// Whether free play omits a message, because it belongs to another story than the narrated one.
+    fn is_distraction(&self, transit: &Sent<'_>) -> bool {
+        let cluster = self.cluster;
+        if !self.is_free_play || self.is_narrated(transit) || transit.is_delayed || transit.is_duplicate {
+            return false;
+        }
+        let election = self.focal.filter(|it| it.is_election() && !it.has_succeeded && !self.is_contest);
+        let is_rival = |id| election.is_some_and(|it| it.server.id != id);
+        let is_stuck = cluster.silent_since(transit.to).is_some();
+        match transit.message {
+            Message::AppendEntries(sent) => {
+                let is_campaigning = || {
+                    cluster
+                        .world
+                        .flights()
+                        .iter()
+                        .any(|it| candidate(it.from, it.to, &it.message).is_some_and(|id| !is_rival(id)))
+                };
+                sent.entries.is_empty() && election.is_some() && is_campaigning()
+                    || is_stuck && !cluster.world.is_up(transit.from)
+                    || !sent.entries.is_empty()
+                        && cluster.ghost.leaders().iter().any(|it| it.term > sent.term)
+            }
+            Message::Request { .. } => is_stuck && self.is_abandoned(transit),
+            message => candidate(transit.from, transit.to, message).is_some_and(is_rival),
+        }
+    }
+
+    /// One message that the narrated partition destroyed, or that the narrated step sent if all of those were lost.
+    fn narrated_loss<'b, 'c>(&self, flying: &[Sent<'c>], ended: &'b [Sent<'c>]) -> Option<&'b Sent<'c>> {
+        let is_up = |id| self.cluster.world.is_up(id);
+        let is_stopped = flying.iter().chain(ended).all(|it| !self.is_narrated(it) || it.fate == Fate::Lost);
+        let is_wanted = |it: &&Sent<'_>| {
+            let is_cut =
+                it.ended_step == self.important_step && it.ended_step > Some(it.sent_step) && is_up(it.to);
+            self.is_free_play && it.fate == Fate::Lost && (is_cut || is_stopped && self.is_narrated(it))
+        };
+        let losses = ended.iter().filter(is_wanted).filter(|it| is_up(it.from) && !self.is_abandoned(it));
+        losses.filter(|it| self.payload(it).is_some()).min_by_key(|it| !is_up(it.to))
     }
 
     /// Whether a routine message is shown. Replies aren't, and on a slow link, dots would pile up behind its label.
@@ -121,7 +196,10 @@ impl Traffic<'_> {
         let client = if transit.from.is_client() { transit.from } else { transit.to };
         let requests = world.node(client).process.client().map(|it| &it.requests);
         match (transit.fate, transit.message) {
+            _ if self.is_abandoned(transit) => false,
             (Fate::Delivered, Message::InstallSnapshot { .. }) => true,
+            // The entries that the request causes need the room around the leader.
+            (Fate::Delivered, Message::Request { .. }) if self.is_small && self.is_free_play => false,
             (Fate::Delivered, Message::Request { serial, .. }) if !self.is_tight => {
                 requests.is_some_and(|it| it.waits_for(*serial))
                     && self.cluster.server(transit.to).is_some_and(Server::is_leader)
@@ -254,16 +332,14 @@ impl Traffic<'_> {
 
     fn election(&self, transit: &Sent<'_>) -> Option<Token> {
         let (cluster, term) = (self.cluster, transit.message.term());
-        let is_request =
-            matches!(transit.message, Message::RequestVote { .. } | Message::RequestPreVote { .. });
-        let (candidate, voter) =
-            if is_request { (transit.from, transit.to) } else { (transit.to, transit.from) };
+        let candidate = candidate(transit.from, transit.to, transit.message)?;
+        let voter = if candidate == transit.from { transit.to } else { transit.from };
         let (candidate, voter) = (cluster.server(candidate)?, cluster.server(voter)?);
         // Of a rival's messages, only the votes get an icon, because the others would crowd the leading candidate.
         let is_behind =
             self.focal.is_some_and(|it| it.server.id != candidate.id && it.server.term() >= candidate.term());
         let is_shown = match candidate.role {
-            _ if self.is_narrated(transit) && (is_request || transit.message.grants()) => true,
+            _ if self.is_narrated(transit) => true,
             // During a split vote, every link carries a message, and their icons would hide the servers.
             _ if cluster.is_split() && cluster.running().count() > 3 => false,
             _ if self.is_contest => candidate.term() == term && members::can_vote(voter, candidate),
@@ -292,8 +368,12 @@ impl Traffic<'_> {
         if receiver.log().get(index) == Some(last) || index <= receiver.log().base_index() {
             return None;
         }
+        let label = tokens::entry_label(sender, index, last);
+        let is_wide = sent.entries.len() > 1 || label.len() > 5 || link(transit) == (NodeId(1), NodeId(2));
         let token = if cluster.focus == Focus::Membership || self.is_tight && cluster.focus != Focus::Terms {
             tokens::square(cluster, index, last)
+        } else if self.is_small && self.is_free_play && is_wide {
+            tokens::square(cluster, index, last).message_label(label)
         } else if index > sent.leader_commit && cluster.focus == Focus::Clients {
             // A message doesn't know of a commit that happened after it was sent.
             tokens::entry(cluster, sender, index, last).style(Style::Dashed)

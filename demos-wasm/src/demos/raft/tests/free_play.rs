@@ -183,3 +183,60 @@ fn the_index_that_an_old_leader_appends_is_not_folded() {
     let trial = play("raft-log", "scenario=majority", &actions);
     assert!(text(&trial).contains("|9|x:"), "{}", text(&trial));
 }
+
+#[test]
+fn a_candidate_behind_a_wall_is_shown_losing_its_request() {
+    let actions = "pass,request:5:,play:150,request:65:read,play:500,crash:1,play:1100,play,request:5:,\
+                   play:300,isolate:2,request:3:,play:300,play:1100,play";
+    let trial = play("raft-log", "scenario=majority", actions);
+    assert!(trial.player.region("story").into_string().contains("sends RequestVote"));
+    assert!(text(&trial).contains("|lost|"), "{}", text(&trial));
+}
+
+#[test]
+fn a_lost_request_disappears_once_the_client_has_tried_another_server() {
+    let actions =
+        "pass,isolate:1,request:3:,play:300,request:65:read,play:500,pass,request:65:,play:150,play:700,play";
+    let text = text(&play("raft-log", "scenario=majority", actions));
+    assert!(text.contains("|OK|") && !text.contains("|lost|"), "{text}");
+}
+
+#[test]
+fn the_results_of_a_write_disappear_with_the_next_request() {
+    let done = text(&play("raft-log", "scenario=majority", "pass,request:65:,pass"));
+    assert!(done.contains("|OK|") && done.contains("|committed|"), "{done}");
+    let rejected = text(&play("raft-log", "scenario=majority", "pass,request:65:,pass,request:2:"));
+    assert!(!rejected.contains("|OK|"), "{rejected}");
+    let sent = text(&play("raft-log", "scenario=majority", "pass,request:65:,pass,request:65:"));
+    assert!(!sent.contains("|committed|"), "{sent}");
+}
+
+#[test]
+fn a_swap_that_changed_nothing_is_marked_in_the_logs() {
+    let swap =
+        |before| text(&play("raft-log", "scenario=majority", &format!("{before},request:65:swap,pass")));
+    assert!(swap("pass").contains("|x:2→3|"));
+    assert!(swap("pass,request:2:").contains("|failed swap|"));
+}
+
+#[test]
+fn the_result_of_a_read_does_not_look_stale_beside_a_concurrent_write() {
+    let text = text(&play(
+        "raft-log",
+        "scenario=majority;reads=lease",
+        "pass,request:65:read,pass,request:65:read,request:4:,pass",
+    ));
+    assert!(text.contains("|read 2 earlier|"), "{text}");
+}
+
+#[test]
+fn the_caption_of_the_lowest_server_stays_below_it_on_a_phone() {
+    for actions in ["pass", "pass,crash:3,isolate:4"] {
+        let trial = play("raft-log", "scenario=majority;reads=lease", actions);
+        let (run, mut html) = (trial.player.run(), crate::view::Html::new());
+        run.static_picture(crate::scene::Arrangement::Narrow, run.now().0 * 1_000, &mut html);
+        let (before, _) = html.as_str().split_once(">lease</text>").unwrap();
+        let y: i64 = before.rsplit_once(" y=\"").unwrap().1.split('"').next().unwrap().parse().unwrap();
+        assert!(y > 225, "{y}");
+    }
+}
