@@ -40,14 +40,20 @@ npm install --prefix "$folder/npm" --save-exact --ignore-scripts --no-audit --no
     "@docusaurus/core@$DOCUSAURUS" "@docusaurus/preset-classic@$DOCUSAURUS" "react@$REACT" "react-dom@$REACT" \
     "vitepress@$VITEPRESS" "astro@$ASTRO" "@astrojs/starlight@$STARLIGHT" "$node@$NODE"
 
-# These programs look for their packages in the project that they build.
+# These programs look for their packages in the project that they build, and Astro fails unless the two share a top-level
+# folder. Each therefore builds a copy of the project next to the packages.
 modules=$folder/npm/node_modules
 for program in astro docusaurus vitepress; do
     cat >"$folder/bin/$program" <<END
 #!/bin/sh
+set -e
+copy=\$(mktemp -d -p "$folder")
+trap 'rm -rf "\$copy"' EXIT
+cp -R . "\$copy"
+cd "\$copy"
 ln -s "$modules" node_modules
 export ASTRO_TELEMETRY_DISABLED=1 NO_UPDATE_NOTIFIER=1 DOCUSAURUS_NO_PERSISTENT_CACHE=true
-exec "$modules/$node/bin/node" "$modules/.bin/$program" "\$@"
+"$modules/$node/bin/node" "$modules/.bin/$program" "\$@"
 END
     chmod +x "$folder/bin/$program"
 done
