@@ -166,18 +166,3 @@ fn keep_newest<M>(messages: &mut Vec<crate::scene::drawing::Transit<'_, M>>) {
         !is_followed || it.is_delayed || it.is_duplicate
     });
 }
-
-/// The step that free play narrates, unless the scene shows a message that a later step sent.
-fn latest_important_step(log: &crate::scene::EventLog<'_>) -> Option<usize> {
-    log.records().iter().rposition(|it| it.weight == crate::sim::Weight::Important)
-}
-
-/// Whether the reader has taken control of a guided run.
-fn is_free_play(log: &crate::scene::EventLog<'_>) -> bool {
-    log.interventions().iter().any(|it| it.what == crate::sim::Intervention::TakeOver)
-}
-
-/// The latest important step and its index. Free play narrates it, unless the scene shows a message from a later step.
-fn latest_event<'a>(log: &crate::scene::EventLog<'a>) -> Option<(usize, &'a crate::sim::Record)> {
-    log.records().iter().enumerate().rfind(|(_, it)| it.weight == crate::sim::Weight::Important)
-}

@@ -5,7 +5,7 @@ use std::any::Any;
 use super::Arrangement;
 use crate::sim::history::{Content, MessageRecord, Record};
 use crate::sim::{
-    Fact, Intervention, Logged, MessageId, NodeId, Scheduler, Tick, TimedIntervention, TimerId,
+    Fact, Intervention, Logged, MessageId, NodeId, Scheduler, Tick, TimedIntervention, TimerId, Weight,
 };
 
 /// The history of a run up to the instant that is shown. It never includes later events, even after a rewind.
@@ -65,6 +65,21 @@ impl<'a> EventLog<'a> {
     /// All steps so far.
     pub fn records(&self) -> &'a [Record] {
         self.records
+    }
+
+    /// Whether the reader has taken control of a guided run.
+    pub fn is_free_play(&self) -> bool {
+        self.interventions.iter().any(|it| it.what == Intervention::TakeOver)
+    }
+
+    /// Whether a step has been taken and is [important](Weight::Important).
+    pub fn is_important(&self, step: usize) -> bool {
+        self.records.get(step).is_some_and(|record| record.weight == Weight::Important)
+    }
+
+    /// The latest important step. Free play narrates it, unless the scene shows a message that a later step sent.
+    pub fn latest_important_step(&self) -> Option<usize> {
+        self.records.iter().rposition(|record| record.weight == Weight::Important)
     }
 
     /// All facts from [`Demo::facts`](crate::figure::Demo::facts), oldest first.

@@ -5,7 +5,6 @@ use super::history::{self, Event};
 use super::node::{API, CONTROLLER, GRACE, Health, MACHINES, Message, Objects, Pod, PodName};
 use super::truth::{doubled, running};
 use super::{Kubernetes, listed};
-use crate::demos::{is_free_play, latest_event};
 use crate::figure::Moment;
 use crate::scene::drawing::{
     Actor, Color, Drawing, Fate, Icon, Part, Side, Silhouette, Style, Token, Transit, parts,
@@ -71,7 +70,7 @@ fn pod(drawing: &Drawing, moment: &View<'_>, name: PodName, node: NodeId, scale:
     let mut names: Vec<PodName> = running(moment.world).into_iter().map(|(_, name)| name).collect();
     names.extend(objects.pods.keys());
     let is_single =
-        objects.wanted == 1 && !moment.world.node(API).process.rules.is_named && !is_free_play(&moment.log);
+        objects.wanted == 1 && !moment.world.node(API).process.rules.is_named && !moment.log.is_free_play();
     let (number, hexagon) = (name.to_string(), |label: &str| shape(label, scale));
     let label = match (names.iter().any(|other| *other < name), names.iter().any(|other| *other > name)) {
         (false, true) if is_single => "old",
@@ -246,7 +245,7 @@ fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) -> Part {
     drawing.describe(format!("On {id}: {}", if names.is_empty() { "no pods" } else { &pods }));
     let side = if id == MACHINES[0] { drawing.pick(Side::Above, Side::Below) } else { Side::Below };
     // A node that is back still counts as silent until its next heartbeat.
-    let is_back = moment.log.is_connected(id, API) && moment.world.is_up(API) && is_free_play(&moment.log);
+    let is_back = moment.log.is_connected(id, API) && moment.world.is_up(API) && moment.log.is_free_play();
     let wait = moment.log.countdown(id, TimerId(0)).filter(|(left, _)| {
         is_back && (1..9_900).contains(left) && silences(moment).iter().any(|(silent, _)| *silent == id)
     });
@@ -269,7 +268,7 @@ fn payload(drawing: &Drawing, moment: &View<'_>, transit: &Transit<'_, Message>)
         let token = Token::icon(Icon::HEXAGON).scaled(drawing.pick(160, 135)).color(drawing.color_of(node));
         token.key(name.to_string()).message_label(verb)
     };
-    let is_free = is_free_play(&moment.log);
+    let is_free = moment.log.is_free_play();
     match transit.message {
         Message::Alive(_) if transit.from != CONTROLLER => Some(
             Token::icon(Icon::HEART)
@@ -341,11 +340,11 @@ fn messages(drawing: &mut Drawing, moment: &View<'_>) {
     let in_flight: Vec<_> = in_flight.map(|it| (payload(drawing, moment, &it).is_some(), it)).collect();
     let is_routine = |it: &Transit<'_, Message>| matches!(it.message, Message::Alive(_) | Message::Heard(_));
     let sends = in_flight.iter().filter(|(has_payload, it)| *has_payload && !is_routine(it));
-    let narrated = sends.map(|(_, it)| it.sent_step).max().max(latest_event(&moment.log).map(|it| it.0));
+    let narrated = sends.map(|(_, it)| it.sent_step).max().max(moment.log.latest_important_step());
     let rank = |it: &Transit<'_, Message>, has_payload: bool| {
         (Some(it.sent_step) == narrated && !is_routine(it), has_payload, it.id.0)
     };
-    let is_free_play = is_free_play(&moment.log);
+    let is_free_play = moment.log.is_free_play();
     for transit in moment.messages() {
         let (token, peer) = (payload(drawing, moment, &transit), peer_of(&transit));
         let own = rank(&transit, token.is_some());
@@ -373,7 +372,7 @@ fn outcome(drawing: &Drawing, moment: &View<'_>) -> Option<Part> {
         Some(name) => (format!("{name} twice"), Color::Red),
         None if pods.len() > objects.wanted => (format!("{} running", pods.len()), Color::Red),
         None if objects.wanted > 0 && objects.endpoints().is_empty() => {
-            let is_explained = pods.is_empty() || !is_free_play(&moment.log);
+            let is_explained = pods.is_empty() || !moment.log.is_free_play();
             (if is_explained { "outage" } else { "no pod is ready" }.to_owned(), Color::Red)
         }
         None if pods.len() < objects.wanted => {

@@ -4,7 +4,7 @@ use super::facts::{ClientEvent, Outcome};
 use super::node::{FILE, LEASE, LOCK, Message, Node, Order, Phase, Rules, holder};
 use super::products::product;
 use super::{CLIENTS, Lock, history};
-use crate::demos::{is_free_play, keep_newest, latest_important_step};
+use crate::demos::keep_newest;
 use crate::figure::Moment;
 use crate::parts::store::Revision;
 use crate::scene::drawing::{
@@ -103,7 +103,7 @@ impl Picture<'_> {
     }
 
     fn is_relevant(&self, transit: &Transit<'_, Message>) -> bool {
-        let (moment, is_guided) = (self.moment, !is_free_play(&self.moment.log));
+        let (moment, is_guided) = (self.moment, !self.moment.log.is_free_play());
         let client = if CLIENTS.contains(&transit.from) { transit.from } else { transit.to };
         match (transit.message, transit.fate) {
             // A reply that has only just been sent would cover the outcome of the write that it answers.
@@ -170,7 +170,7 @@ impl Picture<'_> {
         let log = &self.moment.log;
         let mut shown: Vec<_> = self.moment.messages().filter(|it| self.is_relevant(it)).collect();
         let mut traces = 0;
-        if is_free_play(log) {
+        if log.is_free_play() {
             keep_newest(&mut shown);
             // Keep a reply off the head of the arrow that shows the write's outcome.
             for it in &mut shown {
@@ -180,7 +180,7 @@ impl Picture<'_> {
                     it.fate = Fate::InFlight(300);
                 }
             }
-            let step = latest_important_step(log);
+            let step = log.latest_important_step();
             traces =
                 usize::from(!shown.iter().any(|it| it.ended_step.is_none() && Some(it.sent_step) >= step));
             shown.retain(|it| match (it.message, it.fate) {

@@ -3,7 +3,6 @@
 use super::facts::{ClientEvent, Outcome};
 use super::node::{LOCK, Rules};
 use super::{CLIENTS, Lock};
-use crate::demos::is_free_play;
 use crate::figure::Moment;
 use crate::scene::drawing::{Color, Drawing, Icon, Rect, Side, Style, Token};
 use crate::sim::TimerId;
@@ -47,7 +46,7 @@ pub(super) fn draw(drawing: &mut Drawing, area: Rect, rules: Rules, moment: &Mom
                 // A guided run draws a new lease up to its expiry if that is in view, which leaves room for its label.
                 let countdown = log.countdown(LOCK, TimerId(1)).filter(|(left, total)| {
                     end.is_none()
-                        && !is_free_play(log)
+                        && !log.is_free_play()
                         && 2 * left > *total
                         && log.now() + left < origin + SPAN * 9 / 10
                 });

@@ -8,7 +8,7 @@ use crate::figure::Moment;
 use crate::order::in_order;
 use crate::scene::Fact;
 use crate::scene::drawing::Fate;
-use crate::sim::{Change, EventKind, Intervention, Weight, World};
+use crate::sim::{Change, EventKind, World};
 
 /// The ballots that the sentence for a step names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -58,11 +58,8 @@ impl Focus {
     /// chosen one, or else the latest one.
     pub(super) fn of(moment: &Moment<'_, Paxos>) -> Self {
         let (log, chosen) = (&moment.log, moment.ghost.chosen());
-        let is_free = log.interventions().iter().any(|it| it.what == Intervention::TakeOver);
-        let step = log.records().iter().rposition(|it| it.weight == Weight::Important).filter(|_| is_free);
-        let is_narrated =
-            |step: usize| log.records().get(step).is_some_and(|it| it.weight == Weight::Important);
-        let latest = log.events::<Topic>().rfind(|it| is_narrated(it.step)).map(|it| *it.event);
+        let step = log.latest_important_step().filter(|_| log.is_free_play());
+        let latest = log.events::<Topic>().rfind(|it| log.is_important(it.step)).map(|it| *it.event);
         let topic = step.and_then(|step| fault_topic(moment, step)).or(latest);
         let Some(Topic { ballot: subject, cited }) = topic else {
             return Self { ballots: Vec::new(), subject: Ballot::NONE, step };
@@ -74,7 +71,7 @@ impl Focus {
         let other = cited.into_iter().chain(decisive).chain(latest_first(log)).find(|it| *it != subject);
         let ballots = [subject].into_iter().chain(other).map(|ballot| History::of(log, ballot));
         // Ballots overlap in free play, but each acceptor promises and accepts them in the order of their numbers.
-        let ballots = in_order(ballots, |it| (if is_free { 0 } else { it.began }, it.ballot));
+        let ballots = in_order(ballots, |it| (if log.is_free_play() { 0 } else { it.began }, it.ballot));
         Self { ballots, subject, step }
     }
 }

@@ -2,9 +2,8 @@
 //! has ended.
 
 use super::node::{Command, Entry, Message, Node, Rules};
-use crate::demos::is_free_play;
 use crate::scene::{EventLog, Fact, Logged};
-use crate::sim::{Change, NodeId, Weight, World};
+use crate::sim::{Change, NodeId, World};
 
 /// A stage of a client's operation.
 #[derive(Debug, PartialEq, Eq)]
@@ -47,8 +46,7 @@ pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Vec<Fact> {
 
 /// The order that the latest important step concerned, so that the scene shows the same order as the narration.
 pub(super) fn current_order(log: &EventLog<'_>) -> u16 {
-    let is_important = |step: usize| log.records().get(step).is_some_and(|it| it.weight == Weight::Important);
-    log.events::<Subject>().rfind(|it| is_important(it.step)).map_or(1, |it| it.event.0)
+    log.events::<Subject>().rfind(|it| log.is_important(it.step)).map_or(1, |it| it.event.0)
 }
 
 /// Whether the run has involved an order other than the first.
@@ -70,7 +68,7 @@ pub(super) struct Completed<'a> {
 impl<'a> Completed<'a> {
     /// The completed operations on `order`, latest first. A guided run omits the reads with which the clients start.
     pub(super) fn latest_first(log: &EventLog<'a>, rules: Rules, order: u16) -> impl Iterator<Item = Self> {
-        let (events, is_free) = (log.events::<Event>().rev(), is_free_play(log));
+        let (events, is_free) = (log.events::<Event>().rev(), log.is_free_play());
         let result = move |it: Logged<'_, Event>| match it.event {
             Event::Completed(command, entry) if command.order == order => {
                 Some((command.change.is_some(), *entry))

@@ -4,7 +4,7 @@
 use super::node::{Entry, HELPER, Message, OWNERS, Operation, Rules};
 use super::operations::{Completed, current_order, has_several_orders};
 use super::{ANN, BEN, Quorum, TreesShown, trees};
-use crate::demos::{is_free_play, keep_newest, latest_important_step};
+use crate::demos::keep_newest;
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
@@ -36,7 +36,7 @@ struct Picture<'a> {
 
 pub(super) fn draw(demo: &Quorum, moment: &Moment<'_, Quorum>) -> Scene {
     let (drawing, order) = (moment.drawing().with_height(400, 440), current_order(&moment.log));
-    let narrated = latest_important_step(&moment.log).filter(|_| is_free_play(&moment.log));
+    let narrated = moment.log.latest_important_step().filter(|_| moment.log.is_free_play());
     let mut picture = Picture { drawing, moment, rules: demo.rules, order, narrated, cards: Vec::new() };
     if demo.trees == TreesShown::Hidden {
         picture.cards = picture.cards();
@@ -90,7 +90,7 @@ impl<'a> Picture<'a> {
         let latest: Vec<Completed<'a>> =
             Completed::latest_first(log, self.rules, self.order).take(2).collect();
         let Some(&Completed { end, is_write, is_stale, .. }) = latest.first() else { return Vec::new() };
-        let is_free = is_free_play(log);
+        let is_free = log.is_free_play();
         let has_moved_on = self.narrated > Some(end.step)
             || log.interventions().iter().any(|it| it.step > end.step && it.at.0 < log.now());
         let is_recent = |it: &Completed<'_>| log.now() < it.end.at.0 + OUTLINE_LIFETIME;

@@ -5,14 +5,13 @@ use std::collections::BTreeSet;
 use super::facts::{Event, Kind};
 use super::node::{Message, Order, Way, near, told};
 use super::{ANN, BEN, READ_ORDERS, Replication, holders, products, tail};
-use crate::demos::is_free_play;
 use crate::figure::Moment;
 use crate::scene::drawing::{
     Actor, Align, Color, Drawing, Fate, Icon, Line, Part, Side, Silhouette, Style, Token, Transit, Wire,
     parts,
 };
 use crate::scene::{Logged, Scene};
-use crate::sim::{Intervention, NodeId, TimerId, Weight};
+use crate::sim::{Intervention, NodeId, TimerId};
 
 /// The number of orders shown per replica.
 const SLOTS: usize = 6;
@@ -48,8 +47,8 @@ pub(super) fn draw(way: Way, moment: &Moment<'_, Replication>) -> Scene {
         later.len() > 1 || later.into_iter().any(is_leading)
     };
     let leaders = world.servers().filter(|id| is_leading(*id) && !is_replaced(*id)).collect();
-    let is_free_play = is_free_play(&moment.log);
-    let event = moment.log.records().iter().rposition(|it| is_free_play && it.weight == Weight::Important);
+    let is_free_play = moment.log.is_free_play();
+    let event = moment.log.latest_important_step().filter(|_| is_free_play);
     let mut view =
         View { moment, way, leaders, lost, missing: Vec::new(), is_free_play, event, slots: BTreeSet::new() };
     if let Some(id) = view.new_leader().filter(|_| missing.is_empty()) {

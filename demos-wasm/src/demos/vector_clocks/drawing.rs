@@ -6,7 +6,6 @@ use super::ghost::{GhostState, Kind, name};
 use super::node::Message;
 use super::window::{Arrow, Axis, Window};
 use super::{ANN, BEN, CARA, COLORS, EVERYONE, Ticked, VectorClocks, worksheet};
-use crate::demos::is_free_play;
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
@@ -29,7 +28,7 @@ struct Diagram<'a> {
 
 pub(super) fn draw(moment: &Moment<'_, VectorClocks>) -> Scene {
     let (drawing, ghost) = (moment.drawing().with_height(420, 440), moment.ghost);
-    let (is_free, mut messages) = (is_free_play(&moment.log), undelivered(moment));
+    let (is_free, mut messages) = (moment.log.is_free_play(), undelivered(moment));
     let flying = messages.iter().filter(|(_, it)| it.fate != Fate::Lost).map(|(send, _)| *send).collect();
     // In free play, a message that is older than the latest event would cross events and arrows.
     messages.retain(|(send, it)| {

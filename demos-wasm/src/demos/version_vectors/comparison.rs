@@ -5,7 +5,6 @@ use super::ghost::GhostState;
 use super::mechanism::{Mechanism, Siblings, Version};
 use super::node::Message;
 use super::vector::Order;
-use crate::demos::is_free_play;
 use crate::order::in_order;
 use crate::sim::NodeId;
 
@@ -44,7 +43,7 @@ pub(super) fn pending(moment: &View<'_>) -> Vec<Version> {
         }
         _ => None,
     });
-    if is_free_play(&moment.log) { Vec::new() } else { versions.collect() }
+    if moment.log.is_free_play() { Vec::new() } else { versions.collect() }
 }
 
 /// Returns the first server that stores `version`.
@@ -72,7 +71,7 @@ pub(super) fn choose<'a>(
         let is_ordered = descends(ghost, b, a) || !descends(ghost, a, b) && a.write < b.write;
         if is_ordered { compare(Some(a), b, outcome) } else { compare(Some(b), a, outcome) }
     };
-    let latest = ghost.trace.latest_server.filter(|_| is_free_play(&moment.log));
+    let latest = ghost.trace.latest_server.filter(|_| moment.log.is_free_play());
     let ids = in_order(moment.world.servers(), |id| Some(*id) != latest);
     let servers = || ids.iter().map(|&id| (id, siblings(moment, id)));
     let stored = || servers().flat_map(|(_, stored)| &stored.versions);

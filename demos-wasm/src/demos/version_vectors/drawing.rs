@@ -5,7 +5,6 @@ use super::node::Deed;
 use super::tokens::Tokens;
 use super::trace::Edit;
 use super::{VersionVectors, graph, notation, traffic};
-use crate::demos::is_free_play;
 use crate::figure::Moment;
 use crate::order::in_order;
 use crate::scene::Scene;
@@ -36,7 +35,7 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     devices.iter().for_each(|&id| show_cart(&mut drawing, &tokens, id, siblings(moment, id)));
     let returned = devices.iter().find_map(|&id| resurrected(&tokens, siblings(moment, id)));
     graph::draw(&mut drawing, &tokens, moment, returned);
-    if is_free_play(&moment.log) {
+    if moment.log.is_free_play() {
         traffic::free(&mut drawing, &tokens, moment);
     } else {
         traffic::guided(&mut drawing, &tokens, moment);
@@ -94,7 +93,7 @@ fn has_stale_read(moment: &View<'_>, device: NodeId) -> bool {
     let Some(&Edit { action: Deed::Add(item), mark, .. }) = edit else { return false };
     let has_edit = |id| siblings(moment, id).versions.iter().any(|it| moment.ghost.has_seen(it.mark, mark));
     let is_missing = !has_edit(device) && !siblings(moment, device).union().0.contains(&item);
-    is_free_play(&moment.log)
+    moment.log.is_free_play()
         && moment.world.is_up(device)
         && is_missing
         && moment.world.servers().any(has_edit)

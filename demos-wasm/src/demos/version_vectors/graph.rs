@@ -10,14 +10,13 @@ use super::node::Deed;
 use super::notation;
 use super::tokens::{Counter, Tokens, color};
 use super::vector::VersionVector;
-use crate::demos::is_free_play;
 use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Part, Rect, Style, Token, parts};
 use crate::sim::NodeId;
 
 /// Draws the graph. `returned` is a removed item that a device shows again.
 pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>, returned: Option<Item>) {
     let (pending, area) = (comparison::pending(moment), drawing.area("graph").unwrap_or_default());
-    let is_free = is_free_play(&moment.log);
+    let is_free = moment.log.is_free_play();
     let comparison = match comparison::choose(moment, tokens.mechanism, &pending) {
         None => return only_version(drawing, area, tokens, None, is_free),
         Some(Comparison { first: None, second, outcome: Outcome::Replaced }) => {
@@ -320,7 +319,7 @@ impl Graph<'_> {
         }
         for (side, version) in [0, 1].into_iter().filter_map(|side| Some((side, self.version(side)?))) {
             let is_above = |id: &NodeId| {
-                !is_free_play(&self.moment.log)
+                !self.moment.log.is_free_play()
                     && self.moment.world.servers().count() == 2
                     && id.index() == side
                     && self.moment.world.is_up(*id)

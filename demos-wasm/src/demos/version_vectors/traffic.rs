@@ -7,16 +7,12 @@ use super::notation;
 use super::tokens::{Tokens, color};
 use crate::order::in_order;
 use crate::scene::drawing::{Color, Drawing, Fate, Icon, Style, Token, Transit};
-use crate::sim::{EventKind, Weight};
+use crate::sim::EventKind;
 
 type Sent<'a> = Transit<'a, Message>;
 
-fn is_important(moment: &View<'_>, step: usize) -> bool {
-    moment.log.records().get(step).is_some_and(|record| record.weight == Weight::Important)
-}
-
 fn is_important_delivery(moment: &View<'_>, it: &Sent<'_>) -> bool {
-    it.fate == Fate::Delivered && it.ended_step.is_some_and(|step| is_important(moment, step))
+    it.fate == Fate::Delivered && it.ended_step.is_some_and(|step| moment.log.is_important(step))
 }
 
 fn is_in_flight(it: &Sent<'_>) -> bool {
@@ -97,7 +93,7 @@ fn payload(tokens: &Tokens<'_>, transit: &Sent<'_>, known: &Siblings) -> Option<
 /// Draws the messages of free play: up to two in flight or else the narrated delivery, and a loss that is still news.
 pub(super) fn free(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>) {
     let records = moment.log.records();
-    let narrated = records.iter().rposition(|record| record.weight == Weight::Important);
+    let narrated = moment.log.latest_important_step();
     let request = records.iter().rposition(|record| record.happening == EventKind::Request);
     let subject = narrated.and_then(|step| records[step].node);
     // The step that sent the request that a reply answers.
@@ -111,7 +107,7 @@ pub(super) fn free(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
         Message::Stored(_) => false,
         _ if Some(it.sent_step) == narrated => true,
         // The reads with which every run starts are routine.
-        Message::Get => is_important(moment, it.sent_step),
+        Message::Get => moment.log.is_important(it.sent_step),
         // An earlier reply would seem to contradict what the narration says about its sender or receiver.
         Message::Got(_)
             if Some(it.sent_step) < narrated && [Some(it.from), Some(it.to)].contains(&subject) =>
@@ -119,7 +115,7 @@ pub(super) fn free(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
             false
         }
         Message::Got(read) => {
-            !read.versions.is_empty() || asked(it).is_some_and(|step| is_important(moment, step))
+            !read.versions.is_empty() || asked(it).is_some_and(|step| moment.log.is_important(step))
         }
         Message::Sync(all) => is_news(all, siblings(moment, it.to)),
         Message::Put(_) | Message::Overtaken(_) => true,

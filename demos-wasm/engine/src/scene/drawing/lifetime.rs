@@ -15,7 +15,7 @@ const STEPS_MAX: usize = 400;
 impl Stage<'_> {
     /// Whether the run follows its scenario, without any action by the reader.
     pub(super) fn is_guided(&self) -> bool {
-        self.cluster.has_cues() && self.log.interventions.iter().all(|it| it.what != Intervention::TakeOver)
+        self.cluster.has_cues() && !self.log.is_free_play()
     }
 }
 
@@ -24,7 +24,7 @@ impl Drawing {
     /// important or sent a payload other than routine traffic.
     pub(super) fn is_narrated(&self, stage: &Stage<'_>, id: MessageId) -> bool {
         let log = stage.log;
-        let important = log.records.iter().rposition(|record| record.weight == Weight::Important);
+        let important = log.latest_important_step();
         let moving =
             self.messages.iter().filter(|it| it.payload.is_some() && matches!(it.fate, Fate::InFlight(_)));
         let sends = moving.filter_map(|it| log.message(it.id)).filter(|(it, _)| !it.mark.is_routine());

@@ -14,13 +14,12 @@ use super::replica::Config;
 use super::safety::value_is_meant;
 use super::trace::{Input, Merge};
 use super::words;
-use crate::demos::{is_free_play, latest_event};
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
     Actor, Color, Drawing, Fate, Icon, Part, Rect, Side, Silhouette, Token, Transit, parts,
 };
-use crate::sim::{EventKind, Intervention, NodeId, Record};
+use crate::sim::{EventKind, Intervention, NodeId};
 use state::Picture;
 
 type View<'a> = Moment<'a, Crdt>;
@@ -131,7 +130,7 @@ fn headline(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_r
 
 /// Draws the messages. Identical messages share one payload, and the cause of the latest merge is shown as delivered.
 fn messages(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_row: bool) {
-    let (is_about_size, is_free) = (picture.config.rules.kind == Kind::GSet, is_free_play(&moment.log));
+    let (is_about_size, is_free) = (picture.config.rules.kind == Kind::GSet, moment.log.is_free_play());
     let is_same = |a: &Transit<'_, Message>, b: &Transit<'_, Message>| {
         (a.from, a.to, a.message) == (b.from, b.to, b.message)
     };
@@ -150,8 +149,8 @@ fn messages(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_r
     let is_narrated = |it: &&Transit<'_, Message>| {
         let is_data = !matches!(it.message, Message::Acknowledge(_) | Message::Applied(_));
         let is_latest =
-            |(step, event): (usize, &Record)| it.sent_step == step || it.sent_at > event.at && is_news(it);
-        is_free && is_data && latest_event(&moment.log).is_some_and(is_latest)
+            |step: usize| it.sent_step == step || it.sent_at > moment.log.records()[step].at && is_news(it);
+        is_free && is_data && moment.log.latest_important_step().is_some_and(is_latest)
     };
     let round =
         in_flight.iter().filter(is_narrated).max_by_key(|it| it.sent_at).map(|it| (it.from, it.sent_at));
@@ -191,7 +190,7 @@ fn messages(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_r
         Fate::InFlight(_) => false,
         _ if round.is_some() => is_in_round(it),
         Fate::Delivered => is_cause(it),
-        _ if is_free && it.ended_step == latest_event(&moment.log).map(|(step, _)| step) => true,
+        _ if is_free && it.ended_step == moment.log.latest_important_step() => true,
         _ => is_missed(it) && !(is_free && latest_merge(moment).is_some()),
     };
     if let Some(mut it) = moment.messages().find(|it| !busy.contains(&link(it)) && is_shown(it)) {
@@ -205,7 +204,7 @@ fn messages(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_r
 /// The messages in flight. In free play, the newest comes first, and the network's own duplicates aren't marked.
 fn in_flight<'a>(moment: &View<'a>, is_row: bool) -> Vec<Transit<'a, Message>> {
     let mut all: Vec<_> = moment.messages().filter(|it| matches!(it.fate, Fate::InFlight(_))).collect();
-    if is_free_play(&moment.log) {
+    if moment.log.is_free_play() {
         all.reverse();
         let is_by_hand =
             moment.log.interventions().iter().any(|it| matches!(it.what, Intervention::Duplicate(_)));
@@ -243,7 +242,7 @@ fn fit(
 /// wrong. Otherwise, a merge is just a copy, which only free play narrates.
 fn explains_merges(moment: &View<'_>) -> bool {
     let records = moment.ghost.records();
-    is_free_play(&moment.log)
+    moment.log.is_free_play()
         || records.iter().any(|record| record.dot.replica != records[0].dot.replica)
         || value_is_meant(moment.world, moment.ghost, Some(NodeId(0))).is_some()
 }
@@ -252,10 +251,11 @@ fn explains_merges(moment: &View<'_>) -> bool {
 /// reader made displaces a merge that had an effect.
 fn latest_merge<'a>(moment: &View<'a>) -> Option<&'a Merge> {
     let (trace, action) = (&moment.ghost.trace, moment.log.interventions().last());
-    if !is_free_play(&moment.log) || action.is_some_and(|it| matches!(it.what, Intervention::Duplicate(_))) {
+    if !moment.log.is_free_play() || action.is_some_and(|it| matches!(it.what, Intervention::Duplicate(_))) {
         return trace.merge.as_ref().filter(|_| explains_merges(moment));
     }
-    let (merge, (_, event)) = (trace.effective_merge.as_ref()?, latest_event(&moment.log)?);
+    let (merge, event) =
+        (trace.effective_merge.as_ref()?, &moment.log.records()[moment.log.latest_important_step()?]);
     let is_write = matches!(merge.input, Input::LosingWrite(_));
     let is_narrated =
         matches!((event.happening, is_write), (EventKind::Arrival(_), false) | (EventKind::Request, true));
@@ -329,7 +329,7 @@ fn payload(
     transit: &Transit<'_, Message>,
 ) -> Option<Token> {
     let (picture, area) = (picture.small(), Rect::new(0, 0, drawing.pick(96, 72), drawing.pick(66, 54)));
-    let (is_about_size, is_free) = (picture.config.rules.kind == Kind::GSet, is_free_play(&moment.log));
+    let (is_about_size, is_free) = (picture.config.rules.kind == Kind::GSet, moment.log.is_free_play());
     let token = match transit.message {
         // A state that its sender has since changed could be taken for the sender's latest update.
         Message::State(state)

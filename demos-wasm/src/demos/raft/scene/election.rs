@@ -202,7 +202,7 @@ impl Election<'_> {
             let words = Token::text(if is_rival { format!("for\n{choice}") } else { "sent".to_owned() });
             let words =
                 words.bold().color(tokens::term_color(server.term())).key(format!("choice {}", server.id));
-            return (is_rival || cluster.is_free_play() && !tally.has_succeeded).then_some(words);
+            return (is_rival || cluster.log.is_free_play() && !tally.has_succeeded).then_some(words);
         }
         let own = cluster.events().filter(|it| it.node == candidate.id);
         let mut attempt = own.take_while(|it| *it.event != Event::Campaign(candidate.id));

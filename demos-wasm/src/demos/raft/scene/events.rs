@@ -10,7 +10,7 @@ use crate::demos::raft::safety::GhostState;
 use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::view::{label, operation_label};
 use crate::scene::{Fact, Logged};
-use crate::sim::{Action, Change, Intervention, NodeId, Weight, World};
+use crate::sim::{Action, Change, NodeId, World};
 
 /// Something that happened to a node.
 #[derive(Debug, PartialEq, Eq)]
@@ -45,14 +45,9 @@ pub(super) enum Event {
 }
 
 impl<'a> Cluster<'a> {
-    pub(super) fn is_free_play(&self) -> bool {
-        self.log.interventions().iter().any(|it| it.what == Intervention::TakeOver)
-    }
-
     /// The latest important step, which the narration of free play describes. `None` in a guided run.
     pub(super) fn important_step(&self) -> Option<usize> {
-        let step = self.log.records().iter().rposition(|it| it.weight == Weight::Important);
-        step.filter(|_| self.is_free_play())
+        self.log.latest_important_step().filter(|_| self.log.is_free_play())
     }
 
     /// The events of the step that the narration of free play describes, latest first.

@@ -198,7 +198,7 @@ impl<'a> Cluster<'a> {
     /// Whether the reader has made a request after this step, whose results could be mistaken for those of the request.
     fn has_request_since(&self, step: usize) -> bool {
         let mut later = self.log.interventions().iter().rev().take_while(|it| it.step > step);
-        later.any(|it| matches!(it.what, Intervention::Request(..))) && self.is_free_play()
+        later.any(|it| matches!(it.what, Intervention::Request(..))) && self.log.is_free_play()
     }
 
     /// All events, latest first.

@@ -288,7 +288,7 @@ pub(super) fn latest_request(cluster: &Cluster<'_>, id: NodeId) -> Option<(Strin
         && cluster.ghost.breach(Property::Linearizability) == Some(Breach::Unexplained { operation: number });
     // Beside a newer value, the result of a read would look stale.
     let is_overwritten = |value| {
-        cluster.is_free_play()
+        cluster.log.is_free_play()
             && cluster.leader().is_some_and(|it| {
                 it.commit_index.0 as usize == cluster.ghost.committed().len()
                     && it.store.value(latest.key) != value

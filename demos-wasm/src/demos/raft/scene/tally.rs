@@ -149,7 +149,7 @@ impl<'a> Tally<'a> {
             let (term, count) = (server.term().0 + u32::from(is_polling), tally.map(|it| it.members.count()));
             // The narration describes the messages of a pre-vote while they travel, although they change no role.
             let is_asking = is_polling
-                && cluster.is_free_play()
+                && cluster.log.is_free_play()
                 && cluster.world.flights().iter().any(|it| match it.message {
                     Message::RequestPreVote { .. } => it.from == server.id,
                     Message::PreVote { .. } => it.to == server.id,
@@ -164,7 +164,7 @@ impl<'a> Tally<'a> {
 
     /// Whether an election is in progress or was won [recently](Cluster::recent) and after the reader's last action.
     pub(super) fn is_recent(&self, cluster: &Cluster<'_>) -> bool {
-        let action = cluster.log.interventions().last().filter(|_| cluster.is_free_play());
+        let action = cluster.log.interventions().last().filter(|_| cluster.log.is_free_play());
         let since = action.filter(|it| it.what != Intervention::TakeOver).map_or(0, |it| it.step);
         !self.has_succeeded
             || cluster.recent().any(|it| matches!(it.event, Event::Elected(..)) && it.step >= since)

@@ -39,7 +39,7 @@ pub(super) fn draw<'a>(
         is_contest: members::is_contest(cluster),
         is_tight,
         is_small: drawing.pick(false, cluster.world.nodes().len() == 6),
-        is_free_play: cluster.is_free_play(),
+        is_free_play: cluster.log.is_free_play(),
         important_step: cluster.important_step(),
         scale,
     };
