@@ -9,12 +9,13 @@ use super::node::{Message, Order, Way, near, told};
 use super::{ANN, BEN, READ_ORDERS, Replication, holders, products, tail};
 use crate::figure::Moment;
 use crate::scene::drawing::{
-    Actor, Align, Color, Drawing, Icon, Line, Part, Side, Silhouette, Style, Token, Transit, Wire, parts,
+    Actor, Align, Color, Drawing, Icon, Line, Part, Point, Side, Silhouette, Style, Token, Transit, Wire,
+    parts,
 };
 use crate::scene::{Logged, Scene};
-use crate::sim::{Intervention, NodeId, TimerId};
+use crate::sim::{Action, Intervention, NodeId, TimerId};
 
-/// The number of orders shown per replica.
+/// The number of slots per replica. If there are more orders, the first slot has an ellipsis.
 const SLOTS: usize = 6;
 /// The number of orders in a row. If there are more, they are drawn without their icons.
 const ROW: usize = 3;
@@ -32,6 +33,7 @@ struct View<'a, 'b> {
     event: Option<usize>,
     /// The orders to show. Every replica has a slot for each of them, which is empty if the replica lacks the order.
     slots: BTreeSet<Order>,
+    has_omissions: bool,
 }
 
 pub(super) fn draw(way: Way, moment: &Moment<'_, Replication>) -> Scene {
@@ -50,15 +52,27 @@ pub(super) fn draw(way: Way, moment: &Moment<'_, Replication>) -> Scene {
     let leaders = world.servers().filter(|id| is_leading(*id) && !is_replaced(*id)).collect();
     let is_free_play = moment.log.is_free_play();
     let event = moment.log.latest_important_step().filter(|_| is_free_play);
-    let mut view =
-        View { moment, way, leaders, lost, missing: Vec::new(), is_free_play, event, slots: BTreeSet::new() };
+    let mut view = View {
+        moment,
+        way,
+        leaders,
+        lost,
+        missing: Vec::new(),
+        is_free_play,
+        event,
+        slots: BTreeSet::new(),
+        has_omissions: false,
+    };
     if let Some(id) = view.new_leader().filter(|_| missing.is_empty()) {
         missing.extend(moment.ghost.confirmed.iter().filter(|order| !view.log(id).contains(order)));
     }
     // Show the missing orders first, then those that a replica has just stored, and then the latest ones.
+    let shown =
+        if stored.iter().chain(&missing).collect::<BTreeSet<_>>().len() > SLOTS { SLOTS - 1 } else { SLOTS };
+    view.has_omissions = shown < SLOTS;
     let added = view.events(Kind::Stored).filter(|it| Some(it.step) == event);
     for order in missing.iter().chain(added.flat_map(|it| &it.event.orders)).chain(stored.iter().rev()) {
-        if view.slots.len() < SLOTS {
+        if view.slots.len() < shown {
             view.slots.insert(*order);
         }
     }
@@ -68,6 +82,7 @@ pub(super) fn draw(way: Way, moment: &Moment<'_, Replication>) -> Scene {
     view.layout(&mut drawing);
     view.wires(&mut drawing);
     if is_free_play {
+        view.explain_numbers(&mut drawing);
         view.free_play_messages(&mut drawing);
     } else {
         view.steps_to_loss(&mut drawing);
@@ -231,6 +246,37 @@ impl<'a> View<'a, '_> {
         });
     }
 
+    /// Reads and orders share one sequence of numbers, and a gap in it would look like a lost order.
+    fn explain_numbers(&self, drawing: &mut Drawing) {
+        let requests = self.moment.log.records().iter().filter_map(|record| match record.action {
+            Some(Action::Request(_, request)) => Some(request),
+            _ => None,
+        });
+        let Some((first, last)) =
+            self.slots.iter().map(|it| it.number).min().zip(self.slots.iter().map(|it| it.number).max())
+        else {
+            return;
+        };
+        let start = if self.has_omissions { first } else { 1 };
+        let reads =
+            (1..=last).zip(requests).filter(|(number, request)| *number >= start && *request == READ_ORDERS);
+        let note = match reads.map(|(number, _)| number).collect::<Vec<_>>()[..] {
+            [] => return,
+            [number] => format!("#{number} was a read"),
+            [one, other] => format!("#{one} and #{other} were reads"),
+            _ => "gaps were reads".to_owned(),
+        };
+        let bounds = drawing.bounds();
+        let places = [Point { y: bounds.bottom(), ..bounds.center() }, Point { y: 96, ..bounds.center() }];
+        places.into_iter().find_map(|at| {
+            drawing.label(
+                Token::note(drawing.pick(format!("order numbers: {note}"), note.clone())),
+                at,
+                Side::Above,
+            )
+        });
+    }
+
     fn replica(&self, drawing: &mut Drawing, id: NodeId) -> Part {
         let is_leader = self.way != Way::Leaderless && self.leaders.contains(&id);
         let side = if id.0 == drawing.pick(1, 0) { Side::Above } else { Side::Below };
@@ -262,7 +308,11 @@ impl<'a> View<'a, '_> {
                 self.missing.contains(order) && self.log(id).contains(order) && !self.moment.world.is_up(id);
             if is_only_copy { slot.annotation() } else { slot }
         };
-        let (slots, gap) = (Vec::from_iter(self.slots.iter().map(slot)), if scale > 108 { 12 } else { 5 });
+        let others = self
+            .has_omissions
+            .then(|| Part::from(Token::text(if is_complete { "" } else { "…" }).bold().color(Color::Gray)));
+        let slots: Vec<Part> = others.into_iter().chain(self.slots.iter().map(slot)).collect();
+        let gap = if scale > 108 { 12 } else { 5 };
         actor.holding(
             Part::grid(slots.chunks(ROW).map(|row| Part::row(row.to_vec()).gap(gap))).gap(gap.max(6)),
         )

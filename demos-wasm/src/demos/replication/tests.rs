@@ -235,3 +235,12 @@ fn a_lost_order_replaces_an_earlier_lost_read() {
 fn an_isolated_candidate_is_shown_to_send_its_request() {
     assert_eq!(shows(&free_play("replication", "", "isolate:3,pass"), "lost"), [true; 2]);
 }
+
+#[test]
+fn omitted_orders_and_skipped_numbers_are_explained() {
+    let orders = ["request:65:order,pass"; 6].join(",");
+    let trial = free_play("replication", "", &format!("{orders},request:66:look,pass,request:65:order,pass"));
+    for picture in pictures(&trial) {
+        assert!(picture.contains(">…<") && picture.contains("#7 was a read<"), "{picture}");
+    }
+}
