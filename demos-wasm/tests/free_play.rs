@@ -102,3 +102,13 @@ fn a_narrated_message_without_room_keeps_its_wire() {
     actions.split(',').for_each(|action| trial.act(action));
     assert_eq!(trial.problems(), []);
 }
+
+#[test]
+fn the_actions_for_a_message_close_when_it_arrives() {
+    let mut trial = election("hurry:4");
+    let (id, ..) = trial.player.run().cluster().flights()[0];
+    for (action, is_open) in [(&*format!("message:{}", id.0), true), ("pass", false)] {
+        trial.act(action);
+        assert_eq!(trial.player.region("tools").as_str().contains("class=\"actions\""), is_open, "{action}");
+    }
+}

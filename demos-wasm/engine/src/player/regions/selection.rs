@@ -52,8 +52,8 @@ pub(super) fn actions(player: &Player, html: &mut Html) {
 }
 
 /// Whether the actions for the selection are shown. They are always shown while the More panel is open. Otherwise, they
-/// are shown for links and messages, which have no other controls, and for a node if the mission needs clock or disk
-/// faults.
+/// are shown for links and for messages in flight, which have no other controls, and for a node if the mission needs
+/// clock or disk faults.
 fn is_open(player: &Player) -> bool {
     let is_rare =
         |what| matches!(what, Intervention::Rate(..) | Intervention::Skew(..) | Intervention::Wipe(_));
@@ -61,7 +61,8 @@ fn is_open(player: &Player) -> bool {
         || match player.input.selection {
             Selection::None => false,
             Selection::Node(_) => solution(&player.run).iter().any(|action| is_rare(action.what)),
-            Selection::Link(..) | Selection::Message(_) => true,
+            Selection::Link(..) => true,
+            Selection::Message(id) => player.run.cluster().flight(id).is_some(),
         }
 }
 
