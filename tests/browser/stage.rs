@@ -67,6 +67,16 @@ const COUNT_SLIDES: &str = r"
   }
   return [Number(figure.dataset.position) >= 8, slides > 0]";
 
+/// A script that clicks a message as if it were over the first node. It returns whether that node is then selected.
+const CLICK_THROUGH_MESSAGE: &str = r"
+  await press('free-play');
+  while (!figure.querySelector('.picture .message')) await frames(1);
+  const { x, y, width, height } = figure.querySelector('.picture .node > g').getBoundingClientRect();
+  const click = new MouseEvent('click', { bubbles: true, clientX: x + width / 2, clientY: y + height / 2 });
+  figure.querySelector('.picture .message').dispatchEvent(click);
+  await frames(2);
+  return figure.querySelector('.picture .node').matches('.selected')";
+
 fn serve() -> Server {
     served(book(), Mount::untouched(""))
 }
@@ -121,6 +131,15 @@ fn the_tools_of_free_play_stay_in_place_and_respect_pause() {
             browser.expect_no_complaint("free play").await;
         });
     }
+}
+
+#[test]
+fn a_message_that_passes_over_a_node_does_not_take_its_click() {
+    in_browser(|browser| async move {
+        let server = serve();
+        open(&browser, &server, "raft-election").await;
+        assert_eq!(browser.script_async(&format!("{HELPERS}{CLICK_THROUGH_MESSAGE}")).await, json!(true));
+    });
 }
 
 #[test]

@@ -260,7 +260,10 @@ function demoWish(event) {
   if (type === "arrange") return demoArrangement(target);
   if (type.startsWith("pointer")) return (demoIsSheet ? demoPull(event) : null) ?? demoDrag(event);
   if (type === "scroll") return demoIsSheet ? demoSeen(target) : "";
-  const control = target.closest("[data-do]");
+    // A message that slides out of its sender doesn't take a click on the sender.
+  const isOnMessage = type === "click" && target.closest(".message");
+  const node = isOnMessage && document.elementsFromPoint(event.clientX, event.clientY).find((it) => it.matches(".node > g > *"));
+  const control = (node || target).closest("[data-do]");
   if (/^(comp|before)/.test(type) || target.matches("[data-dots]")) return demoTyped(event);
   const isField = target.matches("input, select, textarea");
   const command = control?.dataset.do ?? "";
