@@ -115,7 +115,14 @@ fn straightened(ends: [(Rect, bool); 2]) -> Option<Route> {
 pub(super) fn direct([a, b]: [End<'_>; 2], bend: i64) -> Route {
     if bend == 0 {
         let level = straightened([a.outline(), b.outline()]).filter(|_| a.is_flexible() && b.is_flexible());
-        return level.unwrap_or(Route::straight(a.port(b.center()), b.port(a.center())));
+        let route = level.unwrap_or(Route::straight(a.port(b.center()), b.port(a.center())));
+        // Ends that touch would leave the path without a direction, and no wall could cross it.
+        let Route { from, to, .. } = route;
+        return if from == to {
+            Route::straight(from.step(a.center(), 2), to.step(b.center(), 2))
+        } else {
+            route
+        };
     }
     let control = Route::bent(a.center(), b.center(), bend).control;
     Route { from: a.port(control), control, to: b.port(control) }
