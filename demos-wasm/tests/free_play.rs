@@ -112,3 +112,26 @@ fn the_actions_for_a_message_close_when_it_arrives() {
         assert_eq!(trial.player.region("tools").as_str().contains("class=\"actions\""), is_open, "{action}");
     }
 }
+
+#[test]
+fn crowded_scenes_pass_the_picture_check() {
+    for (demo, settings, actions) in [
+        (
+            "paxos",
+            "scenario=disk;nodes=7;adopt=true;promise=true;retry=fixed",
+            "request:3:a,play:1900,request:4:c,play:2300,request:1:a,pass,request:2:c,play:1900,\
+             apart:3+4+5+6+7,play:300,request:4:a,play:500,request:5:c,play:2000,cut-both:5:6",
+        ),
+        ("raft-election", "scenario=figure-8;one-vote=true", "request:1:hand-over-S2"),
+        (
+            "uncertain-call",
+            "scenario=storm;same-id=true;memory=second;retry=never",
+            "request:1:,play:3300,duplicate:3",
+        ),
+        ("zookeeper", "scenario=herd;tills=8;predecessor=false", "request:8:leave,play:4000,isolate:8,pass"),
+    ] {
+        let mut trial = Trial::new(find_run(demo).expect("a demo"), settings, 0).expect("valid settings");
+        actions.split(',').for_each(|action| trial.act(action));
+        assert_eq!(trial.problems(), [], "{demo}");
+    }
+}

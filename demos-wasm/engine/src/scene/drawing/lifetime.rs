@@ -46,7 +46,8 @@ impl Drawing {
             if self.messages.iter().any(|message| message.id == id) {
                 return None;
             }
-            if record.sent_by == step && self.wires.iter().any(|wire| wire.joins(from, to)) {
+            let has_wire = self.wires.iter().any(|wire| wire.joins(from, to));
+            if record.sent_by == step && (has_wire || record.copy_of.is_some()) {
                 omitted = Some(Message {
                     fate,
                     is_duplicate: record.copy_of.is_some(),
@@ -102,10 +103,13 @@ impl Drawing {
         crate::order::in_order(messages, |message| match message.fate {
             Fate::InFlight(_) if is_guided => 0,
             // The first message on a wire gets the room for its payload.
-            Fate::InFlight(_) if message.payload.is_some() => u8::from(!self.is_narrated(stage, message.id)),
+            Fate::InFlight(_) if message.payload.is_none() => 3,
+            Fate::InFlight(_) if self.is_narrated(stage, message.id) => {
+                u8::from(log.message(message.id).is_some_and(|(it, _)| it.mark.is_routine()))
+            }
             Fate::InFlight(_) => 2,
-            Fate::Lost => 3,
-            Fate::Delivered => 4,
+            Fate::Lost => 4,
+            Fate::Delivered => 5,
         })
     }
 

@@ -115,6 +115,7 @@ impl<'a> Traffic<'a> {
     /// Paints the messages in flight that have no payload or no room for it. Call it last, so that the dots avoid all
     /// labels without displacing any.
     pub(super) fn paint_dots(&mut self, painter: &mut Painter<'_>) {
+        let mut areas = Vec::new();
         for (Journey { message, path, .. }, color, progress) in std::mem::take(&mut self.dots) {
             let spot = if painter.stage.is_guided() || message.is_delayed {
                 self.clear_spot(painter, path, progress, 1_000, 6)
@@ -129,13 +130,17 @@ impl<'a> Traffic<'a> {
                 String::new,
             );
             self.group(painter, message, at, None, &|painter| painter.circle("solid rim", color, ORIGIN, 5));
-            if let Some((record, _)) =
-                painter.stage.log.message(message.id).filter(|_| self.is_featured(painter, message))
-            {
-                painter.floating_label(&record.mark.label, color, &|width, height| {
-                    label_centers(Rect::around(at, 10, 10), width, height)
-                });
-            }
+            areas.push((message, color, Rect::around(at, 10, 10)));
+        }
+        // If no narrated message has room for its payload, one of their dots gets a label.
+        if self.payloads.iter().all(|it| !self.is_featured(painter, it.0))
+            && let Some(&(message, color, area)) = areas.iter().find(|it| self.is_featured(painter, it.0))
+            && let Some((record, _)) = painter.stage.log.message(message.id)
+        {
+            painter.obstacles.extend(areas.iter().map(|it| it.2));
+            painter.floating_label(&record.mark.label, color, &|width, height| {
+                label_centers(area, width, height)
+            });
         }
     }
 
