@@ -124,7 +124,8 @@ fn headline(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_r
             return picture.has_stacks().then(|| change.into());
         }
     };
-    let label = if config.replicas > 3 { label.replace('\n', " ") } else { label.to_owned() };
+    let is_one_line = config.replicas > 3 || is_row && merge.is_none();
+    let label = if is_one_line { label.replace('\n', " ") } else { label.to_owned() };
     Some(Part::headline(Token::text(label).color(color)))
 }
 
