@@ -73,7 +73,7 @@ fn the_narrated_requests_of_a_rival_candidate_are_drawn() {
     trial.act("hurry:5");
     let player = trial.player;
     let picture = player.region("picture").into_string();
-    assert!(picture.contains("pre-votes for S4"), "{picture}");
+    assert!(picture.contains("pre-votes for S5"), "{picture}");
     let mut requests = player.run().cluster().flights();
     requests.retain(|it| !earlier.contains(it));
     assert_eq!(requests.len(), 4);

@@ -9,7 +9,7 @@ pub(super) const TRUTHS: &[Truth] = &[
             let mut records = run.records()[..run.position()].iter();
             records.find(|record| record.sentence.contains(words)).map(|record| record.at.0)
         };
-        let started = find_sentence("Node 2 starts payment");
+        let started = find_sentence("Node 2 starts pod");
         Choice::Answer(started.map_or(8, |at| usize::try_from((at - 10_100) / 60_000).expect("a few").min(7)))
     }),
     // Count the nodes drawn as leaders, because that style marks the machines that run the payment service.
