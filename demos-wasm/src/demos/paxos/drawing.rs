@@ -6,7 +6,7 @@ mod traffic;
 use super::Paxos;
 use super::ballots::{History, Phase, latest_first};
 use super::focus::Focus;
-use super::node::{Ballot, Message, Value, name};
+use super::node::{Ballot, Message, Rules, Value, name};
 use crate::figure::Moment;
 use crate::order::in_order;
 use crate::scene::Scene;
@@ -29,14 +29,14 @@ struct Picture<'a> {
     is_dense: bool,
 }
 
-pub(super) fn draw(moment: &Moment<'_, Paxos>) -> Scene {
+pub(super) fn draw(rules: Rules, moment: &Moment<'_, Paxos>) -> Scene {
     let servers: Vec<NodeId> = moment.world.servers().collect();
     let (drawing, focus) = (moment.drawing().with_height(420, 440), &Focus::of(moment));
     let (ballots, is_dense) = (&focus.ballots, servers.len() > 3);
     let mut picture = Picture { drawing, moment, servers: &servers, ballots, focus, is_dense };
     picture.layout();
     picture.carry_over();
-    picture.report();
+    picture.report(rules.adopt);
     ballots.iter().for_each(|ballot| picture.majorities(ballot));
     for (_, value) in moment.ghost.chosen() {
         picture.drawing.require(format!("chosen {value}"));
@@ -447,12 +447,15 @@ impl Picture<'_> {
     }
 
     /// Draws the path of a reported value from a promise up to the proposer that has used that promise.
-    fn report(&mut self) {
+    fn report(&mut self, adopts: bool) {
         let Some(history) = self.ballots.last() else { return };
         let Some((id, value)) = self.best_report(history) else { return };
         let tone = color(value);
-        let is_drawn =
-            |proposed: &Value| history.is_counted(id) && self.drawing.pick(true, *proposed == value);
+        // Without the rule, a proposal can equal the reported value only by coincidence.
+
+        let is_drawn = |proposed: &Value| {
+            history.is_counted(id) && if *proposed == value { adopts } else { self.drawing.pick(true, false) }
+        };
         if let Some(proposed) = history.proposed().filter(is_drawn) {
             let (from, to) = self.way_up(history, Phase::Promise, id);
             let x = self

@@ -194,7 +194,7 @@ impl Demo for Paxos {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        drawing::draw(moment)
+        drawing::draw(self.rules, moment)
     }
 
     fn facts(&self, world: &World<Node>, votes: &Votes, _: Action, change: &Change<Node>) -> Vec<Fact> {

@@ -281,3 +281,11 @@ fn every_ballot_that_the_narration_names_is_drawn() {
         assert!(count > 12, "{count}");
     }
 }
+
+#[test]
+fn a_proposer_that_ignores_reports_never_seems_to_adopt_one() {
+    for (settings, adopts) in [("adopt=true", true), ("adopt=false", false)] {
+        let trial = free_play("paxos", settings, "request:3:a,pass,request:1:a,pass");
+        assert_eq!(shows(&trial, "reports Ann")[0], adopts, "{settings}");
+    }
+}
