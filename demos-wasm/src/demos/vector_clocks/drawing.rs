@@ -257,8 +257,9 @@ impl Diagram<'_> {
         let row =
             Token::row([label, vector(self.ghost.events[event].timestamp)]).gap(self.drawing.pick(6, 3));
         let status = self.status(event, has_arrow).map(|it| it.scaled(self.drawing.pick(100, 88)));
-        let is_wrong = self.ghost.misordered.is_some_and(|[_, later]| later == event);
-        let fault = is_wrong.then(|| Token::note("wrong vector").color(Color::Red));
+        let fault = self.ghost.correction(event).map(|it| {
+            Token::note(format!("should be{}{it}", self.drawing.pick(" ", "\n"))).color(Color::Red)
+        });
         Token::column([row].into_iter().chain(fault.into_iter().chain(status))).gap(1).framed()
     }
 

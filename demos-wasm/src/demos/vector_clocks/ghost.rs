@@ -108,6 +108,14 @@ impl GhostState {
         past
     }
 
+    /// The timestamp that an event should have, if it has another and the vectors have contradicted causality.
+    pub(super) fn correction(&self, event: usize) -> Option<Vector> {
+        self.misordered?;
+        let causes = self.events.iter().zip(self.past(event)).filter(|(_, is_past)| *is_past);
+        let correct = causes.fold(Vector::default(), |vector, (cause, _)| vector.ticked(cause.process));
+        Some(correct).filter(|it| *it != self.events[event].timestamp)
+    }
+
     /// Finds the most recent earlier event whose timestamp is ordered incorrectly relative to that of `event`, and
     /// returns both indices.
     fn contradiction(&self, event: usize) -> Option<[usize; 2]> {

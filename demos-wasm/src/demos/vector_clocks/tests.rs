@@ -164,7 +164,7 @@ fn a_violation_is_shown_with_both_of_its_events() {
     let actions = "request:1:send-S2,pass,request:3:send-S2,request:1:event,request:3:event,pass";
     let trial = walk::free_play("vector-clocks", "scenario=merge;max=false", actions);
     assert!(violation(trial.player.run()).unwrap().starts_with("event b happened before event f"));
-    assert_eq!(shows(&trial, "wrong vector"), [true; 2]);
+    assert!(pictures(&trial).iter().all(|it| it.contains(">should be") && it.contains("[1,2,1]<")));
     // Each event is named once in the diagram and once in the panel.
     let counts = pictures(&trial).map(|it| [">b</text>", ">f</text>"].map(|name| it.matches(name).count()));
     assert_eq!(counts, [[2; 2]; 2]);
