@@ -367,7 +367,7 @@ impl Graph<'_> {
         let ahead = |server| Some((format!("{server} is ahead"), Color::Ink));
         match (self.comparison.outcome, self.returned) {
             (Outcome::Lost(kept), _) if self.missing(kept).0.is_empty() => {
-                fixed(&format!("lost update: {}", self.comparison.first?.write), Color::Red)
+                fixed("overwritten without being read", Color::Red)
             }
             (Outcome::Lost(_), _) => fixed("lost update", Color::Red),
             (Outcome::Kept(_, all), _) if self.rival().is_none() => {

@@ -10,7 +10,7 @@ fn play(mechanism: &str, actions: &str) -> Trial {
 #[test]
 fn a_lost_update_names_its_write_and_strikes_out_no_item_that_remains() {
     let trial = play("per-server", "pass,request:65:add-milk-S1,pass,request:66:add-milk-S1,pass,pass");
-    assert_eq!(shows(&trial, "lost update: Phone’s write 1"), [true; 2]);
+    assert_eq!(shows(&trial, "overwritten without being read"), [true; 2]);
     assert_eq!(shows(&trial, "Laptop’s write 1"), [true; 2]);
 }
 
