@@ -178,7 +178,7 @@ pub(in crate::player) fn violations(run: &DemoRun, with_evidence: bool, html: &m
 }
 
 /// Writes the violations in free play. Their evidence describes the state at the time, so it appears only until the
-/// narration moves on. After that, one line names the latest violation.
+/// narration moves on. After that, one line mentions them.
 pub(in crate::player) fn violations_so_far(player: &Player, html: &mut Html) {
     let [earlier @ .., latest] = player.run.cluster().violations() else { return };
     let is_stall = latest.invariant == player.run.cluster().text().invariants.len();
@@ -187,8 +187,12 @@ pub(in crate::player) fn violations_so_far(player: &Player, html: &mut Html) {
         return violations(&player.run, true, html);
     }
     let name = in_sentence(player.run.verdicts()[latest.invariant].name);
-    let others = if earlier.is_empty() { String::new() } else { format!(" and {} more", earlier.len()) };
-    put!(html, "<p class=\"violation\">Violated earlier: “{}”{}</p>", name, others);
+    let names = if earlier.is_empty() {
+        format!("“{name}”")
+    } else {
+        format!("{} invariants", earlier.len() + 1)
+    };
+    put!(html, "<p class=\"violation\">Violated earlier: {}</p>", names);
 }
 
 fn search_report(player: &Player, html: &mut Html) {
