@@ -308,21 +308,19 @@ impl Table<'_> {
             let is_retry = matches!(entry.payload, Payload::Request(request) if request.client.is_client())
                 && cluster.focus == Focus::Clients
                 && earlier.iter().any(|other| other.payload == entry.payload);
-            let token = if is_retry || is_mismatch && cluster.is_committed(index, entry) {
-                tokens::styled(
-                    cluster,
-                    Token::chip(if is_retry { "retry" } else { "failed swap" }),
-                    index,
-                    entry,
-                )
+            let token = if is_retry {
+                tokens::styled(cluster, Token::chip("retry"), index, entry)
             } else {
                 tokens::entry(cluster, server, index, entry)
             };
             let token = if is_unaware(cluster, server, index) { token.style(Style::Outline) } else { token };
-            Some(
-                if is_history(cluster, index, entry) { token.color(Color::Gray) } else { token }
-                    .scaled(self.scale),
-            )
+            let mut token = if is_history(cluster, index, entry) { token.color(Color::Gray) } else { token };
+            if is_mismatch && !is_retry && cluster.is_committed(index, entry) {
+                // A server learns the outcome only by applying the entry.
+                let outcome = if server.commit_index >= index { "failed" } else { "" };
+                token = Token::row([token, Token::note(outcome).min_size(42, 0)]).gap(3);
+            }
+            Some(token.scaled(self.scale))
         })
     }
 
