@@ -17,6 +17,7 @@ pub(super) fn draw(drawing: &mut Drawing, area: Rect, rules: Rules, moment: &Mom
     let lanes = drawing.lanes(area, &CLIENTS, log, (origin, SPAN));
     // An older event may still begin a lease that is in view.
     let events = log.events::<ClientEvent>().rev().take(64);
+    let names_writes = drawing.pick(false, rules.fencing && log.is_free_play());
     for it in events.clone() {
         let (icon, label, color) = match it.event {
             ClientEvent::Wrote(_, Outcome::Saved) => (PENCIL, "write", Color::Gray),
@@ -34,7 +35,18 @@ pub(super) fn draw(drawing: &mut Drawing, area: Rect, rules: Rules, moment: &Mom
             }
             _ => continue,
         };
-        lanes.mark(drawing, (it.node, it.at.0), Token::badge(icon).color(color), label);
+        // On a phone, leases are too short for labels, so each write in free play names its token.
+        let token = events.clone().find_map(|grant| match grant.event {
+            ClientEvent::Granted(token) if grant.node == it.node && grant.step < it.step => Some(token),
+            _ => None,
+        });
+        let token = token.filter(|_| names_writes && label == "write").map(|token| format!("token {token}"));
+        lanes.mark(
+            drawing,
+            (it.node, it.at.0),
+            Token::badge(icon).color(color),
+            token.as_deref().unwrap_or(label),
+        );
     }
     let mut end = None;
     for it in events {
@@ -57,8 +69,15 @@ pub(super) fn draw(drawing: &mut Drawing, area: Rect, rules: Rules, moment: &Mom
                     drawing.label(Token::text(label).bold().color(color), whole, Side::Above);
                 } else if let Some(interval) = lanes.interval(it.node, it.at.0, end) {
                     // The label of a short lease would run into that of its write.
-                    let is_short = end.is_some() && interval.width < 80;
-                    lanes.bar(drawing, interval, color, if is_short { "" } else { &label });
+                    let is_short = if names_writes {
+                        end.is_some() || interval.width > 24
+                    } else {
+                        end.is_some() && interval.width < 80
+                    };
+                    // A gap separates the lease from the next one.
+                    let gap = if end.is_some() && log.is_free_play() { 3 } else { 0 };
+                    let bar = Rect::new(interval.x, interval.y, interval.width - gap, interval.height);
+                    lanes.bar(drawing, bar, color, if is_short { "" } else { &label });
                 }
             }
             _ => {}

@@ -216,3 +216,11 @@ fn a_write_under_an_expired_lease_is_marked_even_if_its_client_has_a_newer_one()
         "{text}"
     );
 }
+
+#[test]
+fn each_write_on_the_timeline_names_its_token() {
+    let actions = "pause:3,request:4:take-order,pass,request:4:take-order,play:6000";
+    let trial = crate::demos::walk::free_play("lock", "fencing=true", actions);
+    let shows = |text| crate::demos::walk::shows(&trial, text);
+    assert_eq!([shows("token 4"), shows("write")], [[true; 2], [true, false]]);
+}
