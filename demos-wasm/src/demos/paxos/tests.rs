@@ -289,3 +289,8 @@ fn a_proposer_that_ignores_reports_never_seems_to_adopt_one() {
         assert_eq!(shows(&trial, "reports Ann")[0], adopts, "{settings}");
     }
 }
+
+#[test]
+fn a_request_on_the_lane_of_a_crashed_server_names_its_sender() {
+    assert_eq!(shows(&free_play("paxos", "", "crash:1,request:2:a"), "from Server 2"), [true; 2]);
+}

@@ -74,6 +74,12 @@ impl Picture<'_> {
                 along(Phase::Promise),
             ),
         };
-        self.drawing.message_between(transit, payload, from, to);
+        // A request travels along its receiver's lane, where it could seem to come from a server that is down.
+        let is_request = matches!(transit.message, Message::Prepare(_) | Message::Accept(..));
+        let is_misleading = is_request && self.focus.step.is_some() && !self.moment.world.is_up(transit.to);
+        let label = |token: Token| {
+            if is_misleading { token.message_label(format!("from {}", transit.from)) } else { token }
+        };
+        self.drawing.message_between(transit, payload.map(label), from, to);
     }
 }
