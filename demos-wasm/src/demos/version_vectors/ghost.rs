@@ -205,9 +205,13 @@ impl GhostState {
                     let said = node.mechanism.compare(version, other);
                     if said != truth {
                         let (left, right) = (self.name(version.mark), self.name(other.mark));
-                        self.misordered = Some(format!(
-                            "according to the vectors, {left} {said} {right}, but in fact the former {truth} the latter"
-                        ));
+                        // Two writes by one device can be concurrent, so say what that means.
+                        let truth = match truth {
+                            Order::Concurrent => "neither was based on a read of the other".to_owned(),
+                            _ => format!("in fact the former {truth} the latter"),
+                        };
+                        self.misordered =
+                            Some(format!("according to the vectors, {left} {said} {right}, but {truth}"));
                     }
                 }
             }
