@@ -19,6 +19,8 @@ const PAYLOADS_PER_WIRE_MAX: i64 = 3;
 const PAYLOAD_ROOM: i64 = 130;
 /// The number of equal payloads in flight above which a narrow drawing shows only one. The others are dots.
 const COPIES_MAX: usize = 4;
+/// The diameter of the cross that marks a loss without a payload.
+const CROSS_SIZE: i64 = 16;
 
 /// A message that a demo has chosen to show.
 #[derive(Debug, Clone)]
@@ -93,10 +95,16 @@ impl<'a> Traffic<'a> {
             let identity = message.payload.as_ref().filter(|_| is_own).map(Token::identity);
             (label(message, Color::Gray, is_guided).0, identity)
         };
-        for &(message, color, _) in &traffic.payloads {
+        for &(message, color, area) in &traffic.payloads {
             let ((label, color), count) = (label(message, color, is_guided), painter.labels.len());
             let key = key_of(message);
             if !label.is_empty() && !written.contains(&key) {
+                // On another line, “lost” would describe that link. A crossed-out payload is clear without it.
+                let avoided = if message.fate == Fate::Lost && !is_guided && area.width > CROSS_SIZE {
+                    painter.strokes.clone()
+                } else {
+                    Vec::new()
+                };
                 painter.floating_label(label, color, &|width, height| {
                     // In free play, the label goes to whichever copy has a clear place for it.
                     let is_copy = |other: &'a Message| {
@@ -104,7 +112,9 @@ impl<'a> Traffic<'a> {
                             || !is_guided && other.from == message.from && key_of(other) == key
                     };
                     let copies = traffic.payloads.iter().filter(|it| is_copy(it.0));
-                    copies.flat_map(|it| label_centers(it.2, width, height)).collect()
+                    let is_clear =
+                        |at: &Point| !avoided.iter().any(|it| it.crosses(Rect::around(*at, width, height)));
+                    copies.flat_map(|it| label_centers(it.2, width, height)).filter(is_clear).collect()
                 });
                 written.extend((painter.labels.len() > count).then_some(key));
             }
@@ -302,9 +312,9 @@ impl<'a> Traffic<'a> {
                 at = self.clear_spot(painter, path, beyond, beyond, 9).unwrap_or(at);
             }
         }
-        let area = Rect::around(at, 16, 16);
+        let area = Rect::around(at, CROSS_SIZE, CROSS_SIZE);
         painter.geometry.area(AreaKind::Marker(message.id, Look::Lost), area, String::new);
-        painter.badge(Icon::CROSS, Color::Red, at, 16);
+        painter.badge(Icon::CROSS, Color::Red, at, CROSS_SIZE);
         painter.obstacles.push(area);
         self.payloads.push((message, color, area));
     }
