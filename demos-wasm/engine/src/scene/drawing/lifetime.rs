@@ -46,8 +46,7 @@ impl Drawing {
             if self.messages.iter().any(|message| message.id == id) {
                 return None;
             }
-            let has_wire = self.wires.iter().any(|wire| wire.joins(from, to));
-            if record.sent_by == step && (has_wire || record.copy_of.is_some()) {
+            if record.sent_by == step {
                 omitted = Some(Message {
                     fate,
                     is_duplicate: record.copy_of.is_some(),
