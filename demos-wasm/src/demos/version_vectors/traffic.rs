@@ -138,9 +138,9 @@ pub(super) fn free(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
     // A later delivery on the same link outdates the loss.
     shown.extend(moment.messages().filter(|it| it.fate == Fate::Delivered || Some(it.id) == loss));
     let is_narrow = drawing.pick(false, true);
-    drawing.traffic(shown, 0, |it| envelope(tokens, it, is_narrow));
+    drawing.traffic(shown, 0, |it| envelope(tokens, moment, it, is_narrow));
     if let Some(delivery) = delivery {
-        drawing.message(&delivery, envelope(tokens, &delivery, is_narrow));
+        drawing.message(&delivery, envelope(tokens, moment, &delivery, is_narrow));
     }
 }
 
@@ -174,7 +174,7 @@ fn uncrowded(flying: Vec<Sent<'_>>, first: [Option<usize>; 2], is_row: bool) -> 
 }
 
 /// What a message carries in free play. Its name is part of the payload, because there is often no room for a label.
-fn envelope(tokens: &Tokens<'_>, transit: &Sent<'_>, is_narrow: bool) -> Option<Token> {
+fn envelope(tokens: &Tokens<'_>, moment: &View<'_>, transit: &Sent<'_>, is_narrow: bool) -> Option<Token> {
     let carts = |siblings: &Siblings| match siblings.versions.as_slice() {
         [] | [_] => tokens.cart(&siblings.union()),
         [a, b] if a.cart.0.len() + b.cart.0.len() <= 3 => {
@@ -184,7 +184,21 @@ fn envelope(tokens: &Tokens<'_>, transit: &Sent<'_>, is_narrow: bool) -> Option<
     };
     let (name, contents) = match transit.message {
         Message::Get => return Some(Token::chip("read").style(Style::Outline)),
-        Message::Put(put) => (format!("write {}", put.write.number), tokens.cart(&put.cart)),
+        Message::Put(put) => {
+            // Only one write per link is drawn, so it stands for all that are in flight there.
+            let is_companion = |it: &Sent<'_>| {
+                (it.from, it.to) == (transit.from, transit.to)
+                    && is_in_flight(it)
+                    && matches!(it.message, Message::Put(_))
+            };
+            let name = match moment.messages().filter(is_companion).count() {
+                count @ 2.. if is_in_flight(transit) && !transit.is_delayed && !transit.is_duplicate => {
+                    format!("{count} writes")
+                }
+                _ => format!("write {}", put.write.number),
+            };
+            (name, tokens.cart(&put.cart))
+        }
         Message::Got(read) => ("reply".to_owned(), carts(read)),
         Message::Sync(all) => ("sync".to_owned(), carts(all)),
         Message::Overtaken(_) => {

@@ -31,7 +31,7 @@ fn a_conflict_that_only_one_server_has_names_that_server() {
 #[test]
 fn only_a_wire_shows_a_write_in_flight() {
     let trial = play("dotted", "pass,request:65:add-milk-S1,request:65:add-bread-S1");
-    assert_eq!([shows(&trial, "write 2"), shows(&trial, "in flight")], [[true; 2], [false; 2]]);
+    assert_eq!([shows(&trial, "2 writes"), shows(&trial, "in flight")], [[true; 2], [false; 2]]);
 }
 
 #[test]
