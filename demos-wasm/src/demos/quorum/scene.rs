@@ -320,7 +320,7 @@ impl<'a> Picture<'a> {
         if let Some(first) = self.drawing.area(OWNERS[0]).filter(|_| has_several_orders(&self.moment.log)) {
             // No wire, outline, or wall reaches these places.
             let (text, at, side) = self.drawing.pick(
-                ("showing order ", Rect::new(first.right() + 40, first.y - 4, 1, 1), Side::Right),
+                ("showing order ", Rect::new(4, self.drawing.bounds().bottom() - 14, 1, 1), Side::Right),
                 ("order\n", Rect::new(22, first.y - 22, 1, 1), Side::Above),
             );
             self.drawing.label(Token::text(format!("{text}{}", self.order)).bold(), at, side);
