@@ -250,6 +250,15 @@ fn the_kit_passes_every_rule_in_rings_and_rows() {
 }
 
 #[test]
+fn a_narrated_message_is_drawn_even_between_close_neighbors() {
+    let actions = "crash:5,pass,pause:8,pass,request:8:hi,pass,request:5:hi,play:1200,request:1:hi,play:400,\
+        hold:0,play:800,request:9:hi,pass";
+    for trial in [played::<RING>(9, actions), played::<PEERS>(9, actions)] {
+        assert_eq!(trial.problems(), []);
+    }
+}
+
+#[test]
 fn a_partition_is_one_wall_whichever_nodes_are_down() {
     let boundaries = |trial: &Trial| -> Vec<_> {
         let strokes = geometry(trial).strokes.into_iter();

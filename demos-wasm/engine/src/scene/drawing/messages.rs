@@ -127,11 +127,14 @@ impl<'a> Traffic<'a> {
     pub(super) fn paint_dots(&mut self, painter: &mut Painter<'_>) {
         let mut areas = Vec::new();
         for (Journey { message, path, .. }, color, progress) in std::mem::take(&mut self.dots) {
+            let anywhere = || self.clear_spot(painter, path, progress, 1_000, 6);
             let spot = if painter.stage.is_guided() || message.is_delayed {
-                self.clear_spot(painter, path, progress, 1_000, 6)
+                anywhere()
             } else {
                 let mut spots = nearby(progress, 0, 1_000).map(|at| path.at(at));
-                spots.find(|at| painter.is_free(Rect::around(*at, 12, 12)) && !covers_text(painter, *at, 6))
+                let free = spots
+                    .find(|at| painter.is_free(Rect::around(*at, 12, 12)) && !covers_text(painter, *at, 6));
+                free.or_else(|| self.is_featured(painter, message).then(anywhere)?)
             };
             let Some(at) = spot else { continue };
             painter.geometry.area(
