@@ -67,6 +67,16 @@ const COUNT_SLIDES: &str = r"
   }
   return [Number(figure.dataset.position) >= 8, slides > 0]";
 
+/// A script that pauses free play while a token slides. It returns the number of tokens that still move.
+const PAUSE_DURING_A_SLIDE: &str = r"
+  const slides = () => figure.querySelector('.demo-drawing').getAnimations({ subtree: true })
+    .filter(({ effect }) => effect.getKeyframes()[0].translate);
+  await press('free-play');
+  while (slides().length === 0) await frames(1);
+  const sliding = slides();
+  figure.querySelector('[data-do=play]').click();
+  return sliding.filter(({ playState }) => playState === 'running').length";
+
 /// A script that clicks a message as if it were over the first node. It returns whether that node is then selected.
 const CLICK_THROUGH_MESSAGE: &str = r"
   await press('free-play');
@@ -152,6 +162,15 @@ fn tokens_slide_unless_the_reader_prefers_reduced_motion() {
             let result = browser.script_async(&format!("{HELPERS}{COUNT_SLIDES}")).await;
             assert_eq!(result, json!([true, slides]), "{preference}");
         }
+    });
+}
+
+#[test]
+fn pausing_puts_every_sliding_token_in_its_place() {
+    in_browser(|browser| async move {
+        let server = serve();
+        open(&browser, &server, "raft-election").await;
+        assert_eq!(browser.script_async(&format!("{HELPERS}{PAUSE_DURING_A_SLIDE}")).await, json!(0));
     });
 }
 

@@ -2,6 +2,7 @@
 
 /** A token that moves farther than this between two frames has jumped, and slides instead. In drawing units. */
 const TOKEN_JUMP = 16;
+const MOVABLE = ".demo-drawing g[transform][data-key]";
 
 /**
  * Reads a position such as `translate(12 34)` or `12 34`.
@@ -28,7 +29,7 @@ function animateTokens(figure) {
     // The wide and the narrow arrangement have unrelated coordinates, so no token slides from one into the other.
     const previous = viewBox;
     viewBox = figure.querySelector(".demo-drawing")?.getAttribute("viewBox");
-    for (const token of figure.querySelectorAll(".demo-drawing g[transform][data-key]")) {
+    for (const token of figure.querySelectorAll(MOVABLE)) {
       const [last, now] = [positions.get(token), tokenPosition(token.getAttribute("transform")) ?? [0, 0]];
       positions.set(token, now);
       if (viewBox !== previous) token.getAnimations().forEach((animation) => animation.cancel());
@@ -44,7 +45,12 @@ function animateTokens(figure) {
         token.animate({ translate: [`${x}px ${y}px`, "0px 0px"] }, { duration: 450, easing: "ease-out", composite: "add" });
     }
   };
-  update(false);
+    update(false);
+  // Pausing freezes the picture, so no token may be left halfway to its place.
+  figure.addEventListener("click", ({ target }) => {
+    if (!(target instanceof Element) || !target.closest("[data-do=play]")) return;
+    for (const token of figure.querySelectorAll(MOVABLE)) token.getAnimations().forEach((animation) => animation.finish());
+  });
   new MutationObserver(() => update(!reducedMotion.matches)).observe(figure, {
     subtree: true,
     childList: true,
