@@ -170,7 +170,7 @@ impl Painter<'_> {
     pub(super) fn wall_label(&mut self, wall: &Wall) -> bool {
         let count = self.labels.len();
         let (Some(&first), Some(&last)) = (wall.points.first(), wall.points.last()) else { return false };
-        let area = wall.bounds;
+        let (area, is_free_play) = (wall.bounds, !self.stage.is_guided());
         // A straight wall is labeled at an end, and an enclosure on a side.
         let spots = if first == last {
             let center = area.center();
@@ -185,10 +185,13 @@ impl Painter<'_> {
         let is_enclosed = |text: &Rect| first == last && area.encloses(*text);
         let texts: Vec<Rect> =
             self.labels.iter().map(|(text, _)| *text).filter(|it| !is_enclosed(it)).collect();
-        // Free play omits the label rather than put it where it would read as a caption of something outside the wall.
+        // Free play omits the label rather than put it on a line, or where it would describe something outside the wall.
         let mut outside: Vec<Rect> = self.captions.iter().map(|it| it.1).collect();
-        outside.extend(self.things.iter().filter(|it| it.is_round).map(|it| it.area));
-        outside.retain(|it| !self.stage.is_guided() && !is_enclosed(it));
+        outside.extend(
+            self.things.iter().filter(|it| it.is_round || it.is_solid && first == last).map(|it| it.area),
+        );
+        outside.retain(|it| is_free_play && !is_enclosed(it));
+        let lines = if is_free_play && first == last { self.strokes.clone() } else { Vec::new() };
         self.floating_label(&wall.label, Color::Gray, &|width, height| {
             let (dx, dy) = (width / 2 + 12, height / 2 + 10);
             let offsets = [(0, -dy), (0, dy), (dx, 0), (-dx, 0)];
@@ -198,7 +201,18 @@ impl Painter<'_> {
                 centers.extend(Route::straight(first, last).margins(width + 14, height + 14));
             }
             centers.retain(|at| {
-                !outside.iter().any(|it| it.overlaps(Rect::around(*at, width + 16, height + 24)))
+                // Off the middle of a side, the label must be much closer to its wall than to a neighbor.
+                let is_centered = at.x == area.center().x || at.y == area.center().y;
+                let margin = if first != last {
+                    8
+                } else if is_centered {
+                    14
+                } else {
+                    30
+                };
+                let place = Rect::around(*at, width, height + 8);
+                !outside.iter().any(|it| it.overlaps(place.grown(margin)))
+                    && !lines.iter().any(|it| it.crosses(place))
             });
             // Next to other text on the same line, the label would read as a part of that text.
             crate::order::in_order(centers, |at| {
