@@ -129,8 +129,11 @@ impl Drawing {
             return true;
         }
         let actions = log.interventions.iter().rev().take_while(|action| action.step > step).count();
-        let has_moved_on =
-            if lost { actions > 1 } else { actions > 0 || important.any(|record| record.at > end.at) };
+        let has_moved_on = if lost {
+            actions > 1
+        } else {
+            actions > 0 || stage.outage(from) == "crashed" || important.any(|record| record.at > end.at)
+        };
         let lifetime = if lost { LOSS_LIFETIME } else { DELIVERY_LIFETIME };
         !is_guided && (has_moved_on || later.len() > STEPS_MAX || log.now() >= end.at.0 + lifetime)
     }

@@ -9,7 +9,7 @@ use super::track::{Track, nearby};
 use super::{Backdrop, Color, Drawing, Fate, Icon, Point, Rect, Role, Token};
 use crate::put;
 use crate::scene::route::{Path, Route};
-use crate::scene::units;
+use crate::scene::{Stage, units};
 use crate::sim::{MessageId, NodeId};
 use crate::view::Html;
 
@@ -59,11 +59,19 @@ impl Message {
         }
     }
 
+    /// Whether the message has reached a paused node, which will receive it when it resumes.
+    pub(super) fn is_waiting(&self, stage: &Stage<'_>) -> bool {
+        self.fate == Fate::InFlight(1_000) && stage.outage(self.to) == "paused"
+    }
+
     fn shares_wire(&self, other: &Self) -> bool {
         let link = |it: &Self| (it.from.min(it.to), it.from.max(it.to));
         self.ends.is_none() && other.ends.is_none() && link(self) == link(other)
     }
 }
+
+/// A message whose payload or cross was drawn, with its color and area.
+type Shown<'a> = (&'a Message, Color, Rect);
 
 /// The painted messages of a drawing.
 pub(super) struct Traffic<'a> {
@@ -73,8 +81,7 @@ pub(super) struct Traffic<'a> {
     pub(super) trails: Html,
     /// The messages in flight that were drawn.
     pub(super) drawn: Vec<MessageId>,
-    /// The messages whose payloads were drawn, with their colors and areas.
-    payloads: Vec<(&'a Message, Color, Rect)>,
+    payloads: Vec<Shown<'a>>,
     /// The messages in flight that still need a dot, with their colors and progress.
     dots: Vec<(&'a Journey, Color, i64)>,
 }
@@ -88,38 +95,47 @@ impl<'a> Traffic<'a> {
         for journey in journeys {
             traffic.message(painter, journey, drawing.pick(false, true) && is_extra_copy(journey, journeys));
         }
-        // The copies of a broadcast share one label.
-        let (mut written, is_guided) = (Vec::new(), painter.stage.is_guided());
-        let key_of = |message: &'a Message| {
-            let is_own = message.fate == Fate::Delivered && !is_guided;
-            let identity = message.payload.as_ref().filter(|_| is_own).map(Token::identity);
-            (label(message, Color::Gray, is_guided).0, identity)
-        };
-        for &(message, color, area) in &traffic.payloads {
-            let ((label, color), count) = (label(message, color, is_guided), painter.labels.len());
-            let key = key_of(message);
-            if !label.is_empty() && !written.contains(&key) {
-                // On another line, “lost” would describe that link. A crossed-out payload is clear without it.
-                let avoided = if message.fate == Fate::Lost && !is_guided && area.width > CROSS_SIZE {
-                    painter.strokes.clone()
-                } else {
-                    Vec::new()
-                };
-                painter.floating_label(label, color, &|width, height| {
-                    // In free play, the label goes to whichever copy has a clear place for it.
-                    let is_copy = |other: &'a Message| {
-                        other.id == message.id
-                            || !is_guided && other.from == message.from && key_of(other) == key
-                    };
-                    let copies = traffic.payloads.iter().filter(|it| is_copy(it.0));
-                    let is_clear =
-                        |at: &Point| !avoided.iter().any(|it| it.crosses(Rect::around(*at, width, height)));
-                    copies.flat_map(|it| label_centers(it.2, width, height)).filter(is_clear).collect()
-                });
-                written.extend((painter.labels.len() > count).then_some(key));
-            }
-        }
+        traffic.paint_labels(painter);
         traffic
+    }
+
+    /// Labels the payloads. The copies of a broadcast share one label.
+    fn paint_labels(&self, painter: &mut Painter<'_>) {
+        let (mut written, is_guided) = (Vec::new(), painter.stage.is_guided());
+        let labeled = self.payloads.iter().map(|shown| {
+            let (text, color) = label(shown, painter);
+            let is_own = shown.0.fate == Fate::Delivered && !is_guided;
+            (shown, color, (text, shown.0.payload.as_ref().filter(|_| is_own).map(Token::identity)))
+        });
+        let labeled: Vec<_> = labeled.collect();
+        for ((message, ..), color, key) in &labeled {
+            if key.0.is_empty() || written.contains(&key) {
+                continue;
+            }
+            // In free play, the label goes to whichever copy has a clear place for it.
+            let (mut copies, mut others, count) = (Vec::new(), Vec::new(), painter.labels.len());
+            for ((other, _, area), _, other_key) in &labeled {
+                let is_copy =
+                    other.id == message.id || !is_guided && other.from == message.from && other_key == key;
+                if is_copy { copies.push(*area) } else { others.push(*area) }
+            }
+            // On another line or next to another payload, the label would describe that instead.
+            let (lines, is_optional) =
+                (painter.strokes.clone(), !is_guided && !message.is_delayed && !message.is_duplicate);
+            let is_misplaced = |place: Rect, own: Rect| {
+                lines.iter().any(|it| it.crosses(place.grown(2)) && !it.crosses(own))
+                    || others.iter().any(|it| it.grown(16).overlaps(place))
+            };
+            painter.floating_label(key.0, *color, &|width, height| {
+                let places =
+                    copies.iter().flat_map(|it| label_centers(*it, width, height).map(|at| (at, *it)));
+                let places = places.filter(|(at, own)| {
+                    !is_optional || !is_misplaced(Rect::around(*at, width, height), *own)
+                });
+                places.map(|(at, _)| at).collect()
+            });
+            written.extend((painter.labels.len() > count).then_some(key));
+        }
     }
 
     /// Paints the messages in flight that have no payload or no room for it. Call it last, so that the dots avoid all
@@ -152,7 +168,7 @@ impl<'a> Traffic<'a> {
         {
             painter.obstacles.extend(areas.iter().map(|it| it.2));
             painter.floating_label(&record.mark.label, color, &|width, height| {
-                label_centers(area, width, height)
+                label_centers(area, width, height).to_vec()
             });
         }
     }
@@ -410,23 +426,29 @@ fn is_extra_copy(journey: &Journey, all: &[Journey]) -> bool {
 
 /// A message's label and its color. A guided run names a delivered message, because its narration refers to it, and
 /// leaves a bare cross to the narration.
-fn label(message: &Message, color: Color, is_guided: bool) -> (&str, Color) {
-    let own = message.payload.as_ref().map_or("", |token| &token.message_label);
+fn label<'a>(&(message, color, area): &Shown<'a>, painter: &Painter<'_>) -> (&'a str, Color) {
+    let stage = painter.stage;
+    let is_on_peer = || painter.things.iter().any(|it| it.is_round && it.area.grown(10).overlaps(area));
+    let (own, is_guided) =
+        (message.payload.as_ref().map_or("", |token| &token.message_label), stage.is_guided());
     match message.fate {
         Fate::Lost if is_guided && message.payload.is_none() => ("", Color::Red),
+        // Beside a peer, “lost” alone could be the outcome of an election.
+        Fate::Lost if area.width <= CROSS_SIZE && !is_guided && is_on_peer() => ("message lost", Color::Red),
         Fate::Lost => ("lost", Color::Red),
         _ if message.is_delayed => ("delayed", Color::Gray),
         _ if message.is_duplicate => ("duplicate", Color::Gray),
+        _ if own.is_empty() && !is_guided && message.is_waiting(stage) => ("waiting", Color::Gray),
         Fate::Delivered if message.ends.is_none() && !is_guided => ("delivered", Color::Gray),
         _ => (own, color),
     }
 }
 
 /// The positions for a label of this size around an area: at its sides, and then at its corners.
-fn label_centers(area: Rect, width: i64, height: i64) -> Vec<Point> {
+fn label_centers(area: Rect, width: i64, height: i64) -> [Point; 8] {
     let (dx, dy, x) = ((area.width + width) / 2 + 5, (area.height + height) / 2 + 4, width / 2 + 4);
     let offsets = [(0, -dy), (0, dy), (dx, 0), (-dx, 0), (x, -dy), (-x, -dy), (x, dy), (-x, dy)];
-    offsets.map(|(dx, dy)| area.center().offset(dx, dy)).to_vec()
+    offsets.map(|(dx, dy)| area.center().offset(dx, dy))
 }
 
 fn covers_text(painter: &Painter<'_>, at: Point, radius: i64) -> bool {

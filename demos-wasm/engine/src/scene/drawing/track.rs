@@ -76,7 +76,10 @@ impl<'a> Track<'a> {
                 painter.trace("wire", Color::Gray, path, kind);
                 if message.payload.is_some() {
                     let class = if message.is_delayed { "trail dashed" } else { "trail" };
-                    if !journey.is_two_way {
+                    // A trail says that the sender is sending now.
+                    let stage = painter.stage;
+                    let is_past = stage.outage(message.from) == "crashed" || message.is_waiting(stage);
+                    if !journey.is_two_way && (stage.is_guided() || !is_past) {
                         painter.path(class, color, &path.until(progress).data());
                     }
                     if let Some(payload) = payload {
@@ -92,8 +95,8 @@ impl<'a> Track<'a> {
         }
     }
 
-    /// Paints a chevron ahead of a payload. If the wire has no room for it, free play gets a short arrow beside the
-    /// payload instead. A guided run needs none, because its narration gives the direction.
+    /// Paints a chevron ahead of a payload. If the wire has no room for it, free play moves it up against the payload, or
+    /// else draws a short arrow beside the payload. A guided run needs none, because its narration gives the direction.
     fn paint_direction(
         &self,
         painter: &mut Painter<'_>,
@@ -105,7 +108,8 @@ impl<'a> Track<'a> {
         let (end, is_guided) = (progress + self.lead * 1_000 / self.length, painter.stage.is_guided());
         let tip = self.path.until(end.min(1_000)).last();
         let is_covered = !is_guided && painter.badges.iter().any(|badge| badge.grown(6).contains(tip.to));
-        if end <= 1_000 + 2_000 / self.length && !is_covered {
+        let fits = end <= 1_000 + 2_000 / self.length || !is_guided && !payload.grown(8).contains(tip.to);
+        if fits && !is_covered {
             painter.arrowhead("line head", color, tip.control, tip.to);
             let size = if journey.is_two_way { 20 } else { 10 };
             painter.obstacles.extend((!is_guided).then_some(Rect::around(tip.to, size, size)));

@@ -118,8 +118,8 @@ impl Drawing {
     /// Draws one message on its wire: moving while it is in flight, as an arrow once it has arrived, or crossed out if it was lost.
     ///
     /// A delivery expires when its link is cut, and a loss after a repair or when a later important message takes the same
-    /// way. In free play, a delivery also expires after such a message, after a second, or after any later action or
-    /// important step, and a loss expires after three seconds, two more actions, or a retry.
+    /// way. In free play, a delivery also expires after such a message, after a second, after any later action or
+    /// important step, or when its sender is down, and a loss expires after three seconds, two more actions, or a retry.
     pub fn message<M>(&mut self, transit: &Transit<'_, M>, payload: Option<Token>) {
         self.add_message(transit, payload, None);
     }
