@@ -1,6 +1,6 @@
 //! Lanes: a time axis for each node, with intervals and events on it.
 
-use super::{Align, Backdrop, Color, Drawing, Line, Point, Rect, Side, Style, Token};
+use super::{Align, Backdrop, Color, Drawing, Line, Point, Rect, Style, Token};
 use crate::scene::{EventLog, OutageKind, units};
 use crate::sim::{Intervention, NodeId};
 
@@ -132,25 +132,34 @@ impl Lanes {
                 }
             }
         }
-        for event in log.interventions().iter().rev() {
+        // In free play, a wall already shows a partition that hasn't healed.
+        let has_wall = log.is_free_play() && log.scheduler().links().any_broken();
+        for event in log.interventions().iter().rev().filter(|_| !has_wall) {
             let label = match event.what {
                 Intervention::Partition(_) => "partition",
                 Intervention::Cut(..) => "link fails",
                 Intervention::Heal | Intervention::Mend(..) => "healed",
                 _ => continue,
             };
-            self.instant(drawing, event.at.0, label);
+            // Without the mark of its repair, a failure would seem to continue.
+            if self.try_instant(drawing, event.at.0, label).is_none() && log.is_free_play() {
+                break;
+            }
         }
     }
 
     /// Marks an instant on all lanes with a labeled vertical line.
     pub fn instant(&self, drawing: &mut Drawing, time: u64, label: &str) {
-        let Some(Point { x, .. }) = self.point(NodeId(0), time) else { return };
+        self.try_instant(drawing, time, label);
+    }
+
+    fn try_instant(&self, drawing: &mut Drawing, time: u64, label: &str) -> Option<()> {
+        let x = self.point(NodeId(0), time)?.x;
         // The margin keeps the labels of two instants from reading as one.
         let label = Token::note(label).min_size(drawing.size_of(&Token::note(label)).0 + 10, 0);
-        if let Some(area) = drawing.label_at(label, &[Point { x, y: self.plot.y }]) {
-            drawing.line(Line::new((x, area.bottom()), (x, self.plot.bottom())).dashed().faint());
-        }
+        let area = drawing.label_at(label, &[Point { x, y: self.plot.y }])?;
+        drawing.line(Line::new((x, area.bottom()), (x, self.plot.bottom())).dashed().faint());
+        Some(())
     }
 
     /// The visible area of an interval, across all lanes.
@@ -162,7 +171,9 @@ impl Lanes {
     /// Writes “time” at the end of the first lane, if there is room.
     pub fn name_axis(&self, drawing: &mut Drawing) {
         let Some(&first) = self.nodes.first() else { return };
-        let end = Rect::around(Point { x: self.plot.right() - 16, y: self.y(first) }, 2, 10);
-        drawing.label(Token::note("time"), end, Side::Above);
+        let (width, height) = drawing.size_of(&Token::note("time"));
+        // The margin keeps the word from running into another label.
+        let label = Token::note("time").min_size(width + 12, 0);
+        drawing.label_at(label, &[Point { x: self.plot.right() - 16, y: self.y(first) - 8 - height / 2 }]);
     }
 }
