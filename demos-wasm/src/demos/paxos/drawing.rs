@@ -1,4 +1,4 @@
-//! Draws each acceptor as a lane along which time runs to the right. Two ballots cross the lanes, each with one column
+//! Draws each acceptor as a lane along which time runs to the right. Ballots cross the lanes, each with one column
 //! of promises and one of votes. Majorities are outlined, so that the lane that they share is visible.
 
 mod traffic;
@@ -85,16 +85,31 @@ fn proposal(ballot: &History) -> String {
     format!("proposal {}", ballot.ballot)
 }
 
-impl Picture<'_> {
+impl<'a> Picture<'a> {
+    /// The later of the two ballots that the story is about.
+    fn latest(&self) -> Option<&'a History> {
+        self.ballots.iter().take(2).next_back()
+    }
+
     fn is_latest(&self, history: &History) -> bool {
-        self.ballots.last().is_some_and(|latest| latest.ballot == history.ballot)
+        self.latest().is_some_and(|latest| latest.ballot == history.ballot)
+    }
+
+    /// Whether a ballot has a column for this phase.
+    fn has_column(&self, history: &History, phase: Phase) -> bool {
+        !self.is_compact(history) || history.proposed().is_some() == (phase == Phase::Accept)
+    }
+
+    /// Whether a ballot shows only its latest phase, to make room for a third ballot.
+    fn is_compact(&self, history: &History) -> bool {
+        self.ballots.len() > 2 && history.ballot != self.focus.subject
     }
 
     /// The acceptors whose promises are outlined as a majority. A ballot has them until the story moves on to the next.
     fn promised(&self, history: &History) -> Vec<NodeId> {
         let is_narrated = self.focus.step.is_some() && history.ballot == self.focus.subject;
         let is_current = self.is_latest(history) || is_narrated && self.decision(history).is_none();
-        self.majority(|id| is_current && history.is_counted(id))
+        self.majority(|id| is_current && self.has_column(history, Phase::Promise) && history.is_counted(id))
     }
 
     /// Returns the acceptors that match a condition if they form a majority, and otherwise no acceptors.
@@ -105,7 +120,7 @@ impl Picture<'_> {
 
     /// Whether an acceptor is in both the majority that chose the earlier ballot and the one that promised the later.
     fn is_in_both(&self, id: NodeId) -> bool {
-        let [earlier, later] = self.ballots else { return false };
+        let [earlier, later, ..] = self.ballots else { return false };
         self.majority(|id| earlier.accepted(id).is_some()).contains(&id)
             && self.majority(|id| later.is_counted(id)).contains(&id)
     }
@@ -190,20 +205,38 @@ impl Picture<'_> {
     }
 
     fn layout(&mut self) {
-        let gap = self.drawing.pick(56, 8);
+        let gap = self.drawing.pick(if self.ballots.len() > 2 { 16 } else { 56 }, 8);
         // A row has a heading, and then a cell for each ballot.
         let row = |heading: Part, cell: &dyn Fn(&History) -> Part| {
-            let cells = [0, 1].map(|index| Part::from(self.ballots.get(index).map(cell)).grow(1));
+            let cells = (0..self.ballots.len().max(2)).map(|index| {
+                let ballot = self.ballots.get(index);
+                Part::from(ballot.map(cell)).grow(if ballot.is_some_and(|it| self.is_compact(it)) {
+                    4
+                } else {
+                    7
+                })
+            });
             Part::row([heading].into_iter().chain(cells)).gap(gap)
         };
-        let phases = |parts: [Part; 2]| Part::row(parts).evenly().gap(gap);
+        let phases = |ballot: &History, parts: [Part; 2]| {
+            let shown = parts
+                .into_iter()
+                .zip([Phase::Promise, Phase::Accept])
+                .filter(|it| self.has_column(ballot, it.1));
+            Part::row(shown.map(|it| it.0)).evenly().gap(gap)
+        };
         let omitted = self.omitted();
         let outcome = omitted.is_some().then(|| self.outcome());
         let (corner, outcome) =
             self.drawing.pick((outcome.clone(), None), (Some(Token::note("server")), outcome));
         let corner = Part::from(corner).align(Align::Center, self.drawing.pick(Align::Center, Align::End));
         let mut header = row(corner, &|ballot| {
-            phases(self.proposer(ballot)).padding(0, 4).framed(color(ballot.wanted), Style::Soft).fill()
+            Part::row(self.proposer(ballot))
+                .evenly()
+                .gap(gap)
+                .padding(0, 4)
+                .framed(color(ballot.wanted), Style::Soft)
+                .fill()
         });
         if self.ballots.is_empty() {
             let customer = |value| {
@@ -212,28 +245,21 @@ impl Picture<'_> {
             };
             header = Part::stack([Part::row(['a', 'b'].map(|value| customer(value).scaled(120))).evenly()]);
         }
-        let lanes = self
-            .servers
-            .iter()
-            .map(|&id| row(self.acceptor(id), &|ballot| phases(self.responses(ballot, id))).lane().grow(1));
-        let is_tight = !self.is_dense && (omitted.is_some() || self.focus.step.is_some());
+        let lanes = self.servers.iter().map(|&id| {
+            row(self.acceptor(id), &|ballot| phases(ballot, self.responses(ballot, id))).lane().grow(1)
+        });
         let axis = if self.focus.step.is_none() { self.drawing.pick("time →", "") } else { "" };
         let footer = row(Token::note(axis).into(), &|ballot| {
-            // The reason for a rejection in the last lane needs the room.
-            let caption = |phase, word| {
-                let rejection = self.servers.last().and_then(|id| ballot.rejection(phase, *id));
-                Token::note(if rejection.is_some() && is_tight { "" } else { word })
-            };
             let is_inside = self.labeled_member(&self.majority(|id| ballot.accepted(id).is_some())).is_some();
             let decision =
                 self.decision(ballot).filter(|_| !is_inside).map(|it| self.decision_label(ballot, it));
             let promised = self.promised(ballot);
             let promise = if promised.is_empty() || self.labeled_member(&promised).is_some() {
-                caption(Phase::Promise, "promise")
+                Token::note("promise")
             } else {
                 Token::text("majority").bold().color(color(ballot.wanted))
             };
-            phases(parts![promise, decision.unwrap_or(caption(Phase::Accept, "accept"))])
+            phases(ballot, parts![promise, decision.unwrap_or(Token::note("accept"))])
         });
         let rows =
             [header.min_size((0, self.drawing.pick(112, 106)))].into_iter().chain(lanes).chain([footer]);
@@ -265,7 +291,7 @@ impl Picture<'_> {
     }
 
     /// A ballot's number and proposer, and its value.
-    fn proposer(&self, history: &History) -> [Part; 2] {
+    fn proposer(&self, history: &History) -> Vec<Part> {
         let (wanted, proposer, drawing) = (history.wanted, history.ballot.proposer, &self.drawing);
         // The proposer's part of the number only breaks ties, so it is less prominent than the round.
         let round =
@@ -298,12 +324,21 @@ impl Picture<'_> {
             None if is_active => (Token::note("wants"), own),
             None => {
                 let latest = latest_first(&self.moment.log).find(|it| it.proposer == proposer);
-                let word = if latest == Some(history.ballot) { "gave up" } else { "replaced" };
-                (Token::note(word), own.style(Style::Outline))
+                let words = match latest.filter(|it| *it != history.ballot) {
+                    Some(latest) => format!("replaced{}by {latest}", drawing.pick(' ', '\n')),
+                    None => "gave up".to_owned(),
+                };
+                (Token::note(words), own.style(Style::Outline))
             }
         };
+        if self.is_compact(history) {
+            let [_, number, by] = identity;
+            let state = (!is_active && history.proposed().is_none()).then(|| Token::note("ended"));
+            let lines = [number, by, value.highlighted(false)].into_iter().chain(state);
+            return vec![Token::column(lines).gap(2).color(color(wanted)).into()];
+        }
         let value = Part::column(parts![above, Part::from(value.scaled(scale)).named(proposal(history))]);
-        parts![Token::column(identity).gap(1).color(color(wanted)), value]
+        vec![Token::column(identity).gap(1).color(color(wanted)).into(), value]
     }
 
     /// An acceptor's responses to a ballot. A promise or vote that the acceptor has lost is struck out.
@@ -336,7 +371,7 @@ impl Picture<'_> {
     /// Outlines a ballot's majorities, and explains its rejections.
     fn majorities(&mut self, history: &History) {
         let (members, tone) = (self.promised(history), color(history.wanted));
-        let is_labeled = self.drawing.pick(false, self.is_latest(history));
+        let is_labeled = self.is_latest(history) && self.drawing.pick(self.ballots.len() > 2, true);
         let shared = members.iter().find(|id| is_labeled && self.is_in_both(**id));
         let words = shared.map_or("majority".to_owned(), |id| format!("{id}\nin both"));
         self.outline(history, Phase::Promise, &members, (Token::text(words).bold().color(tone), tone));
@@ -365,11 +400,10 @@ impl Picture<'_> {
                 } else {
                     format!("{} < {promised}", history.ballot)
                 };
-                self.drawing.label(
-                    Token::note(reason).color(Color::Red),
-                    mark(history, phase, id),
-                    Side::Below,
-                );
+                // In free play, the heading of the column is directly below the last lane.
+                let is_tight = self.focus.step.is_some() && self.servers.last() == Some(&id);
+                let side = if is_tight { self.drawing.pick(Side::Left, Side::Below) } else { Side::Below };
+                self.drawing.label(Token::note(reason).color(Color::Red), mark(history, phase, id), side);
             }
         }
     }
@@ -427,7 +461,7 @@ impl Picture<'_> {
 
     /// Joins a vote in the earlier ballot to the promise that reports it. A promise that was just made comes first.
     fn carry_over(&mut self) {
-        let [earlier, later] = self.ballots else { return };
+        let [earlier, later, ..] = self.ballots else { return };
         let narrated = self.moment.messages().find(|it| {
             Some(it.sent_step) == self.focus.step && matches!(it.message, Message::Promise(_, Some(_)))
         });
@@ -435,8 +469,8 @@ impl Picture<'_> {
         let Some((_, value)) = later.reported(id).filter(|it| it.0 == earlier.ballot) else { return };
         let (from, to) = (mark(earlier, Phase::Accept, id), mark(later, Phase::Promise, id));
         self.drawing.connect(from, to, Line::connector().color(color(value)).thick().arrow());
-        // A phone has no room between the columns, so the label of the later majority says this instead.
-        if self.is_in_both(id) && !self.is_dense && self.drawing.pick(true, false) {
+        // A phone or a third ballot leaves no room between the columns, so the label of the later majority says this instead.
+        if self.is_in_both(id) && !self.is_dense && self.drawing.pick(self.ballots.len() == 2, false) {
             let between = self.area(earlier, Phase::Accept, id).union(self.area(later, Phase::Promise, id));
             self.drawing.label(
                 Token::note("in both\nmajorities").color(Color::Ink),
@@ -448,7 +482,7 @@ impl Picture<'_> {
 
     /// Draws the path of a reported value from a promise up to the proposer that has used that promise.
     fn report(&mut self, adopts: bool) {
-        let Some(history) = self.ballots.last() else { return };
+        let Some(history) = self.latest().filter(|it| !self.is_compact(it)) else { return };
         let Some((id, value)) = self.best_report(history) else { return };
         let tone = color(value);
         // Without the rule, a proposal can equal the reported value only by coincidence.

@@ -1,4 +1,4 @@
-//! Selects the ballots that the drawing shows. There are two columns, for the ballots that the narration names.
+//! Selects the ballots that the drawing shows. There is room for two, or for three if two of them show only one phase.
 
 use super::Paxos;
 use super::ballots::{History, latest_first};
@@ -45,7 +45,7 @@ pub(super) fn topic(world: &World<Node>, votes: &Votes, change: &Change<Node>) -
 
 /// What the drawing is about.
 pub(super) struct Focus {
-    /// Up to two ballots, from left to right.
+    /// Up to three ballots, from left to right.
     pub(super) ballots: Vec<History>,
     /// The ballot that the narration describes.
     pub(super) subject: Ballot,
@@ -55,7 +55,7 @@ pub(super) struct Focus {
 
 impl Focus {
     /// Selects the narrated ballot, and the one that explains it. That is the one that the narration cites, or else a
-    /// chosen one, or else the latest one.
+    /// chosen one, or else the latest one. Free play adds the highest ballot, which could otherwise seem to be missing.
     pub(super) fn of(moment: &Moment<'_, Paxos>) -> Self {
         let (log, chosen) = (&moment.log, moment.ghost.chosen());
         let step = log.latest_important_step().filter(|_| log.is_free_play());
@@ -69,7 +69,12 @@ impl Focus {
         let first = chosen.first().filter(|_| conflicting.is_some_and(|it| it.0 == subject));
         let decisive = first.into_iter().chain(chosen.iter().rev()).map(|it| it.0);
         let other = cited.into_iter().chain(decisive).chain(latest_first(log)).find(|it| *it != subject);
-        let ballots = [subject].into_iter().chain(other).map(|ballot| History::of(log, ballot));
+        let mut ballots = Vec::from_iter([subject].into_iter().chain(other).map(|it| History::of(log, it)));
+        let highest =
+            latest_first(log).max().filter(|it| step.is_some() && *it > subject && Some(*it) > other);
+        // A ballot that caused a rejection needs its promises as well as its votes.
+        let has_room = cited < Some(subject) || ballots[1..].iter().all(|it| it.proposed().is_none());
+        ballots.extend(highest.filter(|_| has_room).map(|it| History::of(log, it)));
         // Ballots overlap in free play, but each acceptor promises and accepts them in the order of their numbers.
         let ballots = in_order(ballots, |it| (if log.is_free_play() { 0 } else { it.began }, it.ballot));
         Self { ballots, subject, step }

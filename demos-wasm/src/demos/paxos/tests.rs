@@ -244,13 +244,14 @@ fn a_new_ballot_and_every_chosen_value_are_shown_after_a_violation() {
 #[test]
 fn a_ballot_that_its_proposer_replaces_is_not_given_up() {
     let trial = free_play("paxos", "", "request:1:a,request:1:b");
-    assert_eq!([shows(&trial, "replaced"), shows(&trial, "gave up")], [[true; 2], [false; 2]]);
+    assert_eq!([shows(&trial, "replaced by 2.1"), shows(&trial, "by 2.1")], [[true, false], [false, true]]);
+    assert_eq!(shows(&trial, "gave up"), [false; 2]);
 }
 
 #[test]
 fn a_response_says_where_it_is_going() {
     let trial = free_play("paxos", "", "request:1:a,next");
-    assert_eq!([shows(&trial, "to Server 1"), shows(&trial, "reply")], [[true, false], [false, true]]);
+    assert_eq!(shows(&trial, "to Server 1"), [true, false]);
 }
 
 #[test]
@@ -293,4 +294,11 @@ fn a_proposer_that_ignores_reports_never_seems_to_adopt_one() {
 #[test]
 fn a_request_on_the_lane_of_a_crashed_server_names_its_sender() {
     assert_eq!(shows(&free_play("paxos", "", "crash:1,request:2:a"), "from Server 2"), [true; 2]);
+}
+
+#[test]
+fn the_highest_ballot_keeps_a_column_while_the_narration_names_two_others() {
+    let proposals = "request:1:a,request:2:b,request:3:c,request:3:a";
+    let trial = free_play("paxos", "", &format!("{proposals},next,next,next,next,next"));
+    assert_eq!((shows(&trial, "ballot 2"), trial.problems()), ([true; 2], Vec::new()));
 }

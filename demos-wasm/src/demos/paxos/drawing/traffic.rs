@@ -7,10 +7,10 @@ use crate::scene::drawing::{Color, Fate, Icon, Style, Token, Transit};
 
 impl Picture<'_> {
     /// Draws a request along its acceptor's lane and a response from the lane up to the proposer, if their ballot is
-    /// shown. An announcement of the chosen value is drawn as a dot between the servers.
+    /// shown. In a guided run, an announcement of the chosen value is a dot between the servers.
     pub(super) fn message(&mut self, transit: &Transit<'_, Message>) {
         let Some(number) = transit.message.ballot() else {
-            if transit.fate != Fate::Lost {
+            if transit.fate != Fate::Lost && (self.focus.step.is_none() || transit.is_delayed) {
                 self.drawing.message(transit, None);
             }
             return;
@@ -29,7 +29,16 @@ impl Picture<'_> {
             // Votes would distract from a violation.
             _ => self.decision(history).is_some_and(|(_, tone)| tone == Color::Red),
         };
-        if is_minor && !is_narrated {
+        let is_request = matches!(transit.message, Message::Prepare(_) | Message::Accept(..));
+        // A request travels along its receiver's lane, where it could seem to come from a server that is down.
+        let is_misleading = is_request && self.focus.step.is_some() && !self.moment.world.is_up(transit.to);
+        let is_wasted = is_misleading && transit.fate != Fate::Lost && !is_narrated;
+        let is_stray =
+            !is_request && self.focus.step.is_some() && (!is_current || transit.fate == Fate::Lost);
+        let phase =
+            if matches!(transit.message, Message::Accept(..)) { Phase::Accept } else { Phase::Promise };
+        let has_room = !self.is_compact(history) || is_request && self.has_column(history, phase);
+        if !has_room || is_minor && !is_narrated || (is_wasted || is_stray) && !transit.is_delayed {
             return;
         }
         let along = |phase| {
@@ -43,8 +52,7 @@ impl Picture<'_> {
         // A response crosses other lanes, so its label says where it is going.
         let response = |token: Token, phase| {
             let is_shown = is_current || self.focus.step.is_none() && phase == Phase::Promise;
-            let token =
-                token.message_label(self.drawing.pick(format!("to {}", transit.to), "reply".to_owned()));
+            let token = token.message_label(self.drawing.pick(format!("to {}", transit.to), String::new()));
             let (from, mut to) = self.way_up(history, phase, transit.from);
             // The column of votes is empty during phase 1, and has more room than the gap beside it.
             if let Some(wish) = self.drawing.area(proposal(history)).filter(|_| history.proposed().is_none())
@@ -74,9 +82,6 @@ impl Picture<'_> {
                 along(Phase::Promise),
             ),
         };
-        // A request travels along its receiver's lane, where it could seem to come from a server that is down.
-        let is_request = matches!(transit.message, Message::Prepare(_) | Message::Accept(..));
-        let is_misleading = is_request && self.focus.step.is_some() && !self.moment.world.is_up(transit.to);
         let label = |token: Token| {
             if is_misleading { token.message_label(format!("from {}", transit.from)) } else { token }
         };
