@@ -3,6 +3,7 @@
 use super::tally::{Kind, Tally};
 use super::{Cluster, Event, Focus, View, members, tokens};
 use crate::demos::raft::log::Payload;
+use crate::demos::raft::message::Message;
 use crate::demos::raft::safety::Breach;
 use crate::scene::drawing::{Align, Color, Drawing, Part, Token, parts};
 
@@ -54,7 +55,13 @@ impl Headline {
             Event::Appended | Event::Answered(_) => true,
             _ => false,
         });
-        (!is_overtaken).then(|| Self::new(request, format!("rejected by {}", latest.node), Color::Ink))
+        // The narration would describe this other rejection.
+        let has_other = cluster.world.flights().iter().any(|it| match it.message {
+            Message::Appended { term, .. } => cluster.server(it.to).is_some_and(|to| term > to.term()),
+            _ => matches!(it.message, Message::Redirect { .. }),
+        });
+        (!is_overtaken && !has_other)
+            .then(|| Self::new(request, format!("rejected by {}", latest.node), Color::Ink))
     }
 
     fn split_vote(cluster: &Cluster<'_>) -> Option<Self> {
@@ -89,9 +96,10 @@ impl Headline {
     fn count(cluster: &Cluster<'_>, tally: &Tally<'_>) -> Option<Self> {
         let (server, id) = (tally.server, tally.server.id);
         let (mut unit, last) = (tally.unit().to_owned(), server.log().last_index());
-        // The narration may then describe the commit of an earlier entry.
+        // The narration may then describe another entry or request.
         let is_one_of_several = cluster.focus != Focus::Terms
             && (last > server.commit_index.next()
+                || last.0 > 1 && cluster.log.is_free_play()
                 || cluster.recent().any(|it| matches!(it.event, Event::Committed { .. })));
         let (detail, color) = match (tally.kind, tally.has_succeeded) {
             (Kind::Votes, true)

@@ -10,6 +10,7 @@ use crate::demos::raft::asks::X;
 use crate::demos::raft::log::{Entry, LogIndex, Payload, Term};
 use crate::demos::raft::server::Server;
 use crate::demos::raft::store::Store;
+use crate::demos::raft::view::label;
 use crate::order::in_order;
 use crate::scene::drawing::{Align, Color, Drawing, Icon, Part, Rect, Style, Token};
 use crate::sim::NodeId;
@@ -58,8 +59,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, panel: Rect) {
     // A rejected request takes the headline, which would otherwise explain the tally's outline.
     let is_rejection = cluster.focus != Focus::Membership && Headline::rejection(cluster).is_some();
     let tally = Tally::focal(cluster).filter(|_| !is_rejection);
-    let mut terms = labeled_terms(cluster);
-    let (part, names) = Table { drawing, cluster, tally, scale: 92 }.part(panel.width, &mut terms);
+    let (part, names) = Table { drawing, cluster, tally, scale: 92 }.part(panel.width);
     drawing.arrange_in(panel, part);
     if cluster.focus == Focus::Membership {
         majorities::outline_columns(drawing, cluster);
@@ -69,12 +69,6 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, panel: Rect) {
     for (id, index) in cluster.violations() {
         if let Some(area) = drawing.area(cell(id, index)) {
             drawing.region(area, Color::Red, Style::Outline);
-        }
-    }
-    for (server, term) in terms {
-        let label = Token::note(format!("term {term}")).color(tokens::term_color(term));
-        if let Some(area) = drawing.area(cell(server.id, server.log().last_index())) {
-            drawing.put(label.align(Align::Start), (area.right() + 5, area.center().y));
         }
     }
 }
@@ -140,25 +134,19 @@ fn narrated_index(cluster: &Cluster<'_>) -> Option<LogIndex> {
     })
 }
 
-/// The terms whose colors need a label, each with the first server whose log ends in that term. With clients, a gray
-/// entry needs none, and the leader's caption names its own term.
-fn labeled_terms<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Server, Term)> {
-    let mut terms: Vec<(&Server, Term)> = Vec::new();
-    for server in cluster.servers().filter(|_| cluster.servers().any(|it| it.log().last_term().0 > 1)) {
+/// The terms in which the logs end, if their colors need a legend. With clients, committed entries turn gray, and the
+/// leader's caption names its own term.
+fn labeled_terms(cluster: &Cluster<'_>) -> Vec<Term> {
+    let terms = cluster.servers().filter_map(|server| {
         let index = server.log().last_index();
-        let Some(entry) = server.log().get(index) else { continue };
-        let is_needed = match cluster.focus {
-            Focus::Elections => true,
-            Focus::Clients => {
-                !is_history(cluster, index, entry)
-                    && cluster.leader().is_none_or(|it| it.term() != entry.term)
-            }
-            Focus::Terms | Focus::Membership => false,
-        };
-        if is_needed && terms.iter().all(|(_, term)| *term != entry.term) {
-            terms.push((server, entry.term));
-        }
-    }
+        let entry = server.log().get(index)?;
+        let is_explained =
+            cluster.is_committed(index, entry) || cluster.leader().is_some_and(|it| it.term() == entry.term);
+        (cluster.focus == Focus::Elections || !is_explained).then_some(entry.term)
+    });
+    let mut terms = in_order(terms, |term| term.0);
+    terms.dedup();
+    terms.retain(|_| cluster.servers().any(|it| it.log().last_term().0 > 1));
     terms
 }
 
@@ -168,8 +156,7 @@ fn width(columns: &[Column]) -> i64 {
 
 impl Table<'_> {
     /// Returns the table above its legend, with the headline beside or below it, and the names of the logs' columns.
-    /// Clears `terms` if their labels would leave no room for the narrated entry.
-    fn part(mut self, panel_width: i64, terms: &mut Vec<(&Server, Term)>) -> (Part, Vec<String>) {
+    fn part(mut self, panel_width: i64) -> (Part, Vec<String>) {
         let (drawing, cluster) = (self.drawing, self.cluster);
         let [heading, row, legend, footer] = heights(drawing, cluster);
         let word = if cluster.last_index().0 > 1 { "index" } else { "" };
@@ -178,17 +165,8 @@ impl Table<'_> {
             Some(name.faded(!cluster.world.is_up(server.id)))
         });
         let asides = self.asides();
-        let labels = terms.iter().map(|(_, term)| Token::note(format!("term {term}")));
-        let mut term_room = labels.map(|it| drawing.size_of(&it).0 + 8).max().unwrap_or(0);
-        let mut room = panel_width - names.width - term_room - width(&asides);
+        let room = panel_width - names.width - width(&asides);
         let mut logs = self.logs(room);
-        let narrated = narrated_index(cluster).map(|index| index.to_string());
-        let has_narrated = |logs: &[Column]| logs.iter().any(|it| Some(&it.name) == narrated.as_ref());
-        if !has_narrated(&logs) && has_narrated(&self.logs(room + term_room)) {
-            terms.clear();
-            room += std::mem::take(&mut term_room);
-            logs = self.logs(room);
-        }
         if row >= drawing.pick(48, 32) && cluster.last_index().0 <= 4 && width(&logs) * 125 / 92 <= room {
             self.scale = 120;
             logs = self.logs(room);
@@ -208,10 +186,11 @@ impl Table<'_> {
             Part::column([Part::from(column.heading.clone()).min_size((0, heading))].into_iter().chain(cells))
                 .gap(0)
         };
-        let middle = [Part::space().min_size((term_room, 0)), Part::from(beside).grow(1)];
+        let middle = [Part::from(beside).grow(1)];
         let columns = [part(&names, false)].into_iter().chain(logs.iter().map(|it| part(it, true)));
         let table = Part::row(columns.chain(middle).chain(asides.iter().map(|it| part(it, false)))).gap(0);
-        let rows = [table, self.legend().min_size((0, legend)), Part::from(below).min_size((0, footer))];
+        let rows =
+            [table, self.legend(panel_width).min_size((0, legend)), Part::from(below).min_size((0, footer))];
         (Part::column(rows).gap(0), logs.into_iter().map(|column| column.name).collect())
     }
 
@@ -309,7 +288,9 @@ impl Table<'_> {
                 && cluster.focus == Focus::Clients
                 && earlier.iter().any(|other| other.payload == entry.payload);
             let token = if is_retry {
-                tokens::styled(cluster, Token::chip("retry"), index, entry)
+                // The narration of a guided run says which request is retried.
+                let request = if cluster.log.is_free_play() { label(entry) } else { String::new() };
+                tokens::styled(cluster, Token::chip(format!("retry {request}").trim_end()), index, entry)
             } else {
                 tokens::entry(cluster, server, index, entry)
             };
@@ -318,7 +299,7 @@ impl Table<'_> {
             if is_mismatch && !is_retry && cluster.is_committed(index, entry) {
                 // A server learns the outcome only by applying the entry.
                 let outcome = if server.commit_index >= index { "failed" } else { "" };
-                token = Token::row([token, Token::note(outcome).min_size(42, 0)]).gap(3);
+                token = Token::row([token, Token::note(outcome).min_size(42, 0)]).gap(6);
             }
             Some(token.scaled(self.scale))
         })
@@ -335,7 +316,7 @@ impl Table<'_> {
             let text = match end.0 {
                 end if end < first => return None,
                 end if is_hollow && known >= first => range(known + 1, end),
-                end if end < last => format!("to {end}"),
+                end if end < last => range(first, end),
                 _ => "…".to_owned(),
             };
             let chip = Token::chip(text).color(Color::Gray).key(format!("from {first}"));
@@ -392,7 +373,7 @@ impl Table<'_> {
     }
 
     /// Explains the marks that the headline doesn't.
-    fn legend(&self) -> Part {
+    fn legend(&self, width: i64) -> Part {
         let cluster = self.cluster;
         let sample = |color, style, words| {
             let block = Token::block(self.drawing.pick(24, 16), self.drawing.pick(18, 12));
@@ -403,7 +384,13 @@ impl Table<'_> {
             let is_counted =
                 self.tally.is_some_and(|it| it.kind == TallyKind::Acknowledgments && !it.has_succeeded);
             let entry = log.get(index).filter(|entry| !is_counted && !cluster.is_committed(index, entry))?;
-            Some(sample(tokens::term_color(entry.term), Style::Dashed, "not committed"))
+            let is_old =
+                cluster.log.is_free_play() && cluster.leader().is_some_and(|it| it.term() > entry.term);
+            Some(sample(
+                tokens::term_color(entry.term),
+                Style::Dashed,
+                if is_old { "uncommitted, old term" } else { "not committed" },
+            ))
         });
         let hollow = cluster.servers().find_map(|server| {
             // A server's last hollow entry ends a column, so its style is visible even if it is folded.
@@ -415,7 +402,18 @@ impl Table<'_> {
         let items: Vec<Token> = match cluster.focus {
             Focus::Terms => vec![Token::note("numbers are terms; solid means committed")],
             Focus::Membership => majorities::bands(cluster).iter().map(majorities::Band::summary).collect(),
-            Focus::Elections | Focus::Clients => tentative.into_iter().chain(hollow).collect(),
+            Focus::Elections | Focus::Clients => {
+                let term = |term| Token::note(format!("term {term}")).bold().color(tokens::term_color(term));
+                let terms: Vec<Token> = labeled_terms(cluster).into_iter().map(term).collect();
+                let marks: Vec<Token> = tentative.into_iter().chain(hollow).collect();
+                let all = [marks.clone(), terms.clone()].concat();
+                // A guided run has introduced the marks by the time that its story needs the terms.
+                match self.drawing.size_of(&Token::row(all.clone()).gap(16)).0 + 12 <= width {
+                    true => all,
+                    false if cluster.log.is_free_play() || terms.is_empty() => marks,
+                    false => terms,
+                }
+            }
         };
         Part::row(items).gap(16).padding(6, 0).align(Align::Start, Align::End)
     }

@@ -128,7 +128,10 @@ pub(super) fn server(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, 
     }
     // One line fits above or below the ring. A taller caption would lie beside the server, on its links.
     let count = cluster.world.nodes().len();
-    let is_at_pole = server.id.0 == 0 && count > 5 || server.id.0 == 3 && count == 6;
+    // A wall takes the room above the first server, and one line beside it would reach its neighbor.
+    let is_walled = cluster.log.is_free_play()
+        && cluster.world.ids().all(|it| it == server.id || !cluster.log.is_connected(it, server.id));
+    let is_at_pole = server.id.0 == 0 && count > 5 && !is_walled || server.id.0 == 3 && count == 6;
     if lines.len() > 1 && (is_at_pole || drawing.pick(count <= 6, false)) {
         lines = vec![Token::row(lines).gap(6)];
     } else if lines.len() > 1 && count > drawing.pick(8, 6) {
@@ -151,7 +154,7 @@ fn caption(cluster: &Cluster<'_>, server: &Server) -> Vec<Token> {
         "follower" if cluster.focus == Focus::Membership => {
             Vec::from_iter(configuration(cluster, server).map(word))
         }
-        "follower" if honors_lease(cluster, server) => vec![Token::note("honors lease")],
+        "follower" if honors_lease(cluster, server) => vec![Token::note("won’t vote yet")],
         "follower" => {
             let is_alone = cluster.servers().all(|it| it.id == server.id || it.term() != server.term());
             Vec::from_iter((is_alone && !is_waiting(cluster)).then_some(term))

@@ -381,8 +381,11 @@ impl Traffic<'_> {
             tokens::entry(cluster, sender, index, last)
         };
         let earlier = tokens::styled(cluster, Token::block(7, 14), index, last).style(Style::Outline);
+        // A count that includes entries that the receiver already has would look wrong.
+        let first = sent.prev_log_index.next();
+        let is_resent = self.is_free_play && receiver.log().get(first) == sent.entries.first();
         Some(match sent.entries.len() {
-            1 => token,
+            all if all == 1 || is_resent => token,
             all => Token::row([earlier, token])
                 .gap(2)
                 .color(tokens::entry_color(cluster, last))

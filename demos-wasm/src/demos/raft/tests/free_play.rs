@@ -72,7 +72,7 @@ fn the_joint_run_pauses_with_both_majorities() {
 fn a_long_log_is_folded_into_a_range_that_shows_where_a_lagging_log_ends() {
     let writes = ["request:1:"; 14].join(",");
     let text = text(&play("raft-log", "scenario=majority;seed=26", &format!("{writes},pass")));
-    assert!(text.contains("|1–") && text.contains("|to 2|") && text.contains("|16|"), "{text}");
+    assert!(text.contains("|1–12|") && text.contains("|1–2|") && text.contains("|16|"), "{text}");
 }
 
 #[test]
@@ -190,7 +190,7 @@ fn a_candidate_behind_a_wall_is_shown_losing_its_request() {
                    play:300,isolate:2,request:3:,play:300,play:1100,play";
     let trial = play("raft-log", "scenario=majority", actions);
     assert!(trial.player.region("story").into_string().contains("sends RequestVote"));
-    assert!(text(&trial).contains("|lost|"), "{}", text(&trial));
+    assert!(text(&trial).contains("|message lost|"), "{}", text(&trial));
 }
 
 #[test]
@@ -239,4 +239,15 @@ fn the_caption_of_the_lowest_server_stays_below_it_on_a_phone() {
         let y: i64 = before.rsplit_once(" y=\"").unwrap().1.split('"').next().unwrap().parse().unwrap();
         assert!(y > 225, "{y}");
     }
+}
+
+#[test]
+fn the_headline_names_no_rejection_while_another_one_travels() {
+    let actions = "pass,request:65:,play:600,request:2:,play:900";
+    let trial = play("raft-log", "scenario=majority;reads=lease", actions);
+    assert!(
+        text(&trial).contains("|not leader|") && !text(&trial).contains("rejected by"),
+        "{}",
+        text(&trial)
+    );
 }
