@@ -106,8 +106,15 @@ impl Picture<'_> {
         let (moment, is_guided) = (self.moment, !self.moment.log.is_free_play());
         let client = if CLIENTS.contains(&transit.from) { transit.from } else { transit.to };
         match (transit.message, transit.fate) {
-            // A reply that has only just been sent would cover the outcome of the write that it answers.
-            (Message::Written(_) | Message::Refused(_), Fate::InFlight(..100)) if is_guided => false,
+            // A reply would cover the outcome of the write that it answers.
+            (Message::Written(_) | Message::Refused(_), Fate::InFlight(progress)) => {
+                transit.is_delayed
+                    || if is_guided {
+                        progress >= 100
+                    } else {
+                        self.write.is_none_or(|it| it.client != client)
+                    }
+            }
             // The other client's release would distract from a late write.
             (Message::Release(_), Fate::InFlight(_)) if is_guided => {
                 self.write.is_none_or(|it| it.client == client)
@@ -159,7 +166,8 @@ impl Picture<'_> {
             Message::Acquire(_) => Token::badge(Icon::QUESTION).message_label("lock?"),
             Message::Release(_) => Token::icon(Icon::LOCK).style(Style::Outline).message_label("release"),
             Message::Taken if transit.fate != Fate::Lost => {
-                Token::badge(Icon::CROSS).color(Color::Gray).message_label("taken")
+                let label = if self.has_unused_lease(transit.to) { "wait" } else { "taken" };
+                Token::badge(Icon::CROSS).color(Color::Gray).message_label(label)
             }
             Message::Taken | Message::Written(_) | Message::Refused(_) => return None,
         })
@@ -172,14 +180,6 @@ impl Picture<'_> {
         let mut traces = 0;
         if log.is_free_play() {
             keep_newest(&mut shown);
-            // Keep a reply off the head of the arrow that shows the write's outcome.
-            for it in &mut shown {
-                if let (Message::Written(_) | Message::Refused(_), Fate::InFlight(..300)) =
-                    (it.message, it.fate)
-                {
-                    it.fate = Fate::InFlight(300);
-                }
-            }
             let step = log.latest_important_step();
             traces =
                 usize::from(!shown.iter().any(|it| it.ended_step.is_none() && Some(it.sent_step) >= step));
@@ -284,8 +284,8 @@ impl Picture<'_> {
             Part::from(Token::row([Token::icon(Icon::SHIELD).scaled(75), text]).key("highest"))
         });
         let actor = Actor::of(FILE, Silhouette::Store).size(drawing.pick((250, 164), (196, 104)));
-        let header =
-            (fault.is_some() || highest.is_some()).then(|| Part::row(fault.into_iter().chain(highest)));
+        let header = (fault.is_some() || highest.is_some())
+            .then(|| Part::row(fault.into_iter().chain(highest)).gap(22));
         let contents = Part::column(header.into_iter().chain([Part::row(contents).gap(6)])).gap(10);
         drawing.pick(actor.clone().without_caption(), actor.caption(Side::Right)).holding(contents)
     }

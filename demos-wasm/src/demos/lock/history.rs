@@ -4,19 +4,21 @@ use super::facts::{ClientEvent, Outcome};
 use super::node::{LOCK, Rules};
 use super::{CLIENTS, Lock};
 use crate::figure::Moment;
-use crate::scene::drawing::{Color, Drawing, Icon, Rect, Side, Style, Token};
+use crate::scene::EventLog;
+use crate::scene::drawing::{Color, Drawing, Icon, Lanes, Rect, Side, Style, Token};
 use crate::sim::TimerId;
 
 const PENCIL: Icon = Icon::filled("write", "M2 22l1.5-7L16 2.5 21.5 8 9 20.5z");
 /// The time that the timeline shows, in milliseconds.
 const SPAN: u64 = 820;
+/// The number of events that are examined, because an event that is out of view may begin a lease that is in view.
+const EVENTS_MAX: usize = 64;
 
 pub(super) fn draw(drawing: &mut Drawing, area: Rect, rules: Rules, moment: &Moment<'_, Lock>) {
     let log = &moment.log;
     let origin = log.events::<ClientEvent>().next().map_or(0, |first| first.at.0);
     let lanes = drawing.lanes(area, &CLIENTS, log, (origin, SPAN));
-    // An older event may still begin a lease that is in view.
-    let events = log.events::<ClientEvent>().rev().take(64);
+    let events = log.events::<ClientEvent>().rev().take(EVENTS_MAX);
     let names_writes = drawing.pick(false, rules.fencing && log.is_free_play());
     for it in events.clone() {
         let (icon, label, color) = match it.event {
@@ -48,10 +50,19 @@ pub(super) fn draw(drawing: &mut Drawing, area: Rect, rules: Rules, moment: &Mom
             token.as_deref().unwrap_or(label),
         );
     }
-    let mut end = None;
-    for it in events {
+    leases(drawing, &lanes, origin, rules, log);
+    lanes.faults(drawing, log);
+    lanes.name_axis(drawing);
+}
+
+/// Draws a bar for each lease.
+fn leases(drawing: &mut Drawing, lanes: &Lanes, origin: u64, rules: Rules, log: &EventLog<'_>) {
+    let names_writes = drawing.pick(false, rules.fencing && log.is_free_play());
+    let (mut end, mut has_write) = (None, false);
+    for it in log.events::<ClientEvent>().rev().take(EVENTS_MAX) {
         match it.event {
-            ClientEvent::Freed { .. } => end = Some(it.at.0),
+            ClientEvent::Freed { .. } => (end, has_write) = (Some(it.at.0), false),
+            ClientEvent::Wrote(..) => has_write = lanes.point(it.node, it.at.0).is_some(),
             ClientEvent::Granted(token) => {
                 let label = if rules.fencing { format!("token {token}") } else { "lease".to_owned() };
                 let color = drawing.color_of(it.node);
@@ -69,11 +80,13 @@ pub(super) fn draw(drawing: &mut Drawing, area: Rect, rules: Rules, moment: &Mom
                     drawing.label(Token::text(label).bold().color(color), whole, Side::Above);
                 } else if let Some(interval) = lanes.interval(it.node, it.at.0, end) {
                     // The label of a short lease would run into that of its write.
-                    let is_short = if names_writes {
-                        end.is_some() || interval.width > 24
-                    } else {
-                        end.is_some() && interval.width < 80
-                    };
+                    let is_short = names_writes && has_write || end.is_some() && interval.width < 80;
+                    // A lease can't expire while the lock service is down, and starts over when the service restarts.
+                    let is_extended = interval.width > drawing.pick(400, 200)
+                        && log.outages(LOCK).iter().any(|outage| {
+                            outage.to.is_none_or(|to| to > it.at) && end.is_none_or(|end| outage.from.0 < end)
+                        });
+                    let label = if is_extended { label + ", extended by an outage" } else { label };
                     // A gap separates the lease from the next one.
                     let gap = if end.is_some() && log.is_free_play() { 3 } else { 0 };
                     let bar = Rect::new(interval.x, interval.y, interval.width - gap, interval.height);
@@ -83,6 +96,4 @@ pub(super) fn draw(drawing: &mut Drawing, area: Rect, rules: Rules, moment: &Mom
             _ => {}
         }
     }
-    lanes.faults(drawing, log);
-    lanes.name_axis(drawing);
 }

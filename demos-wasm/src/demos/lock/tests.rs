@@ -224,3 +224,13 @@ fn each_write_on_the_timeline_names_its_token() {
     let shows = |text| crate::demos::walk::shows(&trial, text);
     assert_eq!([shows("token 4"), shows("write")], [[true; 2], [true, false]]);
 }
+
+#[test]
+fn a_lease_that_outlasts_its_time_names_the_cause() {
+    assert!(play("request:3:take-order,play:1500,crash:1,pass").contains("lease, extended by an outage"));
+}
+
+#[test]
+fn a_reply_to_a_paused_client_is_shown_waiting() {
+    assert!(play("play:800,pause:4,pass").contains("waiting"));
+}
