@@ -244,9 +244,14 @@ impl<'a> Picture<'a> {
         let (operation, color) = (&card.operation, card.color(&self.drawing));
         let noun = if operation.is_write { "write" } else { "read" };
         let is_latest = self.cards.last().is_some_and(|it| it.name() == card.name());
+        // The order in which concurrent writes completed doesn't decide the tie between them.
+        let is_tied = self.cards.iter().any(|it| {
+            it.operation.result != operation.result
+                && it.operation.result.version() == operation.result.version()
+        });
         let label = match (is_one_of_two, is_latest) {
             (true, true) => format!("latest {noun}"),
-            (false, _) if card.is_current || self.narrated == Some(operation.end.step) => {
+            (false, _) if card.is_current || is_tied || self.narrated == Some(operation.end.step) => {
                 format!("{}’s {noun}", card.client())
             }
             _ => format!("earlier {noun}"),
@@ -263,7 +268,14 @@ impl<'a> Picture<'a> {
                 (operation.members() == [OWNERS[0], OWNERS[2]]).then(|| Token::note("Replicas 1, 3"))
             }
             None if newest <= operation.result => None,
-            None if newest.version() == operation.result.version() => Some(Token::note("lost the tie")),
+            None if newest.version() == operation.result.version() => {
+                let winner = newest.change.1;
+                Some(Token::note(if operation.is_write {
+                    format!("OK, but {winner}’s\nwins the tie")
+                } else {
+                    "lost the tie".to_owned()
+                }))
+            }
             None => Some(Token::note("since replaced")),
         };
         let result = value(operation.result).scaled(self.drawing.pick(125, 105));

@@ -316,5 +316,11 @@ fn free_play_shows_the_result_of_the_first_read() {
 #[test]
 fn a_write_that_a_concurrent_one_replaced_says_so() {
     let trial = free_play("quorum", "", "request:65:office,play:150,request:66:office,play:150,pass");
-    assert_eq!(shows(&trial, "lost the tie"), [true; 2]);
+    assert_eq!([shows(&trial, "wins the tie"), shows(&trial, "earlier write")], [[true; 2], [false; 2]]);
+}
+
+#[test]
+fn a_wall_has_no_label_where_the_label_would_describe_a_neighbor() {
+    let phone_label = |actions| shows(&free_play("quorum", "", actions), "partition")[1];
+    assert_eq!(["isolate:1", "request:65:look,isolate:2"].map(phone_label), [true, false]);
 }
