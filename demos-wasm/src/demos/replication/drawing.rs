@@ -15,7 +15,7 @@ use crate::scene::drawing::{
 use crate::scene::{Logged, Scene};
 use crate::sim::{Action, Intervention, NodeId, TimerId};
 
-/// The number of slots per replica. If there are more orders, the first slot has an ellipsis.
+/// The number of slots per replica. If there are more orders, the first slot counts those that a replica stores but doesn't show.
 const SLOTS: usize = 6;
 /// The number of orders in a row. If there are more, they are drawn without their icons.
 const ROW: usize = 3;
@@ -185,7 +185,10 @@ impl<'a> View<'a, '_> {
             _ if self.is_new_leader(id) => "new leader",
             _ if self.leaders.contains(&id) => "leader",
             _ if node.up && node.process.copies.is_some() => "stale leader",
-            _ if node.up && node.process.is_candidate() => "taking over",
+            _ if node.up && node.process.is_candidate() => {
+                let has_leader = self.leaders.iter().any(|it| self.moment.log.is_connected(*it, id));
+                if has_leader && self.is_free_play { "timed out" } else { "taking over" }
+            }
             _ if self.is_free_play && node.up || self.latest(Kind::Promoted, id).is_none() => "follower",
             _ if node.up && !self.moment.log.outages(id).is_empty() => "restarted",
             _ => "old leader",
@@ -262,35 +265,30 @@ impl<'a> View<'a, '_> {
             (1..=last).zip(requests).filter(|(number, request)| *number >= start && *request == READ_ORDERS);
         let note = match reads.map(|(number, _)| number).collect::<Vec<_>>()[..] {
             [] => return,
-            [number] => format!("#{number} was a read"),
-            [one, other] => format!("#{one} and #{other} were reads"),
-            _ => "gaps were reads".to_owned(),
+            [number] => format!("request #{number} was a read"),
+            [one, other] => format!("requests #{one}, #{other} were reads"),
+            _ => "skipped numbers were reads".to_owned(),
         };
         let bounds = drawing.bounds();
-        let places = [Point { y: bounds.bottom(), ..bounds.center() }, Point { y: 96, ..bounds.center() }];
-        places.into_iter().find_map(|at| {
-            drawing.label(
-                Token::note(drawing.pick(format!("order numbers: {note}"), note.clone())),
-                at,
-                Side::Above,
-            )
-        });
+        let [bottom, top] = [bounds.bottom(), drawing.pick(30, 88)].map(|y| Point { y, ..bounds.center() });
+        // On a phone, the second place is between the clients' links.
+        let folded = drawing.pick(note.clone(), note.replacen(" w", "\nw", 1));
+        [(note, bottom), (folded, top)]
+            .into_iter()
+            .find_map(|(text, at)| drawing.label(Token::note(text), at, Side::Above));
     }
 
     fn replica(&self, drawing: &mut Drawing, id: NodeId) -> Part {
         let is_leader = self.way != Way::Leaderless && self.leaders.contains(&id);
         let side = if id.0 == drawing.pick(1, 0) { Side::Above } else { Side::Below };
         let role = self.role(id);
-        let is_complete = self.log(id).iter().all(|order| self.slots.contains(order));
-        let caption =
-            if is_complete { role.to_owned() } else { format!("{role}, {} orders", self.log(id).len()) };
         let mut actor = Actor::of(id, Silhouette::Store)
             .size(drawing.pick((204, 140), (if self.is_free_play { 132 } else { 140 }, 92)))
             .caption(side)
             .status(if matches!(role, "follower" | "peer") {
-                Token::note(caption)
+                Token::note(role)
             } else {
-                Token::text(caption).bold()
+                Token::text(role).bold()
             });
         if is_leader {
             actor = actor.color(Color::Teal).filled(true);
@@ -308,9 +306,10 @@ impl<'a> View<'a, '_> {
                 self.missing.contains(order) && self.log(id).contains(order) && !self.moment.world.is_up(id);
             if is_only_copy { slot.annotation() } else { slot }
         };
-        let others = self
-            .has_omissions
-            .then(|| Part::from(Token::text(if is_complete { "" } else { "…" }).bold().color(Color::Gray)));
+        let omitted = self.log(id).iter().filter(|order| !self.slots.contains(order)).count();
+        let count =
+            (omitted > 0).then(|| Token::chip(format!("+{omitted}")).color(Color::Gray).scaled(scale));
+        let others = self.has_omissions.then(|| Part::from(count));
         let slots: Vec<Part> = others.into_iter().chain(self.slots.iter().map(slot)).collect();
         let gap = if scale > 108 { 12 } else { 5 };
         actor.holding(
@@ -344,7 +343,11 @@ impl<'a> View<'a, '_> {
             Actor::of(id, Silhouette::Person).size(drawing.pick((68, 74), (42, 44))).caption(Side::Above);
         let place = |card: Option<Token>| Part::from(card).held_by(id).min_size((64, 0));
         let pending = self.pending(id);
-        let acknowledged = self.latest(Kind::Acknowledged, id).and_then(|it| it.event.orders.first());
+        // Acknowledgments can arrive out of order, and a check mark on an older order would cast doubt on the newest.
+        let own = self.events(Kind::Acknowledged).filter(|it| it.node == id);
+        let newest =
+            own.max_by_key(|it| (Some(it.step) == self.event, it.event.orders.first().map(|it| it.number)));
+        let acknowledged = newest.and_then(|it| it.event.orders.first());
         let (order, state) = match (pending.last(), acknowledged) {
             (Some((order, _)), _) => (*order, "not acknowledged yet"),
             (None, Some(order)) if self.lost.contains(order) => (*order, "acknowledged but lost"),
@@ -472,7 +475,11 @@ impl<'a> View<'a, '_> {
             return Some((format!("{missing} unavailable"), Color::Ink, None));
         }
         if !self.missing.is_empty() {
-            return Some((format!("Leader lacks {missing}"), Color::Ink, None));
+            let name = self
+                .new_leader()
+                .filter(|_| self.is_free_play)
+                .map_or("Leader".to_owned(), |id| id.to_string());
+            return Some((format!("{name} lacks {missing}"), Color::Ink, None));
         }
         let reader = [ANN, BEN].into_iter().find(|id| self.just(Kind::ReadReturned, *id).is_some());
         let requested = || self.read_response(self.requested_read()?.0);

@@ -443,7 +443,8 @@ pub fn near(customer: NodeId) -> NodeId {
 
 /// Formats orders for a sentence, such as “orders 1 and 2”.
 pub fn told(orders: &[Order]) -> String {
-    let numbers: Vec<String> = orders.iter().map(|order| order.number.to_string()).collect();
+    let sorted = crate::order::in_order(orders, |order| order.number);
+    let numbers: Vec<String> = sorted.iter().map(|order| order.number.to_string()).collect();
     match &numbers[..] {
         [] => "no orders".to_owned(),
         [one] => format!("order {one}"),

@@ -241,6 +241,21 @@ fn omitted_orders_and_skipped_numbers_are_explained() {
     let orders = ["request:65:order,pass"; 6].join(",");
     let trial = free_play("replication", "", &format!("{orders},request:66:look,pass,request:65:order,pass"));
     for picture in pictures(&trial) {
-        assert!(picture.contains(">…<") && picture.contains("#7 was a read<"), "{picture}");
+        assert!(picture.contains(">+2<") && picture.contains("#7 was a read<"), "{picture}");
     }
+}
+
+#[test]
+fn a_candidate_that_can_reach_the_leader_is_not_said_to_take_over() {
+    let trial = free_play("replication", "", "isolate:3,pass,pass,heal");
+    assert_eq!([shows(&trial, "timed out"), shows(&trial, "taking over")], [[true; 2], [false; 2]]);
+}
+
+#[test]
+fn a_read_result_in_flight_says_when_its_replica_has_changed() {
+    let actions = "request:65:order,play:300,request:65:order,play:150,request:65:order,play:300,pass,\
+        request:66:look,play:1400,request:66:order,play:300,isolate:2,play:150,request:66:order,play:500,pass,\
+        request:65:order,play:1200,request:66:look,play:150,request:65:look,play:500,request:65:order,play:300,\
+        request:66:order,play:1900";
+    assert_eq!(shows(&free_play("replication", "way=semi-synchronous", actions), "earlier read"), [true; 2]);
 }

@@ -34,18 +34,23 @@ impl<'a> View<'a, '_> {
         self.moment.messages().take_while(|it| matches!(it.fate, Fate::InFlight(_)))
     }
 
-    /// Draws at most one message per link, starting with those of the narrated step. Only that step and one other show
-    /// their payloads.
+    /// Draws at most one message per link: those of the narrated step, and of one other step.
     pub(super) fn free_play_messages(&self, drawing: &mut Drawing) {
         let (news, narrated) = self.news();
         let is_narrated = |it: &Transit<'_, Message>| Some(it.sent_step) == narrated;
         let mut links = Vec::new();
-        let mut show = |it: &Transit<'_, Message>, has_payload: bool| {
+        let mut show = |it: &Transit<'_, Message>, is_wanted: bool| {
+            let Some(mut it) = self.moment.message(it.id) else { return };
+            // The rest of a detour passes between the replicas, where a payload would seem to be meant for another.
+            if let (Fate::InFlight(progress), true) = (it.fate, is_detour(&it)) {
+                it.fate = Fate::InFlight(progress / 4 + if it.to.is_client() { 750 } else { 0 });
+            }
+            let it = &it;
             let (link, is_altered) =
                 ((it.from.min(it.to), it.from.max(it.to)), it.is_delayed || it.is_duplicate);
-            if is_altered || !links.contains(&link) && (has_payload || !is_detour(it)) {
+            if is_altered || is_wanted && !links.contains(&link) {
                 links.push(link);
-                drawing.message(it, self.payload(it).filter(|_| has_payload || is_altered));
+                drawing.message(it, self.payload(it));
             }
         };
         news.iter().filter(|it| is_narrated(it)).for_each(|it| show(it, true));
@@ -155,7 +160,12 @@ impl<'a> View<'a, '_> {
                 }
                 // A narrow arrangement has no room for a label beside the wire, so the token includes it.
                 Some(if self.is_free_play && transit.fate != Fate::Delivered {
-                    Token::column([Token::note("read result").bold(), result]).gap(0)
+                    let is_current = orders[..] == *self.log(transit.from);
+                    Token::column([
+                        Token::note(if is_current { "read result" } else { "earlier read" }).bold(),
+                        result,
+                    ])
+                    .gap(0)
                 } else {
                     result.message_label("read")
                 })
