@@ -109,9 +109,10 @@ impl Diagram<'_> {
             .extend(ghost.misordered.filter(|[_, later]| Some(*later) == focus).map(|[earlier, _]| earlier));
         wanted.extend(self.messages.iter().map(|(send, _)| *send));
         wanted.extend(EVERYONE.into_iter().filter_map(|id| ghost.latest(id)));
+        // The panel computes the latest vector from this one.
+        wanted.extend(focus.and_then(|it| ghost.events[it].previous));
         // The reader's latest request.
         wanted.extend(newest_first().find(|&it| !matches!(ghost.events[it].kind, Kind::Receive(_))));
-        wanted.extend(focus.and_then(|it| ghost.events[it].previous));
         wanted.extend(newest_first().filter(|&it| ghost.awaited_by(it).is_some()).take(3));
         let size = |token: &Token| {
             let (width, height) = drawing.size_of(token);
@@ -170,7 +171,9 @@ impl Diagram<'_> {
             Kind::Send(to, _) if !self.flying.contains(&event) => {
                 return Some(Token::note(format!("to {to}: lost")).color(Color::Red));
             }
-            Kind::Send(to, _) if is_drawn && self.is_resent(event) => format!("resent to {to}"),
+            Kind::Send(to, _) if (is_drawn || self.is_free) && self.is_resent(event) => {
+                format!("resent to {to}")
+            }
             Kind::Send(to, _) => format!("in flight to {to}"),
         }))
     }
@@ -238,7 +241,7 @@ impl Diagram<'_> {
             boxes.push((area, None));
         }
         // The lane has a segment between each two boxes, because one line would show through a faded box.
-        let (mut start, end) = (0, self.lanes().width);
+        let (mut start, end) = (0, self.lanes().width - self.drawing.pick(0, 4));
         for (area, previous) in boxes.into_iter().chain([(Rect::new(end, y, 0, 0), ghost.latest(process))]) {
             let [from, to] = [start, area.x].map(|x| self.point(Point { x, y }));
             let line = Line::new(from, to).color(color);

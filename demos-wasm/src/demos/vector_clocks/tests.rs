@@ -212,3 +212,9 @@ fn events_with_long_vectors_do_not_overlap() {
     let trial = play(&format!("{}request:1:send-S3,request:2:send-S3", round.repeat(10)));
     assert_eq!(trial.problems(), []);
 }
+
+#[test]
+fn a_resend_does_not_look_like_a_tick() {
+    let trial = play("crash:3,request:2:send-S3,pass");
+    assert_eq!([shows(&trial, "Ben sent"), shows(&trial, "Ben sends")], [[true; 2], [false; 2]]);
+}

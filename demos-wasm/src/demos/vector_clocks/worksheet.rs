@@ -4,10 +4,11 @@ use std::cmp::Ordering;
 
 use super::clock::{PROCESSES, Vector};
 use super::ghost::{Comparison, GhostState, Kind, name};
+use super::node::Message;
 use super::{COLORS, EVERYONE, Ticked, VectorClocks};
 use crate::demos::signs;
 use crate::figure::Moment;
-use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Part, Style, Token, parts};
+use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Part, Style, Token, Transit, parts};
 use crate::sim::Intervention;
 
 pub(super) fn panel(drawing: &Drawing, moment: &Moment<'_, VectorClocks>) -> Part {
@@ -33,7 +34,10 @@ pub(super) fn panel(drawing: &Drawing, moment: &Moment<'_, VectorClocks>) -> Par
 pub(super) fn is_past(moment: &Moment<'_, VectorClocks>) -> bool {
     let latest = moment.log.events::<Ticked>().next_back().map_or(0, |event| event.step);
     let mut later = moment.log.interventions().iter().rev().take_while(|it| it.step > latest);
+    let is_resend =
+        |it: Transit<'_, Message>| it.sent_step > latest && matches!(it.message, Message::Data(..));
     later.any(|it| !matches!(it.what, Intervention::Request(..) | Intervention::TakeOver))
+        || moment.log.is_free_play() && moment.messages().any(is_resend)
 }
 
 /// Adds the arrow from the incremented entry to its result, and describes the panel.
