@@ -56,6 +56,12 @@ pub(super) fn descends(ghost: &GhostState, new: &Version, old: &Version) -> bool
     new.mark != old.mark && ghost.has_seen(new.mark, old.mark)
 }
 
+/// The ancestors of `version` that no other ancestor descends from, latest first.
+pub(super) fn parents<'a>(ghost: &'a GhostState, version: &Version) -> Vec<&'a Version> {
+    let ancestors = || ghost.trace.versions().rev().filter(|old| descends(ghost, version, old));
+    ancestors().filter(|old| !ancestors().any(|new| descends(ghost, new, old))).collect()
+}
+
 /// Chooses the two versions to compare, unless nothing has been written. A current lost update takes priority, followed
 /// by a false conflict, a real conflict, a write in flight, and finally the newest version with its parents. Free play
 /// starts with the server that changed last, which is the one that the narration has described.
@@ -105,12 +111,11 @@ pub(super) fn choose<'a>(
         );
     }
     let newest = newest?;
-    let mut ancestors = ghost.trace.versions().rev().filter(|old| descends(ghost, newest, old));
-    let parent = ancestors.next();
+    let parents = parents(ghost, newest);
     let is_everywhere = servers().all(|(_, stored)| stored.has(newest.write));
-    Some(match parent.and_then(|a| Some((a, ancestors.find(|b| !descends(ghost, a, b))?))) {
-        Some((a, b)) => pair(a, b, Outcome::Merged(newest)),
-        None if is_everywhere => compare(parent, newest, Outcome::Replaced),
-        None => compare(parent, newest, Outcome::Unsynced(holder(moment, newest)?)),
+    Some(match parents[..] {
+        [a, b, ..] => pair(a, b, Outcome::Merged(newest)),
+        _ if is_everywhere => compare(parents.first().copied(), newest, Outcome::Replaced),
+        _ => compare(parents.first().copied(), newest, Outcome::Unsynced(holder(moment, newest)?)),
     })
 }

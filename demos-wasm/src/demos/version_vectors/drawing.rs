@@ -16,7 +16,12 @@ pub(super) type View<'a> = Moment<'a, VersionVectors>;
 pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     let is_counted = |id: &NodeId| id.is_client() == demo.mechanism.is_counted_by_clients();
     let actors = moment.world.ids().filter(is_counted).collect();
-    let tokens = Tokens { ghost: moment.ghost, mechanism: demo.mechanism, actors };
+    let tokens = Tokens {
+        ghost: moment.ghost,
+        mechanism: demo.mechanism,
+        actors,
+        has_colors: !moment.log.is_free_play(),
+    };
     let mut drawing = moment.drawing().with_height(420, 440);
     let nearest = |client: NodeId| NodeId((client.number() - 1) % demo.servers);
     let devices = in_order(moment.world.ids().filter(|id| id.is_client()), |id| nearest(*id).0);
@@ -73,7 +78,9 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
     if is_row {
         let gap = || Part::space().grow(1);
         let [phone, laptop] = [0, 1].map(|index| devices[index].clone().min_size((96, 0)));
-        let row = [phone, gap(), spread(servers).min_size((490, 0)), gap(), laptop];
+        // The messages of free play are wider, because they include their names.
+        let width = if moment.log.is_free_play() { 456 } else { 490 };
+        let row = [phone, gap(), spread(servers).min_size((width, 0)), gap(), laptop];
         return Part::row(row).gap(0).min_size((0, 178));
     }
     let margin = drawing.pick(120, if devices.len() == 2 { 18 } else { 0 });

@@ -113,7 +113,7 @@ impl Graph<'_> {
         let counters: Vec<Vec<Counter>> =
             all.versions.iter().map(|it| own_counters(tokens, Some(it))).collect();
         let (separator, gap) = (drawing.pick(" ", "\n"), if self.is_free { 4 } else { 8 });
-        let layout = |(scale, has_vectors): (i64, bool)| {
+        let layout = |(scale, has_names, has_vectors): (i64, bool, bool)| {
             let cards = all.versions.iter().zip(&counters).map(|(version, counters)| {
                 let entries: Vec<Token> = counters
                     .iter()
@@ -121,7 +121,7 @@ impl Graph<'_> {
                     .map(|it| it.token(true))
                     .collect();
                 let vector = (!entries.is_empty()).then(|| Token::row(entries).gap(3));
-                let name = (self.is_free && has_vectors)
+                let name = (self.is_free && has_names)
                     .then(|| Token::note(version.write.to_string().replacen(' ', separator, 1)));
                 let cart = tokens.cart(&version.cart).scaled(scale);
                 let card = Token::column(name.into_iter().chain([cart]).chain(vector));
@@ -135,14 +135,22 @@ impl Graph<'_> {
             let note = if is_false {
                 Some(Token::note("red: replaced by a later version, but still kept"))
             } else {
-                dot_note(counters.iter().flatten().filter(|_| has_vectors))
+                dot_note(counters.iter().flatten().filter(|_| has_names))
             };
             Part::column(parts![title.clone(), Part::wrap(cards), note, result.clone()]).gap(gap)
         };
         // The labels of faults go below the servers.
         let margin = if self.is_free { 24 } else { 0 };
         let area = Rect::new(area.x, area.y + margin, area.width, area.height - margin);
-        let layouts = [(220, true), (150, true), (100, true), (120, false), (80, false)].map(layout);
+        let layouts = [
+            (220, true, true),
+            (150, true, true),
+            (100, true, true),
+            (80, false, true),
+            (120, false, false),
+            (80, false, false),
+        ]
+        .map(layout);
         let count = Part::column(parts![title.clone().scaled(130), result.clone()]);
         drawing.arrange_in(area, drawing.first_fit(area, layouts).unwrap_or(count));
         all.versions
@@ -187,7 +195,9 @@ impl Graph<'_> {
             .min_size((drawing.pick(56, 24), 0));
         let cards =
             Part::row([column(0), signs.align(Align::Center, Align::End), column(1)]).gap(drawing.pick(8, 2));
-        let note = dot_note(self.counters.iter().flatten());
+        let is_merged = self.is_free && matches!(self.comparison.outcome, Outcome::Merged(_));
+        let note =
+            dot_note(self.counters.iter().flatten()).filter(|_| !is_merged).map(|it| it.min_size(0, 26));
         let result = self.result(drawing).min_size((0, drawing.pick(50, 40)));
         let rows = parts![
             Part::space().grow(drawing.pick(2, if self.is_free { 5 } else { 2 })),
@@ -343,10 +353,7 @@ impl Graph<'_> {
 
     /// Explains what the two cards can't: a merge of more versions, or one that also changed an item.
     fn merge_label(&self, merged: &Version) -> String {
-        let ghost = self.tokens.ghost;
-        let ancestors = || ghost.trace.versions().filter(|old| comparison::descends(ghost, merged, old));
-        let parents = ancestors().filter(|old| !ancestors().any(|new| comparison::descends(ghost, new, old)));
-        if let count @ 3.. = parents.count() {
+        if let count @ 3.. = comparison::parents(self.tokens.ghost, merged).len() {
             return format!("merged, with {} more", count - 2);
         }
         let both = [0, 1].into_iter().flat_map(|side| cart_of(self.version(side)).0).collect();
@@ -355,9 +362,10 @@ impl Graph<'_> {
         format!("merged{}", removed.chain(added).next().unwrap_or_default())
     }
 
-    /// The items of the first version that none of the `kept` versions has.
+    /// The items of the first version that none of the `kept` versions has. In free play, no other server may have them.
     fn missing(&self, kept: &Siblings) -> Cart {
-        Cart(&cart_of(self.comparison.first).0 - &kept.union().0)
+        let others = self.moment.world.servers().filter(|_| self.is_free).map(|id| siblings(self.moment, id));
+        Cart(others.chain([kept]).fold(cart_of(self.comparison.first).0, |items, it| &items - &it.union().0))
     }
 
     /// Returns the verdict on the two versions, if there is one yet, and its color.
@@ -432,7 +440,8 @@ impl Graph<'_> {
         let short = Token::text(text.replace(", ", ",\n").replace(": ", ":\n")).bold();
         let boxes = [
             Token::row([picture.clone(), label.clone(), Token::text("")]).gap(7),
-            Token::row([picture, short]),
+            Token::row([picture.clone(), short]),
+            Token::column([picture.scaled(80), label.clone()]).gap(0),
             label,
         ]
         .map(|it| it.framed().color(tone).key("result"));

@@ -92,13 +92,16 @@ pub(super) struct Tokens<'a> {
     pub(super) mechanism: Mechanism,
     /// The nodes that have an entry in version vectors: the servers or the clients, depending on the mechanism.
     pub(super) actors: Vec<NodeId>,
+    /// Whether items have the color of a device. In free play, both devices may add the same item.
+    pub(super) has_colors: bool,
 }
 
 impl Tokens<'_> {
     /// Returns the token for an item, in the color of the device that first added it. The book has no device color
     /// because it is in the cart from the start.
     pub(super) fn item(&self, item: Item) -> Token {
-        let addition = self.ghost.trace.additions(item).next().filter(|_| item != Item::Book);
+        let addition =
+            self.ghost.trace.additions(item).next().filter(|_| self.has_colors && item != Item::Book);
         Token::icon(icon(item)).color(addition.map_or(Color::Ink, |edit| color(edit.client)))
     }
 

@@ -131,8 +131,12 @@ pub(super) fn free(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
     let is_row = drawing.pick(moment.world.ids().count() == 4, false);
     let mut shown = uncrowded(flying.collect(), [narrated, request], is_row);
     let is_narrated = |it: &Sent<'_>| narrated.is_some() && [it.ended_step, asked(it)].contains(&narrated);
-    let delivery =
-        moment.messages().find(|it| shown.is_empty() && it.fate == Fate::Delivered && is_narrated(it));
+    // The two links to the far servers cross.
+    let crosses_loss =
+        |it: &Sent<'_>| !is_local(it) && lost_request.as_ref().is_some_and(|lost| !is_local(lost));
+    let delivery = moment
+        .messages()
+        .find(|it| shown.is_empty() && it.fate == Fate::Delivered && is_narrated(it) && !crosses_loss(it));
     let loss =
         lost_request.or_else(|| losses().find(|_| shown.is_empty() && delivery.is_none())).map(|it| it.id);
     // A later delivery on the same link outdates the loss.
@@ -206,12 +210,16 @@ fn envelope(tokens: &Tokens<'_>, moment: &View<'_>, transit: &Sent<'_>, is_narro
         }
         Message::Stored(_) => return None,
     };
+    // In a wide drawing, the link to the far server passes the near one.
+    let receiver = format!("to {}", notation::short_name(transit.to));
+    let (name, label) = match transit.to.is_client() {
+        _ if is_narrow || is_local(transit) || is_sync(transit) => (name, String::new()),
+        true => (name, receiver),
+        false => (format!("{name} {receiver}"), String::new()),
+    };
     let parts = [Token::text(name).bold(), contents];
     // The link between a device and its own server is short: vertical in a narrow drawing, and horizontal in a wide one.
     let card =
         if is_narrow && is_local(transit) { Token::row(parts).gap(3) } else { Token::column(parts).gap(0) };
-    // In a wide drawing, a reply to the far device starts toward the other server.
-    let is_far = !is_narrow && !is_local(transit) && transit.to.is_client();
-    let label = if is_far { format!("to {}", notation::short_name(transit.to)) } else { String::new() };
     Some(card.framed().scaled(85).color(color(transit.from)).message_label(label))
 }

@@ -58,3 +58,29 @@ fn the_loss_of_the_latest_request_is_drawn_even_if_an_earlier_request_is_lost_af
     let trial = play("dotted", "pass,crash:1,isolate:2,request:65:add-milk-S1,request:65:read-S2,play:3000");
     assert_eq!([shows(&trial, "read"), shows(&trial, "write 1")], [[true; 2], [false; 2]]);
 }
+
+#[test]
+fn an_ancestor_that_arrived_late_is_not_merged_with_its_descendant() {
+    let reads = "request:65:read-S1,play:300,request:66:read-S1,play:500,request:66:read-S1,play:500,\
+        request:66:read-S2,play:700";
+    let writes = "request:66:add-eggs-S1,play:150,request:66:add-bread-S2,play:150,request:66:add-bread-S2";
+    let trial = play("per-client", &format!("{reads},{writes},play:150,pass"));
+    assert_eq!([shows(&trial, "merged"), shows(&trial, "replaced")], [[false; 2], [true; 2]]);
+}
+
+#[test]
+fn an_item_that_another_server_stores_is_not_called_lost() {
+    let actions =
+        "request:66:add-milk-S2,play:150,request:65:add-bread-S2,play:150,request:65:add-milk-S1,pass";
+    let trial = play("per-server", actions);
+    assert_eq!(
+        [shows(&trial, "lost update"), shows(&trial, "overwritten without being read")],
+        [[false; 2], [true; 2]]
+    );
+}
+
+#[test]
+fn a_phone_keeps_the_vectors_of_many_siblings() {
+    let trial = play("dotted", &format!("{}pass", "request:65:add-milk-S1,".repeat(5)));
+    assert_eq!(shows(&trial, "only A:5"), [true; 2]);
+}
