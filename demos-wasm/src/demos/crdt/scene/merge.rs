@@ -19,13 +19,19 @@ pub(super) fn draw(
     drawing: &mut Drawing,
     picture: Picture<'_>,
     (merge, seen): (&Merge, Option<&Context>),
+    is_past: bool,
     headline: Option<Part>,
 ) {
     let (config, area) = (picture.config, drawing.area("panel").unwrap_or_default());
-    let ((lines, is_broken), color) = (rule(config, merge), drawing.color_of(merge.replica));
+    let ((lines, is_broken), color) = (rule(picture, merge), drawing.color_of(merge.replica));
     let rule = lines.replace('\n', " ");
     let verb = if matches!(merge.input, Input::LosingWrite(_)) { "wrote" } else { "merged" };
-    let name = Token::text(format!("{} {verb}:", merge.replica)).bold().color(color);
+    let name = if is_past {
+        format!("Earlier, at {}:", merge.replica)
+    } else {
+        format!("{} {verb}:", merge.replica)
+    };
+    let name = Token::text(name).bold().color(color);
     let title = |text: &str| Token::text(text).bold().color(if is_broken { Color::Red } else { Color::Ink });
     let size = if headline.is_some() { (140, 112) } else { (96, area.height - drawing.pick(84, 50)) };
     let card = Rect::new(0, 0, size.0, size.1);
@@ -211,15 +217,16 @@ fn is_tie(merge: &Merge) -> bool {
 }
 
 /// The name of the active merge rule, on up to two lines, and whether that rule is faulty.
-fn rule(config: &Config, merge: &Merge) -> (&'static str, bool) {
-    let rules = config.rules;
+fn rule(picture: Picture<'_>, merge: &Merge) -> (&'static str, bool) {
+    let (config, rules) = (picture.config, picture.config.rules);
     let by_operations = config.replication == Replication::Operation;
     match rules.kind {
         _ if is_repeat(config, merge) => ("already in\nthe set", false),
         Kind::GCounter | Kind::PnCounter if by_operations => ("apply the\noperation", false),
         Kind::GCounter | Kind::PnCounter if rules.lacks(Breach::SumForMax) => ("add the stacks", true),
+        Kind::GCounter if picture.has_numbers => ("keep the\nlarger count", false),
         Kind::GCounter => ("keep the\ntaller stack", false),
-        Kind::PnCounter => ("keep the\nlarger counts", false),
+        Kind::PnCounter => ("max of likes,\nmax of unlikes", false),
         Kind::GSet => ("keep every item", false),
         Kind::TwoPhaseSet | Kind::LwwSet if rules.lacks(Breach::NoTombstones) => ("forget removals", true),
         Kind::TwoPhaseSet => ("a removal is final", false),

@@ -9,7 +9,7 @@ mod state;
 use super::figure::Crdt;
 use super::kind::{Kind, Replication};
 use super::message::Message;
-use super::payload::Payload;
+use super::payload::{Half, Payload};
 use super::replica::Config;
 use super::safety::value_is_meant;
 use super::trace::{Input, Merge};
@@ -34,7 +34,12 @@ const DOWN: Icon = Icon::stroked("becomes", "M12 3v17M6 14l6 6 6-6");
 
 pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
     let mut drawing = moment.drawing().with_height(420, 440);
-    let (picture, merge) = (Picture::new(config, moment.ghost.records()), latest_merge(moment));
+    let states = moment.world.ids().filter(|_| moment.log.is_free_play()).map(|id| stored(moment, id));
+    let counts = states.flat_map(|state| {
+        state.slots().iter().filter(|it| it.0.half == Half::Added).map(|it| state.count(it.0))
+    });
+    let picture = Picture::new(config, moment.ghost.records()).up_to(&drawing, counts.max().unwrap_or(0));
+    let merge = latest_merge(moment);
     let is_row = drawing.pick(config.replicas <= 3, false);
     let headline = Part::from(headline(&mut drawing, picture, moment, is_row));
     let (headline, beside_merge) = if is_row { (Part::space(), Some(headline)) } else { (headline, None) };
@@ -49,9 +54,13 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
         (0..id.0).for_each(|other| drawing.wire((NodeId(other), id)));
     }
     match merge {
-        Some(merge) => {
-            merge::draw(&mut drawing, picture, (merge, moment.ghost.seen(merge.replica)), beside_merge)
-        }
+        Some(merge) => merge::draw(
+            &mut drawing,
+            picture,
+            (merge, moment.ghost.seen(merge.replica)),
+            is_awaiting(moment, merge.replica),
+            beside_merge,
+        ),
         None => merge::own_updates(&mut drawing, picture, beside_merge),
     }
     messages(&mut drawing, picture, moment, is_row);
@@ -187,17 +196,22 @@ fn messages(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_r
         Message::Acknowledge(_) | Message::Applied(_) => false,
         _ => !is_redundant(picture.config, moment, it),
     };
+    let event = moment.log.latest_important_step().map(|step| moment.log.records()[step].happening);
+    let is_about_network = event == Some(EventKind::Network);
     let is_shown = |it: &Transit<'_, Message>| match it.fate {
         Fate::InFlight(_) => false,
         _ if round.is_some() => is_in_round(it),
         Fate::Delivered => is_cause(it),
         _ if is_free && it.ended_step == moment.log.latest_important_step() => true,
-        _ => is_missed(it) && !(is_free && latest_merge(moment).is_some()),
+        _ => is_missed(it) && !(is_free && (latest_merge(moment).is_some() || is_about_network)),
     };
     if let Some(mut it) = moment.messages().find(|it| !busy.contains(&link(it)) && is_shown(it)) {
         // The merge panel says whether the receiver had already seen the message.
         it.is_duplicate = false;
-        let token = payload(drawing, picture, moment, &it).filter(|_| !is_free && (is_about_size || is_row));
+        let is_old = matches!(it.message, Message::State(state) if state != stored(moment, it.from));
+        let has_payload =
+            if is_free { is_old && it.fate == Fate::Delivered } else { is_about_size || is_row };
+        let token = payload(drawing, picture, moment, &it).filter(|_| has_payload);
         drawing.message(&it, token);
     }
 }
@@ -263,6 +277,14 @@ fn latest_merge<'a>(moment: &View<'a>) -> Option<&'a Merge> {
     (is_narrated && event.node == Some(merge.replica)).then_some(merge)
 }
 
+/// Whether a later message is on its way to a replica in free play, so that its latest merge could seem to be the effect.
+fn is_awaiting(moment: &View<'_>, id: NodeId) -> bool {
+    let is_later = |it: Transit<'_, Message>| {
+        it.to == id && it.ended_step.is_none() && Some(it.sent_step) > moment.log.latest_important_step()
+    };
+    moment.log.is_free_play() && moment.messages().any(is_later)
+}
+
 fn stored<'a>(moment: &View<'a>, id: NodeId) -> &'a Payload {
     &moment.world.node(id).disk.payload
 }
@@ -275,7 +297,8 @@ fn screen(drawing: &Drawing, id: NodeId) -> Rect {
 fn show_state(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, id: NodeId) {
     let (kind, state) = (picture.config.rules.kind, stored(moment, id));
     let screen = screen(drawing, id);
-    let merge = latest_merge(moment).filter(|merge| merge.replica == id && merge.after == *state);
+    let merge =
+        latest_merge(moment).filter(|it| it.replica == id && it.after == *state && !is_awaiting(moment, id));
     let before = merge.map(|merge| &merge.before).filter(|before| *before != state);
     let mut alternatives: Vec<Token> = picture.states(state, before).collect();
     if matches!(kind, Kind::GCounter | Kind::PnCounter) {
@@ -334,10 +357,7 @@ fn payload(
     let token = match transit.message {
         // A state that its sender has since changed could be taken for the sender's latest update.
         Message::State(state)
-            if is_free
-                && drawing.pick(true, false)
-                && *state != Payload::default()
-                && state != stored(moment, transit.from) =>
+            if is_free && *state != Payload::default() && state != stored(moment, transit.from) =>
         {
             Token::chip("old state").scaled(85)
         }

@@ -29,6 +29,8 @@ pub(super) struct Picture<'a> {
     shows_names: bool,
     /// Whether to show tags that are gone.
     shows_past: bool,
+    /// Whether counts are numbers, because a stack that is cut short would look smaller than a complete one.
+    pub(super) has_numbers: bool,
 }
 
 impl<'a> Picture<'a> {
@@ -41,7 +43,13 @@ impl<'a> Picture<'a> {
             is_dense: false,
             shows_names: true,
             shows_past: true,
+            has_numbers: false,
         }
+    }
+
+    /// A renderer that draws all counts as numbers if the `tallest` stack may not fit.
+    pub(super) fn up_to(self, drawing: &Drawing, tallest: u32) -> Self {
+        Self { has_numbers: tallest > drawing.pick(HEARTS_MAX, HEARTS_MAX - 1), ..self }
     }
 
     pub(super) fn seen_by(self, seen: Option<&'a Context>) -> Self {
@@ -174,14 +182,18 @@ impl<'a> Picture<'a> {
         // At the small scale used for messages, reserve only the height of the tallest stack.
         let tallest = state.slots().iter().map(|(slot, _)| state.count(*slot)).max().unwrap_or(0);
         let most = HEARTS_MAX - u32::from(self.is_dense);
-        let levels = if self.is_small { tallest.clamp(1, most) } else { most };
+        let levels = match (self.has_numbers, self.is_small) {
+            (true, _) => 2,
+            (false, true) => tallest.clamp(1, most),
+            (false, false) => most,
+        };
         let [added, removed] = [Half::Added, Half::Removed].map(|half| Slot { half, of });
         let (count, known) = (state.count(added), before.count(added));
         let level = |level: u32| match level {
-            _ if level == most && count > most => {
+            _ if level == levels && (count > most || self.has_numbers) => {
                 Token::text(capped(count)).bold().highlighted(count > known)
             }
-            _ if level <= count => Token::icon(Icon::HEART).highlighted(level > known),
+            _ if level <= count => Token::icon(Icon::HEART).highlighted(level > known && !self.has_numbers),
             _ => Token::icon(Icon::filled("", "")),
         };
         let base = Token::block(if self.is_small { 12 } else { 14 }, 3);

@@ -543,3 +543,16 @@ fn a_phone_keeps_the_entries_of_a_tall_counter() {
         free_play("crdt", "type=pn-counter", &format!("{}request:2:less", "request:2:more,".repeat(3)));
     assert_eq!(pictures(&trial).map(|picture| picture.matches(">−1<").count()), [2; 2]);
 }
+
+#[test]
+fn all_counts_become_numbers_once_one_stack_is_too_tall() {
+    let trial = free_play("crdt", "", &format!("{}request:2:more,pass", "request:1:more,".repeat(4)));
+    assert_eq!([shows(&trial, "0"), shows(&trial, "taller stack")], [[true; 2], [false; 2]]);
+}
+
+#[test]
+fn a_merge_is_marked_as_earlier_once_another_state_is_on_its_way() {
+    let trial =
+        free_play("crdt", "", "request:2:more,play:300,request:3:more,play:300,crash:2,play:150,pass");
+    assert_eq!(shows(&trial, "Earlier, at Laptop:"), [true; 2]);
+}
