@@ -117,9 +117,15 @@ fn clock(time: u64) -> String {
 fn controller(drawing: &mut Drawing, moment: &View<'_>) -> Part {
     let node = &moment.world.node(CONTROLLER).process;
     let is_informed = node.has_read && moment.world.is_up(CONTROLLER);
-    let counts = |objects: &Objects| (objects.wanted, objects.live().len());
-    let (is_stale, silences) =
-        (is_informed && counts(&node.objects) != counts(stored(moment)), silences(moment));
+    let summary = |objects: &Objects| (objects.wanted, Vec::from_iter(objects.live().iter().map(|it| it.0)));
+    let is_stale = is_informed && summary(&node.objects) != summary(stored(moment));
+    // The narration of a creation quotes the cache.
+    let is_creating = moment.log.is_free_play()
+        && moment.world.flights().iter().any(|it| {
+            it.from == CONTROLLER
+                && matches!(&it.message, Message::Write { pod: Some(pod), .. } if !pod.is_ending)
+        });
+    let silences = if is_creating { Vec::new() } else { silences(moment) };
     let actor = Actor::of(CONTROLLER, Silhouette::Server).size(drawing.pick((136, 172), (100, 124)));
     let (wanted, seen) = (node.objects.wanted, node.objects.live());
     let content = if !is_informed {
@@ -155,7 +161,7 @@ fn status(moment: &View<'_>, pod: &Pod) -> &'static str {
     let health = moment.world.node(CONTROLLER).process.machine(pod.machine).health;
     match (pod.is_ending, stored(moment).unreachable.contains(&pod.machine)) {
         (true, true) if health == Health::GivenUp => "evicted",
-        (true, _) => "deleted",
+        (true, _) => "terminating",
         (false, true) => "not ready",
         (false, false) if pod.is_running => "ready",
         (false, false) => "pending",
@@ -192,8 +198,10 @@ fn api_server(drawing: &mut Drawing, moment: &View<'_>) -> Part {
         let label = Token::note(word.unwrap_or(" ")).color(drawing.color_of(record.machine));
         records.push(labeled(token, label).key(name.to_string()));
     }
-    records.extend((0..missing).map(|index| {
-        let slot = shape("pod", scale).style(Style::Dashed).color(Color::Gray);
+    // A list has one row for all missing pods.
+    records.extend((0..if scale.is_some() { missing } else { missing.min(1) }).map(|index| {
+        let name = if scale.is_none() && missing > 1 { format!("{missing} pods") } else { "pod".to_owned() };
+        let slot = shape(&name, scale).style(Style::Dashed).color(Color::Gray);
         labeled(slot, Token::note("missing")).key(format!("missing {index}"))
     }));
     let pods =
@@ -277,11 +285,20 @@ fn payload(drawing: &Drawing, moment: &View<'_>, transit: &Transit<'_, Message>)
                 .message_label("heartbeat"),
         ),
         Message::News(news) if transit.to == CONTROLLER => {
+            // On a phone, the controller's link is shorter than a word.
+            let is_short = drawing.pick(false, is_free);
             let is_new = news.wanted != cache.wanted || news.wanted != stored(moment).wanted;
             if is_new && news.revision > cache.revision.max(1) {
-                return Some(order(&format!("wants {}", news.wanted)));
+                let count = news.wanted.to_string();
+                return Some(if is_short {
+                    order(&count).message_label("wants")
+                } else {
+                    order(&format!("wants {count}"))
+                });
             }
-            is_free.then(|| order("update"))
+            is_free.then(|| {
+                if is_short { Token::icon(Icon::DOCUMENT).message_label("update") } else { order("update") }
+            })
         }
         // A watch event in flight is labeled with the effect that it will have.
         Message::News(news) if is_free || transit.fate != Fate::Delivered => {
@@ -292,7 +309,12 @@ fn payload(drawing: &Drawing, moment: &View<'_>, transit: &Transit<'_, Message>)
                 let is_named = is_free && transit.fate != Fate::Lost;
                 Some(if is_named { order(&format!("stop {name}")) } else { order("stop") })
             } else {
-                new.iter().find(|name| !old.contains(name)).map(|name| small(*name, transit.to, "start"))
+                let start =
+                    new.iter().find(|name| !old.contains(name)).map(|name| small(*name, transit.to, "start"));
+                let is_narrated = is_free
+                    && transit.ended_step.is_none()
+                    && moment.log.latest_important_step() == Some(transit.sent_step);
+                start.or(is_narrated.then(|| order("update")))
             }
         }
         Message::News(news) => {
@@ -317,7 +339,7 @@ fn payload(drawing: &Drawing, moment: &View<'_>, transit: &Transit<'_, Message>)
 
 /// Draws the messages in flight, the latest message on each link, and any lost watch event that its recipient still
 /// needs. Free play shows one message in flight on each link, the narrated one or else the newest. It shows no
-/// deliveries, and no routine traffic beside other messages.
+/// deliveries, and no messages without a payload.
 fn messages(drawing: &mut Drawing, moment: &View<'_>) {
     let mut links = Vec::new();
     for id in [CONTROLLER, MACHINES[0], MACHINES[1]] {
@@ -337,20 +359,17 @@ fn messages(drawing: &mut Drawing, moment: &View<'_>) {
     }
     let peer_of = |it: &Transit<'_, Message>| if it.from == API { it.to } else { it.from };
     let in_flight = moment.messages().take_while(|it| matches!(it.fate, Fate::InFlight(_)));
-    let in_flight: Vec<_> = in_flight.map(|it| (payload(drawing, moment, &it).is_some(), it)).collect();
+    let in_flight: Vec<_> = in_flight.filter(|it| payload(drawing, moment, it).is_some()).collect();
     let is_routine = |it: &Transit<'_, Message>| matches!(it.message, Message::Alive(_) | Message::Heard(_));
-    let sends = in_flight.iter().filter(|(has_payload, it)| *has_payload && !is_routine(it));
-    let narrated = sends.map(|(_, it)| it.sent_step).max().max(moment.log.latest_important_step());
-    let rank = |it: &Transit<'_, Message>, has_payload: bool| {
-        (Some(it.sent_step) == narrated && !is_routine(it), has_payload, it.id.0)
-    };
+    let sends = in_flight.iter().filter(|it| !is_routine(it));
+    let narrated = sends.map(|it| it.sent_step).max().max(moment.log.latest_important_step());
+    let rank = |it: &Transit<'_, Message>| (Some(it.sent_step) == narrated && !is_routine(it), it.id.0);
     let is_free_play = moment.log.is_free_play();
     for transit in moment.messages() {
         let (token, peer) = (payload(drawing, moment, &transit), peer_of(&transit));
-        let own = rank(&transit, token.is_some());
-        let is_outranked = in_flight.iter().any(|(has_payload, other)| {
-            rank(other, *has_payload) > own && (peer_of(other) == peer || *has_payload && token.is_none())
-        });
+        let own = rank(&transit);
+        let is_outranked =
+            token.is_none() || in_flight.iter().any(|it| rank(it) > own && peer_of(it) == peer);
         let is_connected = moment.log.is_connected(API, peer) && moment.world.is_up(API);
         let is_shown = match transit.fate {
             Fate::InFlight(_) => !is_free_play || !is_outranked || transit.is_delayed,

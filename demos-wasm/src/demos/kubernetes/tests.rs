@@ -379,7 +379,7 @@ fn an_isolated_controller_shows_no_eviction_timer() {
 #[test]
 fn a_pod_that_is_scaled_down_on_an_unreachable_node_is_not_called_evicted() {
     let trial = free_play("kubernetes", "", "request:3:more,pass,isolate:4,play:9000,request:3:less,pass");
-    assert_eq!([shows(&trial, "deleted"), shows(&trial, "evicted")], [[true; 2], [false; 2]]);
+    assert_eq!([shows(&trial, "terminating"), shows(&trial, "evicted")], [[true; 2], [false; 2]]);
 }
 
 #[test]
@@ -422,4 +422,11 @@ fn the_api_server_shows_that_a_node_without_pods_is_unreachable() {
 fn a_node_with_two_pods_names_the_one_that_is_unwanted() {
     let trial = free_play("kubernetes", "", "isolate:4,play:9000,pass,request:3:more,pass,request:3:force");
     assert_eq!((shows(&trial, "unwanted"), trial.problems()), ([true; 2], Vec::new()));
+}
+
+#[test]
+fn a_cache_with_the_right_number_of_other_pods_is_stale() {
+    let actions = "request:3:more,play:300,request:3:more,play:300,request:3:more,play:1200,play,crash:2,play:150,\
+        request:3:force,play:500,request:3:more,play:900";
+    assert_eq!(shows(&free_play("kubernetes", "kind=statefulset", actions), "stale cache"), [true; 2]);
 }
