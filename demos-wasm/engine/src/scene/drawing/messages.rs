@@ -117,7 +117,8 @@ impl<'a> Traffic<'a> {
             for ((other, _, area), _, other_key) in &labeled {
                 let is_copy =
                     other.id == message.id || !is_guided && other.from == message.from && other_key == key;
-                if is_copy { copies.push(*area) } else { others.push(*area) }
+                copies.extend(is_copy.then_some(*area));
+                others.extend((other_key != key).then_some(*area));
             }
             // On another line or next to another payload, the label would describe that instead.
             let (lines, is_optional) =

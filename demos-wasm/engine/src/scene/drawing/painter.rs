@@ -38,6 +38,7 @@ pub(super) struct Painter<'a> {
     /// The fixed elements, which paths and walls avoid.
     pub(super) things: Vec<Thing>,
     pub(super) captions: Vec<(NodeId, Rect)>,
+    pub(super) regions: Vec<Rect>,
     pub(super) geometry: Geometry,
 }
 

@@ -105,8 +105,8 @@ impl Painter<'_> {
     }
 
     /// Paints as many lines of a caption as fit beside a peer on a ring, preferably on the outside and off the
-    /// `regions`.
-    pub(super) fn ring_caption(&mut self, actor: &Actor, regions: &[Rect]) {
+    /// regions.
+    pub(super) fn ring_caption(&mut self, actor: &Actor) {
         let Placement::Ring(center, span) = actor.placement else { return };
         let (left, right) = span.unwrap_or((0, self.bounds.width));
         let (extent, mut lines) = (actor.body().grown(8), self.caption_lines(actor));
@@ -122,18 +122,19 @@ impl Painter<'_> {
         while !lines.is_empty() {
             let caption = Token::column(lines.iter().cloned()).gap(0);
             let (width, height) = self.metrics.size(&caption, 100);
-            let rects =
-                gaps.iter().flat_map(|gap| sides.iter().map(move |side| (gap, side))).map(|(gap, side)| {
-                    let (dx, dy) =
-                        ((extent.width + width) / 2 + 4 + gap, (extent.height + height) / 2 + 1 + gap);
-                    let at = actor.center.offset(x * side.0 * dx / 2, y * side.1 * dy / 2);
-                    let x = at.x.min(right - width / 2 - 3).max(left + width / 2 + 3);
-                    (Rect::around(Point { x, ..at }, width, height), extent.grown(*gap))
-                });
+            // Beside its own peer, a caption is unambiguous, so it would rather stand inside the wall than move.
+            let beside = gaps.iter().zip([&sides[0]; 2]).filter(|_| across.abs() > 20);
+            let others = gaps.iter().flat_map(|gap| sides.iter().map(move |side| (gap, side)));
+            let rects = beside.chain(others).map(|(gap, side)| {
+                let (dx, dy) = ((extent.width + width) / 2 + 4 + gap, (extent.height + height) / 2 + 1 + gap);
+                let at = actor.center.offset(x * side.0 * dx / 2, y * side.1 * dy / 2);
+                let x = at.x.min(right - width / 2 - 3).max(left + width / 2 + 3);
+                (Rect::around(Point { x, ..at }, width, height), extent.grown(*gap))
+            });
             let mut free =
                 rects.filter(|(rect, own)| self.is_free(*rect) && !rect.overlaps(*own)).map(|it| it.0);
             let is_clear =
-                |rect: &Rect| regions.iter().all(|it| it.contains(actor.center) || !it.overlaps(*rect));
+                |rect: &Rect| self.regions.iter().all(|it| it.contains(actor.center) || !it.overlaps(*rect));
             if let Some(rect) = free.clone().find(is_clear).or_else(|| free.next()) {
                 self.token(
                     &caption,

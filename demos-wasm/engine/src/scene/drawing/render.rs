@@ -26,13 +26,10 @@ impl Drawing {
         };
         let actors =
             painter.layer(|painter| self.actors.iter().for_each(|actor| paint_actor(painter, actor)));
-        let region =
-            |shape: &Backdrop| if let Backdrop::Region(area, ..) = shape { Some(*area) } else { None };
-        let regions: Vec<Rect> = self.backdrops.iter().filter_map(region).collect();
         let tokens = painter.layer(|painter| {
             self.tokens.iter().for_each(|placed| self.paint_token(painter, placed));
             for actor in &self.actors {
-                note_caption(painter, actor, &|painter| painter.ring_caption(actor, &regions));
+                note_caption(painter, actor, &|painter| painter.ring_caption(actor));
             }
         });
         let backdrops = painter.layer(|painter| shapes(painter, false));
@@ -96,6 +93,8 @@ impl Drawing {
     }
 
     fn painter<'a>(&self, stage: &'a Stage<'a>) -> Painter<'a> {
+        let region =
+            |shape: &Backdrop| if let Backdrop::Region(area, ..) = shape { Some(*area) } else { None };
         Painter {
             stage,
             metrics: self.metrics,
@@ -108,6 +107,7 @@ impl Drawing {
             labels: Vec::new(),
             things: Vec::new(),
             captions: Vec::new(),
+            regions: self.backdrops.iter().filter_map(region).collect(),
             geometry: Geometry { is_arranged: self.is_arranged, ..Geometry::default() },
         }
     }

@@ -190,6 +190,7 @@ impl Painter<'_> {
         outside.extend(
             self.things.iter().filter(|it| it.is_round || it.is_solid && first == last).map(|it| it.area),
         );
+        outside.extend(self.regions.iter().filter(|it| !it.encloses(area)).map(|it| it.grown(-8)));
         outside.retain(|it| is_free_play && !is_enclosed(it));
         let lines = if is_free_play && first == last { self.strokes.clone() } else { Vec::new() };
         self.floating_label(&wall.label, Color::Gray, &|width, height| {
