@@ -287,7 +287,12 @@ impl<'a> Picture<'a> {
         let height = if self.is_dense { self.drawing.pick(26, 20) } else { self.drawing.pick(40, 28) };
         let actor = actor.size((self.drawing.pick(104, 28), height));
         let actor = if self.is_dense { actor.without_caption() } else { actor };
-        self.drawing.pick(actor.clone(), actor.short_name(id.number().to_string())).into()
+        // The margin leaves room for a wall, which the narrow gaps between three ballots don't.
+        let margin = self.drawing.pick(if self.ballots.len() > 2 { 148 } else { 0 }, 0);
+        let heading = Part::from(self.drawing.pick(actor.clone(), actor.short_name(id.number().to_string())));
+        heading
+            .min_size((margin, 0))
+            .align(if margin > 0 { Align::Start } else { Align::Center }, Align::Center)
     }
 
     /// A ballot's number and proposer, and its value.
@@ -482,7 +487,10 @@ impl<'a> Picture<'a> {
 
     /// Draws the path of a reported value from a promise up to the proposer that has used that promise.
     fn report(&mut self, adopts: bool) {
-        let Some(history) = self.latest().filter(|it| !self.is_compact(it)) else { return };
+        // On a phone, the path would run into the messages of free play.
+        let has_room =
+            |it: &&History| !self.is_compact(it) && self.drawing.pick(true, self.focus.step.is_none());
+        let Some(history) = self.latest().filter(has_room) else { return };
         let Some((id, value)) = self.best_report(history) else { return };
         let tone = color(value);
         // Without the rule, a proposal can equal the reported value only by coincidence.

@@ -35,10 +35,10 @@ impl Picture<'_> {
         let is_wasted = is_misleading && transit.fate != Fate::Lost && !is_narrated;
         let is_stray =
             !is_request && self.focus.step.is_some() && (!is_current || transit.fate == Fate::Lost);
-        let phase =
-            if matches!(transit.message, Message::Accept(..)) { Phase::Accept } else { Phase::Promise };
-        let has_room = !self.is_compact(history) || is_request && self.has_column(history, phase);
-        if !has_room || is_minor && !is_narrated || (is_wasted || is_stray) && !transit.is_delayed {
+        if self.is_compact(history)
+            || is_minor && !is_narrated
+            || (is_wasted || is_stray) && !transit.is_delayed
+        {
             return;
         }
         let along = |phase| {
