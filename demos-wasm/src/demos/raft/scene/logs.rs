@@ -287,20 +287,20 @@ impl Table<'_> {
             let is_retry = matches!(entry.payload, Payload::Request(request) if request.client.is_client())
                 && cluster.focus == Focus::Clients
                 && earlier.iter().any(|other| other.payload == entry.payload);
-            let token = if is_retry {
+            let text = match label(entry) {
                 // The narration of a guided run says which request is retried.
-                let request = if cluster.log.is_free_play() { label(entry) } else { String::new() };
-                tokens::styled(cluster, Token::chip(format!("retry {request}").trim_end()), index, entry)
-            } else {
-                tokens::entry(cluster, server, index, entry)
+                _ if is_retry && !cluster.log.is_free_play() => Some("retry".to_owned()),
+                request if is_retry => Some(format!("retry {request}")),
+                // A server learns the outcome only by applying the entry.
+                request if is_mismatch && server.commit_index >= index => Some(format!("{request} failed")),
+                _ => None,
+            };
+            let token = match text {
+                Some(text) => tokens::styled(cluster, Token::chip(text), index, entry),
+                None => tokens::entry(cluster, server, index, entry),
             };
             let token = if is_unaware(cluster, server, index) { token.style(Style::Outline) } else { token };
-            let mut token = if is_history(cluster, index, entry) { token.color(Color::Gray) } else { token };
-            if is_mismatch && !is_retry && cluster.is_committed(index, entry) {
-                // A server learns the outcome only by applying the entry.
-                let outcome = if server.commit_index >= index { "failed" } else { "" };
-                token = Token::row([token, Token::note(outcome).min_size(42, 0)]).gap(6);
-            }
+            let token = if is_history(cluster, index, entry) { token.color(Color::Gray) } else { token };
             Some(token.scaled(self.scale))
         })
     }

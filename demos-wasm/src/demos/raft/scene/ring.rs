@@ -123,6 +123,10 @@ pub(super) fn server(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, 
         .timer(timer);
     let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
     let mut lines = caption(cluster, server);
+    // On a phone, the whole word would not fit beside the server.
+    if role_name(cluster, server) == "pre-candidate" && drawing.pick(false, cluster.log.is_free_play()) {
+        lines = vec![Token::text("pre-\ncandidate").bold()];
+    }
     if lines.is_empty() && timer.is_some() && server.id.0 == 0 && cluster.view == View::Votes {
         lines.extend(drawing.pick(Some(Token::note("election timer")), None));
     }

@@ -158,7 +158,7 @@ impl Traffic<'_> {
                         .iter()
                         .any(|it| candidate(it.from, it.to, &it.message).is_some_and(|id| !is_rival(id)))
                 };
-                sent.entries.is_empty() && election.is_some() && is_campaigning()
+                election.is_some() && is_campaigning()
                     || is_stuck && !cluster.world.is_up(transit.from)
                     || !sent.entries.is_empty()
                         && cluster.ghost.leaders().iter().any(|it| it.term > sent.term)
@@ -359,7 +359,7 @@ impl Traffic<'_> {
         })
     }
 
-    /// The last entry of an `AppendEntries` request, with a thin bar if others precede it. `None` if the receiver has it.
+    /// The last entry of an `AppendEntries` request, with a count if others precede it. `None` if the receiver has it.
     fn entries(&self, transit: &Sent<'_>, sent: &Entries) -> Option<Token> {
         let cluster = self.cluster;
         let (sender, receiver) = (cluster.server(transit.from)?, cluster.server(transit.to)?);
@@ -369,7 +369,7 @@ impl Traffic<'_> {
             return None;
         }
         let label = tokens::entry_label(sender, index, last);
-        let is_wide = sent.entries.len() > 1 || label.len() > 5 || link(transit) == (NodeId(1), NodeId(2));
+        let is_wide = label.len() > 5 || link(transit) == (NodeId(1), NodeId(2));
         let token = if cluster.focus == Focus::Membership || self.is_tight && cluster.focus != Focus::Terms {
             tokens::square(cluster, index, last)
         } else if self.is_small && self.is_free_play && is_wide {
@@ -386,6 +386,8 @@ impl Traffic<'_> {
         let is_resent = self.is_free_play && receiver.log().get(first) == sent.entries.first();
         Some(match sent.entries.len() {
             all if all == 1 || is_resent => token,
+            _ if self.is_free_play && self.is_small && is_wide => token,
+            all if self.is_free_play => token.message_label(count(all)),
             all => Token::row([earlier, token])
                 .gap(2)
                 .color(tokens::entry_color(cluster, last))

@@ -216,7 +216,7 @@ fn a_swap_that_changed_nothing_is_marked_in_the_logs() {
     let swap =
         |before| text(&play("raft-log", "scenario=majority", &format!("{before},request:65:swap,pass")));
     assert!(swap("pass").contains("|x:2→3|"));
-    assert!(swap("pass,request:2:").contains("|x:3→4|failed|"));
+    assert!(swap("pass,request:2:").contains("|x:3→4 failed|"));
 }
 
 #[test]
