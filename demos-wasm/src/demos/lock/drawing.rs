@@ -144,7 +144,13 @@ impl Picture<'_> {
 
     fn payload(&self, transit: &Transit<'_, Message>) -> Option<Token> {
         let (drawing, fencing) = (&self.drawing, self.rules.fencing);
+        // In free play, a word replaces a file that has no room or is lost, and an icon whose label says “delivered”.
+        let is_brief = self.moment.log.is_free_play() && drawing.pick(transit.ended_step.is_some(), true);
+        let word = |text| Token::chip(text).style(Style::Outline).scaled(94);
         Some(match transit.message {
+            Message::Read(_) if transit.fate == Fate::Delivered => word("read"),
+            Message::Release(_) if transit.fate == Fate::Delivered => word("release"),
+            Message::Contents(..) if is_brief => word("file"),
             Message::Granted(_, token) => {
                 let lock =
                     Token::icon(Icon::LOCK).scaled(120).color(drawing.color_of(transit.to)).key("lock");
@@ -158,6 +164,13 @@ impl Picture<'_> {
             Message::Contents(_, orders) => small_file(drawing, orders),
             Message::Write(token, orders) => {
                 let label = if self.is_using(transit.from, *token) { "write" } else { "old write" };
+                if is_brief {
+                    return Some(word(label).message_label(if fencing {
+                        format!("token {token}")
+                    } else {
+                        String::new()
+                    }));
+                }
                 let parts = [small_file(drawing, orders)]
                     .into_iter()
                     .chain(fencing.then(|| Token::chip(token.to_string())));
