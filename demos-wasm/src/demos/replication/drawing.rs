@@ -66,12 +66,15 @@ pub(super) fn draw(way: Way, moment: &Moment<'_, Replication>) -> Scene {
     if let Some(id) = view.new_leader().filter(|_| missing.is_empty()) {
         missing.extend(moment.ghost.confirmed.iter().filter(|order| !view.log(id).contains(order)));
     }
-    // Show the missing orders first, then those that a replica has just stored, and then the latest ones.
+    // Show the missing orders first, then those on the clients' cards or just stored, and then the latest ones.
     let shown =
         if stored.iter().chain(&missing).collect::<BTreeSet<_>>().len() > SLOTS { SLOTS - 1 } else { SLOTS };
     view.has_omissions = shown < SLOTS;
-    let added = view.events(Kind::Stored).filter(|it| Some(it.step) == event);
-    for order in missing.iter().chain(added.flat_map(|it| &it.event.orders)).chain(stored.iter().rev()) {
+    let added = view.events(Kind::Stored).filter(|it| Some(it.step) == event).flat_map(|it| &it.event.orders);
+    let on_cards = [ANN, BEN].map(|id| view.acknowledged(id).filter(|it| stored.contains(it)));
+    for order in
+        missing.iter().chain(on_cards.into_iter().flatten()).chain(added.rev()).chain(stored.iter().rev())
+    {
         if view.slots.len() < shown {
             view.slots.insert(*order);
         }
@@ -149,6 +152,12 @@ impl<'a> View<'a, '_> {
         let node = self.moment.world.node(client);
         let open = node.process.customer.iter().filter(|_| node.up).flat_map(|it| &it.open);
         open.map(|(order, (_, attempts))| (*order, *attempts)).collect()
+    }
+
+    /// The order whose acknowledgment a client has just received, or else its newest acknowledged order.
+    fn acknowledged(&self, client: NodeId) -> Option<&'a Order> {
+        let own = self.events(Kind::Acknowledged).filter(|it| it.node == client);
+        own.max_by_key(|it| (Some(it.step) == self.event, it.event.orders.first()))?.event.orders.first()
     }
 
     /// The client and the step of the reader's latest request, if that is a read.
@@ -273,9 +282,9 @@ impl<'a> View<'a, '_> {
         let [bottom, top] = [bounds.bottom(), drawing.pick(30, 88)].map(|y| Point { y, ..bounds.center() });
         // On a phone, the second place is between the clients' links.
         let folded = drawing.pick(note.clone(), note.replacen(" w", "\nw", 1));
-        [(note, bottom), (folded, top)]
-            .into_iter()
-            .find_map(|(text, at)| drawing.label(Token::note(text), at, Side::Above));
+        [(note, bottom), (folded, top)].into_iter().find_map(|(text, at)| {
+            drawing.label(Token::note(text).min_size(if at == bottom { 240 } else { 0 }, 0), at, Side::Above)
+        });
     }
 
     fn replica(&self, drawing: &mut Drawing, id: NodeId) -> Part {
@@ -343,12 +352,7 @@ impl<'a> View<'a, '_> {
             Actor::of(id, Silhouette::Person).size(drawing.pick((68, 74), (42, 44))).caption(Side::Above);
         let place = |card: Option<Token>| Part::from(card).held_by(id).min_size((64, 0));
         let pending = self.pending(id);
-        // Acknowledgments can arrive out of order, and a check mark on an older order would cast doubt on the newest.
-        let own = self.events(Kind::Acknowledged).filter(|it| it.node == id);
-        let newest =
-            own.max_by_key(|it| (Some(it.step) == self.event, it.event.orders.first().map(|it| it.number)));
-        let acknowledged = newest.and_then(|it| it.event.orders.first());
-        let (order, state) = match (pending.last(), acknowledged) {
+        let (order, state) = match (pending.last(), self.acknowledged(id)) {
             (Some((order, _)), _) => (*order, "not acknowledged yet"),
             (None, Some(order)) if self.lost.contains(order) => (*order, "acknowledged but lost"),
             (None, Some(order)) => (*order, "acknowledged"),

@@ -257,5 +257,13 @@ fn a_read_result_in_flight_says_when_its_replica_has_changed() {
         request:66:look,play:1400,request:66:order,play:300,isolate:2,play:150,request:66:order,play:500,pass,\
         request:65:order,play:1200,request:66:look,play:150,request:65:look,play:500,request:65:order,play:300,\
         request:66:order,play:1900";
-    assert_eq!(shows(&free_play("replication", "way=semi-synchronous", actions), "earlier read"), [true; 2]);
+    assert_eq!(shows(&free_play("replication", "way=semi-synchronous", actions), "old reply"), [true; 2]);
+}
+
+#[test]
+fn an_order_on_a_card_stays_visible_while_a_follower_copies_older_ones() {
+    let orders = ["request:65:order,play:300"; 6].join(",");
+    let trial =
+        free_play("replication", "", &format!("crash:3,{orders},pass,request:66:order,pass,restart:3,pass"));
+    assert_eq!(pictures(&trial).map(|picture| picture.matches(">#7<").count()), [4; 2]);
 }

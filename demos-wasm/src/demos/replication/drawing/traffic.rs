@@ -50,7 +50,14 @@ impl<'a> View<'a, '_> {
                 ((it.from.min(it.to), it.from.max(it.to)), it.is_delayed || it.is_duplicate);
             if is_altered || is_wanted && !links.contains(&link) {
                 links.push(link);
-                drawing.message(it, self.payload(it));
+                let addressed =
+                    |token| Token::column([token, Token::note(format!("to {}", it.to)).bold()]).gap(0);
+                drawing.message(
+                    it,
+                    self.payload(it).map(|token| {
+                        if is_detour(it) && it.to.is_client() { addressed(token) } else { token }
+                    }),
+                );
             }
         };
         news.iter().filter(|it| is_narrated(it)).for_each(|it| show(it, true));
@@ -156,16 +163,20 @@ impl<'a> View<'a, '_> {
                 let mut result =
                     self.parcel(orders).unwrap_or_else(|| Token::chip("no orders").color(Color::Gray));
                 if transit.fate == Fate::Delivered && self.missed(transit.to).is_some() {
-                    result = result.color(Color::Red).with_badge(Icon::CROSS, Color::Red);
+                    result = result.color(Color::Red);
+                    // In free play, a cross means that a message was lost.
+                    if !self.is_free_play {
+                        result = result.with_badge(Icon::CROSS, Color::Red);
+                    }
                 }
                 // A narrow arrangement has no room for a label beside the wire, so the token includes it.
                 Some(if self.is_free_play && transit.fate != Fate::Delivered {
-                    let is_current = orders[..] == *self.log(transit.from);
-                    Token::column([
-                        Token::note(if is_current { "read result" } else { "earlier read" }).bold(),
-                        result,
-                    ])
-                    .gap(0)
+                    let name = if orders[..] == *self.log(transit.from) { "reply" } else { "old reply" };
+                    Token::column([Token::text(name).bold(), result])
+                        .gap(0)
+                        .framed()
+                        .scaled(80)
+                        .color(Color::Gray)
                 } else {
                     result.message_label("read")
                 })
