@@ -16,12 +16,8 @@ pub(super) type View<'a> = Moment<'a, VersionVectors>;
 pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     let is_counted = |id: &NodeId| id.is_client() == demo.mechanism.is_counted_by_clients();
     let actors = moment.world.ids().filter(is_counted).collect();
-    let tokens = Tokens {
-        ghost: moment.ghost,
-        mechanism: demo.mechanism,
-        actors,
-        has_colors: !moment.log.is_free_play(),
-    };
+    let tokens =
+        Tokens { ghost: moment.ghost, mechanism: demo.mechanism, actors, is_free: moment.log.is_free_play() };
     let mut drawing = moment.drawing().with_height(420, 440);
     let nearest = |client: NodeId| NodeId((client.number() - 1) % demo.servers);
     let devices = in_order(moment.world.ids().filter(|id| id.is_client()), |id| nearest(*id).0);
@@ -61,7 +57,10 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
         let inward = if devices.last() == Some(id) { Side::Left } else { Side::Right };
         let (size, side) = if is_row { (large, Side::Below) } else { (small, inward) };
         let actor = Actor::of(*id, silhouette).size(size).caption(side);
-        holder(if has_stale_read(moment, *id) { actor.status(Token::note("stale read")) } else { actor }, *id)
+        holder(
+            if has_stale_read(moment, *id) { actor.status(Token::note("outdated cart")) } else { actor },
+            *id,
+        )
     };
     let size = match servers.len() {
         2 => drawing.pick((150, if is_row { 100 } else { 84 }), (116, 70)),
@@ -126,7 +125,9 @@ fn show_versions(drawing: &mut Drawing, tokens: &Tokens<'_>, id: NodeId, stored:
         if cards.is_empty() {
             cards.push(tokens.cart(&stored.union()).scaled(scale));
         } else if tokens.mechanism == Mechanism::PerObject && scale > 70 {
-            cards.push(tokens.vector(&stored.shared).key("shared"));
+            let named = tokens.counters(&stored.shared, None).into_iter().filter(|it| !it.is_zero());
+            let named = Token::row(named.map(|it| it.token(true).scaled(85))).gap(2);
+            cards.push(if tokens.is_free { named } else { tokens.vector(&stored.shared) }.key("shared"));
         }
         cards
     };

@@ -296,10 +296,13 @@ impl Graph<'_> {
         let mut edits = ghost.trace.edits.iter().rev().filter(|edit| {
             ghost.has_seen(new.mark, edit.mark) && old.is_none_or(|old| !ghost.has_seen(old.mark, edit.mark))
         });
+        let added = new.cart.0.difference(&cart_of(old).0).count();
         let text = match (
             edits.next().map(|edit| edit.action),
             if self.rival().is_some() { 0 } else { edits.count() },
         ) {
+            // The cart also has the items of earlier writes that never arrived.
+            (_, 0) if self.is_free && self.rival().is_none() && added > 1 => format!("add {added} items"),
             (Some(Deed::Add(item) | Deed::AddBlindly(item)), 0) => format!("add {item}"),
             (Some(Deed::Remove(item)), 0) => format!("remove {item}"),
             (_, 0) => "merge".to_owned(),
@@ -375,7 +378,7 @@ impl Graph<'_> {
         let ahead = |server| Some((format!("{server} is ahead"), Color::Ink));
         match (self.comparison.outcome, self.returned) {
             (Outcome::Lost(kept), _) if self.missing(kept).0.is_empty() => {
-                fixed("overwritten without being read", Color::Red)
+                fixed("overwritten: the writer hadn’t read it", Color::Red)
             }
             (Outcome::Lost(_), _) => fixed("lost update", Color::Red),
             (Outcome::Kept(_, all), _) if self.rival().is_none() => {

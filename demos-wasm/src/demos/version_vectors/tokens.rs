@@ -92,16 +92,15 @@ pub(super) struct Tokens<'a> {
     pub(super) mechanism: Mechanism,
     /// The nodes that have an entry in version vectors: the servers or the clients, depending on the mechanism.
     pub(super) actors: Vec<NodeId>,
-    /// Whether items have the color of a device. In free play, both devices may add the same item.
-    pub(super) has_colors: bool,
+    pub(super) is_free: bool,
 }
 
 impl Tokens<'_> {
     /// Returns the token for an item, in the color of the device that first added it. The book has no device color
-    /// because it is in the cart from the start.
+    /// because it is in the cart from the start, and neither has any item in free play, where both devices may add it.
     pub(super) fn item(&self, item: Item) -> Token {
         let addition =
-            self.ghost.trace.additions(item).next().filter(|_| self.has_colors && item != Item::Book);
+            self.ghost.trace.additions(item).next().filter(|_| !self.is_free && item != Item::Book);
         Token::icon(icon(item)).color(addition.map_or(Color::Ink, |edit| color(edit.client)))
     }
 

@@ -187,7 +187,15 @@ fn envelope(tokens: &Tokens<'_>, moment: &View<'_>, transit: &Sent<'_>, is_narro
         all => Token::text(format!("{} carts", all.len())),
     };
     let (name, contents) = match transit.message {
-        Message::Get => return Some(Token::chip("read").style(Style::Outline)),
+        Message::Get => {
+            let is_far = !is_narrow && !is_local(transit);
+            let text = if is_far {
+                format!("read from {}", notation::short_name(transit.to))
+            } else {
+                "read".to_owned()
+            };
+            return Some(Token::chip(text).style(Style::Outline));
+        }
         Message::Put(put) => {
             // Only one write per link is drawn, so it stands for all that are in flight there.
             let is_companion = |it: &Sent<'_>| {

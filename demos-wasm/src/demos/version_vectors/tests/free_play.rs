@@ -1,7 +1,7 @@
 //! Tests that the picture of free play agrees with the narration and with the servers' state.
 
 use crate::conformance::free_play::Trial;
-use crate::demos::walk::{free_play, shows};
+use crate::demos::walk::{free_play, pictures, shows};
 
 fn play(mechanism: &str, actions: &str) -> Trial {
     free_play("version-vectors", &format!("mechanism={mechanism}"), actions)
@@ -10,7 +10,7 @@ fn play(mechanism: &str, actions: &str) -> Trial {
 #[test]
 fn a_lost_update_names_its_write_and_strikes_out_no_item_that_remains() {
     let trial = play("per-server", "pass,request:65:add-milk-S1,pass,request:66:add-milk-S1,pass,pass");
-    assert_eq!(shows(&trial, "overwritten without being read"), [true; 2]);
+    assert_eq!(pictures(&trial).map(|it| it.contains("the writer hadn’t read it<")), [true; 2]);
     assert_eq!(shows(&trial, "Laptop’s write 1"), [true; 2]);
 }
 
@@ -42,9 +42,9 @@ fn the_reply_to_a_read_of_the_empty_cart_is_drawn() {
 #[test]
 fn a_device_whose_read_missed_its_own_write_is_marked() {
     let write = "pass,crash:2,request:66:add-milk-S1,pass,crash:1,restart:2";
-    assert_eq!(shows(&play("dotted", write), "stale read"), [false; 2]);
+    assert_eq!(shows(&play("dotted", write), "outdated cart"), [false; 2]);
     let trial = play("dotted", &format!("{write},request:66:read-S2,pass"));
-    assert_eq!(shows(&trial, "stale read"), [true; 2]);
+    assert_eq!(shows(&trial, "outdated cart"), [true; 2]);
 }
 
 #[test]
@@ -56,7 +56,8 @@ fn a_lost_request_is_not_drawn_beside_an_earlier_message() {
 #[test]
 fn the_loss_of_the_latest_request_is_drawn_even_if_an_earlier_request_is_lost_after_it() {
     let trial = play("dotted", "pass,crash:1,isolate:2,request:65:add-milk-S1,request:65:read-S2,play:3000");
-    assert_eq!([shows(&trial, "read"), shows(&trial, "write 1")], [[true; 2], [false; 2]]);
+    assert_eq!([shows(&trial, "read from B"), shows(&trial, "read")], [[true, false], [false, true]]);
+    assert_eq!(shows(&trial, "write 1"), [false; 2]);
 }
 
 #[test]
@@ -74,7 +75,7 @@ fn an_item_that_another_server_stores_is_not_called_lost() {
         "request:66:add-milk-S2,play:150,request:65:add-bread-S2,play:150,request:65:add-milk-S1,pass";
     let trial = play("per-server", actions);
     assert_eq!(
-        [shows(&trial, "lost update"), shows(&trial, "overwritten without being read")],
+        [shows(&trial, "lost update"), pictures(&trial).map(|it| it.contains("the writer hadn’t read it<"))],
         [[false; 2], [true; 2]]
     );
 }
@@ -83,4 +84,10 @@ fn an_item_that_another_server_stores_is_not_called_lost() {
 fn a_phone_keeps_the_vectors_of_many_siblings() {
     let trial = play("dotted", &format!("{}pass", "request:65:add-milk-S1,".repeat(5)));
     assert_eq!(shows(&trial, "only A:5"), [true; 2]);
+}
+
+#[test]
+fn a_write_that_carries_a_lost_write_counts_both_items() {
+    let trial = play("dotted", "pass,crash:2,request:65:add-bread-S2,request:65:add-milk-S1,pass");
+    assert_eq!(shows(&trial, "add 2 items"), [true; 2]);
 }
