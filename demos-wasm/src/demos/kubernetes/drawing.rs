@@ -119,13 +119,15 @@ fn controller(drawing: &mut Drawing, moment: &View<'_>) -> Part {
     let is_informed = node.has_read && moment.world.is_up(CONTROLLER);
     let summary = |objects: &Objects| (objects.wanted, Vec::from_iter(objects.live().iter().map(|it| it.0)));
     let is_stale = is_informed && summary(&node.objects) != summary(stored(moment));
-    // The narration of a creation quotes the cache.
-    let is_creating = moment.log.is_free_play()
-        && moment.world.flights().iter().any(|it| {
-            it.from == CONTROLLER
-                && matches!(&it.message, Message::Write { pod: Some(pod), .. } if !pod.is_ending)
+    // The narration of a creation or a deletion quotes the cache, unless the pod is evicted.
+    let is_scaling = moment.log.is_free_play()
+        && moment.world.flights().iter().any(|it| match &it.message {
+            Message::Write { pod: Some(pod), .. } => {
+                it.from == CONTROLLER && node.machine(pod.machine).health != Health::GivenUp
+            }
+            _ => false,
         });
-    let silences = if is_creating { Vec::new() } else { silences(moment) };
+    let silences = if is_scaling { Vec::new() } else { silences(moment) };
     let actor = Actor::of(CONTROLLER, Silhouette::Server).size(drawing.pick((136, 172), (100, 124)));
     let (wanted, seen) = (node.objects.wanted, node.objects.live());
     let content = if !is_informed {
@@ -207,8 +209,9 @@ fn api_server(drawing: &mut Drawing, moment: &View<'_>) -> Part {
     let pods =
         objects.pods.iter().map(|(name, pod)| format!("{name} {} on {}", status(moment, pod), pod.machine));
     drawing.describe(format!("The API server {}", listed([wanted].into_iter().chain(pods))));
-    // The records show that a node is marked as unreachable, unless it has no pod.
-    let is_unlisted = |id: &&NodeId| objects.pods.values().all(|pod| pod.machine != **id);
+    // In a guided run, the records show that a node is marked as unreachable, unless it has no pod.
+    let is_unlisted =
+        |id: &&NodeId| moment.log.is_free_play() || objects.pods.values().all(|pod| pod.machine != **id);
     let mark = match objects.unreachable.iter().filter(is_unlisted).collect::<Vec<_>>()[..] {
         [id] => Some(Token::note(format!("{id} unreachable")).color(drawing.color_of(*id))),
         [_, _] => Some(Token::note("nodes unreachable")),
@@ -285,27 +288,24 @@ fn payload(drawing: &Drawing, moment: &View<'_>, transit: &Transit<'_, Message>)
                 .message_label("heartbeat"),
         ),
         Message::News(news) if transit.to == CONTROLLER => {
-            // On a phone, the controller's link is shorter than a word.
-            let is_short = drawing.pick(false, is_free);
             let is_new = news.wanted != cache.wanted || news.wanted != stored(moment).wanted;
-            if is_new && news.revision > cache.revision.max(1) {
-                let count = news.wanted.to_string();
-                return Some(if is_short {
-                    order(&count).message_label("wants")
-                } else {
-                    order(&format!("wants {count}"))
-                });
-            }
-            is_free.then(|| {
-                if is_short { Token::icon(Icon::DOCUMENT).message_label("update") } else { order("update") }
-            })
+            let is_count = is_new && news.revision > cache.revision.max(1);
+            let words = if is_count { format!("wants {}", news.wanted) } else { "update".to_owned() };
+            // On a phone, the controller's link is shorter than a word.
+            let token = if drawing.pick(false, is_free) {
+                Token::icon(Icon::DOCUMENT).message_label(words)
+            } else {
+                order(&words)
+            };
+            (is_count || is_free).then_some(token)
         }
         // A watch event in flight is labeled with the effect that it will have.
         Message::News(news) if is_free || transit.fate != Fate::Delivered => {
             let (old, new) = (cache.on(transit.to), news.on(transit.to));
+            let is_running = !is_free || moment.world.is_up(transit.to);
             if news.revision < cache.revision {
                 None
-            } else if let Some(name) = old.iter().find(|name| !new.contains(name)) {
+            } else if let Some(name) = old.iter().find(|name| is_running && !new.contains(name)) {
                 let is_named = is_free && transit.fate != Fate::Lost;
                 Some(if is_named { order(&format!("stop {name}")) } else { order("stop") })
             } else {

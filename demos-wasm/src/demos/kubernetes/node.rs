@@ -298,7 +298,7 @@ impl Node {
             Some(Effect::Send { message: Message::Taint { .. }, .. }) => {
                 "asks the API server again to mark a silent node as unreachable"
             }
-            _ if self.id == CONTROLLER => "checks that its cache is up to date",
+            _ if self.id == CONTROLLER => "asks whether its cache is up to date",
             Some(_) => "reports its pods’ status again, and sends a heartbeat",
             None => "sends a heartbeat",
         };

@@ -430,3 +430,9 @@ fn a_cache_with_the_right_number_of_other_pods_is_stale() {
         request:3:force,play:500,request:3:more,play:900";
     assert_eq!(shows(&free_play("kubernetes", "kind=statefulset", actions), "stale cache"), [true; 2]);
 }
+
+#[test]
+fn an_unreachable_node_is_named_even_if_it_has_pods() {
+    let trial = free_play("kubernetes", "", "request:3:more,pass,isolate:2,play:9000,pass");
+    assert_eq!([shows(&trial, "node 1 unreachable"), shows(&trial, "not ready")], [[true; 2]; 2]);
+}
