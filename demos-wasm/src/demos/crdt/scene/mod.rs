@@ -196,14 +196,13 @@ fn messages(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, is_r
         Message::Acknowledge(_) | Message::Applied(_) => false,
         _ => !is_redundant(picture.config, moment, it),
     };
-    let event = moment.log.latest_important_step().map(|step| moment.log.records()[step].happening);
-    let is_about_network = event == Some(EventKind::Network);
     let is_shown = |it: &Transit<'_, Message>| match it.fate {
         Fate::InFlight(_) => false,
         _ if round.is_some() => is_in_round(it),
         Fate::Delivered => is_cause(it),
         _ if is_free && it.ended_step == moment.log.latest_important_step() => true,
-        _ => is_missed(it) && !(is_free && (latest_merge(moment).is_some() || is_about_network)),
+        // In free play, an earlier loss would seem to be that of the narrated update.
+        _ => !is_free && is_missed(it),
     };
     if let Some(mut it) = moment.messages().find(|it| !busy.contains(&link(it)) && is_shown(it)) {
         // The merge panel says whether the receiver had already seen the message.
