@@ -263,7 +263,7 @@ impl Diagram<'_> {
         let fault = self.ghost.correction(event).map(|it| {
             Token::note(format!("should be{}{it}", self.drawing.pick(" ", "\n"))).color(Color::Red)
         });
-        Token::column([row].into_iter().chain(fault.into_iter().chain(status))).gap(1).framed()
+        Token::column([row].into_iter().chain(status.into_iter().chain(fault))).gap(1).framed()
     }
 
     fn event(&mut self, index: usize, area: Rect) {
