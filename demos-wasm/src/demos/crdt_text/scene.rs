@@ -146,7 +146,8 @@ fn text(drawing: &mut Drawing, replica: &Replica, palette: Palette, area: Rect) 
         ];
         let (before, after) = (runs(&visible[start..caret]), runs(&visible[caret..end]));
         let parts = [ellipsis(start > 0), before, cursor, after, ellipsis(end < visible.len())];
-        Token::row(parts.concat()).gap(0).scaled(font * 100 / drawing.pick(16, 13))
+        // Rounding can move a run by a unit, so runs need a gap.
+        Token::row(parts.concat()).gap(1).scaled(font * 100 / drawing.pick(16, 13))
     };
     let margin = drawing.pick(12, 5);
     let mut lines = (0..=visible.len().min(32)).rev().map(line);
