@@ -497,12 +497,15 @@ function demoFit(root, first, behavior) {
   demoScroll(root, Math.max(far, Math.min(needed, box(strip.firstElementChild).top)), behavior);
 }
 
-// Scrolls the scene, the timeline and the state of a Lab that was just opened into the window.
+// Scrolls the scene, the timeline and the state of a Lab that was just opened into the window, and hides the site's header if it is in the way.
 function demoFitLab(root, behavior) {
   const parts = [...root.querySelectorAll(root.querySelector(".lab-timeline") ? ".lab > .timeline" : ".lab > :is(.timeline, .state)")];
   const bottom = Math.max(0, ...parts.map((part) => part.getBoundingClientRect().bottom));
-  const spare = root.getBoundingClientRect().top - demoHeaderHeight(root);
-  if (bottom && getComputedStyle(root).display === "grid") demoScroll(root, Math.min(Math.max(0, bottom + 48 - innerHeight), spare), behavior);
+  if (!bottom || getComputedStyle(root).display !== "grid") return;
+  const { top } = root.getBoundingClientRect();
+  const isTall = bottom - top > innerHeight - demoHeaderHeight(root);
+  demoHideHeader(isTall);
+  demoScroll(root, Math.min(Math.max(0, bottom + 48 - innerHeight), top - (isTall ? 0 : demoHeaderHeight(root))), behavior);
 }
 
 // Keeps what the reader needs next in the window, from their last action until they turn to the page.
