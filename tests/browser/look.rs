@@ -63,14 +63,20 @@ async fn play_through(browser: &Browser, scenario: &str) -> (u64, u64) {
          const choice = figure.querySelector('[data-do=scenario]');
          choice.value = '{scenario}';
          choice.dispatchEvent(new frames[0].Event('change', {{ bubbles: true }}));
-         const first = Number(figure.dataset.position);
-         for (let step = 0; step < 900 && !figure.querySelector('.story .answer'); step++)
-           figure.querySelector('[data-do=next]').click();
-         return [first, Number(figure.dataset.position), Boolean(figure.querySelector('.story .answer'))]"
+         return Number(figure.dataset.position)"
     );
-    let ends = browser.script(&script).await;
-    assert_eq!(ends[2], true, "{scenario} never comes to its answer");
-    (ends[0].as_u64().unwrap(), ends[1].as_u64().unwrap())
+    let first = browser.script(&script).await.as_u64().unwrap();
+    // All the steps of a long run would exceed the time limit of one script.
+    let advance = "const figure = frames[0].document.querySelector('figure.demo');
+        const isOver = () => figure.querySelector('.story .answer');
+        for (let step = 0; step < 50 && !isOver(); step++) figure.querySelector('[data-do=next]').click();
+        return isOver() && Number(figure.dataset.position)";
+    for _ in 0..18 {
+        if let Some(last) = browser.script(advance).await.as_u64() {
+            return (first, last);
+        }
+    }
+    panic!("{scenario} never comes to its answer");
 }
 
 /// Checks a run for visual defects at one width, with the Lab panel closed and then open. Returns each defect with the
