@@ -120,7 +120,7 @@ fn play(actions: &str) -> String {
     assert_eq!(trial.problems(), []);
     let (run, mut html) = (trial.player.run(), crate::view::Html::new());
     run.static_picture(crate::scene::Arrangement::Wide, trial.player.cursor(), &mut html);
-    run.records().iter().fold(html.into_string(), |text, record| text + &record.sentence)
+    run.records().iter().fold(html.into_string(), |text, record| text + record.sentence.as_str())
 }
 
 #[test]
