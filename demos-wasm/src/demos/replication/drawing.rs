@@ -315,10 +315,12 @@ impl<'a> View<'a, '_> {
                 self.missing.contains(order) && self.log(id).contains(order) && !self.moment.world.is_up(id);
             if is_only_copy { slot.annotation() } else { slot }
         };
-        let omitted = self.log(id).iter().filter(|order| !self.slots.contains(order)).count();
-        let count =
-            (omitted > 0).then(|| Token::chip(format!("+{omitted}")).color(Color::Gray).scaled(scale));
-        let others = self.has_omissions.then(|| Part::from(count));
+        let omitted = match Vec::from_iter(self.log(id).iter().filter(|it| !self.slots.contains(it)))[..] {
+            [] => None,
+            [only] => Some(chip(*only)),
+            ref all => Some(Token::chip(format!("+{}", all.len())).color(Color::Gray)),
+        };
+        let others = self.has_omissions.then(|| Part::from(omitted.map(|it| it.scaled(scale))));
         let slots: Vec<Part> = others.into_iter().chain(self.slots.iter().map(slot)).collect();
         let gap = if scale > 108 { 12 } else { 5 };
         actor.holding(

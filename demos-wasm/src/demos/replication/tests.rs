@@ -267,3 +267,10 @@ fn an_order_on_a_card_stays_visible_while_a_follower_copies_older_ones() {
         free_play("replication", "", &format!("crash:3,{orders},pass,request:66:order,pass,restart:3,pass"));
     assert_eq!(pictures(&trial).map(|picture| picture.matches(">#7<").count()), [4; 2]);
 }
+
+#[test]
+fn both_clients_orders_are_drawn_while_they_travel() {
+    let trial = free_play("replication", "way=leaderless", "request:66:order,request:65:order,play:300");
+    // A client's card shows the number too.
+    assert_eq!(pictures(&trial).map(|picture| picture.matches(">#1<").count() > 1), [true; 2]);
+}

@@ -7,7 +7,7 @@ use super::super::node::{Message, Order, Way, near};
 use super::super::{ANN, BEN, products};
 use super::{ROW, View, chip, color, summary};
 use crate::scene::Logged;
-use crate::scene::drawing::{Color, Drawing, Fate, Icon, Token, Transit};
+use crate::scene::drawing::{Color, Drawing, Fate, Icon, Style, Token, Transit};
 
 /// Whether a message takes the long way between a client and the other client's replica.
 fn is_detour(transit: &Transit<'_, Message>) -> bool {
@@ -34,7 +34,7 @@ impl<'a> View<'a, '_> {
         self.moment.messages().take_while(|it| matches!(it.fate, Fate::InFlight(_)))
     }
 
-    /// Draws at most one message per link: those of the narrated step, and of one other step.
+    /// Draws at most one message per link: those of the narrated step, the clients' requests, and those of one other step.
     pub(super) fn free_play_messages(&self, drawing: &mut Drawing) {
         let (news, narrated) = self.news();
         let is_narrated = |it: &Transit<'_, Message>| Some(it.sent_step) == narrated;
@@ -50,8 +50,13 @@ impl<'a> View<'a, '_> {
                 ((it.from.min(it.to), it.from.max(it.to)), it.is_delayed || it.is_duplicate);
             if is_altered || is_wanted && !links.contains(&link) {
                 links.push(link);
-                let addressed =
-                    |token| Token::column([token, Token::note(format!("to {}", it.to)).bold()]).gap(0);
+                let addressed = |token| {
+                    Token::column([token, Token::note(format!("to {}", it.to)).bold()])
+                        .gap(0)
+                        .framed()
+                        .scaled(80)
+                        .color(Color::Gray)
+                };
                 drawing.message(
                     it,
                     self.payload(it).map(|token| {
@@ -75,13 +80,14 @@ impl<'a> View<'a, '_> {
             .filter(|it| !is_detour(it) || !self.moment.log.is_connected(it.from, it.to))
             .min_by_key(|it| it.to)
             .inspect(|it| show(it, true));
-        // A leaderless order takes all of its client's links.
-        let is_broadcast = |it: &Transit<'_, Message>| {
-            self.way == Way::Leaderless && matches!(it.message, Message::Order(_))
+        // A client whose request wasn't drawn would seem to be waiting in vain. A leaderless order takes all of its
+        // client's links, so its other copies stand for the detour.
+        let is_request = |it: &Transit<'_, Message>| {
+            it.from.is_client() && !(self.way == Way::Leaderless && is_detour(it))
         };
         let others = || news.iter().filter(|it| !is_narrated(it));
-        let second = others().find(|it| !is_broadcast(it)).map(|it| it.sent_step);
-        others().for_each(|it| show(it, Some(it.sent_step) == second));
+        let second = others().find(|it| !it.from.is_client()).map(|it| it.sent_step);
+        others().for_each(|it| show(it, is_request(it) || Some(it.sent_step) == second));
         let read = self.requested_read().map(|(_, step)| step);
         losses().find(|it| Some(it.sent_step) == read).inspect(|it| show(it, true));
         // Heartbeats are drawn only until there are orders to watch, or with a narrated copy.
@@ -158,6 +164,7 @@ impl<'a> View<'a, '_> {
                 Some(Token::chip(format!("OK #{}", order.number)).color(Color::Green))
             }
             Message::Confirmed(_) => Some(Token::chip("OK").color(Color::Green)),
+            Message::Look(_) if self.is_free_play => Some(Token::chip("read").style(Style::Outline)),
             Message::Look(_) => Some(Token::badge(Icon::EYE).scaled(125).message_label("read")),
             Message::Orders(_, orders) => {
                 let mut result =
