@@ -1,14 +1,14 @@
 //! The drawing: the devices and servers with their current carts, above a comparison of the cart's versions.
 
 use super::mechanism::{Item, Mechanism, Siblings};
-use super::node::Deed;
+use super::node::{Deed, Message};
 use super::tokens::Tokens;
 use super::trace::Edit;
 use super::{VersionVectors, graph, notation, traffic};
 use crate::figure::Moment;
 use crate::order::in_order;
 use crate::scene::Scene;
-use crate::scene::drawing::{Actor, Align, Color, Drawing, Part, Side, Silhouette, Token, Wire};
+use crate::scene::drawing::{Actor, Align, Color, Drawing, Fate, Part, Side, Silhouette, Token, Wire};
 use crate::sim::NodeId;
 
 pub(super) type View<'a> = Moment<'a, VersionVectors>;
@@ -57,10 +57,13 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
         let inward = if devices.last() == Some(id) { Side::Left } else { Side::Right };
         let (size, side) = if is_row { (large, Side::Below) } else { (small, inward) };
         let actor = Actor::of(*id, silhouette).size(size).caption(side);
-        holder(
-            if has_stale_read(moment, *id) { actor.status(Token::note("outdated cart")) } else { actor },
-            *id,
-        )
+        let status = match (has_stale_read(moment, *id), has_just_read(moment, *id)) {
+            (true, true) => Some("got old reply"),
+            (true, false) => Some("outdated cart"),
+            // Another message may have the room on the link.
+            (false, is_new) => is_new.then_some("got reply"),
+        };
+        holder(status.map(Token::note).into_iter().fold(actor, Actor::status), *id)
     };
     let size = match servers.len() {
         2 => drawing.pick((150, if is_row { 100 } else { 84 }), (116, 70)),
@@ -92,8 +95,15 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
     Part::column(rows).gap(0).align(Align::Center, Align::Start)
 }
 
+/// Whether free play narrates a device's receipt of a reply to a read.
+fn has_just_read(moment: &View<'_>, device: NodeId) -> bool {
+    let step = moment.log.latest_important_step().filter(|_| moment.log.is_free_play());
+    let mut deliveries = moment.messages().filter(|it| it.fate == Fate::Delivered && it.ended_step == step);
+    deliveries.any(|it| it.to == device && matches!(it.message, Message::Got(_)))
+}
+
 /// Whether a read in free play has taken the item that a running device last added off its screen, although a server has
-/// stored that write.
+/// stored that write or it is in flight.
 fn has_stale_read(moment: &View<'_>, device: NodeId) -> bool {
     let edit = moment.ghost.trace.edits.iter().rfind(|edit| edit.client == device);
     let Some(&Edit { action: Deed::Add(item), mark, .. }) = edit else { return false };
@@ -102,7 +112,12 @@ fn has_stale_read(moment: &View<'_>, device: NodeId) -> bool {
     moment.log.is_free_play()
         && moment.world.is_up(device)
         && is_missing
-        && moment.world.servers().any(has_edit)
+        && (moment.world.servers().any(has_edit)
+            || moment
+                .world
+                .flights()
+                .iter()
+                .any(|it| matches!(&it.message, Message::Put(put) if put.mark == mark)))
 }
 
 pub(super) fn siblings<'a>(moment: &View<'a>, node: NodeId) -> &'a Siblings {

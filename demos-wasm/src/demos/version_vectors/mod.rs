@@ -240,7 +240,16 @@ impl Demo for VersionVectors {
 
     fn narrate(&self, world: &World<Node>, action: Action, change: &Change<Node>) -> String {
         let sentence = crate::narration::sentence(action, change, Self::describe_message);
+        let is_writing = || {
+            world
+                .flights()
+                .iter()
+                .any(|it| Some(it.from) == change.node && matches!(it.message, Message::Put(_)))
+        };
         match change.envelope.as_ref().map(|it| (action, it.from, &it.message)) {
+            Some((Action::Deliver(_), server, Message::Got(_))) if is_writing() => {
+                format!("{sentence} {server} sent this reply earlier, and a write is still on its way.")
+            }
             Some((Action::Deliver(_), server, Message::Got(read)))
                 if read != world.node(server).disk.siblings() =>
             {

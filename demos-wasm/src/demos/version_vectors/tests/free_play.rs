@@ -44,6 +44,8 @@ fn a_device_whose_read_missed_its_own_write_is_marked() {
     let write = "pass,crash:2,request:66:add-milk-S1,pass,crash:1,restart:2";
     assert_eq!(shows(&play("dotted", write), "outdated cart"), [false; 2]);
     let trial = play("dotted", &format!("{write},request:66:read-S2,pass"));
+    assert_eq!(shows(&trial, "got old reply"), [true; 2]);
+    let trial = play("dotted", &format!("{write},request:66:read-S2,pass,isolate:1"));
     assert_eq!(shows(&trial, "outdated cart"), [true; 2]);
 }
 
@@ -90,4 +92,11 @@ fn a_phone_keeps_the_vectors_of_many_siblings() {
 fn a_write_that_carries_a_lost_write_counts_both_items() {
     let trial = play("dotted", "pass,crash:2,request:65:add-bread-S2,request:65:add-milk-S1,pass");
     assert_eq!(shows(&trial, "add 2 items"), [true; 2]);
+}
+
+#[test]
+fn a_reply_that_empties_a_screen_is_marked_while_a_write_has_the_link() {
+    let trial = play("dotted", "play:600,request:65:add-milk-S1,play:2000");
+    assert!(trial.player.region("story").into_string().contains("a write is still on its way"));
+    assert_eq!([shows(&trial, "got old reply"), shows(&trial, "write 1")], [[true; 2]; 2]);
 }
