@@ -106,7 +106,11 @@ fn is_outsider(cluster: &Cluster<'_>, server: &Server) -> bool {
 }
 
 pub(super) fn server(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, disc: i64) -> Actor {
+    let is_walled = cluster.log.is_free_play()
+        && cluster.world.ids().all(|it| it == server.id || !cluster.log.is_connected(it, server.id));
     let is_timed = match cluster.focus {
+        // The wall around a small disc would cover its timer.
+        Focus::Clients if is_walled => false,
         Focus::Elections => true,
         Focus::Membership => is_waiting(cluster),
         Focus::Clients | Focus::Terms => cluster.leader().is_none_or(|it| !cluster.is_healthy_leader(it)),
@@ -133,8 +137,6 @@ pub(super) fn server(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, 
     // One line fits above or below the ring. A taller caption would lie beside the server, on its links.
     let count = cluster.world.nodes().len();
     // A wall takes the room above the first server, and one line beside it would reach its neighbor.
-    let is_walled = cluster.log.is_free_play()
-        && cluster.world.ids().all(|it| it == server.id || !cluster.log.is_connected(it, server.id));
     let is_at_pole = server.id.0 == 0 && count > 5 && !is_walled || server.id.0 == 3 && count == 6;
     if lines.len() > 1 && (is_at_pole || drawing.pick(count <= 6, false)) {
         lines = vec![Token::row(lines).gap(6)];
