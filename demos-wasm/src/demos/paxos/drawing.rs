@@ -338,9 +338,7 @@ impl<'a> Picture<'a> {
         };
         if self.is_compact(history) {
             let [_, number, by] = identity;
-            // Its messages aren't drawn, so an unanswered ballot would otherwise seem to be stuck.
-            let state = if is_active { "in progress" } else { "ended" };
-            let state = self.decision(history).is_none().then(|| Token::note(state));
+            let state = (!is_active && self.decision(history).is_none()).then(|| Token::note("ended"));
             let lines = [number, by, value.highlighted(false)].into_iter().chain(state);
             return vec![Token::column(lines).gap(2).color(color(wanted)).into()];
         }

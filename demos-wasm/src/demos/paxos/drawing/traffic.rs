@@ -7,11 +7,14 @@ use crate::scene::drawing::{Color, Fate, Icon, Style, Token, Transit};
 
 impl Picture<'_> {
     /// Draws a request along its acceptor's lane and a response from the lane up to the proposer, if their ballot is
-    /// shown. In a guided run, an announcement of the chosen value is a dot between the servers.
+    /// shown. An announcement of the chosen value is a dot between the servers, in free play only while it is narrated.
     pub(super) fn message(&mut self, transit: &Transit<'_, Message>) {
         let Some(number) = transit.message.ballot() else {
-            if transit.fate != Fate::Lost && (self.focus.step.is_none() || transit.is_delayed) {
-                self.drawing.message(transit, None);
+            if transit.fate != Fate::Lost
+                && (self.focus.step.is_none_or(|step| step == transit.sent_step) || transit.is_delayed)
+            {
+                let dot = Token::icon(Icon::DOT).scaled(50).color(Color::Green).message_label("chosen");
+                self.drawing.message(transit, self.focus.step.map(|_| dot));
             }
             return;
         };
@@ -35,10 +38,12 @@ impl Picture<'_> {
         let is_wasted = is_misleading && transit.fate != Fate::Lost && !is_narrated;
         let is_stray =
             !is_request && self.focus.step.is_some() && (!is_current || transit.fate == Fate::Lost);
-        if self.is_compact(history)
-            || is_minor && !is_narrated
-            || (is_wasted || is_stray) && !transit.is_delayed
-        {
+        let phase =
+            if matches!(transit.message, Message::Accept(..)) { Phase::Accept } else { Phase::Promise };
+        // Without its pending requests, a compact ballot would seem to be stuck.
+        let has_room = !self.is_compact(history)
+            || is_request && transit.fate != Fate::Lost && self.has_column(history, phase);
+        if !has_room || is_minor && !is_narrated || (is_wasted || is_stray) && !transit.is_delayed {
             return;
         }
         let along = |phase| {
