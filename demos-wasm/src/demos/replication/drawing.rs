@@ -373,7 +373,17 @@ impl<'a> View<'a, '_> {
             let chips = Vec::from_iter(latest.iter().map(|it| chip(it.0).style(Style::Dashed)).chain(more));
             lines = chips.chunks(2).map(|row| Token::row(row.to_vec()).gap(5)).collect();
         }
-        lines.push(Token::note(if *attempts > 1 { "retrying" } else { "waiting" }).bold());
+        // A short link has no room for an order beside a reply.
+        let is_sending = self.is_free_play
+            && self.in_flight().any(|it| it.from == id && matches!(it.message, Message::Order(_)));
+        let state = if *attempts > 1 {
+            "retrying"
+        } else if is_sending {
+            "sending"
+        } else {
+            "waiting"
+        };
+        lines.push(Token::note(state).bold());
         parts![actor, place(Some(Token::column(lines).key(products::label(order.number))))]
     }
 

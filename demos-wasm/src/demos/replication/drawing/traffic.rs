@@ -34,7 +34,7 @@ impl<'a> View<'a, '_> {
         self.moment.messages().take_while(|it| matches!(it.fate, Fate::InFlight(_)))
     }
 
-    /// Draws at most one message per link: those of the narrated step, the clients' requests, and those of one other step.
+    /// Draws at most one message in each direction of a link: those of the narrated step, the clients' requests, and those of one other step.
     pub(super) fn free_play_messages(&self, drawing: &mut Drawing) {
         let (news, narrated) = self.news();
         let is_narrated = |it: &Transit<'_, Message>| Some(it.sent_step) == narrated;
@@ -46,10 +46,11 @@ impl<'a> View<'a, '_> {
                 it.fate = Fate::InFlight(progress / 4 + if it.to.is_client() { 750 } else { 0 });
             }
             let it = &it;
-            let (link, is_altered) =
-                ((it.from.min(it.to), it.from.max(it.to)), it.is_delayed || it.is_duplicate);
+            let (link, is_altered) = ((it.from, it.to), it.is_delayed || it.is_duplicate);
             if is_altered || is_wanted && !links.contains(&link) {
                 links.push(link);
+                // A message that has ended takes the whole link.
+                links.extend(it.ended_step.map(|_| (it.to, it.from)));
                 let addressed = |token| {
                     Token::column([token, Token::note(format!("to {}", it.to)).bold()])
                         .gap(0)
