@@ -59,6 +59,7 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
         let actor = Actor::of(*id, silhouette).size(size).caption(side);
         let status = match (has_stale_read(moment, *id), has_just_read(moment, *id)) {
             (true, true) => Some("got old reply"),
+            _ if traffic::omits_write(drawing, moment, *id) => Some("still writing"),
             (true, false) => Some("outdated cart"),
             // Another message may have the room on the link.
             (false, is_new) => is_new.then_some("got reply"),

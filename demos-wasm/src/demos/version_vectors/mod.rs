@@ -247,8 +247,8 @@ impl Demo for VersionVectors {
                 .any(|it| Some(it.from) == change.node && matches!(it.message, Message::Put(_)))
         };
         match change.envelope.as_ref().map(|it| (action, it.from, &it.message)) {
-            Some((Action::Deliver(_), server, Message::Got(_))) if is_writing() => {
-                format!("{sentence} {server} sent this reply earlier, and a write is still on its way.")
+            Some((Action::Deliver(_), _, Message::Got(_))) if is_writing() => {
+                format!("{sentence} This reply doesn’t include its latest write.")
             }
             Some((Action::Deliver(_), server, Message::Got(read)))
                 if read != world.node(server).disk.siblings() =>

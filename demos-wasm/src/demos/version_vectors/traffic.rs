@@ -7,7 +7,7 @@ use super::notation;
 use super::tokens::{Tokens, color};
 use crate::order::in_order;
 use crate::scene::drawing::{Color, Drawing, Fate, Icon, Style, Token, Transit};
-use crate::sim::EventKind;
+use crate::sim::{EventKind, NodeId};
 
 type Sent<'a> = Transit<'a, Message>;
 
@@ -90,8 +90,26 @@ fn payload(tokens: &Tokens<'_>, transit: &Sent<'_>, known: &Siblings) -> Option<
     }
 }
 
-/// Draws the messages of free play: up to two in flight or else the narrated delivery, and a loss that is still news.
+/// Draws the messages of free play.
 pub(super) fn free(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>) {
+    let ((shown, delivery), is_narrow) = (select(drawing, moment), drawing.pick(false, true));
+    drawing.traffic(shown, 0, |it| envelope(tokens, moment, it, is_narrow));
+    if let Some(delivery) = delivery {
+        drawing.message(&delivery, envelope(tokens, moment, &delivery, is_narrow));
+    }
+}
+
+/// Whether free play omits a write that a device has in flight.
+pub(super) fn omits_write(drawing: &Drawing, moment: &View<'_>, device: NodeId) -> bool {
+    let is_write =
+        |it: &Sent<'_>| it.from == device && is_in_flight(it) && matches!(it.message, Message::Put(_));
+    let is_omitted =
+        |write: Sent<'_>| !select(drawing, moment).0.iter().any(|it| is_write(it) && it.to == write.to);
+    moment.log.is_free_play() && moment.messages().filter(is_write).any(is_omitted)
+}
+
+/// Selects up to two messages in flight and a loss that is still news. If none is in flight, also returns the narrated delivery.
+fn select<'a>(drawing: &Drawing, moment: &View<'a>) -> (Vec<Sent<'a>>, Option<Sent<'a>>) {
     let records = moment.log.records();
     let narrated = moment.log.latest_important_step();
     let request = records.iter().rposition(|record| record.happening == EventKind::Request);
@@ -141,11 +159,7 @@ pub(super) fn free(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
         lost_request.or_else(|| losses().find(|_| shown.is_empty() && delivery.is_none())).map(|it| it.id);
     // A later delivery on the same link outdates the loss.
     shown.extend(moment.messages().filter(|it| it.fate == Fate::Delivered || Some(it.id) == loss));
-    let is_narrow = drawing.pick(false, true);
-    drawing.traffic(shown, 0, |it| envelope(tokens, moment, it, is_narrow));
-    if let Some(delivery) = delivery {
-        drawing.message(&delivery, envelope(tokens, moment, &delivery, is_narrow));
-    }
+    (shown, delivery)
 }
 
 /// Keeps two messages in flight: at most one between each device and its own server, and one on the other links, which

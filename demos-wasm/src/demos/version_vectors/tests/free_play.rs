@@ -97,6 +97,13 @@ fn a_write_that_carries_a_lost_write_counts_both_items() {
 #[test]
 fn a_reply_that_empties_a_screen_is_marked_while_a_write_has_the_link() {
     let trial = play("dotted", "play:600,request:65:add-milk-S1,play:2000");
-    assert!(trial.player.region("story").into_string().contains("a write is still on its way"));
+    assert!(trial.player.region("story").into_string().contains("include its latest write"));
     assert_eq!([shows(&trial, "got old reply"), shows(&trial, "write 1")], [[true; 2]; 2]);
+}
+
+#[test]
+fn a_device_whose_write_is_not_drawn_says_that_it_is_writing() {
+    let write = "pass,request:65:add-milk-S1";
+    assert_eq!(shows(&play("dotted", write), "still writing"), [false; 2]);
+    assert_eq!(shows(&play("dotted", &format!("{write},request:65:read-S1")), "still writing"), [true; 2]);
 }
