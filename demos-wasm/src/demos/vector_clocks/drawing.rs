@@ -140,7 +140,7 @@ impl Diagram<'_> {
             count => Some(format!("{count} events not shown")),
         };
         let is_lost = |send| self.ghost.awaited_by(send).is_some() && !self.flying.contains(&send);
-        let has_loss = self.window.events.iter().any(|it| is_lost(it.0));
+        let has_loss = (0..self.ghost.events.len()).any(is_lost);
         let status = has_loss.then(|| "lost messages will be resent".to_owned()).or_else(|| self.heal());
         Vec::from_iter(status.into_iter().chain(omitted)).join(" · ")
     }
