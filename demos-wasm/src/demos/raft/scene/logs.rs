@@ -284,16 +284,14 @@ impl Table<'_> {
                 return (index.0 == 1 && cluster.focus != Focus::Terms).then_some(empty);
             };
             let earlier = &server.log().entries()[..index.previous().since(server.log().base_index())];
-            let is_retry = matches!(entry.payload, Payload::Request(request) if request.client.is_client())
-                && cluster.focus == Focus::Clients
-                && earlier.iter().any(|other| other.payload == entry.payload);
-            let text = match label(entry) {
+            let can_be_retried = matches!(entry.payload, Payload::Request(request) if request.client.is_client())
+                && cluster.focus == Focus::Clients;
+            let text = match earlier.iter().position(|other| can_be_retried && other.payload == entry.payload) {
                 // The narration of a guided run says which request is retried.
-                _ if is_retry && !cluster.log.is_free_play() => Some("retry".to_owned()),
-                request if is_retry => Some(format!("retry {request}")),
+                Some(_) if !cluster.log.is_free_play() => Some("retry".to_owned()),
+                Some(original) => Some(format!("retry of {}", server.log().base_index().plus(original + 1))),
                 // A server learns the outcome only by applying the entry.
-                request if is_mismatch && server.commit_index >= index => Some(format!("{request} failed")),
-                _ => None,
+                None => (is_mismatch && server.commit_index >= index).then(|| format!("{} failed", label(entry))),
             };
             let token = match text {
                 Some(text) => tokens::styled(cluster, Token::chip(text), index, entry),

@@ -3,7 +3,7 @@
 use super::tally::{Kind, Tally};
 use super::{Cluster, Event, Focus, View, members, ring, tokens};
 use crate::check::linearizability::Outcome;
-use crate::demos::raft::log::count;
+use crate::demos::raft::log::{Entry, count};
 use crate::demos::raft::message::{Agreement, Entries, Message};
 use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::view::{operation_label, outcome_label};
@@ -75,7 +75,7 @@ pub(super) fn draw<'a>(
     }
     let mut links: Vec<_> = shown.iter().map(|it| link(it)).collect();
     for transit in &shown {
-        drawing.message(transit, traffic.payload(transit));
+        drawing.message(transit, traffic.payload(transit).or_else(|| traffic.sample(transit)));
     }
     let has_loss = loss.is_some();
     if let Some(transit) = loss {
@@ -179,6 +179,18 @@ impl Traffic<'_> {
         };
         let losses = ended.iter().filter(is_wanted).filter(|it| is_up(it.from) && !self.is_abandoned(it));
         losses.filter(|it| self.payload(it).is_some()).min_by_key(|it| !is_up(it.to))
+    }
+
+    /// In free play, the heartbeat to a leader's first follower has an icon, which explains the dots to the others.
+    fn sample(&self, transit: &Sent<'_>) -> Option<Token> {
+        let cluster = self.cluster;
+        let first = cluster
+            .running()
+            .find(|it| it.id != transit.from && cluster.log.is_connected(it.id, transit.from))?;
+        let is_heartbeat = matches!(transit.message, Message::AppendEntries(sent) if sent.entries.is_empty());
+        let has_room = !self.is_tight && matches!(cluster.focus, Focus::Clients | Focus::Elections);
+        (self.is_free_play && is_heartbeat && has_room && transit.to == first.id)
+            .then(|| tokens::heartbeat().scaled(70).message_label("heartbeat"))
     }
 
     /// Whether a routine message is shown. Replies aren't, and on a slow link, dots would pile up behind its label.
@@ -368,30 +380,39 @@ impl Traffic<'_> {
         if receiver.log().get(index) == Some(last) || index <= receiver.log().base_index() {
             return None;
         }
+        // Free play counts only the entries that the receiver lacks, which are the ones that readers will see arrive.
+        let is_new = |(offset, entry): &(usize, &Entry)| {
+            receiver.log().get(sent.prev_log_index.plus(offset + 1)) != Some(*entry)
+        };
+        let length = sent.entries.iter().enumerate().filter(|it| !self.is_free_play || is_new(it)).count();
         let label = tokens::entry_label(sender, index, last);
         let is_wide = label.len() > 5 || link(transit) == (NodeId(1), NodeId(2));
         let token = if cluster.focus == Focus::Membership || self.is_tight && cluster.focus != Focus::Terms {
             tokens::square(cluster, index, last)
         } else if self.is_small && self.is_free_play && is_wide {
-            tokens::square(cluster, index, last).message_label(label)
-        } else if index > sent.leader_commit && cluster.focus == Focus::Clients {
-            // A message doesn't know of a commit that happened after it was sent.
-            tokens::entry(cluster, sender, index, last).style(Style::Dashed)
+            return Some(tokens::square(cluster, index, last).message_label(label));
         } else {
-            tokens::entry(cluster, sender, index, last)
+            let token = if length > 1 && self.is_free_play && label.len() < 5 && cluster.focus != Focus::Terms
+            {
+                tokens::styled(cluster, Token::chip(format!("…{label}")), index, last)
+            } else {
+                tokens::entry(cluster, sender, index, last)
+            };
+            // A message doesn't know of a commit that happened after it was sent.
+            if index > sent.leader_commit && cluster.focus == Focus::Clients {
+                token.style(Style::Dashed)
+            } else {
+                token
+            }
         };
         let earlier = tokens::styled(cluster, Token::block(7, 14), index, last).style(Style::Outline);
-        // A count that includes entries that the receiver already has would look wrong.
-        let first = sent.prev_log_index.next();
-        let is_resent = self.is_free_play && receiver.log().get(first) == sent.entries.first();
-        Some(match sent.entries.len() {
-            all if all == 1 || is_resent => token,
-            _ if self.is_free_play && self.is_small && is_wide => token,
-            all if self.is_free_play => token.message_label(count(all)),
-            all => Token::row([earlier, token])
+        Some(match length {
+            1 => token,
+            _ if self.is_free_play => token.message_label(count(length)),
+            _ => Token::row([earlier, token])
                 .gap(2)
                 .color(tokens::entry_color(cluster, last))
-                .message_label(count(all)),
+                .message_label(count(length)),
         })
     }
 
