@@ -306,7 +306,9 @@ fn payload(drawing: &Drawing, moment: &View<'_>, transit: &Transit<'_, Message>)
             if news.revision < cache.revision {
                 None
             } else if let Some(name) = old.iter().find(|name| is_running && !new.contains(name)) {
-                let is_named = is_free && transit.fate != Fate::Lost;
+                let is_named = is_free
+                    && transit.fate != Fate::Lost
+                    && old.iter().all(|it| it == name || new.contains(it));
                 Some(if is_named { order(&format!("stop {name}")) } else { order("stop") })
             } else {
                 let start =
@@ -387,6 +389,9 @@ fn messages(drawing: &mut Drawing, moment: &View<'_>) {
 /// A headline, if the number of running pods is wrong or no pod receives traffic.
 fn outcome(drawing: &Drawing, moment: &View<'_>) -> Option<Part> {
     let (objects, pods) = (stored(moment), running(moment.world));
+    // A pod that is about to stop doesn't count toward the desired number.
+    let live =
+        pods.iter().filter(|(id, name)| !moment.log.is_free_play() || objects.on(*id).contains(name)).count();
     let (text, color) = match doubled(moment.world) {
         Some(name) => (format!("{name} twice"), Color::Red),
         None if pods.len() > objects.wanted => (format!("{} running", pods.len()), Color::Red),
@@ -394,9 +399,10 @@ fn outcome(drawing: &Drawing, moment: &View<'_>) -> Option<Part> {
             let is_explained = pods.is_empty() || !moment.log.is_free_play();
             (if is_explained { "outage" } else { "no pod is ready" }.to_owned(), Color::Red)
         }
-        None if pods.len() < objects.wanted => {
-            (format!("{} of {} running", pods.len(), objects.wanted), Color::Ink)
+        None if live < objects.wanted && live < pods.len() => {
+            (format!("needs {} more", objects.wanted - live), Color::Ink)
         }
+        None if live < objects.wanted => (format!("{live} of {} running", objects.wanted), Color::Ink),
         None => return None,
     };
     Some(Part::headline(Token::text(text).color(color).scaled(drawing.pick(125, 110))))
