@@ -77,15 +77,16 @@ const PAUSE_DURING_A_SLIDE: &str = r"
   figure.querySelector('[data-do=play]').click();
   return sliding.filter(({ playState }) => playState === 'running').length";
 
-/// A script that clicks a message as if it were over the first node. It returns whether that node is then selected.
+/// A script that clicks a message as if it were over the middle of the last node. It returns whether that node is then selected.
 const CLICK_THROUGH_MESSAGE: &str = r"
   await press('free-play');
   while (!figure.querySelector('.picture .message')) await frames(1);
-  const { x, y, width, height } = figure.querySelector('.picture .node > g').getBoundingClientRect();
+  const node = [...figure.querySelectorAll('.picture .node')].at(-1);
+  const { x, y, width, height } = node.querySelector('g').getBoundingClientRect();
   const click = new MouseEvent('click', { bubbles: true, clientX: x + width / 2, clientY: y + height / 2 });
   figure.querySelector('.picture .message').dispatchEvent(click);
   await frames(2);
-  return figure.querySelector('.picture .node').matches('.selected')";
+  return node.matches('.selected')";
 
 fn serve() -> Server {
     served(book(), Mount::untouched(""))
@@ -147,8 +148,15 @@ fn the_tools_of_free_play_stay_in_place_and_respect_pause() {
 fn a_message_that_passes_over_a_node_does_not_take_its_click() {
     in_browser(|browser| async move {
         let server = serve();
-        open(&browser, &server, "raft-election").await;
-        assert_eq!(browser.script_async(&format!("{HELPERS}{CLICK_THROUGH_MESSAGE}")).await, json!(true));
+        // The last node of `raft-log` is a person, whose middle is the gap below the head.
+        for demo in ["raft-election", "raft-log"] {
+            open(&browser, &server, demo).await;
+            assert_eq!(
+                browser.script_async(&format!("{HELPERS}{CLICK_THROUGH_MESSAGE}")).await,
+                json!(true),
+                "{demo}"
+            );
+        }
     });
 }
 

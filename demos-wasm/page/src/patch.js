@@ -260,9 +260,12 @@ function demoWish(event) {
   if (type === "arrange") return demoArrangement(target);
   if (type.startsWith("pointer")) return (demoIsSheet ? demoPull(event) : null) ?? demoDrag(event);
   if (type === "scroll") return demoIsSheet ? demoSeen(target) : "";
-    // A message that slides out of its sender doesn't take a click on the sender.
-  const isOnMessage = type === "click" && target.closest(".message");
-  const node = isOnMessage && document.elementsFromPoint(event.clientX, event.clientY).find((it) => it.matches(".node > g > *"));
+  // A message that slides out of its sender doesn't take a click on the sender, even in a gap of the sender's silhouette.
+  const silhouettes = (type === "click" && target.closest(".message")?.ownerSVGElement?.querySelectorAll(".node > g:first-of-type")) || [];
+  const node = [...silhouettes].find((it) => {
+    const { left, right, top, bottom } = it.getBoundingClientRect();
+    return event.clientX >= left && event.clientX <= right && event.clientY >= top && event.clientY <= bottom;
+  });
   const control = (node || target).closest("[data-do]");
   if (/^(comp|before)/.test(type) || target.matches("[data-dots]")) return demoTyped(event);
   const isField = target.matches("input, select, textarea");
