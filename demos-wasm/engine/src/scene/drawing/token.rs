@@ -281,7 +281,9 @@ impl Token {
     /// The token as text for screen readers.
     pub(super) fn spoken(&self) -> String {
         let words = match &self.shape {
-            Shape::Text(text) | Shape::Chip(text) | Shape::Gauge(_, text) => text.replace('\n', " "),
+            Shape::Text(text) | Shape::Chip(text) | Shape::Gauge(_, text) => {
+                text.replace("-\n", "-").replace('\n', " ")
+            }
             Shape::Emblem(icon, text) => format!("{} {text}", icon.name),
             Shape::Icon(icon) | Shape::Badge(icon) => icon.name.to_owned(),
             Shape::Block(..) => String::new(),
