@@ -358,7 +358,7 @@ impl Picture<'_> {
         let is_using = self.is_using(id, client.token);
         if self.has_unused_lease(id) && !is_using {
             self.drawing.describe(format!("{id} no longer uses its lease, which has yet to expire"));
-            return Token::column([lock, Token::note("unused\nlease")]).gap(0).color(Color::Gray).into();
+            return Token::column([lock, Token::note("abandoned\nlease")]).gap(0).color(Color::Gray).into();
         }
         if !(is_valid || is_using) {
             return Part::space();

@@ -126,7 +126,7 @@ fn play(actions: &str) -> String {
 #[test]
 fn a_client_that_starts_over_is_not_drawn_as_the_holder() {
     let text = play("pause:3,crash:2,pass");
-    assert!(text.contains(">unused<") && !text.contains(">wants the lock<"), "{text}");
+    assert!(text.contains(">abandoned<") && !text.contains(">wants the lock<"), "{text}");
     assert!(text.contains("gets no response from Storage") && text.contains("earlier lease"), "{text}");
 }
 
@@ -212,7 +212,7 @@ fn a_write_under_an_expired_lease_is_marked_even_if_its_client_has_a_newer_one()
         "pause:4,pass,resume:4,play:700,pause:2,pass,play,resume:2,play:3000,play,pause:4,pass,resume:4,play:1500,play,pass",
     );
     assert!(
-        text.contains(">late write<") && text.contains(">expired<") && !text.contains(">unused<"),
+        text.contains(">late write<") && text.contains(">expired<") && !text.contains(">abandoned<"),
         "{text}"
     );
 }
