@@ -287,12 +287,10 @@ impl<'a> Picture<'a> {
         let height = if self.is_dense { self.drawing.pick(26, 20) } else { self.drawing.pick(40, 28) };
         let actor = actor.size((self.drawing.pick(104, 28), height));
         let actor = if self.is_dense { actor.without_caption() } else { actor };
-        // The margin leaves room for a wall, which the narrow gaps between three ballots don't.
+        // The margin leaves room for a wall and for announcements, which the narrow gaps between three ballots don't.
         let margin = self.drawing.pick(if self.ballots.len() > 2 { 148 } else { 0 }, 0);
         let heading = Part::from(self.drawing.pick(actor.clone(), actor.short_name(id.number().to_string())));
-        heading
-            .min_size((margin, 0))
-            .align(if margin > 0 { Align::Start } else { Align::Center }, Align::Center)
+        heading.min_size((margin, 0))
     }
 
     /// A ballot's number and proposer, and its value.

@@ -302,3 +302,10 @@ fn the_highest_ballot_keeps_a_column_while_the_narration_names_two_others() {
     let trial = free_play("paxos", "", &format!("{proposals},next,next,next,next,next"));
     assert_eq!((shows(&trial, "ballot 2"), trial.problems()), ([true; 2], Vec::new()));
 }
+
+#[test]
+fn an_announcement_passes_the_headings_of_seven_servers_beside_three_ballots() {
+    let actions = "crash:7,play:3900,isolate:4,play:1700,request:6:b,pass,request:1:c,step,drop:26,play:4200,\
+        request:4:b,play:1400,restart:7,play:1000,request:3:a,play:700";
+    assert_eq!(free_play("paxos", "scenario=disk;nodes=7", actions).problems(), []);
+}

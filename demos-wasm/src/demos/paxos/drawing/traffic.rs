@@ -14,7 +14,7 @@ impl Picture<'_> {
                 && (self.focus.step.is_none_or(|step| step == transit.sent_step) || transit.is_delayed)
             {
                 let dot = Token::icon(Icon::DOT).scaled(50).color(Color::Green).message_label("chosen");
-                self.drawing.message(transit, self.focus.step.map(|_| dot));
+                self.drawing.message(transit, self.focus.step.filter(|_| !self.is_dense).map(|_| dot));
             }
             return;
         };
