@@ -274,3 +274,11 @@ fn both_clients_orders_are_drawn_while_they_travel() {
     // A client's card shows the number too.
     assert_eq!(pictures(&trial).map(|picture| picture.matches(">#1<").count() > 1), [true; 2]);
 }
+
+#[test]
+fn a_narrated_copy_is_drawn_although_another_travels_the_other_way() {
+    let actions = "request:66:order,play:2800,request:66:order,pass,drop:82,play:4300,request:66:look,step,\
+        request:66:order,play:2400,crash:2,pass,isolate:3,play:2700,restart:2";
+    let trial = free_play("replication", "scenario=all-of-them;way=leaderless;latest=false", actions);
+    assert_eq!(trial.problems(), []);
+}

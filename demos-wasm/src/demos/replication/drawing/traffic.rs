@@ -47,7 +47,10 @@ impl<'a> View<'a, '_> {
             }
             let it = &it;
             let (link, is_altered) = ((it.from, it.to), it.is_delayed || it.is_duplicate);
-            if is_altered || is_wanted && !links.contains(&link) {
+            // A dot would have no room beside a payload.
+            let is_taken =
+                links.contains(&link) || self.payload(it).is_none() && links.contains(&(it.to, it.from));
+            if is_altered || is_wanted && !is_taken {
                 links.push(link);
                 // A message that has ended takes the whole link.
                 links.extend(it.ended_step.map(|_| (it.to, it.from)));
