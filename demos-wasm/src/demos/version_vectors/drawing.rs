@@ -64,7 +64,10 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
             // Another message may have the room on the link.
             (false, is_new) => is_new.then_some("got reply"),
         };
-        holder(status.map(Token::note).into_iter().fold(actor, Actor::status), *id)
+        // Three devices share the width of a phone.
+        let separator = drawing.pick(" ", if devices.len() > 2 { "\n" } else { " " });
+        let status = status.map(|words| Token::note(words.replacen(' ', separator, 1)));
+        holder(status.into_iter().fold(actor, Actor::status), *id)
     };
     let size = match servers.len() {
         2 => drawing.pick((150, if is_row { 100 } else { 84 }), (116, 70)),

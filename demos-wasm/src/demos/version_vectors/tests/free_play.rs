@@ -107,3 +107,9 @@ fn a_device_whose_write_is_not_drawn_says_that_it_is_writing() {
     assert_eq!(shows(&play("dotted", write), "still writing"), [false; 2]);
     assert_eq!(shows(&play("dotted", &format!("{write},request:65:read-S1")), "still writing"), [true; 2]);
 }
+
+#[test]
+fn the_captions_of_three_devices_fit_on_a_phone() {
+    let actions = "request:67:add-eggs-S1,play:4500,duplicate:6,play:4100";
+    assert_eq!(free_play("version-vectors", "scenario=pruning;mechanism=dotted", actions).problems(), []);
+}
