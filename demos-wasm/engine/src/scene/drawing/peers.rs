@@ -122,7 +122,7 @@ impl Painter<'_> {
         while !lines.is_empty() {
             let caption = Token::column(lines.iter().cloned()).gap(0);
             let (width, height) = self.metrics.size(&caption, 100);
-            // Beside its own peer, a caption is unambiguous, so it would rather stand inside the wall than move.
+            // A caption is unambiguous only beside its own peer, so that side comes first, even inside the wall.
             let beside = gaps.iter().zip([&sides[0]; 2]).filter(|_| across.abs() > 20);
             let others = gaps.iter().flat_map(|gap| sides.iter().map(move |side| (gap, side)));
             let rects = beside.chain(others).map(|(gap, side)| {
