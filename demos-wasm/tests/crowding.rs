@@ -97,9 +97,9 @@ fn an_actor_with_one_link_gets_a_straight_wall_across_it() {
 
 #[test]
 fn a_message_next_to_a_server_has_a_smaller_target() {
-    let (mut trial, mut radii) = (played("kubernetes", "", "next"), Vec::new());
-    for _ in 0..20 {
-        trial.act("next");
+    let (mut trial, mut radii) = (played("raft-log", "", "next"), Vec::new());
+    for _ in 0..40 {
+        trial.act("play:100");
         let picture = trial.player.region("picture").into_string();
         let targets = picture.split("<circle class=\"touch").skip(1);
         radii.extend(targets.map(|it| it.split('"').nth(6).unwrap().parse::<u8>().unwrap()));
