@@ -219,8 +219,13 @@ step_accessibility() {
 # Check zoom, forced colors and reduced motion.
 step_adaptation() {
   # The book has no "Common Mistakes" section, so a small site in a subfolder supplies that section's mark.
-  site_gen build --demos none --config tests/fixtures/mistakes/site.toml --out "$scratch/book/module-sample"
-  check_pages tests/html/adapts.mjs --all-marks --only '^(index|glossary/|module-|playground/index|(embed|playground)/raft-election/)'
+  # It goes into a copy, because other steps audit every page of the book.
+  local copy=$scratch/adaptation
+  mkdir "$copy"
+  cp -R "$scratch/book" "$copy/book"
+  site_gen build --demos none --config tests/fixtures/mistakes/site.toml --out "$copy/book/module-sample"
+  scratch=$copy check_pages tests/html/adapts.mjs --all-marks \
+    --only '^(index|glossary/|module-|playground/index|(embed|playground)/raft-election/)'
 }
 
 # Check the Lighthouse scores and layout shift.
