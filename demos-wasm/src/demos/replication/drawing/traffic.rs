@@ -84,7 +84,7 @@ impl<'a> View<'a, '_> {
             .filter(|it| !is_detour(it) || !self.moment.log.is_connected(it.from, it.to))
             .min_by_key(|it| it.to)
             .inspect(|it| show(it, true));
-        // A client whose request wasn't drawn would seem to be waiting in vain. A leaderless order takes all of its
+        // If its request were omitted, a client would seem to wait for no reason. A leaderless order uses all of its
         // client's links, so its other copies stand for the detour.
         let is_request = |it: &Transit<'_, Message>| {
             it.from.is_client() && !(self.way == Way::Leaderless && is_detour(it))
