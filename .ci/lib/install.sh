@@ -7,12 +7,14 @@ has() {
   command -v "$1" >/dev/null
 }
 
+as_root() {
+  if [[ $(id -u) == 0 ]]; then "$@"; else sudo "$@"; fi
+}
+
 apt_install() {
-  local sudo=()
   [[ $# -gt 0 ]] || return 0
-  [[ $(id -u) == 0 ]] || sudo=(sudo)
-  "${sudo[@]}" apt-get update -qq &&
-    "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@"
+  as_root apt-get update -qq &&
+    as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@"
 }
 
 # What must exist before any step starts.
@@ -21,7 +23,24 @@ install_compilers() {
   { has cc && has git; } || apt_install build-essential git ca-certificates || return
   # Tests send signals with the `kill` program.
   [[ -x /usr/bin/kill || -x /bin/kill ]] || apt_install procps || return
-  rustup target list --installed | grep -x "$wasm_target" >/dev/null || rustup target add "$wasm_target"
+  install_target "$wasm_target"
+}
+
+install_wine() {
+  { has wine && has x86_64-w64-mingw32-gcc; } || apt_install wine wine64 gcc-mingw-w64-x86-64-win32
+  install_target x86_64-pc-windows-gnu
+}
+
+# Installs the C compiler for a musl target. For arm64 on another machine, it also installs the emulator.
+# Usage: install_musl_compiler TARGET
+install_musl_compiler() {
+  local processor=${1%%-*}
+  if [[ $processor == "$(uname -m)" ]]; then
+    has "$processor-linux-musl-gcc" || apt_install musl-tools
+  elif ! has aarch64-linux-musl-gcc || ! has aarch64-linux-gnu-gcc || ! has qemu-aarch64; then
+    as_root dpkg --add-architecture arm64
+    apt_install gcc-aarch64-linux-gnu musl-dev:arm64 qemu-user
+  fi
 }
 
 install_debian_packages() {

@@ -75,6 +75,17 @@ clippy() {
   check nice cargo clippy --locked --keep-going "$@" -- -D warnings
 }
 
+# Run Clippy on the program for Windows. The full tier checks every package and test, and adds macOS.
+step_portability() {
+  if $is_full; then
+    cross_clippy "$windows_target" --workspace --all-targets
+    cross_clippy aarch64-apple-darwin --workspace --all-targets
+  else
+    # Neither the demos nor the Mermaid renderer have code that depends on the platform.
+    cross_clippy "$windows_target" --package site-gen --no-default-features --no-deps
+  fi
+}
+
 # Build the API documentation.
 step_docs() {
   # Cargo reuses the dependencies that Clippy has checked only if their features and the compiler's wrapper are the same.
@@ -273,12 +284,56 @@ step_embedding-generators() {
   PATH=$tools/generators/bin:$PATH node tests/html/embed-generators.mjs "$target/debug/site-gen" "$results/embedding"
 }
 
-# Full tier: build the optimized release archive, and use it without Rust.
+# Full tier: build the static release archive, use it without Rust, and then compile a pack and a widget with it.
 step_release() {
   local archive
-  archive=$(bash .ci/archive "$scratch/release")
+  install_musl_compiler "$x86_64_target"
+  archive=$(bash .ci/archive --target "$x86_64_target" "$scratch/release")
   bash .ci/check-archive "$archive" "$scratch/released"
   node tests/html/starter.mjs "$scratch/released/site/dist"
+
+  install_wasm_tools
+  PATH=$(echo "$scratch"/released/site-gen-*):$wasm_tools/bin:$PATH
+  export SITE_GEN_CACHE=$scratch/released/cache
+  cd "$scratch/released/site"
+  site-gen new demo echo
+  site-gen new widget sample
+  site-gen build --strict
+}
+
+# Full tier: build the arm64 archive, run it in QEMU, and compare its book with the x86-64 program's.
+step_arm64() {
+  local archive book=$scratch/arm64-book
+  install_musl_compiler "$arm64_target"
+  archive=$(bash .ci/archive --target "$arm64_target" "$scratch/release")
+  bash .ci/check-archive "$archive" "$scratch/arm64"
+  copy_book . "$book"
+  run_for "$x86_64_target" "$scratch"/released/site-gen-*/site-gen build --config "$book/site.toml" --out "$book/x86-64"
+  run_for "$arm64_target" "$scratch"/arm64/site-gen-*/site-gen build --config "$book/site.toml" --out "$book/arm64"
+  diff -r "$book/x86-64" "$book/arm64"
+}
+
+# Full tier: in Wine, run the default tier, which edits pages under `serve`, and compare the book with Linux's.
+step_windows() {
+  local folder=$target/ci/windows book=$scratch/windows-book skipped
+  install_wine
+  start_wine "$folder/wine"
+  check_out_as_on_windows "$folder/checkout"
+  cd "$folder/checkout"
+  site_gen build --demos none --out "$book/linux"
+  read -ra skipped <<<"$(sed -n 's/^[^#]/--skip &/p' .ci/wine-skipped.txt | xargs)"
+  export CARGO_TARGET_DIR=$folder/target
+  check cargo_test --target "$windows_target" -- --exact "${skipped[@]}"
+
+  local program=$CARGO_TARGET_DIR/$windows_target/debug/site-gen.exe
+  wine "$program" build --demos none --out "$book/windows"
+  diff -r "$book/linux" "$book/windows"
+  # `.gitattributes` keeps CRLF out of this repository's checkouts, but not out of an author's.
+  copy_book . "$book/sources"
+  cd "$book/sources"
+  grep -rIlZ '' site.toml content exercises | xargs -0 sed -i 's/$/\r/'
+  wine "$program" build --demos none --out "$book/crlf"
+  diff -r "$book/linux" "$book/crlf"
 }
 
 # Full tier: build the book and the manual as the Pages and Release workflows do, and read them under a subpath and from disk.

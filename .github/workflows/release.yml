@@ -1,5 +1,5 @@
-# When a version is tagged, checks the tag, runs the full tier of checks, builds an archive for each platform, and publishes
-# the release. A manual run does everything except publishing.
+# When a version is tagged, checks the tag, runs the full tier of checks, builds an archive for each platform and one of the book,
+# and publishes the release. A manual run does everything except publishing.
 name: Release
 on:
   push:
@@ -44,15 +44,17 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          # The container keeps the required glibc version from rising with the runner's.
-          - { os: ubuntu-latest, container: "rust:bookworm" }
-          - { os: macos-latest, container: "" }
-          - { os: windows-latest, container: "" }
+          # The container has the same C compilers as the full tier.
+          - { target: x86_64-unknown-linux-musl, os: ubuntu-latest, container: "rust:bookworm" }
+          - { target: aarch64-unknown-linux-musl, os: ubuntu-latest, container: "rust:bookworm" }
+          - { target: aarch64-apple-darwin, os: macos-latest, container: "" }
+          - { target: x86_64-pc-windows-msvc, os: windows-latest, container: "" }
     runs-on: ${{ matrix.os }}
     container: ${{ matrix.container }}
     env:
       SITE_GEN_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
       SITE_GEN_REVISION: ${{ github.sha }}
+      ARCHIVE_TARGET: ${{ matrix.target }}
     defaults:
       run:
         shell: bash
@@ -61,16 +63,27 @@ jobs:
       - uses: actions/checkout@v6
       - name: Install the toolchain in rust-toolchain.toml
         run: rustup toolchain install
+      - name: Install the C compiler and Node.js
+        if: runner.os == 'Linux'
+        run: |
+          tools=$RUNNER_TEMP/tools
+          mkdir -p "$tools/bin"
+          # shellcheck source=/dev/null
+          source .ci/lib/install.sh
+          install_musl_compiler "$ARCHIVE_TARGET"
+          apt_install nodejs npm
+          install_node
+          echo "$tools/bin" >>"$GITHUB_PATH"
       - name: Build and check the archive
         run: |
-          archive=$(bash .ci/archive archives)
+          archive=$(bash .ci/archive --target "$ARCHIVE_TARGET" archives)
           bash .ci/check-archive "$archive" "$RUNNER_TEMP/check"
       - name: Build the book's archive
-        if: runner.os == 'Linux'
-        run: bash .ci/book-archive target/release/site-gen archives
+        if: matrix.target == 'x86_64-unknown-linux-musl'
+        run: bash .ci/book-archive "target/$ARCHIVE_TARGET/dist/site-gen" archives
       - uses: actions/upload-artifact@v7
         with:
-          name: ${{ matrix.os }}
+          name: ${{ matrix.target }}
           path: archives
   release:
     needs: [full, archive]
