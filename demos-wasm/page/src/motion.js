@@ -46,7 +46,7 @@ function animateTokens(figure) {
         token.animate({ translate: [`${x}px ${y}px`, "0px 0px"] }, { duration: 450, easing: "ease-out", composite: "add" });
     }
   };
-    update(false);
+  update(false);
   // Pausing freezes the picture, so no token may be left halfway to its place.
   figure.addEventListener("click", ({ target }) => {
     if (!(target instanceof Element) || !target.closest("[data-do=play]")) return;
