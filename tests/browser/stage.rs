@@ -1,5 +1,7 @@
 //! Tests the player's stage: the parts that must fit in the window, the free-play tools, and the motion of tokens.
 
+use std::time::Duration;
+
 use fantoccini::key::Key;
 use serde_json::json;
 use site_gen::serve::{Mount, Server};
@@ -90,6 +92,18 @@ const CLICK_THROUGH_MESSAGE: &str = r"
   await frames(2);
   return figure.querySelector('.menu').dataset.anchor === node.dataset.do";
 
+/// A script that lists the selectors in which `:has()` is followed by a descendant without a name, class or attribute.
+const BROAD_SELECTORS: &str = r"
+  const selectors = (rules, parent) => [...rules].flatMap((rule) => {
+    const own = rule.selectorText?.replace(/:has\(/g, '.HAS:is(').replace(/\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\)/g,
+      (inner, at, text) => (/:(is|where)$/.test(text.slice(0, at)) ? '[any]' : inner.includes('.HAS') ? '.HAS' : ''));
+    const full = own?.split(', ').flatMap((selector) => parent.map((outer) => selector.replaceAll('&', outer)));
+    return [...(full ?? []), ...selectors(rule.cssRules ?? [], full ?? parent)];
+  });
+  const all = [...document.styleSheets, ...document.adoptedStyleSheets].flatMap((sheet) => selectors(sheet.cssRules, ['']));
+  const relational = all.filter((selector) => selector.includes('.HAS'));
+  return [relational.length > 0, relational.filter((selector) => /\.HAS.*[^+~] (\*|:)[\w:-]*$/.test(selector))]";
+
 fn serve() -> Server {
     served(book(), Mount::untouched(""))
 }
@@ -178,6 +192,31 @@ fn a_drag_between_two_lanes_sends_a_message() {
             .drag(".picture [data-do='select:1'] > .halo", ".picture [data-do='select:3'] > .halo", false)
             .await;
         browser.until("document.querySelector('.picture').textContent.includes('Cara receives')").await;
+    });
+}
+
+#[test]
+fn a_finger_that_holds_first_draws_a_vertical_cut() {
+    in_browser(|browser| async move {
+        let server = serve();
+        use_screen(&browser, true).await;
+        open(&browser, &server, "raft-election").await;
+        browser.click("[data-do=free-play]").await;
+        let ends = "const { x, y, width, height } = document.querySelector('.picture > svg').getBoundingClientRect();
+          return [0.02, 0.85].map((share) => [Math.round(x + 0.35 * width), Math.round(y + share * height)])";
+        let [from, to] = serde_json::from_value(browser.script(ends).await).unwrap();
+        browser.swipe(from, Duration::from_millis(600), to).await;
+        browser.until("document.querySelector('[data-do=heal]:enabled')").await;
+    });
+}
+
+/// One such selector anywhere makes Chromium restyle the whole demo for every new message, which halves its frame rate.
+#[test]
+fn no_selector_restyles_everything_inside_a_relational_selector() {
+    in_browser(|browser| async move {
+        let server = serve();
+        open(&browser, &server, "raft-log").await;
+        assert_eq!(browser.script(BROAD_SELECTORS).await, json!([true, []]));
     });
 }
 

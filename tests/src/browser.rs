@@ -471,6 +471,19 @@ impl Browser {
         performed.expect("a drag");
     }
 
+    /// Rests a finger on a point of the viewport for `hold`, and then moves it to another point.
+    pub async fn swipe(&self, from: [f64; 2], hold: Duration, to: [f64; 2]) {
+        let move_to = |[x, y]: [f64; 2]| PointerAction::MoveTo { duration: None, x, y };
+        let finger = TouchActions::new("finger".to_owned())
+            .then(move_to(from))
+            .then(PointerAction::Down { button: MOUSE_BUTTON_LEFT })
+            .then(PointerAction::Pause { duration: hold })
+            .then(move_to([0, 1].map(|axis| from[axis].midpoint(to[axis]))))
+            .then(move_to(to))
+            .then(PointerAction::Up { button: MOUSE_BUTTON_LEFT });
+        self.client.perform_actions(finger).await.expect("a swipe");
+    }
+
     async fn find(&self, selector: &str) -> Element {
         let found = self.client.find(Locator::Css(selector)).await;
         found.unwrap_or_else(|error| panic!("find `{selector}`: {error}"))

@@ -4,6 +4,8 @@
 
 /** The time for which the clock stays stopped after a press, so that the click finds the same message, in milliseconds. */
 const AIM_GRACE = 80;
+/** The time for which a finger must rest on the scene before it draws instead of scrolling, in milliseconds. */
+const HOLD_TIME = 400;
 /** The distance between a menu and the pointer or the edge of the demo, in pixels. */
 const MENU_GAP = 8;
 
@@ -86,6 +88,20 @@ function navigateMenu(event) {
 }
 
 /**
+ * Lets a finger that has rested on the scene draw a line in any direction. Otherwise, a vertical drag scrolls the page.
+ * @param {HTMLElement} root
+ */
+function holdToDraw(root) {
+  let pressedAt = 0;
+  root.addEventListener("touchstart", ({ timeStamp }) => (pressedAt = timeStamp), { passive: true });
+  root.addEventListener("touchmove", (event) => {
+    const isOnScene = event.target instanceof SVGElement && event.target.closest("[data-phase=free], [data-phase=mission]");
+    // Once the page scrolls, the events can no longer be canceled.
+    if (isOnScene && event.cancelable && event.timeStamp - pressedAt > HOLD_TIME) event.preventDefault();
+  }, { passive: false });
+}
+
+/**
  * Starts the pointer's features in a player that has menus. The players in earlier packs have none.
  * @param {Element} figure
  */
@@ -117,4 +133,5 @@ function operateControls(figure) {
     if (key === "Escape" && target instanceof Element && target.matches(".menu select")) send("deselect");
   });
   followMenu(root);
+  holdToDraw(root);
 }

@@ -300,7 +300,7 @@ pub(super) fn help(player: &Player, html: &mut Html) {
                  <div><dt>■</dt><dd>a node receives a request</dd></div>\
                  <div><dt>◆</dt><dd>a timer fires</dd></div>\
                  <div><dt>✕</dt><dd>a node crashes, or a message is lost</dd></div>\
-                 <div><dt>Drag</dt><dd>draw a line across the scene to cut links</dd></div>\
+                 <div><dt>Drag</dt><dd>draw a line across the scene to cut links; with a finger, hold first</dd></div>\
                  </dl>"
         );
     }
