@@ -13,11 +13,11 @@ pub const X: Key = Key(0);
 pub const Y: Key = Key(1);
 
 /// The request that writes to `x`, which is the default request. The value written is the request's sequence number in
-/// the run, so every write is unique.
+/// the run, so every write is unique. Free play's own scenario numbers only the requests that write.
 pub const WRITE: CommandId = CommandId::USUAL;
 /// The request that reads `x`.
 pub const READ: CommandId = CommandId::new("read");
-/// The request that performs a compare-and-swap on `x`, expecting the value that the previous request would have
+/// The request that performs a compare-and-swap on `x`, expecting the value that the previous numbered request would have
 /// written.
 pub const SWAP: CommandId = CommandId::new("swap");
 /// The request that writes to `y`.

@@ -373,6 +373,10 @@ impl<S: Subject> Demo for RaftDemo<S> {
         asks::available_requests(world, node, S::MEMBERSHIP)
     }
 
+    fn is_numbered(request: CommandId) -> bool {
+        [asks::WRITE, asks::WRITE_Y, asks::SWAP].contains(&request)
+    }
+
     fn command(&self, _: NodeId, ask: CommandId, number: u32) -> Option<Command> {
         asks::command(ask, number)
     }

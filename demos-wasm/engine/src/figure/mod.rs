@@ -127,7 +127,14 @@ pub trait Demo: Sized + Clone + 'static {
     fn requests(&self, world: &World<Self::Process>, node: NodeId) -> Vec<(CommandId, String)> {
         self.asks(world, node)
     }
-    /// Converts a request to a command, or returns `None` if it is invalid. `number` counts the run's requests from 1.
+    /// Whether a request counts toward the `number` of [`Demo::command`] in the scenario of [`Demo::free_play`]. Exclude
+    /// those that ignore the number, such as reads, so that readers don't take a gap for lost data.
+    fn is_numbered(request: CommandId) -> bool {
+        let _ = request;
+        true
+    }
+    /// Converts a request to a command, or returns `None` if it is invalid. `number` counts the run's
+    /// [numbered](Demo::is_numbered) requests from 1.
     ///
     /// Implement it together with [`Demo::requests`]. The default rejects every request.
     fn command(

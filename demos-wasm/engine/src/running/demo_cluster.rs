@@ -97,7 +97,7 @@ impl<D: Demo> DemoCluster<D> {
         &self.ghost
     }
 
-    /// The number of requests made so far. The content of the next request depends on it.
+    /// The number of [numbered](Demo::is_numbered) requests made so far. The content of the next request depends on it.
     pub fn requests(&self) -> u32 {
         self.requests
     }
@@ -110,7 +110,9 @@ impl<D: Demo> DemoCluster<D> {
         let Action::Request(id, ask) = action else { return self.world.apply_tracked(context, action) };
         let command = self.command(id, ask)?;
         let change = self.world.command_tracked(context, id, command)?;
-        self.requests += 1;
+        // Released links to the other scenarios count every request.
+        let is_free_play = D::free_play().is_some_and(|it| it.id == self.scenario.id);
+        self.requests += u32::from(!is_free_play || D::is_numbered(ask));
         Some(change)
     }
 
