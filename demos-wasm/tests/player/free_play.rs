@@ -1,5 +1,11 @@
 //! Free play: its link, its clock, its option, and Undo.
 
+use std::collections::BTreeMap;
+
+use demos::player::Widget as _;
+use demos::scene::Arrangement;
+use demos::view::geometry::Point;
+
 use super::*;
 
 #[test]
@@ -140,6 +146,34 @@ fn taking_over_at_any_time_shows_the_messages() {
         player.advance(100_000);
         assert!(text(&player, "picture").contains("message moving"), "after {frames} frames");
     }
+}
+
+/// The positions of the moving tokens, by message.
+fn tokens(player: &Player) -> BTreeMap<String, Point> {
+    let picture = player.region("picture");
+    let token = |tag: &str| {
+        let after = |start: &str, end: char| Some(tag.split_once(start)?.1.split_once(end)?.0);
+        let (x, y) = after("translate(", ')')?.split_once(' ')?;
+        Some((after("data-key=\"", '"')?.to_owned(), Point { x: x.parse().ok()?, y: y.parse().ok()? }))
+    };
+    picture.as_str().split("class=\"message moving\"").skip(1).filter_map(token).collect()
+}
+
+#[test]
+fn pausing_a_node_leaves_the_tokens_on_their_way_to_it_in_place() {
+    let mut seen = 0;
+    for tenths in 1..20 {
+        let mut player = free_play("replication");
+        player.set_arrangement(Arrangement::Wide);
+        player.handle("request:65:order", "");
+        player.advance(tenths * 100_000);
+        let before = tokens(&player);
+        player.handle("pause:1", "");
+        assert!(player.run().is_paused(NodeId(0)));
+        assert_eq!(tokens(&player), before, "after {tenths} tenths of a second");
+        seen += before.len();
+    }
+    assert!(seen > 10, "only {seen} tokens were drawn");
 }
 
 #[test]

@@ -56,7 +56,6 @@ fn double_charge() -> Player {
     open(figure, figure.missions()[0].id)
 }
 
-/// Returns the commands of the toolbar's buttons, in order.
 /// The commands of the controls in a region.
 fn controls(player: &Player, region: &str) -> Vec<String> {
     let html = text(player, region);

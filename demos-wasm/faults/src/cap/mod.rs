@@ -21,7 +21,7 @@ use demos_engine::explore::{Bounds, Fault, Hint, Model};
 use demos_engine::figure::{
     Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values,
 };
-use demos_engine::lesson::Mission;
+use demos_engine::lesson::{Mission, Pace};
 use demos_engine::scene::drawing::Color;
 use demos_engine::scene::{Fact, Scene};
 use demos_engine::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
@@ -104,6 +104,8 @@ impl Demo for Cap {
     // By the CAP theorem, no configuration with several replicas satisfies all invariants.
     const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = &[Options::servers.written("one")];
     const PEOPLE: &'static [NodeId] = &[ANN, BEN];
+    // A client's request is five times as fast as the servers' messages.
+    const PACE: Pace = Pace::NORMAL.with_flight_time(1_400);
     const NAMES: &'static [(NodeId, &'static str)] = &[
         (ANN, "Ann"),
         (BEN, "Ben"),

@@ -13,8 +13,9 @@ use super::token::thousandths;
 use super::{Color, Drawing, Fate, Icon, Point, Rect, Token};
 use crate::order::in_order;
 use crate::put;
-use crate::scene::Stage;
 use crate::scene::route::Route;
+use crate::scene::{EventLog, Stage};
+use crate::sim::Intervention;
 use crate::view::Html;
 
 const DOT_SIZE: i64 = 14;
@@ -45,16 +46,23 @@ impl<'a> Mover<'a> {
         let (dx, dy, chord) = ((to.x - from.x).abs(), (to.y - from.y).abs(), from.distance(to).max(1));
         let (reach, half_width) =
             ((size.0 * dx + size.1 * dy) / (2 * chord), (size.0 * dy + size.1 * dx) / (2 * chord));
-        let (share, has_stopped) = traveled(painter.stage, journey);
+        let (share, has_stopped) = traveled(&painter.stage.log, journey);
         // The inset keeps a token that has just been sent from covering its sender.
         let inset = (reach * 750 / path.length()).min(350);
         let before_wall = wall_at.map_or(1_000, |wall| (wall - inset).max(0));
-        let progress = (inset + (1_000 - 2 * inset) * share / 1_000).min(before_wall);
-        let offset = if message.ends.is_some() || is_waiting(painter.stage, message) {
-            0
-        } else {
-            (half_width + 1).min(painter.metrics.pick(16, 12))
-        };
+        let offset =
+            if message.ends.is_some() { 0 } else { (half_width + 1).min(painter.metrics.pick(16, 12)) };
+        let along = |share: i64| (inset + (1_000 - 2 * inset) * share / 1_000).min(before_wall);
+        let mut progress = along(share);
+        if let Some(paused_at) = pause_of_receiver(painter.stage, message) {
+            // The token will wait for a long time, so it stops before it covers the node or its caption, if it still can.
+            let area = |progress| Rect::around(path.beside(progress, offset), size.0, size.1);
+            let is_clear =
+                |progress: &i64| painter.things.iter().all(|it| !it.area.overlaps(area(*progress)));
+            let stop = (10..20).rev().map(|step| 50 * step).find(is_clear).unwrap_or(500);
+            let (reached, _) = traveled(&EventLog { cursor: paused_at, ..painter.stage.log }, journey);
+            progress = progress.min(stop.max(along(reached)));
+        }
         let (at, bounds) = (path.beside(progress, offset), painter.bounds);
         let at = Point {
             x: at.x.min(bounds.width - size.0 / 2 - 2).max(size.0 / 2 + 2),
@@ -80,15 +88,17 @@ impl<'a> Mover<'a> {
             (Fate::Lost, Some(_)) if self.has_stopped => ("lost", Color::Red),
             _ if message.is_delayed => ("delayed", Color::Gray),
             _ if message.is_duplicate => ("duplicate", Color::Gray),
-            _ if is_waiting(stage, message) => ("waiting", Color::Gray),
+            (Fate::InFlight(1_000), _) if stage.outage(message.to) == "paused" => ("waiting", Color::Gray),
             (_, token) => (token.as_ref().map_or("", |token| &token.message_label), color),
         }
     }
 }
 
-/// Whether a message waits for a paused node. It rests on the middle of its wire, away from that node's caption.
-fn is_waiting(stage: &Stage<'_>, message: &Message) -> bool {
-    matches!(message.fate, Fate::InFlight(500..)) && stage.outage(message.to) == "paused"
+/// If a message is on its way to a paused node, the end of the millisecond in which the pause began, in microseconds.
+fn pause_of_receiver(stage: &Stage<'_>, message: &Message) -> Option<u64> {
+    (message.is_in_flight() && stage.outage(message.to) == "paused").then_some(())?;
+    let pause = stage.log.interventions.iter().rfind(|it| it.what == Intervention::Pause(message.to))?;
+    Some((pause.at.0 + 1) * 1_000)
 }
 
 /// A token and its label in words, for the outline of a frame.
@@ -101,19 +111,20 @@ fn outline(token: &Token) -> String {
 }
 
 /// How far a message has traveled, in thousandths of its path, and whether it has reached the place of its loss.
-fn traveled(stage: &Stage<'_>, Journey { message, wall_at, .. }: &Journey) -> (i64, bool) {
-    let (log, flight_min) = (stage.log, stage.log.view.flight_min);
-    let record = log.message(message.id).map(|(record, _)| record);
+fn traveled(log: &EventLog<'_>, Journey { message, wall_at, .. }: &Journey) -> (i64, bool) {
+    let flight_min = log.view.flight_min;
+    let (record, fate) = log.message(message.id).unzip();
     let sent_at = record.map_or(0, |record| record.sent_at.0 * 1_000);
     let share_of = |duration| match flight_min {
         0 => 1_000,
         _ => thousandths(log.cursor.saturating_sub(sent_at), duration),
     };
-    match message.fate {
+    // A token that outlasts a short flight spends the extra time near its receiver, which has already reacted.
+    let prolonged = 1_000 - (1_000 - share_of(flight_min)).pow(3) / 1_000_000;
+    match fate.unwrap_or(message.fate) {
         Fate::InFlight(_) if message.is_delayed => (500, false),
-        Fate::InFlight(progress) if stage.outage(message.to) == "paused" => (progress.min(500), false),
-        Fate::InFlight(progress) => (progress.min(share_of(flight_min)), false),
-        Fate::Delivered => (share_of(flight_min), false),
+        Fate::InFlight(progress) => (progress.min(prolonged), false),
+        Fate::Delivered => (prolonged, false),
         Fate::Lost => {
             let typical = log.scheduler.links().get(message.from, message.to).typical_delay();
             let lost_at = record.and_then(|record| log.records.get(record.ended_by?));
