@@ -192,7 +192,7 @@ impl Player {
         let (requests, notice) = self.run.on_text_input(id, typing);
         for request in requests {
             if !self.try_intervene(Intervention::Request(id, request)) {
-                return self.say(&refusal(&self.run, Intervention::Request(id, request)));
+                return self.explain_refusal(&refusal(&self.run, Intervention::Request(id, request)));
             }
         }
         self.say(notice);
