@@ -67,8 +67,7 @@ fn leases(drawing: &mut Drawing, lanes: &Lanes, origin: u64, rules: Rules, log: 
                     drawing.label(Token::text(label).bold().color(color), whole, Side::Above);
                 } else if let Some(interval) = lanes.interval(it.node, it.at.0, end) {
                     // The label of a short lease would run into that of its write.
-                    let is_short =
-                        (end.is_some() || drawing.quiet(has_write) == Some(true)) && interval.width < 80;
+                    let is_short = end.is_some() && interval.width < 80 || has_write && interval.width < 40;
                     // A lease can't expire while the lock service is down, and starts over when the service restarts.
                     let is_extended = interval.width > drawing.pick(400, 200)
                         && log.outages(LOCK).iter().any(|outage| {

@@ -11,8 +11,7 @@ use demos_engine::figure::Moment;
 use demos_engine::order::in_order;
 use demos_engine::scene::Scene;
 use demos_engine::scene::drawing::{
-    Actor, Align, Color, Drawing, Fate, Icon, Line, MessageStyle, Part, Point, Rect, Side, Silhouette, Style,
-    Token, Transit, Wire, parts,
+    Actor, Align, Color, Drawing, Icon, Line, Part, Point, Rect, Side, Silhouette, Style, Token, Wire, parts,
 };
 use demos_engine::sim::{Intervention, NodeId};
 
@@ -32,7 +31,7 @@ struct Picture<'a> {
 pub(super) fn draw(rules: Rules, moment: &Moment<'_, Paxos>) -> Scene {
     let servers: Vec<NodeId> = moment.world.servers().collect();
     let drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(50, 70);
-    let focus = &Focus::of(moment, drawing.quiet(moment.log.focus()).flatten());
+    let focus = &Focus::of(moment);
     let (ballots, is_dense) = (&focus.ballots, servers.len() > 3);
     let mut picture = Picture { drawing, moment, servers: &servers, ballots, focus, is_dense };
     picture.layout();
@@ -42,17 +41,7 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, Paxos>) -> Scene {
     for (_, value) in moment.ghost.chosen() {
         picture.drawing.require(format!("chosen {value}"));
     }
-    // Only the first message of each kind is labeled, so start with the latest step's messages.
-    let messages: Vec<_> = moment.messages().filter(|transit| transit.fate != Fate::Delivered).collect();
-    let is_new = |it: &&Transit<'_, Message>| messages.iter().all(|other| other.sent_step <= it.sent_step);
-    for transit in messages.iter().filter(is_new).chain(messages.iter().filter(|it| !is_new(it))) {
-        picture.message(transit);
-    }
-    // Announcements, and the messages of ballots without a column, travel between the headings.
-    picture.drawing.messages(moment.messages(), 0, |transit| match transit.message {
-        Message::Chosen(_) => MessageStyle::routine().color(Color::Green),
-        _ => MessageStyle::routine().color(Color::Gray).in_focus(false),
-    });
+    picture.traffic();
     let recent = distinct(latest_first(&moment.log).take(4).chain(ballots.iter().map(|it| it.ballot)));
     picture.describe(&recent.into_iter().map(|ballot| History::of(&moment.log, ballot)).collect::<Vec<_>>());
     picture.drawing.into()
@@ -113,7 +102,7 @@ impl<'a> Picture<'a> {
 
     /// The acceptors whose promises are outlined as a majority. A ballot has them until the story moves on to the next.
     fn promised(&self, history: &History) -> Vec<NodeId> {
-        let is_narrated = self.focus.step.is_some() && history.ballot == self.focus.subject;
+        let is_narrated = history.ballot == self.focus.subject;
         let is_current = self.is_latest(history) || is_narrated && self.decision(history).is_none();
         self.majority(|id| is_current && self.has_column(history, Phase::Promise) && history.is_counted(id))
     }
@@ -256,7 +245,8 @@ impl<'a> Picture<'a> {
         let lanes = self.servers.iter().map(|&id| {
             row(self.acceptor(id), &|ballot| phases(ballot, self.responses(ballot, id))).lane().grow(1)
         });
-        let axis = if self.focus.step.is_none() { self.drawing.pick("time →", "") } else { "" };
+        let axis =
+            if self.ballots.is_sorted_by_key(|it| it.began) { self.drawing.pick("time →", "") } else { "" };
         let footer = row(Token::note(axis).into(), &|ballot| {
             let is_inside = self.labeled_member(&self.majority(|id| ballot.accepted(id).is_some())).is_some();
             let decision =
@@ -421,8 +411,8 @@ impl<'a> Picture<'a> {
                 } else {
                     format!("{} < {promised}", history.ballot)
                 };
-                // In free play, the heading of the column is directly below the last lane.
-                let is_tight = self.focus.step.is_some() && self.servers.last() == Some(&id);
+                // The buttons leave no room between the last lane and the heading of the column.
+                let is_tight = self.buttons().is_some() && self.servers.last() == Some(&id);
                 let side = if is_tight { self.drawing.pick(Side::Left, Side::Below) } else { Side::Below };
                 self.drawing.label(Token::note(reason).color(Color::Red), mark(history, phase, id), side);
             }
@@ -484,7 +474,8 @@ impl<'a> Picture<'a> {
     fn carry_over(&mut self) {
         let [earlier, later, ..] = self.ballots else { return };
         let narrated = self.moment.messages().find(|it| {
-            Some(it.sent_step) == self.focus.step && matches!(it.message, Message::Promise(_, Some(_)))
+            Some(it.sent_step) == self.moment.log.focus()
+                && matches!(it.message, Message::Promise(_, Some(_)))
         });
         let Some(id) = narrated.map(|it| it.from).or(self.best_report(later).map(|it| it.0)) else { return };
         let Some((_, value)) = later.reported(id).filter(|it| it.0 == earlier.ballot) else { return };
@@ -503,14 +494,10 @@ impl<'a> Picture<'a> {
 
     /// Draws the path of a reported value from a promise up to the proposer that has used that promise.
     fn report(&mut self, adopts: bool) {
-        // On a phone, the path would run into the messages of free play.
-        let has_room =
-            |it: &&History| !self.is_compact(it) && self.drawing.pick(true, self.focus.step.is_none());
-        let Some(history) = self.latest().filter(has_room) else { return };
+        let Some(history) = self.latest().filter(|it| !self.is_compact(it)) else { return };
         let Some((id, value)) = self.best_report(history) else { return };
         let tone = color(value);
         // Without the rule, a proposal can equal the reported value only by coincidence.
-
         let is_drawn = |proposed: &Value| {
             history.is_counted(id) && if *proposed == value { adopts } else { self.drawing.pick(true, false) }
         };

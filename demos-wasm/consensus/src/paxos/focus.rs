@@ -49,19 +49,17 @@ pub(super) struct Focus {
     pub(super) ballots: Vec<History>,
     /// The ballot that the narration describes.
     pub(super) subject: Ballot,
-    /// The step in focus, or `None` if a guided run's notes choose the subject.
-    pub(super) step: Option<usize>,
 }
 
 impl Focus {
     /// Selects the narrated ballot, and the one that explains it. That is the one that the narration cites, or else a
-    /// chosen one, or else the latest one. Free play adds the highest ballot, which could otherwise seem to be missing.
-    pub(super) fn of(moment: &Moment<'_, Paxos>, step: Option<usize>) -> Self {
+    /// chosen one, or else the latest one. The highest ballot is added, because it could seem to be missing.
+    pub(super) fn of(moment: &Moment<'_, Paxos>) -> Self {
         let (log, chosen) = (&moment.log, moment.ghost.chosen());
         let latest = log.events::<Topic>().rfind(|it| log.is_important(it.step)).map(|it| *it.event);
-        let topic = step.and_then(|step| fault_topic(moment, step)).or(latest);
+        let topic = log.focus().and_then(|step| fault_topic(moment, step)).or(latest);
         let Some(Topic { ballot: subject, cited }) = topic else {
-            return Self { ballots: Vec::new(), subject: Ballot::NONE, step };
+            return Self { ballots: Vec::new(), subject: Ballot::NONE };
         };
         // The first ballot that violates agreement is shown beside the one that the violation's message names.
         let conflicting = chosen.iter().find(|it| it.1 != chosen[0].1);
@@ -69,14 +67,21 @@ impl Focus {
         let decisive = first.into_iter().chain(chosen.iter().rev()).map(|it| it.0);
         let other = cited.into_iter().chain(decisive).chain(latest_first(log)).find(|it| *it != subject);
         let mut ballots = Vec::from_iter([subject].into_iter().chain(other).map(|it| History::of(log, it)));
-        let highest =
-            latest_first(log).max().filter(|it| step.is_some() && *it > subject && Some(*it) > other);
+        let highest = latest_first(log).max().filter(|it| *it > subject && Some(*it) > other);
         // A ballot that caused a rejection needs its promises as well as its votes.
         let has_room = cited < Some(subject) || ballots[1..].iter().all(|it| it.proposed().is_none());
         ballots.extend(highest.filter(|_| has_room).map(|it| History::of(log, it)));
-        // Ballots overlap in free play, but each acceptor promises and accepts them in the order of their numbers.
-        let ballots = in_order(ballots, |it| (if step.is_some() { 0 } else { it.began }, it.ballot));
-        Self { ballots, subject, step }
+        // A ballot that began after a higher one can still win a majority of promises, but only ahead of the higher one.
+        let is_overtaken = |it: &History| {
+            ballots
+                .iter()
+                .any(|late| late.began > it.began && late.ballot < it.ballot && late.proposed().is_some())
+        };
+        let is_by_number = ballots.iter().any(is_overtaken);
+        Self {
+            ballots: in_order(ballots, |it| (if is_by_number { 0 } else { it.began }, it.ballot)),
+            subject,
+        }
     }
 }
 

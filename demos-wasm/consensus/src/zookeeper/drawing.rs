@@ -291,6 +291,11 @@ impl View<'_, '_> {
         let style = match transit.message {
             Message::Pong(_) => MessageStyle::routine_reply().with_guided_token(token.clone()),
             _ if is_heartbeat => MessageStyle::routine().with_guided_token(token.clone()),
+            Message::Connected(_) | Message::Created(..) | Message::Deleted(_) => {
+                MessageStyle::reply(Token::badge(Icon::CHECK).color(Color::Green)).with_guided_token(None)
+            }
+            Message::Queue(_) => MessageStyle::reply(Token::icon(Icon::DOCUMENT).message_label("queue"))
+                .with_guided_token(None),
             _ => token.clone().map_or_else(MessageStyle::routine, MessageStyle::payload),
         };
         if self.has_woken(transit) {

@@ -168,16 +168,11 @@ impl Graph<'_> {
                 None => Token::note("before"),
             };
             // Only the narration of single steps refers to a version by the name of its write.
-            let caption = match drawing.quiet(self.version(side)).flatten() {
-                Some(version) => {
-                    let name = Token::text(version.write.to_string()).color(color(version.write.client));
-                    drawing.pick(
-                        Token::row([name.clone(), caption.clone()]).gap(10),
-                        Token::column([name, caption]).gap(0),
-                    )
-                }
-                None => caption,
-            };
+            let name =
+                self.version(side).map(|it| Token::text(it.write.to_string()).color(color(it.write.client)));
+            let lines: Vec<Token> =
+                name.and_then(|it| drawing.quiet(it)).into_iter().chain([caption]).collect();
+            let caption = drawing.pick(Token::row(lines.clone()).gap(10), Token::column(lines).gap(0));
             let named = |token: Token, name: &str| Part::from(token).named(format!("{name} {side}"));
             Part::column([named(caption, "edit"), named(self.card(drawing, side), "card")])
                 .gap(4)

@@ -1,87 +1,105 @@
-//! Draws the messages between a ballot's proposer and the acceptors' lanes.
+//! Describes the messages between a ballot's proposer and the acceptors' lanes.
 
-use super::super::ballots::Phase;
+use super::super::ballots::{History, Phase};
 use super::super::node::{Message, name};
 use super::{Picture, chip, color, proposal};
-use demos_engine::scene::drawing::{Color, Fate, Icon, Style, Token, Transit};
+use demos_engine::order::in_order;
+use demos_engine::scene::drawing::{Color, Fate, Icon, MessageStyle, Point, Style, Token, Transit};
+
+type Sent<'a> = Transit<'a, Message>;
+
+fn is_request(transit: &Sent<'_>) -> bool {
+    matches!(transit.message, Message::Prepare(_) | Message::Accept(..))
+}
 
 impl Picture<'_> {
-    /// Draws a request along its acceptor's lane and a response from the lane up to the proposer, if their ballot is
-    /// shown.
-    pub(super) fn message(&mut self, transit: &Transit<'_, Message>) {
-        let Some(number) = transit.message.ballot() else { return };
-        let Some(history) = self.ballots.iter().find(|history| history.ballot == number) else { return };
-        // A guided run shrinks the responses to an earlier ballot to dots.
-        let is_current = self.is_latest(history) || self.drawing.quiet(transit).is_some();
-        let is_minor = match transit.message {
-            _ if transit.fate == Fate::Lost && !self.is_latest(history) => true,
-            // The rejected request is already drawn.
-            Message::Refused { .. } => true,
-            // The messages of phase 1 no longer matter once phase 2 has begun.
-            Message::Prepare(_) | Message::Promise(..) => history.proposed().is_some(),
-            // Votes would distract from a violation.
-            _ => self.decision(history).is_some_and(|(_, tone)| tone == Color::Red),
-        };
-        let is_request = matches!(transit.message, Message::Prepare(_) | Message::Accept(..));
-        // A request travels along its receiver's lane, where it could seem to come from that server.
-        let is_misleading = is_request && self.focus.step.is_some();
-        let phase =
-            if matches!(transit.message, Message::Accept(..)) { Phase::Accept } else { Phase::Promise };
-        // Without its pending requests, a compact ballot would seem to be stuck.
-        let has_room = !self.is_compact(history)
-            || is_request && transit.fate != Fate::Lost && self.has_column(history, phase);
-        // A loss stays on a lane only while it explains why a request has no response.
-        let is_shown = match transit.fate {
-            Fate::Lost => !is_minor && (is_request || self.focus.step.is_none()),
-            _ => !is_minor || self.drawing.quiet(transit).is_some(),
-        };
-        if !has_room || !is_shown {
-            return;
-        }
-        let along = |phase| {
-            let mut area = self.area(history, phase, transit.to).grown(self.drawing.pick(0, 6));
-            // A lost request stops halfway, where it would touch the outline in the previous column.
-            if matches!((transit.fate, phase), (Fate::Lost, Phase::Promise)) {
-                area.x += self.drawing.pick(0, 22);
+    pub(super) fn traffic(&mut self) {
+        // Only the first message of each kind is labeled, so start with the latest step's messages.
+        let latest =
+            self.moment.messages().filter(|it| it.fate != Fate::Delivered).map(|it| it.sent_step).max();
+        let messages = in_order(self.moment.messages(), |it| Some(it.sent_step) != latest);
+        let styles: Vec<_> = messages.iter().filter_map(|it| Some((it.id, self.on_lane(it)?))).collect();
+        self.drawing.messages(messages, 0, |transit| match styles.iter().find(|(id, _)| *id == transit.id) {
+            Some((_, style)) => style.clone(),
+            // Announcements, and the messages of ballots without a column, travel between the headings.
+            None if matches!(transit.message, Message::Chosen(_)) => {
+                MessageStyle::routine().color(Color::Green)
             }
-            ((area.x, area.center().y).into(), (area.right(), area.center().y).into())
+            None => MessageStyle::routine().color(Color::Gray).in_focus(false),
+        });
+    }
+
+    /// A request travels along its acceptor's lane, and a response from the lane up to the proposer. Returns `None` if
+    /// their ballot has no column for them.
+    fn on_lane(&self, transit: &Sent<'_>) -> Option<MessageStyle> {
+        let history = self.ballots.iter().find(|it| Some(it.ballot) == transit.message.ballot())?;
+        let is_second_phase = match transit.message {
+            Message::Refused { .. } => history.rejection(Phase::Accept, transit.from).is_some(),
+            message => matches!(message, Message::Accept(..) | Message::Accepted(_)),
         };
-        // A response crosses other lanes, so its label says where it is going.
-        let response = |token: Token, phase| {
-            let is_shown = is_current || phase == Phase::Promise;
-            let token = token.message_label(self.drawing.pick(format!("to {}", transit.to), String::new()));
+        let phase = if is_second_phase { Phase::Accept } else { Phase::Promise };
+        // Without its pending requests, a compact ballot would seem to be stuck.
+        let is_pending = is_request(transit) && transit.fate != Fate::Lost && self.has_column(history, phase);
+        if self.is_compact(history) && !is_pending {
+            return None;
+        }
+        let token = self.token(history, transit);
+        let style = if is_request(transit) {
+            // On its receiver's lane, a request could seem to come from that server, unless a note explains it.
+            let (from, to) = self.along_lane(history, phase, transit);
+            let labeled = token.clone().message_label(format!("from {}", transit.from));
+            MessageStyle::payload(labeled).with_guided_token(token).between(from, to)
+        } else {
             let (from, mut to) = self.way_up(history, phase, transit.from);
             // The column of votes is empty during phase 1, and has more room than the gap beside it.
             if let Some(wish) = self.drawing.area(proposal(history)).filter(|_| history.proposed().is_none())
             {
                 to = (wish.center().x, wish.bottom() + 4).into();
             }
-            (is_shown.then_some(token), (from, to))
+            let is_current = self.is_latest(history) || phase == Phase::Promise;
+            MessageStyle::payload(token.clone())
+                .with_guided_token(is_current.then_some(token))
+                .between(from, to)
         };
-        let (payload, (from, to)) = match *transit.message {
-            Message::Accept(_, value) => (Some(chip(value).style(Style::Dashed)), along(Phase::Accept)),
-            Message::Accepted(_) => {
-                let token = Token::badge(Icon::CHECK).color(Color::Green);
-                (is_current.then_some(token), self.way_up(history, Phase::Accept, transit.from))
-            }
+        Some(style.in_focus(self.matters(history, transit)))
+    }
+
+    /// Whether a message explains what its ballot does next, or why a request has no response.
+    fn matters(&self, history: &History, transit: &Sent<'_>) -> bool {
+        match (transit.fate, transit.message) {
+            // The rejected request is already drawn.
+            (Fate::Delivered, _) | (_, Message::Refused { .. }) => false,
+            (Fate::Lost, _) if !self.is_latest(history) => false,
+            (_, Message::Prepare(_) | Message::Promise(..)) => history.proposed().is_none(),
+            // Votes would distract from a violation.
+            _ => self.decision(history).is_none_or(|(_, tone)| tone != Color::Red),
+        }
+    }
+
+    fn along_lane(&self, history: &History, phase: Phase, transit: &Sent<'_>) -> (Point, Point) {
+        let mut area = self.area(history, phase, transit.to).grown(self.drawing.pick(0, 6));
+        // A lost request stops halfway, where it would touch the outline in the previous column.
+        if matches!((transit.fate, phase), (Fate::Lost, Phase::Promise)) {
+            area.x += self.drawing.pick(0, 22);
+        }
+        ((area.x, area.center().y).into(), (area.right(), area.center().y).into())
+    }
+
+    fn token(&self, history: &History, transit: &Sent<'_>) -> Token {
+        // A response crosses other lanes, so its label says where it is going.
+        let receiver = self.drawing.pick(format!("to {}", transit.to), String::new());
+        match *transit.message {
+            Message::Accept(_, value) => chip(value).style(Style::Dashed),
+            Message::Accepted(_) => Token::badge(Icon::CHECK).color(Color::Green),
             Message::Promise(_, reported) => {
                 let text = reported.map_or("promise".to_owned(), |(_, value)| format!("has {}", name(value)));
                 let tone = color(reported.map_or(history.wanted, |(_, value)| value));
-                response(Token::chip(text).color(tone).scaled(self.drawing.pick(100, 85)), Phase::Promise)
+                Token::chip(text).color(tone).scaled(self.drawing.pick(100, 85)).message_label(receiver)
             }
             Message::Refused { .. } => {
-                let is_late = history.rejection(Phase::Accept, transit.from).is_some();
-                let token = Token::chip("no").color(Color::Red).style(Style::Outline);
-                response(token, if is_late { Phase::Accept } else { Phase::Promise })
+                Token::chip("no").color(Color::Red).style(Style::Outline).message_label(receiver)
             }
-            _ => (
-                Some(self.promise(history).style(Style::Dashed).message_label("prepare")),
-                along(Phase::Promise),
-            ),
-        };
-        let label = |token: Token| {
-            if is_misleading { token.message_label(format!("from {}", transit.from)) } else { token }
-        };
-        self.drawing.message_between(transit, payload.map(label), from, to);
+            _ => self.promise(history).style(Style::Dashed).message_label("prepare"),
+        }
     }
 }

@@ -1,6 +1,6 @@
 //! How a demo describes a message.
 
-use super::{Color, Token};
+use super::{Color, Point, Token};
 
 /// How much attention a message deserves, from most to least. It decides the size, not the presence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -17,8 +17,9 @@ pub struct MessageStyle {
     pub(super) prominence: Prominence,
     /// `None` for a dot.
     pub(super) token: Option<Token>,
-    /// The token that replaces the dot in a guided run.
-    pub(super) guided_token: Option<Token>,
+    /// The replacement for `token` in a guided run.
+    pub(super) guided_token: Option<Option<Token>>,
+    pub(super) ends: Option<[Point; 2]>,
     pub(super) color: Option<Color>,
     pub(super) is_hollow: bool,
     pub(super) is_in_focus: Option<bool>,
@@ -41,6 +42,7 @@ impl MessageStyle {
             prominence: Prominence::Routine,
             token: None,
             guided_token: None,
+            ends: None,
             color: None,
             is_hollow: false,
             is_in_focus: None,
@@ -58,10 +60,17 @@ impl MessageStyle {
         Self { color: Some(color), ..self }
     }
 
-    /// Draws a routine message as this token in a guided run, for notes that are about it, such as one on heartbeats.
+    /// Draws the message as this token in a guided run, or as a dot for `None`. For example, a heartbeat needs a token
+    /// only while a note is about it.
     #[must_use]
     pub fn with_guided_token(self, token: impl Into<Option<Token>>) -> Self {
-        Self { guided_token: token.into(), ..self }
+        Self { guided_token: Some(token.into()), ..self }
+    }
+
+    /// Sends the message from one point to another, instead of along its wire.
+    #[must_use]
+    pub fn between(self, from: impl Into<Point>, to: impl Into<Point>) -> Self {
+        Self { ends: Some([from.into(), to.into()]), ..self }
     }
 
     /// States whether a guided run's notes are about this message. A guided run omits a message that is out of focus,

@@ -9,7 +9,7 @@ use super::track::Track;
 use super::{Color, Drawing, Fate, Icon, MessageStyle, Point, Rect, Role, Token, Transit};
 use crate::put;
 use crate::scene::route::Path;
-use crate::scene::units;
+use crate::scene::{EventLog, units};
 use crate::sim::{MessageId, NodeId};
 use crate::view::Html;
 
@@ -37,7 +37,12 @@ pub(super) struct Message {
 impl Message {
     pub(super) fn of<M>(transit: &Transit<'_, M>, style: MessageStyle, ends: Option<[Point; 2]>) -> Self {
         let Transit { id, from, to, fate, is_duplicate, is_delayed, .. } = *transit;
-        Self { id, from, to, fate, is_duplicate, is_delayed, style, ends }
+        Self { id, from, to, fate, is_duplicate, is_delayed, ends: ends.or(style.ends), style }
+    }
+
+    /// Whether the message stays after it has ended, as in a diagram where its position shows when it was sent.
+    pub(super) fn is_permanent(&self, log: &EventLog<'_>) -> bool {
+        self.ends.is_some() && (log.is_guided || self.style.ends.is_none())
     }
 
     pub(super) fn is_in_flight(&self) -> bool {

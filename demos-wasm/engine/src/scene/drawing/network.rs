@@ -80,7 +80,9 @@ impl Network {
             let is_stopped = message.fate == Fate::Lost && stage.is_blocked(message.from, message.to);
             let (path, ends, is_reversed) = if let Some(ends) = message.ends.map(|ends| ends.map(End::Point))
             {
-                (path_between(ends, 0, &painter.things, painter.bounds), Some(ends), false)
+                // A token that leaves no trace may pass over anything.
+                let obstacles = if message.is_permanent(&stage.log) { &painter.things[..] } else { &[] };
+                (path_between(ends, 0, obstacles, painter.bounds), Some(ends), false)
             } else if let Some(link) = links.iter().find(|link| link.wire.joins(message.from, message.to)) {
                 (link.path.clone(), drawing.ends_of(&link.wire), link.wire.a != message.from)
             } else {
@@ -99,7 +101,7 @@ impl Network {
             // In a diagram, a message's path may be far from the wall between its actors.
             let is_recent =
                 stage.log.message(message.id).is_some_and(|(record, _)| record.ended_by >= cut_at);
-            let is_at_rest = stage.log.is_guided || message.ends.is_some();
+            let is_at_rest = stage.log.is_guided || message.is_permanent(&stage.log);
             if is_stopped && is_recent && is_at_rest && !walls.iter().any(|wall| wall.crosses(&path)) {
                 walls.push(partition::short(painter, &path, false, &[]));
             }

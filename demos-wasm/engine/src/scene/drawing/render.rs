@@ -71,7 +71,7 @@ impl Drawing {
         self.paint_predictions(&mut painter);
         let (moving, at_rest): (Vec<_>, Vec<_>) =
             network.journeys.iter().partition(|Journey { message, .. }| {
-                !stage.log.is_guided && (message.ends.is_none() || message.is_in_flight())
+                !stage.log.is_guided && (message.is_in_flight() || !message.is_permanent(&stage.log))
             });
         let mut traffic = Traffic::paint(self, &at_rest, &mut painter);
         traffic.trails.add(&dots.trails);

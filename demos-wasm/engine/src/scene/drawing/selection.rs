@@ -70,9 +70,10 @@ impl Drawing {
                 false
             }
             Fate::InFlight(_) => true,
-            // In a diagram, the position shows when a message was sent.
-            _ if message.ends.is_some() => true,
+            _ if message.is_permanent(&stage.log) => true,
             _ if stage.log.is_guided => !self.has_expired(stage, message.id),
+            // Away from a wire, a token arrives where its effect appears, which it would cover.
+            Fate::Delivered if message.ends.is_some() => is_prolonged(stage, message.id),
             _ => is_lingering(stage, message.id),
         });
         crate::order::in_order(messages, |message| match message.fate {
@@ -135,5 +136,10 @@ fn is_lingering(stage: &Stage<'_>, id: MessageId) -> bool {
         // losses are marked.
         return is_recent && log.latest_repair() < Some(step) || is_latest && log.view.loss_lifetime == 0;
     }
-    log.cursor < record.sent_at.0 * 1_000 + log.view.flight_min || is_latest && log.cursor == ended_at
+    is_prolonged(stage, id) || is_latest && log.cursor == ended_at
+}
+
+/// Whether a message has been visible for less than the minimum time.
+fn is_prolonged(Stage { log, .. }: &Stage<'_>, id: MessageId) -> bool {
+    log.message(id).is_some_and(|(record, _)| log.cursor < record.sent_at.0 * 1_000 + log.view.flight_min)
 }

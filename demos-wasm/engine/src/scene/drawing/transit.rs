@@ -105,7 +105,7 @@ impl Drawing {
                 describe(&transit)
             };
             if let Some(token) = style.guided_token.take().filter(|_| self.first_recent_step.is_none()) {
-                (style.color, style.token) = (token.color.or(style.color), Some(token));
+                (style.color, style.token) = (token.as_ref().and_then(|it| it.color).or(style.color), token);
             }
             let message = Message::of(&transit, style, None);
             if self.first_recent_step.is_some() || selection.admits(&message, transit.ended_step) {
