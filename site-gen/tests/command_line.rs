@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::path::Path;
-use std::process::{Command, Output};
+use std::process::Output;
 
 use serde_json::Value;
 
@@ -123,7 +123,7 @@ fn the_version_is_that_of_the_package() {
 #[cfg(unix)]
 fn a_release_tag_must_match_the_version() {
     let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../.ci/check-tag");
-    let check = |tag: &str| Command::new("bash").arg(&script).arg(tag).output().unwrap();
+    let check = |tag: &str| std::process::Command::new("bash").arg(&script).arg(tag).output().unwrap();
     let version = env!("CARGO_PKG_VERSION");
     assert_eq!(code(&check(&format!("v{version}"))), 0);
     for tag in ["v0.0.1", "v", version, &format!("v{version}-rc1")] {

@@ -235,6 +235,7 @@ impl Server {
     }
 
     /// Calls a function within the context of the server's runtime.
+    #[cfg(unix)]
     pub(super) fn within<T>(&self, call: impl FnOnce() -> T) -> T {
         let _inside = self.runtime.as_ref().map(Runtime::enter);
         call()

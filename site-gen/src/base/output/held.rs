@@ -27,6 +27,7 @@ impl Held {
     pub(super) fn new(prefix: &str, around: &Path) -> Result<Self, Error> {
         let folder = tempfile::Builder::new().prefix(prefix).tempdir_in(around);
         let folder = folder.map_err(Error::io("create a folder in", around))?;
+        #[cfg(unix)]
         make_world_readable(folder.path())?;
         let name = folder.path().file_name().unwrap_or_default();
         let lock = tempfile::Builder::new().prefix(name).rand_bytes(0).suffix(".lock").tempfile_in(around);
@@ -81,12 +82,8 @@ pub(super) fn is_abandoned(path: &Path) -> bool {
 }
 
 /// Makes a folder world-readable. Temporary folders are private by default, but a site is public.
+#[cfg(unix)]
 fn make_world_readable(folder: &Path) -> Result<(), Error> {
-    #[cfg(unix)]
-    {
-        use std::os::unix::fs::PermissionsExt;
-        let permissions = fs::Permissions::from_mode(0o755);
-        fs::set_permissions(folder, permissions).map_err(Error::io("open", folder))?;
-    }
-    Ok(())
+    use std::os::unix::fs::PermissionsExt as _;
+    fs::set_permissions(folder, fs::Permissions::from_mode(0o755)).map_err(Error::io("open", folder))
 }

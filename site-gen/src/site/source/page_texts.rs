@@ -53,7 +53,7 @@ impl Stamp {
         #[cfg(unix)]
         use std::os::unix::fs::MetadataExt as _;
         let modified = metadata.modified().ok()?;
-        (modified.elapsed().ok()? > TIMESTAMP_RESOLUTION).then(|| Self {
+        (modified.elapsed().ok()? > TIMESTAMP_RESOLUTION).then_some(Self {
             length: metadata.len(),
             modified,
             #[cfg(unix)]
