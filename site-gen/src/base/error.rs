@@ -3,11 +3,13 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
+use super::path::displayed;
+
 /// An error that prevents the program from running. Problems in the content are [`crate::Diagnostic`]s instead.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     /// A file or folder could not be read or written.
-    #[error("cannot {action} `{}`: {source}", path.display())]
+    #[error("cannot {action} `{}`: {source}", displayed(path))]
     Io {
         /// The attempted action, such as `read`.
         action: &'static str,
@@ -19,14 +21,18 @@ pub enum Error {
     /// The output folder is not empty and was not created by this program.
     #[error(
         "`{}` is not empty and was not created by site-gen (it has no `{}`); choose another folder with `--out`, or empty this one",
-        path.display(), crate::base::output::MARKER
+        displayed(path),
+        crate::base::output::MARKER
     )]
     ForeignOutput {
         /// The output folder.
         path: PathBuf,
     },
     /// The output folder contains the site's content or configuration.
-    #[error("`{}` contains the content or the configuration; choose another output folder with `--out`", path.display())]
+    #[error(
+        "`{}` contains the content or the configuration; choose another output folder with `--out`",
+        displayed(path)
+    )]
     OutputOverSource {
         /// The output folder.
         path: PathBuf,

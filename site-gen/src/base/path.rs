@@ -1,7 +1,7 @@
 //! Paths relative to the content folder, and checks on paths in the file system.
 
 use std::fmt;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Component, MAIN_SEPARATOR, Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization as _;
@@ -91,15 +91,18 @@ pub(crate) fn real_path(path: &Path) -> PathBuf {
     real
 }
 
-/// Formats a path as a user would type it, without the `\\?\` prefix that canonical paths have on Windows.
-pub(crate) fn displayed(path: &Path) -> String {
-    let text = path.display().to_string();
-    match text.strip_prefix(r"\\?\") {
+/// Formats a path for a message or a report. The separator is `/` on every system, and the `\\?\` prefix of canonical
+/// Windows paths is omitted.
+#[must_use]
+pub fn displayed(path: impl AsRef<Path>) -> String {
+    let text = path.as_ref().display().to_string();
+    let plain = match text.strip_prefix(r"\\?\") {
         Some(rest) => {
             rest.strip_prefix(r"UNC\").map_or_else(|| rest.to_owned(), |share| format!(r"\\{share}"))
         }
         None => text,
-    }
+    };
+    plain.replace(MAIN_SEPARATOR, "/")
 }
 
 pub(crate) fn is_hidden(name: &std::ffi::OsStr) -> bool {
@@ -146,4 +149,20 @@ pub(crate) fn normal(folder: &str, path: &str) -> String {
 /// paths.
 pub(crate) fn case_folded(path: &str) -> String {
     if path.is_ascii() { path.to_ascii_lowercase() } else { path.to_lowercase().nfc().collect() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_path_is_displayed_with_slashes_and_without_the_verbatim_prefix() {
+        assert_eq!(displayed(Path::new("content").join("a/b.md")), "content/a/b.md");
+        if cfg!(windows) {
+            assert_eq!(displayed(r"\\?\C:\book\a.md"), "C:/book/a.md");
+            assert_eq!(displayed(r"\\?\UNC\server\share\a.md"), "//server/share/a.md");
+        } else {
+            assert_eq!(displayed(r"a\b.md"), r"a\b.md");
+        }
+    }
 }

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::Args;
-use site_gen::{BuildOptions, DemoMode, Error};
+use site_gen::{BuildOptions, DemoMode, Error, displayed};
 
 use super::{CONTENT_FAULT, ProgressLine, SourceArguments, print_stdout};
 
@@ -42,7 +42,11 @@ impl Export {
             eprintln!("nothing written");
             return Ok(ExitCode::from(CONTENT_FAULT));
         }
-        eprintln!("{} files in {}. Paste this HTML into a page:\n", export.files_written, self.out.display());
+        eprintln!(
+            "{} files in {}. Paste this HTML into a page:\n",
+            export.files_written,
+            displayed(&self.out)
+        );
         print_stdout(&export.html)?;
         if self.url.is_none() {
             eprintln!(

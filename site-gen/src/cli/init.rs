@@ -5,7 +5,7 @@ use std::path::Path;
 
 use clap::ValueEnum;
 use include_dir::{Dir, File, include_dir};
-use site_gen::Error;
+use site_gen::{Error, displayed};
 
 use super::workflow::{self, Origin};
 
@@ -52,15 +52,15 @@ pub(super) fn write(folder: &Path, layout: Layout, origin: &Origin) -> Result<St
         let completed = existing.and_then(|text| Some(origin.fill_in(&text)).filter(|new| *new != text));
         report += &if let Some(completed) = completed {
             save(&path, completed.as_bytes())?;
-            format!("updated  {}\n", path.display())
+            format!("updated  {}\n", displayed(&path))
         } else if path.exists() {
-            format!("skipped  {} (already exists)\n", path.display())
+            format!("skipped  {} (already exists)\n", displayed(&path))
         } else {
             match file.contents_utf8().filter(|_| is_workflow) {
                 Some(template) => save(&path, origin.fill_in(template).as_bytes())?,
                 None => save(&path, file.contents())?,
             }
-            format!("created  {}\n", path.display())
+            format!("created  {}\n", displayed(&path))
         };
     }
     let flags = origin.missing_flags(&fs::read_to_string(folder.join(workflow::PATH)).unwrap_or_default());

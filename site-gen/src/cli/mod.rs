@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
-use site_gen::{Build, BuildDate, BuildOptions, DemoMode, Error, ModuleTime, Outcome, Renewal};
+use site_gen::{Build, BuildDate, BuildOptions, DemoMode, Error, ModuleTime, Outcome, Renewal, displayed};
 
 use progress_line::ProgressLine;
 
@@ -254,7 +254,7 @@ fn run_init(
     origin: &workflow::Origin,
 ) -> Result<ExitCode, Error> {
     let written = init::write(folder, layout.unwrap_or_else(|| init::Layout::of_site(folder)), origin)?;
-    let place = if folder == Path::new(".") { String::new() } else { format!(" in `{}`", folder.display()) };
+    let place = if folder == Path::new(".") { String::new() } else { format!(" in `{}`", displayed(folder)) };
     print_stdout(&format!(
         "{written}\nRun `site-gen serve --open`{place} to preview the site. It reloads whenever you save a file.\n"
     ))?;
@@ -270,7 +270,7 @@ fn built(
     let built = Build::new(options).with_date(date).with_versions(versions).run(&ProgressLine::default())?;
     let outcome = match (built.report.failed(options.strict), built.report.files_written) {
         (true, _) => "nothing written".to_owned(),
-        (false, files) => format!("{files} files in {}", options.out_dir().display()),
+        (false, files) => format!("{files} files in {}", displayed(options.out_dir())),
     };
     show_report(&built, format, options.strict, &outcome)
 }
@@ -373,7 +373,7 @@ fn migrate_links(options: &BuildOptions) -> Result<ExitCode, Error> {
                 "could not be updated; recreate it in the demo, click \"Share\", and paste the new link here"
             }
         };
-        eprintln!("{}:{line}: saved run of `{demo}`: {outcome}", file.display());
+        eprintln!("{}:{line}: saved run of `{demo}`: {outcome}", displayed(file));
     }
     if renewals.is_empty() {
         eprintln!("all saved runs are up to date");

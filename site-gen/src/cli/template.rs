@@ -1,6 +1,6 @@
 //! `site-gen template`: lists the built-in templates, or copies one into the site.
 
-use site_gen::{BuildOptions, Error, copy_template, template_names};
+use site_gen::{BuildOptions, Error, copy_template, displayed, template_names};
 
 const PURPOSES: [(&str, &str); 14] = [
     ("404.html", "The \"not found\" page"),
@@ -23,7 +23,7 @@ const PURPOSES: [(&str, &str); 14] = [
 /// print.
 pub(crate) fn run(name: Option<&str>, options: &BuildOptions) -> Result<String, Error> {
     if let Some(name) = name {
-        return Ok(format!("created  {}\n", copy_template(options, name)?.display()));
+        return Ok(format!("created  {}\n", displayed(copy_template(options, name)?)));
     }
     let lines = template_names().into_iter().map(|name| {
         let purpose = PURPOSES.iter().find(|(known, _)| *known == name).map_or("", |(_, purpose)| purpose);

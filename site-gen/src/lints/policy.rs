@@ -7,7 +7,7 @@ use std::path::Path;
 use super::unsilenced;
 use crate::base::diagnostic::SIMPLIFIED;
 use crate::base::images::OUTSIDE;
-use crate::base::path::SourcePath;
+use crate::base::path::{SourcePath, displayed};
 use crate::base::rules::RuleId;
 use crate::site::config::{Config, Level};
 use crate::site::source::has_pages;
@@ -105,11 +105,12 @@ impl Problems {
         allowing: &BTreeMap<SourcePath, String>,
     ) -> Vec<Diagnostic> {
         let in_content = unsilenced(self.content, allowing).into_iter().map(|diagnostic| {
-            let file = config.project.layout.on_disk(content, &diagnostic.file).display().to_string();
+            let file = displayed(config.project.layout.on_disk(content, &diagnostic.file));
             Diagnostic { file, ..diagnostic }
         });
+        let elsewhere = self.elsewhere.into_iter().map(|it| Diagnostic { file: displayed(&it.file), ..it });
         let mut report =
-            with_levels(in_content.chain(self.elsewhere).collect(), &config.rules, config.wants_advice);
+            with_levels(in_content.chain(elsewhere).collect(), &config.rules, config.wants_advice);
         report.sort_by(|left, right| left.order().cmp(&right.order()));
         report.dedup();
         report

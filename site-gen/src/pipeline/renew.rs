@@ -8,6 +8,7 @@ use demos::pack::provider::{Migration, Request};
 
 use crate::base::catalog::Failure;
 use crate::base::diagnostic::Place;
+use crate::base::path::displayed;
 use crate::base::text;
 use crate::demos::packs::Loader;
 use crate::markdown::Fence;
@@ -60,7 +61,7 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
             let failed = |Failure { message, .. }| {
                 Error::Environment(format!(
                     "{}:{line}: cannot update this saved run: {message}",
-                    file.display()
+                    displayed(&file)
                 ))
             };
             let new = match provided.provider().migrate(&request).map_err(failed)? {

@@ -11,7 +11,7 @@ use super::{BuildReport, Outcome};
 use crate::adapters::Selected;
 use crate::base::date::Clock;
 use crate::base::output::{Destination, Staged};
-use crate::base::path::SourcePath;
+use crate::base::path::{SourcePath, displayed};
 use crate::base::rules::RuleId;
 use crate::base::{guard, parallel};
 use crate::demos::LiveDemos;
@@ -306,9 +306,7 @@ pub(super) fn check(
     let Context { config, folders, theme, demos, problems, template_keys, .. } = &mut context;
     let is_final = history::mark_outdated(&mut site, &folders.content, config);
     let (mut times, wrong_times) = lints::times(&site, cache);
-    times
-        .iter_mut()
-        .for_each(|module| module.file = folders.content.join(&module.file).display().to_string());
+    times.iter_mut().for_each(|module| module.file = displayed(folders.content.join(&module.file)));
     let found: [Vec<Diagnostic>; 4] = [
         lints::check(&site, cache),
         wrong_times,

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::discover::discover;
 use crate::base::diagnostic::alternatives;
+use crate::base::path::displayed;
 use crate::site::source::{built_in_template, built_in_templates};
 use crate::{BuildOptions, Error};
 
@@ -34,7 +35,7 @@ pub fn copy_template(options: &BuildOptions, name: &str) -> Result<PathBuf, Erro
     }
     let mut overrides = candidates.iter().map(|folder| folder.join(&file_name));
     if let Some(existing) = overrides.find(|file| file.symlink_metadata().is_ok()) {
-        let existing = existing.display();
+        let existing = displayed(existing);
         return Err(Error::Environment(format!("`{existing}` already exists; rename it to get a new copy")));
     }
     let folder = candidates.first().ok_or_else(|| {

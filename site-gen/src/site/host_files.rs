@@ -14,7 +14,7 @@ use super::config::Config;
 use super::hosts::{AZURE, HostFile};
 use super::source::{SourceTree, Theme, WELL_KNOWN, is_generated};
 use crate::Diagnostic;
-use crate::base::path::{SourcePath, is_hidden, real_path};
+use crate::base::path::{SourcePath, displayed, is_hidden, real_path};
 use crate::base::text::ReadError;
 
 const RULE: &str = "host-file";
@@ -85,8 +85,10 @@ impl HostFolders<'_> {
             match sources.get(url) {
                 Some(first) if real_path(first) == real_path(file) => {}
                 Some(first) => {
-                    let message =
-                        format!("this file is not published, because `{}` takes precedence", first.display());
+                    let message = format!(
+                        "this file is not published, because `{}` takes precedence",
+                        displayed(first)
+                    );
                     problems.push(note(file, message));
                     unpublished.push((url.clone(), file.clone()));
                 }

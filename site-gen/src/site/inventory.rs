@@ -9,7 +9,7 @@ use super::config::Config;
 use super::publication::{Verdict, Visibility};
 use super::{Page, Site};
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
+use crate::base::path::{SourcePath, displayed};
 
 /// Whether a source file is part of the site.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -62,7 +62,7 @@ impl Site {
         let omissions: HashMap<&str, &str> =
             omissions.map(|problem| (problem.file.as_str(), problem.message.as_str())).collect();
         let entries = self.selection.verdicts.iter().map(|(path, verdict)| {
-            let file = config.project.layout.on_disk(content, path.as_str()).display().to_string();
+            let file = displayed(config.project.layout.on_disk(content, path.as_str()));
             let file = file.strip_prefix("./").map_or(file.clone(), str::to_owned);
             let url = self.file_url(path.as_str());
             let mut pages =

@@ -1,7 +1,7 @@
 //! `site-gen new demo`: a crate with a token ring for the author to turn into another protocol.
 
-use site_gen::Error;
 use site_gen::demos::write_engine;
+use site_gen::{Error, displayed};
 
 use super::name::Name;
 use super::plan::Plan;
@@ -43,8 +43,8 @@ pub(super) fn create(site: &Site, name: &Name) -> Result<String, Error> {
          3. In {}, run `cargo test` to check the demo, and `cargo run -- hunt` to search for bugs.\n",
         site.serve_command(),
         name.title(),
-        page.display(),
-        folder.join("src/node.rs").display(),
-        folder.display(),
+        displayed(page),
+        displayed(folder.join("src/node.rs")),
+        displayed(&folder),
     ))
 }

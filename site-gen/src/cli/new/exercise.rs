@@ -1,6 +1,6 @@
 //! `site-gen new exercise`: creates a small working exercise for the author to adapt.
 
-use site_gen::Error;
+use site_gen::{Error, displayed};
 
 use super::name::Name;
 use super::plan::Plan;
@@ -32,7 +32,7 @@ pub(super) fn create(site: &Site, name: &Name) -> Result<String, Error> {
          3. Edit the files in {}. The page reloads whenever you save.\n",
         site.serve_command(),
         name.title(),
-        page.display(),
-        site.path(&format!("exercises/{name}")).display(),
+        displayed(page),
+        displayed(site.path(&format!("exercises/{name}"))),
     ))
 }

@@ -4,7 +4,7 @@ use std::fs::{self, File};
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-use site_gen::Error;
+use site_gen::{Error, displayed};
 use tempfile::NamedTempFile;
 
 /// A function that writes generated files into a folder.
@@ -54,7 +54,7 @@ impl Plan {
         let mut undo = Vec::new();
         let lines = self.changes.iter().map(|(path, change)| {
             let verb = change.apply(path, &mut undo)?;
-            Ok(format!("{verb}  {}\n", path.display()))
+            Ok(format!("{verb}  {}\n", displayed(path)))
         });
         let report: Result<String, Error> = lines.collect();
         report.map_err(|error| {

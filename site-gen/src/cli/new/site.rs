@@ -4,7 +4,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use site_gen::{BuildOptions, Error};
+use site_gen::{BuildOptions, Error, displayed};
 use toml::Table;
 
 use super::name::Name;
@@ -23,7 +23,7 @@ pub(super) struct Site {
 impl Site {
     /// Reads the configuration file, which must exist.
     pub(super) fn open(config: &Path) -> Result<Self, Error> {
-        let file = config.display();
+        let file = displayed(config);
         if !config.exists() {
             return Err(Error::Environment(format!(
                 "`{file}` does not exist; run this command in the folder of a site, or create one with `site-gen init`"
@@ -50,7 +50,7 @@ impl Site {
         if self.config == Path::new(crate::cli::DEFAULT_CONFIG) {
             return "site-gen serve --open".to_owned();
         }
-        format!("site-gen serve --open --config {}", self.config.display())
+        format!("site-gen serve --open --config {}", displayed(&self.config))
     }
 
     /// Adds two changes to the plan: the folder `FOLDER/NAME`, and its entry `[TABLE.NAME]` in `site.toml`. `templates`
@@ -75,7 +75,7 @@ impl Site {
 
     /// Plans to append the table `[TABLE.NAME]` to `site.toml`. Appending preserves the file's comments and formatting.
     fn register(&self, plan: &mut Plan, table: &str, name: &Name, path: &str) -> Result<(), Error> {
-        let file = self.config.display();
+        let file = displayed(&self.config);
         let has_name = |table: &&str| self.table.get(*table).and_then(|it| it.get(name.as_str())).is_some();
         if let Some(taken) = TABLES.into_iter().find(has_name) {
             return Err(Error::Environment(format!(
@@ -124,7 +124,7 @@ pub(super) fn require_absent(path: &Path) -> Result<(), Error> {
     if path.symlink_metadata().is_ok() {
         return Err(Error::Environment(format!(
             "`{}` already exists; choose another name, or remove it",
-            path.display()
+            displayed(path)
         )));
     }
     Ok(())

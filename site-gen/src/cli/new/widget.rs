@@ -1,7 +1,7 @@
 //! `site-gen new widget`: a starter crate that draws on a canvas.
 
-use site_gen::Error;
 use site_gen::demos::WASM_BINDGEN;
+use site_gen::{Error, displayed};
 
 use super::name::Name;
 use super::plan::Plan;
@@ -37,7 +37,7 @@ pub(super) fn create(site: &Site, name: &Name) -> Result<String, Error> {
          3. Edit {}. The page reloads whenever you save.\n",
         site.serve_command(),
         name.title(),
-        page.display(),
-        site.path(&format!("widgets/{name}/src/lib.rs")).display(),
+        displayed(page),
+        displayed(site.path(&format!("widgets/{name}/src/lib.rs"))),
     ))
 }

@@ -8,7 +8,7 @@ use super::{FOLDER, NamedFile, Source, image_check};
 use crate::Diagnostic;
 use crate::base::allow_list::{Origin, Resource, with_scheme};
 use crate::base::css::{self, Reference};
-use crate::base::path::{is_open, linked_path};
+use crate::base::path::{displayed, is_open, linked_path};
 use crate::base::url::decoded;
 use crate::base::{images, text};
 use crate::site::active_content::could_run_script;
@@ -128,7 +128,7 @@ impl<'a> Files<'a> {
         let content = self.content.strip_prefix(self.root).unwrap_or(self.content);
         let mut nearby = [content, Path::new("static")].into_iter().map(|folder| folder.join(relative));
         let hint = match nearby.find(|path| self.root.join(path).is_file()) {
-            Some(path) => format!("paths are relative to this file; did you mean `{}`?", path.display()),
+            Some(path) => format!("paths are relative to this file; did you mean `{}`?", displayed(path)),
             None => "paths are relative to this file".to_owned(),
         };
         Refusal { reason: "the file does not exist".to_owned(), hint }
