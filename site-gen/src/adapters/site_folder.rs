@@ -1,7 +1,7 @@
 //! Finds the folder that holds a generator's configuration, if that is not the project's root.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{MAIN_SEPARATOR, Path};
 
 use walkdir::{DirEntry, WalkDir};
 
@@ -45,9 +45,10 @@ fn subfolder<'a>(root: &Folder<'a>, name: &str) -> Option<Folder<'a>> {
 pub(super) fn above<'a>(root: &Folder<'a>, content: &Path) -> Option<Folder<'a>> {
     let [content, top] = [content, &root.path].map(|path| path.canonicalize().unwrap_or_default());
     let inside = content.strip_prefix(top).ok()?;
-    let mut between = inside.ancestors().skip(1).filter_map(|name| subfolder(root, name.to_str()?));
+    let folder_at = |path: &Path| subfolder(root, &path.to_str()?.replace(MAIN_SEPARATOR, "/"));
+    let mut between = inside.ancestors().skip(1).filter_map(folder_at);
     // Jekyll keeps its configuration among the pages.
-    let own = || subfolder(root, inside.to_str()?).filter(|folder| jekyll::is_in(folder) && !is_site(root));
+    let own = || folder_at(inside).filter(|folder| jekyll::is_in(folder) && !is_site(root));
     between.find(is_site).or_else(own)
 }
 
