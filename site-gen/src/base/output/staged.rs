@@ -47,10 +47,13 @@ impl Manifest {
         self.0.len()
     }
 
-    /// Returns two names that are the same file on a case-insensitive file system, if there are any.
+    /// Returns two names that have different contents but are the same file on a case-insensitive file system.
     fn names_differing_in_case(&self) -> Option<(&str, &str)> {
         let mut seen = foldhash::HashMap::default();
-        self.0.keys().find_map(|name| Some((seen.insert(case_folded(name), name.as_str())?, name.as_str())))
+        self.0.iter().find_map(|(name, (key, _))| {
+            let (first, first_key) = seen.insert(case_folded(name), (name.as_str(), key))?;
+            (first_key != key).then_some((first, name.as_str()))
+        })
     }
 
     /// Whether a folder contains exactly these files, unmodified.
@@ -222,9 +225,10 @@ mod tests {
             let staged = Staged::begin(&out, Manifest::default()).unwrap();
             // On a case-sensitive file system, this file makes the marker appear under both spellings.
             fs::write(staged.fresh.path().join(MARKER.to_uppercase()), "").unwrap();
-            names.iter().for_each(|name| staged.add(name, name.to_string().into()));
+            names.iter().for_each(|name| staged.add(name, name.replace("Copy", "copy").into()));
             staged.commit().map(|manifest| manifest.len()).map_err(|error| error.to_string())
         };
+        assert_eq!(write(&["Copy/index.html", "copy/index.html"]), Ok(2), "the contents are the same");
         assert_eq!(write(&["API/a.html", "api/b.html"]), Ok(2));
         let error = write(&["API/index.html", "api/index.html"]).unwrap_err();
         assert!(error.contains("both `API/index.html` and `api/index.html`"), "{error}");
