@@ -95,6 +95,15 @@ impl<'a> Build<'a> {
         Ok(outcome)
     }
 
+    /// Generates the site in memory, like [`generate`].
+    ///
+    /// # Errors
+    /// Returns an error if a problem in the environment, such as an unreadable file, prevents the build.
+    #[doc(hidden)]
+    pub fn generate(&self, progress: &dyn Progress) -> Result<Generated, Error> {
+        Builder::default().generate_in_steps(self.discover()?, self.options, progress, |_| {}, |_, _| {})
+    }
+
     /// Reports the same diagnostics as [`Build::run`], but writes nothing.
     ///
     /// # Errors

@@ -6,6 +6,7 @@ use std::path::Path;
 use std::process::Command;
 
 use serde::{Deserialize, Serialize};
+use site_gen::{Build, Generated, Silent};
 use tempfile::TempDir;
 
 use crate::project::{Project, files_in};
@@ -103,14 +104,33 @@ impl Sample {
         format!("{hash:016x}")
     }
 
-    /// Runs a generator on a copy of the project, with an output folder as its last argument, and returns the files
-    /// that it wrote.
-    fn build(&self, program: &str, arguments: &[&str]) -> Files {
+    fn copy(&self) -> Project {
         // By default, the parent would be a hidden folder, which a generator might skip.
         let copy = Project::inside(TempDir::with_prefix("build").unwrap());
         self.files.iter().for_each(|(path, text)| copy.write(path, text));
+        copy
+    }
+
+    /// Returns the files that `site-gen` publishes. They stay in memory, because some of their names differ only in case.
+    fn generate(&self) -> Files {
+        let copy = self.copy();
+        let generated = Build::new(&copy.options()).with_date(Some(DATE.parse().unwrap())).generate(&Silent);
+        let Generated { output, report, .. } =
+            generated.unwrap_or_else(|error| panic!("{}: {error}", self.name));
+        assert_eq!(report.errors(), 0, "{}: {:#?}\n{}", self.name, report.diagnostics, self.listing());
+        output
+            .files
+            .into_iter()
+            .map(|(url, bytes)| (url, String::from_utf8_lossy(&bytes).into_owned()))
+            .collect()
+    }
+
+    /// Runs a generator on a copy of the project, with an output folder as its last argument, and returns the files
+    /// that it wrote.
+    fn build(&self, program: &str, arguments: &[&str]) -> Files {
+        let copy = self.copy();
         let mut command = Command::new(program);
-        command.args(arguments).arg(copy.join("../site")).current_dir(&copy).env("SITE_GEN_CACHE", "");
+        command.args(arguments).arg(copy.join("../site")).current_dir(&copy);
         let output = command.output().unwrap_or_else(|error| {
             panic!(
                 "cannot run `{program}`: {error}; install it with site-gen/tests/real_generators/install.sh"
@@ -168,8 +188,7 @@ impl Sample {
 
     /// Builds the project with `site-gen`, and compares the published files and their URLs with `theirs`.
     pub(crate) fn compare_with(&self, theirs: &Published) -> Counts {
-        let own = ["build", "--demos", "none", "--date", DATE, "--out"];
-        let ours = self.build(env!("CARGO_BIN_EXE_site-gen"), &own);
+        let ours = self.generate();
         let (mut faults, mut counts) = (Vec::new(), Counts::default());
         for (source, word) in &self.words {
             match (ours.values().any(|text| text.contains(word)), theirs.sources.get(source)) {
