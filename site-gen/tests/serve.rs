@@ -234,11 +234,11 @@ fn a_folder_without_its_slash_is_redirected_and_a_missing_page_is_the_sites_own_
 }
 
 #[test]
-#[cfg(unix)]
 fn no_path_and_no_link_leads_out_of_the_output() {
     let book = book();
     fs::write(book.join("secret.txt"), "xyzzy").unwrap();
     let served = Served::start(book.path());
+    #[cfg(unix)]
     std::os::unix::fs::symlink(book.join("secret.txt"), book.join("dist/leak.txt")).unwrap();
     let absolute = format!("{}/secret.txt", book.path().display());
     for path in [
