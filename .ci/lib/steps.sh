@@ -316,24 +316,27 @@ step_arm64() {
 # Full tier: in Wine, run the default tier, which edits pages under `serve`, and compare the book with Linux's.
 step_windows() {
   local folder=$target/ci/windows book=$scratch/windows-book skipped
+  local program=$folder/target/$windows_target/debug/site-gen.exe
   install_wine
   start_wine "$folder/wine"
   check_out_as_on_windows "$folder/checkout"
+  copy_book "$folder/checkout" "$book"
+  site_gen build --demos built-in --config "$book/site.toml" --out "$book/linux"
+
   cd "$folder/checkout"
-  site_gen build --demos none --out "$book/linux"
-  read -ra skipped <<<"$(sed -n 's/^[^#]/--skip &/p' .ci/wine-skipped.txt | xargs)"
   export CARGO_TARGET_DIR=$folder/target
+  read -ra skipped <<<"$(sed -n 's/^[^#]/--skip &/p' .ci/wine-skipped.txt | xargs)"
   check cargo_test --target "$windows_target" -- --exact "${skipped[@]}"
 
-  local program=$CARGO_TARGET_DIR/$windows_target/debug/site-gen.exe
-  wine "$program" build --demos none --out "$book/windows"
-  diff -r "$book/linux" "$book/windows"
-  # `.gitattributes` keeps CRLF out of this repository's checkouts, but not out of an author's.
-  copy_book . "$book/sources"
-  cd "$book/sources"
-  grep -rIlZ '' site.toml content exercises | xargs -0 sed -i 's/$/\r/'
-  wine "$program" build --demos none --out "$book/crlf"
-  diff -r "$book/linux" "$book/crlf"
+  # Wine has no Rust toolchain, so the program embeds its demos, as it does in the archive.
+  SITE_GEN_DEMOS=embed cargo test --workspace --locked --no-run --test generator --target "$windows_target"
+  cd "$book"
+  wine "$program" build --out windows
+  diff -r linux windows
+  # `.gitattributes` keeps CRLF out of this repository's checkouts, but not out of an author's. Images are published unchanged.
+  grep -rIlZ --exclude='*.svg' '' site.toml content exercises | xargs -0 sed -i 's/$/\r/'
+  wine "$program" build --out crlf
+  diff -r linux crlf
 }
 
 # Full tier: build the book and the manual as the Pages and Release workflows do, and read them under a subpath and from disk.
