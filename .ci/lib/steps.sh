@@ -325,6 +325,8 @@ step_windows() {
 
   cd "$folder/checkout"
   export CARGO_TARGET_DIR=$folder/target
+  # More seeds would find nothing that is specific to Windows.
+  unset SITE_GEN_TEST_DEPTH
   read -ra skipped <<<"$(sed -n 's/^[^#]/--skip &/p' .ci/wine-skipped.txt | xargs)"
   check cargo_test --target "$windows_target" -- --exact "${skipped[@]}"
 
