@@ -4,7 +4,7 @@ use std::fs;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::path::Path;
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{self, Receiver};
 use std::time::{Duration, Instant};
 
@@ -107,7 +107,7 @@ impl Served {
     }
 
     #[cfg(unix)]
-    fn interrupt(mut self) -> ExitStatus {
+    fn interrupt(mut self) -> std::process::ExitStatus {
         let pid = self.program.id().to_string();
         assert!(Command::new("kill").args(["-INT", &pid]).status().unwrap().success());
         let deadline = Instant::now() + TIMEOUT;
@@ -234,11 +234,11 @@ fn a_folder_without_its_slash_is_redirected_and_a_missing_page_is_the_sites_own_
 }
 
 #[test]
-#[cfg(unix)]
 fn no_path_and_no_link_leads_out_of_the_output() {
     let book = book();
     fs::write(book.join("secret.txt"), "xyzzy").unwrap();
     let served = Served::start(book.path());
+    #[cfg(unix)]
     std::os::unix::fs::symlink(book.join("secret.txt"), book.join("dist/leak.txt")).unwrap();
     let absolute = format!("{}/secret.txt", book.path().display());
     for path in [
