@@ -39,6 +39,7 @@ start_wine() {
   # Wine converts file names with the locale's encoding.
   export LC_ALL=C.UTF-8
   local library=$WINEPREFIX/drive_c/windows/system32/bcryptprimitives.dll
+  mkdir -p "$WINEPREFIX"
   wine wineboot --init
   [[ -f $library ]] || x86_64-w64-mingw32-gcc -shared -o "$library" .ci/lib/bcryptprimitives.c -ladvapi32
 }
