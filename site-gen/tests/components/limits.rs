@@ -49,3 +49,10 @@ fn range_counts_in_both_directions() {
         "`step_by`",
     );
 }
+
+/// Work that is quadratic in the number of lines would keep this test from finishing.
+#[test]
+fn a_template_may_output_many_lines() {
+    let template = "<p>{% for i in range(end=100000) %}\nrye{% endfor %}\noats</p>";
+    assert_shows(&site("", "<Sack />", &[("sack.html", template)]), "rye rye oats</p>");
+}
