@@ -25,7 +25,7 @@ use crate::site::inventory::{FileEntry, FileStatus};
 use crate::site::publication::Selection;
 use crate::site::source::{PageTexts, SiteComponents, SourceTree, Theme};
 use crate::site::static_files::StaticFile;
-use crate::site::{self, Includers, Site, active_content, branding, history, last_updated};
+use crate::site::{self, Site, active_content, branding, history, last_updated};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, ModuleTime, Progress, Severity, lints, render};
 
 /// The state that each stage passes to the next.
@@ -47,7 +47,6 @@ pub(super) struct Context {
     /// Whether configuration errors make it uncertain which files may be published. If so, the build processes no
     /// pages.
     is_incomplete: bool,
-    includers: Includers,
     /// The front matter keys that the site's own templates read.
     template_keys: BTreeSet<String>,
     /// The text of each page that has an `allow` comment.
@@ -83,7 +82,7 @@ pub(super) fn load_cached(
     progress.stage("reading content");
     let (mut tree, selected) =
         if found.is_incomplete { Default::default() } else { select(&found, texts, options)? };
-    let Selected { selection, static_files, diagnostics: of_selection, mut requested } = selected;
+    let Selected { mut selection, static_files, diagnostics: of_selection, mut requested } = selected;
     let Found { mut config, folders, mut diagnostics, is_incomplete, .. } = found;
     let is_incomplete =
         is_incomplete || of_selection.iter().any(|problem| problem.severity == Severity::Error);
@@ -97,7 +96,6 @@ pub(super) fn load_cached(
     let mut dates = last_updated::Dates::new();
     let template_folders = theme_folders.iter().map(|(templates, _)| templates.clone()).collect();
     let mut components = SiteComponents::load(&mut theme, template_folders, &config, &mut diagnostics);
-    let mut includers = Includers::new();
     if is_incomplete {
         // Discard the content and the configuration, so that no page is processed and `[rules]` cannot downgrade these
         // errors to warnings.
@@ -110,7 +108,7 @@ pub(super) fn load_cached(
             &config,
             &mut components,
             texts,
-            &mut includers,
+            &mut selection.includers,
         ));
         let own =
             theme_folders.iter().rev().map(|(_, statics)| statics.clone()).filter(|statics| statics.is_dir());
@@ -142,7 +140,6 @@ pub(super) fn load_cached(
         static_files,
         inventory,
         is_incomplete,
-        includers,
         template_keys,
         texts_with_allow,
     };
@@ -166,6 +163,10 @@ fn select(
     selected.requested.extend(links);
     clock.check()?;
     selected.selection.note_withheld_references(&tree);
+    // Another generator decides by itself which snippets it publishes.
+    if !config.project.has_tool() {
+        selected.selection.note_withheld_includes(&tree);
+    }
     tree.apply_selection(&selected.selection, config);
     Ok((tree, selected))
 }
@@ -211,7 +212,7 @@ pub(super) struct Linked {
 /// Decides which documents and files are published, assigns their URLs, and resolves their links.
 pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress: &dyn Progress) -> Linked {
     progress.stage("resolving links");
-    let Context { config, folders, mut problems, dates, selection, .. } = context;
+    let Context { config, folders, mut problems, dates, mut selection, .. } = context;
     let mut omitted =
         if config.trust_raw_html { Vec::new() } else { active_content::without_script(&mut tree) };
     let mut non_pages = if config.project.pages.skips_non_documentation {
@@ -221,6 +222,7 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
     };
     let (config, unread_sidebar) = config.completed_by(&documents);
     non_pages.extend(site::remove_partials(&mut documents, &tree.brought, &config));
+    non_pages.extend(selection.withhold_snippets(&documents, &config));
     problems.content.extend(documents.iter().flat_map(|document| document.problems.clone()));
     problems.content.extend(lints::malformed_entry::check(&documents, &config));
 
@@ -342,7 +344,6 @@ pub(super) fn check(
     context.add_static_files(&mut site);
     context.problems.elsewhere.extend(site.apply_host_rules(&context.config, &context.theme));
     context.problems.elsewhere.extend(site.misplaced_passwords(&context.folders.content, &context.theme));
-    context.problems.content.extend(site.public_partials(&context.includers));
     Ok(Checked { context, site, live, times, is_final })
 }
 

@@ -7,17 +7,13 @@ use std::sync::Arc;
 
 use foldhash::HashSet;
 
-use super::Site;
+use super::Contents;
 use super::navigation::take_contents;
-use super::publication::Verdict;
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::base::path::linked_path;
 use crate::markdown::Document;
 use crate::site::config::Config;
-
-/// For each included Markdown file, the pages that include it.
-pub(crate) type Includers = BTreeMap<SourcePath, BTreeSet<SourcePath>>;
 
 const FOLDERS: [&str; 9] = [
     "__snapshots__",
@@ -69,50 +65,60 @@ pub(crate) fn remove_partials(
     if !config.project.has_tool() || brought.is_empty() {
         return Vec::new();
     }
-    let mut all = documents.clone();
-    let contents = take_contents(&mut all, config);
-    let is_book = config.project.pages.summary_defines_pages && all.len() < documents.len();
-    // Links aren't resolved yet, so match their targets by file name. A false match may keep a partial as a page, but
-    // never removes a real page.
-    let links = all.iter().flat_map(|document| &document.links).map(|link| link.destination.as_str());
-    let mentions = config.project.navigation.mentions.iter().map(String::as_str);
-    let named: HashSet<String> = links.chain(mentions).map(name_in).collect();
-    let is_page = |Document { path, front_matter, .. }: &Document| {
-        contents.place(path.as_str()).is_some()
-            || path.name() == "SUMMARY.md"
-            || path.is_index() && (!is_book || path.folder().is_empty())
-            || !is_book && (front_matter.title.is_some() || named.contains(&name_in(path.name())))
-    };
-    let parts = documents.extract_if(.., |document| brought.contains(&document.path) && !is_page(document));
+    let roles = Roles::of(documents.clone(), config);
+    let parts =
+        documents.extract_if(.., |document| brought.contains(&document.path) && !roles.is_page(document));
     let reported = parts.map(|part| {
         let message =
             "this file is not published as a separate page because it is only included by other pages";
         let problem = Diagnostic::warning("unsupported", part.path.as_str(), message).note();
         // Report this only as advice if the original generator wouldn't have published the file either.
-        let is_advice = is_book || part.path.as_str().split('/').any(|name| name.starts_with('_'));
+        let is_advice = roles.is_book || has_underscore(&part.path);
         Diagnostic { is_advice, ..problem.hint("to publish it, add it to the navigation") }
     });
     reported.collect()
 }
 
-impl Site {
-    /// Returns a note for each file that is a public page, although only drafts and protected pages include it.
-    pub(crate) fn public_partials(&self, includers: &Includers) -> Vec<Diagnostic> {
-        let notes = includers.iter().filter_map(|(path, includers)| {
-            let page = &self.pages[self.page_of(path)?];
-            let is_private = |includer: &SourcePath| match self.page_of(includer) {
-                Some(index) => !self.may_quote(page, &self.pages[index]),
-                None => self.selection.verdict(includer.as_str()) == Some(&Verdict::Draft),
-            };
-            let example = includers.first().filter(|_| includers.iter().all(is_private))?.as_str();
-            let message = format!(
-                "this file is a public page, although only drafts or protected pages such as `{example}` include it"
-            );
-            let hint = "to keep it private, move it out of the content folder";
-            Some(Diagnostic::warning("access-rule", path.as_str(), message).hint(hint).note())
-        });
-        notes.collect()
+/// The evidence that an included file is also meant to be a page.
+pub(super) struct Roles {
+    contents: Contents,
+    /// Whether only the summary makes a file a page.
+    is_book: bool,
+    /// The names of the files that links and the navigation refer to. Links aren't resolved yet, so their targets are
+    /// matched by file name. A false match may keep a partial as a page, but never removes a real page.
+    named: HashSet<String>,
+}
+
+impl Roles {
+    pub(super) fn of(mut documents: Vec<Arc<Document>>, config: &Config) -> Self {
+        let count = documents.len();
+        let contents = take_contents(&mut documents, config);
+        let is_book = config.project.pages.summary_defines_pages && documents.len() < count;
+        let links =
+            documents.iter().flat_map(|document| &document.links).map(|link| link.destination.as_str());
+        let mentions = config.project.navigation.mentions.iter().map(String::as_str);
+        Self { contents, is_book, named: links.chain(mentions).map(name_in).collect() }
     }
+
+    fn is_page(&self, Document { path, front_matter, .. }: &Document) -> bool {
+        self.contents.place(path.as_str()).is_some()
+            || path.name() == "SUMMARY.md"
+            || path.is_index() && (!self.is_book || path.folder().is_empty())
+            || !self.is_book && (front_matter.title.is_some() || self.named.contains(&name_in(path.name())))
+    }
+
+    /// Whether an included file is evidently not meant to be a page. If the navigation is automatic, a file with a
+    /// heading may be a page although nothing links to it.
+    pub(super) fn is_snippet(&self, document: &Document) -> bool {
+        let is_unlisted = self.contents != Contents::default() || has_underscore(&document.path);
+        !self.is_page(document)
+            && document.path.stem() != "404"
+            && (is_unlisted || document.is_titled_by_file_name())
+    }
+}
+
+fn has_underscore(path: &SourcePath) -> bool {
+    path.as_str().split('/').any(|name| name.starts_with('_'))
 }
 
 /// The lowercase file name in a URL, without the extension: `../a/Name.md#part` gives `name`.

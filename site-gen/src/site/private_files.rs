@@ -9,7 +9,7 @@ use super::config::Config;
 use super::host_files::is_host_file;
 use super::publication::{Selection, Verdict};
 use super::source::{SourceTree, Theme};
-use super::{Site, is_draft, linked_files};
+use super::{Page, Site, is_draft, linked_files};
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::base::url::decoded;
@@ -18,7 +18,7 @@ use crate::markdown::Document;
 const REASON: &str = "only unpublished text refers to it";
 
 /// Returns the words of a text that may be file names. Of a name with spaces, only the last word is returned.
-fn names(text: &str) -> impl Iterator<Item = String> {
+pub(super) fn names(text: &str) -> impl Iterator<Item = String> {
     let is_separator = |c: char| c.is_whitespace() || "/\\()<>[]{}\"'`#?=,;:|*".contains(c);
     let words =
         text.split(is_separator).map(|word| word.trim_end_matches('.')).filter(|word| word.contains('.'));
@@ -65,8 +65,7 @@ impl Site {
         config: &Config,
         theme: &Theme,
     ) -> Vec<Diagnostic> {
-        let pages = || self.pages.iter().chain(&self.not_found);
-        let mut linked = linked_files(pages());
+        let mut linked = linked_files(self.pages.iter().chain(&self.not_found));
         linked.extend(self.menus.files());
         let unlinked =
             self.files.keys().filter(|path| !linked.contains(path.as_str()) && !is_host_file(path));
@@ -82,14 +81,7 @@ impl Site {
         if private.is_empty() {
             return Vec::new();
         }
-        let files =
-            self.files.values().map(|bytes| &bytes[..]).chain(theme.statics.values().map(Vec::as_slice));
-        let settings =
-            format!("{:?}{:?}{:?}", config.branding, config.project.includes.variables, self.listed);
-        let texts = files.filter_map(|bytes| std::str::from_utf8(bytes).ok());
-        let texts = texts.chain(theme.templates.values().chain([&settings]).map(String::as_str));
-        let documents = pages().filter_map(|page| page.document.as_deref());
-        let public: BTreeSet<_> = documents.flat_map(visible_names).chain(texts.flat_map(names)).collect();
+        let public = self.mentioned_names(|_| true, config, theme);
         let notes = private.into_iter().filter(|(_, name)| !public.contains(name)).map(|(path, _)| {
             self.files.remove(&path);
             self.selection.verdicts.insert(SourcePath::new(&path), Verdict::withheld(REASON));
@@ -101,5 +93,32 @@ impl Site {
             note.hint("to publish it, link to it from a published page").one_of("such files").note()
         });
         notes.collect()
+    }
+
+    /// Returns the file names that the settings, the theme, the other files, or the pages that satisfy `is_public`
+    /// mention.
+    pub(super) fn mentioned_names(
+        &self,
+        is_public: impl Fn(&Page) -> bool,
+        config: &Config,
+        theme: &Theme,
+    ) -> BTreeSet<String> {
+        let in_files = self.files.iter().flat_map(|(path, bytes)| {
+            // Drawing programs store a file's name in the file.
+            let own = names(path).last();
+            std::str::from_utf8(bytes)
+                .into_iter()
+                .flat_map(names)
+                .filter(move |name| Some(name) != own.as_ref())
+        });
+        let settings =
+            format!("{:?}{:?}{:?}", config.branding, config.project.includes.variables, self.listed);
+        let statics = theme.statics.values().filter_map(|bytes| std::str::from_utf8(bytes).ok());
+        let texts = statics.chain(theme.templates.values().chain([&settings]).map(String::as_str));
+        let pages = self.pages.iter().chain(&self.not_found).filter(|page| is_public(page));
+        let in_pages = pages.filter_map(|page| page.document.as_deref()).flat_map(visible_names);
+        let mut mentioned: BTreeSet<_> = in_pages.chain(in_files).chain(texts.flat_map(names)).collect();
+        mentioned.extend(self.menus.files().flat_map(names));
+        mentioned
     }
 }

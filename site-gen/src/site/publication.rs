@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::Includers;
 use crate::base::path::SourcePath;
 
 /// The listings in which a published page appears.
@@ -81,6 +82,9 @@ pub(crate) struct Selection {
     pub(crate) tolerated: BTreeSet<SourcePath>,
     /// The names of the files that withheld pages mention.
     pub(crate) mentioned_by_withheld: BTreeSet<String>,
+    pub(crate) includers: Includers,
+    /// The included Markdown files that are in the content folder, but are not meant to be pages.
+    pub(crate) snippets: BTreeSet<SourcePath>,
 }
 
 impl Selection {

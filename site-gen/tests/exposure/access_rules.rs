@@ -263,21 +263,6 @@ fn the_error_for_a_version_names_its_url_and_a_rule_that_works() {
 }
 
 #[test]
-fn a_public_file_that_only_protected_pages_use_is_reported() {
-    let files = [
-        ("static/staff/.htaccess", "Require valid-user"),
-        ("content/index.md", "# Home\n\n[Map](map.txt) [Staff](staff/index.md)"),
-        ("content/staff/pay.md", "# Pay\n\n[Plan](../plan.txt) [Map](../map.txt) [Rota](rota.txt)"),
-        ("content/plan.txt", ""),
-        ("content/map.txt", ""),
-        ("content/staff/rota.txt", ""),
-    ];
-    let site = build_strictly(&NATIVE, &files);
-    site.assert_reports(&["note[access-rule]", "`/plan.txt`", "staff/pay.md"]);
-    assert!(!site.reports(&["map.txt"]) && !site.reports(&["rota.txt"]), "{:#?}", site.report);
-}
-
-#[test]
 fn a_password_that_the_host_does_not_read_is_reported() {
     for file in [
         ("static/_headers", "/staff/*\n  BasicAuth: ann:zzword"),
@@ -299,18 +284,21 @@ fn a_password_for_one_version_gets_a_note_about_aliases() {
 }
 
 #[test]
-fn a_public_page_that_only_private_pages_include_is_reported() {
-    let files = [
-        ("static/staff/.htaccess", "Require valid-user"),
-        ("content/index.md", "# Home\n\n{{#include map.md}}"),
-        ("content/staff/pay.md", "# Pay\n\n{{#include ../deal.md}}\n\n{{#include ../map.md}}"),
-        ("content/next.md", "---\ndraft: true\n---\n{{#include plan.md}}"),
-        ("content/deal.md", "Deal"),
-        ("content/map.md", "Map"),
-        ("content/plan.md", "Plan"),
-    ];
-    let site = build(&NATIVE, &files);
-    site.assert_reports(&["note[access-rule]", "deal.md", "`staff/pay.md`"]);
-    site.assert_reports(&["note[access-rule]", "plan.md", "`next.md`"]);
-    assert!(!site.reports(&["access-rule", "map.md"]), "{:#?}", site.report);
+fn a_renamed_folder_needs_its_old_rule_in_a_site_with_versions() {
+    let site = |versions: bool, rules: &[&str]| {
+        let root = if versions { "/:version" } else { "" };
+        let rules =
+            String::from_iter(rules.iter().map(|name| format!("{root}/{name}/*\n  Basic-Auth: a:b\n")));
+        let page = ("content/staff/pay.md", "---\naliases: [/crew/pay/]\n---\n# Pay");
+        build_strictly(
+            &NATIVE,
+            &[("site.toml", &format!("versions = {versions}")), ("static/_headers", &rules), page],
+        )
+    };
+    site(true, &["staff"]).assert_reports(&["note[access-rule]", "older version", "`/:version/crew/pay/`"]);
+    assert!(!site(false, &["staff"]).reports(&["older version"]));
+    let kept = site(true, &["staff", "crew"]);
+    assert!(!kept.reports(&["older version"]) && !kept.reports(&["matches no page"]), "{:#?}", kept.report);
+    site(true, &["staff", "crew", "board"])
+        .assert_reports(&["`/:version/board/*`", "keep it if another version"]);
 }

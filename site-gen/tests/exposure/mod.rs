@@ -2,6 +2,7 @@
 
 mod access_rules;
 mod apache;
+mod attachments;
 mod host_settings;
 mod preview;
 mod redirect_rules;

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::attachments::declares_public;
 use super::rules::{DENIED, HostRules, ListKey, Rule, request_paths};
 use crate::site::config::Config;
 use crate::site::source::{Theme, is_built_in};
@@ -50,7 +51,7 @@ impl<'a> AccessRules<'a> {
     }
 
     /// Returns the audiences to which the owner has restricted any URL of the output file `file`.
-    fn needed(&self, file: &str) -> Audiences<'a> {
+    pub(super) fn needed(&self, file: &str) -> Audiences<'a> {
         let paths = request_paths(file);
         paths.iter().flat_map(|path| self.audiences(|list| self.rules.matching(list, path))).collect()
     }
@@ -121,7 +122,8 @@ impl Site {
             problems.extend(gap.map(|(path, position)| exposure(rules, position, name, &path)));
         }
         problems.extend(omitted.into_iter().map(|(position, count)| omission(&rules.all[position], count)));
-        problems.extend(self.public_attachments(&access, &needs));
+        problems.extend(self.exposed_attachments(&access, &needs, config, theme));
+        problems.extend(self.unprotected_former_urls(&access, &needs));
         problems.extend(super::oversights::unprotected_aliases(rules));
         problems.extend(self.unmatched_rules(&access, &needs, original_urls));
         problems
@@ -182,9 +184,14 @@ fn omission(rule: &Rule<'_>, count: usize) -> Diagnostic {
         .note()
 }
 
-/// Returns a note for each entry of `ignore_access_rules` that names no access rule.
-pub(super) fn unused_exceptions(rules: &HostRules<'_>, config: &Config) -> Vec<Diagnostic> {
-    let is_used = |name: &str| rules.all.iter().any(|rule| rule.audience.is_some() && rule.name == name);
+/// Returns a note for each entry of `ignore_access_rules` that names neither an access rule nor a public file.
+pub(super) fn unused_exceptions(site: &Site, rules: &HostRules<'_>, config: &Config) -> Vec<Diagnostic> {
+    let pages = site.pages.iter().filter(|page| !site.is_restricted(page)).map(|page| &page.url);
+    let files = pages.chain(site.files.keys());
+    let is_used = |name: &str| {
+        rules.all.iter().any(|rule| rule.audience.is_some() && rule.name == name)
+            || files.clone().any(|file| declares_public(name, file))
+    };
     config
         .ignore_access_rules
         .iter()

@@ -5,6 +5,7 @@
 
 mod access;
 mod apache;
+mod attachments;
 mod azure;
 mod headers;
 mod netlify;
@@ -81,15 +82,15 @@ impl Site {
     pub(crate) fn apply_host_rules(&mut self, config: &Config, theme: &Theme) -> Vec<Diagnostic> {
         let files = Vec::from_iter(&config.project.host_files);
         let rules = HostRules::new(&files, config);
-        let mut problems = access::unused_exceptions(&rules, config);
         if files.is_empty() {
-            return problems;
+            return config.ignore_access_rules.values().cloned().collect();
         }
         let mut original_urls = vec![Vec::new(); self.pages.len()];
         for (url, page) in self.original_urls(&config.project) {
             original_urls[page].push(url);
         }
-        problems.extend(self.restrict_access(&rules, &original_urls, config, theme));
+        let mut problems = self.restrict_access(&rules, &original_urls, config, theme);
+        problems.extend(access::unused_exceptions(self, &rules, config));
         problems.extend(self.check_redirects(&rules, &original_urls));
         problems.extend(oversights::misspelled_passwords(&rules));
         problems.extend(headers::check(self, &rules));

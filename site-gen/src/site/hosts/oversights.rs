@@ -1,43 +1,32 @@
 //! Reports what an owner probably meant to protect, although no access rule covers it.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use super::access::{AccessRules, Audiences, RULE, SITE_WIDE};
 use super::rules::{HostRules, Rule, request_paths, without_origin};
 use crate::Diagnostic;
 use crate::site::source::Theme;
-use crate::site::{Page, Site, Target};
+use crate::site::{Page, Site};
 
 impl Site {
-    /// Returns a note for each file that only protected pages use, but that is outside their rules. `needs` has the
-    /// audiences of each page.
-    pub(super) fn public_attachments(
+    /// Returns a note for each former URL of a protected page that its rule doesn't cover, in a site with versions. The
+    /// host applies only the newest rules, but older versions still have the page at that URL.
+    pub(super) fn unprotected_former_urls(
         &self,
         access: &AccessRules<'_>,
         needs: &[Audiences<'_>],
     ) -> Vec<Diagnostic> {
-        let (mut exposed, mut public) = (BTreeMap::new(), BTreeSet::new());
-        for (page, needed) in self.pages.iter().zip(needs) {
-            for target in &page.targets {
-                let Target::File(file) = target else { continue };
-                match access.gap(file, needed).filter(|_| self.files.contains_key(file)) {
-                    Some((_, position)) => drop(exposed.insert(file, (page, position))),
-                    None => drop(public.insert(file)),
-                }
-            }
-        }
-        exposed.retain(|file, _| !public.contains(file));
-        let notes = exposed.into_iter().map(|(file, (page, position))| {
+        let notes = self.redirects.iter().filter_map(|(url, page)| {
+            let (path, position) = access.gap(url, &needs[*page])?;
             let rule = &access.rules.all[position];
-            let root = access.rules.version_folder(rule.list).map_or("/", String::as_str);
+            access.rules.version_folder(rule.list)?;
             let message = format!(
-                "`{root}{file}` is outside the access rule for `{}`, although only protected pages such as `{}` use it",
-                rule.name,
-                page.file()
+                "an older version may have `{}` at `/:version/{path}`, which the access rule for `{}` does not match",
+                self.pages[*page].file(),
+                rule.name
             );
-            let note = rule.warning(RULE, message).hint("to protect the file, move it into the page's folder").note();
-            note.one_of(format!("files outside `{}`", rule.name))
+            let note = rule.warning(RULE, message).hint("keep the rule for the page's former URL").note();
+            Some(note.one_of(format!("former URLs outside `{}`", rule.name)))
         });
         notes.collect()
     }
@@ -54,12 +43,21 @@ impl Site {
         let paths = Vec::from_iter(files.flat_map(request_paths));
         let public = self.pages.iter().zip(needs).filter(|(_, needed)| needed.is_empty());
         let public = Vec::from_iter(public.map(|(page, _)| page));
+        let former = Vec::from_iter(self.redirects.keys().flat_map(|url| request_paths(url)));
+        let has_versions = |rule: &Rule<'_>| access.rules.version_folder(rule.list).is_some();
         let is_unmatched = |rule: &&Rule<'_>| {
+            let former = former.iter().filter(|_| has_versions(rule));
             rule.requires_login()
                 && !access.ignored.contains_key(&rule.name)
-                && !paths.iter().any(|path| access.rules.is_for(rule, path))
+                && !paths.iter().chain(former).any(|path| access.rules.is_for(rule, path))
         };
-        access.rules.all.iter().filter(is_unmatched).map(|rule| unmatched(rule, &public)).collect()
+        access
+            .rules
+            .all
+            .iter()
+            .filter(is_unmatched)
+            .map(|rule| unmatched(rule, &public, has_versions(rule)))
+            .collect()
     }
 
     /// Reports each file such as `staff/_headers` or `_headers.txt` that has a password, but that the host doesn't read.
@@ -118,7 +116,7 @@ pub(super) fn unprotected_aliases(rules: &HostRules<'_>) -> Vec<Diagnostic> {
 
 /// Reports a rule that matches no page. It is a warning only if the rule is evidently meant for one of the `public` pages.
 /// Any other rule may belong to another application or version on the same host.
-fn unmatched(rule: &Rule<'_>, public: &[&Page]) -> Diagnostic {
+fn unmatched(rule: &Rule<'_>, public: &[&Page], has_versions: bool) -> Diagnostic {
     let message = format!("the access rule for `{}` matches no page, so it protects no text", rule.name);
     let exposing = |page: &Page| rule.warning(RULE, format!("{message}, and `{}` is public", page.file()));
     let exception = "or list the rule in `ignore_access_rules`";
@@ -135,6 +133,13 @@ fn unmatched(rule: &Rule<'_>, public: &[&Page]) -> Diagnostic {
     let is_meant = |name: &&str| words.clone().any(|word| strsim::osa_distance(word, name) == 1);
     match public.iter().find_map(|page| Some((page, page.url.split('/').find(is_meant)?))) {
         Some((page, name)) => exposing(page).hint(format!("change the path to name `{name}`, {exception}")),
+        None if has_versions => {
+            let message = format!(
+                "the access rule for `{}` matches no page of this version; keep it if another version needs it",
+                rule.name
+            );
+            rule.warning(RULE, message).hint("otherwise, check the rule's path").note()
+        }
         None => rule.warning(RULE, message).hint("check the rule's path").note(),
     }
 }

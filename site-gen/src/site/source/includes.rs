@@ -118,7 +118,7 @@ impl SourceTree {
         self.problems.extend(unreadable.into_values().chain(notes));
         for (path, included, brought, shown) in read {
             for file in brought.into_iter().filter(|other| other != path) {
-                self.brought.insert(file.clone());
+                self.brought.extend(file.is_markdown().then(|| file.clone()));
                 includers.entry(file).or_default().insert(path.clone());
             }
             for (url, file) in shown {
@@ -333,7 +333,7 @@ impl<'a> Sandbox<'a> {
         Some((file, text.ok()?))
     }
 
-    /// Reads a page's includes recursively. Also returns the paths of the included Markdown files.
+    /// Reads a page's includes recursively. Also returns the paths of the included files.
     fn included(
         &self,
         page: &SourcePath,
@@ -397,7 +397,6 @@ impl<'a> Sandbox<'a> {
                 bytes += text.len();
                 if path.is_markdown() {
                     included.insert(folder_of(&name), path.folder().to_owned());
-                    brought.push(path);
                     if scope.matches('\n').count() < NESTING_MAX {
                         waiting.push_back((
                             format!("{name}\n"),
@@ -406,6 +405,7 @@ impl<'a> Sandbox<'a> {
                         ));
                     }
                 }
+                brought.push(path);
                 included.insert(name, text);
             }
         }

@@ -1,0 +1,86 @@
+//! Tracks which pages include each file, and withholds the snippets that only unpublished pages include.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::config::Config;
+use super::is_draft;
+use super::non_pages::Roles;
+use super::private_files::names;
+use super::publication::{Selection, Verdict};
+use super::source::SourceTree;
+use crate::Diagnostic;
+use crate::base::path::{SourcePath, linked_path};
+use crate::markdown::{Document, active_directives, includes};
+
+/// For each included file, the pages that include it.
+pub(crate) type Includers = BTreeMap<SourcePath, BTreeSet<SourcePath>>;
+
+impl Selection {
+    /// Records the pages that withheld pages include, before the withheld ones are discarded.
+    pub(crate) fn note_withheld_includes(&mut self, tree: &SourceTree) {
+        let withheld = Vec::from_iter(tree.pages.iter().filter(|(path, _)| !self.allows(path)));
+        for (path, text) in withheld {
+            for include in includes(text).chain(active_directives(text, false)) {
+                let places =
+                    [path.folder(), ""].map(|folder| SourcePath::new(linked_path(folder, include.file)));
+                if let Some(file) = places.into_iter().find(|file| tree.pages.contains_key(file)) {
+                    self.includers.entry(file).or_default().insert(path.clone());
+                }
+            }
+        }
+    }
+
+    /// Returns the pages that include `file`, directly or through snippets.
+    pub(super) fn including_pages(&self, file: &SourcePath) -> BTreeSet<&SourcePath> {
+        let mut found = BTreeSet::new();
+        let mut waiting = Vec::from_iter(self.includers.get(file));
+        while let Some(includers) = waiting.pop() {
+            let snippets =
+                includers.iter().filter(|path| found.insert(*path) && self.snippets.contains(*path));
+            waiting.extend(snippets.filter_map(|path| self.includers.get(path)));
+        }
+        found.retain(|path| !self.snippets.contains(*path));
+        found
+    }
+
+    /// Finds the snippets among `documents`, and withholds those that only unpublished pages include. Returns a note
+    /// for each, and for each other page that only they include.
+    pub(crate) fn withhold_snippets(
+        &mut self,
+        documents: &[Arc<Document>],
+        config: &Config,
+    ) -> Vec<Diagnostic> {
+        if self.includers.is_empty() {
+            return Vec::new();
+        }
+        let (drafts, published): (Vec<_>, Vec<_>) =
+            documents.iter().partition(|document| is_draft(document, config));
+        let drafts = BTreeSet::from_iter(drafts.into_iter().map(|draft| &draft.path));
+        let roles = Roles::of(published.iter().copied().cloned().collect(), config);
+        let included = Vec::from_iter(
+            published.into_iter().filter(|it| self.includers.contains_key(&it.path) && self.allows(&it.path)),
+        );
+        self.snippets = included.iter().filter(|it| roles.is_snippet(it)).map(|it| it.path.clone()).collect();
+        let mut notes = Vec::new();
+        for Document { path, text, .. } in included.into_iter().map(Arc::as_ref) {
+            let pages = self.including_pages(path);
+            let is_private = pages.iter().all(|page| drafts.contains(page) || !self.allows(page));
+            let Some(example) = pages.first().filter(|_| is_private) else { continue };
+            let reason = format!("only unpublished pages such as `{}` include it", example.as_str());
+            notes.push(if self.snippets.contains(path) {
+                let message = format!("this file is withheld because {reason}");
+                self.verdicts.insert(path.clone(), Verdict::Withheld(reason));
+                self.mentioned_by_withheld.extend(names(text));
+                let note =
+                    Diagnostic::warning("ignored-setting", path.as_str(), message).one_of("such snippets");
+                note.hint("to publish it, link to it from a published page").note()
+            } else {
+                let message = format!("this file is a public page, although {reason}");
+                let note = Diagnostic::warning("access-rule", path.as_str(), message);
+                note.hint("to keep it private, move it out of the content folder").note()
+            });
+        }
+        notes
+    }
+}

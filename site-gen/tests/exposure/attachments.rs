@@ -1,0 +1,108 @@
+//! Tests the snippets, images and downloads that only drafts and protected pages use.
+
+use super::access_rules::{NATIVE, assert_confined};
+use super::{Written, build, build_strictly};
+
+const RULE: (&str, &str) = ("static/staff/.htaccess", "Require valid-user");
+const DRAFT: &str = "---\ndraft: true\n---\n";
+
+/// Builds a site in which the protected page `staff/pay.md` has this text.
+fn protected(text: &str, files: &[(&str, &str)]) -> Written {
+    build(&NATIVE, &[&[RULE, ("content/staff/pay.md", &format!("# Pay\n\n{text}\n"))], files].concat())
+}
+
+#[test]
+fn a_public_file_that_only_protected_pages_use_stops_the_build_until_the_owner_decides() {
+    for (text, file, url) in [
+        ("[Plan](../plan.txt)", "content/plan.txt", "/plan.txt"),
+        ("![Plan](../img/plan.svg)", "content/img/plan.svg", "/img/plan.svg"),
+        ("```\n{{#include ../plan.txt}}\n```", "content/plan.txt", "/plan.txt"),
+        ("{{#include ../plan.md}}", "content/plan.md", "/plan/"),
+        ("{{#include ../_parts/plan.md}}", "content/_parts/plan.md", "/_parts/plan/"),
+    ] {
+        let file = (file, if file.contains('_') { "# Plan" } else { "A file may name itself: plan.svg" });
+        let site = protected(text, &[file]);
+        assert!(!site.succeeded && site.files.is_empty(), "{text}: {:#?}", site.report);
+        site.assert_reports(&["error[access-rule]", "`staff/pay.md`", &format!("[\"{url}\"]")]);
+        for path in [url, &format!("{}*", &url[..3])] {
+            let site = protected(text, &[file, ("site.toml", &format!("ignore_access_rules = ['{path}']"))]);
+            assert!(
+                !site.reports(&["access-rule", "plan"]) && !site.reports(&["ignored-setting"]),
+                "{path}: {:#?}",
+                site.report
+            );
+            assert_confined(&site, "staff/");
+        }
+    }
+}
+
+#[test]
+fn a_snippet_of_a_snippet_is_protected_too() {
+    let snippets = [("content/outer.md", "{{#include inner.md}}"), ("content/inner.md", "Text")];
+    protected("{{#include ../outer.md}}", &snippets).assert_reports(&["error[access-rule]", "`/inner/`"]);
+}
+
+#[test]
+fn a_file_inside_the_rule_or_with_a_public_use_is_not_reported() {
+    let site = protected(
+        "[Map](../map.txt) [Rota](rota.txt)\n\n{{#include ../both.md}}\n\n{{#include own.md}}\n\n{{#include far.md}}",
+        &[
+            ("content/index.md", "# Home\n\nzzpublic [Map](map.txt)\n\n{{#include both.md}}"),
+            ("content/map.txt", ""),
+            ("content/both.md", "Both"),
+            ("content/staff/rota.txt", "zzsecret"),
+            ("content/staff/own.md", "zzsecret"),
+            ("far.md", "zzsecret"),
+        ],
+    );
+    assert_confined(&site, "staff/");
+    assert!(!site.reports(&["access-rule", "only"]), "{:#?}", site.report);
+}
+
+#[test]
+fn a_file_that_may_be_public_on_purpose_gets_only_a_note() {
+    let (image, snippet) = (("content/plan.svg", "<svg/>"), ("content/plan.md", "Plan"));
+    for (text, files) in [
+        ("![Plan](../plan.svg)", &[image, ("content/index.md", "# Home\n\nFetch `plan.svg`.")][..]),
+        ("![Plan](../plan.svg)", &[image, ("static/own.css", "a { background: url(../plan.svg) }")]),
+        ("{{#include ../plan.md}}", &[("content/plan.md", "# Plan")]),
+        ("{{#include ../plan.md}}", &[snippet, ("content/index.md", "# Home\n\n[Plan](plan.md)")]),
+        ("{{#include ../plan.md}}", &[snippet, ("content/SUMMARY.md", "- [Plan](plan.md)")]),
+    ] {
+        let site = protected(text, files);
+        assert!(site.succeeded, "{files:?}: {:#?}", site.report);
+        site.assert_reports(&["note[access-rule]", "`/plan", "`staff/pay.md`"]);
+    }
+}
+
+#[test]
+fn a_snippet_that_only_unpublished_pages_include_is_withheld() {
+    for (config, start) in [("", DRAFT), ("withhold.private = ['/next.md']", "")] {
+        let files = [
+            ("site.toml", config),
+            ("content/index.md", "# Home\n\n{{#include both.md}}"),
+            ("content/next.md", &format!("{start}{{{{#include parts/a.md}}}}\n\n{{{{#include both.md}}}}")),
+            ("content/parts/a.md", "zzhidden ![A](chart.svg)\n\n{{#include b.md}}"),
+            ("content/parts/b.md", "zzhidden"),
+            ("content/parts/chart.svg", "<svg id='zzhidden'><title>chart.svg</title></svg>"),
+            ("content/both.md", "zzshown"),
+        ];
+        let site = build(&files, &[]);
+        assert_eq!(site.files_with("zzhidden"), [""; 0]);
+        assert!(site.has("both") && !site.has("parts"), "{:#?}", site.report);
+        site.assert_reports(&["note[ignored-setting] content/parts/b.md", "withheld", "`next.md`"]);
+        let preview = Written::of(&super::Project::of(&files), &["--drafts"]);
+        assert_eq!(preview.has("parts/b"), start == DRAFT);
+    }
+}
+
+#[test]
+fn a_page_that_a_draft_includes_stays_published() {
+    let draft = format!("{DRAFT}{{{{#include plan.md}}}}");
+    let site = build_strictly(
+        &[("site.toml", "layout = 'reference'"), ("content/index.md", "# Home")],
+        &[("content/next.md", &draft), ("content/plan.md", "# Plan")],
+    );
+    assert!(site.has("plan"));
+    site.assert_reports(&["note[access-rule]", "plan.md", "`next.md`"]);
+}
