@@ -53,6 +53,9 @@ pub struct Document {
     /// The byte ranges in `text` of components, expressions and shortcodes that may hold hidden text, each with the
     /// text that replaces it in the page's Markdown copy.
     pub(crate) hidden: Vec<(Range<usize>, String)>,
+    /// The byte ranges in `text` of include directives, in order, each with the Markdown that readers may see of its
+    /// file.
+    pub(crate) inclusions: Vec<(Range<usize>, String)>,
     /// The byte ranges in `text` of `param` shortcodes, each with its value.
     pub(crate) parameters: Vec<(Range<usize>, String)>,
     /// The byte ranges in `text` of HTML comments, and of link definitions that serve as comments.
@@ -140,7 +143,7 @@ impl Document {
     }
 
     /// Whether the title comes from the file name because the author gave none.
-    fn is_titled_by_file_name(&self) -> bool {
+    pub(crate) fn is_titled_by_file_name(&self) -> bool {
         self.front_matter.title.is_none()
             && self.title_id.is_empty()
             && !self.has_html_title

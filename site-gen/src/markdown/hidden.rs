@@ -90,20 +90,10 @@ impl Prepared<'_> {
             || length > 0 && rest.trim_start_matches([' ', '\t']).starts_with("%{#")
     }
 
-    /// Returns the parts of the source that the page's Markdown copy replaces, including the `omitted` ranges.
-    pub(super) fn hidden_with(&self, omitted: &[Range<usize>]) -> Vec<(Range<usize>, String)> {
-        self.hidden
-            .iter()
-            .cloned()
-            .chain(omitted.iter().map(|range| (range.clone(), String::new())))
-            .collect()
-    }
-
-    /// Returns the source ranges of the comments after offset `start`. In a project for another generator, scripts and
-    /// style sheets count as comments, because that generator may compile them. Links in the `omitted` ranges
-    /// don't count as uses of their definitions.
-    pub(super) fn comments(&self, start: usize, omitted: &[Range<usize>]) -> Vec<Range<usize>> {
-        let mut ranges = unused_definitions(self.source, start, omitted);
+    /// Returns the source ranges of the HTML comments. In a project for another generator, scripts and style sheets
+    /// count as comments, because that generator may compile them.
+    pub(super) fn html_comments(&self) -> Vec<Range<usize>> {
+        let mut ranges = Vec::new();
         let is_compiled = self.dialect.has_components;
         let markers = ["<!--", "<script", "<style"];
         if markers.iter().take(if is_compiled { 3 } else { 1 }).any(|marker| self.source.contains(marker)) {
@@ -121,19 +111,22 @@ impl Prepared<'_> {
     }
 }
 
+/// Returns the lowercase labels to which the reference links in some Markdown may refer.
+pub(super) fn used_labels(markdown: &str) -> HashSet<String> {
+    let labels = markdown.split('[').skip(1).filter_map(|rest| rest.split_once(']'));
+    labels.filter(|(_, rest)| !rest.starts_with(':')).map(|(label, _)| label.to_lowercase()).collect()
+}
+
 /// Returns the ranges of the link definitions that no link uses, such as `[//]: # (a remark)`.
-fn unused_definitions(source: &str, start: usize, omitted: &[Range<usize>]) -> Vec<Range<usize>> {
+pub(super) fn unused_definitions(
+    source: &str,
+    start: usize,
+    is_used: impl Fn(&str) -> bool,
+) -> Vec<Range<usize>> {
     let markdown = &source[start..];
     if !markdown.contains("]:") {
         return Vec::new();
     }
-    let starts = std::iter::once(start).chain(omitted.iter().map(|range| range.end));
-    let ends = omitted.iter().map(|range| range.start).chain([source.len()]);
-    let lowercase =
-        starts.zip(ends).filter_map(|(from, to)| source.get(from..to)).collect::<String>().to_lowercase();
-    let labels = lowercase.split('[').skip(1).filter_map(|rest| rest.split_once(']'));
-    let used: HashSet<_> =
-        labels.filter(|(_, rest)| !rest.starts_with(':')).map(|(label, _)| label).collect();
     // A definition produces no event, so it is in a gap between the events that have text.
     let events = Parser::new(markdown).into_offset_iter().filter(|(event, _)| {
         !matches!(event, Event::End(_) | Event::Start(Tag::BlockQuote(_) | Tag::List(_) | Tag::Item))
@@ -143,7 +136,7 @@ fn unused_definitions(source: &str, start: usize, omitted: &[Range<usize>]) -> V
         let mut is_unused = false;
         for line in markdown[at..shown.start.max(at)].split_inclusive('\n') {
             if let Some((label, _)) = link_definition(line.trim_start_matches(['>', ' '])) {
-                is_unused = !used.contains(label.as_str()) && !label.starts_with('^');
+                is_unused = !label.starts_with('^') && !is_used(&label);
             }
             is_unused &= line.contains(|c: char| !c.is_whitespace() && c != '>') && line.ends_with('\n')
                 || at + line.len() == markdown.len();

@@ -10,6 +10,7 @@ mod anchors;
 mod body;
 mod components;
 mod concealment;
+mod copy;
 mod dialect;
 mod document;
 mod fences;
@@ -35,6 +36,7 @@ pub(crate) use abbreviations::{ABBREVIATIONS, definition as abbreviation_definit
 pub use body::words;
 pub(crate) use components::{COMPONENT_FOLDERS, ComponentTemplates, PageValues, Traced, written_headings};
 pub(crate) use concealment::{Changes, Components, Concealment, TemplateLanguage, UNKNOWN};
+pub(crate) use copy::{Edit, edited};
 pub use demo_fence::DemoFence;
 pub use dialect::{Brackets, Dialect};
 pub use document::{Document, Field, Heading, Link};

@@ -103,10 +103,7 @@ pub(crate) fn parse_for_site(
     problems.extend(misplaced.iter().map(|problem| problem.diagnostic(path, place)));
     let style = options.dialect.syntax().heading_ids.unwrap_or(IdStyle::Trimmed);
     let original_ids = style.original_ids(&body.derived_ids, &body.headings, &body.ids);
-    // Free the spare capacity, because all documents of a site are in memory at once.
-    body.headings.shrink_to_fit();
-    body.links.shrink_to_fit();
-    body.fences.shrink_to_fit();
+    let copy = prepared.copy_edits(markdown_start, &body.uncited, &body.uncited_labels);
     Document {
         path: path.clone(),
         title,
@@ -125,9 +122,10 @@ pub(crate) fn parse_for_site(
         ids: body.ids,
         original_ids,
         unsearchable: body.unsearchable,
-        hidden: prepared.hidden_with(&body.uncited),
+        hidden: copy.hidden,
+        inclusions: copy.inclusions,
         parameters: prepared.parameters(markdown_start).collect(),
-        comments: prepared.comments(markdown_start, &body.uncited),
+        comments: copy.comments,
         summaries: body.summaries,
         words: body.words,
         is_incomplete: is_incomplete || body.is_incomplete,

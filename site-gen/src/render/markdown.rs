@@ -1,13 +1,13 @@
 //! Machine-readable pages: a Markdown copy beside each HTML page, a list of pages in `llms.txt`, and their full text in
 //! `llms-full.txt`.
 
-use std::ops::Range;
+use std::collections::BTreeMap;
 
 use super::{exercise, site_files};
 use crate::base::hash::{Key, Parts};
 use crate::base::output::Destination;
 use crate::base::parallel;
-use crate::markdown::{Document, ExerciseFence};
+use crate::markdown::{Document, Edit, ExerciseFence, edited};
 use crate::site::config::Config;
 use crate::site::publication::Visibility;
 use crate::site::{AnchorState, Page, Site, Target, relative_url};
@@ -67,8 +67,8 @@ struct PageCopy<'a> {
     is_searchable: bool,
     /// The copy's URL as it appears in `llms.txt` and `llms-full.txt`.
     public_url: String,
-    /// The edits to apply to the page's source, as byte ranges with their replacement text, in order.
-    edits: Vec<(Range<usize>, String)>,
+    /// The edits to apply to the page's source.
+    edits: Vec<Edit>,
 }
 
 impl<'a> PageCopy<'a> {
@@ -77,12 +77,10 @@ impl<'a> PageCopy<'a> {
         let listed = if config.markdown_copies { &url } else { &page.url };
         let public_url =
             site_files::published(config, listed).unwrap_or_else(|| relative_url("llms.txt", listed));
-        let mut edits = moved_links(site, page, document, &url);
-        edits.extend(replacements(document, config));
+        let mut edits = edits(site, config, page, document, &url);
         edits.extend(document.fences.iter().filter(|fence| !fence.span.is_empty()).filter_map(|fence| {
             Some((fence.span.clone(), exercise_text(site, config, page, fence.exercise.as_ref()?, &url)))
         }));
-        edits.sort_by_key(|(span, _)| span.start);
         Some(Self {
             title: &page.title,
             document,
@@ -102,40 +100,53 @@ impl<'a> PageCopy<'a> {
     /// The page's source without its hidden parts, and with links rewritten so that they still reach their targets.
     fn text(&self) -> String {
         let document = self.document;
-        let mut text = String::with_capacity(document.text.len() + document.text.len() / 16);
+        let mut text = edited(&document.text, document.start, &self.edits);
         if document.title_id.is_empty() {
-            text.push_str(&format!("# {}\n\n", document.title));
+            text.insert_str(0, &format!("# {}\n\n", document.title));
         }
-        push_edited(&mut text, document, &self.edits);
         text.drain(..text.len() - text.trim_start().len());
         text + "\n"
     }
 }
 
-/// Returns the edits that remove a document's hidden text and comments, and that fill in its parameters.
-fn replacements(document: &Document, config: &Config) -> impl Iterator<Item = (Range<usize>, String)> {
+/// Returns the edits for a document's copy at `url`. They rewrite its links, remove its hidden text and comments, and
+/// fill in its parameters and includes.
+fn edits(site: &Site, config: &Config, page: &Page, document: &Document, url: &str) -> Vec<Edit> {
+    let mut edits = Vec::new();
+    // The new destination of each link in each included file.
+    let mut moved = vec![BTreeMap::new(); document.inclusions.len()];
+    for (link, target) in document.links.iter().zip(&page.targets) {
+        let Some(to) = destination(site, target, url) else { continue };
+        let next = document.inclusions.partition_point(|(span, _)| span.end <= link.span.start);
+        if let Some(links) = moved.get_mut(next).filter(|_| link.span.is_empty()) {
+            links.insert(link.destination.as_str(), to);
+        } else if document.text.get(link.span.clone()) == Some(&link.destination) {
+            // Otherwise, it is a reference link, whose URL is elsewhere and is left unchanged.
+            edits.push((link.span.clone(), to));
+        }
+    }
     let comments = document.comments.iter().filter(|_| !config.comments_in_copies);
-    let omissions =
-        document.hidden.iter().cloned().chain(comments.map(|range| (range.clone(), String::new())));
-    // A value that only a comment refers to is not public, even if the comment is.
-    let is_in_comment = move |at: usize| document.comments.iter().any(|comment| comment.contains(&at));
-    let keeps_comments = config.comments_in_copies;
-    let parameters =
-        document.parameters.iter().filter(move |(span, _)| !(keeps_comments && is_in_comment(span.start)));
-    omissions.chain(parameters.cloned())
+    edits.extend(document.hidden.iter().cloned().chain(comments.map(|range| (range.clone(), String::new()))));
+    let inclusions = document.inclusions.iter().zip(&moved);
+    let inclusions = inclusions.map(|((span, text), links)| (span.clone(), with_moved_links(text, links)));
+    // A value or a file that only a comment refers to is not public, even if the comment is.
+    let is_in_comment = |at: usize| document.comments.iter().any(|comment| comment.contains(&at));
+    let insertions = document.parameters.iter().cloned().chain(inclusions);
+    edits.extend(insertions.filter(|(span, _)| !(config.comments_in_copies && is_in_comment(span.start))));
+    edits
 }
 
-/// Appends a document's Markdown to `text`, applying `edits`, which must be sorted by position.
-fn push_edited(text: &mut String, document: &Document, edits: &[(Range<usize>, String)]) {
-    let mut at = document.start;
-    for (span, to) in edits {
-        if span.start >= at {
-            text.push_str(&document.text[at..span.start]);
-            text.push_str(to);
-        }
-        at = at.max(span.end);
-    }
-    text.push_str(document.text[at..].trim_end());
+/// Replaces the destinations of the links in included text. They are found by their syntax, because their spans are
+/// unknown.
+fn with_moved_links(text: &str, moved: &BTreeMap<&str, String>) -> String {
+    let openings =
+        ["](", "]: ", "href=\"", "src=\""].into_iter().flat_map(|opening| text.match_indices(opening));
+    let edits = openings.filter_map(|(at, opening)| {
+        let start = at + opening.len();
+        let written = text[start..].split(|c: char| c.is_whitespace() || ")]\"".contains(c)).next()?;
+        Some((start..start + written.len(), moved.get(written)?.clone()))
+    });
+    edited(text, 0, &Vec::from_iter(edits))
 }
 
 /// Returns the Markdown that replaces an `exercise` block in the copy at `url`: the title, the task and the starter
@@ -143,10 +154,7 @@ fn push_edited(text: &mut String, document: &Document, edits: &[(Range<usize>, S
 fn exercise_text(site: &Site, config: &Config, page: &Page, fence: &ExerciseFence, url: &str) -> String {
     let mut text = format!("**{}**\n\n", fence.exercise.title);
     if let Some((task, page)) = exercise::texts(fence, page).next() {
-        let mut edits = moved_links(site, &page, task, url);
-        edits.extend(replacements(task, config));
-        edits.sort_by_key(|(span, _)| span.start);
-        push_edited(&mut text, task, &edits);
+        text.push_str(&edited(&task.text, task.start, &edits(site, config, &page, task, url)));
     }
     let code = fence.exercise.starter.trim_end();
     let longest_run = code.split(|letter| letter != '`').map(str::len).max().unwrap_or(0);
@@ -154,25 +162,17 @@ fn exercise_text(site: &Site, config: &Config, page: &Page, fence: &ExerciseFenc
     format!("{text}\n\n{delimiter}js\n{code}\n{delimiter}")
 }
 
-/// Returns the span of each link in a document and its new destination, relative to `url`.
-fn moved_links(site: &Site, page: &Page, document: &Document, url: &str) -> Vec<(Range<usize>, String)> {
-    let mut links: Vec<(Range<usize>, String)> = Vec::new();
-    for (link, target) in document.links.iter().zip(&page.targets) {
-        let to = match target {
-            Target::Page { page, anchor } => {
-                let anchor = anchor.as_ref().filter(|anchor| anchor.state != AnchorState::Dead);
-                let fragment = anchor.map_or(String::new(), |anchor| format!("#{}", anchor.id));
-                let page = &site.pages[*page];
-                let to = if has_copy(site, page) { self::url(page) } else { page.url.clone() };
-                relative_url(url, &to) + &fragment
-            }
-            Target::File(path) => relative_url(url, path),
-            _ => continue,
-        };
-        // A reference link has its URL elsewhere, and is left unchanged.
-        if document.text.get(link.span.clone()) == Some(&link.destination) {
-            links.push((link.span.clone(), to));
+/// Returns the destination of a link to `target` from the copy at `url`, or `None` if the link needs no change.
+fn destination(site: &Site, target: &Target, url: &str) -> Option<String> {
+    match target {
+        Target::Page { page, anchor } => {
+            let anchor = anchor.as_ref().filter(|anchor| anchor.state != AnchorState::Dead);
+            let fragment = anchor.map_or(String::new(), |anchor| format!("#{}", anchor.id));
+            let page = &site.pages[*page];
+            let to = if has_copy(site, page) { self::url(page) } else { page.url.clone() };
+            Some(relative_url(url, &to) + &fragment)
         }
+        Target::File(path) => Some(relative_url(url, path)),
+        _ => None,
     }
-    links
 }

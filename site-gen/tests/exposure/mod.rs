@@ -4,6 +4,7 @@ mod access_rules;
 mod apache;
 mod attachments;
 mod host_settings;
+mod markdown_copies;
 mod preview;
 mod redirect_rules;
 mod releases;

@@ -65,6 +65,8 @@ pub(super) struct Body {
     pub(super) summaries: Vec<Range<usize>>,
     /// The source ranges of the footnotes that are omitted because nothing refers to them, in order.
     pub(super) uncited: Vec<Range<usize>>,
+    /// The lowercase labels of those footnotes.
+    pub(super) uncited_labels: HashSet<String>,
     pub(super) words: usize,
     /// Whether any paragraph consists only of a macro, which might have generated whole sections.
     pub(super) is_incomplete: bool,
@@ -79,10 +81,15 @@ impl Body {
         let body = Self::parse_without(&HashSet::default(), prepared, options, has_title);
         // Only the parsed page shows which footnotes are cited, because titles and raw HTML can have references too.
         let uncited = body.uncited_footnotes();
-        match uncited.is_empty() || options.dialect.syntax().shows_uncited_footnotes {
+        let mut body = match uncited.is_empty() || options.dialect.syntax().shows_uncited_footnotes {
             true => body,
             false => Self::parse_without(&uncited, prepared, options, has_title),
-        }
+        };
+        // Free the spare capacity, because all documents of a site are in memory at once.
+        body.headings.shrink_to_fit();
+        body.links.shrink_to_fit();
+        body.fences.shrink_to_fit();
+        body
     }
 
     /// Like [`Body::parse`], but omits the footnotes with these lowercase labels.

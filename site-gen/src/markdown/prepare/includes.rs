@@ -7,6 +7,7 @@ use foldhash::HashSet;
 use super::lines::continued;
 use super::scanner::{Scanner, State};
 use super::{Marker, Prepared};
+use crate::markdown::copy::Inclusion;
 use crate::markdown::include::{
     DEFINITIONS, Include, Included, LIST_DELIMITERS, by_shortcode, folder_of, import, include, includes,
     listed, tagged,
@@ -147,6 +148,7 @@ impl<'a> Scanner<'a> {
         // A semicolon comments out an entry of the list.
         if switches || self.includes.is_in_file_list && content.starts_with(';') {
             self.includes.is_in_file_list ^= switches;
+            self.record_inclusion(self.at + prefix.len()..end, String::new(), true);
             self.at = end;
             return true;
         }
@@ -202,6 +204,12 @@ impl<'a> Scanner<'a> {
         text.map_err(|it| self.prepared.problems.push(if is_note { it.note() } else { it })).ok()
     }
 
+    /// Records the text that replaces the directive at `place` in the page's Markdown copy.
+    fn record_inclusion(&mut self, place: Range<usize>, text: String, is_code: bool) {
+        let span = place.start..place.start + self.prepared.source[place].trim_end().len();
+        self.prepared.inclusions.push(Inclusion { span, text, is_code });
+    }
+
     /// The text that replaces the directive at `place`. The text is charged to the page's budget.
     fn included_text(
         &mut self,
@@ -226,7 +234,8 @@ impl<'a> Scanner<'a> {
         budget.read += file.len().max(LINE_COST * memchr::memchr_iter(b'\n', file.as_bytes()).count());
         let defaults = self.includes.files.get(TAG_DEFAULTS).map_or("", String::as_str);
         let mut text = include.text(file, defaults).ok_or(Refusal::NoPart)?;
-        budget.inserted += text.len() + prefix.len() * text.lines().count();
+        let indentation = prefix.len().max(self.prepared.line_prefix(place.start).len());
+        budget.inserted += text.len() + indentation * text.lines().count();
         if budget.is_exceeded() {
             return Err(Refusal::OverLimit);
         }
@@ -236,7 +245,13 @@ impl<'a> Scanner<'a> {
         if let Some(title) = caption(&self.prepared.source[place.clone()]).filter(|_| include.is_block) {
             text = text.replacen('\n', &format!(" title=\"{title}\"\n"), 1);
         }
-        Ok(if is_markdown { self.prepare_included(include.file, identity, &text, place) } else { text })
+        let (text, copy) = if is_markdown {
+            self.prepare_included(include.file, identity, &text, place)
+        } else {
+            (text.clone(), text)
+        };
+        self.record_inclusion(place.clone(), copy, !is_markdown || include.is_block);
+        Ok(text)
     }
 
     /// Whether a line is treated as an include even if its file is missing. Ambiguous lines are not: without a file, a
@@ -258,14 +273,15 @@ impl<'a> Scanner<'a> {
         self.includes.files.get(&format!("{}{name}", self.includes.scope))
     }
 
-    /// Prepares an included Markdown file. Its problems are reported at `place`, the include directive.
+    /// Prepares an included Markdown file, and also returns its Markdown copy. Its problems are reported at `place`,
+    /// the include directive.
     fn prepare_included(
         &mut self,
         file: &str,
         identity: Identity<'a>,
         text: &str,
         place: &Range<usize>,
-    ) -> String {
+    ) -> (String, String) {
         let behind_front_matter = text
             .strip_prefix("---\n")
             .filter(|rest| {
@@ -291,7 +307,9 @@ impl<'a> Scanner<'a> {
         inner.read_all();
         self.includes.budget = inner.includes.budget;
         let prepared = inner.finish();
-        (self.prepared.boxes, self.prepared.substituted_bytes) = (prepared.boxes, prepared.substituted_bytes);
+        self.prepared.substituted_bytes = prepared.substituted_bytes.clone();
+        let copy = prepared.included_copy();
+        self.prepared.boxes = prepared.boxes;
         self.prepared.is_incomplete |= prepared.is_incomplete;
         self.prepared.abbreviations += &prepared.abbreviations;
         let mut seen = HashSet::default();
@@ -310,7 +328,7 @@ impl<'a> Scanner<'a> {
                 *title_at = self.at;
             }
         }
-        prepared.text
+        (prepared.text, copy)
     }
 
     /// Appends the link definitions that the project shares between all pages.

@@ -36,6 +36,7 @@ pub(super) use self::lines::{code_ranges, code_spans, continued, is_footnote, pr
 pub(super) use self::mdx::imports;
 use self::scanner::Scanner;
 use super::admonitions::ContainerKind;
+use super::copy::Inclusion;
 use super::include::{Included, MACROS};
 use super::{Dialect, FrontMatter, Problem, html};
 
@@ -74,6 +75,8 @@ pub(super) struct Prepared<'a> {
     pub(super) last_ends: RefCell<BTreeMap<String, Option<usize>>>,
     /// The parts of the source that may hold hidden text, each with the text that is shown in its place.
     pub(super) hidden: Vec<(Range<usize>, String)>,
+    /// The include directives that were expanded, in order.
+    pub(super) inclusions: Vec<Inclusion>,
     /// The offsets of `{% raw %}` and `{% endraw %}`, computed on first use.
     pub(super) raw_edges: OnceCell<Vec<usize>>,
     /// The lines that define abbreviations.

@@ -1,0 +1,101 @@
+//! Tests that a page's Markdown copy has the text of its includes, but none of the text that they hide.
+
+use super::{DOCUSAURUS, Written, build};
+
+/// Builds a native site with this page and other files, and returns the page's copy.
+#[track_caller]
+fn copy(config: &str, page: &str, files: &[(&str, &str)]) -> String {
+    checked(&build(&[("site.toml", config), ("content/index.md", &format!("# Mill\n\n{page}\n"))], files))
+}
+
+#[track_caller]
+fn checked(site: &Written) -> String {
+    assert_eq!(site.files_with("zzhidden"), [""; 0]);
+    let copy = site.text("index.md");
+    assert!(site.text("llms-full.txt").contains(&copy));
+    copy.trim_start_matches("# Mill").trim().to_owned()
+}
+
+#[test]
+fn every_form_of_include_is_expanded_in_place() {
+    let files = [
+        ("a.md", "---\nowner: zzhidden\n---\nRye\nOats\n"),
+        ("outer.md", "> {{#include a.md}}\n"),
+        ("b.rs", "// zzhidden\n// ANCHOR: one\n/* <!-- kept --> */\n// ANCHOR_END: one\n"),
+    ];
+    for (page, expected) in [
+        ("{{#include a.md}}\n\nEnd", "Rye\nOats\n\nEnd"),
+        ("- {{#include outer.md}}", "- > Rye\n  > Oats"),
+        ("Mill {{#include a.md:4}} first.", "Mill Rye first."),
+        ("!!! note\n    --8<-- \"a.md\"", "!!! note\n    Rye\n    Oats"),
+        ("<!--@include: a.md-->", "Rye\nOats"),
+        ("```rust\n{{#include b.rs:one}}\n```", "```rust\n/* <!-- kept --> */\n```"),
+        ("<<< b.rs#one", "~~~rs\n/* <!-- kept --> */\n~~~"),
+        ("Write `{{#include a.md}}`.", "Write `{{#include a.md}}`."),
+    ] {
+        assert_eq!(copy("", page, &files), expected);
+    }
+}
+
+#[test]
+fn the_links_of_an_included_file_reach_their_targets() {
+    let part = "[Sacks](../sacks.md#sizes) ![Plan](plan.svg) [Rye][own] [Oats][page]\n\n[own]: https://a.org/1\n\
+                [shared]: https://a.org/2\n";
+    let files = [
+        ("content/_parts/a.md", part),
+        ("content/_parts/plan.svg", "<svg/>"),
+        ("content/sacks.md", "## Sizes"),
+    ];
+    let copy = copy("", "{{#include _parts/a.md}}\n\n[Corn][shared]\n\n[page]: https://a.org/3", &files);
+    for part in ["(sacks/index.md#sizes)", "(_parts/plan.svg)", "a.org/1", "a.org/2", "a.org/3"] {
+        assert!(copy.contains(part), "{part}: {copy}");
+    }
+}
+
+#[test]
+fn an_included_file_keeps_its_hidden_text() {
+    let template = ("templates/components/staff.html", "");
+    for part in [
+        "Rye <!-- zzhidden -->",
+        "Rye\n\n<!--\n{{#include secret.md}}\n-->",
+        "Rye <!-- {{#include secret.md}} {{< param code >}} -->",
+        "Rye\n\n[//]: # (zzhidden)",
+        "Rye\n\n[^old]: zzhidden [see][wiki]\n\n[wiki]: https://a.org/zzhidden",
+        "Rye\n\n[^old]: zzhidden",
+        "Rye\n\n[^old]: Old\n\n    {{#include secret.md}}",
+        "Rye {{< comment >}}zzhidden{{< /comment >}}",
+        "Rye\n\n::: staff\nzzhidden\n\n{{#include secret.md}}\n:::",
+    ] {
+        for keeps_comments in [false, true] {
+            let config = format!("comments_in_copies = {keeps_comments}\nparams.code = 'zzhidden'");
+            let files = [template, ("a.md", part), ("secret.md", "zzhidden")];
+            let copy = copy(&config, "{{#include a.md}}\n\nOats", &files);
+            assert!(copy.starts_with("Rye") && copy.ends_with("Oats"), "{part}: {copy}");
+        }
+    }
+    let page = ("docs/index.md", "import Part from './_part.mdx';\n\n# Mill\n\n<Part />\n");
+    let part = ("docs/_part.mdx", "export const a = 'zzhidden';\n\nRye {/* zzhidden */}\n");
+    assert_eq!(checked(&build(&[DOCUSAURUS], &[page, part])), "Rye");
+}
+
+#[test]
+fn an_include_in_hidden_text_is_not_expanded() {
+    for page in [
+        "Text <!-- {{#include secret.md}} -->",
+        "Text <!-- a\n{{#include secret.md}}\nb -->",
+        "<!--\n{{#include secret.md}}\n-->",
+        "{{< comment >}}\n{{#include secret.md}}\n{{< /comment >}}",
+        "[^old]: {{#include secret.md}}",
+        "[^old]: Old\n{{#include secret.md}}",
+        "[^old]: Old\n\n    {{#include secret.md}}\n    {{#include secret.md}}",
+        "[//]: # ({{#include secret.md}})",
+    ] {
+        for config in ["", "comments_in_copies = true"] {
+            let files = [("secret.md", "zzhidden"), ("a.md", "Rye")];
+            assert!(
+                copy(config, &format!("{page}\n\n{{{{#include a.md}}}}"), &files).ends_with("Rye"),
+                "{page}"
+            );
+        }
+    }
+}
