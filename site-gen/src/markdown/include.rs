@@ -26,6 +26,12 @@ pub(crate) fn folder_of(file: &str) -> String {
     format!(":folder {file}")
 }
 
+/// Returns the key in `Included` that says why a file could not be read. The value has two lines: the cause and a hint.
+/// A file that doesn't exist has no entry.
+pub(crate) fn failure_of(file: &str) -> String {
+    format!(":failure {file}")
+}
+
 /// The maximum length of an imported file's name, in bytes. The limit bounds the cost of copying the name each time the
 /// import is used.
 const NAME_MAX: usize = 255;

@@ -53,7 +53,9 @@ pub(crate) use hidden_lines::hidden_line_entries;
 pub(crate) use html::{PlainText, Request, is_safe_url, requests_in, rewrite_attributes, unescaped};
 pub use include::Included;
 pub(crate) use include::shortcode_includes;
-pub(crate) use include::{DEFINITIONS, MACROS, active_directives, folder_of, includes, inline_directives};
+pub(crate) use include::{
+    DEFINITIONS, MACROS, active_directives, failure_of, folder_of, includes, inline_directives,
+};
 pub(crate) use include_tag::{REQUIRED_INCLUDE, TAG_DEFAULTS};
 pub(crate) use marks::MARKS;
 pub(crate) use original_ids::{IdStyle, dashed_slug};
@@ -67,7 +69,7 @@ pub use structure::{Asked, Family, Fold, Mark, Work, way};
 pub use syntax::Syntax;
 pub(crate) use text::link_definition;
 pub use text::title_of_name;
-pub(crate) use values::Wanted;
+pub(crate) use values::{PARAMETER_NAMES, Wanted};
 pub(crate) use widget_fence::{WIDGET, WidgetFence};
 
 use self::anchors::{original_ids, question_ids, slug};

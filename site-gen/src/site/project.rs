@@ -197,6 +197,24 @@ impl IncludeRules {
         let value = scopes.find_map(|scope| values::at(&scope.values, name.strip_prefix(scope.prefix)?))?;
         values::scalar(value)
     }
+
+    /// Returns the key paths of the site's parameters, as candidates for a misspelled one. The list is cut to bound the
+    /// cost of each suggestion.
+    pub(crate) fn parameter_names(&self) -> Vec<String> {
+        const NAMES_MAX: usize = 200;
+        let sets = self.variables.iter().filter(|set| set.prefix.is_empty());
+        let (mut tables, mut names) =
+            (Vec::from_iter(sets.map(|set| (String::new(), &set.values))), Vec::new());
+        while let Some((prefix, table)) = tables.pop() {
+            for (key, value) in table.as_object().into_iter().flatten().take(NAMES_MAX - names.len()) {
+                match value {
+                    Value::Object(_) => tables.push((format!("{prefix}{key}."), value)),
+                    _ => names.push(format!("{prefix}{key}")),
+                }
+            }
+        }
+        names
+    }
 }
 
 /// The rules that decide which Markdown files become pages, and in which language.

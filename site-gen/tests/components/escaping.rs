@@ -94,3 +94,37 @@ fn an_escape_filter_does_not_escape_twice() {
     let template = "<pre>{{ body | escape_html }} {{ it | escape_xml }}</pre>";
     assert_shows(&trusting("<Use it=\"&\">a & b</Use>", template), "<pre>a &amp; b &amp;</pre>");
 }
+
+#[test]
+fn markup_that_the_sanitizer_removes_from_a_template_is_reported() {
+    for (template, removed) in [
+        ("<div data-size=\"{{ index }}\">Rye</div>", "`data-size` of `<div>`"),
+        ("<span tabindex=0>Rye</span>", "`tabindex` of `<span>`"),
+        ("<span href=\"/\">Rye</span>", "`href` of `<span>`"),
+        ("<a href=\"/\" target=\"_blank\">Rye</a>", "`target` of `<a>`"),
+        ("<a href=\"/\" aria-label=\"Home\">Rye</a>", "`aria-label` of `<a>`"),
+        ("<button>Rye</button>", "element `<button>`"),
+    ] {
+        for name in ["use.html", "use.md"] {
+            let site = site("", "<Use />\n\n<Use />", &[(name, template)]);
+            assert_shows(&site, "Rye");
+            let note = reported(&site, Severity::Note, removed);
+            assert!(note.message.contains(name) && note.place.as_ref().unwrap().line == 3, "{note:?}");
+            assert_eq!(site.report.diagnostics.len(), 1, "{:#?}", site.report.diagnostics);
+        }
+        assert_eq!(trusting("<Use />", template).report.diagnostics, []);
+    }
+}
+
+#[test]
+fn markup_that_is_published_or_quoted_is_not_reported() {
+    for template in [
+        (
+            "use.html",
+            "<p class=a aria-label=b markdown><a href=\"/\" id=c class=d title=e>Rye</a> {{ body }}</p>",
+        ),
+        ("use.md", "Write `<b data-size=1>`. {{ body }}"),
+    ] {
+        assert_eq!(site("", "<Use><b data-own>Oats</b></Use>", &[template]).report.diagnostics, []);
+    }
+}

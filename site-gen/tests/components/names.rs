@@ -168,3 +168,18 @@ fn a_mistake_in_a_call_is_explained() {
     assert!(reported(&site, Severity::Error, "`Sack`").message.contains("body, index"));
     assert!(reported(&site, Severity::Error, "`Lid`").hint.as_ref().unwrap().contains("inside its parent"));
 }
+
+#[test]
+fn a_misspelled_key_gets_a_suggestion() {
+    let config = "params = { size = 25, mill = { stones = 2 } }";
+    let page = "---\nflour: rye\n---\n# Mill\n\n{{< param sise >}} {{< param mill.stone >}} {{< param fluor >}} \
+                {{< param water >}} <Sack />";
+    let template = ("templates/components/sack.html", "{{ params.szie }}");
+    let site = Project::of(&[("site.toml", config), ("content/index.md", page), template]).generate();
+    let hint = |severity, key| reported(&site, severity, key).hint.clone().unwrap();
+    assert!(hint(Severity::Warning, "`sise`").starts_with("did you mean `size`?"));
+    assert!(hint(Severity::Warning, "`mill.stone`").starts_with("did you mean `mill.stones`?"));
+    assert!(hint(Severity::Warning, "`fluor`").starts_with("did you mean `flour`?"));
+    assert!(hint(Severity::Warning, "`water`").starts_with("check the spelling"));
+    assert!(hint(Severity::Error, "`szie`").starts_with("did you mean `size`?"));
+}

@@ -11,6 +11,7 @@ mod layout;
 mod names;
 mod output;
 mod parts;
+mod removals;
 mod templates;
 mod traced;
 
@@ -26,7 +27,7 @@ pub(super) use self::headings::written_heading_key;
 pub(crate) use self::headings::written_headings;
 use self::layout::{Output, Placement};
 pub(super) use self::names::{LAYOUT_TERMS, definition_hint};
-use self::names::{is_misspelling, key};
+use self::names::{is_misspelling, key, nearest_field};
 pub(crate) use self::templates::ComponentTemplates;
 pub(crate) use self::traced::Traced;
 use super::foreign::program;
@@ -287,7 +288,13 @@ impl Expansion<'_> {
         }
         let output = output::escape(&rendered.parts, &body, template.ends_with(".md"), span.start);
         let hint = || format!("change the arguments, or the template `{template}`");
-        output.inspect_err(|reason| self.problems.push(self.error(call, span, reason, &hint()))).ok()
+        let output = output
+            .inspect_err(|reason| self.problems.push(self.error(call, span.clone(), reason, &hint())))
+            .ok()?;
+        if !self.templates.trust_raw_html && !call.is_in_code {
+            self.report_removals(&output, &span, template);
+        }
+        Some(output)
     }
 
     fn report_failure(
@@ -304,7 +311,8 @@ impl Expansion<'_> {
         let lacks_parent = parent.depth == 0 && self.templates.variables(template).contains("parent");
         let advice =
             if lacks_parent { "put the call inside its parent, or check" } else { "check the arguments, or" };
-        let hint = format!("{advice} the template at `{file}{line}`");
+        let suggestion = nearest_field(&message).map(|field| format!("did you mean `{field}`? If not: "));
+        let hint = format!("{}{advice} the template at `{file}{line}`", suggestion.unwrap_or_default());
         // Writing fails only at the limit.
         match error.kind() {
             ErrorKind::Io(_) => self.stop(call, span, TOO_LARGE, &hint),

@@ -2,6 +2,7 @@
 
 use super::ComponentTemplates;
 use super::templates::stem;
+use crate::base::diagnostic::nearest;
 use crate::{Diagnostic, Severity};
 
 const HINT_START: &str = "to define it, create `templates/components/";
@@ -41,6 +42,12 @@ fn is_distinct(written: &str, known: &str) -> bool {
         || is_plural(written, known)
         || is_plural(known, written)
         || written.trim_end_matches(char::is_numeric) == known.trim_end_matches(char::is_numeric)
+}
+
+/// If `message` is Tera's error for an undefined field, returns the most similar of the fields that it lists.
+pub(super) fn nearest_field(message: &str) -> Option<&str> {
+    let (before, fields) = message.split_once("` is not defined. Available fields: ")?;
+    nearest(before.rsplit('`').next()?, fields.split(", "))
 }
 
 impl ComponentTemplates {

@@ -40,6 +40,8 @@ pub(crate) struct ComponentTemplates {
     words: BTreeSet<String>,
     /// The variable `site`, with the default language.
     pub(super) site: Value,
+    /// Whether the templates' output is exempt from the sanitizer.
+    pub(super) trust_raw_html: bool,
 }
 
 impl ComponentTemplates {
@@ -50,6 +52,7 @@ impl ComponentTemplates {
     pub(crate) fn compile(
         mut files: TemplateFiles,
         globals: &Map<String, Value>,
+        trust_raw_html: bool,
         problems: &mut Vec<Diagnostic>,
     ) -> Self {
         let mut names = BTreeMap::new();
@@ -73,7 +76,14 @@ impl ComponentTemplates {
         let words =
             files.texts.values().flat_map(|text| text.split(|c: char| !c.is_alphanumeric() && c != '_'));
         let words = words.map(str::to_owned).collect();
-        Self { tera, files, names, words, site: globals.get("site").cloned().unwrap_or_default() }
+        Self {
+            tera,
+            files,
+            names,
+            words,
+            site: globals.get("site").cloned().unwrap_or_default(),
+            trust_raw_html,
+        }
     }
 
     /// Whether there is a template for the component with this name.

@@ -318,7 +318,7 @@ impl Found<'_> {
         let (message, hint) = match shortcode.argument(&[""]).filter(|_| shortcode.name == "param") {
             Some(key) => (
                 format!("the shortcode `param` finds no text or number for `{key}`"),
-                "check the spelling, or set the key in the front matter or in `[params]`".to_owned(),
+                self.page.parameter_hint(key),
             ),
             None => (
                 format!("the shortcode `{}` is not supported{consequence}", shortcode.name),

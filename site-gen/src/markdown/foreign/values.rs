@@ -3,9 +3,13 @@
 
 use std::ops::Range;
 
+use crate::base::diagnostic::nearest;
 use crate::markdown::html::{self, Token};
 use crate::markdown::prepare::Prepared;
 use crate::markdown::shortcode::Shortcode;
+
+/// The key in a page's map of included files that holds the names of the site's parameters, one per line.
+pub(crate) const PARAMETER_NAMES: &str = ":parameter-names";
 
 /// A reference in a page's text to a named value or a project-defined shortcode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -90,6 +94,18 @@ impl Prepared<'_> {
             .filter(|value| is_read && self.has_room_for(value))?;
         let is_markup = text.starts_with("{{%") || matches!(wanted, Wanted::Shortcode(_));
         Some(Substitution { length, text: value, is_markup })
+    }
+
+    /// Returns the hint for a `param` shortcode whose key has no value.
+    pub(in crate::markdown) fn parameter_hint(&self, key: &str) -> String {
+        const OWN_KEYS_MAX: usize = 100;
+        let own = self.front_matter.into_iter().flat_map(|it| it.extra.keys()).take(OWN_KEYS_MAX);
+        let shared = self.values.and_then(|values| values.get(PARAMETER_NAMES)).into_iter();
+        let names = own.map(String::as_str).chain(shared.flat_map(|names| names.lines()));
+        match nearest(key, names).filter(|name| *name != key) {
+            Some(name) => format!("did you mean `{name}`?"),
+            None => "check the spelling, or set the key in the front matter or in `[params]`".to_owned(),
+        }
     }
 
     /// Returns the range and the value of each `param` shortcode after `start`, for the page's Markdown copy.

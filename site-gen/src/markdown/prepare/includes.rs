@@ -9,8 +9,8 @@ use super::scanner::{Scanner, State};
 use super::{Marker, Prepared};
 use crate::markdown::copy::Inclusion;
 use crate::markdown::include::{
-    DEFINITIONS, Include, Included, LIST_DELIMITERS, by_shortcode, folder_of, import, include, includes,
-    listed, tagged,
+    DEFINITIONS, Include, Included, LIST_DELIMITERS, by_shortcode, failure_of, folder_of, import, include,
+    includes, listed, tagged,
 };
 use crate::markdown::shortcode::Shortcode;
 use crate::markdown::{Problem, REQUIRED_INCLUDE, TAG_DEFAULTS, attributes};
@@ -72,15 +72,16 @@ impl Budget {
 }
 
 /// The reason that an include directive could not be expanded.
-enum Refusal {
+enum Refusal<'a> {
     OverLimit,
     TooDeep,
     Cycle,
-    NoFile,
+    /// The file was not read, for this cause and with this hint, unless it is missing.
+    NoFile(Option<(&'a str, &'a str)>),
     NoPart,
 }
 
-impl Refusal {
+impl Refusal<'_> {
     fn problem(self, file: &str, place: Range<usize>) -> Problem {
         let (message, hint) = match self {
             Self::OverLimit => (
@@ -90,16 +91,11 @@ impl Refusal {
             Self::TooDeep => (format!("`{file}` is nested more than {MAX_DEPTH} levels deep"), "include it from a file closer to the page"),
             Self::Cycle => (format!("`{file}` includes itself"), "remove one of the includes to break the cycle"),
             Self::NoPart => (format!("cannot find the requested section in `{file}`"), "specify a section that exists in the file"),
-            Self::NoFile => (
-                format!("cannot include `{file}`: it is missing, unreadable, hidden, or outside the project"),
-                if file.split('/').any(|name| name.starts_with('.') && !name.ends_with('.')) {
-                    "hidden files and folders may contain secrets; to read this one, add its path to `hidden_includes` in `site.toml`"
-                } else if file.starts_with("../") {
-                    "to include files from a parent folder, run `site-gen` from that folder and select the pages with `--content`"
-                } else {
-                    "if the file is generated, generate it before building"
-                },
-            ),
+            Self::NoFile(failure) => {
+                let missing = ("it was not found", "check the path, or generate the file before building");
+                let (cause, hint) = failure.unwrap_or(missing);
+                (format!("cannot include `{file}`: {cause}"), hint)
+            }
         };
         Problem::warning("unsupported", place, message).one_of("failed includes").hint(hint)
     }
@@ -216,15 +212,19 @@ impl<'a> Scanner<'a> {
         include: &Include<'_>,
         prefix: &str,
         place: &Range<usize>,
-    ) -> Result<String, Refusal> {
+    ) -> Result<String, Refusal<'a>> {
         if self.includes.budget.is_exceeded() {
             return Err(Refusal::OverLimit);
         }
         self.includes.budget.directives += 1;
-        let is_too_deep = self.includes.ancestors.len() >= MAX_DEPTH;
-        let file =
-            self.file(include.file).ok_or(if is_too_deep { Refusal::TooDeep } else { Refusal::NoFile })?;
-        let folder = self.includes.files.get(&folder_of(&format!("{}{}", self.includes.scope, include.file)));
+        let (files, name) = (self.includes.files, format!("{}{}", self.includes.scope, include.file));
+        let file = files.get(&name).ok_or_else(|| match self.includes.ancestors.len() >= MAX_DEPTH {
+            true => Refusal::TooDeep,
+            false => {
+                Refusal::NoFile(files.get(&failure_of(&name)).and_then(|failure| failure.split_once('\n')))
+            }
+        })?;
+        let folder = files.get(&folder_of(&name));
         let identity = Identity { folder, part: include.part.to_owned(), text: file };
         let is_markdown = self.state == State::Markdown;
         if is_markdown && !include.is_block && self.includes.ancestors.contains(&identity) {

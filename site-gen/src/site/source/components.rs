@@ -67,8 +67,12 @@ impl SiteComponents {
         if texts.is_empty() {
             return Self::default();
         }
-        let compiled =
-            ComponentTemplates::compile(TemplateFiles { texts, folders }, &globals(config), problems);
+        let compiled = ComponentTemplates::compile(
+            TemplateFiles { texts, folders },
+            &globals(config),
+            config.trust_raw_html,
+            problems,
+        );
         Self { templates: Some(compiled), ..Self::default() }
     }
 

@@ -1,5 +1,7 @@
 //! Reads the external resources that pages refer to: included files, images outside the content folder, and variables.
 
+mod failure;
+
 use std::borrow::Cow;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -13,7 +15,8 @@ use crate::base::path::{SourcePath, is_open, linked_path};
 use crate::base::rules::RuleId;
 use crate::base::{guard, parallel, text};
 use crate::markdown::{
-    ABBREVIATIONS, REQUIRED_INCLUDE, TAG_DEFAULTS, abbreviation_definition, shortcode_includes,
+    ABBREVIATIONS, PARAMETER_NAMES, REQUIRED_INCLUDE, TAG_DEFAULTS, abbreviation_definition, failure_of,
+    shortcode_includes,
 };
 use crate::markdown::{
     ALLOWED_HOSTS, DEFINITIONS, HIDING_SHORTCODES, Included, MACROS, ParseOptions, Wanted, active_directives,
@@ -277,6 +280,12 @@ impl<'a> Sandbox<'a> {
         let texts = std::iter::once(text).chain(included.values().map(String::as_str));
         let wanted = texts.filter(|_| has_values).flat_map(Wanted::all_in);
         let wanted: BTreeMap<_, _> = wanted.map(|wanted| (wanted.name(), wanted)).collect();
+        let is_unknown = |wanted: &Wanted<'_>| match wanted {
+            Wanted::Value(name) => self.project.includes.variable(name).is_none(),
+            Wanted::Shortcode(_) => false,
+        };
+        let names =
+            wanted.values().any(is_unknown).then(|| self.project.includes.parameter_names().join("\n"));
         let values = wanted.into_iter().take(NESTED_MAX).filter_map(|(key, wanted)| {
             let value = match wanted {
                 Wanted::Value(name) => inherited(name).or_else(|| self.project.includes.variable(name))?,
@@ -285,7 +294,7 @@ impl<'a> Sandbox<'a> {
             let is_inline = value.len() <= VALUE_MAX && !value.trim().contains("\n\n");
             is_inline.then(|| (key, value.split_whitespace().collect::<Vec<_>>().join(" ")))
         });
-        values.collect()
+        values.chain(names.map(|names| (PARAMETER_NAMES.to_owned(), names))).collect()
     }
 
     /// Like [`Sandbox::shown`], for a page and its includes. Paths in an included file are relative to that file or to
@@ -362,32 +371,23 @@ impl<'a> Sandbox<'a> {
             });
             for (key, include) in written.chain(read) {
                 let name = format!("{scope}{key}");
-                // A template reads from the project's folder first.
-                let exact = (key != include.file).then(|| self.site.join(include.file));
                 nested += usize::from(!scope.is_empty());
-                if included.contains_key(&name) || bytes > ALL_INCLUDED_MAX || nested > NESTED_MAX {
+                if included.contains_key(&name) {
                     continue;
                 }
-                let named = self.project.includes.folders.iter().flat_map(|folder| {
-                    [self.site.join(folder), self.content.join("..").join(folder)]
-                        .map(|folder| folder.join(include.file))
-                });
+                if bytes > ALL_INCLUDED_MAX || nested > NESTED_MAX {
+                    included.insert(failure_of(&name), failure::OVER_LIMIT.to_owned());
+                    continue;
+                }
+                // A template reads from the project's folder first.
+                let exact = (key != include.file).then(|| self.site.join(include.file));
                 let places =
-                    include_candidates(&include.file.replace("\\_", "_"), &beside, &self.content, &self.site);
-                let places = exact
-                    .into_iter()
-                    .chain(mounted(&self.project.layout.aliases, include.file))
-                    .chain(places);
-                let mut files = places
-                    .chain(named)
-                    .chain([home.join(include.file), self.root.join(include.file)])
-                    .chain(include_candidates(
-                        &include.file.replace('\\', "/"),
-                        &beside,
-                        &self.content,
-                        &self.site,
-                    ));
-                let Some((file, text)) = files.find_map(|file| self.text(&file)) else { continue };
+                    Vec::from_iter(exact.into_iter().chain(self.places(include.file, &beside, &home)));
+                let Some((file, text)) = places.iter().find_map(|file| self.text(file)) else {
+                    let failure = self.failure(&places, &beside.join(include.file));
+                    included.extend(failure.map(|failure| (failure_of(&name), failure.to_owned())));
+                    continue;
+                };
                 let text =
                     shortcode_bodies::erased(&text, &self.project.includes.shortcode_bodies).unwrap_or(text);
                 let path = self.path_of(&file);
@@ -410,6 +410,22 @@ impl<'a> Sandbox<'a> {
             }
         }
         (included, brought)
+    }
+
+    /// Returns the possible locations of a file that is included from the folder `beside`, for a page in the folder
+    /// `home`.
+    fn places(&self, file: &str, beside: &Path, home: &Path) -> Vec<PathBuf> {
+        let candidates = |file: String| include_candidates(&file, beside, &self.content, &self.site);
+        let named = self.project.includes.folders.iter().flat_map(|folder| {
+            [self.site.join(folder), self.content.join("..").join(folder)].map(|folder| folder.join(file))
+        });
+        let places = mounted(&self.project.layout.aliases, file)
+            .chain(candidates(file.replace("\\_", "_")))
+            .chain(named);
+        places
+            .chain([home.join(file), self.root.join(file)])
+            .chain(candidates(file.replace('\\', "/")))
+            .collect()
     }
 
     /// Removes the text that an included Markdown file or template hides, and reports the first part that cannot be
