@@ -89,3 +89,42 @@ fn outputs_that_differ_only_in_case_are_reported() {
         assert!(problems[0].message.contains(expected), "{problems:#?}");
     }
 }
+
+#[test]
+fn a_failed_include_names_its_cause() {
+    let project = Project::of(&[("site.toml", ""), (".env", ""), ("parts/a.md", ""), ("../other.md", "")]);
+    project.write("large.txt", "a".repeat((1 << 20) + 1));
+    project.write("latin.txt", b"caf\xE9");
+    for (file, cause) in [
+        ("gone.md", "it was not found"),
+        (".gone", "it was not found"),
+        (".env", "it is hidden"),
+        ("parts", "it is not a file"),
+        ("large.txt", "it is larger than 1 MiB"),
+        ("latin.txt", "it cannot be read as text"),
+        // The message doesn't reveal which files exist outside the project.
+        ("../../other.md", "it is outside the project"),
+        ("../../gone.md", "it is outside the project"),
+    ] {
+        project.write("content/index.md", format!("# Home\n\n{{{{#include {file}}}}}\n"));
+        assert_eq!(
+            project.built().problem("cannot include").message,
+            format!("cannot include `{file}`: {cause}")
+        );
+    }
+}
+
+#[test]
+fn the_printed_diagnostics_add_up_to_the_summary() {
+    let pages = [("content/a.md", "# A"), ("content/b.md", "# B"), ("content/c.md", "# C")];
+    let project = Project::of(&pages);
+    project.write("site.toml", "rules.orphan-page = 'off'");
+    project.write("_headers", "/:page/*\n  Basic-Auth: a:b\n");
+    project.write("content/index.md", "# Home\n\n{{#include x.md}}\n\n{{#include y.md}}\n");
+    let report = String::from_utf8(project.command(&["check"]).output().unwrap().stderr).unwrap();
+    assert_eq!((report.matches("error[").count(), report.matches("warning[").count()), (1, 1), "{report}");
+    super::assert_contains(
+        &report,
+        &["4 errors, 2 warnings", "… and 3 more errors", "… and 1 more warning "],
+    );
+}

@@ -303,7 +303,8 @@ const KINDS_LISTED: usize = 30;
 /// errors last so that they stay visible in a terminal.
 #[must_use]
 pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, color: bool) -> Vec<String> {
-    let diagnostics = grouping::most_common_first(diagnostics);
+    let all = Vec::from_iter(diagnostics);
+    let diagnostics = grouping::most_common_first(all.iter().copied());
     let needs_review = |note: &Diagnostic| {
         use RuleId::{
             AbsoluteLink, AccessRule, HostFile, IgnoredSetting, LargeFile, LostUrl, MovedAnchor, PromisedTime,
@@ -338,6 +339,7 @@ pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, col
         }
         // List the most frequent rules first, so that they don't scroll the others out of view.
         let mut rules: Vec<_> = by_rule.into_iter().collect();
+        let groups: usize = rules.iter().map(|(_, found)| found.len()).sum();
         rules.sort_by_key(|(_, found)| std::cmp::Reverse(found.len()));
         for (rule, found) in rules {
             texts.extend(found.iter().take(shown).map(|diagnostic| diagnostic.to_text(color)));
@@ -346,8 +348,20 @@ pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, col
                 texts.push(format!("… and {} more like it ({rule}){kinds}", thousands(more.len())));
             }
         }
+        let repeats =
+            all.iter().filter(|diagnostic| diagnostic.severity == severity).count().saturating_sub(groups);
+        texts.extend((repeats > 0).then(|| repeats_line(repeats, severity)));
     }
     texts
+}
+
+/// Accounts for the diagnostics that are grouped with others, so that a report adds up to the totals in its summary.
+fn repeats_line(count: usize, severity: Severity) -> String {
+    let noun = if severity == Severity::Error { "error" } else { "warning" };
+    let (count, plural) = (thousands(count), if count == 1 { "" } else { "s" });
+    format!(
+        "… and {count} more {noun}{plural} grouped with those above; `site-gen check --format json` lists them all"
+    )
 }
 
 /// Formats one line per diagnostic, each preceded by a line break.
