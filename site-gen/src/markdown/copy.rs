@@ -3,10 +3,10 @@
 use std::cell::LazyCell;
 use std::ops::Range;
 
-use foldhash::HashSet;
-
+use super::body::Body;
 use super::hidden::{unused_definitions, used_labels};
 use super::prepare::{Prepared, continued, prefix_length};
+use super::published::PublishedWords;
 
 /// A byte range of a text, and its replacement.
 pub(crate) type Edit = (Range<usize>, String);
@@ -56,34 +56,37 @@ impl Prepared<'_> {
         edited(self.source, 0, &edits)
     }
 
-    /// Returns the edits for a page whose Markdown starts at `start`. `uncited` and `labels` are the source ranges and
-    /// the lowercase labels of its omitted footnotes.
-    pub(super) fn copy_edits(
-        &self,
-        start: usize,
-        uncited: &[Range<usize>],
-        labels: &HashSet<String>,
-    ) -> CopyEdits {
-        let footnotes = Vec::from_iter(uncited.iter().map(|range| removal(self.own_footnote(range.clone()))));
-        let texts = self.inclusions.iter().map(|inclusion| match inclusion.is_code || labels.is_empty() {
-            true => inclusion.text.clone(),
-            false => without_footnotes(&inclusion.text, labels),
-        });
-        let texts = Vec::from_iter(self.inclusions.iter().zip(texts));
+    /// Returns the edits for a page whose Markdown starts at `start`.
+    ///
+    /// Whether included text is hidden may depend on the page around it. A directive is therefore expanded only if all
+    /// of its words are in the published `body`.
+    pub(super) fn copy_edits(&self, start: usize, body: &Body) -> CopyEdits {
+        let footnotes =
+            Vec::from_iter(body.uncited.iter().map(|range| removal(self.own_footnote(range.clone()))));
+        let labels = |expansions: &[Edit]| {
+            used_labels(&edited(self.source, start, footnotes.iter().chain(expansions)))
+        };
         let used = LazyCell::new(|| {
-            let expansions =
-                Vec::from_iter(texts.iter().map(|(inclusion, text)| self.expansion(inclusion, text)));
-            used_labels(&edited(self.source, start, footnotes.iter().chain(&expansions)))
+            labels(&Vec::from_iter(self.inclusions.iter().map(|it| self.expansion(it, &it.text))))
         });
-        let is_used = |label: &str| used.contains(label);
-        let inclusions = texts.iter().map(|(inclusion, text)| {
-            let unused = if inclusion.is_code { Vec::new() } else { unused_definitions(text, 0, is_used) };
-            self.expansion(inclusion, &edited(text, 0, &Vec::from_iter(unused.into_iter().map(removal))))
-        });
+        let published = LazyCell::new(|| PublishedWords::of(body, self));
+        let inclusions = Vec::from_iter(self.inclusions.iter().filter_map(|inclusion| {
+            let unused = match inclusion.is_code {
+                true => Vec::new(),
+                false => unused_definitions(&inclusion.text, 0, |label| used.contains(label)),
+            };
+            let text = edited(&inclusion.text, 0, &Vec::from_iter(unused.into_iter().map(removal)));
+            published.cover(&text).then(|| self.expansion(inclusion, &text))
+        }));
+        // A link in an include that is not expanded doesn't keep the page's definition.
+        let unused = {
+            let used = LazyCell::new(|| labels(&inclusions));
+            unused_definitions(self.source, start, |label| used.contains(label))
+        };
         CopyEdits {
-            inclusions: inclusions.collect(),
-            comments: [unused_definitions(self.source, start, is_used), self.html_comments()].concat(),
+            comments: [unused, self.html_comments()].concat(),
             hidden: self.hidden.iter().chain(&footnotes).cloned().collect(),
+            inclusions,
         }
     }
 
@@ -116,23 +119,4 @@ impl Prepared<'_> {
         let range = start..next(end).filter(is_inside).map_or(end, |span| span.end);
         if self.source[range.clone()].trim().is_empty() { start..start } else { range }
     }
-}
-
-/// Removes the footnotes with these lowercase labels. It reads lines, because a Markdown parser would take a footnote
-/// in an indented container for code.
-fn without_footnotes(text: &str, labels: &HashSet<String>) -> String {
-    // The length of the prefix of the footnote that is being removed.
-    let (mut open, mut follows_blank) = (None, false);
-    let kept = text.split_inclusive('\n').filter(|line| {
-        let (prefix, content) = line.split_at(prefix_length(line));
-        if let Some((label, _)) = content.strip_prefix("[^").and_then(|rest| rest.split_once("]:")) {
-            open = labels.contains(&label.to_lowercase()).then_some(prefix.len());
-        } else if follows_blank && !content.trim().is_empty() {
-            open =
-                open.filter(|length| prefix.get(*length..).is_some_and(|more| more.starts_with([' ', '\t'])));
-        }
-        follows_blank = content.trim().is_empty();
-        open.is_none()
-    });
-    kept.collect()
 }

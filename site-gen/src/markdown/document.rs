@@ -53,8 +53,8 @@ pub struct Document {
     /// The byte ranges in `text` of components, expressions and shortcodes that may hold hidden text, each with the
     /// text that replaces it in the page's Markdown copy.
     pub(crate) hidden: Vec<(Range<usize>, String)>,
-    /// The byte ranges in `text` of include directives, in order, each with the Markdown that readers may see of its
-    /// file.
+    /// The byte ranges in `text` of the include directives that the page's Markdown copy expands, in order, each with
+    /// its Markdown.
     pub(crate) inclusions: Vec<(Range<usize>, String)>,
     /// The byte ranges in `text` of `param` shortcodes, each with its value.
     pub(crate) parameters: Vec<(Range<usize>, String)>,

@@ -7,7 +7,9 @@ use std::ops::Range;
 use foldhash::HashSet;
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
+use super::copy::edited;
 use super::html::{self, Token};
+use super::include::{LIST_DELIMITERS, active_directives, include, includes};
 use super::link_definition;
 use super::prepare::Prepared;
 use super::shortcode::{self, Shortcode};
@@ -146,6 +148,25 @@ pub(super) fn unused_definitions(
         at = at.max(shown.end);
     }
     ranges
+}
+
+/// Returns the names of the files that some Markdown includes only inside HTML comments.
+pub(crate) fn commented_includes(markdown: &str, is_expanded_in_code: bool) -> HashSet<String> {
+    let files = |text: &str| -> HashSet<String> {
+        includes(text)
+            .chain(active_directives(text, is_expanded_in_code))
+            .map(|it| it.file.to_owned())
+            .collect()
+    };
+    let all = if markdown.contains("<!--") { files(markdown) } else { HashSet::default() };
+    if all.is_empty() {
+        return all;
+    }
+    let is_directive = |comment: &str| include(comment).is_some() || LIST_DELIMITERS.contains(&comment);
+    let comments = html_tokens(markdown)
+        .filter(|(token, range)| matches!(token, Token::Comment) && !is_directive(&markdown[range.clone()]));
+    let removals = Vec::from_iter(comments.map(|(_, range)| (range, String::new())));
+    all.difference(&files(&edited(markdown, 0, &removals))).cloned().collect()
 }
 
 /// Whether a page has a `<meta name="robots">` tag, outside code, that forbids indexing.

@@ -27,6 +27,7 @@ mod parser;
 mod piece;
 mod prepare;
 mod problem;
+mod published;
 mod structure;
 mod syntax;
 mod tex;
@@ -48,7 +49,9 @@ pub use front_matter::FrontMatter;
 pub(crate) use front_matter::is_plain;
 pub(crate) use front_matter::values as front_matter_values;
 pub(crate) use header::keys;
-pub(crate) use hidden::{BodyVisibility, HIDING_SHORTCODES, has_noindex_tag, shortcode_pairs};
+pub(crate) use hidden::{
+    BodyVisibility, HIDING_SHORTCODES, commented_includes, has_noindex_tag, shortcode_pairs,
+};
 pub(crate) use hidden_lines::hidden_line_entries;
 pub(crate) use html::{PlainText, Request, is_safe_url, requests_in, rewrite_attributes, unescaped};
 pub use include::Included;

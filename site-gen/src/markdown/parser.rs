@@ -84,6 +84,7 @@ pub(crate) fn parse_for_site(
     let is_block = |problem: &Problem| is_unsupported_block(text, problem);
     let is_incomplete =
         prepared.is_incomplete || prepared.problems.iter().chain(&body.problems).any(is_block);
+    let copy = prepared.copy_edits(markdown_start, &body);
     let written = body
         .title()
         .filter(|_| !has_raw_title)
@@ -103,7 +104,6 @@ pub(crate) fn parse_for_site(
     problems.extend(misplaced.iter().map(|problem| problem.diagnostic(path, place)));
     let style = options.dialect.syntax().heading_ids.unwrap_or(IdStyle::Trimmed);
     let original_ids = style.original_ids(&body.derived_ids, &body.headings, &body.ids);
-    let copy = prepared.copy_edits(markdown_start, &body.uncited, &body.uncited_labels);
     Document {
         path: path.clone(),
         title,

@@ -386,7 +386,7 @@ impl Reader<'_> {
             return self.problem(value.span(), message.to_owned());
         };
         for (path, place) in paths {
-            let message = format!("`{path}` is not the path of an access rule or of a file outside one");
+            let message = format!("`{path}` matches no access rule or public file");
             let unused =
                 Diagnostic::warning("ignored-setting", self.file, message).at(self.text, place).note();
             config

@@ -12,7 +12,7 @@ use super::navigation::take_contents;
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::base::path::linked_path;
-use crate::markdown::Document;
+use crate::markdown::{Document, FrontMatter};
 use crate::site::config::Config;
 
 const FOLDERS: [&str; 9] = [
@@ -87,6 +87,8 @@ pub(super) struct Roles {
     /// The names of the files that links and the navigation refer to. Links aren't resolved yet, so their targets are
     /// matched by file name. A false match may keep a partial as a page, but never removes a real page.
     named: HashSet<String>,
+    /// The same for the links in the header, the footer and the announcement.
+    in_menus: HashSet<String>,
 }
 
 impl Roles {
@@ -97,7 +99,10 @@ impl Roles {
         let links =
             documents.iter().flat_map(|document| &document.links).map(|link| link.destination.as_str());
         let mentions = config.project.navigation.mentions.iter().map(String::as_str);
-        Self { contents, is_book, named: links.chain(mentions).map(name_in).collect() }
+        let menus = config.branding.links.iter().chain(&config.branding.footer_links).map(|link| &link.url);
+        let announced = config.frame.announcement.iter().filter_map(|it| it.url.as_ref());
+        let in_menus = menus.chain(announced).map(|url| name_in(url)).collect();
+        Self { contents, is_book, named: links.chain(mentions).map(name_in).collect(), in_menus }
     }
 
     fn is_page(&self, Document { path, front_matter, .. }: &Document) -> bool {
@@ -112,9 +117,23 @@ impl Roles {
     pub(super) fn is_snippet(&self, document: &Document) -> bool {
         let is_unlisted = self.contents != Contents::default() || has_underscore(&document.path);
         !self.is_page(document)
+            && !self.in_menus.contains(&name_in(document.path.name()))
+            && !has_page_keys(&document.front_matter)
             && document.path.stem() != "404"
             && (is_unlisted || document.is_titled_by_file_name())
     }
+}
+
+/// Whether front matter has a key that is useful only for a page that readers are meant to find.
+fn has_page_keys(
+    FrontMatter { description, order, label, slug, is_front_page, aliases, .. }: &FrontMatter,
+) -> bool {
+    description.is_some()
+        || order.is_some()
+        || label.is_some()
+        || slug.is_some()
+        || *is_front_page
+        || !aliases.is_empty()
 }
 
 fn has_underscore(path: &SourcePath) -> bool {

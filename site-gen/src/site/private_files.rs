@@ -5,6 +5,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use foldhash::HashSet;
+
 use super::config::Config;
 use super::host_files::is_host_file;
 use super::publication::{Selection, Verdict};
@@ -17,12 +19,20 @@ use crate::markdown::Document;
 
 const REASON: &str = "only unpublished text refers to it";
 
-/// Returns the words of a text that may be file names. Of a name with spaces, only the last word is returned.
-pub(super) fn names(text: &str) -> impl Iterator<Item = String> {
+/// Returns the words of a text, with paths split into their names. Of a name with spaces, only the last word is returned.
+pub(super) fn words(text: &str) -> impl Iterator<Item = String> {
     let is_separator = |c: char| c.is_whitespace() || "/\\()<>[]{}\"'`#?=,;:|*".contains(c);
     let words =
-        text.split(is_separator).map(|word| word.trim_end_matches('.')).filter(|word| word.contains('.'));
+        text.split(is_separator).map(|word| word.trim_end_matches('.')).filter(|word| !word.is_empty());
     words.filter_map(move |word| decoded(word).rsplit(is_separator).next().map(str::to_owned))
+}
+
+/// Returns the words of a text that look like file names with an extension.
+pub(super) fn names(text: &str) -> impl Iterator<Item = String> {
+    text.split_whitespace()
+        .filter(|part| part.contains('.'))
+        .flat_map(words)
+        .filter(|word| word.contains('.'))
 }
 
 /// Returns the texts of the drafts, and the comments and other hidden parts of the remaining pages.
@@ -39,13 +49,14 @@ fn hidden_parts(document: &Document) -> impl Iterator<Item = &str> {
     ranges.filter_map(|range| document.text.get(range.clone()))
 }
 
-/// Returns the names that a page mentions more often than its hidden parts do.
-fn visible_names(document: &Document) -> Vec<String> {
+/// Returns the words that a page publishes, and those that its source has more often than its hidden parts do.
+fn visible_words(document: &Document) -> Vec<String> {
     let mut hidden = foldhash::HashMap::<String, usize>::default();
-    hidden_parts(document).flat_map(names).for_each(|name| *hidden.entry(name).or_default() += 1);
+    hidden_parts(document).flat_map(words).for_each(|name| *hidden.entry(name).or_default() += 1);
     let is_visible =
         |name: &String| hidden.get_mut(name).filter(|count| **count > 0).map(|count| *count -= 1).is_none();
-    names(&document.text).filter(is_visible).collect()
+    let published = document.published_text();
+    words(&document.text).filter(is_visible).chain(words(&published)).collect()
 }
 
 impl Selection {
@@ -81,7 +92,7 @@ impl Site {
         if private.is_empty() {
             return Vec::new();
         }
-        let public = self.mentioned_names(|_| true, config, theme);
+        let public = self.mentioned_names(|_| true, |_| true, config, theme);
         let notes = private.into_iter().filter(|(_, name)| !public.contains(name)).map(|(path, _)| {
             self.files.remove(&path);
             self.selection.verdicts.insert(SourcePath::new(&path), Verdict::withheld(REASON));
@@ -95,30 +106,32 @@ impl Site {
         notes.collect()
     }
 
-    /// Returns the file names that the settings, the theme, the other files, or the pages that satisfy `is_public`
-    /// mention.
+    /// Returns the words of the settings and templates, and of the pages and files that the two predicates accept.
     pub(super) fn mentioned_names(
         &self,
         is_public: impl Fn(&Page) -> bool,
+        is_public_file: impl Fn(&str) -> bool,
         config: &Config,
         theme: &Theme,
-    ) -> BTreeSet<String> {
-        let in_files = self.files.iter().flat_map(|(path, bytes)| {
-            // Drawing programs store a file's name in the file.
-            let own = names(path).last();
-            std::str::from_utf8(bytes)
-                .into_iter()
-                .flat_map(names)
-                .filter(move |name| Some(name) != own.as_ref())
-        });
+    ) -> HashSet<String> {
+        let in_files =
+            self.files.iter().filter(|(path, _)| is_public_file(path)).flat_map(|(path, bytes)| {
+                // Drawing programs store a file's name in the file.
+                let own = words(path).last();
+                std::str::from_utf8(bytes)
+                    .into_iter()
+                    .flat_map(words)
+                    .filter(move |name| Some(name) != own.as_ref())
+            });
         let settings =
             format!("{:?}{:?}{:?}", config.branding, config.project.includes.variables, self.listed);
-        let statics = theme.statics.values().filter_map(|bytes| std::str::from_utf8(bytes).ok());
+        let statics = theme.statics.iter().filter(|(path, _)| is_public_file(path));
+        let statics = statics.filter_map(|(_, bytes)| std::str::from_utf8(bytes).ok());
         let texts = statics.chain(theme.templates.values().chain([&settings]).map(String::as_str));
         let pages = self.pages.iter().chain(&self.not_found).filter(|page| is_public(page));
-        let in_pages = pages.filter_map(|page| page.document.as_deref()).flat_map(visible_names);
-        let mut mentioned: BTreeSet<_> = in_pages.chain(in_files).chain(texts.flat_map(names)).collect();
-        mentioned.extend(self.menus.files().flat_map(names));
+        let in_pages = pages.filter_map(|page| page.document.as_deref()).flat_map(visible_words);
+        let mut mentioned: HashSet<_> = in_pages.chain(in_files).chain(texts.flat_map(words)).collect();
+        mentioned.extend(self.menus.files().flat_map(words));
         mentioned
     }
 }

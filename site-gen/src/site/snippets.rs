@@ -11,7 +11,7 @@ use super::publication::{Selection, Verdict};
 use super::source::SourceTree;
 use crate::Diagnostic;
 use crate::base::path::{SourcePath, linked_path};
-use crate::markdown::{Document, active_directives, includes};
+use crate::markdown::{Document, active_directives, commented_includes, includes};
 
 /// For each included file, the pages that include it.
 pub(crate) type Includers = BTreeMap<SourcePath, BTreeSet<SourcePath>>;
@@ -21,7 +21,9 @@ impl Selection {
     pub(crate) fn note_withheld_includes(&mut self, tree: &SourceTree) {
         let withheld = Vec::from_iter(tree.pages.iter().filter(|(path, _)| !self.allows(path)));
         for (path, text) in withheld {
-            for include in includes(text).chain(active_directives(text, false)) {
+            let commented = commented_includes(text, false);
+            let written = includes(text).chain(active_directives(text, false));
+            for include in written.filter(|include| !commented.contains(include.file)) {
                 let places =
                     [path.folder(), ""].map(|folder| SourcePath::new(linked_path(folder, include.file)));
                 if let Some(file) = places.into_iter().find(|file| tree.pages.contains_key(file)) {

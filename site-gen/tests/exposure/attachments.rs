@@ -65,6 +65,15 @@ fn a_file_that_may_be_public_on_purpose_gets_only_a_note() {
     for (text, files) in [
         ("![Plan](../plan.svg)", &[image, ("content/index.md", "# Home\n\nFetch `plan.svg`.")][..]),
         ("![Plan](../plan.svg)", &[image, ("static/own.css", "a { background: url(../plan.svg) }")]),
+        (
+            "![Plan](../plan.svg)",
+            &[image, ("content/index.md", "{{#include a.md}}"), ("a.md", "`plan.svg`\n\n[^a]: Old")],
+        ),
+        ("[Plan](../plan)", &[("content/plan", ""), ("content/index.md", "`curl https://a.org/plan`")]),
+        (
+            "{{#include ../plan.md}}",
+            &[snippet, ("site.toml", "announcement = { text = 'New', url = '/plan/' }")],
+        ),
         ("{{#include ../plan.md}}", &[("content/plan.md", "# Plan")]),
         ("{{#include ../plan.md}}", &[snippet, ("content/index.md", "# Home\n\n[Plan](plan.md)")]),
         ("{{#include ../plan.md}}", &[snippet, ("content/SUMMARY.md", "- [Plan](plan.md)")]),
@@ -105,4 +114,53 @@ fn a_page_that_a_draft_includes_stays_published() {
     );
     assert!(site.has("plan"));
     site.assert_reports(&["note[access-rule]", "plan.md", "`next.md`"]);
+}
+
+#[test]
+fn a_link_in_the_settings_or_a_page_key_makes_an_included_file_a_page() {
+    let draft = format!("{DRAFT}{{{{#include plan.md}}}}");
+    for (config, text) in [
+        ("announcement = { text = 'New', url = '/plan/' }", "Text"),
+        ("links = [{ label = 'Plan', url = 'plan.md' }]", "Text"),
+        ("footer_links = [{ label = 'Plan', url = 'plan.md' }]", "Text"),
+        ("", "---\ndescription: The plan\n---\nText"),
+        ("", "---\naliases: [/old/]\n---\nText"),
+    ] {
+        let site = build(
+            &[("site.toml", config), ("content/index.md", "# Home")],
+            &[("content/next.md", &draft), ("content/plan.md", text)],
+        );
+        assert!(site.succeeded && site.has("plan"), "{config}{text}: {:#?}", site.report);
+    }
+}
+
+#[test]
+fn a_commented_include_is_not_a_use() {
+    for comment in [
+        "<!--\n{{#include plan.md}}\n-->",
+        "<!-- {{#include plan.md}} -->",
+        "<!--\n{{#include outer.md}}\n-->",
+    ] {
+        let files = [("content/plan.md", "Text"), ("outer.md", "{{#include plan.md}}")];
+        assert!(protected(comment, &files).succeeded, "{comment}");
+        let has_plan = |public: &str, private: &str| {
+            let config = ("site.toml", "withhold.private = ['/next.md']");
+            build(&[config, ("content/index.md", public), ("content/next.md", private)], &files).has("plan")
+        };
+        assert!(has_plan("# Home", comment), "{comment}");
+        assert!(!has_plan(comment, "{{#include plan.md}}"), "{comment}");
+    }
+    for text in ["<!--@include: ../plan.md-->", "<!-- {{#include ../plan.md}} -->\n\n{{#include ../plan.md}}"]
+    {
+        protected(text, &[("content/plan.md", "Text")]).assert_reports(&["error[access-rule]", "`/plan/`"]);
+    }
+}
+
+#[test]
+fn a_mention_in_a_protected_file_is_not_public() {
+    let site = protected(
+        "![Plan](../plan.svg)",
+        &[("content/plan.svg", "<svg/>"), ("content/staff/list.txt", "plan.svg")],
+    );
+    site.assert_reports(&["error[access-rule]", "`/plan.svg`"]);
 }

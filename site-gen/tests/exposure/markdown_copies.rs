@@ -60,9 +60,6 @@ fn an_included_file_keeps_its_hidden_text() {
         "Rye\n\n<!--\n{{#include secret.md}}\n-->",
         "Rye <!-- {{#include secret.md}} {{< param code >}} -->",
         "Rye\n\n[//]: # (zzhidden)",
-        "Rye\n\n[^old]: zzhidden [see][wiki]\n\n[wiki]: https://a.org/zzhidden",
-        "Rye\n\n[^old]: zzhidden",
-        "Rye\n\n[^old]: Old\n\n    {{#include secret.md}}",
         "Rye {{< comment >}}zzhidden{{< /comment >}}",
         "Rye\n\n::: staff\nzzhidden\n\n{{#include secret.md}}\n:::",
     ] {
@@ -76,6 +73,42 @@ fn an_included_file_keeps_its_hidden_text() {
     let page = ("docs/index.md", "import Part from './_part.mdx';\n\n# Mill\n\n<Part />\n");
     let part = ("docs/_part.mdx", "export const a = 'zzhidden';\n\nRye {/* zzhidden */}\n");
     assert_eq!(checked(&build(&[DOCUSAURUS], &[page, part])), "Rye");
+}
+
+#[test]
+fn an_include_with_text_that_the_page_omits_stays_a_directive() {
+    let directive = "{{#include a.md}}";
+    for (page, part) in [
+        (directive, "Rye\n\n[^old]: zzhidden\n## Heading"),
+        (directive, "Rye\n\n[^old]: Old\n\n    {{#include secret.md}}"),
+        (directive, "Rye\n\n[^old  note]: zzhidden"),
+        (directive, "Rye\n\n[^a]: Rye\n\n    [^b]: Rye\n\n    zzhidden"),
+        (directive, "Rye\n\n- [//]: # (zzhidden)"),
+        (directive, "!!! tip\n    Rye\n\n    [//]: # (zzhidden)"),
+        ("{{#include a.md}}\n\n[wiki]: https://a.org/zzhidden", "Rye\n\n[^old]: See [wiki]"),
+        ("{{#include open.md}}\n\n{{#include a.md}}\n\n-->", "zzhidden"),
+        ("<script>\n{{#include a.md}}\n</script>", "zzhidden"),
+        ("```rust\n{{#include a.md}}\n```", "# let zzhidden = 1;\nlet rye = 2;"),
+    ] {
+        let files = [("a.md", part), ("secret.md", "zzhidden"), ("open.md", "Rye\n\n<!--"), ("b.md", "Oats")];
+        let copy = copy("", &format!("{page}\n\n{{{{#include b.md}}}}"), &files);
+        assert!(copy.contains(directive) && copy.ends_with("Oats"), "{part}: {copy}");
+    }
+}
+
+#[test]
+fn markup_does_not_prevent_expansion() {
+    for part in [
+        "## Rye {#grain}\n\n1. Oats &amp; corn\n2. [x] $y^2$\n\n| Sack |\n|---|\n| 5 |",
+        "> [!NOTE]\n> Rye[^why]\n\n[^why]: Oats",
+        "!!! danger \"Dust\"\n    Rye\n\n=== \"Oats\"\n    <kbd>Corn</kbd> <a href=\"https://a.org\">Mill</a>",
+        "```md title=\"Sample\"\n[^old]: Example\n```\n\nRye",
+    ] {
+        assert!(
+            copy("", "{{#include a.md}}\n\n[^old]: zzhidden", &[("a.md", part)]).contains(part),
+            "{part}"
+        );
+    }
 }
 
 #[test]

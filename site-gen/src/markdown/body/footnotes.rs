@@ -37,7 +37,6 @@ impl Body {
         if labels.is_empty() {
             return;
         }
-        self.uncited_labels.clone_from(labels);
         let mut depth = 0usize;
         events.retain(|(event, span)| {
             match event {

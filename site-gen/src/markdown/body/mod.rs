@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 use std::ops::{Range, RangeInclusive};
 
 use foldhash::{HashMap, HashSet};
-use pulldown_cmark::{Event, LinkType, Tag, TagEnd};
+use pulldown_cmark::{CodeBlockKind, Event, LinkType, Tag, TagEnd};
 
 use self::description::description;
 use self::events::{contents, events};
@@ -65,8 +65,8 @@ pub(super) struct Body {
     pub(super) summaries: Vec<Range<usize>>,
     /// The source ranges of the footnotes that are omitted because nothing refers to them, in order.
     pub(super) uncited: Vec<Range<usize>>,
-    /// The lowercase labels of those footnotes.
-    pub(super) uncited_labels: HashSet<String>,
+    /// The labels of reference links and the info strings of code blocks, which the pieces don't keep.
+    pub(super) markup: Vec<String>,
     pub(super) words: usize,
     /// Whether any paragraph consists only of a macro, which might have generated whole sections.
     pub(super) is_incomplete: bool,
@@ -301,6 +301,7 @@ impl<'a> Walker<'a> {
             Tag::BlockQuote(_) | Tag::List(_) | Tag::Item | Tag::Emphasis | Tag::Strong | Tag::Strikethrough
         );
         let inside = if is_walked { &[][..] } else { contents(events) };
+        self.record_markup(tag);
         match tag {
             Tag::CodeBlock(kind) => self.fence(kind, inside, span),
             Tag::HtmlBlock => {
@@ -370,6 +371,16 @@ impl<'a> Walker<'a> {
             }
         }
         inside.len() + 2
+    }
+
+    fn record_markup(&mut self, tag: &Tag<'_>) {
+        if let Tag::Link { id: text, .. }
+        | Tag::Image { id: text, .. }
+        | Tag::CodeBlock(CodeBlockKind::Fenced(text)) = tag
+            && !text.is_empty()
+        {
+            self.body.markup.push(text.to_string());
+        }
     }
 
     fn end(&mut self, tag: &TagEnd) {

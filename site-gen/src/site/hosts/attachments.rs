@@ -4,11 +4,11 @@
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
-use super::access::{AccessRules, Audiences, RULE};
+use super::access::{AccessRules, Audiences, RULE, SITE_WIDE};
 use super::rules::as_folder;
 use crate::site::config::Config;
 use crate::site::host_files::is_host_file;
-use crate::site::private_files::names;
+use crate::site::private_files::words;
 use crate::site::source::Theme;
 use crate::site::{PageIndex, Site, Target};
 use crate::{Diagnostic, Severity};
@@ -42,8 +42,13 @@ impl Site {
         config: &Config,
         theme: &Theme,
     ) -> Vec<Diagnostic> {
-        let mentioned =
-            LazyCell::new(|| self.mentioned_names(|page| !self.is_restricted(page), config, theme));
+        let is_public = |file: &str| {
+            let needed = access.needed(file);
+            SITE_WIDE.iter().all(|shared| access.gap(shared, &needed).is_none())
+        };
+        let mentioned = LazyCell::new(|| {
+            self.mentioned_names(|page| !self.is_restricted(page), is_public, config, theme)
+        });
         let everywhere = access.needed("index.html");
         let problems = self.usages().into_iter().filter_map(|(file, Usage { pages, is_snippet })| {
             let gaps: Vec<_> = pages.iter().map(|page| access.gap(file, &needs[*page])).collect::<Option<_>>()?;
@@ -56,7 +61,7 @@ impl Site {
             }
             // If the whole site is protected, the owner has exempted this file.
             let is_exempt = rule.audience.as_deref().is_some_and(|audience| everywhere.contains_key(audience));
-            let is_mentioned = || is_host_file(file) || names(file).last().is_some_and(|name| mentioned.contains(&name));
+            let is_mentioned = || is_host_file(file) || words(file).last().is_some_and(|name| mentioned.contains(&name));
             let is_private = !is_exempt && is_snippet.unwrap_or_else(|| !is_mentioned());
             let (root, path) = (access.rules.version_folder(rule.list).map_or("/", String::as_str), path_of(file));
             let message = format!(

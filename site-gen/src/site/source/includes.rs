@@ -20,7 +20,7 @@ use crate::markdown::{
 };
 use crate::markdown::{
     ALLOWED_HOSTS, DEFINITIONS, HIDING_SHORTCODES, Included, MACROS, ParseOptions, Wanted, active_directives,
-    folder_of, hidden_line_entries, includes, inline_directives, link_definition, parse,
+    commented_includes, folder_of, hidden_line_entries, includes, inline_directives, link_definition, parse,
 };
 use crate::site::Includers;
 use crate::site::cascade::{Cascades, is_section};
@@ -120,9 +120,11 @@ impl SourceTree {
         self.problems.iter().for_each(|problem| drop(unreadable.remove(&problem.file)));
         self.problems.extend(unreadable.into_values().chain(notes));
         for (path, included, brought, shown) in read {
-            for file in brought.into_iter().filter(|other| other != path) {
+            for (file, is_visible) in brought.into_iter().filter(|(other, _)| other != path) {
                 self.brought.extend(file.is_markdown().then(|| file.clone()));
-                includers.entry(file).or_default().insert(path.clone());
+                if is_visible {
+                    includers.entry(file).or_default().insert(path.clone());
+                }
             }
             for (url, file) in shown {
                 if let Entry::Vacant(free) = self.files.entry(url)
@@ -342,19 +344,21 @@ impl<'a> Sandbox<'a> {
         Some((file, text.ok()?))
     }
 
-    /// Reads a page's includes recursively. Also returns the paths of the included files.
+    /// Reads a page's includes recursively. Also returns the path of each included file, and whether it is included
+    /// outside a comment.
     fn included(
         &self,
         page: &SourcePath,
         text: &str,
         components: &SiteComponents,
-    ) -> (Included, Vec<SourcePath>) {
+    ) -> (Included, Vec<(SourcePath, bool)>) {
         let mut brought = Vec::new();
         let has_directives = self.project.dialect.syntax().preprocessor_directives;
         let (mut included, mut bytes, mut nested) = (Included::new(), 0, 0);
         let home = self.project.layout.on_disk(&self.content, page.as_str()).with_file_name("");
-        let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text))]);
-        while let Some((scope, beside, text)) = waiting.pop_front() {
+        let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text), true)]);
+        while let Some((scope, beside, text, is_visible)) = waiting.pop_front() {
+            let commented = commented_includes(&text, has_directives);
             let inline = active_directives(&text, has_directives);
             let templates: BTreeSet<_> = text
                 .split(REQUIRED_INCLUDE)
@@ -395,17 +399,15 @@ impl<'a> Sandbox<'a> {
                     self.without_hidden_text(&path, text, templates.contains(include.file), components);
                 let text = self.with_components(&path, text, page, components);
                 bytes += text.len();
+                let is_visible = is_visible && !commented.contains(key);
                 if path.is_markdown() {
                     included.insert(folder_of(&name), path.folder().to_owned());
                     if scope.matches('\n').count() < NESTING_MAX {
-                        waiting.push_back((
-                            format!("{name}\n"),
-                            file.with_file_name(""),
-                            text.clone().into(),
-                        ));
+                        let beside = file.with_file_name("");
+                        waiting.push_back((format!("{name}\n"), beside, text.clone().into(), is_visible));
                     }
                 }
-                brought.push(path);
+                brought.push((path, is_visible));
                 included.insert(name, text);
             }
         }
