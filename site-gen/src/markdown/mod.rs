@@ -10,6 +10,7 @@ mod anchors;
 mod body;
 mod components;
 mod concealment;
+mod copy;
 mod dialect;
 mod document;
 mod fences;
@@ -26,6 +27,7 @@ mod parser;
 mod piece;
 mod prepare;
 mod problem;
+mod published;
 mod structure;
 mod syntax;
 mod tex;
@@ -35,6 +37,7 @@ pub(crate) use abbreviations::{ABBREVIATIONS, definition as abbreviation_definit
 pub use body::words;
 pub(crate) use components::{COMPONENT_FOLDERS, ComponentTemplates, PageValues, Traced, written_headings};
 pub(crate) use concealment::{Changes, Components, Concealment, TemplateLanguage, UNKNOWN};
+pub(crate) use copy::{Edit, edited};
 pub use demo_fence::DemoFence;
 pub use dialect::{Brackets, Dialect};
 pub use document::{Document, Field, Heading, Link};
@@ -46,12 +49,16 @@ pub use front_matter::FrontMatter;
 pub(crate) use front_matter::is_plain;
 pub(crate) use front_matter::values as front_matter_values;
 pub(crate) use header::keys;
-pub(crate) use hidden::{BodyVisibility, HIDING_SHORTCODES, has_noindex_tag, shortcode_pairs};
+pub(crate) use hidden::{
+    BodyVisibility, HIDING_SHORTCODES, commented_includes, has_noindex_tag, shortcode_pairs,
+};
 pub(crate) use hidden_lines::hidden_line_entries;
 pub(crate) use html::{PlainText, Request, is_safe_url, requests_in, rewrite_attributes, unescaped};
 pub use include::Included;
 pub(crate) use include::shortcode_includes;
-pub(crate) use include::{DEFINITIONS, MACROS, active_directives, folder_of, includes, inline_directives};
+pub(crate) use include::{
+    DEFINITIONS, MACROS, active_directives, failure_of, folder_of, includes, inline_directives,
+};
 pub(crate) use include_tag::{REQUIRED_INCLUDE, TAG_DEFAULTS};
 pub(crate) use marks::MARKS;
 pub(crate) use original_ids::{IdStyle, dashed_slug};
@@ -65,7 +72,7 @@ pub use structure::{Asked, Family, Fold, Mark, Work, way};
 pub use syntax::Syntax;
 pub(crate) use text::link_definition;
 pub use text::title_of_name;
-pub(crate) use values::Wanted;
+pub(crate) use values::{PARAMETER_NAMES, Wanted};
 pub(crate) use widget_fence::{WIDGET, WidgetFence};
 
 use self::anchors::{original_ids, question_ids, slug};

@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 use std::ops::{Range, RangeInclusive};
 
 use foldhash::{HashMap, HashSet};
-use pulldown_cmark::{Event, LinkType, Tag, TagEnd};
+use pulldown_cmark::{CodeBlockKind, Event, LinkType, Tag, TagEnd};
 
 use self::description::description;
 use self::events::{contents, events};
@@ -65,6 +65,8 @@ pub(super) struct Body {
     pub(super) summaries: Vec<Range<usize>>,
     /// The source ranges of the footnotes that are omitted because nothing refers to them, in order.
     pub(super) uncited: Vec<Range<usize>>,
+    /// The labels of reference links and the info strings of code blocks, which the pieces don't keep.
+    pub(super) markup: Vec<String>,
     pub(super) words: usize,
     /// Whether any paragraph consists only of a macro, which might have generated whole sections.
     pub(super) is_incomplete: bool,
@@ -79,10 +81,15 @@ impl Body {
         let body = Self::parse_without(&HashSet::default(), prepared, options, has_title);
         // Only the parsed page shows which footnotes are cited, because titles and raw HTML can have references too.
         let uncited = body.uncited_footnotes();
-        match uncited.is_empty() || options.dialect.syntax().shows_uncited_footnotes {
+        let mut body = match uncited.is_empty() || options.dialect.syntax().shows_uncited_footnotes {
             true => body,
             false => Self::parse_without(&uncited, prepared, options, has_title),
-        }
+        };
+        // Free the spare capacity, because all documents of a site are in memory at once.
+        body.headings.shrink_to_fit();
+        body.links.shrink_to_fit();
+        body.fences.shrink_to_fit();
+        body
     }
 
     /// Like [`Body::parse`], but omits the footnotes with these lowercase labels.
@@ -294,6 +301,7 @@ impl<'a> Walker<'a> {
             Tag::BlockQuote(_) | Tag::List(_) | Tag::Item | Tag::Emphasis | Tag::Strong | Tag::Strikethrough
         );
         let inside = if is_walked { &[][..] } else { contents(events) };
+        self.record_markup(tag);
         match tag {
             Tag::CodeBlock(kind) => self.fence(kind, inside, span),
             Tag::HtmlBlock => {
@@ -363,6 +371,16 @@ impl<'a> Walker<'a> {
             }
         }
         inside.len() + 2
+    }
+
+    fn record_markup(&mut self, tag: &Tag<'_>) {
+        if let Tag::Link { id: text, .. }
+        | Tag::Image { id: text, .. }
+        | Tag::CodeBlock(CodeBlockKind::Fenced(text)) = tag
+            && !text.is_empty()
+        {
+            self.body.markup.push(text.to_string());
+        }
     }
 
     fn end(&mut self, tag: &TagEnd) {

@@ -7,9 +7,10 @@ use foldhash::HashSet;
 use super::lines::continued;
 use super::scanner::{Scanner, State};
 use super::{Marker, Prepared};
+use crate::markdown::copy::Inclusion;
 use crate::markdown::include::{
-    DEFINITIONS, Include, Included, LIST_DELIMITERS, by_shortcode, folder_of, import, include, includes,
-    listed, tagged,
+    DEFINITIONS, Include, Included, LIST_DELIMITERS, by_shortcode, failure_of, folder_of, import, include,
+    includes, listed, tagged,
 };
 use crate::markdown::shortcode::Shortcode;
 use crate::markdown::{Problem, REQUIRED_INCLUDE, TAG_DEFAULTS, attributes};
@@ -71,15 +72,16 @@ impl Budget {
 }
 
 /// The reason that an include directive could not be expanded.
-enum Refusal {
+enum Refusal<'a> {
     OverLimit,
     TooDeep,
     Cycle,
-    NoFile,
+    /// The file was not read, for this cause and with this hint, unless it is missing.
+    NoFile(Option<(&'a str, &'a str)>),
     NoPart,
 }
 
-impl Refusal {
+impl Refusal<'_> {
     fn problem(self, file: &str, place: Range<usize>) -> Problem {
         let (message, hint) = match self {
             Self::OverLimit => (
@@ -89,16 +91,11 @@ impl Refusal {
             Self::TooDeep => (format!("`{file}` is nested more than {MAX_DEPTH} levels deep"), "include it from a file closer to the page"),
             Self::Cycle => (format!("`{file}` includes itself"), "remove one of the includes to break the cycle"),
             Self::NoPart => (format!("cannot find the requested section in `{file}`"), "specify a section that exists in the file"),
-            Self::NoFile => (
-                format!("cannot include `{file}`: it is missing, unreadable, hidden, or outside the project"),
-                if file.split('/').any(|name| name.starts_with('.') && !name.ends_with('.')) {
-                    "hidden files and folders may contain secrets; to read this one, add its path to `hidden_includes` in `site.toml`"
-                } else if file.starts_with("../") {
-                    "to include files from a parent folder, run `site-gen` from that folder and select the pages with `--content`"
-                } else {
-                    "if the file is generated, generate it before building"
-                },
-            ),
+            Self::NoFile(failure) => {
+                let missing = ("it was not found", "check the path, or generate the file before building");
+                let (cause, hint) = failure.unwrap_or(missing);
+                (format!("cannot include `{file}`: {cause}"), hint)
+            }
         };
         Problem::warning("unsupported", place, message).one_of("failed includes").hint(hint)
     }
@@ -147,6 +144,7 @@ impl<'a> Scanner<'a> {
         // A semicolon comments out an entry of the list.
         if switches || self.includes.is_in_file_list && content.starts_with(';') {
             self.includes.is_in_file_list ^= switches;
+            self.record_inclusion(self.at + prefix.len()..end, String::new(), true);
             self.at = end;
             return true;
         }
@@ -202,21 +200,31 @@ impl<'a> Scanner<'a> {
         text.map_err(|it| self.prepared.problems.push(if is_note { it.note() } else { it })).ok()
     }
 
+    /// Records the text that replaces the directive at `place` in the page's Markdown copy.
+    fn record_inclusion(&mut self, place: Range<usize>, text: String, is_code: bool) {
+        let span = place.start..place.start + self.prepared.source[place].trim_end().len();
+        self.prepared.inclusions.push(Inclusion { span, text, is_code });
+    }
+
     /// The text that replaces the directive at `place`. The text is charged to the page's budget.
     fn included_text(
         &mut self,
         include: &Include<'_>,
         prefix: &str,
         place: &Range<usize>,
-    ) -> Result<String, Refusal> {
+    ) -> Result<String, Refusal<'a>> {
         if self.includes.budget.is_exceeded() {
             return Err(Refusal::OverLimit);
         }
         self.includes.budget.directives += 1;
-        let is_too_deep = self.includes.ancestors.len() >= MAX_DEPTH;
-        let file =
-            self.file(include.file).ok_or(if is_too_deep { Refusal::TooDeep } else { Refusal::NoFile })?;
-        let folder = self.includes.files.get(&folder_of(&format!("{}{}", self.includes.scope, include.file)));
+        let (files, name) = (self.includes.files, format!("{}{}", self.includes.scope, include.file));
+        let file = files.get(&name).ok_or_else(|| match self.includes.ancestors.len() >= MAX_DEPTH {
+            true => Refusal::TooDeep,
+            false => {
+                Refusal::NoFile(files.get(&failure_of(&name)).and_then(|failure| failure.split_once('\n')))
+            }
+        })?;
+        let folder = files.get(&folder_of(&name));
         let identity = Identity { folder, part: include.part.to_owned(), text: file };
         let is_markdown = self.state == State::Markdown;
         if is_markdown && !include.is_block && self.includes.ancestors.contains(&identity) {
@@ -226,7 +234,8 @@ impl<'a> Scanner<'a> {
         budget.read += file.len().max(LINE_COST * memchr::memchr_iter(b'\n', file.as_bytes()).count());
         let defaults = self.includes.files.get(TAG_DEFAULTS).map_or("", String::as_str);
         let mut text = include.text(file, defaults).ok_or(Refusal::NoPart)?;
-        budget.inserted += text.len() + prefix.len() * text.lines().count();
+        let indentation = prefix.len().max(self.prepared.line_prefix(place.start).len());
+        budget.inserted += text.len() + indentation * text.lines().count();
         if budget.is_exceeded() {
             return Err(Refusal::OverLimit);
         }
@@ -236,7 +245,13 @@ impl<'a> Scanner<'a> {
         if let Some(title) = caption(&self.prepared.source[place.clone()]).filter(|_| include.is_block) {
             text = text.replacen('\n', &format!(" title=\"{title}\"\n"), 1);
         }
-        Ok(if is_markdown { self.prepare_included(include.file, identity, &text, place) } else { text })
+        let (text, copy) = if is_markdown {
+            self.prepare_included(include.file, identity, &text, place)
+        } else {
+            (text.clone(), text)
+        };
+        self.record_inclusion(place.clone(), copy, !is_markdown || include.is_block);
+        Ok(text)
     }
 
     /// Whether a line is treated as an include even if its file is missing. Ambiguous lines are not: without a file, a
@@ -258,14 +273,15 @@ impl<'a> Scanner<'a> {
         self.includes.files.get(&format!("{}{name}", self.includes.scope))
     }
 
-    /// Prepares an included Markdown file. Its problems are reported at `place`, the include directive.
+    /// Prepares an included Markdown file, and also returns its Markdown copy. Its problems are reported at `place`,
+    /// the include directive.
     fn prepare_included(
         &mut self,
         file: &str,
         identity: Identity<'a>,
         text: &str,
         place: &Range<usize>,
-    ) -> String {
+    ) -> (String, String) {
         let behind_front_matter = text
             .strip_prefix("---\n")
             .filter(|rest| {
@@ -291,7 +307,9 @@ impl<'a> Scanner<'a> {
         inner.read_all();
         self.includes.budget = inner.includes.budget;
         let prepared = inner.finish();
-        (self.prepared.boxes, self.prepared.substituted_bytes) = (prepared.boxes, prepared.substituted_bytes);
+        self.prepared.substituted_bytes = prepared.substituted_bytes.clone();
+        let copy = prepared.included_copy();
+        self.prepared.boxes = prepared.boxes;
         self.prepared.is_incomplete |= prepared.is_incomplete;
         self.prepared.abbreviations += &prepared.abbreviations;
         let mut seen = HashSet::default();
@@ -310,7 +328,7 @@ impl<'a> Scanner<'a> {
                 *title_at = self.at;
             }
         }
-        prepared.text
+        (prepared.text, copy)
     }
 
     /// Appends the link definitions that the project shares between all pages.

@@ -1,5 +1,7 @@
 //! Reads the external resources that pages refer to: included files, images outside the content folder, and variables.
 
+mod failure;
+
 use std::borrow::Cow;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -13,11 +15,12 @@ use crate::base::path::{SourcePath, is_open, linked_path};
 use crate::base::rules::RuleId;
 use crate::base::{guard, parallel, text};
 use crate::markdown::{
-    ABBREVIATIONS, REQUIRED_INCLUDE, TAG_DEFAULTS, abbreviation_definition, shortcode_includes,
+    ABBREVIATIONS, PARAMETER_NAMES, REQUIRED_INCLUDE, TAG_DEFAULTS, abbreviation_definition, failure_of,
+    shortcode_includes,
 };
 use crate::markdown::{
     ALLOWED_HOSTS, DEFINITIONS, HIDING_SHORTCODES, Included, MACROS, ParseOptions, Wanted, active_directives,
-    folder_of, hidden_line_entries, includes, inline_directives, link_definition, parse,
+    commented_includes, folder_of, hidden_line_entries, includes, inline_directives, link_definition, parse,
 };
 use crate::site::Includers;
 use crate::site::cascade::{Cascades, is_section};
@@ -117,9 +120,11 @@ impl SourceTree {
         self.problems.iter().for_each(|problem| drop(unreadable.remove(&problem.file)));
         self.problems.extend(unreadable.into_values().chain(notes));
         for (path, included, brought, shown) in read {
-            for file in brought.into_iter().filter(|other| other != path) {
-                self.brought.insert(file.clone());
-                includers.entry(file).or_default().insert(path.clone());
+            for (file, is_visible) in brought.into_iter().filter(|(other, _)| other != path) {
+                self.brought.extend(file.is_markdown().then(|| file.clone()));
+                if is_visible {
+                    includers.entry(file).or_default().insert(path.clone());
+                }
             }
             for (url, file) in shown {
                 if let Entry::Vacant(free) = self.files.entry(url)
@@ -277,6 +282,12 @@ impl<'a> Sandbox<'a> {
         let texts = std::iter::once(text).chain(included.values().map(String::as_str));
         let wanted = texts.filter(|_| has_values).flat_map(Wanted::all_in);
         let wanted: BTreeMap<_, _> = wanted.map(|wanted| (wanted.name(), wanted)).collect();
+        let is_unknown = |wanted: &Wanted<'_>| match wanted {
+            Wanted::Value(name) => self.project.includes.variable(name).is_none(),
+            Wanted::Shortcode(_) => false,
+        };
+        let names =
+            wanted.values().any(is_unknown).then(|| self.project.includes.parameter_names().join("\n"));
         let values = wanted.into_iter().take(NESTED_MAX).filter_map(|(key, wanted)| {
             let value = match wanted {
                 Wanted::Value(name) => inherited(name).or_else(|| self.project.includes.variable(name))?,
@@ -285,7 +296,7 @@ impl<'a> Sandbox<'a> {
             let is_inline = value.len() <= VALUE_MAX && !value.trim().contains("\n\n");
             is_inline.then(|| (key, value.split_whitespace().collect::<Vec<_>>().join(" ")))
         });
-        values.collect()
+        values.chain(names.map(|names| (PARAMETER_NAMES.to_owned(), names))).collect()
     }
 
     /// Like [`Sandbox::shown`], for a page and its includes. Paths in an included file are relative to that file or to
@@ -333,19 +344,21 @@ impl<'a> Sandbox<'a> {
         Some((file, text.ok()?))
     }
 
-    /// Reads a page's includes recursively. Also returns the paths of the included Markdown files.
+    /// Reads a page's includes recursively. Also returns the path of each included file, and whether it is included
+    /// outside a comment.
     fn included(
         &self,
         page: &SourcePath,
         text: &str,
         components: &SiteComponents,
-    ) -> (Included, Vec<SourcePath>) {
+    ) -> (Included, Vec<(SourcePath, bool)>) {
         let mut brought = Vec::new();
         let has_directives = self.project.dialect.syntax().preprocessor_directives;
         let (mut included, mut bytes, mut nested) = (Included::new(), 0, 0);
         let home = self.project.layout.on_disk(&self.content, page.as_str()).with_file_name("");
-        let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text))]);
-        while let Some((scope, beside, text)) = waiting.pop_front() {
+        let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text), true)]);
+        while let Some((scope, beside, text, is_visible)) = waiting.pop_front() {
+            let commented = commented_includes(&text, has_directives);
             let inline = active_directives(&text, has_directives);
             let templates: BTreeSet<_> = text
                 .split(REQUIRED_INCLUDE)
@@ -362,32 +375,23 @@ impl<'a> Sandbox<'a> {
             });
             for (key, include) in written.chain(read) {
                 let name = format!("{scope}{key}");
-                // A template reads from the project's folder first.
-                let exact = (key != include.file).then(|| self.site.join(include.file));
                 nested += usize::from(!scope.is_empty());
-                if included.contains_key(&name) || bytes > ALL_INCLUDED_MAX || nested > NESTED_MAX {
+                if included.contains_key(&name) {
                     continue;
                 }
-                let named = self.project.includes.folders.iter().flat_map(|folder| {
-                    [self.site.join(folder), self.content.join("..").join(folder)]
-                        .map(|folder| folder.join(include.file))
-                });
+                if bytes > ALL_INCLUDED_MAX || nested > NESTED_MAX {
+                    included.insert(failure_of(&name), failure::OVER_LIMIT.to_owned());
+                    continue;
+                }
+                // A template reads from the project's folder first.
+                let exact = (key != include.file).then(|| self.site.join(include.file));
                 let places =
-                    include_candidates(&include.file.replace("\\_", "_"), &beside, &self.content, &self.site);
-                let places = exact
-                    .into_iter()
-                    .chain(mounted(&self.project.layout.aliases, include.file))
-                    .chain(places);
-                let mut files = places
-                    .chain(named)
-                    .chain([home.join(include.file), self.root.join(include.file)])
-                    .chain(include_candidates(
-                        &include.file.replace('\\', "/"),
-                        &beside,
-                        &self.content,
-                        &self.site,
-                    ));
-                let Some((file, text)) = files.find_map(|file| self.text(&file)) else { continue };
+                    Vec::from_iter(exact.into_iter().chain(self.places(include.file, &beside, &home)));
+                let Some((file, text)) = places.iter().find_map(|file| self.text(file)) else {
+                    let failure = self.failure(&places, &beside.join(include.file));
+                    included.extend(failure.map(|failure| (failure_of(&name), failure.to_owned())));
+                    continue;
+                };
                 let text =
                     shortcode_bodies::erased(&text, &self.project.includes.shortcode_bodies).unwrap_or(text);
                 let path = self.path_of(&file);
@@ -395,21 +399,35 @@ impl<'a> Sandbox<'a> {
                     self.without_hidden_text(&path, text, templates.contains(include.file), components);
                 let text = self.with_components(&path, text, page, components);
                 bytes += text.len();
+                let is_visible = is_visible && !commented.contains(key);
                 if path.is_markdown() {
                     included.insert(folder_of(&name), path.folder().to_owned());
-                    brought.push(path);
                     if scope.matches('\n').count() < NESTING_MAX {
-                        waiting.push_back((
-                            format!("{name}\n"),
-                            file.with_file_name(""),
-                            text.clone().into(),
-                        ));
+                        let beside = file.with_file_name("");
+                        waiting.push_back((format!("{name}\n"), beside, text.clone().into(), is_visible));
                     }
                 }
+                brought.push((path, is_visible));
                 included.insert(name, text);
             }
         }
         (included, brought)
+    }
+
+    /// Returns the possible locations of a file that is included from the folder `beside`, for a page in the folder
+    /// `home`.
+    fn places(&self, file: &str, beside: &Path, home: &Path) -> Vec<PathBuf> {
+        let candidates = |file: String| include_candidates(&file, beside, &self.content, &self.site);
+        let named = self.project.includes.folders.iter().flat_map(|folder| {
+            [self.site.join(folder), self.content.join("..").join(folder)].map(|folder| folder.join(file))
+        });
+        let places = mounted(&self.project.layout.aliases, file)
+            .chain(candidates(file.replace("\\_", "_")))
+            .chain(named);
+        places
+            .chain([home.join(file), self.root.join(file)])
+            .chain(candidates(file.replace('\\', "/")))
+            .collect()
     }
 
     /// Removes the text that an included Markdown file or template hides, and reports the first part that cannot be
