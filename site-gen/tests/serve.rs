@@ -10,6 +10,8 @@ use std::time::{Duration, Instant};
 
 use crate::project::Project;
 
+mod output;
+
 const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Creates a two-page site in a temporary folder.

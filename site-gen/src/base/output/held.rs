@@ -2,14 +2,15 @@
 //! build.
 //!
 //! The lock is on a file next to the folder, because Windows and NFS cannot lock a folder, and Windows cannot rename a
-//! folder that contains an open file.
+//! folder that contains an open file. Both are inside an outer folder that Git ignores, because authors commit while
+//! `serve` is running.
 
 use std::fs::{self, File, TryLockError};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use tempfile::{NamedTempFile, TempDir};
+use tempfile::TempDir;
 
 use crate::Error;
 use crate::base::parallel;
@@ -17,27 +18,44 @@ use crate::base::parallel;
 /// The grace period between creating a folder and locking it. A younger folder is never considered abandoned.
 const LOCK_DELAY_MAX: Duration = Duration::from_secs(10);
 
-/// A temporary folder and its lock file. Both are removed on drop, unless `keep` is called to preserve the folder.
+/// The name of the lock file in the outer folder.
+const LOCK: &str = "lock";
+
+/// A temporary folder and its lock. Both are removed on drop, unless `keep` is called to preserve the folder.
+#[derive(Debug)]
 pub(super) struct Held {
-    folder: TempDir,
-    _lock: NamedTempFile,
+    path: PathBuf,
+    /// The locked file, and the locked outer folder, which is what older versions of `site-gen` check. These are
+    /// declared before `outer` so that they are closed before it is removed.
+    _locks: Vec<File>,
+    outer: TempDir,
 }
 
 impl Held {
     pub(super) fn new(prefix: &str, around: &Path) -> Result<Self, Error> {
-        let folder = tempfile::Builder::new().prefix(prefix).tempdir_in(around);
-        let folder = folder.map_err(Error::io("create a folder in", around))?;
-        make_world_readable(folder.path())?;
-        let name = folder.path().file_name().unwrap_or_default();
-        let lock = tempfile::Builder::new().prefix(name).rand_bytes(0).suffix(".lock").tempfile_in(around);
-        let lock = lock.map_err(Error::io("create a file in", around))?;
+        let outer = tempfile::Builder::new().prefix(prefix).tempdir_in(around);
+        let outer = outer.map_err(Error::io("create a folder in", around))?;
+        let path = outer.path().join("site");
+        let fill = || {
+            fs::write(outer.path().join(".gitignore"), "*\n")?;
+            fs::create_dir(&path)?;
+            File::create(outer.path().join(LOCK))
+        };
+        let lock = fill().map_err(Error::io("write to", outer.path()))?;
+        make_world_readable(&path)?;
+        let locks = Vec::from_iter([lock].into_iter().chain(File::open(outer.path())));
         // If locking fails here, it also fails in `is_abandoned`, so no other build removes the folder.
-        let _ = lock.as_file().try_lock();
-        Ok(Self { folder, _lock: lock })
+        locks.iter().for_each(|lock| drop(lock.try_lock()));
+        Ok(Self { path, _locks: locks, outer })
     }
 
     pub(super) fn path(&self) -> &Path {
-        self.folder.path()
+        &self.path
+    }
+
+    /// Whether the folder was created in `around`.
+    pub(super) fn is_in(&self, around: &Path) -> bool {
+        self.outer.path().parent() == Some(around)
     }
 
     /// Removes the folder using many threads, because it may hold an old site with thousands of folders and the work is
@@ -62,16 +80,20 @@ impl Held {
     }
 
     pub(super) fn keep(self) -> PathBuf {
-        self.folder.keep()
+        let _ = self.outer.keep();
+        self.path
     }
 }
 
 /// Whether a temporary folder or its lock file is no longer held by a running build.
 pub(super) fn is_abandoned(path: &Path) -> bool {
     let age = fs::metadata(path).and_then(|meta| meta.modified()).map(|at| at.elapsed().unwrap_or_default());
-    let is_unlocked = || match File::options().write(true).open(path.with_extension("lock")) {
+    // Older versions of `site-gen` put the lock file next to the folder.
+    let lock =
+        Some(path.join(LOCK)).filter(|lock| lock.exists()).unwrap_or_else(|| path.with_extension(LOCK));
+    let is_unlocked = || match File::options().write(true).open(lock) {
         Ok(lock) => lock.try_lock().is_ok(),
-        // If there is no lock file, check for a lock on the folder itself, which older versions of `site-gen` use.
+        // If there is no lock file, check for a lock on the folder itself, which the oldest versions use.
         Err(error) => {
             error.kind() == ErrorKind::NotFound
                 && !File::open(path).is_ok_and(|it| matches!(it.try_lock(), Err(TryLockError::WouldBlock)))

@@ -6,7 +6,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use bytes::Bytes;
 
-use super::{Destination, Manifest, Output, Staged};
+use super::{Destination, Manifest, Output, Spare, Staged};
 use crate::Error;
 use crate::base::hash::Key;
 use crate::base::parallel;
@@ -19,6 +19,8 @@ pub(crate) struct Memory {
     before: Files,
     now: Mutex<Files>,
     written: Manifest,
+    /// The site that the last write replaced.
+    spare: Option<Spare>,
 }
 
 impl Memory {
@@ -35,13 +37,14 @@ impl Memory {
 
     /// Writes the last build to the output folder atomically.
     pub(crate) fn write(&mut self, out: &Path) -> Result<(), Error> {
-        let staged = Staged::begin(out, std::mem::take(&mut self.written))?;
-        parallel::map(&self.before, |(name, (key, bytes))| {
+        let is_wanted = |name: &str, key| self.before.get(name).is_some_and(|(wanted, _)| *wanted == key);
+        let staged = Staged::begin_in(self.spare.take(), is_wanted, out, std::mem::take(&mut self.written))?;
+        parallel::map(self.before.iter().filter(|(name, _)| !staged.has(name)), |(name, (key, bytes))| {
             if !staged.reuse(name, *key) {
                 staged.put(name, *key, bytes.clone());
             }
         });
-        self.written = staged.commit()?;
+        (self.written, self.spare) = staged.swap()?;
         Ok(())
     }
 
@@ -58,5 +61,13 @@ impl Destination for Memory {
 
     fn put(&self, name: &str, key: Key, bytes: Bytes) {
         self.now().insert(name.to_owned(), (key, bytes));
+    }
+
+    fn put_parts(&self, name: &str, key: Key, parts: &mut dyn Iterator<Item = String>) {
+        // An edit barely changes the file's size. Growing the buffer step by step would touch twice as much memory.
+        let size = self.before.get(name).map_or(0, |(_, bytes)| bytes.len());
+        let mut text = String::with_capacity(size + size / 16);
+        text.extend(parts);
+        self.put(name, key, text.into());
     }
 }

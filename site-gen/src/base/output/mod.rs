@@ -9,7 +9,9 @@
 //! is staged inside the output folder, and the entries are swapped one at a time.
 
 mod held;
+mod manifest;
 mod memory;
+mod spare;
 mod staged;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,10 +22,12 @@ use std::path::{Path, PathBuf};
 use bytes::Bytes;
 use walkdir::WalkDir;
 
+pub(crate) use manifest::Manifest;
 pub(crate) use memory::Memory;
-pub(crate) use staged::{Manifest, Staged};
+pub(crate) use staged::Staged;
 
 use self::held::{Held, is_abandoned};
+use self::spare::Spare;
 use crate::Error;
 use crate::base::hash::Key;
 use crate::base::parallel;
@@ -185,18 +189,18 @@ impl Place {
             let name = entry.file_name();
             let name = name.to_string_lossy();
             if (name.starts_with(NEW) || (has_site && name.starts_with(OLD))) && is_abandoned(&entry.path()) {
-                // Cleanup is best effort. The entry is a folder or its lock file.
+                // Cleanup is best effort. The entry is a folder, or the lock file of an older version.
                 let _ = fs::remove_dir_all(entry.path()).or_else(|_| fs::remove_file(entry.path()));
             }
         }
     }
 
+    /// Swaps the staging folder with the output folder. Afterward, the staging folder holds the old site, if any.
     fn exchange(&self, fresh: &Held) -> Result<(), Error> {
         if !self.folder.exists() {
             return fs::rename(fresh.path(), &self.folder).map_err(Error::io("create", &self.folder));
         }
         if exchanged_at_once(fresh.path(), &self.folder) {
-            // The staging folder now holds the old site, so removing the folder also removes the old site.
             return Ok(());
         }
         self.exchange_by_renames(fresh)
@@ -214,6 +218,8 @@ impl Place {
             }
             return Err(Error::io("replace", &self.folder)(error));
         }
+        // If this fails, the old site is removed with its backup folder.
+        let _ = fs::rename(&old_site, fresh.path());
         Ok(())
     }
 }
@@ -399,6 +405,7 @@ mod tests {
         let (place, fresh) = old_and_fresh(around.path());
         place.exchange_by_renames(&fresh).unwrap();
         assert_eq!(names(&place.folder), [MARKER, "new.html"]);
+        assert_eq!(names(fresh.path()), [MARKER, "old.html"]);
         drop(fresh);
         assert_eq!(names(around.path()), ["dist"]);
     }
@@ -486,15 +493,24 @@ mod tests {
     fn a_staging_folder_is_removed_with_its_lock_file_unless_that_is_locked() {
         let around = tempfile::tempdir().unwrap();
         let running = Held::new(NEW, around.path()).unwrap();
+        let running = running.path().parent().unwrap();
         let killed = new_folder(&around.path().join(".site-gen-new-killed"));
-        fs::write(killed.with_extension("lock"), "").unwrap();
-        for folder in [running.path(), &killed] {
-            backdate(folder);
+        fs::write(killed.join("lock"), "").unwrap();
+        // Older versions put the lock file next to the folder.
+        let [older_running, older_killed] = ["older", "older-killed"].map(|name| {
+            let folder = new_folder(&around.path().join(format!("{NEW}-{name}")));
+            fs::write(folder.with_extension("lock"), "").unwrap();
             backdate(&folder.with_extension("lock"));
+            folder
+        });
+        let lock = File::options().write(true).open(older_running.with_extension("lock")).unwrap();
+        lock.try_lock().unwrap();
+        for folder in [running, &killed, &older_running, &older_killed] {
+            backdate(folder);
         }
         output(&[("index.html", "1")]).write(&around.path().join("dist")).unwrap();
-        let name = running.path().file_name().unwrap().to_str().unwrap();
-        assert_eq!(names(around.path()), [name, &format!("{name}.lock"), "dist"]);
+        let name = running.file_name().unwrap().to_str().unwrap();
+        assert_eq!(names(around.path()), [".site-gen-new--older", ".site-gen-new--older.lock", name, "dist"]);
     }
 
     fn new_folder(path: &Path) -> PathBuf {

@@ -1,34 +1,16 @@
 //! A site that is written one file at a time during the build, so that it never has to fit in memory.
 
-use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write as _};
 use std::path::{Component, Path};
 use std::sync::{Mutex, OnceLock, PoisonError};
-use std::time::SystemTime;
 
 use bytes::Bytes;
-use serde::{Deserialize, Serialize};
-use walkdir::WalkDir;
 
-use super::{Destination, Held, MARKER, Place, is_irreplaceable, mark};
+use super::manifest::{Manifest, Stamp, stamp};
+use super::{Destination, Held, MARKER, Place, Spare, is_irreplaceable, mark};
 use crate::Error;
 use crate::base::hash::Key;
-use crate::base::parallel;
-use crate::base::path::case_folded;
-
-/// The files that a build has written, with the hash of each file's inputs and its metadata on disk.
-#[derive(Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Manifest(BTreeMap<String, (Key, Stamp)>);
-
-/// A file's length in bytes and its modification time. As in `make` and Git, a file counts as unchanged if its stamp is
-/// unchanged.
-type Stamp = (u64, SystemTime);
-
-fn stamp(path: &Path) -> io::Result<Stamp> {
-    let meta = fs::symlink_metadata(path)?;
-    Ok((meta.len(), meta.modified()?))
-}
 
 /// Writes `parts` to a new file and returns its length and modification time. Fails if the file already exists.
 fn write_new_file(path: &Path, parts: impl Iterator<Item = impl AsRef<[u8]>>) -> io::Result<Stamp> {
@@ -39,30 +21,6 @@ fn write_new_file(path: &Path, parts: impl Iterator<Item = impl AsRef<[u8]>>) ->
     // Close the file before reading its metadata, because some systems set the modification time on close.
     drop(file);
     stamp(path)
-}
-
-impl Manifest {
-    /// The number of files.
-    pub(crate) fn len(&self) -> usize {
-        self.0.len()
-    }
-
-    /// Returns two names that are the same file on a case-insensitive file system, if there are any.
-    fn names_differing_in_case(&self) -> Option<(&str, &str)> {
-        let mut seen = foldhash::HashMap::default();
-        self.0.keys().find_map(|name| Some((seen.insert(case_folded(name), name.as_str())?, name.as_str())))
-    }
-
-    /// Whether a folder contains exactly these files, unmodified.
-    pub(crate) fn describes(&self, folder: &Path) -> bool {
-        let entries = WalkDir::new(folder).min_depth(1).into_iter();
-        let files = entries.filter(|entry| !entry.as_ref().is_ok_and(|entry| entry.file_type().is_dir()));
-        // Add one for the marker file, which isn't in the manifest.
-        files.count() == self.len() + 1
-            && folder.join(MARKER).is_file()
-            && !parallel::map(&self.0, |(name, (_, known))| stamp(&folder.join(name)).ok() == Some(*known))
-                .contains(&false)
-    }
 }
 
 /// A new site in a staging folder. [`Staged::commit`] replaces the old site with the new one. Dropping this value
@@ -88,28 +46,58 @@ impl Staged {
     /// # Errors
     /// Returns an error if the folder was not created by this program or cannot be written.
     pub(crate) fn begin(out: &Path, before: Manifest) -> Result<Self, Error> {
+        Self::begin_in(None, |_, _| false, out, before)
+    }
+
+    /// Like [`Staged::begin`], but stages the site in `spare` if possible. The new site then already has those of the
+    /// spare's files that are unmodified and that `is_wanted` accepts.
+    pub(super) fn begin_in(
+        spare: Option<Spare>,
+        is_wanted: impl Fn(&str, Key) -> bool,
+        out: &Path,
+        before: Manifest,
+    ) -> Result<Self, Error> {
         let place = Place::of(out)?;
         place.sweep();
-        let fresh = match place.fresh() {
-            Err(error) if place.folder.is_dir() && is_irreplaceable(&error) => place.fresh_within()?,
-            fresh => fresh?,
+        let (fresh, now) = match spare.and_then(|spare| spare.prune(&place, is_wanted)) {
+            Some(Spare { folder, files }) => (folder, files),
+            None => match place.fresh() {
+                Err(error) if place.folder.is_dir() && is_irreplaceable(&error) => {
+                    (place.fresh_within()?, Manifest::default())
+                }
+                fresh => (fresh?, Manifest::default()),
+            },
         };
         Ok(Self {
             place,
             fresh,
             before,
-            now: Mutex::default(),
+            now: Mutex::new(now),
             locks: [const { Mutex::new(()) }; 256],
             failure: OnceLock::new(),
         })
     }
 
-    /// Moves the site into the output folder.
+    /// Whether the new site has a file with this name.
+    pub(super) fn has(&self, name: &str) -> bool {
+        self.now.lock().unwrap_or_else(PoisonError::into_inner).0.contains_key(name)
+    }
+
+    /// Moves the site into the output folder, and removes the old site.
     ///
     /// # Errors
     /// Returns an error if a file could not be written or the folder can't be replaced. The folder is then unchanged.
     pub(crate) fn commit(self) -> Result<Manifest, Error> {
-        let Self { place, fresh, now, failure, .. } = self;
+        let (files, spare) = self.swap()?;
+        if let Some(spare) = spare {
+            spare.folder.clear();
+        }
+        Ok(files)
+    }
+
+    /// Like [`Staged::commit`], but also returns the old site if it can serve as a staging folder.
+    pub(super) fn swap(self) -> Result<(Manifest, Option<Spare>), Error> {
+        let Self { place, fresh, before, now, failure, .. } = self;
         if let Some(failure) = failure.into_inner() {
             return Err(failure);
         }
@@ -129,11 +117,12 @@ impl Staged {
                 Err(error) if place.folder.is_dir() && is_irreplaceable(&error) => {
                     place.exchange_within(&place.copy_within(&fresh)?)?;
                 }
+                Ok(()) if before.len() > 0 => return Ok((now, Some(Spare { folder: fresh, files: before }))),
                 outcome => outcome?,
             }
         }
         fresh.clear();
-        Ok(now)
+        Ok((now, None))
     }
 
     /// Creates a file in the new site by calling `create`, which must fail if the file already exists and otherwise
@@ -205,6 +194,7 @@ fn is_same(path: &Path, bytes: &[u8]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::parallel;
 
     #[test]
     fn many_threads_may_write_the_same_file() {

@@ -1,0 +1,51 @@
+//! The list of the files in an output folder, which reveals whether they have changed since they were written.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::time::SystemTime;
+use std::{fs, io};
+
+use serde::{Deserialize, Serialize};
+use walkdir::WalkDir;
+
+use super::MARKER;
+use crate::base::hash::Key;
+use crate::base::parallel;
+use crate::base::path::case_folded;
+
+/// The files that a build has written, with the hash of each file's inputs and its metadata on disk.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Manifest(pub(super) BTreeMap<String, (Key, Stamp)>);
+
+/// A file's length in bytes and its modification time. As in `make` and Git, a file counts as unchanged if its stamp is
+/// unchanged.
+pub(super) type Stamp = (u64, SystemTime);
+
+pub(super) fn stamp(path: &Path) -> io::Result<Stamp> {
+    let meta = fs::symlink_metadata(path)?;
+    Ok((meta.len(), meta.modified()?))
+}
+
+impl Manifest {
+    /// The number of files.
+    pub(crate) fn len(&self) -> usize {
+        self.0.len()
+    }
+
+    /// Returns two names that are the same file on a case-insensitive file system, if there are any.
+    pub(super) fn names_differing_in_case(&self) -> Option<(&str, &str)> {
+        let mut seen = foldhash::HashMap::default();
+        self.0.keys().find_map(|name| Some((seen.insert(case_folded(name), name.as_str())?, name.as_str())))
+    }
+
+    /// Whether a folder contains exactly these files, unmodified.
+    pub(crate) fn describes(&self, folder: &Path) -> bool {
+        let entries = WalkDir::new(folder).min_depth(1).into_iter();
+        let files = entries.filter(|entry| !entry.as_ref().is_ok_and(|entry| entry.file_type().is_dir()));
+        // Add one for the marker file, which isn't in the manifest.
+        files.count() == self.len() + 1
+            && folder.join(MARKER).is_file()
+            && !parallel::map(&self.0, |(name, (_, known))| stamp(&folder.join(name)).ok() == Some(*known))
+                .contains(&false)
+    }
+}
