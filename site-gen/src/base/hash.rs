@@ -49,7 +49,12 @@ pub(crate) const HASH_DIGITS: usize = 12;
 /// Returns the content-hashed path of an asset. For example, `a/style.css` becomes `assets/a/style-0123456789ab.css`.
 #[must_use]
 pub fn hashed_name(name: &str, bytes: &[u8]) -> String {
-    let hash = blake3::hash(bytes).to_hex();
+    name_with_hash(name, blake3::hash(bytes).into())
+}
+
+/// Like [`hashed_name`], for contents that have already been hashed.
+pub(crate) fn name_with_hash(name: &str, hash: Key) -> String {
+    let hash = blake3::Hash::from(hash).to_hex();
     let hash = &hash[..HASH_DIGITS];
     let (folder, file) = name.rsplit_once('/').map_or(("", name), |(folder, file)| (folder, file));
     let slash = if folder.is_empty() { "" } else { "/" };

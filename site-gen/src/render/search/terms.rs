@@ -27,17 +27,26 @@ struct Entry<'a> {
     weights: &'a [u8],
 }
 
-/// The postings of one term, merged across all segments of the site.
+/// The postings of an alphabetical range of terms, merged across all segments of the site.
 #[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct Shard<'a> {
+    pub(super) terms: Vec<Term<'a>>,
+    /// For each term, the numbers of the sections that contain it, each encoded as the gap from the previous number (or
+    /// from 0).
+    pub(super) distances: Vec<u8>,
+    /// For each term, its weight in each section that contains it, encoded as one character per section.
+    pub(super) weights: Vec<u8>,
+}
+
+/// A term in a [`Shard`].
+#[derive(Debug, PartialEq, Eq)]
 pub(super) struct Term<'a> {
     pub(super) text: &'a str,
     /// Whether the term consists only of letters and occurs at least once as a word, rather than only as a joined
     /// compound.
     pub(super) is_word: bool,
-    /// The numbers of the sections that contain the term, each encoded as the gap from the previous number (or from 0).
-    pub(super) distances: Vec<u8>,
-    /// The term's weight in each section that contains it, encoded as one character per section.
-    pub(super) weights: Vec<u8>,
+    /// The number of sections that contain the term.
+    pub(super) sections: usize,
 }
 
 impl Terms {
@@ -73,17 +82,28 @@ struct Cursor<'a> {
 
 impl<'a> Cursor<'a> {
     /// Advances to the next term and returns it.
-    fn advance(&mut self) -> Option<&'a [u8]> {
+    fn advance(&mut self) -> Option<SortKey<'a>> {
         (self.entry, self.rest) = postcard::take_from_bytes(self.rest).ok()?;
-        Some(self.entry.term)
+        Some(sort_key(self.entry.term))
     }
 }
 
-/// Merges the postings of all segments, and yields each term once, in alphabetical order. The segments must be in
-/// reading order, each paired with the site-wide number of its first section.
+/// A term, preceded by its first eight bytes as a number. Comparing the numbers settles most comparisons.
+type SortKey<'a> = (u64, &'a [u8]);
+
+pub(super) fn sort_key(term: &[u8]) -> SortKey<'_> {
+    let shifted =
+        term.iter().zip([56, 48, 40, 32, 24, 16, 8, 0]).map(|(byte, shift)| u64::from(*byte) << shift);
+    (shifted.sum(), term)
+}
+
+/// Merges the postings of all segments into shards, which have each term once, in alphabetical order. A shard ends as
+/// soon as its estimated size exceeds `shard_bytes`. The segments must be in reading order, each paired with the
+/// site-wide number of its first section.
 pub(super) fn merged<'a>(
     segments: impl IntoIterator<Item = (usize, &'a Terms)>,
-) -> impl Iterator<Item = Term<'a>> {
+    shard_bytes: usize,
+) -> impl Iterator<Item = Shard<'a>> {
     let cursor = |(first, terms): (_, &'a Terms)| Cursor { first, entry: Entry::default(), rest: &terms.0 };
     let mut cursors: Vec<_> = segments.into_iter().map(cursor).collect();
     let heads = cursors
@@ -91,15 +111,17 @@ pub(super) fn merged<'a>(
         .enumerate()
         .filter_map(|(place, cursor)| Some(Reverse((cursor.advance()?, place))));
     let mut heads: BinaryHeap<_> = heads.collect();
-    std::iter::from_fn(move || {
-        let Reverse((text, _)) = *heads.peek()?;
-        let (mut term, mut last) = (Term { text: str::from_utf8(text).ok()?, ..Term::default() }, 0);
-        while let Some(mut head) = heads.peek_mut().filter(|head| head.0.0 == text) {
+    let mut merge_term = move |shard: &mut Shard<'a>| {
+        let Reverse((key, _)) = *heads.peek()?;
+        let (mut term, mut last) =
+            (Term { text: str::from_utf8(key.1).ok()?, is_word: false, sections: 0 }, 0);
+        while let Some(mut head) = heads.peek_mut().filter(|head| head.0.0 == key) {
             let Reverse((_, place)) = *head;
             let Cursor { first, entry, .. } = &cursors[place];
-            number(first + entry.ends.0 - last, &mut term.distances);
-            term.distances.extend(entry.distances);
-            term.weights.extend(entry.weights);
+            number(first + entry.ends.0 - last, &mut shard.distances);
+            shard.distances.extend(entry.distances);
+            shard.weights.extend(entry.weights);
+            term.sections += entry.weights.len();
             term.is_word |= entry.is_word;
             last = first + entry.ends.1;
             match cursors[place].advance() {
@@ -108,6 +130,16 @@ pub(super) fn merged<'a>(
             }
         }
         Some(term)
+    };
+    std::iter::from_fn(move || {
+        let (mut shard, mut bytes) = (Shard::default(), 0);
+        while bytes <= shard_bytes
+            && let Some(term) = merge_term(&mut shard)
+        {
+            bytes += term.text.len() + 2 * term.sections;
+            shard.terms.push(term);
+        }
+        (!shard.terms.is_empty()).then_some(shard)
     })
 }
 
@@ -140,7 +172,12 @@ mod tests {
             length in 1..90_usize,
         ) {
             let (whole, segments) = (terms(&sections), Vec::from_iter(sections.chunks(length).map(terms)));
-            prop_assert_eq!(Vec::from_iter(merged((0..).step_by(length).zip(&segments))), Vec::from_iter(merged([(0, &whole)])));
+            prop_assert_eq!(Vec::from_iter(merged((0..).step_by(length).zip(&segments), 40)), Vec::from_iter(merged([(0, &whole)], 40)));
+        }
+
+        #[test]
+        fn sort_keys_have_the_order_of_their_terms(one in "a{0,9}[ab\\x00я]{0,3}", other in "a{0,9}[ab\\x00я]{0,3}") {
+            prop_assert_eq!(sort_key(one.as_bytes()).cmp(&sort_key(other.as_bytes())), one.cmp(&other));
         }
     }
 }

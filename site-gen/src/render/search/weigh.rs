@@ -9,6 +9,7 @@ use foldhash::HashMap;
 use serde::{Deserialize, Serialize};
 
 use super::sections::Section;
+use super::terms::sort_key;
 use super::tokens::{Role, Tokens, operators};
 
 /// The occurrences of a term.
@@ -110,7 +111,7 @@ pub fn postings(pages: &[Counts]) -> Vec<(&str, Postings)> {
             }
         }
     }
-    postings.sort_unstable_by_key(|(term, _)| *term);
+    postings.sort_by_cached_key(|(term, _)| sort_key(term.as_bytes()));
     postings
 }
 

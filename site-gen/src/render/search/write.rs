@@ -21,8 +21,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::sections::Section;
-use super::terms::{Term, Terms, merged};
-use crate::base::hash::{Key, hashed_name};
+use super::terms::{Shard, Terms, merged};
+use crate::base::hash::{Key, name_with_hash};
 use crate::base::output::Destination;
 use crate::site::{Page, Site, relative_url};
 
@@ -149,15 +149,21 @@ pub(super) fn finish(segments: &[Segment], pages: usize, language: &str, destina
     }
     // Frequent and rare words are collected separately, because a misspelling usually refers to a frequent word.
     let mut words = [Vec::new(), Vec::new()];
-    let terms = merged(terms).inspect(|term| {
-        if term.is_word {
-            words[usize::from(term.weights.len() < FREQUENT)].push(term.text);
+    // Each shard is listed under the shortest prefix of its first term that sorts after the previous shard's terms.
+    let mut last = None;
+    let mut shards = merged(terms, TERMS_BYTES).peekable();
+    // A site without terms still has one terms file.
+    let empty = shards.peek().is_none().then(Shard::default);
+    let shards = shards.chain(empty).map(|shard| {
+        for term in shard.terms.iter().filter(|term| term.is_word) {
+            words[usize::from(term.sections < FREQUENT)].push(term.text);
         }
+        let first = last.zip(shard.terms.first()).map(|(last, first)| distinguishing(last, first.text));
+        last = shard.terms.last().map(|term| term.text);
+        (first.unwrap_or_default(), shard)
     });
-    let write = |(first, shard): (String, Vec<Term<'_>>)| {
-        (first, name(&add(destination, "terms", shard_value(&shard))).to_owned())
-    };
-    let mut terms: Vec<_> = shards(terms).par_bridge().map(write).collect();
+    let write = |(first, shard)| (first, name(&add(destination, "terms", encoded(shard))).to_owned());
+    let mut terms: Vec<_> = shards.par_bridge().map(write).collect();
     terms.sort_unstable();
     let words = words.map(|words| add(destination, "words", json!(front_coded(words.into_iter()))));
     let index = json!({
@@ -178,8 +184,8 @@ fn script(data: impl Display) -> String {
 /// Adds a search data file as a script with a hashed name.
 fn add(destination: &dyn Destination, kind: &str, data: impl Display) -> File {
     let script = script(data);
-    let url = hashed_name(&format!("search/{kind}.js"), script.as_bytes());
     let key = blake3::hash(script.as_bytes()).into();
+    let url = name_with_hash(&format!("search/{kind}.js"), key);
     if !destination.reuse(&url, key) {
         destination.put(&url, key, script.into());
     }
@@ -189,22 +195,6 @@ fn add(destination: &dyn Destination, kind: &str, data: impl Display) -> File {
 /// Returns the last segment of a file's URL, which is its path relative to the search index file.
 fn name((url, _): &File) -> &str {
     url.rsplit('/').next().unwrap_or(url)
-}
-
-/// Splits the terms into shards, one per file. Each shard is paired with the shortest prefix of its first term that
-/// sorts after the previous shard's terms.
-fn shards<'a>(terms: impl Iterator<Item = Term<'a>>) -> impl Iterator<Item = (String, Vec<Term<'a>>)> {
-    let mut terms = terms.peekable();
-    let mut next = Some(String::new());
-    std::iter::from_fn(move || {
-        let (first, mut shard, mut bytes) = (next.take()?, Vec::new(), 0);
-        while let Some(term) = terms.next_if(|_| bytes <= TERMS_BYTES) {
-            bytes += term.text.len() + 2 * term.weights.len();
-            shard.push(term);
-        }
-        next = shard.last().zip(terms.peek()).map(|(last, next)| distinguishing(last.text, next.text));
-        Some((first, shard))
-    })
 }
 
 /// Joins the lines of a section with newlines, and prefixes each line of code with a tab.
@@ -224,25 +214,29 @@ fn plain_slug(heading: &str) -> String {
 
 /// Encodes a shard as four strings: the terms, their section counts, the gaps between section numbers, and the weights.
 /// Grouping similar data improves compression.
-fn shard_value(shard: &[Term<'_>]) -> Value {
-    let (mut counts, mut distances, mut weights) = (Vec::new(), Vec::new(), Vec::new());
-    for term in shard {
-        number(term.weights.len(), &mut counts);
-        distances.extend(&term.distances);
-        weights.extend(&term.weights);
-    }
+fn encoded(Shard { terms, distances, weights }: Shard<'_>) -> String {
+    let mut counts = Vec::with_capacity(terms.len());
+    terms.iter().for_each(|term| number(term.sections, &mut counts));
     let [counts, distances, weights] =
         [counts, distances, weights].map(|letters| String::from_utf8(letters).expect("ASCII"));
-    json!([front_coded(shard.iter().map(|term| term.text)), counts, distances, weights])
+    let terms = json!(front_coded(terms.iter().map(|term| term.text)));
+    format!(r#"[{terms},"{counts}","{distances}","{weights}"]"#)
 }
 
 fn front_coded<'a>(terms: impl Iterator<Item = &'a str>) -> String {
     let mut coded = String::new();
     let mut before = "";
     for term in terms {
-        let shared = before.chars().zip(term.chars()).take_while(|(a, b)| a == b).count().min(25);
-        coded.push(('A'..='Z').nth(shared).unwrap_or('A'));
-        coded.extend(term.chars().skip(shared));
+        let (mut shared, mut rest) = (b'A', term);
+        for letter in before.chars().take(25) {
+            let mut letters = rest.chars();
+            if letters.next() != Some(letter) {
+                break;
+            }
+            (shared, rest) = (shared + 1, letters.as_str());
+        }
+        coded.push(char::from(shared));
+        coded.push_str(rest);
         before = term;
     }
     coded
