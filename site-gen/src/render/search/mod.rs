@@ -21,7 +21,7 @@ use crate::base::parallel;
 use crate::site::cache::Cache;
 use crate::site::{Page, Site};
 use terms::Terms;
-use weigh::Counts;
+use weigh::{Counts, Inverted};
 use write::{Excerpts, Segment};
 
 /// The file that lists all other search files. Its name has no hash: every page refers to this file and every edit
@@ -77,7 +77,9 @@ impl<'a> Part<'a> {
         let write = || {
             let (excerpts, counts): (Vec<_>, Vec<_>) =
                 self.pages.iter().map(|page| read(site, page, cache)).unzip();
-            Segment::write(&self.names, excerpts, Terms::of(&weigh::postings(&counts)), destination)
+            let terms = Terms::of(Inverted::of(&counts).terms());
+            drop(counts);
+            Segment::write(&self.names, excerpts, terms, destination)
         };
         match self.known {
             Some(known) if known.files.iter().all(|(url, key)| destination.reuse(url, *key)) => known,

@@ -7,7 +7,7 @@ use std::collections::binary_heap::PeekMut;
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 
-use super::weigh::Postings;
+use super::weigh::Posting;
 use super::write::number;
 
 /// A sequence of encoded [`Entry`] values, in alphabetical order.
@@ -50,18 +50,19 @@ pub(super) struct Term<'a> {
 }
 
 impl Terms {
-    pub(super) fn of(postings: &[(&str, Postings)]) -> Self {
+    /// Encodes the terms, each given with whether it is a word and with its postings.
+    pub(super) fn of<'a>(terms: impl Iterator<Item = (&'a str, bool, &'a [Posting])>) -> Self {
         let (mut bytes, mut distances, mut weights) = (Vec::new(), Vec::new(), Vec::new());
-        for (term, Postings { sections, is_word }) in postings {
+        for (term, is_word, sections) in terms {
             let Some((first, last)) = sections.first().zip(sections.last()) else { continue };
             distances.clear();
             weights.clear();
-            sections.windows(2).for_each(|pair| number(pair[1].0 - pair[0].0, &mut distances));
+            sections.windows(2).for_each(|pair| number((pair[1].0 - pair[0].0) as usize, &mut distances));
             sections.iter().for_each(|(_, weight)| number(usize::from(*weight), &mut weights));
             let entry = Entry {
                 term: term.as_bytes(),
-                is_word: *is_word && term.chars().all(char::is_alphabetic),
-                ends: (first.0, last.0),
+                is_word: is_word && term.chars().all(char::is_alphabetic),
+                ends: (first.0 as usize, last.0 as usize),
                 distances: &distances,
                 weights: &weights,
             };
@@ -154,15 +155,14 @@ mod tests {
 
     /// Builds the terms for sections given as maps from term to weight.
     fn terms(sections: &[BTreeMap<String, u8>]) -> Terms {
-        let mut all: BTreeMap<&str, Postings> = BTreeMap::new();
-        for (number, section) in sections.iter().enumerate() {
+        let mut all: BTreeMap<&str, Vec<Posting>> = BTreeMap::new();
+        for (number, section) in (0..).zip(sections) {
             for (term, weight) in section {
-                let postings = all.entry(term).or_default();
-                postings.sections.push((number, *weight));
-                postings.is_word |= *weight == 1;
+                all.entry(term).or_default().push((number, *weight));
             }
         }
-        Terms::of(&Vec::from_iter(all))
+        let is_word = |postings: &[Posting]| postings.iter().any(|(_, weight)| *weight == 1);
+        Terms::of(all.iter().map(|(term, postings)| (*term, is_word(postings), postings.as_slice())))
     }
 
     proptest! {

@@ -5,6 +5,8 @@
 //! fields", 2004). The index stores the saturated frequency f / (K1 + f), so the page needs no other statistics. A
 //! term's rarity is derived from the number of sections in its postings.
 
+use std::ops::Range;
+
 use foldhash::HashMap;
 use serde::{Deserialize, Serialize};
 
@@ -90,29 +92,71 @@ struct SectionCounts {
 /// `pages`, and field lengths are normalized against the averages of `pages`.
 #[must_use]
 pub fn postings(pages: &[Counts]) -> Vec<(&str, Postings)> {
-    let averages = averages(&pages.iter().flat_map(|page| &page.sections).collect::<Vec<_>>());
-    // Terms are looked up once per page rather than once per section.
-    let mut places: HashMap<&str, usize> = HashMap::default();
-    let mut postings: Vec<(&str, Postings)> = Vec::new();
-    let mut numbers = 0..;
-    for page in pages {
-        let terms = page.terms.split([' ']).zip(&page.are_words).map(|(term, is_word)| {
-            let place = *places.entry(term).or_insert_with(|| {
-                postings.push((term, Postings::default()));
-                postings.len() - 1
+    let inverted = Inverted::of(pages);
+    let owned = inverted.terms().map(|(term, is_word, sections)| {
+        let sections = sections.iter().map(|(number, weight)| (*number as usize, *weight)).collect();
+        (term, Postings { sections, is_word })
+    });
+    owned.collect()
+}
+
+/// A section's number, and a term's weight in that section.
+pub(super) type Posting = (u32, u8);
+
+/// The same data as [`postings`] returns, but with all terms sharing one vector, which takes much less memory.
+pub(super) struct Inverted<'a> {
+    /// Each term, whether it is a word, and its range in `postings`.
+    terms: Vec<(&'a str, bool, Range<usize>)>,
+    postings: Vec<Posting>,
+}
+
+impl<'a> Inverted<'a> {
+    pub(super) fn of(pages: &'a [Counts]) -> Self {
+        let averages = averages(&pages.iter().flat_map(|page| &page.sections).collect::<Vec<_>>());
+        // Terms are looked up once per page rather than once per section.
+        let mut known: HashMap<&str, usize> = HashMap::default();
+        let mut terms: Vec<(&str, bool, Range<usize>)> = Vec::new();
+        let mut places: Vec<Vec<usize>> = Vec::new();
+        for page in pages {
+            let of_page = page.terms.split([' ']).zip(&page.are_words).map(|(term, is_word)| {
+                let place = *known.entry(term).or_insert_with(|| {
+                    terms.push((term, false, 0..0));
+                    terms.len() - 1
+                });
+                terms[place].1 |= is_word;
+                place
             });
-            postings[place].1.is_word |= is_word;
-            place
-        });
-        let terms: Vec<usize> = terms.collect();
-        for (section, number) in page.sections.iter().zip(numbers.by_ref()) {
-            for (term, weight) in section.terms.iter().zip(section.weights(&averages)) {
-                postings[terms[*term as usize]].1.sections.push((number, weight));
+            let of_page: Vec<usize> = of_page.collect();
+            for term in page.sections.iter().flat_map(|section| &section.terms) {
+                terms[of_page[*term as usize]].2.end += 1;
+            }
+            places.push(of_page);
+        }
+        drop(known);
+        // Give each term an empty range, with room for as many postings as were counted.
+        let mut total = 0;
+        for (.., range) in &mut terms {
+            (*range, total) = (total..total, total + range.end);
+        }
+        let mut postings = vec![(0, 0); total];
+        let mut numbers = 0..;
+        for (page, places) in pages.iter().zip(places) {
+            for (section, number) in page.sections.iter().zip(numbers.by_ref()) {
+                for (term, weight) in section.terms.iter().zip(section.weights(&averages)) {
+                    let (.., range) = &mut terms[places[*term as usize]];
+                    postings[range.end] = (number, weight);
+                    range.end += 1;
+                }
             }
         }
+        terms.sort_by_cached_key(|(term, ..)| sort_key(term.as_bytes()));
+        Self { terms, postings }
     }
-    postings.sort_by_cached_key(|(term, _)| sort_key(term.as_bytes()));
-    postings
+
+    /// Returns each term, whether it is a word, and its postings, in alphabetical order.
+    pub(super) fn terms(&self) -> impl Iterator<Item = (&'a str, bool, &[Posting])> {
+        self.terms.iter().map(|(term, is_word, range)| (*term, *is_word, &self.postings[range.clone()]))
+    }
 }
 
 /// Counts the terms of a page's sections.
