@@ -15,7 +15,9 @@ const MARK: &str = "site-gen:";
 /// Returns the pages that may contain an allow comment, which are the only pages that [`unsilenced`] needs.
 #[must_use]
 pub fn silencing(pages: &BTreeMap<SourcePath, Arc<str>>) -> BTreeMap<SourcePath, String> {
-    let pages = pages.iter().filter(|(_, text)| text.contains(MARK));
+    // Every rebuild searches all of the site's text, and `memmem` is faster than `str::contains`.
+    let mark = memchr::memmem::Finder::new(MARK);
+    let pages = pages.iter().filter(|(_, text)| mark.find(text.as_bytes()).is_some());
     pages.map(|(path, text)| (path.clone(), text.to_string())).collect()
 }
 
