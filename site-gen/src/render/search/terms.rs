@@ -7,7 +7,7 @@ use std::collections::binary_heap::PeekMut;
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 
-use super::weigh::Postings;
+use super::weigh::Posting;
 use super::write::number;
 
 /// A sequence of encoded [`Entry`] values, in alphabetical order.
@@ -27,32 +27,42 @@ struct Entry<'a> {
     weights: &'a [u8],
 }
 
-/// The postings of one term, merged across all segments of the site.
+/// The postings of an alphabetical range of terms, merged across all segments of the site.
 #[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct Shard<'a> {
+    pub(super) terms: Vec<Term<'a>>,
+    /// For each term, the numbers of the sections that contain it, each encoded as the gap from the previous number (or
+    /// from 0).
+    pub(super) distances: Vec<u8>,
+    /// For each term, its weight in each section that contains it, encoded as one character per section.
+    pub(super) weights: Vec<u8>,
+}
+
+/// A term in a [`Shard`].
+#[derive(Debug, PartialEq, Eq)]
 pub(super) struct Term<'a> {
     pub(super) text: &'a str,
     /// Whether the term consists only of letters and occurs at least once as a word, rather than only as a joined
     /// compound.
     pub(super) is_word: bool,
-    /// The numbers of the sections that contain the term, each encoded as the gap from the previous number (or from 0).
-    pub(super) distances: Vec<u8>,
-    /// The term's weight in each section that contains it, encoded as one character per section.
-    pub(super) weights: Vec<u8>,
+    /// The number of sections that contain the term.
+    pub(super) sections: usize,
 }
 
 impl Terms {
-    pub(super) fn of(postings: &[(&str, Postings)]) -> Self {
+    /// Encodes the terms, each given with whether it is a word and with its postings.
+    pub(super) fn of<'a>(terms: impl Iterator<Item = (&'a str, bool, &'a [Posting])>) -> Self {
         let (mut bytes, mut distances, mut weights) = (Vec::new(), Vec::new(), Vec::new());
-        for (term, Postings { sections, is_word }) in postings {
+        for (term, is_word, sections) in terms {
             let Some((first, last)) = sections.first().zip(sections.last()) else { continue };
             distances.clear();
             weights.clear();
-            sections.windows(2).for_each(|pair| number(pair[1].0 - pair[0].0, &mut distances));
+            sections.windows(2).for_each(|pair| number((pair[1].0 - pair[0].0) as usize, &mut distances));
             sections.iter().for_each(|(_, weight)| number(usize::from(*weight), &mut weights));
             let entry = Entry {
                 term: term.as_bytes(),
-                is_word: *is_word && term.chars().all(char::is_alphabetic),
-                ends: (first.0, last.0),
+                is_word: is_word && term.chars().all(char::is_alphabetic),
+                ends: (first.0 as usize, last.0 as usize),
                 distances: &distances,
                 weights: &weights,
             };
@@ -73,17 +83,28 @@ struct Cursor<'a> {
 
 impl<'a> Cursor<'a> {
     /// Advances to the next term and returns it.
-    fn advance(&mut self) -> Option<&'a [u8]> {
+    fn advance(&mut self) -> Option<SortKey<'a>> {
         (self.entry, self.rest) = postcard::take_from_bytes(self.rest).ok()?;
-        Some(self.entry.term)
+        Some(sort_key(self.entry.term))
     }
 }
 
-/// Merges the postings of all segments, and yields each term once, in alphabetical order. The segments must be in
-/// reading order, each paired with the site-wide number of its first section.
+/// A term, preceded by its first eight bytes as a number. Comparing the numbers settles most comparisons.
+type SortKey<'a> = (u64, &'a [u8]);
+
+pub(super) fn sort_key(term: &[u8]) -> SortKey<'_> {
+    let shifted =
+        term.iter().zip([56, 48, 40, 32, 24, 16, 8, 0]).map(|(byte, shift)| u64::from(*byte) << shift);
+    (shifted.sum(), term)
+}
+
+/// Merges the postings of all segments into shards, which have each term once, in alphabetical order. A shard ends as
+/// soon as its estimated size exceeds `shard_bytes`. The segments must be in reading order, each paired with the
+/// site-wide number of its first section.
 pub(super) fn merged<'a>(
     segments: impl IntoIterator<Item = (usize, &'a Terms)>,
-) -> impl Iterator<Item = Term<'a>> {
+    shard_bytes: usize,
+) -> impl Iterator<Item = Shard<'a>> {
     let cursor = |(first, terms): (_, &'a Terms)| Cursor { first, entry: Entry::default(), rest: &terms.0 };
     let mut cursors: Vec<_> = segments.into_iter().map(cursor).collect();
     let heads = cursors
@@ -91,15 +112,17 @@ pub(super) fn merged<'a>(
         .enumerate()
         .filter_map(|(place, cursor)| Some(Reverse((cursor.advance()?, place))));
     let mut heads: BinaryHeap<_> = heads.collect();
-    std::iter::from_fn(move || {
-        let Reverse((text, _)) = *heads.peek()?;
-        let (mut term, mut last) = (Term { text: str::from_utf8(text).ok()?, ..Term::default() }, 0);
-        while let Some(mut head) = heads.peek_mut().filter(|head| head.0.0 == text) {
+    let mut merge_term = move |shard: &mut Shard<'a>| {
+        let Reverse((key, _)) = *heads.peek()?;
+        let (mut term, mut last) =
+            (Term { text: str::from_utf8(key.1).ok()?, is_word: false, sections: 0 }, 0);
+        while let Some(mut head) = heads.peek_mut().filter(|head| head.0.0 == key) {
             let Reverse((_, place)) = *head;
             let Cursor { first, entry, .. } = &cursors[place];
-            number(first + entry.ends.0 - last, &mut term.distances);
-            term.distances.extend(entry.distances);
-            term.weights.extend(entry.weights);
+            number(first + entry.ends.0 - last, &mut shard.distances);
+            shard.distances.extend(entry.distances);
+            shard.weights.extend(entry.weights);
+            term.sections += entry.weights.len();
             term.is_word |= entry.is_word;
             last = first + entry.ends.1;
             match cursors[place].advance() {
@@ -108,6 +131,16 @@ pub(super) fn merged<'a>(
             }
         }
         Some(term)
+    };
+    std::iter::from_fn(move || {
+        let (mut shard, mut bytes) = (Shard::default(), 0);
+        while bytes <= shard_bytes
+            && let Some(term) = merge_term(&mut shard)
+        {
+            bytes += term.text.len() + 2 * term.sections;
+            shard.terms.push(term);
+        }
+        (!shard.terms.is_empty()).then_some(shard)
     })
 }
 
@@ -122,15 +155,14 @@ mod tests {
 
     /// Builds the terms for sections given as maps from term to weight.
     fn terms(sections: &[BTreeMap<String, u8>]) -> Terms {
-        let mut all: BTreeMap<&str, Postings> = BTreeMap::new();
-        for (number, section) in sections.iter().enumerate() {
+        let mut all: BTreeMap<&str, Vec<Posting>> = BTreeMap::new();
+        for (number, section) in (0..).zip(sections) {
             for (term, weight) in section {
-                let postings = all.entry(term).or_default();
-                postings.sections.push((number, *weight));
-                postings.is_word |= *weight == 1;
+                all.entry(term).or_default().push((number, *weight));
             }
         }
-        Terms::of(&Vec::from_iter(all))
+        let is_word = |postings: &[Posting]| postings.iter().any(|(_, weight)| *weight == 1);
+        Terms::of(all.iter().map(|(term, postings)| (*term, is_word(postings), postings.as_slice())))
     }
 
     proptest! {
@@ -140,7 +172,12 @@ mod tests {
             length in 1..90_usize,
         ) {
             let (whole, segments) = (terms(&sections), Vec::from_iter(sections.chunks(length).map(terms)));
-            prop_assert_eq!(Vec::from_iter(merged((0..).step_by(length).zip(&segments))), Vec::from_iter(merged([(0, &whole)])));
+            prop_assert_eq!(Vec::from_iter(merged((0..).step_by(length).zip(&segments), 40)), Vec::from_iter(merged([(0, &whole)], 40)));
+        }
+
+        #[test]
+        fn sort_keys_have_the_order_of_their_terms(one in "a{0,9}[ab\\x00я]{0,3}", other in "a{0,9}[ab\\x00я]{0,3}") {
+            prop_assert_eq!(sort_key(one.as_bytes()).cmp(&sort_key(other.as_bytes())), one.cmp(&other));
         }
     }
 }
