@@ -164,7 +164,7 @@ fn compile(sources: &Sources, module: ExerciseModule, progress: &dyn Progress) -
 }
 
 fn with_fuel(interpreter: &[u8]) -> Result<Vec<u8>, Error> {
-    fuel::instrument(interpreter)
+    fuel::instrument(interpreter, fuel::Limits::FuelAndDepth)
         .map_err(|error| Error::Environment(format!("cannot add a fuel limit to the interpreter: {error}")))
 }
 

@@ -6,7 +6,7 @@
 //! | Global | Decreases |
 //! |---|---|
 //! | `remaining_fuel` | By one for each loop iteration, each call of a function that makes calls, and every 32 bytes copied or filled |
-//! | `remaining_depth` | By one while a function that makes calls is running |
+//! | `remaining_depth` | By one while a function that makes calls is running, with [`Limits::FuelAndDepth`] |
 
 use wasm_encoder::{
     BlockType, CodeSection, ConstExpr, Encode, ExportKind, GlobalType, InstructionSink, Module, RawSection,
@@ -16,6 +16,13 @@ use wasmparser::{BinaryReaderError, FunctionBody, Operator, Parser, Payload, Sec
 
 /// The base-2 logarithm of the number of bytes that can be copied or filled per unit of fuel.
 const BYTES_PER_FUEL_LOG2: i32 = 5;
+
+/// The counters that a module updates. Each makes it larger.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Limits {
+    Fuel,
+    FuelAndDepth,
+}
 
 /// The indexes of the global variables that instrumentation adds to the module.
 #[derive(Clone, Copy)]
@@ -41,7 +48,7 @@ struct Outline {
 ///
 /// # Errors
 /// Returns an error if the module cannot be parsed.
-pub(super) fn instrument(wasm: &[u8]) -> Result<Vec<u8>, BinaryReaderError> {
+pub(super) fn instrument(wasm: &[u8], limits: Limits) -> Result<Vec<u8>, BinaryReaderError> {
     let outline = outline(wasm)?;
     let counters =
         Counters { fuel: outline.globals, depth: outline.globals + 1, length: outline.globals + 2 };
@@ -58,6 +65,7 @@ pub(super) fn instrument(wasm: &[u8]) -> Result<Vec<u8>, BinaryReaderError> {
             Payload::CodeSectionStart { .. } => {}
             Payload::CodeSectionEntry(body) => {
                 let results = outline.results.get(code.len() as usize).copied().flatten();
+                let results = results.filter(|_| limits == Limits::FuelAndDepth);
                 code.raw(&rewrite(wasm, &body, results, counters)?);
                 if code.len() as usize == outline.results.len() {
                     module.section(&code);
@@ -270,7 +278,7 @@ mod tests {
     /// remaining depth.
     fn call(wasm: &[u8], argument: i32, fuel: i32, depth: i32) -> (Option<i32>, i32, i32) {
         let engine = Engine::default();
-        let module = wasmi::Module::new(&engine, instrument(wasm).unwrap()).unwrap();
+        let module = wasmi::Module::new(&engine, instrument(wasm, Limits::FuelAndDepth).unwrap()).unwrap();
         let mut store = Store::new(&engine, ());
         let instance = Instance::new(&mut store, &module, &[]).unwrap();
         let globals =
@@ -324,6 +332,6 @@ mod tests {
     #[test]
     fn a_truncated_module_is_an_error() {
         let wasm = module(|code| _ = code.local_get(0));
-        assert!(instrument(&wasm[..wasm.len() - 1]).is_err());
+        assert!(instrument(&wasm[..wasm.len() - 1], Limits::Fuel).is_err());
     }
 }

@@ -60,7 +60,7 @@ pub(crate) fn family(pack_name: &str) -> String {
 /// # Errors
 /// Returns an error if the module cannot be parsed.
 pub(crate) fn assets(pack_name: &str, wasm: &[u8], has_editors: bool) -> Result<PackAssets, Error> {
-    let wasm = fuel::instrument(wasm).map_err(|error| {
+    let wasm = fuel::instrument(wasm, fuel::Limits::Fuel).map_err(|error| {
         Error::Environment(format!(
             "cannot add a fuel limit to the pack `{pack_name}`: {error}; compile it again"
         ))
