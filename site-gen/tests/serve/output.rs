@@ -3,9 +3,9 @@
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::time::{Duration, SystemTime};
+use std::time::{Duration, Instant, SystemTime};
 
-use super::{Served, book};
+use super::{Served, TIMEOUT, book};
 use crate::project::Project;
 
 /// Saves the second page with a new word, and waits until the server has written it to the output folder.
@@ -74,6 +74,22 @@ fn a_save_does_not_restage_the_folders_that_did_not_change() {
     let spare = hidden_entries(&book).into_iter().map(|hidden| hidden.join("site/third"));
     let spare = Vec::from_iter(spare.map(|folder| folder.metadata().unwrap().modified().unwrap()));
     assert!(modified() == before || spare == [before]);
+}
+
+#[test]
+fn text_that_a_save_removes_does_not_stay_in_the_hidden_folder() {
+    let book = book();
+    let mut served = edited(&book);
+    save(&book, &mut served, "replacement");
+    let has_old_text = || {
+        let files = hidden_entries(&book).into_iter().flat_map(walkdir::WalkDir::new).flatten();
+        files.filter_map(|file| fs::read_to_string(file.path()).ok()).any(|text| text.contains("warmup"))
+    };
+    let deadline = Instant::now() + TIMEOUT;
+    while has_old_text() {
+        assert!(Instant::now() < deadline, "the old text is still there");
+        std::thread::sleep(Duration::from_millis(20));
+    }
 }
 
 #[test]

@@ -45,6 +45,9 @@ impl Memory {
             }
         });
         (self.written, self.spare) = staged.swap()?;
+        if let Some(spare) = &self.spare {
+            spare.remove_outdated(is_wanted);
+        }
         Ok(())
     }
 

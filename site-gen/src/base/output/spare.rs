@@ -20,6 +20,18 @@ pub(crate) struct Spare {
 }
 
 impl Spare {
+    /// Removes the files that `is_wanted` rejects, because they may hold text that is no longer public. This is best
+    /// effort, and [`Spare::prune`] tries again.
+    pub(super) fn remove_outdated(&self, is_wanted: impl Fn(&str, Key) -> bool) {
+        for (name, _) in self.files.0.iter().filter(|(name, (key, _))| !is_wanted(name, *key)) {
+            let path = self.folder.path().join(name);
+            // Another program may have replaced one of its folders with a link.
+            if fs::canonicalize(&path).is_ok_and(|real| real == path) {
+                let _ = fs::remove_file(path);
+            }
+        }
+    }
+
     /// Removes everything from the folder except the files that are unmodified and that `is_wanted` accepts. Returns
     /// `None` if the folder can't be used to stage a site for `place`.
     pub(super) fn prune(self, place: &Place, is_wanted: impl Fn(&str, Key) -> bool) -> Option<Self> {

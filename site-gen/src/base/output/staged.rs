@@ -26,7 +26,8 @@ fn write_new_file(path: &Path, parts: impl Iterator<Item = impl AsRef<[u8]>>) ->
 /// A new site in a staging folder. [`Staged::commit`] replaces the old site with the new one. Dropping this value
 /// without committing removes the staging folder.
 ///
-/// Files that the old site already has are hard-linked. They are shared only until the old site is removed.
+/// Files that the old site already has are hard-linked. They are shared until the old site is removed, or for as long as
+/// `serve` keeps it as a [`Spare`].
 pub(crate) struct Staged {
     place: Place,
     fresh: Held,
