@@ -17,7 +17,7 @@ pub use report::{BuildReport, Generated, Made, Outcome};
 use self::build_record::Record;
 use self::discover::{Found, discover};
 use self::stages::{Checked, Inputs};
-use crate::base::output::{self, Memory, Staged};
+use crate::base::output::{Memory, Staged};
 use crate::demos::packs::{Loader, Purpose};
 use crate::site::cache::Cache;
 use crate::{BuildDate, BuildOptions, Error, Progress};
@@ -75,7 +75,7 @@ impl<'a> Build<'a> {
     pub fn run(&self, progress: &dyn Progress) -> Result<Outcome, Error> {
         let (options, out) = (self.options, self.options.out_dir());
         let found = self.discover()?;
-        output::refuse_foreign(&out, &[found.folders.content.clone(), options.config.clone()])?;
+        found.folders.check_output(&out, options)?;
         let inputs = stages::load(found, &mut Loader::new(Purpose::Build), options, progress)?;
 
         let mut cache = Cache::default();

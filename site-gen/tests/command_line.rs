@@ -30,6 +30,17 @@ const WITH_WARNING: &str = "# Home\n\nGo [on](module-1.md).\n";
 const WITH_ERROR: &str = "# Home\n\n```demo\nid = \"no-such-demo\"\n```\n";
 
 #[test]
+fn an_output_folder_inside_the_static_files_is_refused() {
+    let site = site("# Home\n");
+    site.write("site.toml", "title = \"Home\"\n");
+    site.write("static/notes.txt", "notes");
+    let output = run(site.path(), &["build", "--demos", "none", "--out", "static/out"]);
+    let message = String::from_utf8_lossy(&output.stderr);
+    assert!(code(&output) != 0 && message.contains("would publish the previous one"), "{message}");
+    assert!(!site.join("static/out").exists());
+}
+
+#[test]
 fn a_tree_without_configuration_builds_into_dist() {
     let site = site("# Home\n");
     let output = run(site.path(), &["build", "--demos", "none"]);

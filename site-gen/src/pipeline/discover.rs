@@ -1,8 +1,10 @@
 //! The first stage: reads `site.toml`, runs the adapters and decides which folders the build reads.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::adapters::{self, Discovery, Rules};
+use crate::base::output;
+use crate::base::path::displayed;
 use crate::base::rules::RuleId;
 use crate::base::text::{self, ReadError};
 use crate::site::config::Config;
@@ -39,6 +41,28 @@ pub(crate) struct Folders {
     pub(crate) theme: Option<PathBuf>,
     /// Paths that are not content, even inside the content folder.
     pub(crate) not_content: Vec<PathBuf>,
+}
+
+impl Folders {
+    /// Checks that a site can be written to `out` without replacing its sources or becoming one of them.
+    pub(crate) fn check_output(&self, out: &Path, options: &BuildOptions) -> Result<(), Error> {
+        output::refuse_foreign(out, &[self.content.clone(), options.config.clone()])?;
+        let of_theme = self.theme.as_ref().map(|theme| theme.join("static"));
+        let existing = std::path::absolute(out)
+            .ok()
+            .and_then(|out| out.ancestors().find_map(|it| it.canonicalize().ok()));
+        let contains_output = |folder: &PathBuf| {
+            folder.canonicalize().is_ok_and(|real| existing.as_ref().is_some_and(|it| it.starts_with(real)))
+        };
+        match self.statics.clone().into_iter().chain(of_theme).find(contains_output) {
+            Some(folder) => Err(Error::Environment(format!(
+                "`{}` is inside `{}`, so each build would publish the previous one; choose another output folder with `--out`",
+                displayed(out),
+                displayed(folder)
+            ))),
+            None => Ok(()),
+        }
+    }
 }
 
 /// Reads `site.toml` and any other generators' configuration files, and returns the complete configuration.

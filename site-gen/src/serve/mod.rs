@@ -19,7 +19,6 @@ use std::sync::mpsc;
 use std::time::Instant;
 
 use crate::base::diagnostic::for_people;
-use crate::base::output;
 use crate::base::path::displayed;
 use crate::base::rules::RuleId;
 use crate::pipeline::discover::{Found, discover};
@@ -91,7 +90,7 @@ pub fn run_with_date(
     // The default output folder is the one that gets uploaded, so it must not receive pages that `build` withholds.
     let out = (options.out.is_some() || !options.drafts && date.is_none()).then(|| options.out_dir());
     match &out {
-        Some(out) => output::refuse_foreign(out, &[found.folders.content.clone(), options.config.clone()])?,
+        Some(out) => found.folders.check_output(out, options)?,
         None => progress
             .note("this preview may show unpublished pages, so it is not saved; to save it, pass `--out`"),
     }
