@@ -105,9 +105,15 @@ pub(super) type Posting = (u32, u8);
 
 /// The same data as [`postings`] returns, but with all terms sharing one vector, which takes much less memory.
 pub(super) struct Inverted<'a> {
-    /// Each term, whether it is a word, and its range in `postings`.
-    terms: Vec<(&'a str, bool, Range<usize>)>,
+    terms: Vec<Entry<'a>>,
     postings: Vec<Posting>,
+}
+
+struct Entry<'a> {
+    term: &'a str,
+    is_word: bool,
+    /// The term's part of [`Inverted::postings`].
+    range: Range<usize>,
 }
 
 impl<'a> Inverted<'a> {
@@ -115,27 +121,27 @@ impl<'a> Inverted<'a> {
         let averages = averages(&pages.iter().flat_map(|page| &page.sections).collect::<Vec<_>>());
         // Terms are looked up once per page rather than once per section.
         let mut known: HashMap<&str, usize> = HashMap::default();
-        let mut terms: Vec<(&str, bool, Range<usize>)> = Vec::new();
+        let mut terms: Vec<Entry<'_>> = Vec::new();
         let mut places: Vec<Vec<usize>> = Vec::new();
         for page in pages {
             let of_page = page.terms.split([' ']).zip(&page.are_words).map(|(term, is_word)| {
                 let place = *known.entry(term).or_insert_with(|| {
-                    terms.push((term, false, 0..0));
+                    terms.push(Entry { term, is_word: false, range: 0..0 });
                     terms.len() - 1
                 });
-                terms[place].1 |= is_word;
+                terms[place].is_word |= is_word;
                 place
             });
             let of_page: Vec<usize> = of_page.collect();
             for term in page.sections.iter().flat_map(|section| &section.terms) {
-                terms[of_page[*term as usize]].2.end += 1;
+                terms[of_page[*term as usize]].range.end += 1;
             }
             places.push(of_page);
         }
         drop(known);
         // Give each term an empty range, with room for as many postings as were counted.
         let mut total = 0;
-        for (.., range) in &mut terms {
+        for Entry { range, .. } in &mut terms {
             (*range, total) = (total..total, total + range.end);
         }
         let mut postings = vec![(0, 0); total];
@@ -143,19 +149,19 @@ impl<'a> Inverted<'a> {
         for (page, places) in pages.iter().zip(places) {
             for (section, number) in page.sections.iter().zip(numbers.by_ref()) {
                 for (term, weight) in section.terms.iter().zip(section.weights(&averages)) {
-                    let (.., range) = &mut terms[places[*term as usize]];
+                    let range = &mut terms[places[*term as usize]].range;
                     postings[range.end] = (number, weight);
                     range.end += 1;
                 }
             }
         }
-        terms.sort_by_cached_key(|(term, ..)| sort_key(term.as_bytes()));
+        terms.sort_by_cached_key(|entry| sort_key(entry.term.as_bytes()));
         Self { terms, postings }
     }
 
     /// Returns each term, whether it is a word, and its postings, in alphabetical order.
     pub(super) fn terms(&self) -> impl Iterator<Item = (&'a str, bool, &[Posting])> {
-        self.terms.iter().map(|(term, is_word, range)| (*term, *is_word, &self.postings[range.clone()]))
+        self.terms.iter().map(|entry| (entry.term, entry.is_word, &self.postings[entry.range.clone()]))
     }
 }
 
