@@ -1,6 +1,6 @@
 //! Removes comments and indentation from scripts and style sheets.
 
-/// Removes indentation and comment-only lines from a script. Use this only for the built-in scripts, because it could
+/// Removes indentation, comment-only lines, and type annotations from a script. Use this only for the built-in scripts, because it could
 /// change the contents of a multiline template literal.
 #[must_use]
 pub(crate) fn script(script: &str) -> String {
@@ -11,7 +11,11 @@ pub(crate) fn script(script: &str) -> String {
         is_in_block |=
             line.starts_with("/*") && line.split_once("*/").is_none_or(|(_, rest)| rest.is_empty());
         if !is_in_block && !line.is_empty() && !line.starts_with("//") {
-            text.push_str(line);
+            let mut pieces = line.split("/** @type ");
+            text.extend(pieces.next());
+            text.extend(
+                pieces.map(|piece| piece.split_once("*/").map_or(piece, |(_, code)| code.trim_start())),
+            );
             text.push('\n');
         }
         is_in_block &= !line.ends_with("*/");
@@ -107,8 +111,8 @@ mod tests {
 
     #[test]
     fn a_line_that_starts_with_a_type_cast_is_code() {
-        let text = "/** @type {A} */ (a).b();\nc();\n";
-        assert_eq!(script(text), text);
+        let text = "/** @type {A} */ (a).b((/** @type {C} */ c) => c);\nd();\n";
+        assert_eq!(script(text), "(a).b((c) => c);\nd();\n");
     }
 
     #[test]

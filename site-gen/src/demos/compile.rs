@@ -6,6 +6,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 
 use demos::demos::{FAMILIES, Family};
+use wasm_encoder::{Module, RawSection, SectionId};
+use wasmparser::Parser;
 
 use super::Wanted;
 use super::bindings::{compile_all, tool_versions, wasm_pack_version};
@@ -118,7 +120,20 @@ pub(super) fn finished(modules: Modules, page_side: &str, sheet_side: &str) -> M
              return withTakeOver(wasm_bindgen)}})();\n",
             family.name
         ));
-        (glue.into_bytes(), wasm)
+        (glue.into_bytes(), without_custom_sections(&wasm).unwrap_or(wasm))
     };
     FAMILIES.iter().zip(modules).map(finish).collect()
+}
+
+/// Removes the sections that only tools read. Returns `None` if `wasm` isn't a module, as for a family that wasn't compiled.
+fn without_custom_sections(wasm: &[u8]) -> Option<Vec<u8>> {
+    let mut module = Module::new();
+    for payload in Parser::new(0).parse_all(wasm) {
+        if let Some((id, range)) =
+            payload.ok()?.as_section().filter(|(id, _)| *id != u8::from(SectionId::Custom))
+        {
+            module.section(&RawSection { id, data: wasm.get(range)? });
+        }
+    }
+    Some(module.finish())
 }
