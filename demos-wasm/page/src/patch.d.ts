@@ -16,5 +16,10 @@ declare function demoIsCalm(): boolean;
 declare function demoArrangement(root: Element): string;
 declare function demoIsSeen(root: Element): boolean;
 
+// For fit-strip.js.
+declare function demoHeaderHeight(root: Element): number;
+declare function demoHideHeader(isHidden: boolean): void;
+declare function demoScroll(root: Element, top: number, behavior: ScrollBehavior): void;
+
 // Written by `site-gen`, for take-over.js: the text of the style sheets that only a live demo needs.
 declare const LIVE_STYLE: string;

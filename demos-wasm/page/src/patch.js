@@ -492,28 +492,9 @@ function demoWatchArrangement(root) {
   if (root.dataset.phase === "showcase") new IntersectionObserver(() => root.dispatchEvent(new Event("arrange"))).observe(root);
 }
 
-// For editors and earlier packs. On a phone the words and the controls are below the picture, and the playback bar stays at the bottom of the window. This scrolls
-// so that everything from `first` down is between the header and the bar, and hides the header if that takes its room. If it still
-// doesn't fit, answers, tools and missions come before the top of the picture, which comes before the end of the narration.
 function demoFit(root, first, behavior) {
-  if (root.matches(".player")) return demoFitPlayer(root, behavior);
-  if (getComputedStyle(root).display !== "flex") return;
-  const strip = root.querySelector(":scope > .strip");
-  const bar = strip.querySelector(":scope > .bar");
-  const box = (part) => part.getBoundingClientRect();
-  const parts = [first, ...strip.children].filter((part) => part !== bar);
-  const [top, bottom] = [box(first).top, Math.max(...parts.map((part) => box(part).bottom))];
-  // Until the reader has chosen an answer, the bar below the answers isn't needed.
-  const isAsking = strip.querySelector(".answers") && !strip.querySelector(".answers [aria-pressed=true], .verdict");
-  const foot = innerHeight - (isAsking ? 0 : bar.offsetHeight);
-  // Once hidden, the header stays so; otherwise it would flicker as the narration changes.
-  const isTall = document.documentElement.matches(".demo-tall") || bottom - top > foot - demoHeaderHeight(root);
-  demoHideHeader(isTall);
-  const spare = top - (isTall ? 0 : demoHeaderHeight(root));
-  const far = Math.min(Math.max(0, bottom - foot), spare);
-  const controls = [...strip.querySelectorAll(".answers, .offers, .tools:not(:empty)")].map(box);
-  const needed = Math.max(...controls.filter(({ height }) => height).map(({ bottom }) => bottom - foot));
-  demoScroll(root, Math.max(far, Math.min(needed, box(strip.firstElementChild).top)), behavior);
+  if (root.matches(".player")) demoFitPlayer(root, behavior);
+  else fitStrip(root, first, behavior);
 }
 
 // Scrolls the scene, the timeline and the state of a Lab that was just opened into the window, and hides the site's header if it is in the way.

@@ -12,7 +12,7 @@ use wasmparser::Parser;
 use super::Wanted;
 use super::bindings::{compile_all, tool_versions, wasm_pack_version};
 use super::module_cache::{ModuleCache, Modules};
-use super::pack_assets::take_over;
+use super::pack_assets::{FIT_STRIP, take_over};
 use super::profile::Profile;
 use super::toolchain::ensure_target;
 use super::workspace::fingerprint;
@@ -112,7 +112,7 @@ fn compile(
 pub(super) fn finished(modules: Modules, page_side: &str, sheet_side: &str) -> Modules {
     let finish = |(family, (glue, wasm)): (&Family, (Vec<u8>, Vec<u8>))| {
         let glue = String::from_utf8_lossy(&glue);
-        let sheet_side = if family.is_drawn() { sheet_side } else { "" };
+        let sheet_side = if family.is_drawn() { [sheet_side, FIT_STRIP].join("\n") } else { String::new() };
         let take_over = take_over();
         // A page can load several families of demos, so each family's script is wrapped in its own scope.
         let glue = minify::script(&format!(

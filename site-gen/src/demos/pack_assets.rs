@@ -17,6 +17,10 @@ use crate::base::minify;
 /// The script that runs a pack by calling its `page.*` operations.
 pub(super) const RUNTIME: &str = include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/pack.js"));
 
+/// The script that scrolls editors, and the players of earlier packs, into view.
+pub(super) const FIT_STRIP: &str =
+    include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/fit-strip.js"));
+
 /// The script that mounts a live demo, replays any clicks made on its static preview, and adds menus, motion and images. The
 /// bindings of the built-in demos also include this script.
 pub(super) fn take_over() -> String {
@@ -88,7 +92,7 @@ fn glue(family: &str, has_editors: bool) -> String {
     let take_over = take_over();
     // A page can load several packs and built-in modules, so each script has its own scope.
     minify::script(&format!(
-        "var {family}_bindgen=(()=>{{\n{PAGE_SCRIPT}\n{editor_script}\n{take_over}\n{RUNTIME}\n\
+        "var {family}_bindgen=(()=>{{\n{PAGE_SCRIPT}\n{editor_script}\n{FIT_STRIP}\n{take_over}\n{RUNTIME}\n\
          return withTakeOver(packBindings())}})();\n"
     ))
 }
