@@ -76,7 +76,7 @@ impl Prepared<'_> {
                 false => unused_definitions(&inclusion.text, 0, |label| used.contains(label)),
             };
             let text = edited(&inclusion.text, 0, &Vec::from_iter(unused.into_iter().map(removal)));
-            published.cover(&text).then(|| self.expansion(inclusion, &text))
+            published.cover(&text, inclusion.is_code).then(|| self.expansion(inclusion, &text))
         }));
         // A link in an include that is not expanded doesn't keep the page's definition.
         let unused = {

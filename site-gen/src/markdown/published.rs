@@ -10,10 +10,18 @@ use super::prepare::{Marker, Prepared, prefix_length};
 use super::{Document, Fence, Field, Link, Piece};
 
 /// The words of the Markdown and HTML syntax that the parser turns into pieces without text.
-const SYNTAX: &str = "a href title img src alt x note tip important warning caution";
+const SYNTAX: &str =
+    "a href title target blank rel noopener noreferrer img src alt x note tip important warning caution";
 
-/// The lowercase words of a page's published text, and of the markup of that text.
-pub(super) struct PublishedWords(HashSet<String>);
+/// What a page publishes, in a form that source text can be compared with.
+pub(super) struct PublishedWords {
+    /// The lowercase words of the text and of its markup.
+    words: HashSet<String>,
+    /// The lines of the code blocks, without surrounding whitespace.
+    code_lines: HashSet<String>,
+    /// The labels of the footnotes.
+    footnotes: HashSet<String>,
+}
 
 impl PublishedWords {
     pub(super) fn of(body: &Body, prepared: &Prepared<'_>) -> Self {
@@ -25,15 +33,30 @@ impl PublishedWords {
             let Marker::Start { title, .. } = marker else { return None };
             words(line).into_iter().next().filter(|word| !words(title).contains(word))
         });
-        Self(shown.chain(markup).flat_map(words).chain(keywords).collect())
+        let footnotes = body.pieces.iter().filter_map(|piece| match piece {
+            Piece::Markdown(Event::Start(Tag::FootnoteDefinition(label))) => Some(label.to_string()),
+            _ => None,
+        });
+        let code_lines = body.fences.iter().flat_map(|fence| fence.code().lines());
+        Self {
+            words: shown.chain(markup).flat_map(words).chain(keywords).collect(),
+            code_lines: code_lines.map(|line| line.trim().to_owned()).collect(),
+            footnotes: footnotes.collect(),
+        }
     }
 
-    /// Whether all words of some Markdown are published, apart from the numbers of its list items.
-    pub(super) fn cover(&self, markdown: &str) -> bool {
-        markdown
-            .lines()
-            .flat_map(|line| words(&line[prefix_length(line)..]))
-            .all(|word| self.0.contains(&word))
+    /// Whether all of some Markdown or code is published. Code and footnotes must match exactly, because a hidden line
+    /// may consist of words that appear elsewhere. Other text only needs its words, apart from the numbers of list items.
+    pub(super) fn cover(&self, text: &str, is_code: bool) -> bool {
+        text.lines().filter(|line| !line.trim().is_empty() && !self.code_lines.contains(line.trim())).all(
+            |line| {
+                let line = line[prefix_length(line)..].trim_start();
+                let footnote = line.strip_prefix("[^").and_then(|rest| rest.split_once("]:"));
+                (!is_code || line.starts_with("~~~") || line.starts_with("```"))
+                    && footnote.is_none_or(|(label, _)| self.footnotes.contains(label))
+                    && words(line).iter().all(|word| self.words.contains(word))
+            },
+        )
     }
 }
 

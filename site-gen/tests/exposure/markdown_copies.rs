@@ -89,6 +89,8 @@ fn an_include_with_text_that_the_page_omits_stays_a_directive() {
         ("{{#include open.md}}\n\n{{#include a.md}}\n\n-->", "zzhidden"),
         ("<script>\n{{#include a.md}}\n</script>", "zzhidden"),
         ("```rust\n{{#include a.md}}\n```", "# let zzhidden = 1;\nlet rye = 2;"),
+        ("Step 1 is not in May.\n\n{{#include a.md}}", "[^1]: Step 1 is in May."),
+        ("Let the mill run.\n\n```rust\n{{#include a.md}}\n```", "# let mill = run;\nrun();"),
     ] {
         let files = [("a.md", part), ("secret.md", "zzhidden"), ("open.md", "Rye\n\n<!--"), ("b.md", "Oats")];
         let copy = copy("", &format!("{page}\n\n{{{{#include b.md}}}}"), &files);
