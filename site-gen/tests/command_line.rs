@@ -38,6 +38,8 @@ fn an_output_folder_inside_the_static_files_is_refused() {
     let message = String::from_utf8_lossy(&output.stderr);
     assert!(code(&output) != 0 && message.contains("would publish the previous one"), "{message}");
     assert!(!site.join("static/out").exists());
+    let output = run(site.path(), &["build", "--demos", "none", "--out", "static/.out"]);
+    assert_eq!(code(&output), 0, "a hidden folder is not published");
 }
 
 #[test]

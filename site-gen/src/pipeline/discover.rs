@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use crate::adapters::{self, Discovery, Rules};
 use crate::base::output;
-use crate::base::path::displayed;
+use crate::base::path::{displayed, is_hidden};
 use crate::base::rules::RuleId;
 use crate::base::text::{self, ReadError};
 use crate::site::config::Config;
@@ -48,11 +48,14 @@ impl Folders {
     pub(crate) fn check_output(&self, out: &Path, options: &BuildOptions) -> Result<(), Error> {
         output::refuse_foreign(out, &[self.content.clone(), options.config.clone()])?;
         let of_theme = self.theme.as_ref().map(|theme| theme.join("static"));
-        let existing = std::path::absolute(out)
-            .ok()
-            .and_then(|out| out.ancestors().find_map(|it| it.canonicalize().ok()));
+        // The output folder may not exist yet.
+        let absolute = std::path::absolute(out).map_err(Error::io("find", out))?;
+        let resolve =
+            |start: &Path| Some(start.canonicalize().ok()?.join(absolute.strip_prefix(start).ok()?));
+        let real = absolute.ancestors().find_map(resolve).unwrap_or_default();
         let contains_output = |folder: &PathBuf| {
-            folder.canonicalize().is_ok_and(|real| existing.as_ref().is_some_and(|it| it.starts_with(real)))
+            let inside = folder.canonicalize().ok().and_then(|folder| real.strip_prefix(folder).ok());
+            inside.is_some_and(|path| !path.iter().any(is_hidden))
         };
         match self.statics.clone().into_iter().chain(of_theme).find(contains_output) {
             Some(folder) => Err(Error::Environment(format!(
