@@ -5,8 +5,9 @@
 
 /**
  * On a phone, the narration and the controls are below the picture, and the playback bar stays at the bottom of the window. This
- * scrolls so that everything from `first` down is between the header and the bar, and hides the header if that takes its room. If it
- * still doesn't fit, answers, tools and missions come before the top of the picture, which comes before the end of the narration.
+ * scrolls so that everything from `first` down is between the header and the bar, and hides the header if the content wouldn't
+ * otherwise fit. If it still doesn't fit, answers, tools and missions take priority over the top of the picture, and that takes
+ * priority over the end of the narration.
  * @param {Element} root
  * @param {Element} first
  * @param {ScrollBehavior} behavior

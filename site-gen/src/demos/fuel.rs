@@ -17,7 +17,7 @@ use wasmparser::{BinaryReaderError, FunctionBody, Operator, Parser, Payload, Sec
 /// The base-2 logarithm of the number of bytes that can be copied or filled per unit of fuel.
 const BYTES_PER_FUEL_LOG2: i32 = 5;
 
-/// The counters that a module updates. Each makes it larger.
+/// The counters that a module updates. Each counter increases the module's size.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Limits {
     Fuel,

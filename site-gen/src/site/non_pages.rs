@@ -87,7 +87,7 @@ pub(super) struct Roles {
     /// The names of the files that links and the navigation refer to. Links aren't resolved yet, so their targets are
     /// matched by file name. A false match may keep a partial as a page, but never removes a real page.
     named: HashSet<String>,
-    /// The same for the links in the header, the footer and the announcement.
+    /// The file names that links in the header, the footer and the announcement refer to.
     in_menus: HashSet<String>,
 }
 
