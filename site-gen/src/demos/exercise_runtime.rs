@@ -15,7 +15,7 @@ use serde_json::json;
 use super::bindings::{JSON_MESSAGES, compiled_module};
 use super::installed::{self, EDITOR_SCRIPT, PAGE_SCRIPT};
 use super::module_cache::ModuleCache;
-use super::pack_assets::{RUNTIME, take_over};
+use super::pack_assets::{FIT_STRIP, RUNTIME, take_over};
 use super::profile::Profile;
 use super::recipe::{ExerciseModule, INTERPRETER, SIMULATOR, build_exercise_module};
 use super::toolchain::{ensure_target, run};
@@ -185,7 +185,7 @@ fn name_files(simulator: Vec<u8>, interpreter: Option<Vec<u8>>) -> ExerciseRunti
     let script = minify::script(&format!(
         "var exerciseRuntime=(function exerciseScript(){{\n\
          const acorn={{}};((exports,module)=>{{\n{PARSER}}})(acorn,{{}});\n\
-         {PAGE_SCRIPT}\n{EDITOR_SCRIPT}\n{take_over}\n{RUNTIME}\n{}\n\
+         {PAGE_SCRIPT}\n{EDITOR_SCRIPT}\n{FIT_STRIP}\n{take_over}\n{RUNTIME}\n{}\n\
          return exerciseBindings({files},exerciseScript)}})();\n",
         SCRIPTS.concat()
     ));
