@@ -29,6 +29,18 @@ fn free_play_opens_from_a_link_and_is_part_of_its_own_link() {
 }
 
 #[test]
+fn a_link_keeps_its_time_if_the_only_scheduled_event_has_no_effect() {
+    let new_player = || Player::new(find_run("paxos").unwrap(), "f", Settings::default(), None).unwrap();
+    let mut player = new_player();
+    // A node that is paused before it starts keeps its start event, even after a crash.
+    run_commands(&mut player, &["lab", "start", "pause:1", "next", "next", "crash:1", "next"]);
+    player.handle("pass", "");
+    let mut other = new_player();
+    assert!(other.restore(&player.fragment()) && player.cursor() > 0);
+    assert_eq!(other.cursor(), player.cursor());
+}
+
+#[test]
 fn the_main_option_restarts_free_play_with_every_value() {
     let figure = find_run("crdt").unwrap();
     let OptionKind::Choice { values } =

@@ -230,7 +230,13 @@ impl Player {
             if self.run.mission().is_some() {
                 self.mode = Mission::of_link(state, false);
             }
-            self.show_time(field(state, "t").and_then(|it| it.parse().ok()).unwrap_or(0));
+            let time = field(state, "t").and_then(|it| it.parse().ok()).unwrap_or(0);
+            // The time can be past a scheduled event that has no effect. Trying to take it discards it, as playback did.
+            let is_overdue = self.run.next_at().is_some_and(|next| next.0 * 1_000 < time);
+            if is_overdue && replay == Replay::Same && self.run.forward() {
+                self.run.seek(self.run.position() - 1);
+            }
+            self.show_time(time);
         }
         if state.split(';').any(|field| field == FREE_PLAY) {
             if self.run.interventions().is_empty() {
