@@ -202,6 +202,8 @@ fn a_finger_that_holds_first_draws_a_vertical_cut() {
         use_screen(&browser, true).await;
         open(&browser, &server, "raft-election").await;
         browser.click("[data-do=free-play]").await;
+        // The click leaves the top of the scene outside the viewport, and the player then scrolls back to it.
+        browser.until("document.querySelector('.picture > svg').getBoundingClientRect().top > -1").await;
         let ends = "const { x, y, width, height } = document.querySelector('.picture > svg').getBoundingClientRect();
           return [0.02, 0.85].map((share) => [Math.round(x + 0.35 * width), Math.round(y + share * height)])";
         let [from, to] = serde_json::from_value(browser.script(ends).await).unwrap();
