@@ -48,12 +48,14 @@ pub fn action(player: &Player, prefix: &str) -> Option<String> {
 }
 
 /// Returns the expected and the actual text around their first difference, on two lines, or `None` if the texts are
-/// equal.
+/// equal. An ellipsis marks omitted text.
 pub fn difference(expected: &str, found: &str) -> Option<String> {
     let same = expected.bytes().zip(found.bytes()).take_while(|(a, b)| a == b).count();
     let around = |text: &str| {
-        text[text.floor_char_boundary(same.saturating_sub(60))..text.floor_char_boundary(same + 60)]
-            .to_owned()
+        let (start, end) =
+            (text.floor_char_boundary(same.saturating_sub(60)), text.floor_char_boundary(same + 60));
+        let ellipsis = |is_cut: bool| if is_cut { "…" } else { "" };
+        [ellipsis(start > 0), &text[start..end], ellipsis(end < text.len())].concat()
     };
     (expected != found).then(|| format!("expected: {:?}\n   found: {:?}", around(expected), around(found)))
 }

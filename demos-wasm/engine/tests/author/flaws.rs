@@ -113,3 +113,11 @@ fn duplicate_ids_are_caught() {
     let failure = checks::names_are_unique_and_not_reserved(&[crate::DEMOS[0]; 2]).unwrap_err();
     assert!(failure.contains("two demos have the ID `payment`"), "{failure}");
 }
+
+#[test]
+fn a_difference_marks_the_text_that_it_omits() {
+    let padding = "-".repeat(70);
+    let shown = &padding[..60];
+    let text = demos_engine::conformance::playing::difference(&format!("{padding}-{padding}"), &padding);
+    assert_eq!(text.unwrap(), format!("expected: \"…{shown}{shown}…\"\n   found: \"…{shown}\""));
+}
