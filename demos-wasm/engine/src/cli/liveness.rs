@@ -28,7 +28,11 @@ pub fn check_liveness(
     let id = figure.info().id;
     let run = figure.open(settings).map_err(explain)?;
     let skipped = |reason: &str| Ok(Answer::new(format!("{id}: liveness not checked: {reason}\n")));
-    let property = run.cluster().liveness(0);
+    let Some(property) = run.cluster().liveness(0) else {
+        return skipped(
+            "the demo does not guarantee progress with these options (`Demo::liveness` is `None`)",
+        );
+    };
     let mut safe = safe_settings(figure, settings);
     safe.options
         .extend(disabled_liveness_rules(figure, settings).map(|rule| (rule.to_owned(), Value::Flag(false))));
@@ -37,9 +41,6 @@ pub fn check_liveness(
             "these options give up a safety guarantee; if progress needs a rule, name it in `Liveness::depends_on`",
         );
     }
-    let Some(property) = property else {
-        return skipped("the demo does not guarantee progress with these options");
-    };
     if let Some(condition) = property.assumptions.unmet() {
         return skipped(&format!("it assumes that {condition}"));
     }

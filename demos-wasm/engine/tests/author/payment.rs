@@ -18,6 +18,7 @@ pub(crate) const CHARGES_EVERY_REQUEST: u8 = 9;
 pub(crate) const NO_EVIDENCE: u8 = 10;
 pub(crate) const NO_EVIDENCE_ON_THE_RING: u8 = 11;
 pub(crate) const DRAWS_NO_NODE: u8 = 12;
+pub(crate) const NO_LIVENESS: u8 = 13;
 
 const SHOP: NodeId = NodeId(0);
 const BANK: NodeId = NodeId(1);
@@ -165,9 +166,10 @@ impl<const FLAW: u8> Demo for Payment<FLAW> {
     }
 
     fn liveness(&self) -> Option<Liveness<Node, ()>> {
-        Some(Liveness::new("the card is charged", 1_000, |world, (), _| {
+        let property = Liveness::new("the card is charged", 1_000, |world, (), _| {
             (charges(world) == 0).then(|| "it is not".to_owned())
-        }))
+        });
+        (FLAW != NO_LIVENESS).then_some(property)
     }
 
     fn scenarios() -> &'static [ScenarioOf<Self>] {

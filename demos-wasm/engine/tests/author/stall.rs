@@ -1,6 +1,6 @@
 //! Tests that `hunt`, the Lab, and the conformance suite report a protocol that stalls.
 
-use demos_engine::cli::commands::hunt;
+use demos_engine::cli::commands::{check_liveness, hunt};
 use demos_engine::conformance::checks;
 use demos_engine::editor::DemoEntry;
 use demos_engine::explore::{CounterexampleSearch, Phase, RunLength, StallConfig, find_stall};
@@ -10,6 +10,7 @@ use demos_engine::player::{parse_settings, preview, run_of_link};
 use demos_engine::prelude::*;
 use demos_engine::sim::{Directive, Node, Tick};
 
+use crate::payment::{NO_LIVENESS, Payment};
 use crate::sampled_gossip::{GOSSIP, command, open_link, player};
 
 const GREETER: &Entry<Greeter> = &Entry::NEW;
@@ -200,6 +201,13 @@ fn the_deadline_cannot_come_early_and_reports_a_property_that_holds() {
     assert!(run.intervene(Tick(500), Directive::Deadline.into()));
     assert!(run.records().last().unwrap().sentence.contains("holds: both servers are greeted"));
     assert!(run.verdicts().iter().all(|verdict| verdict.broken.is_none() && verdict.undecided.is_none()));
+}
+
+#[test]
+fn a_missing_liveness_property_is_not_blamed_on_a_disabled_rule() {
+    let payment: &Entry<Payment<NO_LIVENESS>> = &Entry::NEW;
+    let answer = check_liveness(payment, &parse_settings("dedupe=false"), 1).unwrap();
+    assert!(answer.text.contains("`Demo::liveness` is `None`"), "{answer:?}");
 }
 
 #[test]
