@@ -284,8 +284,10 @@ fn a_request_in_the_scene_is_sent_by_mouse_and_by_keyboard() {
         let server = serve();
         browser.open(&format!("{}embed/crdt/index.html", server.url())).await;
         browser.until("document.querySelector('.demo').dataset.live === 'true'").await;
-        browser.click("[data-do=free-play]").await;
-        browser.click("[data-do=play]").await;
+        for command in ["free-play", "play"] {
+            browser.click(&format!("[data-do={command}]")).await;
+            browser.settle().await;
+        }
         let like = ".picture [data-do=\"request:2:more\"]";
         browser.click(like).await;
         browser.script(&format!("document.querySelector('{like}').focus()")).await;

@@ -188,6 +188,7 @@ fn a_drag_between_two_lanes_sends_a_message() {
         let server = serve();
         open(&browser, &server, "vector-clocks").await;
         browser.click("[data-do=free-play]").await;
+        browser.settle().await;
         browser
             .drag(".picture [data-do='select:1'] > .halo", ".picture [data-do='select:3'] > .halo", false)
             .await;
@@ -204,6 +205,7 @@ fn a_finger_that_holds_first_draws_a_vertical_cut() {
         browser.click("[data-do=free-play]").await;
         // The click leaves the top of the scene outside the viewport, and the player then scrolls back to it.
         browser.until("document.querySelector('.picture > svg').getBoundingClientRect().top > -1").await;
+        browser.settle().await;
         let ends = "const { x, y, width, height } = document.querySelector('.picture > svg').getBoundingClientRect();
           return [0.02, 0.85].map((share) => [Math.round(x + 0.35 * width), Math.round(y + share * height)])";
         let [from, to] = serde_json::from_value(browser.script(ends).await).unwrap();

@@ -394,6 +394,18 @@ impl Browser {
              }}"
         );
         self.script(&script).await;
+        self.settle().await;
+    }
+
+    /// Waits until the page has stopped scrolling. A demo starts to scroll itself into view one frame after a click.
+    pub async fn settle(&self) {
+        let script = "for (let still = 0; still < 4; ) {
+              const before = scrollY;
+              await new Promise(requestAnimationFrame);
+              still = scrollY === before ? still + 1 : 0;
+            }
+            return null";
+        self.script_async(script).await;
     }
 
     /// Runs a script and returns the value of its `return`.
