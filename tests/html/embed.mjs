@@ -97,6 +97,8 @@ for (const [where, body, base] of [
 test('a demo loads when it comes near, and neither scrolls the page nor takes the focus', () =>
   visit(`${script}<input autofocus><div style="height: 9000px"></div>${raft.replace('.htm', '.htm#demo:raft-election:seed=3')}<div style="height: 2000px"></div>`, async (page) => {
     assert.deepEqual(await page.evaluate(() => performance.getEntriesByType('resource').filter(({ name }) => name.includes('.htm'))), []);
+    // The browser applies `autofocus` in a later frame, and scrolls to the input.
+    await page.waitForFunction(() => document.activeElement.localName === 'input');
     await page.evaluate(() => scrollTo(0, 8300));
     await fitted(await liveFrame(page));
     assert.deepEqual(await page.evaluate(() => [scrollY, document.activeElement.localName]), [8300, 'input']);
