@@ -98,12 +98,15 @@ fn pages_that_come_and_go_leave_nothing_behind() {
     let mut served = edited(&book);
     book.write("content/deep/er/new.md", "# New\n");
     book.write("content/notes", "a file");
+    // A build that is already running may read this save, although it listed the files before they changed.
+    save(&book, &mut served, "pending");
     save(&book, &mut served, "added");
     assert_matches_a_cold_build(&book);
     fs::remove_dir_all(book.join("content/deep")).unwrap();
     // In the output, a folder replaces a file of the same name.
     fs::remove_file(book.join("content/notes")).unwrap();
     book.write("content/notes.md", "# Notes\n");
+    save(&book, &mut served, "pending");
     // The words have the same length, and the last one restores an earlier site.
     for word in ["alpha", "gamma", "alpha"] {
         save(&book, &mut served, word);
