@@ -79,8 +79,8 @@ async fn play_through(browser: &Browser, scenario: &str) -> (u64, u64) {
     panic!("{scenario} never comes to its answer");
 }
 
-/// Checks a run for visual defects at one width, with the Lab panel closed and then open. Returns each defect with the
-/// point at which it first appeared.
+/// Checks a run for visual defects at one width, with the Lab panel closed and then open, and then checks the menus.
+/// Returns each defect with the point at which it first appeared.
 async fn look_at(browser: &Browser, width: u32, ends: (u64, u64)) -> Vec<String> {
     let (first, last) = ends;
     let (lab_points, points) = (5, POINTS);
@@ -92,6 +92,10 @@ async fn look_at(browser: &Browser, width: u32, ends: (u64, u64)) -> Vec<String>
          const look = {LOOK};
          const lab = figure.querySelector('[data-do=lab]');
          const found = new Map();
+         const check = (place) => {{
+           for (const complaint of look(figure))
+             if (!found.has(complaint)) found.set(complaint, `${{complaint}} ({width} px, ${{place}})`);
+         }};
          for (const tab of lab ? ['false', 'true'] : ['']) {{
            if (lab && lab.ariaExpanded !== tab) lab.click();
            const points = tab === 'true' ? {lab_points} : {points};
@@ -107,9 +111,15 @@ async fn look_at(browser: &Browser, width: u32, ends: (u64, u64)) -> Vec<String>
              await null;
              for (const slide of figure.getAnimations({{ subtree: true }}))
                if (slide.effect.target.closest('.demo-drawing') && !slide.animationName) slide.finish();
-             for (const complaint of look(figure))
-               if (!found.has(complaint)) found.set(complaint, `${{complaint}} ({width} px, lab ${{tab}}, event ${{at}})`);
+             check(`lab ${{tab}}, event ${{at}}`);
            }}
+         }}
+         for (const opener of ['.picture .node[data-do]', '.picture .link[data-do]', '[data-do=more]']) {{
+           figure.querySelector(opener)?.dispatchEvent(new frames[0].MouseEvent('click', {{ bubbles: true }}));
+           await null;
+           const close = figure.querySelector('.menu > .close');
+           if (close) check(`menu of ${{opener}}`);
+           close?.click();
          }}
          return [...found.values()]"
     );
@@ -161,7 +171,7 @@ fn look_at_half(first: usize) {
                     }
                 }
             }
-            // Check the layout again with many faults active and the fault panel open.
+            // Check the layout again with many faults active.
             browser.script(INJECT_FAULTS).await;
             let now = browser
                 .script(

@@ -1,7 +1,8 @@
 // What bothers the eye in a demo: texts that touch each other, that something lies on, or that are cut off; and what is too
 // small to press. Returns a list of sentences. `figure` is the demo.
 (figure) => {
-  const stage = figure.querySelector(".demo-stage");
+  // A menu floats over the rest of the demo, so it is checked alone.
+  const stage = figure.querySelector(".tools > .menu") ?? figure.querySelector(".demo-stage");
   // It can stand in a frame.
   const document = figure.ownerDocument;
   const { innerWidth } = document.defaultView;
@@ -16,6 +17,8 @@
   const isHeardOnly = (element) => element !== stage && (getComputedStyle(element).clipPath === "inset(50%)" || isHeardOnly(element.parentElement));
   const isSeen = (element) =>
     element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && !element.closest(".visually-hidden, option, title") && !isHeardOnly(element);
+  // In free play, a message passes over anything that is on its way.
+  const isMoving = (element) => element.closest(".message.moving");
 
   // The part of a box that its ancestors show, and whether one of them cuts it where nobody can scroll.
   const shown = (box, element) => {
@@ -60,11 +63,11 @@
       if (box.left < -1 || box.right > innerWidth + 1) complaints.push(`"${node.data}" runs off the screen`);
       // An opaque text box takes the place of the text that the drawing has below it.
       const isReplaced = element.matches("text") && [...stage.querySelectorAll(".text-box")].some((it) => overlap(it.getBoundingClientRect(), box) > 1);
-      if (!isReplaced) texts.push({ box, element, text: node.data.trim() });
+      if (!isReplaced && !isMoving(element)) texts.push({ box, element, text: node.data.trim() });
     }
   }
   for (const rect of stage.querySelectorAll(".message rect, .fault rect")) {
-    if (isSeen(rect)) covers.push({ box: area(rect.getBoundingClientRect()), owner: rect.parentElement });
+    if (isSeen(rect) && !isMoving(rect)) covers.push({ box: area(rect.getBoundingClientRect()), owner: rect.parentElement });
   }
   texts.forEach((a, place) => {
     for (const b of texts.slice(place + 1)) {
@@ -97,7 +100,7 @@
     const label = control.type === "checkbox" && control.closest("label");
     if (label) ({ width, height } = label.getBoundingClientRect());
     // A control inside a scene scales with it and has a full-size equivalent among the tools, so WCAG's minimum of 24 applies to it.
-    const least = control.closest(".demo-scene, .demo-drawing") ? 24 * control.getScreenCTM().a : 43.5;
+    const least = control.closest(".demo-scene, .demo-drawing") ? 24 * (control.closest("foreignObject") ?? control).getScreenCTM().a : 43.5;
     if (width < least || height < least) {
       const name = control.ariaLabel ?? control.textContent.trim();
       complaints.push(`"${name || control.dataset.do}" is ${Math.round(width)} by ${Math.round(height)} pixels`);
