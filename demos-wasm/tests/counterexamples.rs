@@ -108,6 +108,24 @@ fn a_reader_can_reproduce_the_violation_that_a_rule_prevents() {
     assert_eq!(without, BTreeSet::new(), "no demo has a mission without these");
 }
 
+#[test]
+fn a_saved_run_draws_its_messages_at_rest_and_a_shared_run_moves_them() {
+    for (figure, rule) in rules() {
+        let text = std::fs::read_to_string(golden(figure, rule)).unwrap();
+        let link = text.lines().find_map(|line| line.strip_prefix("#demo:")).unwrap();
+        for (prefix, is_moving) in [("run", false), ("demo", true)] {
+            let mut shell = Player::new(figure, figure.info().id, Settings::default(), None).unwrap();
+            assert!(shell.restore(&format!("{prefix}:{link}")), "{link}");
+            let has_moved = (0..3).any(|_| {
+                let picture = shell.region("picture");
+                shell.handle("previous", "");
+                picture.as_str().contains("message moving")
+            });
+            assert_eq!(has_moved, is_moving, "{prefix}:{link}");
+        }
+    }
+}
+
 /// The starting seeds, spaced widely so that the searches don't overlap.
 const SEEDS: [u64; 3] = [1, 1_000_000, 2_000_000];
 const SCHEDULES_MAX: u64 = 5_000;

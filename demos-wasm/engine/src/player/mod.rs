@@ -330,6 +330,7 @@ impl Player {
         let is_reading =
             acted_at.is_some_and(|at| self.playback.cursor < at + self.playback.tempo.reading_time());
         let view = &mut self.run.view;
+        view.is_recorded = self.mode.is_recorded();
         view.shows_controls = is_in_control && !self.run.is_showcase;
         (view.flight_min, view.loss_lifetime) =
             if is_in_control { self.playback.tempo.lifetimes(self.playback.cursor) } else { (0, 0) };

@@ -174,6 +174,7 @@ impl Player {
         let is_authors = given.is_some() || author.is_some_and(|settings| settings == self.settings);
         if is_authors && replay != Replay::Guided && self.mode.guided_settings().is_none() {
             self.mode = Box::new(Recorded);
+            self.synchronize();
         }
         true
     }

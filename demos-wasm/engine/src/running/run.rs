@@ -13,7 +13,7 @@ use crate::scene::{Arrangement, EventLog, Layout, Nodes, Scene, Stage};
 use crate::settings::Values;
 use crate::sim::cluster::{Cluster, Progress};
 use crate::sim::history::{Record, Violation};
-use crate::sim::{CommandId, Directive, Fingerprint, History, Links, MessageId, NodeId};
+use crate::sim::{CommandId, Directive, Fingerprint, History, Intervention, Links, MessageId, NodeId};
 use crate::view::geometry::Point;
 use crate::view::ring::{self, Cut, Overlay};
 use crate::view::{Html, RenderContext};
@@ -261,9 +261,13 @@ impl DemoRun {
         RenderContext { scheduler, cursor, selected, acted, live, names: self.cluster().names(), overlay }
     }
 
-    /// Whether the position belongs to a guided run, in which the reader hasn't acted yet.
+    /// Whether the position belongs to a guided or recorded run, in which the reader hasn't acted yet.
     pub(crate) fn follows_script(&self) -> bool {
-        let has_acted = self.interventions().first().is_some_and(|action| action.step < self.position());
+        let first_action = self
+            .interventions()
+            .iter()
+            .find(|it| !self.view.is_recorded || it.what == Intervention::TakeOver);
+        let has_acted = first_action.is_some_and(|action| action.step < self.position());
         self.cluster().cues() > 0 && self.mission().is_none() && !has_acted
     }
 

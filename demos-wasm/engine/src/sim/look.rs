@@ -30,6 +30,8 @@ impl MessageMark {
 /// How the player presents a run. It affects only the picture, so links don't store it.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ViewState {
+    /// Whether the run was saved by an author or found by a search, so that its actions are not the reader's.
+    pub(crate) is_recorded: bool,
     /// Whether the scene shows its buttons.
     pub(crate) shows_controls: bool,
     /// The minimum time for which a message is drawn, in simulated microseconds. A token outlasts a shorter flight.
@@ -47,6 +49,7 @@ pub(crate) struct ViewState {
 impl ViewState {
     /// The state of a run that no player shows.
     pub(crate) const NONE: &Self = &Self {
+        is_recorded: false,
         shows_controls: false,
         flight_min: 0,
         loss_lifetime: 0,
