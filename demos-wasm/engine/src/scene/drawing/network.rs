@@ -103,7 +103,9 @@ impl Network {
                 stage.log.message(message.id).is_some_and(|(record, _)| record.ended_by >= cut_at);
             let is_at_rest = stage.log.is_guided || message.is_permanent(&stage.log);
             if is_stopped && is_recent && is_at_rest && !walls.iter().any(|wall| wall.crosses(&path)) {
-                walls.push(partition::short(painter, &path, false, &[]));
+                let others = messages.iter().filter(|it| it.fate != Fate::Lost).filter_map(|it| it.ends);
+                let others: Vec<Path> = others.map(|[from, to]| Route::straight(from, to).into()).collect();
+                walls.push(partition::short(painter, &path, false, &Vec::from_iter(&others)));
             }
             journeys.push(Journey { message: message.clone(), path, wall_at: None });
         }

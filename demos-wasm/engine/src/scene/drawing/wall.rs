@@ -59,6 +59,11 @@ impl Wall {
         nearby.filter(|thing| self.segments().any(|segment| thing.is_near(segment, self.half + 1))).count()
     }
 
+    /// Whether the gaps for things and for the paths in `passing` would remove most of the wall.
+    pub(super) fn is_obscured(&self, painter: &Painter<'_>, passing: &[&Path]) -> bool {
+        2 * self.stretches(painter, passing).iter().map(|it| length(it)).sum::<i64>() < length(&self.points)
+    }
+
     /// The stretches that remain once the wall leaves a gap for each thing in its way and for each path in `passing`.
     fn stretches(&self, painter: &Painter<'_>, passing: &[&Path]) -> Vec<Vec<Point>> {
         let things: Vec<_> =
@@ -96,7 +101,6 @@ impl Wall {
             }
             _ => stretches.push(current),
         }
-        let length = |points: &[Point]| segments(points).map(|[a, b]| a.distance(b)).sum::<i64>();
         let shortest = STRETCH_MIN.min(length(&self.points) / 3).max(1);
         stretches.retain(|stretch| length(stretch) >= shortest);
         stretches
@@ -105,6 +109,10 @@ impl Wall {
 
 fn segments(points: &[Point]) -> impl Iterator<Item = Segment> {
     points.windows(2).map(|pair| [pair[0], pair[1]])
+}
+
+fn length(points: &[Point]) -> i64 {
+    segments(points).map(|[a, b]| a.distance(b)).sum()
 }
 
 /// How far along `path` a message gets before it meets a wall, in thousandths; `None` if it meets none.
