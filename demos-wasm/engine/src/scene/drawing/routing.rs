@@ -196,7 +196,7 @@ impl Search<'_> {
         let corners = areas.chain(self.walls.iter().map(|wall| wall.bounds.grown(8))).flat_map(Rect::corners);
         let mut points = vec![a.center(), b.center()];
         points.extend(corners.filter(|at| {
-            let is_at_end = self.ends.iter().any(|end| end.area().grown(10).contains(*at));
+            let is_at_end = self.ends.iter().any(|end| end.area().grown(REACH).contains(*at));
             nearby.contains(*at) && inside.contains(*at) && !is_at_end && self.is_clear([*at, *at], 3)
         }));
         // The cost of the best known path to each point, and the previous point on that path.
