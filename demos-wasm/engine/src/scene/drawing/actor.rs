@@ -317,9 +317,11 @@ impl Painter<'_> {
 
         let size = if is_small { body.width * 45 / 100 } else { self.metrics.pick(26, 20) };
         let mut corner = Point { x: body.right() - inset, y: body.y + inset };
-        if actor.silhouette == Silhouette::Heading {
-            // Keep the badge off the name in a narrow heading.
-            corner.x = corner.x.max(body.center().x + size / 2 + 6);
+        // Keep the badge off a name that fills the actor's width.
+        match actor.silhouette {
+            Silhouette::Heading => corner.x = corner.x.max(body.center().x + size / 2 + 6),
+            Silhouette::Store => corner.y -= 4,
+            _ => {}
         }
         // Keep the badge off the caption.
         match actor.side.unwrap_or(Side::Below) {
