@@ -216,7 +216,8 @@ impl View<'_, '_> {
         drawing.line(if has_fired { line.thick() } else { line });
         let mark = Token::badge(if has_fired { BELL } else { Icon::EYE }).color(color);
         let mark = mark.scaled(if has_fired && rise > 0 { 125 } else { 95 });
-        let label = ((1..46).contains(&rise) && pitch > 60)
+        // A client that watches its own orphaned znode has no arc with room for a label.
+        let label = ((1..46).contains(&rise) && pitch > 60 && target != Some(id))
             .then(|| Token::text(if has_fired { "fired" } else { "watch" }));
         let parts = label.into_iter().chain([mark]);
         let mark = drawing.pick(Token::column(parts.clone().rev()).gap(3), Token::column(parts).gap(0));
