@@ -62,7 +62,8 @@ pub(super) fn walls(drawing: &Drawing, painter: &Painter<'_>, links: &mut [Link]
 /// A short wall across one path, where it touches the least. For a one-way cut, it stands on the path's right side, so
 /// that messages in the other direction can pass it.
 pub(super) fn short(painter: &Painter<'_>, path: &Path, is_one_way: bool, others: &[&Path]) -> Wall {
-    let candidate = |(offsets, progress): ([i64; 2], i64)| {
+    let candidate = |(reach, progress): (i64, i64)| {
+        let offsets = if is_one_way { [reach + 8, -3] } else { [reach, -reach] };
         Wall::new(offsets.map(|offset| path.beside(progress, offset)).to_vec(), painter.metrics.pick(5, 4))
     };
     let cost = |wall: &Wall| {
@@ -72,12 +73,9 @@ pub(super) fn short(painter: &Painter<'_>, path: &Path, is_one_way: bool, others
         if cost > 0 && wall.is_obscured(painter, others) { cost + 100 } else { cost }
     };
     let reaches = painter.metrics.pick([26, 17, 9], [19, 13, 7]);
-    let usual = reaches.map(|reach| if is_one_way { [reach + 8, -3] } else { [reach, -reach] });
-    // Beside a crowded path, there may be room on only one side.
-    let lopsided = [[2 * reaches[0], -3], [3, -2 * reaches[0]]].into_iter().filter(|_| !is_one_way);
-    let spots = (usual.into_iter().chain(lopsided))
-        .flat_map(|it| [500, 400, 600, 300, 700, 200, 800, 100, 900].map(|at| (it, at)));
-    cheapest(spots.map(candidate), cost).unwrap_or_else(|| candidate((usual[0], 500)))
+    let spots =
+        reaches.into_iter().flat_map(|it| [500, 400, 600, 300, 700, 200, 800, 100, 900].map(|at| (it, at)));
+    cheapest(spots.map(candidate), cost).unwrap_or_else(|| candidate((reaches[0], 500)))
 }
 
 /// The first wall that costs nothing, or else the cheapest.

@@ -104,9 +104,16 @@ impl Painter<'_> {
             && 2 * blocked.count() > roster.ids().count()
     }
 
-    /// Paints as many lines of a caption as fit beside a peer on a ring, preferably on the outside and off the
-    /// regions.
-    pub(super) fn ring_caption(&mut self, actor: &Actor) {
+    /// Whether `area` covers the middle of a link that was cut in free play.
+    fn covers_cut(&self, area: Rect, a: &Actor, b: &Actor) -> bool {
+        !self.stage.log.is_guided
+            && area.contains(a.center.towards(b.center, 500))
+            && (self.stage.is_blocked(a.node, b.node) || self.stage.is_blocked(b.node, a.node))
+    }
+
+    /// Paints as many lines of a caption as fit beside a peer on a ring, preferably on the outside, off the
+    /// regions, and off the middle of a cut link, where its wall goes.
+    pub(super) fn ring_caption(&mut self, actor: &Actor, actors: &[Actor]) {
         let Placement::Ring(center, span) = actor.placement else { return };
         let (left, right) = span.unwrap_or((0, self.bounds.width));
         let (extent, mut lines) = (actor.body().grown(8), self.caption_lines(actor));
@@ -133,8 +140,10 @@ impl Painter<'_> {
             });
             let mut free =
                 rects.filter(|(rect, own)| self.is_free(*rect) && !rect.overlaps(*own)).map(|it| it.0);
-            let is_clear =
-                |rect: &Rect| self.regions.iter().all(|it| it.contains(actor.center) || !it.overlaps(*rect));
+            let is_clear = |rect: &Rect| {
+                self.regions.iter().all(|it| it.contains(actor.center) || !it.overlaps(*rect))
+                    && !actors.iter().any(|other| self.covers_cut(*rect, actor, other))
+            };
             if let Some(rect) = free.clone().find(is_clear).or_else(|| free.next()) {
                 self.token(
                     &caption,

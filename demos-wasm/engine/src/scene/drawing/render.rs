@@ -47,7 +47,7 @@ impl Drawing {
         let tokens = painter.layer(|painter| {
             self.tokens.iter().for_each(|placed| self.paint_token(painter, placed));
             for actor in &self.actors {
-                note_caption(painter, actor, &|painter| painter.ring_caption(actor));
+                note_caption(painter, actor, &|painter| painter.ring_caption(actor, &self.actors));
             }
         });
         let backdrops = painter.layer(|painter| shapes(painter, false));

@@ -59,7 +59,7 @@ impl Wall {
         nearby.filter(|thing| self.segments().any(|segment| thing.is_near(segment, self.half + 1))).count()
     }
 
-    /// Whether the gaps for things and for the paths in `passing` would remove most of the wall.
+    /// Whether the gaps around obstacles and the paths in `passing` would remove most of the wall.
     pub(super) fn is_obscured(&self, painter: &Painter<'_>, passing: &[&Path]) -> bool {
         2 * self.stretches(painter, passing).iter().map(|it| length(it)).sum::<i64>() < length(&self.points)
     }
