@@ -126,6 +126,22 @@ fn a_saved_run_draws_its_messages_at_rest_and_a_shared_run_moves_them() {
     }
 }
 
+#[test]
+fn a_reader_who_acts_in_a_saved_run_takes_control_even_after_its_last_cue() {
+    let figure = demos::figure::find_run("raft-election").unwrap();
+    let mut author = Player::new(figure, "raft", Settings::default(), None).unwrap();
+    while author.run().is_guided() {
+        author.handle("next", "");
+    }
+    author.handle("crash:1", "");
+    let mut shell = Player::new(figure, "raft", Settings::default(), None).unwrap();
+    assert!(shell.restore(&author.fragment().replace("demo:", "run:")));
+    shell.handle("end", "");
+    assert!(!shell.run().is_guided() && !shell.run().is_own());
+    shell.handle("crash:2", "");
+    assert!(shell.run().is_own());
+}
+
 /// The starting seeds, spaced widely so that the searches don't overlap.
 const SEEDS: [u64; 3] = [1, 1_000_000, 2_000_000];
 const SCHEDULES_MAX: u64 = 5_000;

@@ -75,11 +75,11 @@ impl Player {
         self.input.refusal_left = REFUSAL_LIFETIME;
     }
 
-    /// Applies an intervention and returns whether it was accepted. The first intervention in a guided run cancels the
-    /// run's remaining cues.
+    /// Applies an intervention and returns whether it was accepted. The first intervention in a guided or recorded run
+    /// takes control of it, which cancels its remaining cues.
     fn try_intervene(&mut self, what: Intervention) -> bool {
         let at = Tick(self.playback.cursor / 1_000);
-        if self.run.is_guided() {
+        if self.run.is_guided() || self.mode.is_recorded() && self.run.follows_script() {
             if !self.run.can(at, what) {
                 return false;
             }

@@ -23,7 +23,7 @@ pub struct EventLog<'a> {
     pub(crate) arrangement: Arrangement,
     pub(crate) nodes: &'a dyn Nodes,
     pub(crate) view: &'a ViewState,
-    /// Whether the run follows its scenario, without any action by the reader.
+    /// Whether the run follows its scenario or its saved actions, without any action by the reader.
     pub(crate) is_guided: bool,
 }
 
@@ -87,7 +87,7 @@ impl<'a> EventLog<'a> {
     /// emphasize what it changed. For 1.5 s after the reader acts on a node, only steps that follow from that action count.
     pub fn focus(&self) -> Option<usize> {
         let Self { records, flights, facts, interventions, .. } = *self;
-        Past { records, flights, facts, interventions }.focus(self.is_guided, self.view.is_reading)
+        Past { records, flights, facts, interventions }.focus(self.is_guided, self.view)
     }
 
     /// The latest important step.

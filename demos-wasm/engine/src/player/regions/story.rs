@@ -71,7 +71,7 @@ pub(in crate::player) fn paragraph(player: &Player, class: &str, text: &str, htm
 pub(in crate::player) fn latest_event(run: &DemoRun) -> Option<&Record> {
     let (records, (facts, interventions)) = (run.records().get(..run.position())?, run.logged());
     let past = Past { records, flights: run.flights(), facts, interventions };
-    records.get(past.focus(run.follows_script(), run.view.is_reading).filter(|step| *step >= run.opening())?)
+    records.get(past.focus(run.follows_script(), &run.view).filter(|step| *step >= run.opening())?)
 }
 
 /// The step that the narration describes: the one that the Step button led to, or else the one in focus.

@@ -1,7 +1,7 @@
 //! Decides which step the narration describes and the scene emphasizes.
 
 use super::{EventKind, MessageRecord, Record, TimedIntervention};
-use crate::sim::{Fact, NodeId, Weight};
+use crate::sim::{Fact, NodeId, ViewState, Weight};
 
 /// The past of a run, as far as it decides the focus.
 pub(crate) struct Past<'a> {
@@ -13,10 +13,12 @@ pub(crate) struct Past<'a> {
 
 impl Past<'_> {
     /// The index of the record in focus: the latest that has a note, is important or, outside a guided run, is a client's request or
-    /// has a [narrated](Fact::narrated) fact. While the reader `is_reading` about their latest action, only the steps
+    /// has a [narrated](Fact::narrated) fact. While the reader is reading about their latest action, only the steps
     /// that follow from it count.
-    pub(crate) fn focus(&self, is_guided: bool, is_reading: bool) -> Option<usize> {
-        let skipped = if is_reading { self.unrelated_steps() } else { Vec::new() };
+    pub(crate) fn focus(&self, is_guided: bool, view: &ViewState) -> Option<usize> {
+        // A recorded run has no notes that would explain its requests.
+        let is_guided = is_guided && !view.is_recorded;
+        let skipped = if view.is_reading { self.unrelated_steps() } else { Vec::new() };
         let is_candidate = |(step, record): &(usize, &Record)| {
             let matters = record.weight == Weight::Important || !is_guided && self.is_request(*step);
             record.note.is_some() || matters && !record.sentence.is_empty() && !skipped.contains(step)
