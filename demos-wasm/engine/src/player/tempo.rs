@@ -6,7 +6,7 @@
 use super::Player;
 use super::playback::{NORMAL_SPEED, Playback, SPEEDS};
 use crate::lesson::Pace;
-use crate::order::sort_by_key;
+use crate::order::in_order;
 use crate::run::DemoRun;
 use crate::sim::{EventKind, Links, Weight};
 
@@ -56,8 +56,7 @@ impl Tempo {
     pub(super) fn new(pace: Pace, links: &Links) -> Self {
         let pairs =
             links.roster.ids().flat_map(|a| links.roster.ids().filter(move |b| *b != a).map(move |b| (a, b)));
-        let mut delays: Vec<u64> = pairs.map(|(a, b)| links.get(a, b).typical_delay()).collect();
-        sort_by_key(&mut delays, |delay| *delay);
+        let delays = in_order(pairs.map(|(a, b)| links.get(a, b).typical_delay()), |delay| *delay);
         let typical = delays.get(delays.len() / 2).copied().unwrap_or(1_000);
         Self { flight: (typical, pace.flight * 100 / pace.speed), ..Self::default() }
     }
