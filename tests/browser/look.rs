@@ -119,6 +119,7 @@ async fn look_at(browser: &Browser, width: u32, ends: (u64, u64)) -> Vec<String>
            await null;
            const close = figure.querySelector('.menu > .close');
            if (close) check(`menu of ${{opener}}`);
+           else if (opener === '[data-do=more]' && figure.querySelector(opener)) found.set(opener, 'More opens no menu');
            close?.click();
          }}
          return [...found.values()]"

@@ -17,7 +17,7 @@
   const isHeardOnly = (element) => element !== stage && (getComputedStyle(element).clipPath === "inset(50%)" || isHeardOnly(element.parentElement));
   const isSeen = (element) =>
     element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && !element.closest(".visually-hidden, option, title") && !isHeardOnly(element);
-  // In free play, a message passes over anything that is on its way.
+  // In free play, a moving message may cover anything in its path.
   const isMoving = (element) => element.closest(".message.moving");
 
   // The part of a box that its ancestors show, and whether one of them cuts it where nobody can scroll.
