@@ -59,9 +59,9 @@ impl Wall {
         nearby.filter(|thing| self.segments().any(|segment| thing.is_near(segment, self.half + 1))).count()
     }
 
-    /// Whether the gaps around obstacles and the paths in `passing` would remove most of the wall.
+    /// Whether the gaps around obstacles and the paths in `passing` would leave at most half of the wall.
     pub(super) fn is_obscured(&self, painter: &Painter<'_>, passing: &[&Path]) -> bool {
-        2 * self.stretches(painter, passing).iter().map(|it| length(it)).sum::<i64>() < length(&self.points)
+        2 * self.stretches(painter, passing).iter().map(|it| length(it)).sum::<i64>() <= length(&self.points)
     }
 
     /// The stretches that remain once the wall leaves a gap for each thing in its way and for each path in `passing`.
