@@ -83,10 +83,19 @@ function replayedCause(run, reply) {
 function predictedCause(run, reply, entries) {
   const predicts = (others) => applyAll(others, reply.call).results.includes(reply.value);
   const repeat = entries.find((entry) => predicts(entries.map((other) => ({ ...other, isForced: other === entry }))));
-  if (repeat) return `Applying ${describeRepeat(run, { command: repeat.command, entry: repeat })} would give that reply`;
-  const stray = uncommittedEntries(run, reply).find((entry) => predicts(entries.toSpliced(entry.index - 1, 0, entry)));
-  if (stray) return `Applying ${stray.name} would give that reply, but that entry ${stray.overwrite ? run.cite(stray.overwrite, "had been overwritten") : "was not committed"}`;
+  const findStray = (isForced) => uncommittedEntries(run, reply).find((entry) => predicts(entries.toSpliced(entry.index - 1, 0, { ...entry, isForced })));
+  const stray = findStray(false);
   const arrival = reply.arrivals.find((position) => predicts(entries.slice(0, commitIndexAt(run, reply.server, position))));
+
+  // If several mistakes predict the value, it is not evidence that an extra entry was applied. The server may instead have
+  // used an uncommitted entry without checking its session, or failed to reapply its first entries after a restart.
+  const starts = run.recordsUpTo(reply.at).filter(({ type, server }) => type === "start" && server === reply.server);
+  const mayHaveLostEntries = starts.length > 1 && entries.some(({ index }) => predicts(entries.slice(index)));
+  const mistakes = [repeat, findStray(true), arrival !== undefined, mayHaveLostEntries].filter(Boolean);
+  if ((repeat || stray) && mistakes.length > 1) return;
+
+  if (repeat) return `Applying ${describeRepeat(run, { command: repeat.command, entry: repeat })} would give that reply`;
+  if (stray) return `Applying ${stray.name} would give that reply, but that entry ${stray.overwrite ? run.cite(stray.overwrite, "had been overwritten") : "was not committed"}`;
   if (arrival === undefined) return;
   const arrived = `${run.cite(run.steps[arrival], "The request arrived")} while its commitIndex was ${commitIndexAt(run, reply.server, arrival)}`;
   return `${arrived}, and the reply reflects nothing that it committed afterward`;
