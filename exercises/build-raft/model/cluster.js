@@ -56,14 +56,14 @@ function abstractState({ nodes, down }) {
  * number of schedules: the first number in the suite's own stage, and the second in later stages.
  *
  * The stage's own scripts run first, since they find most mistakes in the new code, and its slower random tests follow those of
- * the earlier stages. The tests that are aimed at PreVote and follower reads run last, because few solutions have either.
+ * the earlier stages. The tests that are aimed at PreVote, follower reads, and cached reads run last, because few solutions have them.
  */
 function defineStage({ nodes, faults }, run, suites) {
   const own = suites.at(-1)((first) => first);
   const earlier = suites.slice(0, -1).flatMap((suite, index) =>
     suite((_, second) => second).map((test) => Object.assign(test, { group: `The tests of stage ${index + 1}` })));
   const tests = [...own.filter((test) => "script" in test), ...earlier, ...own.filter((test) => !("script" in test))];
-  tests.push(...contestTests(), ...(STAGE >= 6 ? followerTests() : []));
+  tests.push(...contestTests(), ...(STAGE >= 6 ? [...followerTests(), returningLeaderTest()] : []));
   exercise({
     requires: ["init", "onStart", "onTimer", "onMessage", ...(STAGE >= 2 ? ["onRequest"] : [])],
     nodes,

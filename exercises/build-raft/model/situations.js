@@ -160,3 +160,13 @@ function storeTests(withReads, schedules) {
     test("Every replica is read after random faults", auditAfterFaults),
   ];
 }
+
+/** S1 answers a read, applies a write as a follower, and gets another read before it writes as the leader again. */
+const readAfterReturn = () => [
+  elect("S1", "S3"), complete("S1", ["S3"], writing), complete("S1", ["S3"], observing("x")), lose(),
+  elect("S3", "S2"), complete("S3", ["S2"], writing), copy("S3", ["S1"]), talk("S3", ["S1"], 12), lose(),
+  elect("S1", "S3"), complete("S1", ["S3"], observing("x")),
+];
+
+const returningLeaderTest = () =>
+  scripted("A reelected leader reads another leader's write", 4, drawingCluster(THREE, true), readAfterReturn, { safety: {}, liveness: {} });
