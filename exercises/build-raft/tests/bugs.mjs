@@ -443,6 +443,8 @@ export const bugs = [
   },
   {
     stage: 4, name: "An append reply from an old term is used", expect: /Commits are final|The commit rule|Linearizability/, isSample: true, isKept: true,
+    // In the last stage, the old reply also confirms a deposed leader's read.
+    causes: ["deposed"], mayNameNoCause: true,
     edits: [[REPLY_GUARD, 'if (state.role !== "leader") return;'], ["Math.max(previous, message.index + 1)", "Math.min(Math.max(previous, message.index + 1), state.disk.log.length + 1)"]],
   },
   {
@@ -582,7 +584,8 @@ export const bugs = [
     return out.send(command.client, { type: "reply", seq: command.seq, value: false });\n  }\n`]],
   },
   {
-    stage: 5, name: "A follower applies a cas without comparing", causes: ["change of leader"], expect: NOT_LINEARIZABLE,
+    // The wrong result is kept in the session, so a retry can reveal it.
+    stage: 5, name: "A follower applies a cas without comparing", causes: ["change of leader", "repeat"], expect: NOT_LINEARIZABLE,
     edits: [['op === "put" ||', 'op === "put" || state.role !== "leader" ||']],
   },
   {
@@ -598,7 +601,8 @@ export const bugs = [
     edits: [[SAVE, `delete state.sessions[client];\n  ${SAVE}\n  for (const name of Object.keys(state.sessions).slice(0, -2)) delete state.sessions[name];`]],
   },
   {
-    stage: 5, name: "A session expires after eight entries", causes: ["repeat"], expect: NOT_LINEARIZABLE,
+    // In a design with a no-op, a change of leader adds an entry, which can expire the session.
+    stage: 5, name: "A session expires after eight entries", causes: ["repeat", "change of leader"], expect: NOT_LINEARIZABLE,
     edits: [["if (session && seq", "if (session && state.commitIndex - session.index <= 8 && seq"], ["{ seq, result };", "{ seq, result, index: state.commitIndex };"]],
   },
   {
@@ -632,7 +636,8 @@ export const bugs = [
       if (command?.op === "cas") out.send(command.client, { type: "reply", seq: command.seq, value: false });\n    }`]],
   },
   {
-    stage: 5, name: "A follower applies entries before they commit", causes: ["uncommitted entry"], mayNameNoCause: true, expect: NOT_LINEARIZABLE,
+    stage: 5, name: "A follower applies entries before they commit", causes: ["uncommitted entry", "restart", "change of leader"],
+    mayNameNoCause: true, expect: NOT_LINEARIZABLE,
     edits: [[STORE, `${STORE}\n    if (entry.command) apply(state, entry.command);`]],
   },
   {
