@@ -28,6 +28,8 @@ install_compilers() {
 
 install_wine() {
   { has wine && has x86_64-w64-mingw32-gcc; } || apt_install wine wine64 gcc-mingw-w64-x86-64-win32
+  # Without the preloader, a program fails to start whenever Linux places its heap at an address that Windows reserves.
+  [[ ! -e /usr/lib/wine/wine64 || -e /usr/lib/wine/wine64-preloader ]] || apt_install wine64-preloader
   install_target x86_64-pc-windows-gnu
 }
 
