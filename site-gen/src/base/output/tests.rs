@@ -164,6 +164,8 @@ fn recover_eventually(out: &Path) -> Result<(), Error> {
     for entry in place.temporary_entries() {
         let lock = File::open(entry.path().join("lock")).unwrap();
         lock.lock().unwrap();
+        // On Windows, no child inherits the file, so closing it is enough. `unlock` also fails in Wine.
+        #[cfg(unix)]
         lock.unlock().unwrap();
     }
     refuse_foreign(out, &[])
