@@ -59,6 +59,8 @@ fn split<'a>(text: &'a str, delimiters: &[char]) -> Option<(&'a str, char, &'a s
     let mut characters = text.char_indices();
     while let Some((index, character)) = characters.next() {
         match character {
+            // Most characters are part of a name or a number, and are never delimiters.
+            'a'..='z' | '0'..='9' | '-' => {}
             '\\' => _ = characters.next(),
             _ if quote.is_some() => quote = quote.filter(|quote| *quote != character),
             _ if depth == 0 && delimiters.contains(&character) => {

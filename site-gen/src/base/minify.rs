@@ -30,7 +30,9 @@ pub(crate) fn css(sheet: &str) -> String {
     let mut text = String::with_capacity(sheet.len());
     let mut rest = sheet;
     while let Some(first) = rest.chars().next() {
-        if first == '"' || first == '\'' {
+        if let length @ 1.. = plain_end(rest) {
+            rest = keep(&mut text, rest, length);
+        } else if first == '"' || first == '\'' {
             rest = keep(&mut text, rest, string_end(rest, first));
         } else if let Some(after) = rest.strip_prefix("/*") {
             let end = after.find("*/").map_or(rest.len(), |end| end + 4);
@@ -75,6 +77,12 @@ fn keep<'a>(text: &mut String, rest: &'a str, length: usize) -> &'a str {
     let (head, after) = rest.split_at(length);
     text.push_str(head);
     after
+}
+
+/// Returns the number of bytes at the start of `text` that can be copied without further checks. A `u` may begin `url(`.
+fn plain_end(text: &str) -> usize {
+    let is_special = |byte: &u8| matches!(byte, 0..=b' ' | b'"' | b'\'' | b'/' | b'\\' | b'u' | b'{' | b'}' | b';' | b',' | 0x80..);
+    text.as_bytes().iter().position(is_special).unwrap_or(text.len())
 }
 
 /// Returns the length in bytes of the CSS escape at the start of `text`. It includes the spaces after a hexadecimal
