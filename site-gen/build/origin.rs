@@ -6,7 +6,8 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-/// Sets `BUILT_REPOSITORY` and `BUILT_REVISION` for the compiler, if they are known.
+/// Sets `BUILT_REPOSITORY` and `BUILT_REVISION` for the compiler, if they are known. For the tests, it also sets
+/// `cfg(known_origin)` if either is.
 pub(crate) fn record(package: &Path, checkout: Option<&Path>) {
     // Read from Git only in release builds, because watching it would make development builds recompile after every
     // commit.
@@ -15,6 +16,10 @@ pub(crate) fn record(package: &Path, checkout: Option<&Path>) {
     let repository = given("SITE_GEN_REPOSITORY").or_else(|| checkout.and_then(remote));
     let revision =
         given("SITE_GEN_REVISION").or_else(|| checkout.and_then(head)).or_else(|| packaged_revision(package));
+    println!("cargo::rustc-check-cfg=cfg(known_origin)");
+    if repository.is_some() || revision.is_some() {
+        println!("cargo::rustc-cfg=known_origin");
+    }
     if let Some(repository) = repository {
         println!("cargo::rustc-env=BUILT_REPOSITORY={}", without_credentials(&repository));
     }

@@ -104,7 +104,7 @@ fn the_workflow_is_pinned_to_the_given_origin() {
 }
 
 #[test]
-#[cfg_attr(not(debug_assertions), ignore = "a release build may know its origin")]
+#[cfg_attr(known_origin, ignore = "this build knows its origin")]
 fn an_unknown_origin_is_reported_and_can_be_added_later() {
     let site = Project::of(&[]);
     let report = stdout(run(site.path(), "init"));
