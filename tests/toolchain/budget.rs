@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write as _;
+use std::sync::Mutex;
 
 use whole_site_tests::book;
 
@@ -29,11 +30,13 @@ const LINK: &str = "<link rel=\"stylesheet\" href=\"";
 
 /// Returns a file's transfer size. Text is compressed with Brotli, and fonts are already compressed.
 fn transfer_size(name: &str) -> usize {
+    /// Most assets are shared by every page, and compressing them is slow.
+    static SIZES: Mutex<BTreeMap<String, usize>> = Mutex::new(BTreeMap::new());
     let bytes = &book().files[name];
     if name.ends_with(".woff2") {
         return bytes.len();
     }
-    whole_site_tests::brotli(bytes)
+    *SIZES.lock().unwrap().entry(name.to_owned()).or_insert_with(|| whole_site_tests::brotli(bytes))
 }
 
 fn text(name: &str) -> &'static str {
@@ -209,12 +212,13 @@ fn a_chapter_loads_at_most_two_modules_within_its_budget() {
     let chapters: Vec<&str> =
         pages().filter(|page| page.starts_with("module-") || is_optional(page)).collect();
     assert_eq!(chapters.len(), 3 + 12);
-    let mut sizes = BTreeMap::new();
+    let mut counted = BTreeSet::new();
     for page in chapters {
         let bytes =
             |family| files_of(page, family)[..2].iter().map(|name| transfer_size(name)).sum::<usize>();
-        let size = |family| (family, *sizes.entry(family).or_insert_with(|| bytes(family)));
+        let size = |family| (family, bytes(family));
         let loaded: BTreeMap<&str, usize> = families_of(page).into_iter().map(size).collect();
+        counted.extend(loaded.keys().copied());
         let total: usize = loaded.values().sum();
         println!("{page}: {total} bytes in Brotli: {loaded:?}");
         assert!(
@@ -222,5 +226,5 @@ fn a_chapter_loads_at_most_two_modules_within_its_budget() {
             "{page}: {total} in {loaded:?}"
         );
     }
-    assert!(sizes.contains_key("pack_two_phase_commit"), "the book's pack was not counted: {sizes:?}");
+    assert!(counted.contains("pack_two_phase_commit"), "the book's pack was not counted: {counted:?}");
 }
