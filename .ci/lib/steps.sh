@@ -70,17 +70,23 @@ step_clippy() {
   # `--all-targets` leaves out the targets with `test = false`.
   clippy --workspace --test '*' "$browser_feature" --features whole-site-tests/github
   # This checks the engine as packs use it. Each family below also checks the engine and the demos as the book uses them.
-  clippy --package demos-engine --package demos-exercise --lib --target "$wasm_target"
-  RUSTFLAGS='--cfg=getrandom_backend="unsupported"' clippy --package demos-interpreter --lib --target "$wasm_target"
+  clippy_wasm interpreter --package demos-engine --package demos-exercise
+  RUSTFLAGS='--cfg=getrandom_backend="unsupported"' clippy_wasm interpreter --package demos-interpreter
   families=$(sed -nE 's/^([a-z_]+) = \["(runs|sheets)".*/\1/p' demos-wasm/page/Cargo.toml)
   [[ -n $families ]] || { echo 'found no family of demos in demos-wasm/page/Cargo.toml'; return 1; }
   for family in $families; do
-    clippy --package demos-page --features "$family" --lib --target "$wasm_target"
+    clippy_wasm wasm --package demos-page --features "$family"
   done
 }
 
 clippy() {
   check nice cargo clippy --locked --keep-going "$@" -- -D warnings
+}
+
+# With the profile that the book uses for a module, Cargo reuses its compiled macros and build scripts.
+# Usage: clippy_wasm PROFILE CARGO_ARGUMENTS...
+clippy_wasm() {
+  clippy --lib --target "$wasm_target" --profile "$@"
 }
 
 # Run Clippy on the program for Windows. The full tier checks every package and test, and adds macOS.
