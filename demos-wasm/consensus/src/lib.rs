@@ -20,7 +20,10 @@ use demos_engine::figure::{Entry, Figure};
 use demos_engine::scene::drawing::{MessageStyle, Transit};
 
 /// The family's simulations.
-pub static DEMOS: &[&dyn Figure] = &[
+pub static DEMOS: &[&dyn Figure] = &LIST;
+
+/// If this array had no name, every crate that points into it would compile the demos' generic code again.
+static LIST: [&dyn Figure; 9] = [
     &Entry::<raft::figures::RaftElection>::NEW,
     &Entry::<raft::figures::RaftLog>::NEW,
     &Entry::<raft::figures::RaftMembership>::NEW,

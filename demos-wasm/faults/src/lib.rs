@@ -15,7 +15,10 @@ pub mod vector_clocks;
 use demos_engine::figure::{Entry, Figure};
 
 /// The family's simulations.
-pub static DEMOS: &[&dyn Figure] = &[
+pub static DEMOS: &[&dyn Figure] = &LIST;
+
+/// If this array had no name, every crate that points into it would compile the demos' generic code again.
+static LIST: [&dyn Figure; 5] = [
     &Entry::<kubernetes::Kubernetes>::NEW,
     &Entry::<uncertain_call::UncertainCall>::NEW,
     &Entry::<failure_detector::FailureDetector>::NEW,

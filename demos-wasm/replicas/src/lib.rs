@@ -15,7 +15,10 @@ mod waiting;
 use demos_engine::figure::{Entry, Figure};
 
 /// The family's simulations.
-pub static DEMOS: &[&dyn Figure] = &[
+pub static DEMOS: &[&dyn Figure] = &LIST;
+
+/// If this array had no name, every crate that points into it would compile the demos' generic code again.
+static LIST: [&dyn Figure; 5] = [
     &Entry::<replication::Replication>::NEW,
     &Entry::<version_vectors::VersionVectors>::NEW,
     &Entry::<quorum::Quorum>::NEW,
