@@ -36,8 +36,9 @@ const DISPLAY_SERVER: &str = "/usr/bin/Xvfb";
 
 const FLAGS: &str = include_str!("../chromium.flags");
 
-/// The maximum time to wait for a condition in a page. It is generous because the tests may run on a busy machine.
-const TIMEOUT: Duration = Duration::from_secs(20);
+/// The maximum time to wait for a condition in a page. It is generous because the tests may run on a busy machine,
+/// where a simulation falls behind real time once its frames are slow.
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The maximum time to retry a click while another element covers the target.
 const CLICK_TIMEOUT: Duration = Duration::from_secs(5);
