@@ -102,7 +102,7 @@ fn every_command_accepts_its_flags() {
     );
     for mode in ["auto", "wasm-pack", "built-in", "none"] {
         lines.push(format!("build {build} --demos {mode} --format json"));
-        lines.push(format!("serve {build} --demos {mode} --port 1 --open"));
+        lines.push(format!("serve {build} --demos {mode} --port 1 --open --host localhost --poll"));
     }
     let root = site(CLEAN);
     for line in lines {

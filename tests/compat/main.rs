@@ -24,8 +24,9 @@ use std::path::{Path, PathBuf};
 
 use site_gen::{BuildOptions, DemoMode, Generated, Silent};
 
-/// The releases that have links and fences in `fixtures/`, oldest first.
-const RELEASES: [&str; 6] = ["620d878", "cc1ada9", "0c89bbb3", "0a2a2671", "bbd4cd05", "87423787"];
+/// The releases that have a folder in `fixtures/`, oldest first.
+const RELEASES: [&str; 7] =
+    ["620d878", "cc1ada9", "0c89bbb3", "0a2a2671", "bbd4cd05", "87423787", "1a235731"];
 
 fn fixture_path(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("compat/fixtures").join(name)

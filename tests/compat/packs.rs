@@ -23,6 +23,7 @@ fn every_pack_builds_into_a_site_and_is_published() {
         ("0a2a2671", "drawing", "drawing", "two-phase-commit", crash),
         ("bbd4cd05", "containers", "drawing", "two-phase-commit", crash),
         ("87423787", "buttons", "drawing", "two-phase-commit", crash),
+        ("1a235731", "episodes", "drawing", "two-phase-commit", crash),
     ] {
         let folder = fixture_path(release).join("packs");
         // The site uses no built-in demo, so nothing is compiled.
@@ -75,7 +76,7 @@ fn a_pack_still_validates_its_fences_and_saved_runs() {
 #[test]
 fn free_play_links_replay_in_the_released_pack_and_in_the_books_current_one() {
     let current = repository().join("docs/examples/two-phase-commit/pack.wasm");
-    for (release, pack) in [("bbd4cd05", "containers"), ("87423787", "buttons")] {
+    for (release, pack) in [("bbd4cd05", "containers"), ("87423787", "buttons"), ("1a235731", "episodes")] {
         let released = fixture_path(&format!("{release}/packs/{pack}.wasm"));
         for link in fixture(&format!("{release}/two-phase-commit-links.txt")).lines() {
             for pack in [&released, &current] {

@@ -7,7 +7,7 @@ use crate::book::book;
 use crate::{fixture, fixture_path, text};
 
 const VERSION_1: &str = "progress.json";
-const VERSION_2: [&str; 2] = ["0a2a2671/progress.json", "bbd4cd05/progress.json"];
+const VERSION_2: [&str; 3] = ["0a2a2671/progress.json", "bbd4cd05/progress.json", "1a235731/progress.json"];
 
 fn released(name: &str) -> Value {
     serde_json::from_str(&fixture(name)).unwrap()

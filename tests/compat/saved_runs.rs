@@ -18,7 +18,8 @@ fn notes(root: &Project) -> Vec<Diagnostic> {
 
 #[test]
 fn every_fence_of_each_released_book_builds_under_strict_and_can_be_renewed() {
-    for release in RELEASES {
+    // The book of 0.5.0 added no fence.
+    for release in RELEASES.into_iter().filter(|release| *release != "1a235731") {
         let page = fixture(&format!("{release}/fences.md"));
         let root = Project::of(&[("site.toml", "[rules]\ndemo = \"error\"\n"), ("content/README.md", &page)]);
         let outdated = notes(&root).len();

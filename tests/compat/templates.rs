@@ -8,7 +8,13 @@ use crate::{fixture, fixture_path, generate, options, text};
 /// `themed-site.txt` lists, under each `# FILE`, text that the released generator wrote to that file.
 #[test]
 fn overridden_templates_get_every_documented_variable() {
-    for name in ["themed-site", "0a2a2671/themed-site", "bbd4cd05/themed-site", "87423787/themed-site"] {
+    for name in [
+        "themed-site",
+        "0a2a2671/themed-site",
+        "bbd4cd05/themed-site",
+        "87423787/themed-site",
+        "1a235731/themed-site",
+    ] {
         // Only a site with working demos has standalone pages. This one has a pack, so nothing is compiled.
         let demos = if name.starts_with("87423787") { DemoMode::BuiltIn } else { DemoMode::None };
         let site =

@@ -74,6 +74,15 @@ fn the_released_attributes_work_with_the_script_and_the_frame_of_either_version(
 }
 
 #[test]
+fn an_embed_opens_in_free_play_within_its_maximum_height() {
+    let root = exports();
+    in_chromium(async |browser| {
+        open(&browser, &root, [CURRENT, CURRENT], r#"free-play max-height="400""#).await;
+        browser.until("document.querySelector('[data-phase=free]') && innerHeight <= 400").await;
+    });
+}
+
+#[test]
 fn an_embeds_saved_missions_are_read() {
     let root = exports();
     in_chromium(async |browser| {

@@ -153,3 +153,8 @@ fn the_pack_with_containers_looks_as_it_did() {
 fn the_pack_with_buttons_looks_as_it_did() {
     assert_released_look("87423787", "buttons");
 }
+
+#[test]
+fn the_pack_with_episodes_looks_as_it_did() {
+    assert_released_look("1a235731", "episodes");
+}

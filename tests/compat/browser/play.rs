@@ -23,7 +23,8 @@ async fn position(browser: &Browser) -> u64 {
 
 #[test]
 fn every_pack_plays_rewinds_takes_faults_and_restores_its_links() {
-    let [first, second, third, fourth] = ["0c89bbb3", "0a2a2671", "bbd4cd05", "87423787"].map(serve);
+    let [first, second, third, fourth, fifth] =
+        ["0c89bbb3", "0a2a2671", "bbd4cd05", "87423787", "1a235731"].map(serve);
     in_chromium(async |browser| {
         for (server, pack, note) in [
             (&first, "scene", "each participant locks its data"),
@@ -31,6 +32,7 @@ fn every_pack_plays_rewinds_takes_faults_and_restores_its_links() {
             (&second, "drawing", "each participant locks its data"),
             (&third, "containers", "each participant locks its data"),
             (&fourth, "buttons", "each participant locks its data"),
+            (&fifth, "episodes", "each participant locks its data"),
         ] {
             browser.open(&format!("{}{pack}/", server.url())).await;
             browser.until(LIVE).await;
@@ -50,9 +52,8 @@ fn every_pack_plays_rewinds_takes_faults_and_restores_its_links() {
             let crashed = "document.querySelector('.demo-stage [data-do=\"select:3\"]').matches('.crashed')";
             browser.until(&format!("!{crashed}")).await;
             // Since 0.4.0, faults are in a node's menu.
-            for command in
-                if pack == "buttons" { ["select:3", "crash:3"] } else { ["tool:crash", "select:3"] }
-            {
+            let has_menus = matches!(pack, "buttons" | "episodes");
+            for command in if has_menus { ["select:3", "crash:3"] } else { ["tool:crash", "select:3"] } {
                 click(&browser, command).await;
             }
             browser.until(crashed).await;
@@ -89,5 +90,18 @@ fn the_pack_with_buttons_shows_them_in_free_play() {
         browser.until("document.querySelector('.demo-shell[data-phase=free] [data-do^=\"request:\"]')").await;
         browser.until(&format!("{POSITION} > 0")).await;
         browser.expect_no_complaint("free play").await;
+    });
+}
+
+#[test]
+fn the_pack_with_episodes_describes_a_request() {
+    let server = serve("1a235731");
+    in_chromium(async |browser| {
+        browser.open(&format!("{}episodes/#demo:two-phase-commit:free", server.url())).await;
+        browser.until(&format!("{LIVE}?.querySelector('[data-phase=free]')")).await;
+
+        browser.click(".demo-stage [data-do^='request:']").await;
+        browser.until("document.querySelector('.episode .beat.is-outcome')?.checkVisibility()").await;
+        browser.expect_no_complaint("an episode").await;
     });
 }
