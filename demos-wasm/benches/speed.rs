@@ -65,6 +65,20 @@ fn events_of_five_nodes_with_faults(bencher: Bencher<'_, '_>) {
     });
 }
 
+/// Measures a comparison that looks far ahead while messages accumulate for a paused server.
+#[divan::bench(sample_count = 5)]
+fn compare_with_a_paused_server(bencher: Bencher<'_, '_>) {
+    let figure = find_run("raft-log").expect("Raft is in the registry");
+    let paused = || {
+        let mut player = Player::new(figure, "f", Settings::default(), None).expect("the defaults are valid");
+        for command in ["free-play", "pause:4", "request:65:set-12"] {
+            player.handle(command, "");
+        }
+        player
+    };
+    bencher.with_inputs(paused).bench_local_refs(|player| player.handle("beside", "heartbeat"));
+}
+
 /// Returns a Raft run that has been played to the maximum length, 100,000 events.
 fn long_run() -> DemoRun {
     let mut run = open(&[]);

@@ -80,6 +80,9 @@ pub struct Scheduler {
     now: Tick,
     generator: Rng,
     due: Vec<Due>,
+    /// The number of events at the start of `due` that are messages sent to paused nodes. There may be thousands, so
+    /// the searches in each step skip them.
+    backlog: usize,
     next_order: u32,
     /// The number of actions attempted so far. Each step's seed is derived from it, so that nodes get different random
     /// numbers in each step.
@@ -103,6 +106,7 @@ impl Scheduler {
             now: Tick(0),
             generator: Rng::new(seed),
             due: Vec::new(),
+            backlog: 0,
             next_order: 0,
             steps: 0,
             is_manual: false,
@@ -187,9 +191,14 @@ impl Scheduler {
         self.due.iter().position(|due| matches!(due.event, ScheduledEvent::Arrival(id, _) if id == message))
     }
 
+    /// The index in `due` of a timer or a flush, each of which is scheduled at most once.
+    fn index_of(&self, event: ScheduledEvent) -> Option<usize> {
+        (self.backlog..self.due.len()).find(|index| self.due[*index].event == event)
+    }
+
     /// The times at which a timer was armed and at which it will fire.
     pub fn countdown(&self, node: NodeId, timer: TimerId) -> Option<(Tick, Tick)> {
-        let due = self.due.iter().find(|due| due.event == ScheduledEvent::Ring(node, timer))?;
+        let due = &self.due[self.index_of(ScheduledEvent::Ring(node, timer))?];
         Some((due.since, due.at))
     }
 
@@ -420,6 +429,9 @@ impl Scheduler {
 
     fn set_paused(&mut self, id: NodeId, paused: bool) {
         self.paused[self.roster.position(id)] = paused;
+        if !paused {
+            self.backlog = 0;
+        }
     }
 
     /// Reschedules a node's timers after a rate change, because they run on its local clock.
@@ -552,20 +564,29 @@ impl Scheduler {
 
     fn plan(&mut self, at: Tick, event: ScheduledEvent) {
         let is_held = self.is_manual && matches!(event, ScheduledEvent::Arrival(..));
-        self.due.push(Due { at, since: self.now, order: self.next_order, event, is_held });
+        let due = Due { at, since: self.now, order: self.next_order, event, is_held };
         self.next_order += 1;
+
+        if matches!(event, ScheduledEvent::Arrival(_, to) if self.is_paused(to)) {
+            self.due.insert(self.backlog, due);
+            self.backlog += 1;
+        } else {
+            self.due.push(due);
+        }
     }
 
     fn forget(&mut self, event: ScheduledEvent) {
-        self.forget_if(|due| due == event);
+        if let Some(index) = self.index_of(event) {
+            self.due.remove(index);
+        }
     }
 
     fn forget_arrival(&mut self, message: MessageId) {
-        self.forget_if(|due| matches!(due, ScheduledEvent::Arrival(id, _) if id == message));
-    }
-
-    fn forget_if(&mut self, is_match: impl Fn(ScheduledEvent) -> bool) {
-        self.due.retain(|due| !is_match(due.event));
+        let Some(index) = self.arrival_of(message) else { return };
+        self.due.remove(index);
+        if index < self.backlog {
+            self.backlog -= 1;
+        }
     }
 
     fn soonest(&self) -> Option<usize> {
@@ -581,8 +602,10 @@ impl Scheduler {
             let is_overdue_timer = due.at < self.now && matches!(due.event, ScheduledEvent::Ring(..));
             (!is_overdue_timer, due.at, due.order)
         };
-        let (mut soonest, mut best) = (None, (true, Tick(u64::MAX), u32::MAX));
-        for (place, due) in self.due.iter().enumerate() {
+
+        let mut soonest = None;
+        let mut best = (true, Tick(u64::MAX), u32::MAX);
+        for (place, due) in self.due.iter().enumerate().skip(self.backlog) {
             if !due.is_held && rank(due) < best && !waits(due) {
                 (soonest, best) = (Some(place), rank(due));
             }

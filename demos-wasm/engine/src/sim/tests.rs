@@ -1,6 +1,8 @@
 //! Tests of the world, using a process whose effects are controlled by commands.
 
+use std::hash::{Hash, Hasher};
 use std::ops::RangeInclusive;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::*;
 
@@ -173,4 +175,48 @@ fn a_message_says_where_it_was_when_it_is_lost_or_arrives() {
     let change = world.apply(Action::Deliver(copy.id)).unwrap();
     assert_eq!((change.node, change.envelope), (Some(S2), Some(copy)));
     assert_eq!((world.messages_sent(), world.flights().len()), (2, 0));
+}
+
+#[test]
+fn a_digest_does_not_hash_waiting_messages_again() {
+    static HASHED: AtomicUsize = AtomicUsize::new(0);
+
+    #[derive(Debug, Clone, PartialEq, Eq)]
+    struct Counted;
+
+    impl Hash for Counted {
+        fn hash<H: Hasher>(&self, _: &mut H) {
+            HASHED.fetch_add(1, Ordering::Relaxed);
+        }
+    }
+
+    #[derive(Debug, Clone, PartialEq, Eq, Hash)]
+    struct Sender;
+
+    impl Process for Sender {
+        type Message = Counted;
+        type Timer = Alarm;
+        type Command = ();
+        type Reply = ();
+        type Disk = ();
+
+        const TIMERS: &'static [Alarm] = &[];
+
+        fn disk(&self) {}
+
+        fn step(&mut self, _: Event<Self>, effects: &mut Effects<Self>) {
+            effects.send(S2, Counted);
+        }
+
+        fn recover(&self, (): &()) -> Self {
+            Self
+        }
+    }
+
+    let mut world = World::new([Sender, Sender]);
+    for _ in 0..100 {
+        world.command(S1, ());
+        world.digest(&mut Fingerprint::default());
+    }
+    assert_eq!(HASHED.load(Ordering::Relaxed), 100);
 }

@@ -36,6 +36,13 @@ pub struct Envelope<M> {
     pub message: M,
 }
 
+impl<M: Hash> Envelope<M> {
+    /// Hashes everything except the ID.
+    fn digest(&self) -> u64 {
+        Fingerprint::of(&(self.from, self.to, &self.message))
+    }
+}
+
 /// A process together with its disk and timers.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Node<P: Process> {
@@ -186,6 +193,9 @@ pub struct World<P: Process> {
     nodes: Vec<Node<P>>,
     roster: Roster,
     flights: Vec<Envelope<P::Message>>,
+    /// The sum of the digests of `flights`, which doesn't depend on their order. It is updated with each message,
+    /// because thousands may be waiting for a paused node.
+    flights_digest: u64,
     next_message: u32,
     /// The contents of each node's disk after a wipe.
     blank: Arc<[P::Disk]>,
@@ -207,7 +217,7 @@ impl<P: Process> World<P> {
         nodes.extend(clients.into_iter().map(node));
         let roster = Roster { servers, clients: count(&nodes) - servers };
         let blank = nodes.iter().map(|node| node.process.blank()).collect();
-        Self { nodes, roster, flights: Vec::new(), next_message: 0, blank }
+        Self { nodes, roster, flights: Vec::new(), flights_digest: 0, next_message: 0, blank }
     }
 
     /// The nodes, in the order of [`World::ids`].
@@ -384,12 +394,7 @@ impl<P: Process> World<P> {
     /// only in their message IDs have the same hash.
     pub fn digest(&self, hasher: &mut impl Hasher) {
         self.nodes.hash(hasher);
-        // Addition is commutative, so the order of the messages doesn't affect the hash.
-        let mut flights = 0_u64;
-        for flight in &self.flights {
-            flights = flights.wrapping_add(Fingerprint::of(&(flight.from, flight.to, &flight.message)));
-        }
-        flights.hash(hasher);
+        self.flights_digest.hash(hasher);
     }
 
     fn deliver(&mut self, context: &mut TrackedContext, message: MessageId) -> Option<Change<P>> {
@@ -431,13 +436,16 @@ impl<P: Process> World<P> {
 
     fn take_flight(&mut self, message: MessageId) -> Option<Envelope<P::Message>> {
         let position = self.flights.binary_search_by_key(&message, |flight| flight.id).ok()?;
-        Some(self.flights.remove(position))
+        let envelope = self.flights.remove(position);
+        self.flights_digest = self.flights_digest.wrapping_sub(envelope.digest());
+        Some(envelope)
     }
 
     fn post(&mut self, from: NodeId, to: NodeId, message: P::Message) -> Envelope<P::Message> {
         let id = MessageId(self.next_message);
         self.next_message += 1;
         let envelope = Envelope { id, from, to, message };
+        self.flights_digest = self.flights_digest.wrapping_add(envelope.digest());
         self.flights.push(envelope.clone());
         envelope
     }
