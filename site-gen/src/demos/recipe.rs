@@ -65,8 +65,8 @@ pub(super) fn reproducible<'a>(command: &'a mut Command, workspace: &Path) -> &'
 
 fn with_flags<'a>(command: &'a mut Command, flags: &[&str], workspace: &Path) -> &'a mut Command {
     let mut flags = OsString::from(flags.join("\u{1f}"));
-    for (path, name) in [(Some(workspace.to_path_buf()), "/book"), (cargo_home(), "/cargo")] {
-        let Some(path) = path else { continue };
+    let toolchain = toolchain_remappings(command.get_current_dir().unwrap_or(workspace));
+    for (path, name) in [(workspace.to_path_buf(), "/book".to_owned())].into_iter().chain(toolchain) {
         flags.push("\u{1f}--remap-path-prefix=");
         flags.push(path);
         flags.push("=");
@@ -75,8 +75,34 @@ fn with_flags<'a>(command: &'a mut Command, flags: &[&str], workspace: &Path) ->
     command.env("CARGO_ENCODED_RUSTFLAGS", flags).env_remove("RUSTFLAGS")
 }
 
+/// Returns the source folders of the toolchain that is used in `folder`, each with the name that replaces it in panic
+/// messages.
+pub(super) fn toolchain_remappings(folder: &Path) -> Vec<(PathBuf, String)> {
+    let crates = cargo_home().map(|home| (home, "/cargo".to_owned()));
+    crates.into_iter().chain(standard_library_remapping(folder)).collect()
+}
+
+/// If the `rust-src` component is installed, the compiler refers to the standard library by its local path. Returns
+/// that path, and the one that the compiler uses without the component.
+fn standard_library_remapping(folder: &Path) -> Option<(PathBuf, String)> {
+    let ask_compiler = |argument: &str| {
+        let compiler = env::var_os("RUSTC").unwrap_or_else(|| "rustc".into());
+        let output = Command::new(compiler).arg(argument).current_dir(folder).output().ok()?;
+        String::from_utf8(output.stdout).ok()
+    };
+
+    let sources = Path::new(ask_compiler("--print=sysroot")?.trim_end()).join("lib/rustlib/src/rust");
+    if !sources.is_dir() {
+        return None;
+    }
+
+    let version = ask_compiler("-vV")?;
+    let commit = version.lines().find_map(|line| line.strip_prefix("commit-hash: "))?;
+    Some((sources, format!("/rustc/{commit}")))
+}
+
 /// Returns Cargo's home folder, which contains the source of downloaded crates.
-pub(super) fn cargo_home() -> Option<PathBuf> {
+fn cargo_home() -> Option<PathBuf> {
     let home = env::var_os("CARGO_HOME").map(PathBuf::from);
     home.or_else(|| env::home_dir().map(|home| home.join(".cargo")))
 }

@@ -4,7 +4,7 @@ use std::io;
 use std::path::Path;
 use std::process::{Command, Output};
 
-pub(super) use super::recipe::{TARGET, cargo_home, reproducible};
+pub(super) use super::recipe::{TARGET, reproducible, toolchain_remappings};
 use crate::{Error, Progress};
 
 /// The version that `<tool> --version` prints after the tool's name, or `None` if the tool cannot be run.

@@ -52,24 +52,28 @@ pub(super) fn compile(
 
     let out = tempfile::tempdir().map_err(Error::io("create a folder in", &env::temp_dir()))?;
     let workspace = folder.join(relative(&absolute, &metadata.workspace_root));
-    run(&mut wasm_pack(target, out.path()), folder, &workspace)?;
+    run(&mut wasm_pack(target, folder, out.path()), folder, &workspace)?;
     let package = Package::read(out.path(), stamp::STEM)?;
     stamp::save(folder, &package, other_inputs, sources)?;
     progress.note(&format!("widget `{name}` compiled by wasm-pack with wasm-bindgen {}", bindgen.version));
     Ok(package)
 }
 
-fn wasm_pack(target: Target, out: &Path) -> Command {
+fn wasm_pack(target: Target, folder: &Path, out: &Path) -> Command {
     let mut command = Command::new("wasm-pack");
     command.args(["build", "--release", "--target", target.name(), "--mode", "no-install"]);
     command.args(["--no-typescript", "--no-pack", "--out-name", stamp::STEM, "--out-dir"]).arg(out);
+
     // Keep the author's home folder out of panic messages. Unlike `RUSTFLAGS`, this variable does not replace the
     // crate's own flags. Cargo splits its value at spaces.
-    let home = crate::demos::toolchain::cargo_home().map(|home| home.display().to_string());
-    if let Some(home) = home.filter(|home| !home.contains(char::is_whitespace)) {
-        let flags = env::var("CARGO_BUILD_RUSTFLAGS").unwrap_or_default();
-        command.env("CARGO_BUILD_RUSTFLAGS", format!("{flags} --remap-path-prefix={home}=/cargo"));
+    let mut flags = env::var("CARGO_BUILD_RUSTFLAGS").unwrap_or_default();
+    for (path, name) in crate::demos::toolchain::toolchain_remappings(folder) {
+        let flag = format!("--remap-path-prefix={}={name}", path.display());
+        if !flag.contains(char::is_whitespace) {
+            flags = format!("{flags} {flag}");
+        }
     }
+    command.env("CARGO_BUILD_RUSTFLAGS", flags);
     command
 }
 
