@@ -25,7 +25,7 @@ fn main() -> Result<(), Box<dyn Error>> {
 
     // `cargo install --git` builds in a checkout that may be gone when the program runs, so the compiled demos must be
     // embedded.
-    let is_from_git = package.components().any(|part| part.as_os_str() == "checkouts");
+    let is_from_git = checkout.is_some_and(modules::is_managed_by_cargo);
     let is_standalone = env::var("SITE_GEN_DEMOS").is_ok_and(|value| value == "embed");
     let modules = match (is_from_git || is_standalone, checkout) {
         // Embed the exercise modules only in a standalone build. A machine that installs from Git has Rust, so it can

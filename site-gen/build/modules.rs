@@ -111,3 +111,8 @@ fn cargo(workspace: &Path, target: &Path) -> Result<Command, env::VarError> {
     }
     Ok(command)
 }
+
+/// Whether Cargo made this checkout, for a Git installation or dependency. It leaves a marker file in each one.
+pub(crate) fn is_managed_by_cargo(checkout: &Path) -> bool {
+    checkout.join(".cargo-ok").is_file()
+}

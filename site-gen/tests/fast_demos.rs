@@ -1,4 +1,4 @@
-//! Tests that the quickly compiled, unoptimized demo modules are used only if `SITE_GEN_FAST_DEMOS` requests them.
+//! Tests the profiles and flags with which the demos are compiled, such as those of `SITE_GEN_FAST_DEMOS`.
 //! Shell scripts replace the toolchain, so nothing is compiled.
 
 #![cfg(unix)]
@@ -16,7 +16,7 @@ use demos::demos::FAMILIES;
 use crate::project::Project;
 
 const VARIABLE: &str = "SITE_GEN_FAST_DEMOS";
-const PROGRAM: &str = env!("CARGO_BIN_EXE_site-gen");
+pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_site-gen");
 
 /// A fake `cargo` that logs its flags, and writes a module containing only the name of the build profile.
 const CARGO: &str = r#"#!/bin/sh
@@ -48,7 +48,7 @@ const BINDGEN: &str =
 const RUSTC: &str = "#!/bin/sh\necho /\n";
 
 /// Creates a temporary site with one demo, laid out like a checkout of this repository and with a fake toolchain in `bin/`.
-fn checkout() -> Project {
+pub(crate) fn checkout() -> Project {
     let checkout = Project::of(&[]);
     for (name, text) in [
         ("site.toml", "title = \"Test\"\nemit_demos = \"used\"\n"),
@@ -66,7 +66,7 @@ fn checkout() -> Project {
     checkout
 }
 
-fn command(checkout: &Project, program: &Path, fast: Option<&str>) -> Command {
+pub(crate) fn command(checkout: &Project, program: &Path, fast: Option<&str>) -> Command {
     let (mut command, root) = (Command::new(program), checkout.path().canonicalize().unwrap());
     command.current_dir(&root).env_remove(VARIABLE).envs(fast.map(|value| (VARIABLE, value)));
     command.env("PATH", format!("{}:{}", root.join("bin").display(), env::var("PATH").unwrap()));
@@ -195,4 +195,28 @@ fn the_archive_has_optimized_modules_with_the_flags_of_a_build_even_if_fast_ones
     }
     let flags = compilations(&checkout);
     assert_eq!(flags[2..], vec![flags[0].clone(); FAMILIES.len()]);
+}
+
+#[test]
+fn local_sources_of_the_standard_library_are_remapped() {
+    let checkout = checkout();
+    checkout.write("../rust/lib/rustlib/src/rust/library/std/src/lib.rs", "");
+    let sysroot = checkout.join("../rust").display().to_string();
+    let compiler =
+        format!("#!/bin/sh\nif [ $1 = -vV ]; then echo commit-hash: abc; else echo '{sysroot}'; fi\n");
+    checkout.write_script("bin/rustc", &compiler);
+
+    build(&checkout, None, 0);
+    let flags = &compilations(&checkout)[0];
+    assert!(
+        flags.ends_with(&format!("--remap-path-prefix={sysroot}/lib/rustlib/src/rust=/rustc/abc")),
+        "{flags}"
+    );
+}
+
+#[test]
+fn only_a_checkout_that_cargo_made_is_a_git_installation() {
+    let folder = Project::of(&[("checkouts/clone/Cargo.toml", ""), ("checkouts/1a2b3c4/.cargo-ok", "")]);
+    assert!(!embedded::is_managed_by_cargo(&folder.join("checkouts/clone")));
+    assert!(embedded::is_managed_by_cargo(&folder.join("checkouts/1a2b3c4")));
 }
