@@ -10,6 +10,8 @@ use std::time::{Duration, Instant};
 
 use crate::project::Project;
 
+#[cfg(unix)]
+mod demos;
 mod output;
 mod preview;
 

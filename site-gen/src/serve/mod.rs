@@ -78,7 +78,7 @@ pub struct ServeOptions {
 ///
 /// # Errors
 /// If the given port is in use or the environment is broken. Content errors don't stop the server: they are shown in
-/// the terminal and on open pages until they are fixed.
+/// the terminal and on open pages until they are fixed. If the demos can't be compiled, it serves static previews.
 pub fn run(
     options: &BuildOptions,
     port: Option<u16>,
@@ -141,12 +141,18 @@ pub fn run_with(
     // Compiling the demos takes a minute or two, so the site is served with static previews in the meantime.
     let has_to_wait =
         demos::need_compiling(options) || options.demos != DemoMode::None && watcher.has_crates();
-    let preview_options = BuildOptions { demos: DemoMode::None, ..options.clone() };
-    let builder = Builder::for_server();
-    let mut session =
-        Session { options, date, out, progress, server: &server, builder, watcher, reported: Vec::new() };
-    session.builder.packs.postpones_compiling = has_to_wait;
-    session.build_first(found, if has_to_wait { &preview_options } else { options })?;
+    let mut session = Session {
+        options,
+        date,
+        out,
+        progress,
+        server: &server,
+        builder: Builder::for_server(),
+        watcher,
+        reported: Vec::new(),
+        awaits_demos: options.demos != DemoMode::None,
+    };
+    session.build_first(found, if has_to_wait { Session::build_previews } else { Session::build_demos })?;
     progress.note(&format!("serving on {} (press Ctrl-C to stop)", server.url()));
     if opens_browser && let Err(error) = open::that_detached(server.url()) {
         progress.note(&format!("cannot open a browser: {error}; open {} manually", server.url()));
@@ -155,10 +161,10 @@ pub fn run_with(
         progress.note(
             "demos are shown as static previews while they compile; open pages will reload automatically",
         );
-        session.builder.packs.postpones_compiling = false;
         let found = session.discover(&Batch::default())?;
-        session.build_first(found, options)?;
+        session.build_first(found, Session::build_demos)?;
     }
+
     loop {
         // The simulator for exercises is compiled in the background, to avoid delaying demos and rebuilds.
         let sender = sender.clone();
@@ -186,7 +192,12 @@ struct Session<'a> {
     watcher: watch::Watcher,
     /// The diagnostics of the last build. They are not printed again, so that new diagnostics are easy to see.
     reported: Vec<Diagnostic>,
+    /// Whether the site should have working demos, but no build has published them yet.
+    awaits_demos: bool,
 }
+
+/// The page count and the changes of a build, or `None` if the content has errors.
+type Built = Result<Option<(usize, Changes)>, Error>;
 
 impl Session<'_> {
     /// Reads the configuration for a new build, and watches the files and folders that it names.
@@ -204,9 +215,9 @@ impl Session<'_> {
         Ok(found)
     }
 
-    fn build_first(&mut self, found: Found, options: &BuildOptions) -> Result<(), Error> {
+    fn build_first(&mut self, found: Found, build: fn(&mut Self, Found) -> Built) -> Result<(), Error> {
         let start = Instant::now();
-        if let Some((pages, _)) = self.build(found, options)? {
+        if let Some((pages, _)) = build(self, found)? {
             self.progress.note(&format!("built {pages} pages in {}", seconds(start)));
         }
         Ok(())
@@ -222,7 +233,7 @@ impl Session<'_> {
                  update their static previews too",
             );
         }
-        let built = self.discover(batch).and_then(|found| self.build(found, self.options));
+        let built = self.discover(batch).and_then(|found| self.build_demos(found));
         let Made { pages, .. } = self.builder.made();
         match built {
             Ok(Some((_, changes))) => self.progress.note(&format!(
@@ -240,9 +251,37 @@ impl Session<'_> {
         }
     }
 
+    /// Builds the site with working demos. If they have never compiled and still don't, builds it with static previews,
+    /// so that the author can work on the text.
+    fn build_demos(&mut self, found: Found) -> Built {
+        match self.build(found, self.options) {
+            Err(Error::Environment(reason)) if self.awaits_demos => {
+                // A problem that is unrelated to the demos fails this build too.
+                let built = self.build_previews(discover(self.options)?)?;
+                self.progress.note(&format!(
+                    "error: {reason}\nserving static previews of the demos; save a page to try again"
+                ));
+                Ok(built)
+            }
+            Ok(Some(built)) => {
+                self.awaits_demos = false;
+                Ok(Some(built))
+            }
+            failed => failed,
+        }
+    }
+
+    /// Builds the site with static previews of the demos, and compiles nothing.
+    fn build_previews(&mut self, found: Found) -> Built {
+        self.builder.packs.postpones_compiling = true;
+        let built = self.build(found, &BuildOptions { demos: DemoMode::None, ..self.options.clone() });
+        self.builder.packs.postpones_compiling = false;
+        built
+    }
+
     /// Runs a build. On success, publishes and writes the site, and returns the page count and the changes. If the
     /// content has errors, shows them and returns `None`.
-    fn build(&mut self, found: Found, options: &BuildOptions) -> Result<Option<(usize, Changes)>, Error> {
+    fn build(&mut self, found: Found, options: &BuildOptions) -> Built {
         let found = Found { date: self.date, ..found };
         let mut changes = Changes::default();
         let base_path = found.config.url_prefix().unwrap_or_default().to_owned();
