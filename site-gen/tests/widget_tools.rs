@@ -54,6 +54,8 @@ fn rustc(site: &Project, libraries: &str) {
 #[track_caller]
 fn run(site: &Project, arguments: &[&str], code: i32, parts: &[&str]) {
     let mut command = site.command(arguments);
+    // A wrapper such as sccache needs the user's PATH. An empty value also overrides Cargo's configuration.
+    command.env("RUSTC_WRAPPER", "").env("RUSTC_WORKSPACE_WRAPPER", "");
     let output = command.env("PATH", site.join("bin")).env("CARGO_NET_OFFLINE", "true").output().unwrap();
     let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
     assert!(output.status.code() == Some(code) && parts.iter().all(|part| text.contains(part)), "{text}");

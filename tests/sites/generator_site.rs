@@ -605,7 +605,8 @@ fn a_translation_whose_original_has_changed_since_says_so() {
     let site = Project::of(&[]);
     let git = |arguments: &[&str]| {
         let mut git = std::process::Command::new("git");
-        git.args(["-c", "user.name=a", "-c", "user.email=a@b.example"]).args(arguments);
+        git.args(["-c", "user.name=a", "-c", "user.email=a@b.example", "-c", "commit.gpgsign=false"])
+            .args(arguments);
         let output = git.current_dir(site.path()).output().unwrap();
         assert!(output.status.success(), "{output:?}");
         String::from_utf8(output.stdout).unwrap()

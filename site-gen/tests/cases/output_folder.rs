@@ -20,7 +20,8 @@ fn build(site: &Project) -> String {
 
 fn git(site: &Project, folder: &str, line: &str) -> String {
     let mut command = Command::new("git");
-    command.args(["-c", "user.name=Ann", "-c", "user.email=ann@example.org"]).args(line.split(' '));
+    command.args(["-c", "user.name=Ann", "-c", "user.email=ann@example.org", "-c", "commit.gpgsign=false"]);
+    command.args(line.split(' '));
     let output = command.current_dir(site.join(folder)).output().unwrap();
     assert!(output.status.success(), "{line}: {output:?}");
     String::from_utf8(output.stdout).unwrap()
