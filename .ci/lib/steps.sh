@@ -7,7 +7,6 @@ step_packages() {
   install_node
   install_npm_packages tests/hosts
   install_npm_packages tests/html
-  install_npm_packages tests/lighthouse
 }
 
 # Install geckodriver.
@@ -66,12 +65,12 @@ step_compile() {
 # Run Clippy, natively and for WebAssembly.
 step_clippy() {
   local family families
-  clippy --workspace --all-targets "$browser_feature"
+  # With the tests' settings, Cargo reuses their compiled macros and build scripts.
+  clippy --config .ci/sweeps.toml --workspace --all-targets "$browser_feature"
   # `--all-targets` leaves out the targets with `test = false`.
-  clippy --workspace --test '*' "$browser_feature" --features whole-site-tests/github
+  clippy --config .ci/sweeps.toml --workspace --test '*' "$browser_feature" --features whole-site-tests/github
   # This checks the engine as packs use it. Each family below also checks the engine and the demos as the book uses them.
   clippy_wasm interpreter --package demos-engine --package demos-exercise
-  RUSTFLAGS='--cfg=getrandom_backend="unsupported"' clippy_wasm interpreter --package demos-interpreter
   families=$(sed -nE 's/^([a-z_]+) = \["(runs|sheets)".*/\1/p' demos-wasm/page/Cargo.toml)
   [[ -n $families ]] || { echo 'found no family of demos in demos-wasm/page/Cargo.toml'; return 1; }
   for family in $families; do
@@ -89,15 +88,10 @@ clippy_wasm() {
   clippy --lib --target "$wasm_target" --profile "$@"
 }
 
-# Run Clippy on the program for Windows. The full tier checks every package and test, and adds macOS.
+# Full tier: run Clippy for Windows and macOS.
 step_portability() {
-  if $is_full; then
-    cross_clippy "$windows_target" --workspace --all-targets
-    cross_clippy aarch64-apple-darwin --workspace --all-targets "$browser_feature"
-  else
-    # Neither the demos nor the Mermaid renderer have code that depends on the platform.
-    cross_clippy "$windows_target" --package site-gen --no-default-features --no-deps
-  fi
+  cross_clippy "$windows_target" --workspace --all-targets
+  cross_clippy aarch64-apple-darwin --workspace --all-targets "$browser_feature"
 }
 
 # Build the API documentation.
@@ -106,7 +100,8 @@ step_docs() {
   # Selecting an example enables the features of the development dependencies.
   RUSTC_WORKSPACE_WRAPPER=$(rustup which clippy-driver) CLIPPY_ARGS=-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__ \
     RUSTDOCFLAGS='-D warnings' \
-    nice cargo doc --workspace "$browser_feature" --no-deps --locked --keep-going --lib --bin demo --bin demos-bindgen --example counts
+    nice cargo doc --config .ci/sweeps.toml --workspace "$browser_feature" --no-deps --locked --keep-going \
+    --lib --bin demo --bin demos-bindgen --example counts
 }
 
 # Compile the demos, and build the book twice: on all cores and on one.
@@ -139,6 +134,10 @@ cargo_test() {
   log=$(mktemp -p "$scratch")
   cargo_test_optimized --workspace --no-fail-fast "$@" "${test_arguments[@]}" | tee "$log" || return
   grep -qE '^test result: ok\. [1-9]' "$log" || { echo 'no test ran'; return 1; }
+  if grep -q 'ignored, slow$' "$log"; then
+    echo "the slow tests did not run; remove the target's rustflags from your Cargo configuration"
+    return 1
+  fi
 }
 
 # Like `cargo_test`. The full tier includes the tests that are marked `#[ignore]`.
@@ -146,7 +145,7 @@ cargo_test_tier() {
   if $is_full; then cargo_test "$@" --include-ignored; else cargo_test "$@"; fi
 }
 
-# Run the default tier: cargo test.
+# Run cargo test, with the slow tests.
 step_tests() {
   cargo_test --
 }
@@ -166,12 +165,12 @@ step_packs() {
   cargo_test --test generator -- --ignored --skip real_generators::
 }
 
-# Test the exercise runtime, the workbench and the grader, and check right and wrong solutions to every exercise.
+# Test the exercise runtime and the workbench, and check right and wrong solutions to every exercise.
 step_exercises() {
   local site=$scratch/exercises limits=tests/exercises/site/limits released=tests/compat/fixtures/0a2a2671 models name
   models=(exercises/*/model.js)
   site_gen build --strict --config tests/exercises/site/site.toml --out "$site"
-  for name in engines search explanations sandbox grade editor; do
+  for name in engines search explanations sandbox editor; do
     check env SITE="$site" node --test "tests/exercises/$name.test.mjs"
   done
   check node tests/html/exercise.mjs "$site"
@@ -188,7 +187,6 @@ step_exercises() {
   else
     check node tests/exercises/check.mjs --engine native --sample "$site" "${models[@]%/*}"
     check node tests/exercises/check.mjs --engine native "$site" "$limits" "$released"/exercises/*/
-    check node tests/exercises/check.mjs --engine both --sample "$site" "$released/exercises/payments"
     check node tests/exercises/raft-bugs.mjs "$site" --sample
   fi
 }
@@ -273,12 +271,30 @@ step_adaptation() {
     --only '^(index|glossary/|module-|playground/index|(embed|playground)/raft-election/)'
 }
 
-# Check the Lighthouse scores and layout shift.
-step_lighthouse() {
+# Check that nothing moves while a page loads.
+step_layout-shift() {
   check node tests/html/late-fonts.mjs "$scratch/book"
   check node tests/html/slow-page.mjs "$scratch/book"
   check node tests/html/images.mjs "$scratch/book"
-  check check_pages tests/lighthouse/lighthouse.mjs --only '^(index|module-5\.2-)'
+}
+
+# Full tier: check the Lighthouse scores.
+step_lighthouse() {
+  install_npm_packages tests/lighthouse
+  check_pages tests/lighthouse/lighthouse.mjs --only '^(index|module-5\.2-)'
+}
+
+# Full tier: compile and lint Boa, and test it, the hosts that need it, and the grader.
+step_boa() {
+  local site=$scratch/boa name
+  unset SITE_GEN_TEST_NO_INTERPRETER
+  site_gen build --strict --config tests/exercises/site/site.toml --out "$site"
+  RUSTFLAGS='--cfg=getrandom_backend="unsupported"' clippy_wasm interpreter --package demos-interpreter
+  for name in engines sandbox grade; do
+    check env SITE="$site" node --test "tests/exercises/$name.test.mjs"
+  done
+  check node tests/compat/exercise-commands.mjs "$site"
+  check node tests/exercises/check.mjs --engine both --sample "$site" tests/compat/fixtures/0a2a2671/exercises/payments
 }
 
 # Full tier: compile the widget scaffold and a family of demos with wasm-pack.

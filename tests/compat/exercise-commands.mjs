@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
+import { OMITS_BOA } from "../exercises/runtime.mjs";
 
 const site = resolve(process.argv[2]);
 
@@ -26,13 +27,14 @@ for (const [script, line, code] of /** @type {const} */ ([
   ["check.mjs", "--engine no-such-engine 1-push", 2],
   ["grade.mjs", "2-pop no-such-folder", 2],
 ])) {
-  test(`${script} ${line} exits with ${code}`, () => {
+  const needsBoa = script === "grade.mjs" || /--engine (boa|both)/.test(line);
+  test(`${script} ${line} exits with ${code}`, { skip: needsBoa && OMITS_BOA }, () => {
     const { status, stdout, stderr } = run(script, line);
     assert.equal(status, code, stdout + stderr);
   });
 }
 
-test("the grader reports each solution and test", () => {
+test("the grader reports each solution and test", { skip: OMITS_BOA }, () => {
   const { status, stdout, stderr } = run("grade.mjs", "2-pop submissions --seed 7 --tests private.js --jobs 1 --timeout 600");
   assert.equal(status, 0, stderr);
   const { seed, solutions } = JSON.parse(stdout);

@@ -3,10 +3,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { loadRuntime } from "./runtime.mjs";
+import { OMITS_BOA, loadRuntime } from "./runtime.mjs";
 import { ERRORS, HIDING_PLACES, MODEL, PROGRAMS, REFUSED_CHANGE, request } from "./programs.mjs";
 
-for (const engine of /** @type {const} */ (["native", "boa"])) {
+for (const engine of OMITS_BOA ? ["native"] : ["native", "boa"]) {
   const newChecker = loadRuntime(process.env.SITE ?? "dist", { engine });
 
   /**

@@ -4,6 +4,9 @@ import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { createContext, runInContext, runInThisContext } from "node:vm";
 
+/** Whether the tests' sites are built without Boa, as in the landing tier. */
+export const OMITS_BOA = process.env.SITE_GEN_TEST_NO_INTERPRETER === "1";
+
 /** The simulator uses 20 bits of a search's seed. */
 export const SEED_MAX = 2 ** 20 - 1;
 

@@ -10,6 +10,7 @@ import { join, resolve } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { ERRORS, HIDING_PLACES, MODEL, PROGRAMS, REFUSED_CHANGE } from "./programs.mjs";
+import { OMITS_BOA } from "./runtime.mjs";
 import { loadScript, openSession, policyOf, serveSite } from "./server.mjs";
 import { withBrowser } from "./webdriver.mjs";
 
@@ -170,8 +171,10 @@ for (const name of process.env.BROWSERS?.split(",") ?? (IS_FULL ? ["chromium", "
         assert.ok(requests.includes("/probe/socket") && requests.includes("/probe/events"));
       });
 
-      for (const host of IS_FULL ? ["policy", "unframed", "workerless"] : ["policy", "unframed"]) {
-        await context.test(`with the headers of the host "${host}", code runs in Boa`, () => checkWorks(browser, `${origin}/${host}/index.html`, "boa"));
+      for (const host of ["policy", "unframed", "workerless"]) {
+        await context.test(`with the headers of the host "${host}", code runs in Boa`, { skip: OMITS_BOA }, () =>
+          checkWorks(browser, `${origin}/${host}/index.html`, "boa"),
+        );
       }
 
       await context.test("the watchdog ends a built-in function without a verdict", { skip: name !== "chromium" }, async () => {

@@ -31,6 +31,14 @@ use crate::{BuildOptions, Error, Progress, Silent};
 const PLACEHOLDER: &str = "var exerciseRuntime={syntaxError(){},open:async()=>{throw new Error(\"the simulator is still \
                            being compiled, and this page will reload when it is ready\")}};\n";
 
+/// The environment variable with which tests avoid compiling the interpreter, which takes minutes.
+const NO_INTERPRETER: &str = "SITE_GEN_TEST_NO_INTERPRETER";
+
+/// Whether the environment asks for a runtime without the interpreter.
+pub(super) fn omits_interpreter() -> bool {
+    std::env::var_os(NO_INTERPRETER).is_some_and(|value| value == "1")
+}
+
 /// The files that run a reader's code.
 #[derive(Clone, Default)]
 pub(crate) struct ExerciseRuntime {
@@ -95,7 +103,15 @@ pub(crate) fn assets(options: &BuildOptions, progress: &dyn Progress) -> Result<
         Some(sources) => {
             let obtain =
                 |module| cached(sources, module).map_or_else(|| compile(sources, module, progress), Ok);
-            name_files(obtain(SIMULATOR)?, Some(with_fuel(&obtain(INTERPRETER)?)?))
+            let simulator = obtain(SIMULATOR)?;
+            if omits_interpreter() {
+                progress.note(&format!(
+                    "exercises have no fallback interpreter; to publish, run `site-gen build` without `{NO_INTERPRETER}`"
+                ));
+                name_files(simulator, None)
+            } else {
+                name_files(simulator, Some(with_fuel(&obtain(INTERPRETER)?)?))
+            }
         }
     };
     state.last = Some((sources, Ok(runtime.clone())));

@@ -127,8 +127,13 @@ pub(crate) fn state(options: &BuildOptions, statics: Option<&Path>) -> Option<St
     }
     let workspace = workspace(options.root()).ok()?;
     let compiler = Command::new("rustc").arg("-vV").current_dir(&workspace).output().ok()?;
-    let (sources, profile) = (fingerprint(&workspace).ok()?, Profile::requested().ok()?.name());
-    Some(format!("{sources} {profile} {loader} {}", String::from_utf8_lossy(&compiler.stdout)))
+    let sources = fingerprint(&workspace).ok()?;
+    let profile = Profile::requested().ok()?.name();
+    let omits_interpreter = exercise_runtime::omits_interpreter();
+    Some(format!(
+        "{sources} {profile} {omits_interpreter} {loader} {}",
+        String::from_utf8_lossy(&compiler.stdout)
+    ))
 }
 
 /// Returns the site's `demo-loader.js` if it has one, and otherwise the built-in loader script.
