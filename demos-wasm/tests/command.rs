@@ -164,6 +164,7 @@ fn hunt_without_the_commit_rule_finds_figure_8_and_a_link_that_plays_it() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn hunt_with_all_rules_finds_nothing() {
     let output = demo(&["hunt", "raft-election", "--seeds", "300"]);
     assert_eq!(output.status.code(), Some(0), "{}", stdout_text(&output));
@@ -171,6 +172,7 @@ fn hunt_with_all_rules_finds_nothing() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn hunt_all_tries_what_every_demo_plays_and_nothing_breaks() {
     let output = demo(&["hunt-all", "--seeds", "30"]);
     assert_eq!(output.status.code(), Some(0), "{}", stdout_text(&output));
@@ -212,6 +214,7 @@ fn check_without_a_rule_prints_the_shortest_way_to_break_an_invariant() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn invalid_arguments_are_rejected_with_a_hint() {
     for (arguments, expected) in [
         (&["run", "raft-electoin"][..], "did you mean `raft-election`?"),

@@ -48,6 +48,7 @@ fn is_broken(player: &Player) -> bool {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn disabling_any_rule_violates_an_invariant_and_shrinks_to_the_golden_run() {
     for (figure, rule) in rules() {
         let id = figure.info().id;
@@ -180,16 +181,19 @@ fn random_schedules_find_what_each_rule_of_a_demo_prevents(id: &str) {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn random_schedules_find_what_each_rule_of_elections_prevents() {
     random_schedules_find_what_each_rule_of_a_demo_prevents("raft-election");
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn random_schedules_find_what_each_rule_of_the_log_prevents() {
     random_schedules_find_what_each_rule_of_a_demo_prevents("raft-log");
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn random_schedules_find_what_each_rule_of_membership_prevents() {
     random_schedules_find_what_each_rule_of_a_demo_prevents("raft-membership");
 }
@@ -212,6 +216,7 @@ fn hints_refer_to_existing_rules_and_valid_options() {
 
 /// Leases depend on time, so the counterexample must preserve the timing of its events.
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_drift_bound_counterexample_fires_no_timer_early() {
     let quest = {
         let mut quest = hunt(find_run("raft-log").unwrap(), "lease-bound", false, 1, SCHEDULES_MAX);
@@ -237,6 +242,7 @@ fn without_durable_votes() -> (&'static dyn Figure, Settings) {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_search_finds_the_same_in_slices_of_any_size() {
     let (figure, settings) = without_durable_votes();
     let bounds = Bounds { power_failures: 1, crashes: 0, ..figure.model().bounds.with_requests(0) };

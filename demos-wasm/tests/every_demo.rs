@@ -11,7 +11,7 @@ use demos::sim::{EventKind, Intervention, MessageId};
 
 use crate::selected;
 
-demos::conformance!(REGISTRY);
+demos::conformance!(@slow #[cfg_attr(not(slow_tests), ignore = "slow")]; REGISTRY);
 
 fn runs_of(
     entries: impl Iterator<Item = DemoEntry>,
@@ -43,6 +43,7 @@ fn invariant_names_start_with_a_capital_letter() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn another_seed_gives_another_trace() {
     for (figure, settings) in runs() {
         let first = trace(figure, &settings, 500).unwrap();
@@ -265,6 +266,7 @@ fn a_readers_run_can_be_restored_from_any_other_run() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_place_in_the_run_of_the_author_is_still_in_the_run_of_the_author() {
     for (figure, settings) in runs().step_by(depth(8, 1)) {
         let state = format!("seed=7;scenario={}", settings.scenario.as_deref().unwrap());

@@ -35,6 +35,7 @@ fn state(run: &DemoRun) -> (usize, u64, String) {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn seeking_in_a_run_of_a_hundred_thousand_events_replays_few_of_them() {
     let mut run = open(7);
     let mut fingerprints = vec![run.cluster().fingerprint()];
@@ -65,6 +66,7 @@ fn seeking_in_a_run_of_a_hundred_thousand_events_replays_few_of_them() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_long_run_that_was_cut_short_and_grew_again_seeks_as_well() {
     let mut run = open(3);
     let mut generator = Rng::new(2);

@@ -69,6 +69,7 @@ fn visit(figure: &'static dyn Figure, bounds: Bounds, states: usize) -> Progress
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn impossible_missions_are_unreachable_in_a_small_model() {
     for (figure, mission) in missions() {
         let Solution::Nobody(_) = mission.solution else { continue };

@@ -42,6 +42,7 @@ fn the_cluster_survives_two_crashes_stops_at_the_third_and_recovers() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_text_matches_the_cluster_whatever_the_reader_does() {
     let (mut player, mut random) = (home(), Rng::new(1));
     let commands = [

@@ -87,6 +87,7 @@ fn raft(settings: Settings) -> Player {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_comparison_run_uses_the_same_seed_and_the_other_value() {
     for mut pair in Pair::all() {
         let mut here = pair.figure.open(&pair.settings).unwrap();
@@ -132,6 +133,7 @@ fn first_unmatched_event<'run>(ours: &'run [Record], theirs: &[Record], since: T
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
     let mut differing = Vec::new();
     for mut pair in Pair::all() {

@@ -151,6 +151,7 @@ fn edit(site: &Project, random: &mut u64) {
 
 /// Compares incremental and clean builds after each of a series of random edits. Set `EDITS=500` for a longer run.
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_warm_build_matches_a_cold_one_after_any_edit() {
     let edits = std::env::var("EDITS").ok().and_then(|edits| edits.parse().ok()).unwrap_or(40);
     let (site, mut builder) = (site(), Builder::default());

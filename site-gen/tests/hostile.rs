@@ -130,6 +130,7 @@ fn thousands_of_problems_on_one_line_keep_no_copies_of_it() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn heavily_repeated_syntax_is_parsed_in_linear_time() {
     // The counts are large enough that a quadratic scan would effectively never finish.
     let many = |count: usize, part: &dyn Fn(usize) -> String| (0..count).map(part).collect::<String>();
@@ -154,6 +155,7 @@ fn heavily_repeated_syntax_is_parsed_in_linear_time() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn output_grows_linearly_with_the_pages_of_a_folder() {
     let site = |pages: usize| {
         let names: Vec<String> = (0..pages).map(|number| format!("page-{number:05}.md")).collect();

@@ -44,6 +44,7 @@ fn no_page_names_a_folder_of_this_machine_or_a_root_of_the_host() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_second_build_gives_the_same_bytes() {
     let again = build_book(DEMO_MODE);
     for (name, bytes) in &built_book().files {

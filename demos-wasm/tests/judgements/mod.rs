@@ -213,6 +213,7 @@ fn other_options(figure: &dyn Figure) -> Vec<(String, Value)> {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_guess_is_judged_by_what_happened_whatever_a_reader_has_set() {
     let mut problems = Vec::new();
     for (figure, scenario) in runs() {

@@ -44,6 +44,7 @@ fn a_thousand_operations_of_twenty_clients_take_few_configurations() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn five_thousand_operations_of_twenty_clients_are_judged_whatever_is_wrong_with_them() {
     let long = Shape { operations: 5_000, ..LONG };
     let [right, corrupted, _] = efforts(Shape { values: 1_000_000, ..long }, 0..1);

@@ -98,6 +98,7 @@ fn every_mission_can_be_stepped_and_lists_the_messages_in_flight() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_mission_keeps_its_buttons_while_its_solution_plays() {
     for figure in selected().filter_map(|entry| entry.run()) {
         for mission in figure.missions() {

@@ -85,6 +85,7 @@ fn ten_logs_of_real_threads_are_drawn_in_the_order_of_their_clocks() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn freshly_generated_logs_are_drawn_too() {
     for _ in 0..10 {
         for name in program::RUNS {
@@ -122,6 +123,7 @@ fn lines_that_were_not_logged_change_nothing_among_those_that_were() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_damaged_log_is_refused_with_a_line_or_drawn_and_never_panics() {
     let log = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/shiviz/ring.log")).unwrap();
     let (mut refused, mut drawn) = (0, 0);

@@ -79,6 +79,7 @@ fn needs_new_version<'a>(recorded: &str, current: &'a str) -> Vec<&'a str> {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_demo_that_plays_differently_has_a_new_version() {
     for figure in crate::selected().filter_map(DemoEntry::run) {
         let id = figure.info().id;

@@ -220,6 +220,7 @@ fn errors_name_the_call_and_the_templates_line() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_template_that_repeats_its_body_cannot_exhaust_memory() {
     let page = format!("{}x{}", "<Many>".repeat(30), "</Many>".repeat(30));
     let template = "{% for i in range(end=100) %}{{ body }}{% endfor %}";

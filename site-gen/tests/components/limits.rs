@@ -25,6 +25,7 @@ fn a_file_has_at_most_20000_calls() {
 
 /// Each template throws an error after it has passed the limit, so a check after rendering would report that instead.
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn rendering_stops_at_a_limit() {
     let (row, repeat) = ("x".repeat(1_000), "{% for i in range(end=34000) %}");
     for (template, limit) in [

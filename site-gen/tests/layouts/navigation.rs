@@ -40,6 +40,7 @@ fn assert_reachable(project: &Project, count: usize, check: impl Fn(&str)) {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_long_summary_keeps_its_parts() {
     let entry = |number: usize, link: &str| match number % 80 {
         0 => format!("\n# Field {}\n\n- {link}\n", number / 80),
@@ -51,17 +52,20 @@ fn a_long_summary_keeps_its_parts() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_page_of_a_long_folder_is_reachable_although_its_index_lists_none() {
     assert_reachable(&large_site(310, None), 310, |sidebar| assert!(!sidebar.contains(">All "), "{sidebar}"));
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_page_of_a_long_group_without_an_index_is_reachable() {
     let entry = |number, link: &str| format!("{}  - {link}\n", if number == 0 { "- Trees\n" } else { "" });
     assert_reachable(&large_site(310, Some(entry)), 310, |_| {});
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_one_of_hundreds_of_groups_is_reachable_although_it_links_elsewhere() {
     let entry = |number, link: &str| format!("- [Row {number}](https://example.org/{number})\n  - {link}\n");
     assert_reachable(&large_site(410, Some(entry)), 410, |_| {});

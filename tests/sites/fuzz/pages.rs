@@ -170,6 +170,7 @@ fn damaged_sidebars_are_sound() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn damaged_pages_of_other_tools_are_sound() {
     let seeds = texts(&repository().join("tests/sites/fuzz/dialects"), &[".txt"]);
     let mkdocs = "plugins: [macros]\nextra: {v: é}\nx: [pymdownx.mark, pymdownx.caret, pymdownx.keys, pymdownx.critic]";

@@ -413,6 +413,7 @@ fn text_that_mermaid_would_lose_or_reject_is_drawn() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn names_can_be_in_any_script() {
     for name in ["Jörg", "用户", "Клиент", "उपयोगकर्ता", "مستخدم", "🦀", "ᐊᓂ"]
     {

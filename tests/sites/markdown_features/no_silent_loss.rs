@@ -185,6 +185,7 @@ fn lines_with_lost_words<'a>(source: &'a str, html: &str, diagnostics: &[&Diagno
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_visible_word_reaches_the_output_or_a_diagnostic() {
     let count: u64 = std::env::var("FUZZ").ok().and_then(|count| count.parse().ok()).unwrap_or(150);
     let dialects: [(File<'_>, &str); 7] = [

@@ -104,6 +104,7 @@ fn tokens_are_mentioned_only_while_fencing_is_on() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn labels_fit_when_the_file_is_long() {
     for scenario in ["frozen", "refused", "read-first"] {
         let mut run = open(scenario, 0, &[]);

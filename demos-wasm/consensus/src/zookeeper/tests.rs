@@ -12,6 +12,7 @@ use demos_parts::store::LeaseId;
 use demos_testing::harness::{Harness, assert_final_scene};
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn each_question_has_the_answer_that_its_rules_give_with_every_seed() {
     for (scenario, off, right) in [
         ("next", "", 0),

@@ -181,6 +181,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg_attr(not(slow_tests), ignore = "slow")]
     fn the_number_of_slices_is_bounded_by_the_text_length() {
         let event = "passes on\na {\"a\":1}\n";
         let letters = "a".repeat(1 << 20);

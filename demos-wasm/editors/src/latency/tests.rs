@@ -66,6 +66,7 @@ fn any_page(seed: u64) -> Page {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn as_many_pages_are_slow_as_the_formula_says() {
     let many = [(1, 100, 1_000_000), (1, 2, 200_000), (2, 30, 200_000), (10, 7, 200_000), (0, 100, 1_000)];
     for (slow_percent, calls, count) in many {
@@ -243,6 +244,7 @@ fn a_verdict_stays_whatever_is_set_afterwards() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn each_step_of_a_solution_is_needed() {
     for example in EXAMPLES {
         let Some(mission) =
@@ -310,6 +312,7 @@ fn show_me_shows_what_counts() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_link_restores_the_page_and_an_invalid_one_changes_nothing() {
     for seed in 0..10 {
         let mut demo = widget("harmful-hedging");

@@ -71,6 +71,7 @@ fn random_run(mut seed: usize, lanes: usize, length: usize) -> Timeline {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_label_has_a_place_that_covers_no_event_or_other_label() {
     for (seed, arrangement) in (0..120).flat_map(|seed| ARRANGEMENTS.map(|arrangement| (seed, arrangement))) {
         let run = random_run(seed, 1 + seed % 9, if seed == 4 { 500 } else { 40 });

@@ -13,6 +13,7 @@ fn assert_link_shows(output: &str, evidence: &str) {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn check_finds_a_bug_on_any_one_of_sixteen_nodes_and_its_link_replays() {
     for trigger in ["startup", "request"] {
         for buggy in 2..=16 {

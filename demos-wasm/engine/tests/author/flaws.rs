@@ -49,6 +49,7 @@ fn a_panic_is_reported_with_its_trial() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_rule_without_effect_is_caught() {
     assert_fails::<{ payment::USELESS_RULE }>(
         checks::disabling_a_rule_breaks_an_invariant,

@@ -51,6 +51,7 @@ fn the_default_scene_is_not_a_demos_own() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn any_number_of_peers_fits_and_can_be_selected_also_with_faults() {
     for (figure, nodes) in
         [GOSSIP, MINIMAL].into_iter().flat_map(|figure| (2..=64).map(move |nodes| (figure, nodes)))

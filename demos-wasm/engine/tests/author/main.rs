@@ -32,5 +32,5 @@ mod gossip_checks {
     use crate::gossip::{DRAWING, Gossip, Minimal};
 
     demos_engine::export!(Gossip<DRAWING>, Minimal);
-    demos_engine::conformance!(DEMOS);
+    demos_engine::conformance!(@slow #[cfg_attr(not(slow_tests), ignore = "slow")]; DEMOS);
 }

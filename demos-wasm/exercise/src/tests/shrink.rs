@@ -51,6 +51,7 @@ fn a_safety_violation_shrinks_to_two_requests_and_a_crash() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_stall_shrinks_to_one_request_even_if_it_depends_on_a_random_timeout() {
     let silent = Flaws { never_retries: true, ..Flaws::default() };
     let sluggish = Flaws { is_sluggish: true, ..Flaws::default() };

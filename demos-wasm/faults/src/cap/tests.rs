@@ -45,6 +45,7 @@ fn no_guarantee_is_violated_with_one_server_or_no_partition() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn servers_that_wait_or_refuse_never_return_a_wrong_price() {
     for (servers, seed) in
         ["three", "five"].into_iter().flat_map(|servers| (0..150).map(move |seed| (servers, seed)))
@@ -58,6 +59,7 @@ fn servers_that_wait_or_refuse_never_return_a_wrong_price() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn no_server_returns_a_price_that_it_has_not_received() {
     for (alone, seed) in
         ["waits", "answers"].into_iter().flat_map(|alone| (0..150).map(move |seed| (alone, seed)))

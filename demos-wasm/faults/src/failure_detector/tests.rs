@@ -80,6 +80,7 @@ fn a_longer_timeout_has_fewer_false_alarms_and_notices_later() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_curve_and_the_story_count_the_same_false_alarms() {
     let mut alarms = 0;
     for seed in 0..20 {

@@ -192,6 +192,7 @@ fn visit(kind: &str, off: &[&str], states: usize) -> Progress {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn no_state_of_a_small_cluster_violates_an_invariant_unless_a_rule_is_off() {
     for kind in ["deployment", "statefulset"] {
         // At the default depth, the search stops early, so it checks only the states nearest to the initial state.

@@ -41,6 +41,7 @@ fn every_guided_run_reaches_its_end_with_every_seed_and_breaks_nothing() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_guided_run_that_takes_other_clusters_reaches_its_end_in_them() {
     for scenario in RaftElection::scenarios().iter().filter(|scenario| scenario.requires.is_empty()) {
         for nodes in 3..=7 {
@@ -79,6 +80,7 @@ fn other_values(figure: &dyn Figure) -> Vec<(&'static str, Value)> {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_guided_run_reaches_its_end_with_every_setting_that_it_takes() {
     let mut stuck = Vec::new();
     for figure in crate::DEMOS.iter().copied().filter(|figure| figure.info().id.starts_with("raft-")) {
@@ -285,6 +287,7 @@ fn a_leader_offers_the_requests_that_could_succeed() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_text_of_raft_matches_the_snapshot() {
     compare(
         "what_raft_says",
@@ -428,6 +431,7 @@ fn a_read_index_read_does_not_wait_for_a_write() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn removed_servers_do_not_depose_the_leader() {
     for seed in 0..50 {
         let settings = Settings { seed, scenario: Some("joint".to_owned()), ..Settings::default() };

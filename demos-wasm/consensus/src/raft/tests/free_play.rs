@@ -24,6 +24,7 @@ fn replacement_time(demo: &str, seed: u64) -> u64 {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_crashed_leader_is_replaced_within_eight_seconds_but_not_in_a_rush() {
     for demo in ["raft-election", "raft-log", "raft-membership"] {
         let mut times: Vec<u64> = (0..SEEDS).map(|seed| replacement_time(demo, seed)).collect();

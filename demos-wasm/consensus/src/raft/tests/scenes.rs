@@ -315,6 +315,7 @@ fn problems(run: &DemoRun, context: &str) -> Vec<String> {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn labels_fit_in_clusters_of_every_size() {
     let mut found = Vec::new();
     let demos = [

@@ -186,6 +186,7 @@ fn leases_hold_while_drift_is_within_the_bound() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn timed_runs_elect_leaders_hold_leases_and_serve_reads() {
     let (mut leaders, mut answers, mut leases) = (0, 0, 0);
     for seed in 0..50 {
@@ -205,6 +206,7 @@ fn timed_runs_elect_leaders_hold_leases_and_serve_reads() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn without_the_drift_bound_a_read_under_a_lease_is_stale() {
     let rules = Rules { lease_drift_bound: false, ..Rules::ALL };
     let found = (0..2_000).find_map(|seed| Some((seed, run(rules, seed)?)));

@@ -46,6 +46,7 @@ fn a_cut_is_consistent_exactly_when_it_is_closed_under_happened_before() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_cuts_within_and_around_are_the_largest_and_the_smallest_of_all() {
     let (mut inconsistent, mut not_nearest) = (0, 0);
     for seed in 0..600 {

@@ -545,6 +545,7 @@ fn log_and_expression_errors_are_reported_with_their_line() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_long_log_is_read_in_slices_and_can_be_canceled() {
     let mut sheet = sheet("order");
     let before = drawing(&*sheet);
@@ -581,6 +582,7 @@ fn events(sheet: &dyn Widget) -> BTreeSet<u16> {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_log_of_2_000_events_is_drawn_by_viewport_and_a_larger_one_is_rejected() {
     let mut log = token_ring_log(2_000);
     let mut sheet = sheet("order");
@@ -684,6 +686,7 @@ fn the_number_of_processes_stays_between_two_and_six() {
 
 /// Compares the text and markup that random commands produce with a stored snapshot.
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn its_text_matches_the_snapshot() {
     const LETTERS: &[&str] = &[
         "a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m", "n", "o", "p", "q", "r", "s", "t",

@@ -136,6 +136,7 @@ fn randomize_read(history: &mut History, place: usize, generator: &mut Rng) {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_stronger_model_never_holds_where_a_weaker_fails_in_100_000_histories() {
     let (mut generator, mut apart) = (Rng::new(1), BTreeSet::new());
     for round in 0..100_000 {
@@ -196,6 +197,7 @@ fn causal_memory_lies_strictly_between_sequential_and_pram() {
 /// Uses hill climbing to find the history that takes the most search steps for each model. `docs/performance.md` lists
 /// how long such histories take in a browser.
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn thirty_calls_are_judged_in_few_steps_with_a_witness_or_a_contradiction() {
     let mut generator = Rng::new(3);
     for model in Model::ALL {

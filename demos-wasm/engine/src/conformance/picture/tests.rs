@@ -145,6 +145,7 @@ fn count(trial: &Trial, is_counted: impl Fn(StrokeKind) -> bool) -> usize {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_fault_of_a_scene_is_reported_with_a_way_to_reproduce_it() {
     let failure = check_pictures(&[DemoEntry::Run(figure::<FAULTY>())], 6).unwrap_err();
     for expected in [
@@ -244,6 +245,7 @@ fn a_straight_wire_through_an_actor_and_a_mark_on_text_are_reported() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_kit_passes_every_rule_in_rings_and_rows() {
     for figure in [figure::<RING>(), figure::<ROW>(), figure::<PEERS>()] {
         let findings = survey(figure, 0..crate::conformance::depth(20, 200)).unwrap();

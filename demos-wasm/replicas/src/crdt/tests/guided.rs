@@ -422,6 +422,7 @@ fn every_type_supports_the_requests_that_it_offers() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_guided_run_ends_and_matches_its_snapshot_for_every_choice() {
     let mut variants = single_option_variants(FIGURE);
     for kind in names("type") {
@@ -441,6 +442,7 @@ fn every_guided_run_ends_and_matches_its_snapshot_for_every_choice() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn its_text_matches_the_snapshot() {
     compare(
         "what_crdts_say",

@@ -102,6 +102,7 @@ fn one_result_in_all_orders(company: &ReplicaGroup) -> usize {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn six_updates_give_one_state_in_all_720_orders() {
     for kind in Kind::ALL {
         let orders: usize = histories(kind, 6, 60).iter().map(one_result_in_all_orders).sum();

@@ -80,6 +80,7 @@ fn each_disabled_rule_violates_the_law_that_it_protects() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn disabling_an_irrelevant_rule_violates_nothing() {
     for kind in Kind::ALL {
         for breach in Breach::ALL {

@@ -135,6 +135,7 @@ fn every_scenario_can_be_played_with_every_rule() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn typed_text_is_stored_compactly_in_the_link() {
     let figure = registered("crdt-text");
     let mut player = Player::new(figure, "f", Settings::default(), None).unwrap();
@@ -161,6 +162,7 @@ fn typed_text_is_stored_compactly_in_the_link() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_guided_run_ends_and_matches_its_snapshot_for_every_choice() {
     let mut variants = single_option_variants(registered("crdt-text"));
     for replicas in 2..=3 {
@@ -184,6 +186,7 @@ fn every_guided_run_ends_and_matches_its_snapshot_for_every_choice() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn its_text_matches_the_snapshot() {
     compare(
         "what_text_says",

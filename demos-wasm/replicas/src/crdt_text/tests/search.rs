@@ -42,6 +42,7 @@ fn the_shortest_rga_violation_is_three_letters_and_a_delivery() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn random_schedules_find_the_anomaly_and_shrink_it() {
     let figure = registered("crdt-text");
     let (phase, _, found) = end(CounterexampleSearch::hunt(figure, settings(false), "", 1_000).unwrap());

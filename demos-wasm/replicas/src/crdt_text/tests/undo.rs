@@ -237,6 +237,7 @@ fn try_all(editors: &Editors, algorithm: Algorithm, left: usize, seen: &mut Hash
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn two_editors_match_the_specification_for_any_five_operations() {
     let (operations, states) = depth((4, 18_043), (5, 202_557));
     for algorithm in BOTH {

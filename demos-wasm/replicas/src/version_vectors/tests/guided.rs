@@ -330,6 +330,7 @@ fn offered_requests_are_valid_and_the_default_comes_first() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_guided_run_ends_and_matches_its_snapshot_for_every_choice() {
     let figure = &Entry::<VersionVectors>::NEW;
     let mut variants = single_option_variants(figure);
@@ -350,6 +351,7 @@ fn every_guided_run_ends_and_matches_its_snapshot_for_every_choice() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn its_text_matches_the_snapshot() {
     compare(
         "what_carts_say",

@@ -210,6 +210,7 @@ fn broken(mechanism: Mechanism, faults: Faults, count: u64) -> ([u64; 3], u64) {
 const HISTORIES: u64 = 20_000;
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn dots_maintain_every_invariant_under_client_and_network_faults() {
     assert_invariants_hold(Mechanism::Dotted, FORGETTING, 0..cases(HISTORIES / 5, HISTORIES));
 }
@@ -227,6 +228,7 @@ fn invariants_hold_for_a_hundred_thousand_carts_per_mechanism() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn per_server_entries_lose_updates_and_order_conflicts_but_keep_no_stale_siblings() {
     let ([lost, kept, misordered], wrong) = broken(Mechanism::PerServer, NETWORK_AND_CRASHES, 1_000);
     assert!(
@@ -237,6 +239,7 @@ fn per_server_entries_lose_updates_and_order_conflicts_but_keep_no_stale_sibling
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_shared_vector_keeps_superseded_versions_but_loses_no_updates() {
     let ([lost, kept, misordered], wrong) = broken(Mechanism::PerObject, FORGETTING, 1_000);
     assert!(kept > 450 && wrong > 100, "{INVARIANT_NAMES:?}: {lost} {kept} {misordered}, {wrong} end wrong");
@@ -244,12 +247,14 @@ fn a_shared_vector_keeps_superseded_versions_but_loses_no_updates() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn entries_per_client_lose_updates_when_clients_forget() {
     let ([lost, _, misordered], wrong) = broken(Mechanism::PER_CLIENT, FORGETTING, 1_000);
     assert!(lost > 300 && misordered > 300 && wrong > 50, "{lost} {misordered}, {wrong} end wrong");
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn pruning_keeps_superseded_versions_and_loses_updates_with_skewed_clocks() {
     let pruned = Mechanism::PerClient { entries_max: 2 };
     let ([_, kept, misordered], wrong) = broken(pruned, NETWORK_AND_CRASHES, 1_000);
@@ -259,6 +264,7 @@ fn pruning_keeps_superseded_versions_and_loses_updates_with_skewed_clocks() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_server_that_loses_its_disk_reuses_dots() {
     let ([lost, _, misordered], _) = broken(Mechanism::Dotted, WIPING, 1_000);
     assert!(lost > 50 && misordered > 50, "{lost} {misordered}");
@@ -312,6 +318,7 @@ fn where_every_writer_is_a_replica_all_agree_with_the_crdts_crates_register() {
 /// With one vector per object, two servers can have equal vectors but different siblings, and anti-entropy never
 /// repairs the difference.
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_shared_vector_can_leave_replicas_permanently_diverged() {
     let mut apart = 0;
     for seed in 0..1_000 {
