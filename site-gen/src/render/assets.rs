@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use super::demo_styles;
 use crate::Output;
 use crate::base::asset_manifest::{DEMO_SHEET, is_demo_style};
+use crate::base::hash::Parts;
 pub use crate::base::hash::hashed_name;
+use crate::base::memo::Memo;
 use crate::base::{css_fallback, minify};
 use crate::site::{relative_url, source};
 
@@ -15,11 +17,24 @@ pub type AssetUrls = BTreeMap<String, String>;
 /// Adds static files to the output. Comments are stripped from style sheets and built-in scripts, and URLs in style
 /// sheets are rewritten to the hashed names.
 pub fn add(statics: &BTreeMap<String, Vec<u8>>, output: &mut Output) -> AssetUrls {
-    let mut assets = Assets { statics, urls: AssetUrls::new(), output };
+    static PROCESSED: Memo<(AssetUrls, Output)> = Memo::new();
+
+    let mut inputs = Parts::default();
+    for (name, bytes) in statics {
+        inputs.add(name).add(bytes);
+    }
+
+    let (urls, processed) = &*PROCESSED.get(inputs.key(), || process(statics));
+    output.files.extend(processed.files.clone());
+    urls.clone()
+}
+
+fn process(statics: &BTreeMap<String, Vec<u8>>) -> (AssetUrls, Output) {
+    let mut assets = Assets { statics, urls: AssetUrls::new(), output: Output::default() };
     for name in statics.keys().filter(|name| *name == DEMO_SHEET.name || !is_demo_style(name)) {
         assets.place(name, &mut Vec::new());
     }
-    assets.urls
+    (assets.urls, assets.output)
 }
 
 /// The logical name of the style sheet of the 404 page. Only sites with extra style sheets have it.
@@ -44,7 +59,7 @@ pub(super) fn add_not_found_sheet(extra: &[String], urls: &mut AssetUrls, output
 struct Assets<'a> {
     statics: &'a BTreeMap<String, Vec<u8>>,
     urls: AssetUrls,
-    output: &'a mut Output,
+    output: Output,
 }
 
 impl Assets<'_> {

@@ -2,11 +2,14 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::Arc;
 
 use tera::{Context, Kwargs, State, Tera};
 
 use super::text::without_forbidden_chars;
 use crate::Diagnostic;
+use crate::base::hash::Parts;
+use crate::base::memo::Memo;
 use crate::base::template_errors::TemplateFiles;
 use crate::base::words::say;
 use crate::site::source::Theme;
@@ -31,20 +34,19 @@ impl<'a> Templates<'a> {
         languages: impl IntoIterator<Item = &'a str>,
     ) -> Result<Self, Vec<Diagnostic>> {
         let mut templates = Self { by_language: BTreeMap::new(), theme, folder };
+        let sources = Vec::from_iter(theme.templates.iter().filter(|(name, _)| is_wanted(name)));
+        let parsed = parse(&sources);
+        let parsed = (*parsed).as_ref().map_err(|error| templates.files().of_compilation(error))?;
+
         for language in languages {
             if templates.by_language.contains_key(language) {
                 continue;
             }
-            let mut tera = Tera::new();
+            let mut tera = parsed.clone();
             let words = theme.words.of(language).clone();
             tera.register_filter("say", move |text: &str, _: Kwargs, _: &State<'_>| {
                 say(&words, text).to_owned()
             });
-            if let Err(error) =
-                tera.add_raw_templates(theme.templates.iter().filter(|(name, _)| is_wanted(name)))
-            {
-                return Err(templates.files().of_compilation(&error));
-            }
             templates.by_language.insert(language, tera);
         }
         Ok(templates)
@@ -71,4 +73,21 @@ impl<'a> Templates<'a> {
     fn files(&self) -> TemplateFiles {
         TemplateFiles { texts: self.theme.templates.clone(), folders: vec![self.folder.to_owned()] }
     }
+}
+
+/// Parses templates, given as names and texts, into an engine whose interface strings are in English.
+fn parse(sources: &[(&String, &String)]) -> Arc<Result<Tera, tera::Error>> {
+    static PARSED: Memo<Result<Tera, tera::Error>> = Memo::new();
+
+    let mut inputs = Parts::default();
+    for (name, text) in sources {
+        inputs.add(name).add(text);
+    }
+
+    PARSED.get(inputs.key(), || {
+        let mut tera = Tera::new();
+        tera.register_filter("say", |text: &str, _: Kwargs, _: &State<'_>| text.to_owned());
+        tera.add_raw_templates(sources.iter().copied())?;
+        Ok(tera)
+    })
 }
