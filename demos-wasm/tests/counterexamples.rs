@@ -1,7 +1,8 @@
 //! Shows why each rule is needed: disabling it violates an invariant, and the shrunk counterexample is saved as a
 //! golden file.
 //!
-//! `UPDATE_EXPECT=1 cargo test -p demos-wasm counterexamples::` regenerates `counterexamples/DEMO/RULE.txt`. Review
+//! `UPDATE_EXPECT=1 cargo test --config .ci/sweeps.toml -p demos-wasm counterexamples::`
+//! regenerates `counterexamples/DEMO/RULE.txt`. Review
 //! these files like code, because readers see them.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]

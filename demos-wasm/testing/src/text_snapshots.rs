@@ -1,7 +1,8 @@
 //! Snapshots of the text that demos display, with one example of each kind, for review in
 //! `tests/transcripts/what_….txt`.
 //!
-//! After an intentional change, run `UPDATE_EXPECT=1 cargo test --workspace --lib reviewed` and review the diff.
+//! After an intentional change, run `UPDATE_EXPECT=1 cargo test --config .ci/sweeps.toml --lib snapshot` and
+//! review the diff.
 
 use std::collections::BTreeMap;
 

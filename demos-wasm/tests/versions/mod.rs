@@ -3,7 +3,8 @@
 //!
 //! `DEMO.txt` has a line for each guided run and mission: its id, the demo's version, and the two halves of a
 //! [fingerprint](demos::run::RunFingerprint) over many runs with random faults. The fingerprint doesn't cover wording
-//! or drawings. `DEMOS=lock UPDATE_EXPECT=1 cargo test -p demos-wasm versions::` rewrites one demo's file.
+//! or drawings. `DEMOS=lock UPDATE_EXPECT=1 cargo test -p demos-wasm versions:: -- --include-ignored` rewrites one
+//! demo's file.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
