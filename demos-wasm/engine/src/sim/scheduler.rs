@@ -54,6 +54,16 @@ struct Due {
     is_held: bool,
 }
 
+impl Due {
+    /// The message and its arrival time, if the event is an arrival.
+    fn journey(&self) -> Option<(MessageId, Tick)> {
+        match self.event {
+            ScheduledEvent::Arrival(message, _) => Some((message, self.at)),
+            ScheduledEvent::Start(_) | ScheduledEvent::Ring(..) | ScheduledEvent::Flush(_) => None,
+        }
+    }
+}
+
 /// One executed step, with its changes and the outcome of its messages.
 #[derive(Debug, Clone, Default)]
 pub struct Step {
@@ -149,12 +159,14 @@ impl Scheduler {
         self.arrival_of(message).map(|place| (self.due[place].since, self.due[place].at))
     }
 
-    /// The scheduled arrival time of each message in flight.
+    /// The scheduled arrival time of each message in flight, in the order in which they were scheduled.
     pub fn journeys(&self) -> impl Iterator<Item = (MessageId, Tick)> {
-        self.due.iter().filter_map(|due| match due.event {
-            ScheduledEvent::Arrival(message, _) => Some((message, due.at)),
-            ScheduledEvent::Start(_) | ScheduledEvent::Ring(..) | ScheduledEvent::Flush(_) => None,
-        })
+        in_order(&self.due, |due| due.order).into_iter().filter_map(Due::journey)
+    }
+
+    /// Like [`Scheduler::journeys`], without the cost of sorting.
+    pub(super) fn unordered_journeys(&self) -> impl Iterator<Item = (MessageId, Tick)> {
+        self.due.iter().filter_map(Due::journey)
     }
 
     /// Whether a message is held until it is released.

@@ -150,7 +150,7 @@ where
 
     /// Updates the arrival times of messages in flight, which may have changed since they were sent.
     pub(super) fn look_ahead(&mut self) {
-        for (message, at) in self.moment.scheduler.journeys() {
+        for (message, at) in self.moment.scheduler.unordered_journeys() {
             if let Some(flight) = self.flights.get_mut(message.index()) {
                 flight.ends_at = at;
             }
