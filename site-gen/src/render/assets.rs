@@ -1,6 +1,7 @@
 //! Static files with a content hash in their names, so that they can be cached indefinitely.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use super::demo_styles;
 use crate::Output;
@@ -14,17 +15,25 @@ use crate::site::{relative_url, source};
 /// A map from logical names (paths in `static/`) to URLs relative to the site root.
 pub type AssetUrls = BTreeMap<String, String>;
 
+/// The maximum total size of static files that are cached between builds. A site may keep large media among them.
+const CACHED_BYTES_MAX: usize = 2 << 20;
+
 /// Adds static files to the output. Comments are stripped from style sheets and built-in scripts, and URLs in style
 /// sheets are rewritten to the hashed names.
 pub fn add(statics: &BTreeMap<String, Vec<u8>>, output: &mut Output) -> AssetUrls {
     static PROCESSED: Memo<(AssetUrls, Output)> = Memo::new();
 
-    let mut inputs = Parts::default();
-    for (name, bytes) in statics {
-        inputs.add(name).add(bytes);
-    }
+    let result = if statics.values().map(Vec::len).sum::<usize>() <= CACHED_BYTES_MAX {
+        let mut inputs = Parts::default();
+        for (name, bytes) in statics {
+            inputs.add(name).add(bytes);
+        }
+        PROCESSED.get(inputs.key(), || process(statics))
+    } else {
+        Arc::new(process(statics))
+    };
 
-    let (urls, processed) = &*PROCESSED.get(inputs.key(), || process(statics));
+    let (urls, processed) = &*result;
     output.files.extend(processed.files.clone());
     urls.clone()
 }
